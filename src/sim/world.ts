@@ -1,4 +1,4 @@
-/** All that the core sees of other products. `src/late` fills it from the folders of `src/world`. */
+/** The core's only interface to third-party products. `src/late` populates it from `src/world`. */
 import { Late } from "../shared/late";
 import type { Host } from "./kernel/host";
 import type { Program } from "./kernel/process";
@@ -38,7 +38,7 @@ interface Trait {
   readonly cniDaemons: { readonly process: string; readonly error: string };
   /** By a RuntimeClass's handler: the kernel that it plays for its pods. */
   readonly guestKernels: { readonly release: string; readonly log: readonly string[] };
-  /** By a user agent: what it gets from a program that would only say its name. */
+  /** By user agent: the page served by a program that would otherwise return only its name. */
   readonly emptyPages: string;
   /** By `spec.controller` of an IngressClass: it is modelled, and people reach it through such a Service. */
   readonly ingressControllers: { readonly service?: RegExp };

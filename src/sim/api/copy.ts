@@ -3,14 +3,14 @@
  */
 
 /**
- * A shallow copy with some members changed or added. What an object literal with a spread would make, but V8 (of Node
- * 20 at least) takes near a microsecond for each member that is added to a spread copy, and a tenth of that for this.
+ * A shallow copy with some members changed or added. Equivalent to an object spread, but V8 (at least in Node 20)
+ * takes nearly a microsecond per member added to a spread copy, ten times as long as this.
  */
 export function copyWith<T extends object, C extends object>(original: T, changes: C): T & C {
   return Object.assign({}, original, changes);
 }
 
-/** The beginning of a copy. To delete members from a whole one would make it slow for all who read it. */
+/** Copies the members that precede `end`. Deleting members from a full copy would slow down every later read. */
 export function membersBefore(
   value: Readonly<Record<string, unknown>>,
   end: string,

@@ -1,6 +1,4 @@
-/**
- * Errors of validation: one a field, with upstream's wording (apimachinery `pkg/util/validation/field/errors.go`).
- */
+/** Per-field validation errors with upstream's messages (apimachinery `pkg/util/validation/field/errors.go`). */
 import { isRecord } from "../../shared/record";
 import type { StatusCause } from "./types";
 
@@ -68,7 +66,7 @@ export function complain(
   for (const text of texts) errors.push(invalid(field, value, text));
 }
 
-/** Where the value would say nothing more. */
+/** An Invalid error that omits the value, for cases where it adds no information. */
 export function invalidWhole(field: string, detail: string): FieldError {
   return fieldError("FieldValueInvalid", field, "", detail);
 }

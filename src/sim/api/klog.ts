@@ -12,7 +12,7 @@ export interface LogTarget {
 }
 
 export type Severity = "I" | "W" | "E" | "F";
-/** What a structured line says beside its message, in this order. */
+/** The key-value pairs of a structured log line, in output order. */
 export type LogValues = Readonly<Record<string, string | number | boolean | readonly string[]>>;
 
 /** Writes a plain line. `where`: file and line of upstream's source. */
@@ -22,7 +22,7 @@ export function klog(to: LogTarget, severity: Severity, where: string, text: str
   to.print(() => klogLine(now, severity, where, text));
 }
 
-/** What a component says when its port is open. */
+/** Logs that a component has started listening. */
 export function klogServing(to: LogTarget, port: number, isLocal = false): void {
   klog(to, "I", "secure_serving.go:211", `Serving securely on ${isLocal ? "127.0.0.1" : "[::]"}:${port}`);
 }

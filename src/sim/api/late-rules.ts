@@ -1,6 +1,6 @@
 /**
- * Defaults and checks of kinds that only people and installers write, and the checks of Services: fetched after the
- * cluster is up.
+ * Defaulting and validation of kinds that only users and installers write, and Service validation. Loaded lazily
+ * after boot.
  */
 import { Late } from "../../shared/late";
 import type { ResourceDefinition } from "./resource";
@@ -73,7 +73,7 @@ export interface LateRules {
     fromHub(object: ApiObject): ApiObject;
   };
   readonly certificateSigningRequest: Rules<CertificateSigningRequest> & {
-    /** The groups that a request (base64) asks for. */
+    /** The groups named in a base64-encoded request. */
     organizations(request: string): readonly string[];
   };
   readonly cronJob: WithDefaults<CronJob> & { readonly validateUpdate: CheckUpdate<CronJob> };
@@ -98,7 +98,7 @@ export interface LateRules {
   readonly endpoints: Rules<Endpoints>;
   readonly endpointSlice: Rules<EndpointSlice>;
   readonly event: Rules<Event> & {
-    /** What is asked of those who write by `events.k8s.io`. */
+    /** Validation for writes through `events.k8s.io`. */
     validateV1(ofHub: readonly FieldError[], next: EventDraft, prev?: EventDraft): FieldError[];
   };
   goTypeOfField(struct: string, field: string, shape: Shape): string;
@@ -140,11 +140,11 @@ export interface LateRules {
   readonly mutatingPolicyBinding: WithDefaults<MutatingAdmissionPolicyBinding>;
   readonly policy: WithDefaults<ValidatingAdmissionPolicy>;
   readonly policyBinding: WithDefaults<ValidatingAdmissionPolicyBinding>;
-  /** What is said of fields that nothing here acts on. */
+  /** Warnings about fields that the simulation ignores. */
   unheeded(obj: ApiObject, prev: ApiObject | undefined): string[];
   readonly service: Rules<Service> & {
     readonly validateUpdate: CheckUpdate<Service>;
-    /** What is asked for that no address of this cluster can give. */
+    /** Rejects requests that this cluster's addresses cannot satisfy. */
     readonly validateSupport: (service: Service) => FieldError[];
     readonly validateStatusUpdate: CheckUpdate<Service>;
     warnings(service: Service): string[];
@@ -159,7 +159,7 @@ export interface LateRules {
   readonly storageClass: Rules<StorageClass> & { readonly validateUpdate: CheckUpdate<StorageClass> };
   readonly volumeAttachment: Rules<VolumeAttachment>;
   readonly volumeAttributesClass: Rules<VolumeAttributesClass>;
-  /** What is legal, but deprecated or seldom meant. Nothing that a cluster makes by itself is. */
+  /** Warnings about valid but deprecated or probably unintended values. The cluster's own objects trigger none. */
   readonly warnings: {
     /** `base` is the path of what holds them, "" for a pod. */
     pod(spec: PodSpec, meta: ObjectMeta | undefined, base?: string): string[];

@@ -1,4 +1,4 @@
-/** What is said behind a port: it tells whoever looks at messages how to read them. */
+/** The protocol served on a port, which determines how its messages are decoded for display. */
 export type Speech = "api" | "etcd" | "raft" | "cri" | "http" | "dns" | "cloud" | "ssh";
 
 interface Listener {
@@ -22,7 +22,7 @@ export const PORTS = {
   policyAgent: { port: "policy-agent.sock", by: "policy-agent", speech: "http" },
   kubeletHealth: { port: 10_248, by: "kubelet", speech: "http" },
   kubelet: { port: 10_250, by: "kubelet", speech: "http" },
-  /** Whether its node can forward packets: what load balancers ask. */
+  /** Load balancers probe this to learn whether the node can forward packets. */
   proxyHealth: { port: 10_256, by: KUBE_PROXY, speech: "http" },
   proxyMetrics: { port: 10_249, by: KUBE_PROXY, speech: "http" },
   controllerManager: { port: 10_257, by: "kube-controller-manager", speech: "http" },

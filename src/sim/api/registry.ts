@@ -166,7 +166,7 @@ export function findResource(
   return byPlural.get(resource)?.find((r) => r.group === group && r.version === version);
 }
 
-/** The resource whose objects say `apiVersion` and `kind`. */
+/** Looks up a resource by `apiVersion` and `kind`. */
 export function findKind(apiVersion: string, kind: string): ResourceDefinition | undefined {
   return byKind.get(`${apiVersion}/${kind}`);
 }

@@ -1,9 +1,9 @@
 /**
- * What the server needs to know of a kind to serve it: names, subresources, strategy, field selectors, table.
+ * Resource definitions: a kind's names, subresources, strategy, field selectors and table.
  *
- * A kind is one declaration passed to `defineResource`, in `kinds/`; everything that is left out has the
- * behaviour most kinds share. The strategy follows upstream's `registry/rest` create and update strategies:
- * objects in, objects out, nothing is mutated, and what did not change keeps its identity (`===`).
+ * Each kind is one `defineResource` call in `kinds/`; omitted options have defaults. Strategies follow upstream's
+ * `registry/rest` create and update strategies, but never mutate their input, and unchanged values keep their
+ * identity (`===`).
  */
 import { copyWith } from "./copy";
 import { deepEqual } from "./deep-equal";
@@ -30,7 +30,7 @@ const ALL_VERBS: readonly Verb[] = [
 ];
 const CREATE_ONLY: readonly Verb[] = ["create"];
 
-/** A door beside the object itself, e.g. `pods/binding`. */
+/** A subresource, e.g. `pods/binding`. */
 export interface Subresource {
   readonly verbs: readonly Verb[];
   /** Type of the bodies, where it is another than the object's own. */
@@ -57,11 +57,11 @@ interface Conversion {
   readonly hub?: ResourceDefinition;
   toHub(obj: ApiObject): ApiObject;
   fromHub(obj: ApiObject): ApiObject;
-  /** All errors, where this version asks more than the hub. The objects have the hub's form. */
+  /** Returns all errors, for a version that is stricter than the hub. The objects are in the hub version. */
   validate?(ofHub: FieldError[], next: ApiObject, prev?: ApiObject): FieldError[];
 }
 
-/** What a declaration may say about a kind; see `ResourceDefinition` for the meaning of each. */
+/** The options of `defineResource`; see `ResourceDefinition` for their meaning. */
 export interface ResourceSpec<T extends ApiObject> {
   readonly group: string;
   readonly version: string;
@@ -76,7 +76,7 @@ export interface ResourceSpec<T extends ApiObject> {
   readonly subresources?: Readonly<Record<string, Subresource>>;
   readonly scale?: ScaleAccess<T>;
   readonly conversion?: Conversion;
-  /** Never stored: a POST is answered and forgotten (reviews, bindings). */
+  /** Never stored: a POST only produces a response (reviews, bindings). */
   readonly virtual?: boolean;
   /** False for kinds without `spec` whose generation upstream leaves alone. Default: has `generation`. */
   readonly generation?: boolean;
@@ -86,7 +86,7 @@ export interface ResourceSpec<T extends ApiObject> {
   readonly emptyStatus?: object;
   /** True if a creator may set the status (nodes). */
   readonly keepStatusOnCreate?: boolean;
-  /** Whether the object has a `spec` (default true where `emptyStatus` is given). */
+  /** Whether the object has a `spec` (default true if `emptyStatus` is set). */
   readonly spec?: boolean;
   readonly allowCreateOnUpdate?: boolean;
   /** The rule that names obey; default DNS-1123 subdomain. */
@@ -164,7 +164,7 @@ export interface ResourceDefinition<T extends ApiObject = ApiObject> {
   rowOrder?(a: T, b: T): number;
   /** The schema that the definition of a custom kind states; kinds of the API itself have theirs in `schema/`. */
   readonly openAPISchema?: Readonly<Record<string, unknown>>;
-  /** What everybody who asks for the kind is told; absent for kinds that are not going away. */
+  /** The warning sent with every response for a deprecated kind. */
   readonly deprecation?: string;
   /** Only for kinds that a CustomResourceDefinition made. */
   readonly custom?: CustomKind;
@@ -277,9 +277,9 @@ function concat(a: FieldError[], b: FieldError[]): FieldError[] {
 }
 
 /**
- * A shallow copy of `next` whose server-set metadata is that of `prev` where the client left it out, and whose
- * spec is `prev`'s own if it is equal (so that later comparisons are by reference). When an object was made and when
- * it goes, no client can change, so what it says of that does not count (`rest.BeforeUpdate`).
+ * A shallow copy of `next`, with omitted server-set metadata taken from `prev`. Reuses the spec of `prev` if equal,
+ * so that later comparisons are by reference. Creation and deletion timestamps from the client are ignored
+ * (`rest.BeforeUpdate`).
  */
 function withServerMeta(next: ApiObject, prev: ApiObject): WithBody {
   const made: WithBody = Object.assign({}, next);

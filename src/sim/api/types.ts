@@ -155,7 +155,7 @@ export type ServiceCidr = StoredCluster<{
 export type IpAddress = StoredCluster<{
   spec?: { parentRef?: { group?: string; resource?: string; namespace?: string; name?: string } };
 }>;
-/** What a claim asks for; of rarer fields only the schema is known. */
+/** A ResourceClaim's spec; rarely used fields exist only in the schema. */
 export interface DeviceClaimSpec {
   devices?: { requests?: DeviceRequest[]; constraints?: { requests?: string[]; matchAttribute?: string }[] };
 }
@@ -249,7 +249,7 @@ interface PodResourceClaim {
   resourceClaimName?: string;
   resourceClaimTemplateName?: string;
 }
-/** Since 1.34 a pod's status and its conditions say which version of the spec they are about. */
+/** Since 1.34 a pod's status and conditions record the generation that they describe. */
 interface Observed {
   observedGeneration?: number;
 }
@@ -331,7 +331,7 @@ export interface StatusDetails {
   retryAfterSeconds?: number;
 }
 
-/** What the server answers when it has no object to answer with: an error, or a bare success. */
+/** A response body that carries no object: an error, or a bare success. */
 export interface Status {
   kind: "Status";
   apiVersion: "v1";
@@ -344,7 +344,7 @@ export interface Status {
   code: number;
 }
 
-/** A list of objects as the server answers it. */
+/** The body of a list response. */
 export interface ApiList<T = ApiObject> {
   kind: string;
   apiVersion: string;

@@ -1,7 +1,7 @@
 /** The version of Kubernetes that a cluster begins with: on the disks and in the manifests of its machines. */
 export const KUBERNETES_VERSION = "v1.36.3";
 
-/** What its release says of how it was built; other versions say no more than their number. */
+/** Build metadata of that release; other versions report only their number. */
 const BUILD = {
   gitCommit: "0f29094e5b73085e3802ecc1298ecae13866bfe6",
   gitTreeState: "clean",

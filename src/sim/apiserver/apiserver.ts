@@ -1,6 +1,4 @@
-/**
- * kube-apiserver as a process: the only door to etcd. It keeps nothing that it could not read again.
- */
+/** The kube-apiserver process: the cluster's only client of etcd. All its state can be reloaded. */
 import { at } from "../../shared/record";
 import { apiServices } from "../api/kinds/api-service";
 import { PORTS } from "../api/ports";
@@ -56,7 +54,7 @@ export interface ApiServerOptions {
   readonly nodePort?: number | undefined;
   /** Further names and addresses that its certificate is good for. */
   readonly certificateNames?: readonly string[];
-  /** What its command line asks for beside that. */
+  /** Additional features enabled by command line flags. */
   readonly extras?: Extras;
   readonly commandLine?: CommandLine | undefined;
   /** Default: the key pair that the cluster was created with. */
@@ -125,7 +123,7 @@ function awaitRemotes(server: Server): void {
   });
 }
 
-/** Starts a loop whose own doings are nobody's news. */
+/** Starts a background loop whose own activity is not narrated. */
 function inBackground(process: Process, name: string, task: Task): void {
   process.kernel.withCause(0, true, () => {
     process.spawn(name, task);

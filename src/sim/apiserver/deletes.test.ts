@@ -1,4 +1,4 @@
-/** Deletions: at once, after their time, in collections, of namespaces. */
+/** Immediate, graceful, collection and namespace deletion. */
 import { beforeAll, describe, expect, it } from "vitest";
 import type { ApiList, ApiObject, Pod, Status } from "../api/types";
 import { CONFIG_MAPS, MERGE, PODS, configMap, pod } from "../testing/api-samples";

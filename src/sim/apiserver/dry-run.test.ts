@@ -1,6 +1,6 @@
 /**
- * Every kind by every door, twice: first as a dry run, which changes nothing and takes nothing; then in earnest, which
- * shows that there was something to change.
+ * Writes every kind through every subresource twice: as a dry run, which must change and allocate nothing, then for
+ * real, to prove that the write has an effect.
  */
 import { beforeAll, describe, expect, it } from "vitest";
 import { encodeBase64 } from "../api/notation/base64";
@@ -128,7 +128,7 @@ interface Ask {
   readonly body?: unknown;
   readonly query?: Readonly<Record<string, string>>;
   readonly type?: string;
-  /** How a dry run is asked for; default: by the query. */
+  /** A body that requests the dry run; by default the query does. */
   readonly dryBody?: unknown;
 }
 
@@ -164,7 +164,7 @@ function send(ask: Ask, dry: boolean) {
   return { answer, changed };
 }
 
-/** The ask as a dry run, then in earnest. */
+/** Sends the request as a dry run, then for real. */
 function both(ask: Ask): ApiObject {
   const dry = send(ask, true);
   expect([dry.changed, dry.answer.status], `${ask.what}: ${JSON.stringify(dry.answer.body)}`).toEqual([
@@ -259,7 +259,7 @@ describe("a dry run changes nothing and takes nothing", () => {
   });
 });
 
-/** What a writer of the status would say, where nothing of the kind's own is needed to tell two states apart. */
+/** Sample status updates that make two states of an object differ. */
 const STATUSES: Readonly<Record<string, object>> = {
   apiservices: { conditions: [{ type: "Available", status: "False", reason: "Asked", message: "" }] },
   certificatesigningrequests: {

@@ -1,4 +1,4 @@
-/** Whatever a body leaves out, has as null or has of another type: an answer, and nothing that panics. */
+/** Bodies with missing, null or mistyped fields always get a response and never cause a panic. */
 import { describe, expect, it } from "vitest";
 import type { HttpMethod } from "../api/requests/http";
 import { resources } from "../api/registry";
@@ -78,7 +78,7 @@ const GOOD: Readonly<Record<string, object>> = {
 
 const APPLY = { "content-type": "application/apply-patch+yaml" };
 
-/** Doors whose bodies nobody reads. */
+/** Subresources that ignore the request body. */
 const STREAMS = new Set(["attach", "exec", "log", "portforward", "proxy"]);
 /** Depths of structs to which objects that are made have holes, and what is written to those that are there. */
 const DEEP = 3;
@@ -123,7 +123,7 @@ function collectionOf({ apiVersion, group, namespaced, resource }: Named): strin
 }
 
 class Doors {
-  /** Requests that got no answer, and their bodies. */
+  /** Requests that got no valid response, with their bodies. */
   wrong: string[] = [];
   readonly #world = new ApiWorld();
 
@@ -131,7 +131,7 @@ class Doors {
     this.send("POST", "/api/v1/namespaces/default/serviceaccounts", { metadata: { name: "default" } });
   }
 
-  /** Sends a body; remembers the request if its answer is none. */
+  /** Sends a body, and records the request if the response is invalid. */
   send(method: HttpMethod, path: string, body: unknown, headers = {}): number {
     const { status, body: answer } = this.#world.request(method, path, { body, headers });
     const { kind, code, message } = answer as Status;
@@ -142,7 +142,7 @@ class Doors {
     return status;
   }
 
-  /** All writes through one door of an object, which is made anew whenever it is gone. */
+  /** Sends every write verb to one endpoint of an object, which is recreated whenever it is gone. */
   write(door: string, verbs: readonly string[], body: unknown, whole: unknown): void {
     if (verbs.includes("create")) this.send("POST", door, body);
     if (verbs.includes("update")) for (const one of [body, whole]) this.send("PUT", door, one);
@@ -201,7 +201,7 @@ const ODD: readonly unknown[] = [
   JSON.parse(`${'{"a":'.repeat(300)}1${"}".repeat(300)}`),
   "x".repeat(5000),
 ];
-/** How often each kind is tried. Enough to meet each place of most kinds; the seed is fixed. */
+/** Attempts per kind: enough to reach every field of most kinds. The seed is fixed. */
 const ROUNDS = 40;
 
 describe("a body of odd values at random places", () => {

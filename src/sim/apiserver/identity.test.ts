@@ -1,4 +1,4 @@
-/** Names, uids and addresses follow from what they are for, whatever else the server did. */
+/** Generated names, uids and addresses depend only on their object, not on other server activity. */
 import { describe, expect, it } from "vitest";
 import type { ApiObject, Service } from "../api/types";
 import { configMap, CONFIG_MAPS, pod, PODS } from "../testing/api-samples";
@@ -23,7 +23,7 @@ const remove = (on: ApiWorld, path: string): void => {
   expect(on.request("DELETE", path, { query: { gracePeriodSeconds: "0" } }).status).toBe(200);
 };
 
-/** What is made up for some objects, after `before` was done. */
+/** The values generated for a few objects after running `before`. */
 function madeUp(before: (on: ApiWorld) => void): unknown {
   const on = world();
   before(on);

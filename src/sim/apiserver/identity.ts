@@ -1,8 +1,8 @@
 /**
- * Names and uids that servers make up.
+ * Server-generated names and uids.
  *
- * They look random and follow from what they name: from the seed, the object's key in storage, and how often there was
- * one before. So another run has the same, whatever else was different in it, and who comes later has others.
+ * They look random, but derive from the seed, the object's storage key, and the number of earlier objects at that
+ * key. So they are stable across otherwise different runs, and a recreated object gets new ones.
  */
 import { cutPrefix, generateName, nthSuffix } from "../api/notation/names";
 import type { Kernel } from "../kernel/kernel";
@@ -30,7 +30,7 @@ export function nextUid(kernel: Kernel, key: string): string {
   return uuid(scatter(kernel.seed, `${key} ${kernel.tally.of(key)}`));
 }
 
-/** An object with this uid is or was at a key: the next one has another. Said twice it counts once. */
+/** Records that a uid was used at a key, so that the next object there gets another. Idempotent. */
 export function noteUid(kernel: Kernel, key: string, uid: string | undefined): void {
   if (uid === nextUid(kernel, key)) kernel.tally.add(key);
 }

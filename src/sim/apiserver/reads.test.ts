@@ -1,4 +1,4 @@
-/** Lists in pages, how new they are, in which form they come; deletions and their options. */
+/** List pagination, freshness and formats; deletions and their options. */
 import { beforeAll, beforeEach, describe, expect, it } from "vitest";
 import type { ApiList, ApiObject, Status } from "../api/types";
 import { MINUTE, SECOND } from "../kernel/time";

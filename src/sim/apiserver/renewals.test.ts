@@ -1,4 +1,4 @@
-/** The short way of a Lease's renewal ends where the long way does. */
+/** The fast path for Lease renewals gives the same result as the full path. */
 import { expect, it } from "vitest";
 import { leases } from "../api/kinds/lease";
 import { formatMicroTime } from "../api/notation/time";

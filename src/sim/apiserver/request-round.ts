@@ -1,4 +1,4 @@
-/** One request on its way through an API server, as those see it who look inside. */
+/** Records one request's path through an API server, for the inside view. */
 import { isRecord, listIn, textIn } from "../../shared/record";
 import type { ApiResponse } from "../api/requests/http";
 import type { RequestInfo } from "../api/requests/request-info";
@@ -59,7 +59,7 @@ export class RequestRound extends Round {
   answer: { readonly status: number; readonly message: string; readonly items: number } | undefined;
 
   constructor(process: Process, { connection: { client }, call, request }: Exchange, info: RequestInfo) {
-    // What the operator asks is never the system's own business, whatever its namespace.
+    // A request from the workstation never counts as system activity, whatever its namespace.
     const namespace = client.host.kind === "workstation" ? "" : info.namespace;
     super(process, "", namespace === "" ? info.name : `${namespace}/${info.name}`, call?.round);
     this.info = info;

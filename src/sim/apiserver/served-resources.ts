@@ -1,6 +1,6 @@
 /**
- * Everything that one API server serves: the kinds of the API itself, and those that CustomResourceDefinitions have
- * added, as far as this server has heard of them (apiextensions-apiserver `pkg/apiserver/customresource_handler.go`).
+ * The resources that one API server serves: built-in kinds, plus the CRDs that it has observed
+ * (apiextensions-apiserver `pkg/apiserver/customresource_handler.go`).
  */
 import { customResourceDefinitions } from "../api/kinds/custom-resource-definition";
 import { lateRules } from "../api/late-rules";

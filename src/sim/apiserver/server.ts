@@ -1,6 +1,4 @@
-/**
- * What the parts of one API server share. Built once, by `apiserver.ts`.
- */
+/** State shared by the parts of one API server. Built once, by `apiserver.ts`. */
 import type { Kernel } from "../kernel/kernel";
 import type { Process } from "../kernel/process";
 import type { Rng } from "../kernel/rng";
@@ -41,7 +39,7 @@ export interface Server {
   readonly authenticator: Authenticator;
   readonly authorizer: Authorizer;
   readonly requests: RequestCounts;
-  /** Notes each request; undefined: nobody asked for that. */
+  /** Logs each request; undefined if auditing is off. */
   readonly audit: Extras["audit"];
   readonly unsimulated: Extras["unsimulated"];
   readonly tokens: ServiceAccountTokens;

@@ -1,4 +1,4 @@
-/** What a real server stores, and how it words a refusal: the record of requests has neither. */
+/** A real server's stored objects and error messages, which the recorded requests do not cover. */
 import { expect, it } from "vitest";
 import { MERGE } from "../testing/api-samples";
 import { ApiWorld } from "../testing/api-world";

@@ -27,7 +27,7 @@ export class ApiServerView {
     return this.#server.feed.revision;
   }
 
-  /** Caches filled and bootstrap objects made; says nothing of etcd's quorum. */
+  /** True once caches are filled and bootstrap objects exist. Does not imply etcd quorum. */
   get started(): boolean {
     return this.#health.bootstrapped;
   }
@@ -41,7 +41,7 @@ export class ApiServerView {
     return this.#chain.requestsTotal;
   }
 
-  /** Requests that were answered with a status of 400 or more. */
+  /** The number of responses with status 400 or above. */
   get refusedTotal(): number {
     return this.#chain.refusedTotal;
   }

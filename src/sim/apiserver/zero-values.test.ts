@@ -41,7 +41,7 @@ describe("what Go writes even if nothing is in it, and leaves out if it is empty
     expect(made.status).toBe(201);
     expect(made.body).toMatchObject(expected);
     const before = (made.body as ApiObject).metadata.resourceVersion;
-    // Saying so oneself changes nothing.
+    // Setting the same values explicitly is a no-op.
     const headers = MERGE;
     const again = world.request("PATCH", `${path}/zero`, { headers, body: expected });
     expect((again.body as ApiObject).metadata.resourceVersion).toBe(before);

@@ -2,8 +2,8 @@ import type { Rng } from "../kernel/rng";
 import { MINUTE, MS, SECOND, type Micros } from "../kernel/time";
 
 /**
- * Delays that double with each failure, with jitter of up to the delay itself, and start over after a quiet
- * while (apimachinery `pkg/util/wait/backoff.go`). The defaults are the reflector's.
+ * Exponential backoff with up to 100 % jitter, which resets after a period without failures (apimachinery
+ * `pkg/util/wait/backoff.go`). The defaults are the reflector's.
  */
 export class Backoff {
   readonly #rng: Rng;
@@ -21,7 +21,7 @@ export class Backoff {
     this.#delay = initial;
   }
 
-  /** How long to wait after a failure at `now`. */
+  /** Returns the delay after a failure at `now`. */
   next(now: Micros): Micros {
     if (now - this.#last > this.#reset) this.#delay = this.#initial;
     this.#last = now;

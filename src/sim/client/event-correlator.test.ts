@@ -12,7 +12,7 @@ const EVENT: EventContent = {
 const numbered = (i: number): EventContent => ({ ...EVENT, message: `Created pod: web-${i}` });
 
 describe("EventCorrelator", () => {
-  it("counts what repeats", () => {
+  it("returns the previous record for a repeated event", () => {
     const c = new EventCorrelator();
     const first = c.correlate(EVENT, 0);
     expect(first?.previous).toBeUndefined();
@@ -21,7 +21,7 @@ describe("EventCorrelator", () => {
     expect(c.correlate(numbered(1), SECOND)?.previous).toBeUndefined();
   });
 
-  it("forgets what it has not met for more than two hours", () => {
+  it("forgets an event not seen for over two hours", () => {
     const c = new EventCorrelator();
     const { key } = c.correlate(EVENT, 0)!;
     c.wrote(key, { name: "web.1", count: 1, firstTimestamp: "t" });
@@ -29,7 +29,7 @@ describe("EventCorrelator", () => {
     expect(c.correlate(EVENT, 230 * MINUTE)?.previous).toBeUndefined();
   });
 
-  it("combines the tenth different message within ten minutes and those after it", () => {
+  it("combines events from the tenth distinct message within ten minutes", () => {
     const c = new EventCorrelator();
     const messages = Array.from({ length: 12 }, (_, i) => c.correlate(numbered(i), i * SECOND)?.message);
     expect(messages[8]).toBe("Created pod: web-8");
@@ -45,7 +45,7 @@ describe("EventCorrelator", () => {
     expect(new Set(keys).size).toBe(10);
   });
 
-  it("drops all but 25 of one object, then one in five minutes", () => {
+  it("allows a burst of 25 events per object, then one every five minutes", () => {
     const c = new EventCorrelator();
     const passed = (at: number) => c.correlate(EVENT, at) !== undefined;
     expect(Array.from({ length: 30 }, () => passed(0)).filter(Boolean)).toHaveLength(25);

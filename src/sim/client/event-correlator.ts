@@ -1,21 +1,21 @@
 /**
- * Keeps a storm of Events from becoming a storm of writes: what repeats is counted, what is alike is
- * combined, what is too much is dropped (client-go `tools/record/events_cache.go`).
+ * Limits Event writes: counts duplicates, combines similar Events and rate-limits the rest (client-go
+ * `tools/record/events_cache.go`).
  */
 import { MINUTE, type Micros } from "../kernel/time";
 import { TokenBucket } from "./token-bucket";
 
 const CACHE_SIZE = 4096;
-/** This many different messages of one kind within the interval, and they are combined. */
+/** Similar Events are combined from this many distinct messages within the interval. */
 const MAX_SIMILAR = 10;
 const SIMILAR_INTERVAL: Micros = 10 * MINUTE;
 const SPAM_BURST = 25;
 const SPAM_QPS = 1 / 300;
-/** After so long a bucket is full again and an Event is gone from etcd: what is known of an object is of no use. */
+/** After this time the bucket has refilled and the Event has expired from etcd, so the cache entry is useless. */
 const KEPT: Micros = 125 * MINUTE;
 export const COMBINED_PREFIX = "(combined from similar events): ";
 
-/** What there is to say about an object. `source` tells component and host apart. */
+/** An Event to correlate. `source` identifies the component and host. */
 export interface EventContent {
   readonly source: string;
   /** Identity of the involved object. */
@@ -25,29 +25,29 @@ export interface EventContent {
   readonly message: string;
 }
 
-/** An Event that was written before, so that the next one like it becomes a PATCH. */
+/** A previously written Event. A duplicate becomes a PATCH of it. */
 export interface EventRecord {
   readonly name: string;
   readonly count: number;
   readonly firstTimestamp: string;
 }
 
-/** Events that count as one: those with the same message, or all of one kind that are combined. */
+/** A group of Events that count as one: those with the same message, or combined similar ones. */
 export interface EventKey {
-  /** Undefined: they are combined. */
+  /** Undefined for combined Events. */
   readonly message: string | undefined;
   written: EventRecord | undefined;
   used: Micros;
 }
 
-/** What is to be written: a new Event, or a count for one that exists. */
+/** The write to make: a new Event, or a count update of `previous`. */
 export interface Correlated {
   readonly key: EventKey;
   readonly message: string;
   readonly previous: EventRecord | undefined;
 }
 
-/** What was said of an object for one reason. Few keys get past its bucket. */
+/** An object's Events with the same type and reason. The rate limit keeps `keys` short. */
 interface Similar {
   readonly type: string;
   readonly reason: string;
@@ -56,7 +56,7 @@ interface Similar {
   last: Micros;
 }
 
-/** What one source has said of one object. */
+/** The Events from one source about one object. */
 interface Said {
   readonly bucket: TokenBucket;
   similar: readonly Similar[];
@@ -64,10 +64,10 @@ interface Said {
 }
 
 export class EventCorrelator {
-  /** The least recently used first. */
+  /** Ordered from least to most recently used. */
   readonly #said = new Map<string, Said>();
 
-  /** What to write for an Event; undefined: drop it. */
+  /** Returns the write to make for an Event, or undefined to drop it. */
   correlate(event: EventContent, now: Micros): Correlated | undefined {
     const said = this.#of(`${event.source}|${event.object}`, now);
     const similar = similarTo(event, said, now);
@@ -81,7 +81,6 @@ export class EventCorrelator {
     };
   }
 
-  /** An Event was written. */
   wrote(key: EventKey, record: EventRecord): void {
     key.written = record;
   }
@@ -96,7 +95,7 @@ export class EventCorrelator {
     return said;
   }
 
-  /** Forgets what has been useless for long, and the least recently used when there are too many. */
+  /** Evicts expired entries, and the least recently used ones if the cache is full. */
   #makeRoom(now: Micros): void {
     for (const [oldest, { used }] of this.#said) {
       if (this.#said.size < CACHE_SIZE && now - used <= KEPT) return;
@@ -118,7 +117,7 @@ function tooManyAlike(similar: Similar, message: string, now: Micros): boolean {
   const messages = recent.includes(message) ? recent : recent.concat(message);
   const tooMany = messages.length >= MAX_SIMILAR;
   similar.last = now;
-  // Room for the next one, so that they stay at the brink.
+  // Drop the oldest message, so the list stays just below the threshold.
   similar.messages = tooMany ? messages.slice(1) : messages;
   return tooMany;
 }

@@ -46,7 +46,7 @@ it("counts repetitions in the same Event", () => {
   expect(events()[0]).toMatchObject({ count: 4, lastTimestamp: "2026-01-01T00:00:30Z" });
 });
 
-it("begins a new Event when the old one has expired", () => {
+it("creates a new Event when the old one has expired", () => {
   const { world, events, recorder } = setup();
   recorder.event(POD, "Warning", "BackOff", "Back-off");
   world.run(1);
@@ -57,7 +57,7 @@ it("begins a new Event when the old one has expired", () => {
   expect(events()[0]!.count).toBe(2);
 });
 
-it("keeps trying while the server is away, in order", () => {
+it("retries in order while the server is down", () => {
   const { world, events, recorder } = setup();
   world.stopServer();
   recorder.event(POD, "Normal", "A", "a");
@@ -69,7 +69,7 @@ it("keeps trying while the server is away, in order", () => {
   expect(events()[0]!.firstTimestamp).toBe("2026-01-01T00:00:00Z");
 });
 
-it("gives up what the server refuses", () => {
+it("drops an Event that the server rejects", () => {
   const { world, events, recorder } = setup();
   world.api.refuse = () => forbidden({ group: "", resource: "events" }, "", "no");
   recorder.event(POD, "Normal", "A", "a");

@@ -1,6 +1,6 @@
 /**
- * Tells about objects in Events (client-go `tools/record/event.go`). Recording costs its caller nothing: a
- * thread of its own writes, in order, and tries again when the server cannot be reached.
+ * Records Events about objects (client-go `tools/record/event.go`). Recording never blocks: a background thread
+ * writes in order, and retries while the server is unreachable.
  */
 import { events } from "../api/kinds/event";
 import { formatTime } from "../api/notation/time";
@@ -13,7 +13,7 @@ import { EventCorrelator, type Correlated } from "./event-correlator";
 import type { RestClient } from "./rest-client";
 import { isNotFound, TRANSPORT } from "./transport-error";
 
-/** What an Event is about. */
+/** The involved object of an Event. */
 export interface ObjectRef {
   readonly apiVersion: string;
   readonly kind: string;
@@ -21,7 +21,7 @@ export interface ObjectRef {
   readonly name: string;
   readonly uid?: string | undefined;
   readonly resourceVersion?: string | undefined;
-  /** A part of it, e.g. `spec.containers{web}`. */
+  /** A part of the object, e.g. `spec.containers{web}`. */
   readonly fieldPath?: string | undefined;
 }
 
@@ -33,7 +33,7 @@ interface Queued {
   readonly reason: string;
   readonly message: string;
   readonly at: number;
-  /** What the machine's clock said then. */
+  /** The machine's wall-clock time when the Event was recorded. */
   readonly date: number;
   readonly context: KernelEvent;
 }
@@ -41,7 +41,7 @@ interface Queued {
 const QUEUE_SIZE = 1000;
 const MAX_TRIES = 12;
 const RETRY = 10 * SECOND;
-/** Nanoseconds from the Unix epoch to the beginning of virtual time: they are part of Events' names. */
+/** The start of virtual time in Unix nanoseconds, used in Event names. */
 const EPOCH_NANOS = 1_767_225_600_000_000_000n;
 
 function identityOf(ref: ObjectRef): string {
@@ -49,7 +49,6 @@ function identityOf(ref: ObjectRef): string {
   return `${apiVersion}|${kind}|${namespace ?? ""}|${name}|${uid ?? ""}|${fieldPath ?? ""}`;
 }
 
-/** The reference of an object, for Events about it. */
 export function objectRef(obj: ApiObject, fieldPath?: string): ObjectRef {
   const { namespace, name, uid, resourceVersion } = obj.metadata;
   return {
@@ -63,10 +62,9 @@ export function objectRef(obj: ApiObject, fieldPath?: string): ObjectRef {
   };
 }
 
-/** Worlds in which nobody wants to hear of anything now. */
 const silent = new WeakSet<Kernel>();
 
-/** While a cluster is made as another one was, its parts have nothing to tell. */
+/** Suppresses Events while a cluster is being restored to the state of another. */
 export function muteEvents(kernel: Kernel, mute: boolean): void {
   if (mute) silent.add(kernel);
   else silent.delete(kernel);
@@ -83,7 +81,7 @@ export class EventRecorder {
   #sequence: number;
   #dropped = 0;
 
-  /** `host`: only for components that name it (the kubelet does). */
+  /** @param host only for components that report their host, such as the kubelet */
   constructor(client: RestClient, component: string, host?: string) {
     this.#client = client;
     this.component = component;
@@ -93,12 +91,12 @@ export class EventRecorder {
     this.#sequence = client.process.pid * 37;
   }
 
-  /** Events given up because the queue was full. */
+  /** The number of Events dropped because the queue was full. */
   get dropped(): number {
     return this.#dropped;
   }
 
-  /** Records an Event about an object. Returns at once; what cannot be written in the end is dropped. */
+  /** Queues an Event about an object and returns at once. The Event is dropped if it cannot be written. */
   event(about: ObjectRef | ApiObject, type: EventType, reason: string, message: string): void {
     const { process } = this.#client;
     if (silent.has(process.kernel)) return;
@@ -138,7 +136,7 @@ export class EventRecorder {
     }
   }
 
-  /** Writes one Event; false if the server could not be reached. What the server refuses is given up. */
+  /** Writes one Event. Returns false if the server is unreachable; a rejected Event is not retried. */
   *#write(item: Queued, what: Correlated): Task<boolean> {
     const { previous } = what;
     const at = formatTime(item.date);
@@ -153,7 +151,7 @@ export class EventRecorder {
         this.#correlator.wrote(what.key, { ...previous, count });
         return true;
       }
-      // It has outlived its time in the store: begin anew.
+      // NotFound means that the Event expired, so a new one is created.
       if (!isNotFound(patched.error)) return patched.error.reason !== TRANSPORT;
     }
     const count = (previous?.count ?? 0) + 1;
@@ -193,7 +191,7 @@ export class EventRecorder {
     };
   }
 
-  /** The time in nanoseconds, as upstream; a running number fills the digits that virtual time has not. */
+  /** The time in nanoseconds, as upstream. A counter fills the sub-microsecond digits that virtual time lacks. */
   #suffix(at: number): string {
     this.#sequence = (this.#sequence + 1) % 1000;
     return (EPOCH_NANOS + BigInt(at) * 1000n + BigInt(this.#sequence)).toString(16);

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { MINUTE } from "../kernel/time";
 import { Expectations } from "./expectations";
 
-it("waits for as many creations as were announced", () => {
+it("is satisfied once all expected creations are observed", () => {
   const e = new Expectations();
   expect(e.satisfied("a", 0)).toBe(true);
   e.expect("a", 2, [], 0);
@@ -14,7 +14,7 @@ it("waits for as many creations as were announced", () => {
   expect(e.pending("a")).toEqual({ creations: 0, deletions: 0 });
 });
 
-it("counts a deletion once, whichever way it is seen", () => {
+it("counts a deletion once, even if it is observed twice", () => {
   const e = new Expectations();
   e.expect("a", 0, ["x", "y"], 0);
   e.deletionObserved("a", "x");
@@ -24,14 +24,14 @@ it("counts a deletion once, whichever way it is seen", () => {
   expect(e.satisfied("a", 1)).toBe(true);
 });
 
-it("gives up after five minutes", () => {
+it("expires after five minutes", () => {
   const e = new Expectations();
   e.expect("a", 1, [], 0);
   expect(e.satisfied("a", 5 * MINUTE)).toBe(false);
   expect(e.satisfied("a", 5 * MINUTE + 1)).toBe(true);
 });
 
-it("forgets what will not be tried, and keys that are gone", () => {
+it("forgets skipped creations and deleted keys", () => {
   const e = new Expectations();
   e.expect("a", 5, [], 0);
   e.lowerCreations("a", 4);

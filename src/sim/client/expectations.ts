@@ -1,10 +1,9 @@
 /**
- * What a controller has asked for and not seen yet. Until the watch has shown it, the local copy lies, and
- * acting on it again would create or delete too much (`pkg/controller/controller_utils.go`).
+ * Tracks the creations and deletions that a controller requested but has not yet observed. Until then its cache is
+ * stale, and another sync would create or delete too much (`pkg/controller/controller_utils.go`).
  */
 import { MINUTE, type Micros } from "../kernel/time";
 
-/** After this long it is given up to wait for the watch. */
 export const EXPECTATIONS_TIMEOUT: Micros = 5 * MINUTE;
 
 interface Expectation {
@@ -17,41 +16,40 @@ interface Expectation {
 export class Expectations {
   readonly #byKey = new Map<string, Expectation>();
 
-  /** Whether everything expected for a key has been seen, or was waited for long enough. */
+  /** True if a key's expectations have been met or have expired. */
   satisfied(key: string, now: Micros): boolean {
     const e = this.#byKey.get(key);
     if (e === undefined) return true;
     return (e.creations <= 0 && e.deletions.size === 0) || now - e.since > EXPECTATIONS_TIMEOUT;
   }
 
-  /** Replaces what is expected: so many creations, and the deletion of these objects. */
+  /** Replaces a key's expectations with a number of creations and a set of deletions. */
   expect(key: string, creations: number, deletions: Iterable<string>, now: Micros): void {
     this.#byKey.set(key, { creations, deletions: new Set(deletions), since: now });
   }
 
-  /** One creation was seen, or failed and will never be. */
+  /** Records that one creation was observed or failed. */
   creationObserved(key: string): void {
     const e = this.#byKey.get(key);
     if (e !== undefined && e.creations > 0) e.creations--;
   }
 
-  /** `count` creations will not be tried at all. */
+  /** Records that `count` creations will not be attempted. */
   lowerCreations(key: string, count: number): void {
     const e = this.#byKey.get(key);
     if (e !== undefined) e.creations = Math.max(0, e.creations - count);
   }
 
-  /** An object's deletion was seen (a deletionTimestamp is enough), or failed. */
+  /** Records that a deletion was observed (a deletionTimestamp is enough) or failed. */
   deletionObserved(key: string, object: string): void {
     this.#byKey.get(key)?.deletions.delete(object);
   }
 
-  /** The key itself is gone. */
   delete(key: string): void {
     this.#byKey.delete(key);
   }
 
-  /** What is still awaited for a key, for views. */
+  /** Returns a key's outstanding counts, for views. */
   pending(key: string): { readonly creations: number; readonly deletions: number } {
     const e = this.#byKey.get(key);
     return { creations: e?.creations ?? 0, deletions: e?.deletions.size ?? 0 };

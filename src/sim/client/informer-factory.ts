@@ -5,7 +5,7 @@ import type { Task } from "../kernel/task";
 import { Informer, type InformerOptions } from "./informer";
 import type { RestClient } from "./rest-client";
 
-/** Gives every user of a process the same informer of a collection, so that it is watched once. */
+/** Shares informers within a process, so that each collection is watched once. */
 export class InformerFactory {
   readonly #client: RestClient;
   readonly #informers = new Map<string, Informer<ApiObject>>();
@@ -14,7 +14,7 @@ export class InformerFactory {
     this.#client = client;
   }
 
-  /** The informer of a kind and selection; made at the first call. */
+  /** Returns the informer for a kind and selectors, creating it on first use. */
   informer<T extends ApiObject>(def: ResourceDefinition<T>, options: InformerOptions = {}): Informer<T> {
     const { namespace = "", fieldSelector = "", labelSelector = "" } = options;
     const key = `${def.apiVersion}/${def.resource}|${namespace}|${fieldSelector}|${labelSelector}`;
@@ -26,7 +26,7 @@ export class InformerFactory {
     return informer as unknown as Informer<T>;
   }
 
-  /** Ends the informer of a kind that is served no more; what it had is told to its handlers as gone. */
+  /** Stops the informers of a kind that is no longer served. Their handlers see every object as deleted. */
   drop(def: ResourceDefinition): void {
     for (const [key, informer] of this.#informers) {
       if (informer.def.apiVersion !== def.apiVersion || informer.def.resource !== def.resource) continue;
@@ -35,7 +35,7 @@ export class InformerFactory {
     }
   }
 
-  /** Starts the informers that do not run yet. */
+  /** Starts the informers that are not yet running. */
   start(process: Process): void {
     for (const informer of this.#informers.values()) informer.start(process);
   }

@@ -45,7 +45,7 @@ const relabel = (name: string, app: string) =>
     metadata: { ...o.metadata, labels: { app } },
   }));
 
-/** Watch and list requests that the server has had since the last call. */
+/** Returns the watch and list requests received since the last call. */
 function requests(): string[] {
   const seen = world.api.requests.map((r) =>
     r.query["watch"] ? "watch" : `list ${r.query["resourceVersion"]}`,
@@ -55,7 +55,7 @@ function requests(): string[] {
 }
 
 describe("Informer", () => {
-  it("lists what the server has at hand, then follows", () => {
+  it("lists with resourceVersion 0, then watches", () => {
     world.api.create(configMaps, map("b"));
     relabel("a", "y");
     world.api.remove("configmaps", "default", "b");
@@ -76,7 +76,7 @@ describe("Informer", () => {
     expect(informer.get("default/a")?.metadata.labels).toEqual({ app: "y" });
   });
 
-  it("watches on from where it stood when the server ends the watch", () => {
+  it("resumes from the last revision when the server ends the watch", () => {
     world.run(5);
     world.api.endWatches();
     world.api.create(configMaps, map("b"));
@@ -85,7 +85,7 @@ describe("Informer", () => {
     expect(requests()).toEqual(["list 0", "watch", "watch"]);
   });
 
-  it("waits for a dead server and misses nothing", () => {
+  it("misses no change across a server outage", () => {
     world.run(5);
     world.stopServer();
     world.run(10);
@@ -97,7 +97,7 @@ describe("Informer", () => {
     expect(informer.lists).toBe(1);
   });
 
-  it("lists afresh when history is lost, and tells only of differences", () => {
+  it("relists after compaction, and notifies only of differences", () => {
     world.run(5);
     world.stopServer();
     world.api.create(configMaps, map("b"));
@@ -112,7 +112,7 @@ describe("Informer", () => {
     expect(requests().filter((r) => r !== "watch")).toEqual(["list 0", "list undefined"]);
   });
 
-  it("tells an object that took the name of another from what has changed", () => {
+  it("reports a recreated object as a delete and an add", () => {
     world.stopServer();
     world.api.remove("configmaps", "default", "a");
     world.api.create(configMaps, map("a", { app: "y" }));
@@ -127,7 +127,7 @@ describe("Informer", () => {
     expect(informer.byIndex("app", "y")).toHaveLength(1);
   });
 
-  it("obeys a 410 in the middle of a watch", () => {
+  it("recovers from a 410 while watching", () => {
     world.run(5);
     world.api.refuse = (r) => (r.query["watch"] ? expired("too old resource version: 1 (2)") : undefined);
     world.api.endWatches();
@@ -151,7 +151,7 @@ describe("Informer", () => {
     expect(log).toEqual(["+a", "synced", "+b"]);
   });
 
-  it("tells late handlers of what is there", () => {
+  it("replays existing objects to a handler added later", () => {
     const late: string[] = [];
     informer.addHandler({ onAdd: (o) => late.push(o.metadata.name) });
     world.api.create(configMaps, map("b"));
@@ -160,7 +160,7 @@ describe("Informer", () => {
   });
 });
 
-it("limits itself to what it selects, also when objects begin or cease to match", () => {
+it("caches only selected objects, including those that start or stop matching", () => {
   const pod = { apiVersion: "v1", kind: "Pod", metadata: { name: "p", namespace: "default" }, spec: {} };
   world.api.create(pods, pod);
   world.api.create(pods, { ...pod, metadata: { name: "q", namespace: "default" }, spec: { nodeName: "n1" } });
@@ -175,7 +175,7 @@ it("limits itself to what it selects, also when objects begin or cease to match"
   expect(seen).toEqual(["q"]);
 });
 
-it("shares informers of the same selection", () => {
+it("shares informers with the same selectors", () => {
   world.start("other", function* (p, client) {
     const factory = new InformerFactory(client);
     const all = factory.informer(pods);

@@ -12,10 +12,10 @@ import { watchedIn, type Watched } from "./watched";
 export type InformerOptions = ReflectorOptions;
 
 /**
- * Told of every change, in order, within the event in which the watch delivered it. Must not wait.
+ * Called for every change, in order, within the kernel event that delivered it. Handlers must not block.
  *
- * `onUpdate` is always about one and the same object. If another one has taken its name unseen, the old one is told as
- * deleted and the new one as added.
+ * `onUpdate` always gets two versions of the same object. An object that was recreated unobserved is reported as a
+ * delete and an add.
  */
 export interface InformerHandler<T> {
   onAdd?(obj: T): void;
@@ -24,13 +24,13 @@ export interface InformerHandler<T> {
 }
 
 /**
- * A local copy of a collection that follows the API server, and handlers that hear of each change
- * (client-go `tools/cache/shared_informer.go`). Its objects are shared: never change them.
+ * A cache of a collection that follows the API server and notifies handlers of each change (client-go
+ * `tools/cache/shared_informer.go`). Cached objects are shared and must not be mutated.
  */
 export class Informer<T extends ApiObject> implements ReflectorSink<T> {
   readonly def: ResourceDefinition<T>;
   readonly options: InformerOptions;
-  /** Settles once the first list has been taken in. */
+  /** Resolves once the first list has been cached. */
   readonly synced: Future<void>;
   readonly #store = new ObjectStore<T>();
   readonly #handlers: InformerHandler<T>[] = [];
@@ -48,7 +48,7 @@ export class Informer<T extends ApiObject> implements ReflectorSink<T> {
     this.#reflector = new Reflector(client, def, options, this);
   }
 
-  /** Starts it as a thread of the process; again: nothing. */
+  /** Starts the informer as a thread of the process. Idempotent. */
   start(process: Process): void {
     if (this.#started) return;
     this.#started = true;
@@ -56,7 +56,7 @@ export class Informer<T extends ApiObject> implements ReflectorSink<T> {
     process.spawn(`informer ${this.def.resource}`, this.#reflector.run());
   }
 
-  /** Ends it for good: every object counts as deleted. */
+  /** Stops the informer permanently, and reports every object as deleted. */
   stop(): void {
     this.#reflector.stop();
     this.#watched?.informers.delete(this);
@@ -72,7 +72,7 @@ export class Informer<T extends ApiObject> implements ReflectorSink<T> {
     return this.#reflector.resourceVersion;
   }
 
-  /** How often the whole collection was listed: 1 plus the relists. */
+  /** The number of full lists, including the first. */
   get lists(): number {
     return this.#reflector.lists;
   }
@@ -93,33 +93,33 @@ export class Informer<T extends ApiObject> implements ReflectorSink<T> {
     return [...this.#store.values()];
   }
 
-  /** All objects without a new list; nothing may change meanwhile. */
+  /** Iterates without copying. The cache must not change during iteration. */
   values(): IterableIterator<T> {
     return this.#store.values();
   }
 
-  /** Adds an index; a name that exists is left as it is. */
+  /** Adds an index, unless one with this name exists. */
   index(name: string, fn: IndexFunction<T>): void {
     this.#store.addIndex(name, fn);
   }
 
-  /** The objects under a value of an index, in a new list. */
+  /** Returns the objects with an index value, in a new array. */
   byIndex(name: string, value: string): T[] {
     const bucket = this.#store.bucket(name, value);
     return bucket === undefined ? [] : [...bucket.values()];
   }
 
-  /** How many objects are under a value of an index. */
+  /** Counts the objects with an index value. */
   countIndex(name: string, value: string): number {
     return this.#store.bucket(name, value)?.size ?? 0;
   }
 
-  /** The objects under a value of an index as a live view by key; undefined when there are none. */
+  /** Returns a live map of the objects with an index value, or undefined if there are none. */
   bucket(name: string, value: string): ReadonlyMap<string, T> | undefined {
     return this.#store.bucket(name, value);
   }
 
-  /** Adds a handler; it is told at once of what is there already. */
+  /** Adds a handler, and calls its `onAdd` at once for each cached object. */
   addHandler(handler: InformerHandler<T>): void {
     this.#handlers.push(handler);
     if (handler.onAdd !== undefined) for (const obj of this.#store.values()) handler.onAdd(obj);

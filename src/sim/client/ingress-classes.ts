@@ -1,15 +1,15 @@
-/** Which Ingresses are this controller's. */
+/** Decides which Ingresses belong to an Ingress controller. */
 import { INGRESS_CLASS_ANNOTATION } from "../api/kinds/ingress";
 import type { Ingress, IngressClass } from "../api/types";
 import type { Kernel } from "../kernel/kernel";
 
-/** What a controller is told of itself. */
+/** An Ingress controller's class configuration. */
 export interface ClassOptions {
-  /** Its name in IngressClasses. */
+  /** The `spec.controller` of its IngressClasses. */
   readonly controller: string;
-  /** The name that annotations call it by. */
+  /** Its value of the ingress class annotation. */
   readonly annotation: string;
-  /** Does it take those that name no class? */
+  /** Whether it handles Ingresses without a class. */
   readonly takesOthers: boolean;
   /** Only Ingresses of this namespace; default: all. */
   readonly watchNamespace?: string | undefined;
@@ -24,7 +24,7 @@ export function startedControllers(kernel: Kernel): Map<string, ClassOptions> {
   return all;
 }
 
-/** undefined: it is; else why not, as the controller's log says. */
+/** Returns the controller's logged reason for ignoring an Ingress, or undefined if it handles it. */
 export function classProblem(
   { metadata, spec }: Ingress,
   classes: (name: string) => IngressClass | undefined,

@@ -5,10 +5,7 @@ interface Entry {
   lastUpdate: Micros;
 }
 
-/**
- * Delays that double with each use of a key and are forgotten after a good while
- * (client-go `util/flowcontrol/backoff.go`).
- */
+/** Per-key exponential backoff that resets after twice the maximum delay (client-go `util/flowcontrol/backoff.go`). */
 export class ItemBackoff {
   readonly #initial: Micros;
   readonly #max: Micros;
@@ -19,12 +16,12 @@ export class ItemBackoff {
     this.#max = max;
   }
 
-  /** The delay that goes with a key; 0 for none. */
+  /** Returns a key's current delay, or 0. */
   get(key: string): Micros {
     return this.#entries.get(key)?.backoff ?? 0;
   }
 
-  /** Lengthens a key's delay, `event` being when the thing happened that asks for it. */
+  /** Increases a key's delay. `event` is the time of the triggering event. */
   next(key: string, event: Micros, now: Micros): void {
     const entry = this.#entries.get(key);
     if (entry === undefined || this.#expired(entry, event)) {
@@ -35,7 +32,7 @@ export class ItemBackoff {
     entry.lastUpdate = now;
   }
 
-  /** Until when a key has to wait after something happened at `event`; undefined: it need not. */
+  /** Returns the end of a key's backoff counted from `event`, or undefined if it is not backing off. */
   waitsUntil(key: string, event: Micros, now: Micros): Micros | undefined {
     const entry = this.#entries.get(key);
     if (entry === undefined || this.#expired(entry, event)) return undefined;
@@ -43,13 +40,13 @@ export class ItemBackoff {
     return now < until ? until : undefined;
   }
 
-  /** As `waitsUntil`, counted from the key's last change. */
+  /** Like `waitsUntil`, counted from the key's last update. */
   waitsUntilUpdate(key: string, now: Micros): Micros | undefined {
     const entry = this.#entries.get(key);
     return entry === undefined ? undefined : this.waitsUntil(key, entry.lastUpdate, now);
   }
 
-  /** Drops all keys that begin with a prefix (those of an object that is gone). */
+  /** Drops all keys with a prefix, such as those of a deleted object. */
   forget(prefix: string): void {
     for (const key of this.#entries.keys()) if (key.startsWith(prefix)) this.#entries.delete(key);
   }

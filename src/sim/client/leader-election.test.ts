@@ -29,7 +29,7 @@ function setup() {
 }
 
 describe("LeaderElector", () => {
-  it("has exactly one leader, who keeps renewing", () => {
+  it("elects exactly one leader, which keeps renewing", () => {
     const { world, log, electors, candidate, lease } = setup();
     candidate("a");
     candidate("b");
@@ -46,7 +46,7 @@ describe("LeaderElector", () => {
     expect(renewals.length).toBeLessThan(62);
   });
 
-  it("is followed 15 s after the last renewal of a leader that died", () => {
+  it("fails over 15 s after a dead leader's last renewal", () => {
     const { world, log, candidate, lease } = setup();
     const a = candidate("a");
     candidate("b");
@@ -60,7 +60,7 @@ describe("LeaderElector", () => {
     expect(lease().spec).toMatchObject({ holderIdentity: "b", leaseTransitions: 1 });
   });
 
-  it("gives up when it cannot renew for ten seconds", () => {
+  it("stops leading when it cannot renew for 10 s", () => {
     const { world, log, candidate } = setup();
     candidate("a");
     world.run(60);
@@ -70,7 +70,7 @@ describe("LeaderElector", () => {
     expect(log[1]).toMatch(/^7[0-3] a lost$/);
   });
 
-  it("outlives a short interruption", () => {
+  it("keeps leading through a short outage", () => {
     const { world, log, candidate } = setup();
     candidate("a");
     world.run(60);
@@ -81,7 +81,7 @@ describe("LeaderElector", () => {
     expect(log).toEqual(["0 a leads"]);
   });
 
-  it("tells of changes in events and facts, of nothing else", () => {
+  it("emits Events and facts only when leadership changes", () => {
     const { world, candidate } = setup();
     candidate("a");
     world.run(60);
@@ -96,7 +96,7 @@ describe("LeaderElector", () => {
     ]);
   });
 
-  it("renews and polls quietly, takes over aloud", () => {
+  it("marks renewals and polls as quiet, but not a takeover", () => {
     const { world, candidate } = setup();
     const a = candidate("a");
     candidate("b");

@@ -1,7 +1,7 @@
 /**
- * Of several processes one leads: whoever holds a Lease and keeps renewing it (client-go
- * `tools/leaderelection/leaderelection.go`). Nobody's clock is trusted: a lease is valid for its duration
- * after this process saw it change.
+ * Leader election through a Lease that the leader keeps renewing (client-go
+ * `tools/leaderelection/leaderelection.go`). Remote clocks are not trusted: a lease is valid for its duration from
+ * when this process saw it change.
  */
 import { copyWith } from "../api/copy";
 import { leases } from "../api/kinds/lease";
@@ -22,11 +22,11 @@ export const DEFAULT_ELECTION = {
 };
 
 export interface ElectionConfig {
-  /** False: the process leads at once, without a Lease. */
+  /** If false, the process leads at once, without a Lease. */
   readonly enabled?: boolean | undefined;
-  /** A lease that nobody has renewed for this long may be taken; default 15 s. */
+  /** A lease not renewed for this long may be taken over; default 15 s. */
   readonly leaseDuration?: Micros;
-  /** The holder gives up when it could not renew for this long; default 10 s. */
+  /** The leader steps down if it cannot renew for this long; default 10 s. */
   readonly renewDeadline?: Micros;
   /** Time between tries; default 2 s. */
   readonly retryPeriod?: Micros;
@@ -45,7 +45,7 @@ export interface LeaderElectionOptions extends ElectionConfig {
 
 type LeaseSpec = Lease["spec"];
 
-/** How a process calls itself among those who would lead: its host, and what is like a random UUID. */
+/** Returns a candidate's identity: its host name and a pseudo-random UUID. */
 export function candidateName(process: Process): string {
   const rng = process.kernel.rng(`identity/${process.id}`);
   const hex = (n: number): string => n.toString(16).padStart(8, "0");
@@ -79,12 +79,12 @@ export class LeaderElector {
     return this.#leading;
   }
 
-  /** Who leads as far as this process knows; `""` before it has seen a lease. */
+  /** The last observed holder; `""` until a lease has been seen. */
   get leader(): string {
     return this.#observed?.spec.holderIdentity ?? "";
   }
 
-  /** Waits to lead, leads, and returns when the lease is lost. The caller then ends its process. */
+  /** Acquires and renews the lease, and returns when it is lost. The caller should then exit. */
   *run(): Task {
     if (this.#options.enabled === false) {
       this.#leading = true;
@@ -107,7 +107,7 @@ export class LeaderElector {
     this.#tell("stopped leading");
   }
 
-  /** Renews every retry period; returns when one round of tries has passed the deadline. */
+  /** Renews every retry period, and returns when a renewal misses its deadline. */
   *#renew(): Task {
     for (;;) {
       yield this.#retryPeriod;
@@ -123,7 +123,7 @@ export class LeaderElector {
 
   *#tryAcquireOrRenew(timeout: Micros): Task<boolean> {
     const { namespace, name, identity } = this.#options;
-    // The holder's own copy is most likely the newest: one request instead of two.
+    // Fast path: the leader's cached Lease is probably current, which saves a GET.
     if (this.#leading && this.#observed !== undefined && this.#valid()) {
       if (yield* this.#write(this.#observed, timeout)) return true;
     }
@@ -166,7 +166,7 @@ export class LeaderElector {
 
   *#write(lease: Lease, timeout: Micros): Task<boolean> {
     const next = copyWith(lease, { spec: copyWith(lease.spec, this.#spec(lease.spec)) });
-    // Taking over is news; renewing is not.
+    // A takeover is shown in the trace; a renewal is quiet.
     const quiet = lease.spec.holderIdentity === this.#options.identity;
     const written = yield* this.#client.update(leases, next, { quiet, timeout });
     if (written.ok) this.#observe(written.value);

@@ -7,20 +7,16 @@ export const BY_NAMESPACE = "namespace";
 /** Name of the index that `indexByController` makes. */
 export const BY_CONTROLLER = "controller";
 
-/** Has an informer find objects by namespace. */
 export function indexByNamespace<T extends ApiObject>(informer: Informer<T>): void {
   informer.index(BY_NAMESPACE, (obj) => obj.metadata.namespace);
 }
 
-/**
- * Has an informer find objects by the uid of the owner that manages them; those without such an owner are
- * under `orphans/NAMESPACE`.
- */
+/** Indexes objects by the UID of their controller. Objects without one are under `orphans/NAMESPACE`. */
 export function indexByController<T extends ApiObject>(informer: Informer<T>): void {
   informer.index(BY_CONTROLLER, controllerIndexValue);
 }
 
-/** The value under which `indexByController` files what nobody manages. */
+/** The `indexByController` value for a namespace's objects without a controller. */
 export function orphansOf(namespace: string | undefined): string {
   return `orphans/${namespace ?? ""}`;
 }

@@ -3,8 +3,8 @@ import type { ApiObject } from "../api/types";
 import type { Informer } from "./informer";
 
 /**
- * Objects as a component knows them: as it was told of them, or as it wrote them itself, or means to, if it was not yet
- * told of anything newer. So it does not try again what it has just done.
+ * Overlays an informer's cache with a component's own completed or intended writes until the informer catches up, so
+ * that the component does not repeat them.
  */
 export class Newest<T extends ApiObject> {
   readonly #informer: Informer<T>;
@@ -31,31 +31,31 @@ export class Newest<T extends ApiObject> {
     for (const obj of this.#informer.values()) yield this.#own.get(objectKey(obj)) ?? obj;
   }
 
-  /** As it was told of it, whatever it wrote or means to. */
+  /** Returns the informer's version, ignoring the overlay. */
   told(key: string): T | undefined {
     return this.#informer.get(key);
   }
 
-  /** Remembers what the server answered to a write. */
+  /** Records the server's response to a write. */
   wrote(obj: T): T {
     const known = this.#informer.get(objectKey(obj));
-    // One that is gone already must not come back.
+    // Do not resurrect an object that is already deleted.
     if (known !== undefined && versionOf(obj) > versionOf(known)) this.#own.set(objectKey(obj), obj);
     return obj;
   }
 
-  /** Counts an object as changed that is about to be. */
+  /** Records an intended write. */
   assume(obj: T): void {
     this.#own.set(objectKey(obj), obj);
   }
 
-  /** It is not going to be changed after all. */
+  /** Discards an assumed write. */
   forget(key: string): void {
     this.#own.delete(key);
   }
 }
 
-/** Revisions are numbers, and grow. */
+/** Returns the resourceVersion as a number. Revisions increase monotonically. */
 export function versionOf(obj: ApiObject): number {
   return Number(obj.metadata.resourceVersion ?? 0);
 }

@@ -2,7 +2,7 @@ import { objectKey } from "../api/objects/meta";
 import type { ApiObject } from "../api/types";
 import { assert } from "../../shared/assert";
 
-/** What an object is found under in an index: one value, several, or none. */
+/** Returns an object's index values: one, several or none. */
 export type IndexFunction<T> = (obj: T) => string | readonly string[] | undefined;
 
 interface Index<T> {
@@ -10,7 +10,7 @@ interface Index<T> {
   readonly buckets: Map<string, Map<string, T>>;
 }
 
-/** Objects by key (`namespace/name`), with any number of indexes that follow every change. */
+/** Stores objects by key (`namespace/name`), and maintains indexes over them. */
 export class ObjectStore<T extends ApiObject> {
   readonly #items = new Map<string, T>();
   readonly #indexes: Index<T>[] = [];
@@ -24,7 +24,7 @@ export class ObjectStore<T extends ApiObject> {
     return this.#items.get(key);
   }
 
-  /** All objects, in the order in which they came. */
+  /** All objects, in insertion order. */
   values(): IterableIterator<T> {
     return this.#items.values();
   }
@@ -33,7 +33,7 @@ export class ObjectStore<T extends ApiObject> {
     return this.#items.keys();
   }
 
-  /** Adds an index; the same name twice is the same index. */
+  /** Adds an index, unless one with this name exists. */
   addIndex(name: string, fn: IndexFunction<T>): void {
     if (this.#byName.has(name)) return;
     const index: Index<T> = { fn, buckets: new Map() };
@@ -42,14 +42,14 @@ export class ObjectStore<T extends ApiObject> {
     for (const [key, obj] of this.#items) insert(index, key, obj);
   }
 
-  /** The objects under a value of an index, as a view by key; undefined for none. */
+  /** Returns a live map of the objects with an index value, or undefined if there are none. */
   bucket(name: string, value: string): ReadonlyMap<string, T> | undefined {
     const index = this.#byName.get(name);
     assert(index !== undefined, () => `there is no index ${name}`);
     return index.buckets.get(value);
   }
 
-  /** Puts an object in; gives the one that it replaces. */
+  /** Stores an object, and returns the one it replaces. */
   set(obj: T): T | undefined {
     const key = objectKey(obj);
     const old = this.#items.get(key);
@@ -61,7 +61,7 @@ export class ObjectStore<T extends ApiObject> {
     return old;
   }
 
-  /** Takes an object out; gives it. */
+  /** Removes and returns an object. */
   delete(key: string): T | undefined {
     const old = this.#items.get(key);
     if (old === undefined) return undefined;
@@ -101,7 +101,7 @@ function remove<T>(index: Index<T>, key: string, obj: T): void {
 function reindex<T>(index: Index<T>, key: string, old: T, obj: T): void {
   const before = index.fn(old);
   const after = index.fn(obj);
-  // Nearly every update leaves the value as it was; then the object keeps its place.
+  // Most updates leave the index value unchanged. The object then keeps its position.
   if (typeof before === "string" && before === after) {
     put(index, before, key, obj);
     return;

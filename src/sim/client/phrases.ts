@@ -1,4 +1,4 @@
-/** What controllers count. */
+/** The things that controllers count. */
 export type Noun =
   | "pod"
   | "healthy pod"
@@ -12,7 +12,7 @@ export type Noun =
   | "dependent"
   | "disruption";
 
-/** What needs nothing more to be said. */
+/** Phrases without parameters. */
 export type Saying =
   | "nothing"
   | "nothing: suspended"
@@ -60,7 +60,7 @@ export type Saying =
 
 type Counted = [count: number, of: Noun];
 
-/** What is said of something, by key, with what the sentence needs. */
+/** The parameters of each parameterized phrase, by key. */
 export interface Phrases {
   /** Names and figures that are the same in every language. */
   data: [text: string];
@@ -74,7 +74,7 @@ export interface Phrases {
   stop: Counted;
   suspend: Counted;
   remove: Counted;
-  /** One thing by its name. */
+  /** These take the name of one object. */
   make: [name: string];
   drop: [name: string];
   await: [name: string];
@@ -98,7 +98,7 @@ export interface Phrases {
   autoscale: [reason: string];
 }
 
-/** What a controller compared or did, for people: the page has the words. */
+/** A user-facing description of a controller's comparison or action. The page translates it. */
 export type Phrase =
   | Saying
   | { readonly [K in keyof Phrases]: readonly [key: K, ...values: Readonly<Phrases[K]>] }[keyof Phrases];

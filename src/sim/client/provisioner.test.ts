@@ -18,7 +18,10 @@ const CLAIM = {
   spec: { storageClassName: "standard", resources: { requests: { storage: "1Gi" } } },
 };
 
-/** The first order fails and its claim is deleted meanwhile. @returns the volumes, and how many were ordered */
+/**
+ * Fails the first provisioning attempt, and deletes its claim meanwhile.
+ * @returns the volumes and the number of attempts
+ */
 function deletedAfter(failure: NotMade) {
   const world = fakeWorld();
   let orders = 0;
@@ -53,12 +56,12 @@ function deletedAfter(failure: NotMade) {
   return { volumes, wanted: `pvc-${uid}`, orders };
 }
 
-it("sees a volume through that may have been made, though its claim is gone: else nobody would remove it", () => {
+it("finishes a possibly created volume after its claim is deleted, so it does not leak", () => {
   const { volumes, wanted, orders } = deletedAfter({ message: "no answer", isOpen: true });
   expect(volumes).toEqual([wanted]);
   expect(orders).toBe(2);
 });
 
-it("forgets a deleted claim whose volume was refused", () => {
+it("forgets a deleted claim whose provisioning failed definitively", () => {
   expect(deletedAfter({ message: "no such size" })).toMatchObject({ volumes: [], orders: 1 });
 });

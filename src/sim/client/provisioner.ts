@@ -1,6 +1,6 @@
 /**
- * Makes volumes for claims of its classes, and takes them away once they are released
- * (`sig-storage-lib-external-provisioner`, on which every provisioner outside Kubernetes is built).
+ * Provisions volumes for claims of its StorageClasses, and deletes them once released. Models
+ * `sig-storage-lib-external-provisioner`, the base of external provisioners.
  */
 import { nodes } from "../api/kinds/node";
 import { persistentVolumeClaims } from "../api/kinds/persistent-volume-claim";
@@ -22,32 +22,30 @@ import type { RestClient } from "./rest-client";
 import { isAlreadyExists, isNotFound } from "./transport-error";
 import { WorkQueue } from "./work-queue";
 
-/** What is to be made. */
 export interface Order {
-  /** The name of the volume that it becomes. */
+  /** The name of the new PersistentVolume. */
   readonly name: string;
   readonly claim: PersistentVolumeClaim;
   readonly storageClass: StorageClass;
-  /** Where the first pod is to run that uses it; undefined if nobody has decided that. */
+  /** The node selected for the first consuming pod, if any. */
   readonly node: Node | undefined;
-  /** The size asked for, e.g. `5Gi`. */
+  /** The requested size, e.g. `5Gi`. */
   readonly storage: string;
 }
 
-/** Why there is no volume. */
 export interface NotMade {
   readonly message: string;
-  /** Nobody has said that it failed: it may be there yet. */
+  /** The result is unknown, so the volume may have been created. */
   readonly isOpen?: boolean;
 }
 
-/** Whoever makes volumes: a driver, or a script that makes folders. */
+/** Creates and deletes the backing storage: a driver, or a script that creates folders. */
 export interface VolumeMaker {
-  /** As classes name it. */
+  /** The provisioner name in StorageClasses. */
   readonly name: string;
-  /** Other names in classes that it answers to. */
+  /** Additional provisioner names that it handles. */
   readonly aliases?: ReadonlySet<string>;
-  /** What makes the volume's object special: its source, its size, from where it can be reached. */
+  /** Creates the storage, and returns its specific spec fields: source, size and node affinity. */
   make(order: Order): Task<Result<Partial<PersistentVolume["spec"]>, NotMade>>;
   remove(volume: PersistentVolume): Task<Result<unknown, string>>;
 }
@@ -59,11 +57,11 @@ export interface ProvisionerTools {
   readonly informers: InformerFactory;
 }
 
-/** Volumes keep it until what is behind them is gone. */
+/** Stays on a volume until its backing storage is deleted. */
 const FINALIZER = "external-provisioner.volume.kubernetes.io/finalizer";
 const FIRST_RETRY = SECOND;
 const LAST_RETRY = 5 * MINUTE;
-/** This tells keys of volumes, their names, from those of claims, their uids. */
+/** Distinguishes queue keys of volumes (names) from those of claims (UIDs). */
 const VOLUME = "/";
 const BY_UID = "uid";
 
@@ -75,7 +73,7 @@ export class Provisioner {
   readonly #volumes: Informer<PersistentVolume>;
   readonly #classes: Informer<StorageClass>;
   readonly #nodes: Informer<Node>;
-  /** Claims by uid whose volumes may be there already: they are seen through, also when nobody wants them now. */
+  /** Claims, by UID, whose storage may already exist. Provisioning finishes even if the claim is deleted. */
   readonly #open = new Map<string, PersistentVolumeClaim>();
 
   constructor(maker: VolumeMaker, tools: ProvisionerTools) {
@@ -104,7 +102,7 @@ export class Provisioner {
 
   *#begin(): Task {
     for (const { synced } of [this.#claims, this.#volumes, this.#classes, this.#nodes]) yield* synced;
-    // Making a volume takes its time: others need not wait for it.
+    // Provisioning is slow, so several workers run concurrently.
     for (let i = 0; i < 4; i++)
       this.#tools.process.spawn(
         this.#maker.name,
@@ -112,7 +110,7 @@ export class Provisioner {
       );
   }
 
-  /** False: to be tried again. */
+  /** Returns false to retry. */
   *#sync(key: string): Task<boolean> {
     if (key.startsWith(VOLUME)) {
       const volume = this.#volumes.get(key.slice(VOLUME.length));
@@ -130,7 +128,7 @@ export class Provisioner {
     if (isDeleting(claim) && !this.#open.has(claim.metadata.uid)) return false;
     if ((claim.spec.volumeName ?? "") !== "") return false;
     if (!this.#answersTo(annotationOf(claim, BINDING.provisioner))) return false;
-    // It may be there, and only not be bound yet.
+    // The volume may exist but not be bound yet.
     return this.#volumes.get(nameFor(claim)) === undefined;
   }
 
@@ -145,7 +143,7 @@ export class Provisioner {
     return isOurs && isFree && volume.spec.persistentVolumeReclaimPolicy === "Delete";
   }
 
-  /** Somebody wants its data to stay: it may be deleted without what is behind it. */
+  /** True if the volume has the finalizer but its data is to be kept, so it may be deleted without its storage. */
   #isKept(volume: PersistentVolume): boolean {
     const isMarked = volume.metadata.finalizers?.includes(FINALIZER) === true;
     const isOurs = this.#answersTo(annotationOf(volume, BINDING.provisionedBy));
@@ -204,11 +202,11 @@ export class Provisioner {
       },
       status: {},
     } as unknown as PersistentVolume;
-    // Nobody took it from the shelf: it is this claim's own from the beginning.
+    // The volume is pre-bound to the claim, not matched from a pool, so it keeps the draft's metadata.
     return { ...boundVolume(draft, claim), metadata: draft.metadata };
   }
 
-  /** The node is gone that was chosen for the pod: the scheduler is to choose again. */
+  /** Clears the selected node, which no longer exists, so that the scheduler chooses again. */
   *#reschedule(claim: PersistentVolumeClaim): Task<boolean> {
     const { namespace, name, resourceVersion } = claim.metadata;
     const annotations = { [BINDING.selectedNode]: null };
@@ -235,7 +233,6 @@ export class Provisioner {
     return yield* this.#free(name);
   }
 
-  /** Takes the finalizer off. */
   *#free(name: string): Task<boolean> {
     const { client } = this.#tools;
     const live = yield* client.get(persistentVolumes, undefined, name);

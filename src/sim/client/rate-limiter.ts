@@ -1,7 +1,7 @@
 import { MS, SECOND, type Micros } from "../kernel/time";
 import { TokenBucket } from "./token-bucket";
 
-/** Says how long an item that failed has to wait. */
+/** Decides how long a failed item waits before a retry. */
 export interface RateLimiter {
   when(item: string, now: Micros): Micros;
   /** Forgets an item's failures. */
@@ -38,7 +38,7 @@ export class ExponentialLimiter implements RateLimiter {
   }
 }
 
-/** The stricter of an exponential limit per item and a bucket for all of them: 10 a second, 100 at once. */
+/** The longer delay of a per-item exponential backoff and a shared token bucket (by default 10 QPS, burst 100). */
 export class DefaultLimiter implements RateLimiter {
   readonly #items: ExponentialLimiter;
   readonly #bucket: TokenBucket;

@@ -1,6 +1,6 @@
 /**
- * Keeps a copy of a collection: lists it, then follows a watch; lists again when history has been lost
- * (client-go `tools/cache/reflector.go`).
+ * Mirrors a collection: lists it, then watches, and relists when its revision has expired (client-go
+ * `tools/cache/reflector.go`).
  */
 import type { WatchEvent } from "../api/requests/http";
 import { klogS } from "../api/klog";
@@ -20,20 +20,21 @@ export interface ReflectorOptions {
   readonly namespace?: string | undefined;
   readonly fieldSelector?: string | undefined;
   readonly labelSelector?: string | undefined;
-  /** Writes to the process's log that the collection could not be read; default: as klog does. */
+  /** Logs a failed list to the process's log. Defaults to klog format. */
   readonly logFailure?: ((type: string, error: string) => void) | undefined;
 }
 
-/** Receives what a reflector learns. */
+/** Receives a reflector's lists and changes. */
 export interface ReflectorSink<T> {
-  /** The whole collection as it is now. */
+  /** Replaces the whole collection. */
   replace(items: readonly T[]): void;
   upsert(obj: T): void;
   remove(obj: T): void;
 }
 
 /**
- * What to do after a watch: `watch` again from where it stood, `relist`, or list afresh as history is lost.
+ * The step after a watch ends: resume the `watch`, `relist`, or list at the latest revision because the last one
+ * `expired`.
  */
 type Next = "watch" | "relist" | "expired";
 
@@ -48,7 +49,7 @@ export class Reflector<T extends ApiObject> {
   readonly #backoff: Backoff;
   #resourceVersion = "";
   #historyLost = false;
-  /** Only the very first attempt may be part of a story; what repeats by itself is not. */
+  /** Only the first attempt can be part of a story. Automatic repeats are quiet. */
   #quiet: boolean | undefined;
   #lists = 0;
   #stopped = false;
@@ -68,17 +69,17 @@ export class Reflector<T extends ApiObject> {
     this.#backoff = new Backoff(this.#rng);
   }
 
-  /** The newest revision that it has seen; `""` before the first list. */
+  /** The newest revision seen; `""` before the first list. */
   get resourceVersion(): string {
     return this.#resourceVersion;
   }
 
-  /** How often it has listed the whole collection. */
+  /** The number of full lists. */
   get lists(): number {
     return this.#lists;
   }
 
-  /** Ends it: nothing more reaches the sink. */
+  /** Stops the reflector. The sink receives no further calls. */
   stop(): void {
     this.#stopped = true;
     this.#stream?.close();
@@ -128,7 +129,7 @@ export class Reflector<T extends ApiObject> {
     }
   }
 
-  /** Watches from the listed revision on until only a new list can help. */
+  /** Watches from the listed revision until a relist is needed. */
   *#follow(): Task {
     while (!this.#stopped) {
       const started = this.#client.process.kernel.now;
@@ -152,7 +153,7 @@ export class Reflector<T extends ApiObject> {
     }
   }
 
-  /** A server that is down or busy will still know our revision when it is back. */
+  /** A server that is down or overloaded will still have the revision when it recovers. */
   #worthWaiting(status: Status): boolean {
     if (isExpired(status)) {
       this.#historyLost = true;

@@ -19,7 +19,7 @@ const map = (name: string, data = "x") => ({
   data: { data },
 });
 
-/** Runs a task in a client process until it gives a result. */
+/** Runs a task in a client process, and returns its result. */
 function run<T>(
   world: ReturnType<typeof fakeWorld>,
   task: (client: RestClient) => Task<T>,
@@ -45,7 +45,7 @@ it.each([
   [pods, undefined, undefined, undefined, "/api/v1/pods"],
   [nodes, undefined, "n1", "status", "/api/v1/nodes/n1/status"],
   [deployments, "x", "web", "scale", "/apis/apps/v1/namespaces/x/deployments/web/scale"],
-] as const)("makes paths %#", (def, namespace, name, subresource, path) => {
+] as const)("builds resource paths %#", (def, namespace, name, subresource, path) => {
   expect(resourcePath(def as any, namespace, name, subresource)).toBe(path);
 });
 
@@ -80,7 +80,7 @@ describe("RestClient", () => {
     expect((seen[4] as any).value.items.map((o: any) => o.data.data)).toEqual(["y"]);
   });
 
-  it("tells in Go's words that nobody listens", () => {
+  it("reports a refused connection with Go's message", () => {
     const world = fakeWorld();
     world.stopServer();
     const status = errorOf(run(world, (c) => c.get(configMaps, "default", "a")));
@@ -91,7 +91,7 @@ describe("RestClient", () => {
     );
   });
 
-  it("dials anew after the server was restarted", () => {
+  it("reconnects after a server restart", () => {
     const world = fakeWorld();
     world.api.create(configMaps, { ...map("a"), metadata: { name: "a", namespace: "default" } });
     const oks = run(world, function* (c): Task<boolean[]> {
@@ -106,7 +106,7 @@ describe("RestClient", () => {
     expect(oks).toEqual([true, true]);
   });
 
-  it("waits as long as a 429 says, then tries again", () => {
+  it("retries a 429 after its Retry-After delay", () => {
     const world = fakeWorld();
     let refusals = 2;
     world.api.refuse = () => (refusals-- > 0 ? tooManyRequests("busy", 3) : undefined);
@@ -118,7 +118,7 @@ describe("RestClient", () => {
     expect(world.api.all<ApiObject>("configmaps")).toHaveLength(1);
   });
 
-  it("keeps to its rate", () => {
+  it("respects its QPS and burst limits", () => {
     const world = fakeWorld();
     const at = run(world, function* (c): Task<number> {
       const slow = c.sibling({ qps: 2, burst: 4 });
@@ -129,7 +129,7 @@ describe("RestClient", () => {
     expect(at / SECOND).toBeLessThan(3.1);
   });
 
-  it("gives up after its timeout", () => {
+  it("fails after its timeout", () => {
     const world = fakeWorld();
     const status = errorOf(
       run(world, function* (c): Task<Result<unknown, Status>> {

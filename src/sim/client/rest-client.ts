@@ -1,7 +1,7 @@
 /**
- * Talks to the API server: paths from resource definitions, client-side rate limit, retries that the server
- * asks for (client-go `rest/request.go`, `rest/with_retry.go`). Failures are values: the server's Status,
- * or one with code 0 and reason `Transport`.
+ * The API client: builds paths from resource definitions, rate-limits requests and honours Retry-After (client-go
+ * `rest/request.go`, `rest/with_retry.go`). Failures are returned as values: the server's Status, or one with code 0
+ * and reason `Transport`.
  */
 import { copyWith } from "../api/copy";
 import { verifyDates } from "../api/pki/validity";
@@ -19,25 +19,24 @@ import { WatchStream } from "./watch-stream";
 
 export interface RestClientLimits {
   readonly userAgent: string;
-  /** Requests a second over a long time; default 5. */
+  /** Sustained requests per second; default 5. */
   readonly qps?: number | undefined;
-  /** Requests at once; default 10. */
+  /** The maximum burst of requests; default 10. */
   readonly burst?: number | undefined;
-  /** Limit of every request that sets none; default 60 s, as the server's own. */
+  /** The timeout of requests that set none; default 60 s, like the server's. */
   readonly timeout?: Micros | undefined;
 }
 
 export interface RestClientOptions extends RestClientLimits {
   readonly ip: string;
   readonly port: number;
-  /** The certificate that the client shows, if it has one. */
   readonly identity?: ClientCertificate;
-  /** The token that it shows, as it is now: a pod's is renewed while its programs run. */
+  /** Returns the current bearer token. A pod's token is rotated while its programs run. */
   readonly token?: () => string | undefined;
 }
 
 export interface RequestOptions {
-  /** Serves heartbeats and polls. Writes that do not say so are part of a story; reads follow their cause. */
+  /** Marks heartbeats and polls. By default writes are part of a story, and reads inherit from their cause. */
   readonly quiet?: boolean | undefined;
   readonly timeout?: Micros | undefined;
 }
@@ -45,7 +44,7 @@ export interface RequestOptions {
 export interface ListOptions extends RequestOptions {
   readonly labelSelector?: string | undefined;
   readonly fieldSelector?: string | undefined;
-  /** `"0"`: what the server has at hand; absent: the newest, by asking the store. */
+  /** `"0"` allows a cached response. If absent, the server reads the latest from storage. */
   readonly resourceVersion?: string | undefined;
   readonly limit?: number | undefined;
   readonly continue?: string | undefined;
@@ -64,7 +63,7 @@ export type PatchType = "merge" | "strategic" | "json" | "apply";
 
 export interface PatchOptions extends RequestOptions {
   readonly type: PatchType;
-  /** Who applies (`apply` only); what others own is taken from them. */
+  /** The field manager (`apply` only). Conflicts are forced. */
   readonly manager?: string;
   readonly body: unknown;
   readonly subresource?: string | undefined;
@@ -76,7 +75,7 @@ export interface DeleteRequestOptions extends RequestOptions {
   readonly preconditions?: { readonly uid?: string; readonly resourceVersion?: string } | undefined;
 }
 
-/** A list's content and the revision at which it was true. */
+/** A list's items and revision. */
 export interface Listed<T> {
   readonly items: readonly T[];
   readonly resourceVersion: string;
@@ -115,7 +114,7 @@ export function resourcePath(
   return path;
 }
 
-/** A client of one API address with a rate limit of its own. Clients of one process share the connection. */
+/** A client for one API address, with its own rate limit. Clients of one process share the connection. */
 export class RestClient {
   readonly process: Process;
   readonly userAgent: string;
@@ -137,17 +136,16 @@ export class RestClient {
     this.#json = headersOf(options.userAgent, "application/json");
   }
 
-  /** A client with limits of its own over the same connection. */
+  /** Returns a client with its own limits on the same connection. */
   sibling(options: Partial<RestClientLimits>): RestClient {
     return new RestClient(this.process, { ...this.#options, ...options }, this.#channel);
   }
 
-  /** It and its siblings use another certificate from now on. */
+  /** Switches this client and its siblings to another certificate. */
   reconnectAs(identity: ClientCertificate): void {
     this.#channel.reconnectAs(identity);
   }
 
-  /** Reads one object. */
   get<T extends ApiObject>(
     def: ResourceDefinition<T>,
     namespace: string | undefined,
@@ -160,7 +158,7 @@ export class RestClient {
     return this.#call<T>("GET", path, query, undefined, options.quiet, options.timeout);
   }
 
-  /** Reads a collection; namespace undefined or `""`: of all namespaces. */
+  /** Lists a collection, across all namespaces if `namespace` is undefined or `""`. */
   *list<T extends ApiObject>(
     def: ResourceDefinition<T>,
     namespace: string | undefined,
@@ -181,7 +179,7 @@ export class RestClient {
     return ok({ items, resourceVersion: metadata.resourceVersion ?? "", continue: metadata.continue ?? "" });
   }
 
-  /** Creates an object; gives it as the server stored it. */
+  /** Creates an object, and returns the stored version. */
   create<T extends ApiObject>(
     def: ResourceDefinition<T>,
     namespace: string | undefined,
@@ -192,7 +190,7 @@ export class RestClient {
     return this.#call<T>("POST", path, NO_QUERY, obj, options.quiet ?? false, options.timeout);
   }
 
-  /** Replaces an object (or its `status`); fails with Conflict when its resourceVersion is not the newest. */
+  /** Replaces an object or its subresource. Fails with Conflict if its resourceVersion is stale. */
   update<T extends ApiObject>(
     def: ResourceDefinition<T>,
     obj: NoInfer<T> | ApiObject,
@@ -203,7 +201,6 @@ export class RestClient {
     return this.#call<T>("PUT", path, NO_QUERY, obj, options.quiet ?? false, options.timeout);
   }
 
-  /** Changes parts of an object. */
   patch<T extends ApiObject>(
     def: ResourceDefinition<T>,
     namespace: string | undefined,
@@ -217,7 +214,7 @@ export class RestClient {
     return this.#call<T>("PATCH", path, query, patch.body, patch.quiet ?? false, patch.timeout, headers);
   }
 
-  /** Deletes an object: gives it as it was left (being deleted), or a Status of success. */
+  /** Deletes an object. Returns the terminating object, or a success Status. */
   delete<T extends ApiObject>(
     def: ResourceDefinition<T>,
     namespace: string | undefined,
@@ -229,7 +226,6 @@ export class RestClient {
     return this.#call<T | Status>("DELETE", path, NO_QUERY, body, options.quiet ?? false, options.timeout);
   }
 
-  /** Deletes all objects of a collection. */
   deleteCollection(
     def: ResourceDefinition,
     namespace: string | undefined,
@@ -253,7 +249,7 @@ export class RestClient {
     return this.#call<R>("POST", path, NO_QUERY, body, options.quiet ?? false, options.timeout);
   }
 
-  /** Opens a watch; gives a stream of events, or why there is none. */
+  /** Opens a watch, and returns its event stream. */
   *watch<T extends ApiObject>(
     def: ResourceDefinition<T>,
     namespace: string | undefined,
@@ -283,7 +279,7 @@ export class RestClient {
     }
   }
 
-  /** Sends any request: for paths that are no resources, and for those who speak HTTP themselves. */
+  /** Sends an arbitrary request, for non-resource paths and callers that handle HTTP themselves. */
   *raw(request: ApiRequest, options: RequestOptions = {}): Task<Result<ApiResponse, Status>> {
     yield* this.#throttle();
     const known = { ...request, headers: this.#headers(request.headers) };
@@ -327,7 +323,7 @@ export class RestClient {
         wait = retryAfter(result.value);
         if (wait === undefined || attempt >= MAX_RETRIES) return err(body as Status);
       } else {
-        // A connection that died under an idempotent request is worth another try, and only that.
+        // Of transport errors, retry only a connection reset during an idempotent request.
         if (method !== "GET" || attempt >= MAX_RETRIES) return result;
         if (result.error.details?.causes?.[0]?.reason !== "reset") return result;
         wait = 1;
@@ -354,7 +350,7 @@ export class RestClient {
   }
 }
 
-/** Seconds after which the server wants the request again: only 429 and 5xx that say so. */
+/** Returns the Retry-After seconds of a 429 or 5xx response, if any. */
 function retryAfter(response: ApiResponse): number | undefined {
   if (response.status !== 429 && response.status < 500) return undefined;
   const text = response.headers["retry-after"];

@@ -1,4 +1,4 @@
-/** One sync of one key by a controller, as those see it who look inside. */
+/** Records a controller's sync of one key, for the inside view. */
 import type { AddressDiff } from "../../shared/address-diff";
 import type { ResourceDefinition } from "../api/resource";
 import type { ApiObject } from "../api/types";
@@ -8,42 +8,42 @@ import type { Task } from "../kernel/task";
 import type { Micros } from "../kernel/time";
 import type { Phrase } from "./phrases";
 
-/** What a watch has brought: without `old` it is new, without `next` it is gone. */
+/** A change delivered by a watch. `old` is undefined for an add, and `next` for a delete. */
 export interface WatchChange {
   readonly def: ResourceDefinition;
   readonly old: ApiObject | undefined;
   readonly next: ApiObject | undefined;
 }
 
-/** What was sought in an informer. */
+/** A lookup in an informer's cache. */
 export interface CacheRead {
   readonly def: ResourceDefinition;
   readonly key: string;
   readonly object: ApiObject | undefined;
-  /** How far that informer had come. */
+  /** The informer's revision at the time. */
   readonly revision: string;
 }
 
 const MOST = { reads: 3, members: 24 };
 
 export class SyncRound extends Round {
-  /** Why it began; undefined: its time had come. */
+  /** The change that triggered the round; undefined for a timer. */
   change: WatchChange | undefined;
-  /** Keys that waited behind it, and its failures in a row; undefined for a loop without a queue. */
+  /** The queue length and the key's consecutive failures; undefined for a loop without a queue. */
   queue: { readonly waiting: number; readonly retries: number } | undefined;
   readonly reads: CacheRead[] = [];
-  /** The first of what belongs to its object, such as pods. */
+  /** The first few objects that belong to the synced object, such as its pods. */
   readonly members: ApiObject[] = [];
   memberCount: number | undefined;
   compared: { readonly want: Phrase; readonly have: Phrase; readonly action: Phrase } | undefined;
-  /** Of a Service: its ready addresses. */
+  /** For a Service: its ready addresses. */
   addresses: AddressDiff | undefined;
-  /** Of a node: how long it has been silent, and how long it may be. */
+  /** For a node: the time since its last heartbeat, and the allowed time. */
   silence: { readonly age: Micros; readonly limit: Micros } | undefined;
-  /** It failed, and comes back after so long. */
+  /** The requeue delay, if the sync failed. */
   retryAfter: Micros | undefined;
 
-  /** Only what it reads before it asks anybody: that is the copy with which it began. */
+  /** Records only reads before the first API call, which show the cache that the sync started from. */
   read(read: CacheRead): void {
     const isNew = this.reads.every(({ def }) => def !== read.def);
     if (isNew && this.callCount === 0 && this.reads.length < MOST.reads) this.reads.push(read);
@@ -55,19 +55,19 @@ export class SyncRound extends Round {
     for (const member of members) if (this.members.push(member) === MOST.members) break;
   }
 
-  /** Of several decisions the first one stays that does something. */
+  /** Records a decision. The first one with an action is kept. */
   compare(want: Phrase, have: Phrase, action: Phrase): void {
     if ((this.compared?.action ?? "nothing") === "nothing") this.compared = { want, have, action };
   }
 }
 
-/** The round that the running thread works on; undefined where none are noted. */
+/** Returns the current thread's round, or undefined if rounds are not recorded. */
 export function syncRound({ kernel }: Process): SyncRound | undefined {
   const round = kernel.rounds?.current;
   return round instanceof SyncRound ? round : undefined;
 }
 
-/** For work that no queue hands out. Its round is kept only if it writes something. */
+/** Runs work that has no queue in a round. The round is kept only if the work writes something. */
 export function* inRound<T>(process: Process, loop: string, key: string, work: Task<T>): Task<T> {
   const { rounds } = process.kernel;
   const round = rounds?.begin(new SyncRound(process, loop, key), true);

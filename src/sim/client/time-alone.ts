@@ -4,8 +4,8 @@ import type { Kernel } from "../kernel/kernel";
 const NOBODY = new KernelEvent(0, 0, 0, 0, true);
 
 /**
- * From here on the current task acts in nobody's name: for loops that look at the clock. Else all that they find
- * would seem to follow from what once started the loop.
+ * Detaches the current task from its causing event. Timer-driven loops call this, so that their effects are not
+ * attributed to the event that started the loop.
  */
 export function actByTimeAlone(kernel: Kernel): void {
   kernel.adopt(NOBODY);

@@ -2,8 +2,8 @@ import { assert } from "../../shared/assert";
 import { SECOND, type Micros } from "../kernel/time";
 
 /**
- * A token bucket: `qps` tokens a second, at most `burst` saved up. Kept as the one instant at which the
- * bucket would be full of debt, so that it costs nothing while nobody asks (golang.org/x/time/rate).
+ * A token bucket that refills at `qps` and holds at most `burst` tokens (golang.org/x/time/rate). Its state is a
+ * single timestamp, so it costs nothing while idle.
  */
 export class TokenBucket {
   readonly #interval: Micros;
@@ -16,7 +16,7 @@ export class TokenBucket {
     this.#tolerance = (burst - 1) * this.#interval;
   }
 
-  /** Takes a token, borrowed from the future if need be; gives how long to wait for it. */
+  /** Reserves a token, and returns the delay until it is available. */
   reserve(now: Micros): Micros {
     const at = Math.max(this.#next, now);
     this.#next = at + this.#interval;

@@ -2,12 +2,12 @@ import type { ApiRequest } from "../api/requests/http";
 import type { Status } from "../api/types";
 import type { TransportError } from "../kernel/connection";
 
-/** Reason of a Status that no server sent: the request or its answer never got through. */
+/** The reason of a client-generated Status: the request or its response was not delivered. */
 export const TRANSPORT = "Transport";
 
 const VERBS = { GET: "Get", POST: "Post", PUT: "Put", PATCH: "Patch", DELETE: "Delete" } as const;
 
-/** The failure of a call as a Status with code 0, worded as Go's HTTP client does. */
+/** Converts a transport error to a Status with code 0 and the message of Go's HTTP client. */
 export function transportStatus(
   request: ApiRequest,
   address: string,
@@ -48,7 +48,7 @@ function describe(address: string, error: TransportError, connected: boolean): s
   }
 }
 
-/** The transport's error behind a Status, or undefined if a server sent it. */
+/** Returns the transport error in a Status, or undefined if a server sent the Status. */
 export function transportErrorOf(status: Status): TransportError | undefined {
   if (status.reason !== TRANSPORT) return undefined;
   return status.details?.causes?.[0]?.reason as TransportError | undefined;
@@ -66,12 +66,12 @@ export function isAlreadyExists(status: Status): boolean {
   return status.reason === "AlreadyExists";
 }
 
-/** History no longer covers the revision that was asked for: list again. */
+/** True if the requested revision is too old, so the client must relist. */
 export function isExpired(status: Status): boolean {
   return status.code === 410;
 }
 
-/** Refused because the namespace is being deleted: what was to be created there is of no use any more. */
+/** True if a create was rejected because the namespace is being deleted. Retrying is pointless. */
 export function isNamespaceTerminating(status: Status): boolean {
   const causes = status.details?.causes;
   return (

@@ -5,7 +5,7 @@ import type { Mailbox, Task } from "../kernel/task";
 /** The events of a watch, in order. */
 export class WatchStream<T> {
   readonly exchange: Exchange;
-  /** What has arrived and was not taken yet: events, at last STREAM_END. */
+  /** Received events that are not yet consumed, ending with `STREAM_END`. */
   readonly inbox: Mailbox<unknown>;
 
   constructor(exchange: Exchange) {
@@ -13,7 +13,7 @@ export class WatchStream<T> {
     this.inbox = exchange.inbox;
   }
 
-  /** Why it broke, once `next` gave undefined; undefined when the server ended it. */
+  /** The error that ended the stream, valid once `next` returns undefined. Undefined if the server ended it. */
   get endError(): TransportError | undefined {
     return this.exchange.endError;
   }

@@ -1,4 +1,4 @@
-/** The informers and queues of a process, for those who look inside. No component reads them. */
+/** Exposes a process's informers and queues to the inside view. Components never read this. */
 import type { ResourceDefinition } from "../api/resource";
 import type { ApiObject } from "../api/types";
 import type { Process } from "../kernel/process";
@@ -23,13 +23,13 @@ interface WatchedQueue {
 export interface Watched {
   readonly informers: Set<WatchedInformer>;
   readonly queues: WatchedQueue[];
-  /** What an informer tells its handlers at this moment. */
+  /** The change that an informer is currently dispatching to its handlers. */
   change: WatchChange | undefined;
 }
 
 const all = new WeakMap<Process, Watched>();
 
-/** undefined where no rounds are noted. */
+/** Returns undefined if rounds are not recorded. */
 export function watchedIn(process: Process): Watched | undefined {
   if (process.kernel.rounds && !all.has(process))
     all.set(process, { informers: new Set(), queues: [], change: undefined });

@@ -34,7 +34,7 @@ function* worker(process: Process, queue: WorkQueue, log: string[], takes: numbe
 }
 
 describe("WorkQueue", () => {
-  it("holds a key once", () => {
+  it("deduplicates keys", () => {
     const { kernel, process, queue, log } = world();
     for (const key of ["a", "b", "a", "a"]) queue.add(key);
     expect(queue.length).toBe(2);
@@ -43,7 +43,7 @@ describe("WorkQueue", () => {
     expect(log).toEqual(["0 a", "1 b"]);
   });
 
-  it("never gives a key to two workers, and brings it back when it was added meanwhile", () => {
+  it("never gives a key to two workers, and requeues one added during processing", () => {
     const { kernel, process, queue, log } = world();
     process.spawn("w1", worker(process, queue, log, 10 * MS));
     process.spawn("w2", worker(process, queue, log, 10 * MS));
@@ -59,7 +59,7 @@ describe("WorkQueue", () => {
     expect(queue.processing()).toEqual([]);
   });
 
-  it("adds late keys at their time, the earliest of several", () => {
+  it("adds a delayed key at the earliest of its requested times", () => {
     const { kernel, process, queue, log } = world();
     process.spawn("w", worker(process, queue, log, MS));
     queue.addAfter("a", 50 * MS);
@@ -70,7 +70,7 @@ describe("WorkQueue", () => {
     expect(log).toEqual(["20 a"]);
   });
 
-  it("lets failures wait longer each time until they are forgotten", () => {
+  it("increases the retry delay until the key is forgotten", () => {
     const { kernel, process, queue, log } = world();
     process.spawn("w", worker(process, queue, log, 0));
     queue.addRateLimited("a");
@@ -84,7 +84,7 @@ describe("WorkQueue", () => {
     expect(log).toEqual(["5 a", "15 a", "20 a"]);
   });
 
-  it("has the worker go on in the name of whoever added the key, a story before what is quiet", () => {
+  it("passes the adder's causal context to the worker, preferring a story to a quiet event", () => {
     const { kernel, process, queue } = world();
     const seen: { story: number; quiet: boolean }[] = [];
     process.spawn("busy", worker(process, queue, [], 500 * MS));

@@ -1,6 +1,6 @@
 /**
- * The queue between informers and workers: each key is in it once, and never with two workers at a time
- * (client-go `util/workqueue`). It remembers in whose name a key was added, and has the worker go on in it.
+ * The queue between informers and workers (client-go `util/workqueue`). Keys are deduplicated, and never processed
+ * by two workers at once. A worker inherits the causal context in which its key was added.
  */
 import type { KernelEvent } from "../kernel/event-queue";
 import { Future } from "../kernel/future";
@@ -20,17 +20,17 @@ interface Waiting {
 
 export class WorkQueue {
   readonly name: string;
-  /** Its controller: some have a second queue, with a longer name. */
+  /** The controller's name. Differs from `name` for a controller's second queue. */
   readonly loop: string;
   readonly #watched: Watched | undefined;
-  /** What put each key in, for its round. */
+  /** The change that enqueued each key, for its round. */
   readonly #changes = new Map<string, WatchChange>();
   readonly #process: Process;
   readonly #kernel: Kernel;
   readonly #limiter: RateLimiter;
   #queue: string[] = [];
   #head = 0;
-  /** Keys that need work, with the context of the event that said so. */
+  /** Keys that need processing, each with the event that added it. */
   readonly #dirty = new Map<string, KernelEvent>();
   readonly #processing = new Set<string>();
   readonly #waiting = new Map<string, Waiting>();
@@ -46,28 +46,28 @@ export class WorkQueue {
     this.#limiter = limiter;
   }
 
-  /** Keys ready to be worked on. */
+  /** The number of keys ready for processing. */
   get length(): number {
     return this.#queue.length - this.#head;
   }
 
-  /** Keys that workers have right now. */
+  /** The keys currently being processed. */
   processing(): string[] {
     return [...this.#processing];
   }
 
-  /** Keys that wait for their time, with that time; in no particular order of time. */
+  /** The delayed keys with their due times, unsorted. */
   delayed(): { readonly key: string; readonly readyAt: Micros }[] {
     return [...this.#waiting.values()].map(({ key, readyAt }) => ({ key, readyAt }));
   }
 
-  /** Puts a key in unless it is there. With a worker: it comes back when the worker is done. */
+  /** Adds a key unless it is queued. A key being processed is requeued after `done`. */
   add(key: string): void {
     const context = this.#kernel.context;
     const known = this.#dirty.get(key);
     this.#noteChange(key);
     if (known !== undefined) {
-      // Of several reasons the one that is part of a story is worth telling.
+      // Prefer a cause that is part of a story to a quiet one.
       if (known.quiet && !context.quiet) this.#dirty.set(key, context);
       return;
     }
@@ -75,7 +75,7 @@ export class WorkQueue {
     if (!this.#processing.has(key)) this.#push(key);
   }
 
-  /** Adds a key after a time; of several times the earliest counts. */
+  /** Adds a key after a delay. The earliest of several due times wins. */
   addAfter(key: string, delay: Micros): void {
     if (delay <= 0) {
       this.add(key);
@@ -100,7 +100,7 @@ export class WorkQueue {
     this.addAfter(key, delay);
   }
 
-  /** The key went well: its next failure is its first. */
+  /** Resets a key's failure count. */
   forget(key: string): void {
     this.#limiter.forget(key);
   }
@@ -110,7 +110,7 @@ export class WorkQueue {
     return this.#limiter.failures(key);
   }
 
-  /** Waits for the next key and takes it, in the name of the event that added it. `done` must follow. */
+  /** Waits for the next key, and adopts the context of the event that added it. The caller must call `done`. */
   *get(): Task<string> {
     while (this.#head === this.#queue.length) {
       const wake = new Future<void>(this.#kernel);
@@ -134,7 +134,7 @@ export class WorkQueue {
     return key;
   }
 
-  /** Works on keys for ever. `sync` gives false for a key that is to be tried again. */
+  /** Processes keys forever. `sync` returns false to retry a key. */
   *work(sync: (key: string) => Task<boolean>): Task {
     for (;;) {
       const key = yield* this.get();
@@ -144,14 +144,14 @@ export class WorkQueue {
     }
   }
 
-  /** The worker has finished with a key; if it was added meanwhile it is up again. */
+  /** Marks a key as processed, and requeues it if it was added meanwhile. */
   done(key: string): void {
     this.#kernel.rounds?.end(syncRound(this.#process));
     this.#processing.delete(key);
     if (this.#dirty.has(key)) this.#push(key);
   }
 
-  /** The change that puts a key in counts more than one that only asked for a later look. */
+  /** The change that enqueues a key overrides one that only scheduled a delayed add. */
   #noteChange(key: string): void {
     const change = this.#watched?.change;
     if (change && !(this.#changes.has(key) && this.#dirty.has(key))) this.#changes.set(key, change);

@@ -40,8 +40,8 @@ export interface LoadBalancerSpec {
   readonly service: string;
   readonly ports: readonly BalancedPort[];
   /**
-   * Only machines that run pods of the Service take its connections (externalTrafficPolicy Local): their node ports
-   * are checked. Otherwise every machine takes them on, and it is asked whether it can.
+   * With externalTrafficPolicy Local, only machines that run the Service's pods get connections, and their node
+   * ports are checked. Otherwise every machine forwards them, and is health-checked for that.
    */
   readonly localOnly: boolean;
   /** Names of the machines behind it. */
@@ -80,7 +80,7 @@ export interface Attachment {
   readonly force?: boolean;
 }
 
-/** Why a request failed; code 0: no answer. */
+/** A failed request; code 0 means no response. */
 export interface CloudError {
   readonly code: number;
   readonly message: string;
@@ -123,7 +123,7 @@ export class CloudClient {
     return yield* this.#call("DELETE", `/v1/routes/${cidr.replace("/", "-")}`, undefined, POLL_LIMIT, false);
   }
 
-  /** Makes or changes a load balancer; answers when it is there. */
+  /** Creates or updates a load balancer, and returns once it exists. */
   *ensureLoadBalancer(name: string, spec: LoadBalancerSpec): Answer<LoadBalancerInfo> {
     return yield* this.#call("PUT", `/v1/load-balancers/${name}`, spec, ORDER_LIMIT, false);
   }
@@ -139,7 +139,7 @@ export class CloudClient {
     return found.ok || found.error.code !== 404 ? found : ok(undefined);
   }
 
-  /** Makes a disk if there is none of this name; answers when it is there. */
+  /** Creates the disk if needed, and returns once it exists. */
   *ensureDisk(name: string, spec: DiskSpec): Answer<CloudDisk> {
     return yield* this.#call("PUT", `/v1/disks/${name}`, spec, ORDER_LIMIT, false);
   }
@@ -154,7 +154,7 @@ export class CloudClient {
     return yield* this.#call("PATCH", `/v1/disks/${name}`, { gib }, ORDER_LIMIT, false);
   }
 
-  /** Answers when the machine has it; that it has it already is fine. Code 409: another one has it. */
+  /** Returns once the disk is attached. Idempotent; code 409 if another machine has it. */
   *attachDisk(disk: string, machine: string): Answer<CloudDisk> {
     return yield* this.#call("POST", "/v1/attachments", { disk, machine }, ORDER_LIMIT, false);
   }

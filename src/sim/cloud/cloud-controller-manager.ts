@@ -29,7 +29,7 @@ export interface CloudControllerManagerOptions {
   readonly identity?: ClientCertificate;
 }
 
-/** What it shows of itself. Live: read it, never keep it. */
+/** A view of the process's current state. Mutable: read it, but do not retain it. */
 export interface CloudControllerManagerView {
   readonly leading: boolean;
   readonly leader: string;

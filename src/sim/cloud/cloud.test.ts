@@ -180,7 +180,7 @@ describe("a node", () => {
 });
 
 describe("a Service of type LoadBalancer", () => {
-  /** What answers on the workers' node ports. */
+  /** Starts listeners on the workers' node ports. */
   function serveNodePorts(): void {
     for (const host of workers) {
       host.start("web", function* (process) {
@@ -207,7 +207,7 @@ describe("a Service of type LoadBalancer", () => {
     });
   }
 
-  /** Who answers a user. */
+  /** Sends a user's request and returns the name of the worker that responded. */
   function ask(ip: string, port = 80): unknown {
     let answer: unknown = "nothing";
     world.node.start(`user-${world.kernel.newPid()}`, function* (process) {

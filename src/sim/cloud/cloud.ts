@@ -52,7 +52,7 @@ export interface CloudApiView {
  * happens to the API.
  */
 export class Cloud {
-  /** The API stops answering while this is true. */
+  /** The API does not respond while this is true. */
   outage = false;
   readonly #host: Host;
   readonly #machines = new Map<string, RentedMachine>();
@@ -92,7 +92,7 @@ export class Cloud {
     this.#machines.set(host.name, { host, zone });
   }
 
-  /** A machine is given back: for customers it is gone. Call it before its host goes. */
+  /** Removes a machine from the cloud API. Call this before removing its host. */
   removeMachine(name: string): void {
     this.#disks.release(name);
     this.#machines.delete(name);
@@ -177,7 +177,7 @@ export class Cloud {
       this.#reserveAddress(name);
       const [drawn] = scatter(process.kernel.seed, name);
       yield CREATION_SHORTEST + (drawn % (CREATION_LONGEST - CREATION_SHORTEST));
-      // Ordered twice, as the first order was answered too late: there is one of a name.
+      // A retry after a slow response may have created it already; names are unique.
       balancer = this.#balancers.get(name);
     } else yield CHANGE_TIME;
     if (balancer === undefined) {

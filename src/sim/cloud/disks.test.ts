@@ -28,7 +28,7 @@ beforeEach(() => {
 
 type Order = (client: CloudClient) => Task<Result<unknown, CloudError>>;
 
-/** Gives several orders at once; their answers, or what is said against them. */
+/** Sends several requests concurrently, and returns their results or errors. */
 function order(...orders: Order[]): unknown[] {
   const answers: unknown[] = orders.map(() => "no answer");
   orders.forEach((make, i) =>

@@ -55,18 +55,18 @@ export class Disks {
     return [...this.#disks.values()].map(describe);
   }
 
-  /** A disk that was there before the cloud's API was first asked. */
+  /** Adds a disk directly, such as one that predates the first API request. */
   provide({ name, gib, zone, shared = false }: CloudDiskSpec): void {
     const medium = { bytes: gib * GIB, content: undefined };
     this.#disks.set(name, { name, zone, shared, medium, holders: new Map() });
   }
 
-  /** A machine is given back: its disks stay. */
+  /** Detaches the disks of a removed machine, without deleting them. */
   release(machine: string): void {
     for (const disk of this.#disks.values()) this.#unplug(disk, machine);
   }
 
-  /** Answers requests for `disks` and `attachments`. */
+  /** Serves requests for `disks` and `attachments`. */
   *handle(what: string, name: string, body: unknown): Task<ApiResponse> {
     switch (what) {
       case "GET disks":
@@ -99,7 +99,7 @@ export class Disks {
       return failed(400, `zone ${zone} does not exist`);
     }
     if (!this.#disks.has(name)) yield this.#time("create", name, CREATION_TIME);
-    // Ordered twice, as the first order was answered too late: there is one of a name.
+    // A retry after a slow response may have created it already; names are unique.
     const known = this.#disks.get(name);
     if (known === undefined) this.provide({ name, gib, zone, shared });
     else if (known.zone !== zone || known.medium.bytes < gib * GIB) {
@@ -145,7 +145,7 @@ export class Disks {
       return failed(409, `machine ${machine} has ${DISKS_PER_MACHINE} disks: no more can be attached`);
     }
     if (holders.get(machine) !== undefined) return this.#answer(name);
-    // Whoever asks first has it, however long it takes.
+    // The first request reserves the disk, however long attaching takes.
     holders.set(machine, undefined);
     yield this.#time(`attach ${machine}`, name, ATTACH_TIME);
     if (!holders.has(machine)) return failed(409, `disk ${name} was detached from machine ${machine}`);
@@ -160,7 +160,7 @@ export class Disks {
   *#detach({ disk: name, machine, force }: Attachment): Task<ApiResponse> {
     yield this.#time(`detach ${machine}`, name, DETACH_TIME);
     const disk = this.#disks.get(name);
-    // That it is not there any more is what was asked for.
+    // Already detached counts as success.
     if (disk?.holders.has(machine) !== true) return done(undefined);
     if (disk.holders.get(machine)?.open === true && force !== true) {
       return failed(409, `disk ${name} is still mounted on machine ${machine}`);

@@ -163,7 +163,7 @@ export class LoadBalancer {
   }
 }
 
-/** Asks a machine whether it can take connections on. */
+/** Probes whether a machine can forward connections. */
 function* ask(process: Process, target: TargetState): Task<boolean> {
   target.channel ??= new Channel(process, target.ip, PORTS.proxyHealth.port, { dialTimeout: CHECK_LIMIT });
   const answer = yield* target.channel.call(HEALTH_CHECK, { timeout: CHECK_LIMIT, quiet: true });

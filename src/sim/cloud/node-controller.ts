@@ -14,7 +14,10 @@ import type { CloudTools } from "./tools";
 /** How often addresses of all nodes are compared with the cloud's. */
 const REFRESH_PERIOD = 5 * MINUTE;
 
-/** What the node lifecycle controller makes of the condition; put on at once, so that no pod slips in before. */
+/**
+ * The taint that the node lifecycle controller derives from the condition. Added immediately, so that no pod is
+ * scheduled first.
+ */
 const NETWORK_UNAVAILABLE: Taint = { key: "node.kubernetes.io/network-unavailable", effect: "NoSchedule" };
 
 /**
@@ -50,7 +53,7 @@ export class NodeController {
     const found = yield* this.#tools.cloud.machine(name);
     if (!found.ok || found.value === undefined) return false;
     const machine = found.value;
-    // Until the route controller has made a route nobody reaches the node's pods; said before pods may come.
+    // The node's pods are unreachable until its route exists, so report that before pods can be scheduled.
     const status = node.status.conditions?.find((c) => c.type === "NetworkUnavailable")?.status;
     const said = yield* this.#writeStatus(node, machine, status === undefined ? [this.#noRoute()] : []);
     if (said === undefined) return false;

@@ -14,8 +14,8 @@ const NAME = "cloud-node-lifecycle-controller";
 const MONITOR_PERIOD = 5 * SECOND;
 
 /**
- * Asks the cloud about nodes that are not Ready: a machine that is gone takes its Node with it, one that is stopped
- * gets a taint (upstream `staging/src/k8s.io/cloud-provider/controllers/nodelifecycle`).
+ * Queries the cloud about nodes that are not Ready: deletes the Node of a missing machine, and taints that of a
+ * stopped one (upstream `staging/src/k8s.io/cloud-provider/controllers/nodelifecycle`).
  */
 export class NodeLifecycleController {
   readonly #tools: CloudTools;
@@ -75,7 +75,7 @@ export class NodeLifecycleController {
     }
     const { name } = node.metadata;
     const found = yield* this.#tools.cloud.machine(name);
-    // No answer says nothing about the machine.
+    // A failed request leaves the machine's state unknown.
     if (!found.ok) return;
     kernel.adopt(cause);
     if (found.value === undefined) {

@@ -1,4 +1,4 @@
-/** What orders have to say: whoever reaches the cloud's API can send it anything. */
+/** Validates request bodies: any client that reaches the cloud API can send arbitrary data. */
 type Check = (value: unknown) => boolean;
 
 const isText: Check = (value) => typeof value === "string";

@@ -1,6 +1,6 @@
 import type { ApiResponse } from "../api/requests/http";
 
-/** How the cloud's API answers. */
+/** Response builders for the cloud API. */
 export function done(body: unknown): ApiResponse {
   return { status: 200, headers: {}, body };
 }

@@ -29,7 +29,7 @@ export class ServiceController {
   readonly queue: WorkQueue;
   readonly #tools: CloudTools;
   readonly #services: Informer<Service>;
-  /** Machines that each load balancer was last told about. */
+  /** The machines last sent to each load balancer. */
   readonly #told = new Map<string, readonly string[]>();
 
   constructor(tools: CloudTools, services: Informer<Service>) {

@@ -14,7 +14,7 @@ export const startDiskDriver = new Late<(tools: CloudTools, informers: InformerF
 export function driveDisks(tools: CloudTools, informers: InformerFactory): void {
   let begun = false;
   const begin = function* (): Task {
-    // The informers are just telling their handlers of a change, and must not get new ones meanwhile.
+    // Yield first: handlers must not be added while the informers are dispatching an event.
     yield 0;
     startDiskDriver.get()(tools, informers);
     informers.start(tools.process);

@@ -1,3 +1,4 @@
+/** The API requests that install a new cluster's add-ons and initial workload. */
 import type { ClusterConfig, HttpRequestSpec } from "./commands";
 import { COREFILE } from "../node/dns/corefile";
 import { POLICY_AGENTS } from "../node/policy/policy-agent";
@@ -131,7 +132,7 @@ function dnsDeployment(): HttpRequestSpec {
   });
 }
 
-/** The workload that the stage opens with: three copies of a web server behind a Service. */
+/** The initial workload: three replicas of a web server behind a Service. */
 function web(): HttpRequestSpec[] {
   const labels = { app: "web" };
   return [
@@ -167,7 +168,7 @@ function web(): HttpRequestSpec[] {
   ];
 }
 
-/** What the agents of the network plugin may see. */
+/** RBAC for the network plugin's policy agents. */
 export function policyAgentAccess(): HttpRequestSpec[] {
   const group = "rbac.authorization.k8s.io";
   const metadata = { name: "policy-agent" };
@@ -192,7 +193,7 @@ export function policyAgentAccess(): HttpRequestSpec[] {
   ];
 }
 
-/** Marks a master as kubeadm does (cmd/kubeadm/app/phases/markcontrolplane): kubelets may not do so themselves. */
+/** Labels a master as kubeadm does (cmd/kubeadm/app/phases/markcontrolplane). Kubelets may not set these labels. */
 export function markControlPlane(name: string): HttpRequestSpec {
   const labels = {
     "node-role.kubernetes.io/control-plane": "",
@@ -206,7 +207,7 @@ export function markControlPlane(name: string): HttpRequestSpec {
   };
 }
 
-/** What the operator installs once all machines are there, in order. */
+/** The requests to send, in order, once all nodes are ready. */
 export function workloadRequests({ workload, cloud }: ClusterConfig): readonly HttpRequestSpec[] {
   return [...dns(), ...storage(cloud), ...(workload === "web" ? web() : []), ...metricsServer()];
 }

@@ -44,10 +44,10 @@ function replicas(world: World): number {
   return (scale.body as { spec: { replicas: number } }).spec.replicas;
 }
 
-describe("an autoscaler", () => {
+describe("HorizontalPodAutoscaler", () => {
   const world = new World({ masters: 1, workers: 3, traffic: 0 });
 
-  it("says what it waits for while there are no metrics", () => {
+  it("sets its conditions and keeps the replicas while there are no metrics", () => {
     expect(create(world, autoscaler("web", { minReplicas: 2 })).status).toBe(201);
     expect(get(world).spec).toMatchObject({ minReplicas: 2 });
     world.until("it has looked", () => condition(get(world), "ScalingActive") !== undefined, 120 * SECOND);
@@ -55,7 +55,7 @@ describe("an autoscaler", () => {
     expect(replicas(world)).toBe(3);
   });
 
-  it("adds replicas under load, and takes them away five minutes after it", () => {
+  it("scales up under load, and down five minutes after the load ends", () => {
     world.until("it knows", () => condition(get(world), "ScalingActive")?.status === "True", 420 * SECOND);
     world.do({ type: "set-traffic", requestsPerSecond: 150 });
     world.until("scaled up", () => replicas(world) === 6, 180 * SECOND);
@@ -81,7 +81,7 @@ describe("an autoscaler", () => {
     });
   });
 
-  it("is shown with its target, and by its older version too", () => {
+  it("shows its target in a table, and is served as autoscaling/v1", () => {
     const headers = { accept: "application/json;as=Table;v=v1;g=meta.k8s.io,application/json" };
     const table = world.request({ method: "GET", path: HPAS, headers }).body as {
       rows: { cells: unknown[] }[];
@@ -122,7 +122,7 @@ describe("an autoscaler", () => {
     ]);
   });
 
-  it("of nothing says so", () => {
+  it("reports FailedGetScale for a missing target", () => {
     world.run(20 * SECOND);
     expect(condition(get(world, "old"), "AbleToScale")).toMatchObject({
       status: "False",
@@ -132,7 +132,7 @@ describe("an autoscaler", () => {
     });
   });
 
-  it("forgets a value that it can read no more", () => {
+  it("clears the current metric when it becomes unavailable", () => {
     const path = "/apis/apps/v1/namespaces/kube-system/deployments/metrics-server";
     expect(world.request({ method: "DELETE", path }).status).toBe(200);
     world.until(
@@ -155,7 +155,7 @@ describe("an autoscaler", () => {
       "spec.metrics[0].resource.target.averageUtilization: Required value: must set either a target",
     ],
     [{ metrics: [{ type: "Magic" }] }, 'spec.metrics[0].type: Unsupported value: "Magic"'],
-  ])("%j is refused", (spec, message) => {
+  ])("rejects %j", (spec, message) => {
     const answer = create(world, autoscaler("bad", spec));
     expect(answer.status).toBe(422);
     expect((answer.body as { message: string }).message).toContain(message);

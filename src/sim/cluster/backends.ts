@@ -1,4 +1,4 @@
-/** How an API server reaches a backend that a kubeconfig names: as any program in its pod would. */
+/** Lets the API server POST to a backend from a kubeconfig, like any program in its pod. */
 import { readJson } from "../../shared/read-json";
 import { at, textIn } from "../../shared/record";
 import { err, ok } from "../../shared/result";
@@ -10,7 +10,7 @@ import { fetchUrl, parseUrl } from "../userland/http";
 import { goFailure } from "../userland/http-words";
 
 export function postFrom(files: OwnFiles): Post {
-  // The machine's names as they are when the container starts.
+  // Read once, when the container starts.
   const hosts = files.read("/etc/hosts");
   const names = { hosts: () => hosts, dns: files.dns };
   return function* post(process, cluster, body) {

@@ -1,4 +1,4 @@
-/** What objects, Events and watches show, as a real control plane does. */
+/** Checks details of objects, Events and watches against a real control plane's behaviour. */
 import { beforeAll, expect, it } from "vitest";
 import { at, recordsIn, textIn } from "../../shared/record";
 import { serialized } from "../api/requests/serialized";
@@ -40,7 +40,7 @@ it.each([
   ["system:kube-scheduler", "get", "configmaps", { allowed: false }],
   ["system:node:a", "list", "secrets", { reason: "No Object name found" }],
   ["system:node:a", "list", "nodes", { reason: "node 'a' cannot read all nodes, only its own Node object" }],
-])("%s wants to %s %s", (user, verb, resource, status) => {
+])("reviews access for %s to %s %s", (user, verb, resource, status) => {
   const spec = {
     user,
     groups: ["system:nodes"],
@@ -63,7 +63,7 @@ it("renews a Lease for the API server, annotates nodes, and names the manager in
   ]);
 });
 
-it("tries a pod without its claim once, and marks it before it goes", () => {
+it("tries once to schedule a pod with a missing claim, and marks it before deletion", () => {
   create(`${CORE}/pods`, "p", {
     containers,
     volumes: [{ name: "v", persistentVolumeClaim: { claimName: "none" } }],
@@ -81,12 +81,12 @@ it("tries a pod without its claim once, and marks it before it goes", () => {
   expect(world.get(`${CORE}/pods/p`).status).toBe(404);
 });
 
-it("keeps the type of items of custom kinds", () => {
+it("keeps apiVersion and kind on list items of custom kinds", () => {
   const list = { apiVersion: "a.b/v1", kind: "PodList", items: [{ apiVersion: "a.b/v1", kind: "Pod" }] };
   expect(serialized(list)).toEqual(list);
 });
 
-it("dates endpoints by what changed them, and answers a deletion with the Service", () => {
+it("sets last-change-trigger-time on endpoints, and returns the Service on delete", () => {
   const times = () =>
     [CORE + "/endpoints", "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices"].map((path) =>
       at(items(path).at(-1), "metadata.annotations"),
@@ -101,7 +101,7 @@ it("dates endpoints by what changed them, and answers a deletion with the Servic
   expect(remove(`${CORE}/services/web`)).toMatchObject({ kind: "Service" });
 });
 
-it("leaves a VolumeAttachment alone that was made by hand", () => {
+it("keeps a manually created VolumeAttachment", () => {
   const path = "/apis/storage.k8s.io/v1/volumeattachments";
   create("/api/v1/persistentvolumes", "any", volume("/any"));
   create(path, "own", { attacher: "a.b", nodeName: "worker-1", source: { persistentVolumeName: "none" } });
@@ -121,7 +121,7 @@ it.each([
   ["application/xml", 406],
   ["application/*", 406],
   ["text/html, */*;q=0.8", 200],
-])("answers Accept: %s with %i", (accept, status) => {
+])("responds to Accept: %s with %i", (accept, status) => {
   expect(world.request({ method: "GET", path: CORE, headers: { accept } }).status).toBe(status);
 });
 

@@ -4,7 +4,7 @@ import { PORTS } from "../api/ports";
 import { SECOND } from "../kernel/time";
 import { Cluster } from "./cluster";
 
-test("API servers that start together share the work of making what every cluster has", () => {
+test("API servers that start together share the creation of the default RBAC objects", () => {
   const config = { seed: 1, masters: 3, workers: 1, cloud: false, workload: "none", traffic: 0 } as const;
   const { kernel } = new Cluster(config, { traceMessages: 100_000 });
   kernel.runUntil(12 * SECOND);

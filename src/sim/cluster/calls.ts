@@ -3,21 +3,21 @@ import type { HttpRequestSpec } from "./commands";
 import type { Answer, StreamCall, StreamSink, Workstation } from "./workstation";
 
 export interface Outcome {
-  /** 0: no answer came. */
+  /** 0 if there was no response. */
   readonly status: number;
   readonly error: string;
   readonly message?: string;
 }
 
-/** How a request ended, in a few words: an error's message is its Status's. */
+/** Summarizes a response. An error's message comes from its Status. */
 export function outcomeOf({ status, error, body }: Answer): Outcome {
   const { message } = (typeof body === "object" && body !== null ? body : {}) as { message?: unknown };
   return status >= 400 && typeof message === "string" ? { status, error, message } : { status, error };
 }
 
 /**
- * The requests of clients outside, each by its name, from the command that begins them to their end. Whoever wants
- * to hear of one follows it; nothing in the cluster depends on whether anybody does.
+ * Tracks external clients' requests by id, from their command until they end. Subscribing to a request does not
+ * affect the cluster.
  */
 export class Calls {
   readonly #workstation: Workstation;
@@ -30,7 +30,7 @@ export class Calls {
     this.#kernel = kernel;
   }
 
-  /** Names of those that are under way. */
+  /** The ids of the requests in flight. */
   get open(): readonly string[] {
     return [...this.#open.keys()];
   }
@@ -39,13 +39,13 @@ export class Calls {
     return this.#open.get(id);
   }
 
-  /** Asks to be told what comes of a request that will begin; it is told until the end or until it hangs up. */
+  /** Subscribes to a request before it begins. `sink` is called until the request ends or is cancelled. */
   follow(id: string, sink: StreamSink): void {
     this.#followers.set(id, sink);
   }
 
   begin(id: string, request: HttpRequestSpec): void {
-    // A name that is given again means the newer one; the older has nobody who could end it.
+    // A reused id refers to the new request. Cancel the old one, which could no longer be addressed.
     this.#open.get(id)?.cancel();
     const follower = this.#followers.get(id);
     const call: StreamCall = this.#workstation.stream(request, {

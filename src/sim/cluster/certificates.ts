@@ -29,14 +29,14 @@ export function writePair(write: Write, name: string, pair: { certificate: strin
 export const writeAuthority = (write: Write, name: string, { certificate, key }: Authority): void =>
   writePair(write, name, { certificate, key: keyText(key) });
 
-/** What clients of etcd need, as kubeadm calls it. */
+/** Writes the etcd CA and client certificate, under kubeadm's file names. */
 export function writeEtcdClient(write: Write): void {
   write(`${ETCD_PKI}/ca.crt`, ETCD.certificate);
   const holder = "kube-etcd-healthcheck-client";
   writePair(write, `${ETCD_PKI}/healthcheck-client`, issue(ETCD, [["CN", holder]]));
 }
 
-/** What the components of a master are known by; `apiAddress`: of the Service `kubernetes`. */
+/** Writes a master's CAs and serving certificates. `apiAddress` is the IP of the `kubernetes` Service. */
 export function writeMaster(
   write: Write,
   { name, ip }: { readonly name: string; readonly ip: string },
@@ -60,7 +60,7 @@ export function writeMaster(
   writePair(write, `${ETCD_PKI}/server`, issue(ETCD, [["CN", name]], ["server auth", "client auth"], names));
 }
 
-/** What components are known by of which nothing here reads the files: each is made when somebody looks at it. */
+/** Writes the credentials that the simulation does not normally read. Each is generated when its file is read. */
 export function writeUnread(
   write: (path: string, content: { asText(): string }) => void,
   { name, ip }: { readonly name: string; readonly ip: string },
@@ -93,7 +93,7 @@ export function writeUnread(
 
 let ofFrontProxy: Authority | undefined;
 
-/** Names the API servers, and a user's certificate. */
+/** Returns a kubeconfig with the API address and a client certificate for `user`. */
 export function kubeconfig(user = "kubernetes-admin", api: string = API): string {
   const data = (text: string): string => encodeBase64(text);
   const groups = user.startsWith("system:") ? [] : ([["O", "system:masters"]] as const);

@@ -3,22 +3,21 @@ import { SECOND, type Micros } from "../kernel/time";
 import type { Checkpoint } from "./commands";
 import type { Recorded } from "./recorded";
 
-/** A run keeps at most so many: its history stays a short text. */
+/** Keeps a serialized history short. */
 export const MOST_CHECKPOINTS = 24;
-/** At first they are at least so far apart; twice as far whenever there are too many. */
+/** The minimum time between checkpoints. Doubles whenever there are too many. */
 const FIRST_GAP = 5 * SECOND;
 const DIGITS = 8;
 
-/** The hash of a run so far, short. Take it at whole instants only: all that is due has happened. */
+/** A short hash of the run so far. Call it only after all events due at this instant have run. */
 export function shortHash(kernel: Kernel): string {
   return kernel.hash.slice(-DIGITS);
 }
 
 /**
- * Hashes of a run on the way, few and spread over it.
+ * A bounded set of run hashes, spread over the run.
  *
- * Which are kept follows from the instants at which they were offered, and from nothing else: a run that is lived
- * again has the same.
+ * The selection depends only on the offered times, so a replay has the same checkpoints.
  */
 export class Checkpoints {
   #kept: Checkpoint[] = [];
@@ -28,7 +27,7 @@ export class Checkpoints {
     return this.#kept;
   }
 
-  /** Offers the present instant: the opening, or the one before something is done. */
+  /** Considers a checkpoint now. Called when the stage opens and before each command. */
   offer(kernel: Kernel, recorded: Recorded): void {
     const last = this.#kept.at(-1);
     if (last !== undefined && kernel.now - last.at < this.#gap) return;

@@ -19,42 +19,42 @@ import { Machines } from "./machines";
 import { Recorded } from "./recorded";
 import type { Answer, StreamCall, StreamSink } from "./workstation";
 
-/** A cluster that has not settled by then is shown as it is. */
+/** The stage opens after this time even if the cluster has not settled. */
 const BOOT_LIMIT = 240 * SECOND;
-/** Stage opens this long after all that was installed is ready. */
+/** The delay between all workloads being ready and the stage opening. */
 const SETTLE = 2 * SECOND;
 
 /** Ends the boot of a twin with its self-check. */
 export const twinSettling = new Late<(cluster: Cluster) => Iterable<void>>("the self-check of twins");
 
 export interface ClusterOptions {
-  /** Messages that the trace keeps. */
+  /** The number of messages that the trace keeps. */
   readonly traceMessages?: number;
   /** See `KernelOptions`. */
   readonly rounds?: boolean;
   /** See `KernelOptions`. */
   readonly pulse?: (now: Micros) => void;
-  /** See `KernelOptions`. The same for all who live through one history: without it a fault ends the run. */
+  /** See `KernelOptions`. Must be the same in all replays of a history, because without it a fault ends the run. */
   readonly onFault?: OnFault;
-  /** Called when the stage opens, before anything is done: for read models that must miss nothing. */
+  /** Called when the stage opens, before any command. For read models that must see everything. */
   readonly onOpen?: (cluster: Cluster) => void;
 }
 
 /**
- * A whole cluster: machines and what stands around them, put together as kubeadm would, with its history.
+ * A simulated cluster: machines and their infrastructure, set up as by kubeadm, and its history.
  *
- * It only composes: components find each other by address. What a user does goes through `apply`.
+ * This class only composes the parts; components find each other by address. All user actions go through `apply`.
  */
 export class Cluster {
   readonly kernel: Kernel;
   readonly config: ClusterConfig;
   readonly machines: Machines;
-  /** What etcd has recorded, for read models; components never see it. */
+  /** The state stored in etcd, for read models. Components never see it. */
   readonly recorded: Recorded;
   readonly #entries: HistoryEntry[] = [];
   readonly #checkpoints = new Checkpoints();
   readonly #waiting = new Map<string, (answer: Answer) => void>();
-  /** Requests of clients whose answers may go on. */
+  /** External clients' requests, whose responses may stream. */
   readonly calls: Calls;
   readonly #onOpen: ClusterOptions["onOpen"];
   #openedAt: Micros = 0;
@@ -74,7 +74,7 @@ export class Cluster {
     else muteEvents(this.kernel, true);
   }
 
-  /** Lives through a history again, up to its last command; `until` (µs) stops earlier or goes on longer. */
+  /** Replays a history up to its last command, or up to `until` (µs), which may be earlier or later. */
   static replay(history: History, until?: Micros, options?: ClusterOptions): Cluster {
     const life = Cluster.relive(history, until, options);
     for (;;) {
@@ -83,7 +83,7 @@ export class Cluster {
     }
   }
 
-  /** As `replay`, a short stretch at a time: whoever runs it can look at the cluster and at other things between. */
+  /** Like `replay`, but yields after each short step, so the caller can inspect the cluster or do other work. */
   static *relive(
     history: History,
     until?: Micros,
@@ -96,8 +96,8 @@ export class Cluster {
   }
 
   /**
-   * From when on (µs) it shows that the run is another than the history says that was lived through again, as far as
-   * its checkpoints and commands tell; undefined when nobody could tell them apart.
+   * The time (µs) at which a checkpoint or command first showed that this replay diverged from its history;
+   * undefined if none did.
    */
   get differsFrom(): Micros | undefined {
     return this.#differsFrom;
@@ -114,7 +114,7 @@ export class Cluster {
     };
   }
 
-  /** When the stage opened: everything installed was ready, or the limit had passed. */
+  /** The time at which the stage opened, after all workloads were ready or the boot timed out. */
   get openedAt(): Micros {
     return this.#openedAt;
   }
@@ -124,7 +124,7 @@ export class Cluster {
     for (const _ of this.booting());
   }
 
-  /** As `boot`, a short stretch at a time. */
+  /** Like `boot`, but yields after each short step. */
   *booting(): Generator<void, void, undefined> {
     const { kernel } = this;
     while (kernel.now < BOOT_LIMIT && !this.#settled()) {
@@ -139,16 +139,16 @@ export class Cluster {
     this.#checkpoints.offer(kernel, this.recorded);
   }
 
-  /** Goes on as others did before: carries out their entries, each at its time; `until` as for `replay`. */
+  /** Continues by applying recorded entries, each at its time. `until` is as for `replay`. */
   *live(course: Course, until?: Micros): Generator<Cluster, void, undefined> {
     const differs = (at: Micros): void => void (this.#differsFrom ??= at);
     for (const _ of liveAgain(this, course, until, differs)) yield this;
   }
 
-  /** Carries out a command at the current instant and remembers it. Refused commands change nothing. */
+  /** Executes a command now and adds it to the history. A rejected command changes nothing. */
   apply(command: Command): Result<void, string> {
     const { kernel } = this;
-    // A replay runs whole instants: so must we before a command is given in the middle of one.
+    // A replay runs all events of an instant before a command, so do the same here.
     kernel.runUntil(kernel.now);
     const definition = definitionOf(command.type);
     const planned = definition.plan(this, command);
@@ -166,39 +166,39 @@ export class Cluster {
     return ok(undefined);
   }
 
-  /** Asks to be told what enters the history, before it is carried out. */
+  /** Sets a listener for new history entries. It is called before the command executes. */
   onEntry(tell: (entry: HistoryEntry) => void): void {
     this.#tellEntry = tell;
   }
 
-  /** Sends a request from the operator's workstation; `done` gets the answer when it has arrived. */
+  /** Sends a request from the operator's workstation, and calls `done` with the response. */
   submit(request: HttpRequestSpec, done: (answer: Answer) => void): void {
     this.machines.workstation.submit(request, done);
   }
 
-  /** As `submit`, for an answer that may go on (a watch, a log). `cancel` hangs up. */
+  /** Like `submit`, for a streaming response such as a watch or log. `cancel` closes it. */
   stream(request: HttpRequestSpec, sink: StreamSink): StreamCall {
     return this.machines.workstation.stream(request, sink);
   }
 
-  /** Asks to be told the answer to the http command of this id. */
+  /** Sets a listener for the response to the `http` command with this id. */
   onAnswer(id: string, tell: (answer: Answer) => void): void {
     this.#waiting.set(id, tell);
   }
 
-  /** Called when the answer to an http command has arrived at the workstation. */
+  /** Called when the response to an `http` command reaches the workstation. */
   answered(id: string, answer: Answer): void {
     this.kernel.fact("answer", id, outcomeOf(answer));
     this.#waiting.get(id)?.(answer);
     this.#waiting.delete(id);
   }
 
-  /** The live processes of a pod's containers, wherever they run. */
+  /** The running processes of a pod's containers, on any host. */
   containerProcesses(namespace: string, pod: string, container?: string): Process[] {
     return this.machines.containerProcesses(namespace, pod, container);
   }
 
-  /** Hash over every event, and over what is recorded and what runs: equal runs have equal hashes. */
+  /** A hash of all events, the stored state and the running processes. Equal runs have equal hashes. */
   hash(): string {
     return `${this.kernel.hash}-${this.recorded.digest()}-${this.#actualDigest()}`;
   }
@@ -220,7 +220,7 @@ export class Cluster {
   }
 }
 
-/** Each action and each typed line; not what clients and the page ask on the side. */
+/** True for user actions and typed commands; false for reads, stream input and hidden commands. */
 function canBeFollowed(command: Command): boolean {
   if (command.type === "http") return command.request.method !== "GET";
   if (command.type === "shell") return command.hidden !== true;

@@ -1,8 +1,8 @@
 /**
- * Everything a user can do to a cluster, as data.
+ * Every user action on a cluster, as data.
  *
- * A history (seed, configuration and these commands with their virtual times) is all that is needed to
- * live through a session again, to the byte. Nothing else may influence a cluster from outside.
+ * A history (seed, configuration and these commands with their virtual times) is enough to replay a session exactly.
+ * No other external input may affect a cluster.
  */
 
 import { FAULT_TARGETS, type FaultCommand } from "../../shared/faults";
@@ -19,7 +19,7 @@ import { changeLinks, withCall, withHost, withMachine, type Plan } from "./plan"
 import { sendRequest } from "./send-request";
 import { planTerminal, terminalError } from "./terminal-commands";
 
-/** What a cluster is made of. Together with the commands it determines every byte of a run. */
+/** A cluster's initial setup. Together with the commands, it fully determines a run. */
 export interface ClusterConfig {
   /** Seed of every random stream; an unsigned 32-bit integer. */
   readonly seed: number;
@@ -29,13 +29,13 @@ export interface ClusterConfig {
   readonly workers: number;
   /** With a cloud (machines, load balancers, routes, cloud-controller-manager), or on-premises without. */
   readonly cloud: boolean;
-  /** What is deployed once the control plane answers. */
+  /** The workload to deploy once the control plane is up. */
   readonly workload: "none" | "web";
   /** Requests a second that users send to the Service `web`; 0 for none. */
   readonly traffic: number;
-  /** Machines that differ. Where they name masters, these are all masters; the same for workers. */
+  /** Custom machines. If the list has any master, it must have all masters; likewise for workers. */
   readonly machines?: readonly MachineSpec[];
-  /** The twin that it begins as, by the hash of its text. */
+  /** The content hash of the twin to start from. */
   readonly twin?: string;
 }
 
@@ -47,31 +47,30 @@ export interface HttpRequestSpec {
   readonly headers?: Readonly<Record<string, string>>;
   /** Parsed JSON body; absent for none. */
   readonly body?: unknown;
-  /** Paths of the fields that the text of the body had twice, as `spec.replicas`. */
+  /** Paths of fields that appeared twice in the body's text, such as `spec.replicas`. */
   readonly duplicateFields?: readonly string[];
 }
 
 /** The other end of a cut link; `*` is every other host. */
 export type HostOrAll = string;
 
-/** Anything that a user can do. */
 export type Command = Deed & {
   /**
-   * Pods that the command was about in a run of another build, each with the one here that stands in for it. The
-   * command itself has the names of those that are here.
+   * Pairs of a pod that the command targeted in another build's run, and its substitute in this run. The command
+   * itself uses the substitutes' names.
    */
   readonly insteadOf?: readonly (readonly [name: string, standIn: string])[];
 };
 
 type Deed =
-  /** Pull the plug: every process dies at once, what was not fsynced is lost, nobody is told. */
+  /** Cut the power: all processes die at once, data that was not fsynced is lost, and peers are not notified. */
   | { readonly type: "power-off"; readonly host: string }
   | { readonly type: "power-on"; readonly host: string }
-  /** Kill one process (SIGKILL). Whoever supervises it (systemd, the kubelet) starts it again. */
+  /** Kill one process (SIGKILL). Its supervisor (systemd or the kubelet) restarts it. */
   | { readonly type: "crash-process"; readonly host: string; readonly process: string }
   /**
-   * Kill the main process of a pod's container on its host; the container's name, or all of them when absent. `hangs`:
-   * it runs on instead, and answers nobody any more.
+   * Kill the main process of a pod's container, or of all its containers if none is named. With `hangs`, the process
+   * keeps running but stops responding.
    */
   | {
       readonly type: "crash-container";
@@ -83,7 +82,7 @@ type Deed =
   /** Cut the network: from `a` to `b` only, or both ways. */
   | { readonly type: "cut"; readonly a: string; readonly b: HostOrAll; readonly direction: "both" | "a-to-b" }
   | { readonly type: "heal"; readonly a: string; readonly b: HostOrAll }
-  /** Make a link bad: extra delay in microseconds one way, loss in parts per million; zeros restore it. */
+  /** Degrade a link with extra one-way delay (µs) and loss (parts per million). Zeros restore it. */
   | {
       readonly type: "set-link";
       readonly a: string;
@@ -94,15 +93,15 @@ type Deed =
   /** Multiply the time that an fsync takes on a host; 1 restores it. */
   | { readonly type: "slow-disk"; readonly host: string; readonly factor: number }
   | FaultCommand
-  /** A new machine joins as a worker (name chosen by the cluster: the next free `worker-N`). */
+  /** Add a worker, named with the next free `worker-N`. */
   | { readonly type: "add-worker" }
-  /** The machine is given up for good: power off, machine gone from the cloud (or, on-premises, from the rack). */
+  /** Power off a worker and remove it permanently from the cloud or rack. */
   | { readonly type: "remove-worker"; readonly host: string }
   /** Requests a second that users send to a Service's outside address or node port. */
   | { readonly type: "set-traffic"; readonly requestsPerSecond: number }
   /**
-   * One request to a Service through the rules of `host`: from a user to its node port, or without one from the machine
-   * itself to its cluster address. `port` is one of the Service's; default: the first.
+   * Send one request to a Service through the rules of `host`: from a user to the node port, or, if there is none,
+   * from the host to the cluster IP. `port` defaults to the Service's first.
    */
   | {
       readonly type: "send-request";
@@ -111,23 +110,23 @@ type Deed =
       readonly service: string;
       readonly port?: number;
     }
-  /** The cloud's own API stops answering, or answers again. */
+  /** Start or end an outage of the cloud provider's API. */
   | { readonly type: "cloud-outage"; readonly on: boolean }
-  /** The operator's workstation sends a request to the API. `id` names it for whoever waits for the answer. */
+  /** Send an API request from the operator's workstation. `id` correlates the response. */
   | {
       readonly type: "http";
       readonly id: string;
       readonly request: HttpRequestSpec;
-      /** The answer may go on (a watch, a log, `exec`) until it ends or `http-cancel` hangs up. */
+      /** The response may stream (watch, log, `exec`) until it ends or `http-cancel` closes it. */
       readonly stream?: boolean;
     }
-  /** It says more to a server whose answer goes on, as one who types into `exec`. */
+  /** Send input on a streaming request, such as the stdin of `exec`. */
   | { readonly type: "http-input"; readonly id: string; readonly input: StreamInput }
-  /** It hangs up. */
+  /** Close a streaming request. */
   | { readonly type: "http-cancel"; readonly id: string }
   /**
-   * A line typed into a terminal of the operator's workstation. `id` names it for inputs and for whoever shows its
-   * output; `hidden`: the terminal asks by itself, for Tab.
+   * Run a command line in a workstation terminal. `id` correlates its input and output. `hidden` marks the
+   * terminal's own commands, for tab completion.
    */
   | {
       readonly type: "shell";
@@ -138,9 +137,9 @@ type Deed =
       readonly width: number;
       readonly hidden?: boolean;
     }
-  /** What the user gives to a line that runs: Ctrl+C, text, the editor's content. */
+  /** Input to a running command line: Ctrl+C, text or editor content. */
   | { readonly type: "shell-input"; readonly id: string; readonly input: ShellInput }
-  /** Puts a file on the workstation's disk, or takes it away. `path` is absolute. */
+  /** Write or remove a file on the workstation. `path` is absolute. */
   | { readonly type: "write-file"; readonly path: string; readonly text: string }
   | { readonly type: "remove-file"; readonly path: string };
 
@@ -297,18 +296,18 @@ export const COMMANDS: { readonly [T in keyof CommandByType]: CommandDefinition<
 export const definitionOf = <T extends keyof CommandByType>(type: T): CommandDefinition<CommandByType[T]> =>
   COMMANDS[type];
 
-/** A command and the virtual time (microseconds since boot) at which it was given. */
+/** A command and the virtual time (µs since boot) at which it was issued. */
 export interface HistoryEntry {
   readonly at: number;
   readonly command: Command;
 }
 
-/** What the run was like on the way: just before what was done at `at` (µs), its rolling hash was `hash`. */
+/** The run's rolling hash just before the command at time `at` (µs). */
 export interface Checkpoint {
   readonly at: number;
   /** Eight hexadecimal digits. */
   readonly hash: string;
-  /** The same of what anybody could see: names and places of pods, which nodes were Ready. Older builds had none. */
+  /** A hash of the visible state: pod names and placement, and node readiness. Absent in older builds. */
   readonly seen?: string;
 }
 
@@ -316,9 +315,8 @@ export interface Checkpoint {
 export interface History {
   readonly version: typeof HISTORY_VERSION;
   readonly config: ClusterConfig;
-  /** Build of the simulation that lived it; "" when unknown (version 1). */
+  /** The simulation build that recorded the history; "" if unknown (version 1). */
   readonly engine: string;
   readonly entries: readonly HistoryEntry[];
-  /** Hashes of the run on the way. */
   readonly checkpoints: readonly Checkpoint[];
 }

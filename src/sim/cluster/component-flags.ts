@@ -1,4 +1,4 @@
-/** Why a component of the control plane does not start with the command line that somebody has written for it. */
+/** Parses a control plane component's command line, and fails its startup if the flags are invalid. */
 import { ok, type Result } from "../../shared/result";
 import { klogS } from "../api/klog";
 import { readExtras, type Extras } from "../apiserver/extras/extras";
@@ -8,10 +8,10 @@ import type { ContainerContext, ImageProgram } from "../node/runtime/container-c
 import { programs } from "../userland/programs";
 import { USUAL_FLAGS } from "./manifests";
 
-/** Not those of which a flag takes two at once (`--tls-sni-cert-key`). */
+/** Matches one file path, but not a pair as in `--tls-sni-cert-key`. */
 const IS_FILE = /^\/[^,]+\.(?:conf|crt|key|pem|pub|ya?ml)$/;
 
-/** Differ from cluster to cluster, and are heeded elsewhere. */
+/** These flags vary between clusters, and are handled elsewhere. */
 const OWN = new Set("advertise-address cloud-provider cluster-cidr service-cluster-ip-range".split(" "));
 
 /** Repeating one of these flags appends to its list. */
@@ -20,7 +20,7 @@ const LIST_FLAG = /-admission-plugins$|^(?:authorization-mode|etcd-servers|runti
 interface Flag {
   readonly name: string;
   readonly value: string;
-  /** Every cluster begins with it. */
+  /** True if every cluster starts with this flag. */
   readonly usual: boolean;
 }
 
@@ -41,7 +41,7 @@ function flagsOf({ container: { command, args } }: ContainerContext): readonly F
   });
 }
 
-/** What one of the flags says that differ from cluster to cluster. */
+/** Returns the last value of a flag. */
 export const flagOf = (context: ContainerContext, name: string): string | undefined =>
   flagsOf(context).findLast((flag) => flag.name === name)?.value;
 
@@ -49,7 +49,7 @@ export const flagOf = (context: ContainerContext, name: string): string | undefi
 export const flagValues = (context: ContainerContext, name: string): readonly string[] =>
   flagsOf(context).flatMap((flag) => (flag.name === name ? [flag.value] : []));
 
-/** Where on the host a path of the container lies: in a volume, or in what goes with the container. */
+/** Maps a container path to its host path, in a volume or in the container's own directory. */
 export function hostPathOf({ container, sandbox }: ContainerContext, path: string): string {
   const plain = path.replace(/(?<=.)\/+$/, "");
   const inside = container.mounts.find(
@@ -59,7 +59,7 @@ export function hostPathOf({ container, sandbox }: ContainerContext, path: strin
   return `/run/containerd/${sandbox.podUid}-${container.attempt}${plain}`;
 }
 
-/** A program that looks at its flags first. */
+/** Wraps a program so that it first checks the files that its flags name. */
 export const withFlags =
   (host: Host, program: ImageProgram): ImageProgram =>
   (context) => {
@@ -78,7 +78,7 @@ export const withFlags =
     return program(context);
   };
 
-/** What an API server is told by the flags that not every one has. */
+/** Reads the API server's options from its non-default flags. */
 export function extrasOf(context: ContainerContext): Result<Extras, string> {
   const flags = flagsOf(context).filter(({ usual }) => !usual);
   if (flags.length === 0) return ok({});

@@ -1,4 +1,4 @@
-/** A component's `--help`: all flags by name, and words for those that exercises look up. */
+/** A component's `--help`: all flag names, with descriptions for the flags that exercises look up. */
 import { compareText } from "../../shared/compare";
 import { own } from "../../shared/own";
 import { ON_BY_DEFAULT, ORDER } from "../apiserver/extras/plugin-names";

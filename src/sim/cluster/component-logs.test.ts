@@ -41,19 +41,19 @@ beforeAll(() => {
   world.run(60 * SECOND);
 });
 
-describe("logs of components", () => {
+describe("component logs", () => {
   it.each([
     "kube-apiserver",
     "kube-scheduler",
     "kube-controller-manager",
     "cloud-controller-manager",
     "kube-proxy",
-  ])("of %s are in klog's format", (name) => {
+  ])("%s logs in klog format", (name) => {
     for (const pod of podsOf(name)) {
       const lines = log(pod).trimEnd().split("\n");
       expect(lines.length).toBeGreaterThan(2);
       for (const line of lines) expect(line).toMatch(KLOG);
-      // Nothing is said with every heartbeat.
+      // Heartbeats are not logged.
       expect(lines.length).toBeLessThan(100);
     }
   });
@@ -62,7 +62,7 @@ describe("logs of components", () => {
     ["kube-scheduler", "kube-scheduler"],
     ["kube-controller-manager", "kube-controller-manager"],
     ["cloud-controller-manager", "cloud-controller-manager"],
-  ])("of %s tell who leads: all ask for the lease, its holder has it", (name, lease) => {
+  ])("every %s logs its attempt to acquire the lease, and only the leader its success", (name, lease) => {
     const leader = holder(lease);
     for (const i of [1, 2, 3]) {
       const text = log(`${name}-master-${i}`);
@@ -73,14 +73,14 @@ describe("logs of components", () => {
     }
   });
 
-  it("of the API server tell where it listens and that its caches are filled", () => {
+  it("the API server logs its address and cache initialization", () => {
     const text = log("kube-apiserver-master-1");
     expect(text).toContain("] Serving securely on [::]:6443\n");
     expect(text).toContain("] cacher (pods): initialized\n");
     expect(text).toContain("] cacher (deployments.apps): initialized\n");
   });
 
-  it("of etcd tell of one election, the same to all", () => {
+  it("all etcd members log the same single election", () => {
     const all = [1, 2, 3].map((i) => messages(log(`etcd-master-${i}`)));
     const leaders = all.map((lines) => lines.some((l) => l.endsWith(" became leader at term 2")));
     expect(leaders.filter(Boolean)).toHaveLength(1);
@@ -92,7 +92,7 @@ describe("logs of components", () => {
     });
   });
 
-  it("of the pods that serve the cluster", () => {
+  it("CoreDNS, metrics-server and kube-proxy log their startup", () => {
     for (const pod of podsOf("coredns")) {
       expect(log(pod)).toMatch(/^\.:53\nCoreDNS-1\.14\.2\nlinux\/amd64, go.*\n/m);
     }
@@ -101,7 +101,7 @@ describe("logs of components", () => {
       expect(log(pod)).toContain('"SyncProxyRules complete" ipFamily="IPv4"');
   });
 
-  it("tell of a pod without a node, and of pods that are made and bound", () => {
+  it("record unschedulable, created and bound pods", () => {
     const spec = { nodeSelector: { no: "such" }, containers: [{ name: "c", image: "nginx:1.28" }] };
     const body = { apiVersion: "v1", kind: "Pod", metadata: { name: "nowhere" }, spec };
     const headers = { "content-type": "application/json" };
@@ -115,7 +115,7 @@ describe("logs of components", () => {
     expect(manager).toMatch(/"Too few replicas" replicaSet="default\/web-\S+" need=3 creating=3\n/);
   });
 
-  it("tell of a node that is gone, and of its pods", () => {
+  it("record a lost node and the eviction of its pods", () => {
     world.do({ type: "power-off", host: "worker-1" });
     world.run(370 * SECOND);
     const text = log(`kube-controller-manager-master-${holder("kube-controller-manager")}`);
@@ -130,7 +130,7 @@ describe("logs of components", () => {
     world.run(30 * SECOND);
   });
 
-  it("tell of a lease that was lost, in the log of the instance before", () => {
+  it("record a lost lease in the previous container's log", () => {
     const leader = holder("kube-scheduler");
     const pod = `kube-scheduler-master-${leader}`;
     const host = `master-${leader}`;

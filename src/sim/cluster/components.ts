@@ -24,7 +24,7 @@ const REGISTRY = "registry.k8s.io";
 
 const TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount/token";
 
-/** A scheduler in a pod like any other has its account's token, and its settings from the file that it is given. */
+/** A scheduler in an ordinary pod uses its ServiceAccount token, and the settings in its `--config` file. */
 function secondScheduler({ container, files }: ContainerContext): SchedulerOptions {
   const path = /--config[= ](\S+)/.exec([...container.command, ...container.args].join(" "))?.[1];
   const config = files.read(path ?? "") ?? "";
@@ -69,9 +69,12 @@ function apiServerContainer(
   };
 }
 
-/** What the images of the components run on a host, by repository: the only place where all of them meet. */
+/**
+ * Maps each component's image repository to its program on a host. This is the only place that wires up all
+ * components.
+ */
 export function componentPrograms(network: ClusterNetwork, host: Host, isRestored: boolean): ImagePrograms {
-  // Command lines of a dump are of programs that are not ours.
+  // Command lines from a dump were written for the real programs, so they are not checked.
   const checked = (program: ImageProgram): ImageProgram => (isRestored ? program : withFlags(host, program));
   const tuned = (component: TunedComponent, program: TunedProgram): ImageProgram =>
     isRestored ? (context) => program(context, {}) : withTuning(component, program);
@@ -82,7 +85,7 @@ export function componentPrograms(network: ClusterNetwork, host: Host, isRestore
   const isLocal = (context: ContainerContext): boolean =>
     !isRestored && flagOf(context, "bind-address") === "127.0.0.1";
   const api = { ip: host.ip, port: ADDRESSES.apiPort };
-  // As pods find the API server: through the node's packet rules.
+  // Pods reach the API server at its Service IP, through the node's packet rules.
   const inside = { ip: network.api, port: 443 };
   return {
     [`${REGISTRY}/etcd`]: (context) => etcdContainer(context, isRestored),

@@ -1,11 +1,11 @@
-/** A configuration as a file: JSON, or YAML as at the top of a lesson. */
+/** Parses a cluster configuration file: JSON, or YAML as in a lesson's front matter. */
 import { isRecord } from "../../shared/record";
 import { err, ok, type Result } from "../../shared/result";
 import { readYaml } from "../api/text/yaml";
 import type { ClusterConfig } from "./commands";
 import { faultText, readConfig } from "./config";
 
-/** @returns the configuration, or all that is wrong with it, a line each */
+/** @returns the configuration, or all its errors, one per line */
 export function readConfigText(text: string): Result<ClusterConfig, string> {
   const read = readYaml(text.replace(/^\uFEFF/, "").replaceAll(/\r\n?/g, "\n"));
   if (!read.ok) return err(read.error);

@@ -7,19 +7,17 @@ import { integer, machineFaults, plainMachines, type ConfigFault, type Field } f
 
 export const DEFAULT_CONFIG: ClusterConfig = DEFAULT_CLUSTER;
 
-/** The most masters that one cluster may have. */
 export const MAX_MASTERS = 7;
 
-/** The most workers that one cluster may have. */
 export const MAX_WORKERS = 5000;
 
 const MAX_SEED = 0xffffffff;
 const MAX_TRAFFIC = 1000;
 
-/** Members of a configuration but for the machines, and what they can be. */
+/** The validators of the configuration's fields, except `machines`. */
 const fields = (mostWorkers: number, isTwin: boolean): Readonly<Record<string, Field>> => ({
   seed: integer(0, MAX_SEED),
-  // Whoever builds a cluster takes a number that can lose one; a twin has what there was.
+  // A new cluster needs an odd number, for quorum. A twin keeps the number in its dump.
   masters: isTwin
     ? integer(1, MAX_MASTERS)
     : { takes: "1, 3, 5 or 7", fits: (value) => [1, 3, 5, MAX_MASTERS].some((one) => one === value) },
@@ -29,7 +27,7 @@ const fields = (mostWorkers: number, isTwin: boolean): Readonly<Record<string, F
   traffic: integer(0, MAX_TRAFFIC),
 });
 
-/** All that is wrong with a configuration that came from outside. */
+/** Returns all errors in an untrusted configuration. */
 function faultsOf(config: Readonly<Record<string, unknown>>, mostWorkers: number): readonly ConfigFault[] {
   const faults: ConfigFault[] = [];
   for (const [field, { takes, fits }] of Object.entries(fields(mostWorkers, config["twin"] !== undefined)))
@@ -40,7 +38,7 @@ function faultsOf(config: Readonly<Record<string, unknown>>, mostWorkers: number
   return [...faults, ...machineFaults(config)];
 }
 
-/** The first thing that is wrong with a configuration that came from outside, or undefined. */
+/** Returns the first error in an untrusted configuration, or undefined. */
 export function configError(config: ClusterConfig): string | undefined {
   const [fault] = faultsOf({ ...config }, MAX_WORKERS);
   return fault === undefined ? undefined : faultText(fault);
@@ -51,10 +49,7 @@ export const faultText = ({ what, takes, known = [], value }: ConfigFault): stri
     ? `there is no ${what}, only ${known.join(", ")}`
     : `${what} must be ${takes}, not ${shown(value)}`;
 
-/**
- * Reads a configuration as people write it: what it leaves out is as in the usual cluster. Of what is wrong there the
- * usual is taken, too.
- */
+/** Reads a user-written configuration. Missing and invalid fields get their defaults. */
 export function readConfig(
   given: unknown,
   mostWorkers = MAX_WORKERS,
@@ -80,7 +75,7 @@ export function readConfig(
   };
 }
 
-/** Who names the machines of a role has counted them. */
+/** Derives `masters` and `workers` from the listed machines. */
 function counted(machines: unknown): { masters?: number; workers?: number } {
   const roles = Array.isArray(machines) ? machines.map((one) => (isRecord(one) ? one["role"] : "")) : [];
   const count = (role: string): number => roles.filter((one) => one === role).length;

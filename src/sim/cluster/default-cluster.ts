@@ -1,4 +1,4 @@
-/** The cluster that one gets who asks for nothing else, in the page as without one: so a seed alone says which run. */
+/** The default configuration, shared by the page and headless runs, so that a seed alone identifies a run. */
 export const DEFAULT_CLUSTER = {
   seed: 1,
   masters: 3,

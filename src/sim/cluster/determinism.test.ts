@@ -3,7 +3,7 @@ import { MS, SECOND } from "../kernel/time";
 import { World } from "../testing/world";
 import { Cluster } from "./cluster";
 
-/** A session with commands of several kinds, some given in the middle of an instant. */
+/** A session with several kinds of command, some issued in the middle of an instant. */
 function session(seed: number): World {
   const world = new World({ seed });
   world.do({ type: "power-off", host: "worker-1" });
@@ -26,7 +26,7 @@ describe("a run", () => {
     expect(session(6).cluster.hash()).not.toBe(first.hash());
   });
 
-  it("is lived through again from its history, to the byte, also up to an earlier instant", () => {
+  it("replays exactly from its history, in full or up to an earlier time", () => {
     const { cluster } = session(7);
     expect(Cluster.replay(cluster.history, cluster.kernel.now).hash()).toBe(cluster.hash());
     const cut = cluster.history.entries[3];
@@ -35,7 +35,7 @@ describe("a run", () => {
     expect(Cluster.replay(earlier.history, earlier.kernel.now).hash()).toBe(earlier.hash());
   });
 
-  it("is not changed by a command that was refused", () => {
+  it("is not changed by a rejected command", () => {
     const world = new World();
     const before = world.cluster.hash();
     expect(world.cluster.apply({ type: "power-off", host: "nowhere" }).ok).toBe(false);
@@ -44,7 +44,7 @@ describe("a run", () => {
     expect(world.cluster.hash()).toBe(before);
   });
 
-  it("has the same hash whoever looked on, also while etcd is down", () => {
+  it("has the same hash with or without observers, even while etcd is down", () => {
     const crash = { type: "crash-process", host: "master-1", process: "etcd" } as const;
     const [alone, watched] = [false, true].map((looks) => {
       const { cluster } = new World({ seed: 0, masters: 1, workers: 1, workload: "none" });
@@ -62,7 +62,7 @@ describe("a run", () => {
   });
 });
 
-it("scripts, volumes and crashes of people's own pods are lived through again to the byte", () => {
+it("replays scripts, volumes and crashes of user pods exactly", () => {
   const world = new World({ seed: 3, masters: 1, workers: 2, workload: "none" });
   const post = (path: string, body: object): void =>
     expect(world.request({ method: "POST", path, body }).status).toBe(201);

@@ -1,7 +1,7 @@
 import id from "virtual:engine";
 
-/** Which build of the simulation this is; another one may live a history differently. */
+/** The id of this simulation build. Another build may replay a history differently. */
 export const ENGINE: string = id;
 
-/** The version of a history; `parseHistory` brings older ones up to it. Raised only when its shape changes. */
+/** The history format's version, raised only when its shape changes. `parseHistory` migrates older ones. */
 export const HISTORY_VERSION = 3;

@@ -1,4 +1,4 @@
-/** etcd as its container's command line has it. */
+/** Starts etcd from its container's command line. */
 import { parseInitialCluster } from "../etcd/client/initial-cluster";
 import { joiningEtcd } from "../etcd/join";
 import { etcd } from "../etcd/server";
@@ -8,12 +8,12 @@ import type { ContainerContext } from "../node/runtime/container-context";
 import { hostPathOf } from "./component-flags";
 import { etcdCertificate } from "./etcd-certificate";
 
-/** etcd keeps 10 000 and 5000 entries; what a page keeps in memory must be less. */
+/** Lower than etcd's defaults of 10,000 and 5,000 entries, to save browser memory. */
 const LOG_LENGTH = { snapshotCount: 2000, catchUpEntries: 1000 } as const;
 
 const FILE_FLAGS = ["cert-file", "key-file", "trusted-ca-file"].flatMap((flag) => [flag, `peer-${flag}`]);
 
-/** Makes the main program of a container of etcd's image. */
+/** Returns the main program of an etcd container. */
 export function etcdContainer(context: ContainerContext, isRestored: boolean): Program {
   const { command, args } = context.container;
   const flags = flagsOf([...command.slice(1), ...args]);
@@ -57,7 +57,7 @@ export function etcdContainer(context: ContainerContext, isRestored: boolean): P
   });
 }
 
-/** `--name=value` or `--name value`. */
+/** Parses `--name=value` and `--name value`. */
 function flagsOf(words: readonly string[]): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   for (let i = 0; i < words.length; i++) {

@@ -19,7 +19,7 @@ function makePod(world: World, name: string, container: object, spec: object = {
   world.until(`${name} runs`, () => (world.get(`${PODS}/${name}`).body as Pod).status.phase === "Running");
 }
 
-/** A conversation as the operator's workstation has it. */
+/** An exec or attach session, opened from the operator's workstation. */
 class Talk {
   answer: Answer | undefined;
   out = "";
@@ -62,7 +62,7 @@ class Talk {
     return this;
   }
 
-  /** Exit code in the last word; 0 for success, undefined while it runs. */
+  /** The exit code in the final Status; undefined while the command runs. */
   get code(): number | undefined {
     if (this.status === undefined) return undefined;
     return this.status.status === "Success" ? 0 : Number(this.status.details?.causes?.[0]?.message);
@@ -80,7 +80,7 @@ describe("exec", () => {
   const exec = (words: readonly string[], flags = "stdout=true&stderr=true") =>
     new Talk(world, `box/exec?${command(...words)}&${flags}`).wait();
 
-  it("runs a command in the container, with its arguments, and tells how it ended", () => {
+  it("runs a command with arguments in the container, and reports its exit code", () => {
     const echo = exec(["echo", "a", "b"]);
     expect([echo.answer?.status, echo.out, echo.code, echo.ended]).toEqual([101, "a b\n", 0, true]);
     const failed = exec(["sh", "-c", "echo x; echo y >&2; exit 3"]);
@@ -88,7 +88,7 @@ describe("exec", () => {
     expect(failed.status).toMatchObject({ status: "Failure", reason: "NonZeroExitCode" });
   });
 
-  it("really speaks to the cluster from there", () => {
+  it("reaches Services and DNS from the container", () => {
     const fetched = exec(["wget", "-qO-", "http://web"]).wait(5);
     expect(fetched.out).toMatch(/^web-[a-z0-9]+-[a-z0-9]+ kubarium\/web:1\.0\n$/);
     expect(exec(["nslookup", "web.default.svc.cluster.local"]).wait(5).out).toContain("Address: 10.");
@@ -96,7 +96,7 @@ describe("exec", () => {
     expect(exec(["nc", "-z", "-w", "2", "web", "81"]).wait(5).code).toBe(1);
   });
 
-  it("finds the pod's token, with which the API knows it, even where nothing had looked for it", () => {
+  it("reads a valid ServiceAccount token, even if nothing has read it before", () => {
     makePod(world, "plain", { image: "kubarium/web:1.0" });
     const folder = "/var/run/secrets/kubernetes.io/serviceaccount";
     const read = (name: string): string =>
@@ -114,7 +114,7 @@ describe("exec", () => {
     });
   });
 
-  it("takes what is typed, to its end or at a terminal", () => {
+  it("forwards stdin until it closes, and supports a TTY", () => {
     const cat = exec(["cat"], "stdin=true&stdout=true").type("one\ntw").type("o\n").wait();
     expect([cat.out, cat.code]).toEqual(["one\ntwo\n", undefined]);
     cat.send({ channel: 255, data: "0" });
@@ -126,7 +126,7 @@ describe("exec", () => {
     expect(shell.code).toBe(7);
   });
 
-  it("says what the runtime says when there is no such command", () => {
+  it("returns the runtime's error for a missing executable", () => {
     const { status } = exec(["frobnicate"]);
     expect(status).toMatchObject({ status: "Failure", reason: "InternalError", code: 500 });
     expect(status?.message).toMatch(
@@ -139,18 +139,18 @@ describe("exec", () => {
     ["nobody/exec?command=ls&stdout=true", 404, 'pods "nobody" not found'],
     ["box/exec?command=ls&stdout=true&container=x", 400, "container x is not valid for pod box"],
     ["box/exec?command=ls", 400, "you must specify at least 1 of stdin, stdout, stderr"],
-  ])("of %s is refused", (path, code, message) => {
+  ])("rejects %s", (path, code, message) => {
     expect(new Talk(world, path).answer).toMatchObject({ status: code, body: { code, message } });
   });
 
-  it("wants an upgrade", () => {
+  it("requires a protocol upgrade", () => {
     const plain = new Talk(world, `box/exec?${command("ls")}&stdout=true`, false);
     expect(plain.answer).toMatchObject({ status: 400, body: { message: "Upgrade request required" } });
     const ports = new Talk(world, "box/portforward", false);
     expect(ports.answer).toMatchObject({ status: 400, body: { message: "Upgrade request required" } });
   });
 
-  it("ends with its container, and breaks with the machine's power", () => {
+  it("ends when the container dies or the machine loses power", () => {
     const crashed = exec(["sleep", "1000"]);
     world.do({ type: "crash-container", namespace: "default", pod: "box", container: "main" });
     expect(crashed.wait().code).toBe(137);
@@ -180,7 +180,7 @@ describe("ephemeral containers", () => {
       body: { spec: { ephemeralContainers: [{ name, image: "busybox:1.37", stdin: true, ...extra }] } },
     });
 
-  it("come into a pod that runs, beside what runs there", () => {
+  it("start in a running pod without restarting its containers", () => {
     expect(add("look", { targetContainerName: "main" }).status).toBe(200);
     world.run(10 * SECOND);
     const { status } = world.get(`${PODS}/site`).body as Pod;
@@ -212,7 +212,7 @@ describe("ephemeral containers", () => {
       { image: "alpine" },
       'existing ephemeral containers "look" may not be changed',
     ],
-  ])("refuse %s", (_what, name, extra, message) => {
+  ])("reject %s", (_what, name, extra, message) => {
     const answer = add(name, extra);
     expect(answer.status).toBe(422);
     expect((answer.body as Status).message).toContain(message);
@@ -220,7 +220,7 @@ describe("ephemeral containers", () => {
 });
 
 describe("attach", () => {
-  it("shows what the main program writes, and lets its shell be typed into", () => {
+  it("streams the main process's output, and forwards input to its shell", () => {
     const world = new World({ masters: 1, workers: 1, workload: "none" });
     world.run(60 * SECOND);
     makePod(world, "shell", { image: "busybox:1.37", stdin: true, tty: true }, { restartPolicy: "Never" });

@@ -6,11 +6,11 @@ import type { Command } from "./commands";
 
 declare module "../kernel/trace" {
   interface FactData {
-    /** What a client outside was told, and what somebody did from there. */
+    /** External commands, and responses to external clients. */
     readonly answer: Outcome;
     readonly command: Command;
     readonly "remove-worker": object;
-    /** The API, and those who lead by its leases. */
+    /** API objects, leader election and other control plane activity. */
     readonly object: ObjectFact;
     readonly leader: { readonly identity: string; readonly leading: boolean };
     readonly "schedule-decision": Decision;
@@ -23,7 +23,7 @@ declare module "../kernel/trace" {
     readonly "etcd-restored": { readonly revision: number };
     /** A component started with settings that are not simulated. */
     readonly "settings-unsimulated": { readonly process: string; readonly settings: readonly string[] };
-    /** Load balancers: the one before the API servers, and those of Services. */
+    /** Load balancers, for the API servers and for Services. */
     readonly backend: { readonly healthy: boolean; readonly left: number };
     readonly "load-balancer": { readonly name: string; readonly ip: string };
     readonly "lb-target": { readonly service: string; readonly healthy: boolean };
@@ -38,11 +38,11 @@ declare module "../kernel/trace" {
 interface ContainerFact {
   readonly container: string;
   readonly id: string;
-  /** The pod's. */
+  /** The pod's UID. */
   readonly uid: string;
 }
 
-/** Old facts about objects keep what was done and by whom, not the objects themselves. */
+/** Strips the objects from an old object fact, keeping only the operation and the user. */
 export function slimFact(fact: Fact): Fact {
   if (fact.kind !== "object") return fact;
   const { id, cause, event, at, host, process, kind, subject } = fact;

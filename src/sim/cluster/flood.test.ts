@@ -12,11 +12,11 @@ import type { Task } from "../kernel/task";
 import { MS, SECOND } from "../kernel/time";
 import { World } from "../testing/world";
 
-/** So many requests at once, so often. */
+/** The number of requests sent at once in each interval. */
 const BURST = 500;
 const EVERY = 250 * MS;
 
-/** Somebody whose script asks for the same thing again and again, without waiting for answers. */
+/** A client that repeats one request without waiting for responses. */
 class Flood {
   readonly answers = new Map<number, number>();
   readonly #ip: string;
@@ -50,7 +50,7 @@ class Flood {
 
 const isReady = (node: Node) => conditionHolds(node.status.conditions, "Ready");
 
-it("lets kubelets renew their leases while somebody floods the API server", () => {
+it("lets kubelets renew their leases while a client floods the API server", () => {
   const world = new World({ masters: 1, workers: 2, workload: "none" });
   const role = {
     apiVersion: "rbac.authorization.k8s.io/v1",

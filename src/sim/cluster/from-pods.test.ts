@@ -13,7 +13,7 @@ const DNS = {
   ndots: 5,
 };
 
-/** Asks a URL as a program in a pod of `web` does. */
+/** Fetches a URL from inside a `web` pod. */
 function ask(world: World, url: string, token = "", options: Partial<HttpOptions> = {}): HttpOutcome {
   const pod = [...world.cluster.recorded.pods.values()].find((p) => p.metadata.labels?.["app"] === "web");
   const host = world.cluster.kernel.network.host(pod?.spec.nodeName ?? "");
@@ -37,7 +37,7 @@ describe("from inside a pod", () => {
   const world = new World({ masters: 1 });
   const json = { "content-type": "application/json" };
 
-  it("the API answers by its name, to whom the token names, what their roles allow", () => {
+  it("the API is reachable by DNS name, and authorizes the token's account by its roles", () => {
     const station = new KubectlStation(world);
     const read = (file: string): string => station.run(`exec deploy/web -- cat ${ACCOUNT}/${file}`).out;
     const trust = read("ca.crt");
@@ -65,7 +65,7 @@ describe("from inside a pod", () => {
     expect(ask(world, PODS, token, { trust })).toMatchObject({ status: 200 });
   });
 
-  it("names are what the ConfigMap of CoreDNS says, as soon as that has come to its pods", () => {
+  it("DNS follows the CoreDNS ConfigMap once the change reaches its pods", () => {
     expect(ask(world, "http://shop.example.com:8080")).toMatchObject({ failure: "unknown-host" });
     const path = "/api/v1/namespaces/kube-system/configmaps/coredns";
     const { data } = world.get(path).body as ConfigMap;
@@ -77,7 +77,7 @@ describe("from inside a pod", () => {
     expect(ask(world, "http://shop.example.com")).toMatchObject({ status: 200 });
   });
 
-  it("a dead DNS says nothing, not that there is no such name", () => {
+  it("a lookup without CoreDNS fails with no-dns, not unknown-host", () => {
     expect(ask(world, "http://nobody")).toMatchObject({ failure: "unknown-host" });
     const path = "/apis/apps/v1/namespaces/kube-system/deployments/coredns/scale";
     const headers = { "content-type": "application/merge-patch+json" };

@@ -20,11 +20,11 @@ function deep(levels: number): unknown {
 }
 
 describe("parseHistory", () => {
-  it("accepts a good history", () => {
+  it("accepts a valid history", () => {
     expect(parseHistory(good)).toEqual({ ok: true, value: good });
   });
 
-  it("brings older versions into today's form", () => {
+  it("migrates older versions", () => {
     const { config, entries } = good;
     const value = { version: 3, config, engine: "", entries, checkpoints: [] };
     expect(parseHistory({ version: 1, config, entries })).toEqual({ ok: true, value });
@@ -125,7 +125,7 @@ describe("parseHistory", () => {
       { ...good, entries: [{ at: 1, command: { type: "slow-disk", host: "a", factor: 0.5 } }] },
       "entry 1: factor must be an integer from 1 to 10000",
     ],
-  ])("refuses %s", (_what, input, message) => {
+  ])("rejects %s", (_what, input, message) => {
     expect(parseHistory(input)).toEqual({ ok: false, error: message });
   });
 });

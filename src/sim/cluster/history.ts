@@ -8,10 +8,10 @@ import { COMMANDS, definitionOf } from "./commands";
 import { configError } from "./config";
 import { HISTORY_VERSION } from "./engine";
 
-/** Longest history: a long day of clients that ask and ask. It holds every request: each is felt in the cluster. */
+/** Enough for a long day of polling clients. A history holds every request, because each one affects the cluster. */
 export const MAX_ENTRIES = 200_000;
 
-/** Checks a history that came from outside (a link, a file): what is wrong with it, or itself in today's form. */
+/** Validates an untrusted history (from a link or file), and migrates it to the current version. */
 export function parseHistory(input: unknown): Result<History, string> {
   if (!isRecord(input)) return err("a history must be an object");
   const { version, engine } = input;
@@ -28,7 +28,7 @@ export function parseHistory(input: unknown): Result<History, string> {
   return checkpoints.ok ? ok({ ...made, engine, checkpoints: checkpoints.value }) : checkpoints;
 }
 
-/** Why a format of another version is not read. `newest`: the highest version that is. */
+/** Returns the error for an unsupported format version. `newest` is the highest supported one. */
 export function versionError(what: string, version: unknown, newest: number): string {
   return typeof version === "number" && version > newest
     ? `this ${what} is from a newer release: its format has version ${version}, and this release reads up to ${newest}`
@@ -77,12 +77,12 @@ export function parseCheckpoints(input: unknown): Result<readonly Checkpoint[], 
   return ok(input as readonly Checkpoint[]);
 }
 
-/** Is it the id of a build, or "" for one that is not known? */
+/** True for a build id, or "" for an unknown build. */
 export function isEngine(value: unknown): value is string {
   return typeof value === "string" && /^[0-9a-z]{0,40}$/.test(value);
 }
 
-/** Says which member nobody knows; it may be a known one's name, misspelled. */
+/** Returns an error for the first unknown field, which may be a typo. */
 export function strangerIn(
   what: string,
   value: object,
@@ -92,7 +92,7 @@ export function strangerIn(
   return stranger === undefined ? undefined : `${what} has no ${shown(stranger)}`;
 }
 
-/** Checks the shape of a command; whether its host exists is found out when it is carried out. */
+/** Validates a command's shape. Whether its host exists is checked when it executes. */
 export function commandError(command: unknown): string | undefined {
   if (typeof command !== "object" || command === null) return "a command must be an object";
   const type = (command as Command).type;
@@ -103,7 +103,7 @@ export function commandError(command: unknown): string | undefined {
     if (typeof (command as unknown as Record<string, unknown>)[f] !== "string")
       return `${type} needs a text "${f}"`;
   }
-  // Whoever writes commands may add notes of their own: they mean nothing, and are kept.
+  // Unknown fields are allowed as the author's notes. They are ignored and preserved.
   return standInsError((command as Command).insteadOf) ?? definitionOf(type).validate?.(command as Command);
 }
 

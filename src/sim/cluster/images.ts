@@ -7,7 +7,7 @@ const REGISTRY = "registry.k8s.io";
 
 const ofKubernetes = (name: string): string => `${REGISTRY}/${name}:${KUBERNETES_VERSION}`;
 
-/** The images of a cluster's own components: kubeadm has pulled them before anything starts. */
+/** The images of the cluster's components, pre-pulled as by kubeadm. */
 export const COMPONENT_IMAGES = {
   etcd: `${REGISTRY}/etcd:${ETCD_VERSION}-0`,
   "kube-apiserver": ofKubernetes("kube-apiserver"),

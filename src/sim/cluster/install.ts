@@ -9,10 +9,9 @@ import { usualNetwork } from "./topology";
 import type { Answer } from "./workstation";
 import { SECOND } from "../kernel/time";
 
-/** Between two tries while the API server does not answer yet. */
 const RETRY = 1 * SECOND;
 
-/** Kept beside the requests, as a user agent would also change the field managers of the installed objects. */
+/** Marks kubeadm's requests out of band, because a user agent would also change the objects' field managers. */
 const kubeadmBodies = new WeakSet<object>();
 
 function asKubeadm(requests: readonly HttpRequestSpec[]): readonly HttpRequestSpec[] {
@@ -20,14 +19,14 @@ function asKubeadm(requests: readonly HttpRequestSpec[]): readonly HttpRequestSp
   return requests;
 }
 
-/** The name under which a request of the installation is shown. */
+/** The client name shown for an installation request. */
 export const installerOf = (body: unknown): string =>
   isRecord(body) && kubeadmBodies.has(body) ? "kubeadm" : "installer";
 
-/** The operator's first hour: waits for the API server, then installs DNS and the opening workload, in order. */
+/** Sets up a new cluster: waits for the API server, then installs DNS and the initial workload, in order. */
 export class Install {
   readonly #cluster: Cluster;
-  /** What nodes need, before anything runs on them. */
+  /** Requests that prepare the nodes before any workload runs. */
   readonly #first: readonly HttpRequestSpec[];
   readonly #workloads: readonly HttpRequestSpec[];
 
@@ -51,7 +50,7 @@ export class Install {
     });
   }
 
-  /** Workloads are installed when all machines are there, so that none has to crowd on the first. */
+  /** Waits for all nodes before installing workloads, so that pods do not crowd onto the first. */
   #waitForNodes(): void {
     this.#cluster.submit({ method: "GET", path: "/api/v1/nodes" }, (answer) => {
       const { masters, workers } = this.#cluster.config;
@@ -87,12 +86,12 @@ export class Install {
   }
 }
 
-/** Created, or there already: a try before was answered too late. */
+/** 409 counts as success: an earlier attempt took effect, but its response came too late. */
 function done(answer: Answer): boolean {
   return (answer.status >= 200 && answer.status < 300) || answer.status === 409;
 }
 
-/** Nodes that are Ready, and whose taints from before they were are gone. */
+/** Counts the nodes that are Ready and have lost their startup taints. */
 function readyNodes(list: ApiList<Node>): number {
   const ready = (n: Node): boolean =>
     n.status.conditions?.some((c) => c.type === "Ready" && c.status === "True") === true &&

@@ -11,7 +11,7 @@ const isJson = (text: string): boolean => {
   }
 };
 
-it("agrees with JSON.parse about any text that was JSON once", () => {
+it("agrees with JSON.parse on randomly mutated JSON", () => {
   const slip = fc.tuple(fc.nat(), fc.nat(2), fc.constantFrom(...'{}[]",:\\01-.e\n truenl\u0001x'.split("")));
   fc.assert(
     fc.property(fc.json(), fc.boolean(), slip, (json, set, [place, removed, put]) => {
@@ -43,7 +43,7 @@ it.each([
   ["[]]", 2],
   ["[tru]", 1],
   ["[1", 2],
-])("finds where %j stops to be JSON", (text, place) => {
+])("finds the offset of the error in %j", (text, place) => {
   expect(isJson(text)).toBe(false);
   expect(jsonFault(text)).toBe(place);
 });

@@ -1,6 +1,9 @@
 import { endOfString } from "../../shared/read-json";
 
-/** What may come next: a value (after "[" also its end), a name (after "{" also its end), a colon, or what follows. */
+/**
+ * The next expected token. The "first" states also allow the closing bracket; "more" expects a comma or closing
+ * bracket.
+ */
 type Next = "value" | "first value" | "name" | "first name" | "colon" | "more";
 
 const SCALAR = /(?:-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)(?![\w.])/y;
@@ -8,13 +11,16 @@ const SPACE = /[ \t\r\n]*/y;
 const ESCAPE = /["\\/bfnrt]|u[\da-fA-F]{4}/y;
 const BACKSLASH = 92;
 
-/** What each closing bracket closes, and what may be expected there when nothing is in it. */
+/** Maps a closing bracket to its opening bracket, and to the parser state of an empty container. */
 const CLOSES: Readonly<Record<string, readonly [opening: string, empty: Next]>> = {
   "}": ["{", "first name"],
   "]": ["[", "first value"],
 };
 
-/** Where a text stops to be JSON; its length when its end is missing. JSON.parse says that in some browsers only. */
+/**
+ * Returns the offset of the first JSON syntax error, or the text's length if it is truncated. `JSON.parse` reports
+ * this only in some browsers.
+ */
 export function jsonFault(text: string): number {
   const open: string[] = [];
   let next: Next = "value";
@@ -62,7 +68,7 @@ function faultInString(text: string, start: number, end: number): number | undef
   return undefined;
 }
 
-/** Where what a sticky pattern finds at an index ends; the index itself when it finds nothing. */
+/** Returns the end of a sticky pattern's match at `at`, or `at` if there is no match. */
 function skip(pattern: RegExp, text: string, at: number): number {
   pattern.lastIndex = at;
   return pattern.test(text) ? pattern.lastIndex : at;

@@ -142,7 +142,7 @@ describe("ServiceAccount keys", () => {
     expect(tokens.map((token) => admin.statusWith(token))).toEqual(["200", "200"]);
   });
 
-  it("needs the signing key's public half, reads several keys from a file, and refuses an invalid file", () => {
+  it("needs the matching public key, reads several keys per file, and rejects an invalid file", () => {
     const admin = new Admin();
     admin.ssh("openssl genrsa -out sa.key 2048");
     admin.restart();
@@ -208,7 +208,7 @@ it("gives a new id to an etcd member that is removed and added again", () => {
 describe("etcd --force-new-cluster", () => {
   const memberCount = (admin: Admin): string => admin.run(`${ETCDCTL} member list | grep -c 2380`);
 
-  it("restores writes on the last member with its committed data, and acts again at each start", () => {
+  it("restores writes on the last member with its committed data, and applies on every start", () => {
     const admin = new Admin(3);
     admin.run("kubectl create configmap before");
     for (const master of [2, 3]) admin.ssh("poweroff -f", master);

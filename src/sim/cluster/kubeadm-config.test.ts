@@ -6,7 +6,7 @@ import { kubeadmConfig } from "./kubeadm-config";
 import { kubeProxy } from "./proxy-addon";
 import { usualNetwork } from "./topology";
 
-it("writes files as kubectl would", () => {
+it("formats ConfigMap YAML exactly as kubectl does", () => {
   const network = usualNetwork(1);
   const bodies = recordsIn([...kubeadmConfig(network), ...kubeProxy(network)].map(({ body }) => body));
   const files = bodies.flatMap(({ data }) => Object.values(data ?? {}).map(String));

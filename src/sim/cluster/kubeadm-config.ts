@@ -1,4 +1,4 @@
-/** What `kubeadm init` writes down in the cluster, for those who join, upgrade or look after it. */
+/** The ConfigMaps and RBAC that `kubeadm init` stores for joins, upgrades and maintenance. */
 import { compareText } from "../../shared/compare";
 import { isRecord, listIn } from "../../shared/record";
 import { encodeBase64 } from "../api/notation/base64";
@@ -34,7 +34,7 @@ const clusterConfiguration = ({ pods, services }: ClusterNetwork, api: string): 
   scheduler: {},
 });
 
-/** How a new machine finds the API servers, and knows that these are the right ones. */
+/** The kubeconfig with which a joining machine finds and verifies the API servers. */
 const clusterInfo = (api: string): object => ({
   apiVersion: "v1",
   clusters: [
@@ -52,7 +52,7 @@ const clusterInfo = (api: string): object => ({
 const hasParts = (value: unknown): value is object =>
   typeof value === "object" && value !== null && Object.keys(value).length > 0;
 
-/** Lines of YAML. Only what is empty needs quotes here; what prints any text as kubectl does comes later than this. */
+/** A minimal YAML writer, because the full one loads lazily. Only empty strings need quotes in this data. */
 function written(value: unknown): readonly string[] {
   if (!hasParts(value)) return [typeof value === "string" && value !== "" ? value : JSON.stringify(value)];
   if (!isRecord(value))
@@ -89,10 +89,10 @@ const group = (name: string): Subject => ({ apiGroup: RBAC, kind: "Group", name 
 /** Machines that join with one of kubeadm's tokens. */
 export const NEWCOMERS = group("system:bootstrappers:kubeadm:default-node-token");
 const NODES = group("system:nodes");
-/** Who joins is nobody yet. */
+/** A joining machine has no credentials yet. */
 const EVERYBODY: Subject = { apiGroup: RBAC, kind: "User", name: "system:anonymous" };
 
-/** A role for one ConfigMap, and who has it. */
+/** Returns a Role and RoleBinding that let `subjects` read one ConfigMap. */
 export function mayRead(
   configMapName: string,
   namespace: string,

@@ -17,7 +17,7 @@ describe("kubeadm", () => {
   const onMaster = (line: string) => operator.type(`ssh master-1 "${line}"`, 600);
   const NEXT = KUBERNETES_VERSION.replace(/\d+$/, (patch) => String(Number(patch) + 1));
 
-  it("makes tokens, and says how a machine joins with one", () => {
+  it("creates a token and prints the join command", () => {
     const { screen } = onMaster("kubeadm token create --print-join-command");
     const [, token = ""] =
       /^kubeadm join 10\.0\.0\.10:6443 --token (\w{6}\.\w{16}) --discovery-token-ca-cert-hash sha256:\w{64} \n$/.exec(
@@ -26,7 +26,7 @@ describe("kubeadm", () => {
     expect(onMaster("kubeadm token list").screen).toMatch(
       new RegExp(`\n${token} +23h +2026-01-02T.*signing +<none> +system:`),
     );
-    // What a new machine checks the authority by, as the documentation finds it.
+    // Compute the CA hash with the documented openssl command.
     const hash = /sha256:(\w+)/.exec(screen)?.[1] ?? "";
     const der = "openssl rsa -pubin -outform der 2>/dev/null | openssl dgst -sha256 -hex";
     expect(onMaster(`openssl x509 -pubkey -in /etc/kubernetes/pki/ca.crt | ${der}`).screen).toContain(hash);
@@ -39,7 +39,7 @@ describe("kubeadm", () => {
     expect(onMaster("kubeadm token list").screen).toBe("");
   });
 
-  it("takes how long a token is good as a duration", () => {
+  it("parses --ttl as a duration", () => {
     const { screen } = onMaster("kubeadm token create --ttl 1h30m");
     expect(onMaster("kubeadm token list").screen).toMatch(
       new RegExp(`${screen.trim()} +1h +2026-01-01T01:3`),
@@ -54,7 +54,7 @@ describe("kubeadm", () => {
       );
   });
 
-  it("says how long certificates are good, and renews them", () => {
+  it("reports certificate expiry, and renews a certificate", () => {
     expect(onMaster("kubeadm certs check-expiration").screen).toMatch(
       /\napiserver +Jan 01, 2027 00:00 UTC +364d +ca +no\n/,
     );
@@ -66,7 +66,7 @@ describe("kubeadm", () => {
     expect(onMaster(dates).screen).toMatch(/^notAfter=Jan {2}1 00:0[^0].* 2027 GMT\n$/);
   });
 
-  it("renews all certificates, and makes requests for another authority", () => {
+  it("renews all certificates, and generates CSRs for an external CA", () => {
     expect(onMaster("kubeadm certs renew all").screen.match(/^certificate .* renewed$/gm)).toHaveLength(11);
     const front = "openssl x509 -noout -issuer -in /etc/kubernetes/pki/front-proxy-client.crt";
     expect(onMaster(front).screen).toBe("issuer=CN = front-proxy-ca\n");
@@ -76,7 +76,7 @@ describe("kubeadm", () => {
     expect(onMaster("ls /tmp/conf").screen).toContain("scheduler.conf.csr");
   });
 
-  it("makes certificates that are lost", () => {
+  it("regenerates missing certificates", () => {
     onMaster("rm /etc/kubernetes/pki/apiserver.*");
     expect(onMaster("kubeadm init phase certs apiserver").screen).toMatch(
       /^\[certs] Generating "apiserver" certificate and key\n.* IPs \[10\.96\.0\.1 10\.0\.0\.11 10\.0\.0\.10]\n$/,
@@ -84,7 +84,7 @@ describe("kubeadm", () => {
     expect(onMaster("kubeadm init phase certs all").screen).toMatch(/^(?:\[certs] Using existing .*\n){7}$/);
   });
 
-  it("starts an API server whose flag takes a certificate and its key", () => {
+  it("starts an API server with --tls-sni-cert-key", () => {
     const pair = "--tls-sni-cert-key=/etc/kubernetes/pki/apiserver.crt,/etc/kubernetes/pki/apiserver.key";
     onMaster(
       `sed -i 's|^    - kube-apiserver|&\\n    - ${pair}|' /etc/kubernetes/manifests/kube-apiserver.yaml`,
@@ -93,7 +93,7 @@ describe("kubeadm", () => {
     expect(onMaster("ps aux").screen).toContain(pair);
   });
 
-  it("installs only versions that there are, and nothing when one is missing", () => {
+  it("installs no package if one requested version does not exist", () => {
     const wrong = "1.36.999999999999";
     expect(onMaster(`apt-get install -y kubeadm=${NEXT.slice(1)}-1.1 kubelet=${wrong}`)).toMatchObject({
       code: 100,
@@ -104,7 +104,7 @@ describe("kubeadm", () => {
     expect(first).toContain(` ${NEXT.slice(1)}-1.1 `);
   });
 
-  it("upgrades a master and its kubelet, as the documentation has it", () => {
+  it("upgrades a master and its kubelet by the documented procedure", () => {
     expect(onMaster(`kubeadm upgrade apply -y ${NEXT}`).screen).toContain(
       "is higher than the kubeadm version",
     );
@@ -116,7 +116,7 @@ describe("kubeadm", () => {
     expect(onMaster(`kubeadm upgrade apply ${NEXT} --dry-run ${flags}`).screen).toContain(
       `[dryrun] Would upgrade kube-apiserver: ${KUBERNETES_VERSION} to ${NEXT}\n`,
     );
-    // A node follows the cluster, which is not upgraded yet.
+    // A node upgrades to the cluster's version, which has not changed yet.
     expect(onMaster(`kubeadm upgrade node --dry-run ${flags}`)).toMatchObject({ code: 0, screen: "" });
     expect(onMaster("kubeadm upgrade plan").screen).toMatch(
       new RegExp(`\nkube-apiserver +master-1 +${KUBERNETES_VERSION} +${NEXT}\n`),
@@ -135,7 +135,7 @@ describe("kubeadm", () => {
     operator.until("kubectl get node master-1", NEXT);
   });
 
-  it("has written down what the cluster is", () => {
+  it("stores the cluster's configuration in ConfigMaps", () => {
     const network = usualNetwork(1);
     const read = (name: string, key: string, namespace = "kube-system"): unknown => {
       const { body } = world.get(`/api/v1/namespaces/${namespace}/configmaps/${name}`);
@@ -160,7 +160,7 @@ describe("kubeadm", () => {
     expect(operator.type(`curl -sk ${path}`).screen).toContain('"name": "cluster-info"');
   });
 
-  it("does not touch a machine that is part of a cluster", () => {
+  it("fails init on a machine that is already in a cluster", () => {
     expect(onMaster("kubeadm init").screen).toMatch(/\[ERROR Port-6443\]: Port 6443 is in use\n/);
     expect(operator.type("kubeadm init").code).toBe(127);
   });

@@ -1,4 +1,7 @@
-/** Gives a kubelet what its files ask for beyond the usual: a manager of memory, plugins for logins, gates. */
+/**
+ * Starts the optional kubelet features that its files enable: the memory manager, credential providers and feature
+ * gates.
+ */
 import { at, isRecord } from "../../shared/record";
 import { err, ok, type Result } from "../../shared/result";
 import { klog, klogS } from "../api/klog";
@@ -17,7 +20,7 @@ import { parseHeartbeat } from "./kubelet-heartbeat";
 import { machineOf } from "./node-disk";
 import { checkKubelet } from "./settings/check-kubelet";
 
-/** Of a flag that stands for no field of the configuration. */
+/** Reads a flag that has no configuration field. */
 const flagOf = ({ host }: Process, name: string): string => editedFlags(host.disk).get(name) ?? "";
 
 function pluginPlace(process: Process): PluginPlace {
@@ -46,7 +49,7 @@ export function startExtras(process: Process, options: KubeletOptions): Result<E
   if (!heartbeat.ok) return err(commandFailed(heartbeat.error));
   const extras: Extras = { ...gated(process, options), heartbeat: heartbeat.value };
   checkKubelet(process, options);
-  // Thresholds of its own may be met by a disk that is nearly empty.
+  // Track disk usage, because even a nearly empty disk may cross custom thresholds.
   if (Object.keys(options.written ?? {}).some((name) => /^(?:eviction(?:Hard|Soft)|imageGC)/.test(name)))
     diskUsageOf(process.host);
   const problem = startMemoryManager(process.host, options);

@@ -13,7 +13,7 @@ describe("the kubelet and the API server", () => {
   const pod = (name: string, namespace = "default"): Pod | undefined =>
     world.cluster.recorded.pods.get(`${namespace}/${name}`);
 
-  it("a static pod's mirror is there again at once when somebody deletes it", () => {
+  it("recreates a deleted mirror pod at once", () => {
     for (const name of ["kube-scheduler-master-1", "etcd-master-1"]) {
       const before = pod(name, "kube-system")?.metadata.uid;
       expect(station.run(`delete pod -n kube-system ${name}`).err).toBe("");
@@ -24,7 +24,7 @@ describe("the kubelet and the API server", () => {
     }
   });
 
-  it("a readiness gate opens when somebody else says so in the pod's status", () => {
+  it("honours a readiness gate whose condition another client sets", () => {
     const type = "example.com/gate";
     world.request({
       method: "POST",
@@ -55,7 +55,7 @@ describe("the kubelet and the API server", () => {
     expect(ready()).toBe("True");
   });
 
-  it("a pod whose node was off for a moment has one address, its new one", () => {
+  it("reports only a pod's new IP after a brief node outage", () => {
     const node = pod("gated")?.spec.nodeName ?? "";
     const before = pod("gated")?.status.podIP;
     world.do({ type: "power-off", host: node });
@@ -66,7 +66,7 @@ describe("the kubelet and the API server", () => {
     expect(pod("gated")?.status.podIPs).toEqual([{ ip: pod("gated")?.status.podIP }]);
   });
 
-  it("goes by the settings on its disk, and says why when it cannot start with them", () => {
+  it("applies its configuration file, and reports why an invalid one prevents startup", () => {
     const operator = new Operator(world);
     const file = "/var/lib/kubelet/config.yaml";
     const configz = "kubectl get --raw /api/v1/nodes/worker-2/proxy/configz";
@@ -85,7 +85,7 @@ describe("the kubelet and the API server", () => {
     operator.until("kubectl get node worker-2", " Ready");
   });
 
-  it("does not start with its machine once that is told so", () => {
+  it("does not start the kubelet on boot after systemctl disable", () => {
     const operator = new Operator(world);
     operator.type("ssh worker-1 systemctl disable kubelet");
     expect(operator.type("ssh worker-1 systemctl is-enabled kubelet").screen).toBe("disabled\n");

@@ -15,7 +15,7 @@ function saved(file: string): { history: History; time: number } {
   return { history: historyOf(read.value), time: read.value.lines[0]!.time };
 }
 
-/** What somebody did in another build, a few seconds apart. */
+/** A history from another build, with commands 10 s apart. */
 function elsewhere(...commands: readonly Command[]): History {
   const entries = commands.map((command, i) => ({ at: (60 + i * 10) * SECOND, command }));
   return { version: 3, config: CONFIG, engine: "another", entries, checkpoints: [] };
@@ -36,17 +36,17 @@ const remove = (name: string): HttpRequestSpec => ({
 const crash = (pod: string): Command => ({ type: "crash-container", namespace: "default", pod });
 const typed = (id: string, line: string): Command => ({ type: "shell", id, session: "1", line, width: 80 });
 
-/** The names that the commands of a cluster's history have in place of others. */
+/** The pod name substitutions in a cluster's history. */
 const standIns = ({ history }: Cluster): (readonly [string, string])[] =>
   history.entries.flatMap(({ command }) => command.insteadOf ?? []);
 
 const before = Cluster.replay({ ...elsewhere(), engine: ENGINE });
 const [OLD, OTHER] = ["zzzzz", "zzzz2"].map((end) => `web-${hash(before)}-${end}`) as [string, string];
 
-describe("a history of another build", () => {
+describe("replaying a history from another build", () => {
   const LEFT = ["web-6bd9785cd7-c7lsg", "web-6bd9785cd7-z8lvl"];
 
-  it("of version 1 is lived through whole, and is a history of this build then", () => {
+  it("replays version 1 in full, and records it as a history of this build", () => {
     const { history, time } = saved("history-1.json");
     const cluster = Cluster.replay(history, time);
     const { entries } = cluster.history;
@@ -67,7 +67,7 @@ describe("a history of another build", () => {
     expect(again.history).toEqual(cluster.history);
   });
 
-  it("of version 2 finds its pods by their names, even where the run goes differently", () => {
+  it("finds the pods of version 2 by name, even after the run diverges", () => {
     const { history, time } = saved("history-2.json");
     const [first, ...rest] = history.checkpoints;
     const checkpoints = [first!, { ...rest[0]!, seen: "00000000" }, ...rest.slice(1)];
@@ -77,7 +77,7 @@ describe("a history of another build", () => {
     expect(pods(cluster)).toEqual(LEFT);
   });
 
-  it("is not said to differ where nobody can see it", () => {
+  it("reports no divergence if the visible state is the same", () => {
     const { history, time } = saved("history-2.json");
     expect(history.engine).not.toBe(ENGINE);
     const cluster = Cluster.replay(history, time);
@@ -87,7 +87,7 @@ describe("a history of another build", () => {
     expect(cluster.differsFrom).toBeUndefined();
   });
 
-  it("does to a living pod of the same workload what was done to one that is not there", () => {
+  it("substitutes an existing pod of the same workload for a missing one", () => {
     const history = elsewhere(
       crash(OLD),
       crash(OTHER),
@@ -107,7 +107,7 @@ describe("a history of another build", () => {
     expect(Cluster.replay(cluster.history).hash()).toBe(cluster.hash());
   });
 
-  it("leaves a pod gone that the user deleted, whatever is asked about it later", () => {
+  it("keeps resolving a deleted pod's name to the same deleted substitute", () => {
     const asked = typed("a", `kubectl get pod ${OLD} 2>&1 | tee answer`);
     const cluster = Cluster.replay(
       elsewhere({ type: "http", id: "d", request: remove(OLD) }, asked),
@@ -122,7 +122,7 @@ describe("a history of another build", () => {
     expect(cluster.machines.workstationFiles.read("/root/answer")).toContain(`pods "${now}" not found`);
   });
 
-  it("knows a pod of its own that is gone", () => {
+  it("does not substitute a pod that existed in this run and was deleted", () => {
     const own = pods(before)[0]!;
     const request = remove(own);
     const cluster = Cluster.replay(
@@ -132,7 +132,7 @@ describe("a history of another build", () => {
     expect(cluster.differsFrom).toBeUndefined();
   });
 
-  it("goes on without what cannot be done here, and does a little later what comes too early", () => {
+  it("skips impossible commands, and delays those that come too early", () => {
     const busy = typed("b", "sleep 12");
     const commands = [busy, typed("c", "touch late"), crash("shop-7d9f8b6c5-zzzzz")];
     const cluster = Cluster.replay(elsewhere(...commands, { type: "power-off", host: "worker-2" }));
@@ -145,7 +145,7 @@ describe("a history of another build", () => {
     expect(cluster.differsFrom).toBe(70 * SECOND);
   });
 
-  it("tells by the checkpoints from when on it shows that the run is another", () => {
+  it("finds the time of divergence from the checkpoints", () => {
     const crashes = elsewhere(
       { type: "power-off", host: "worker-1" },
       { type: "power-on", host: "worker-1" },
@@ -162,7 +162,7 @@ describe("a history of another build", () => {
   });
 });
 
-it("lets a command fail loudly that the same build has carried out", () => {
+it("throws if a command recorded by the same build fails", () => {
   const history = elsewhere({ type: "power-off", host: "worker-99" });
   expect(() => Cluster.replay({ ...history, engine: ENGINE })).toThrow(/command of the history failed/);
 });

@@ -1,4 +1,4 @@
-/** Does again what a history says, in the build that lived it or in another. */
+/** Replays a history, in the build that recorded it or in another. */
 import { assert } from "../../shared/assert";
 import { MS, SECOND, type Micros } from "../kernel/time";
 import { shortHash } from "./checkpoints";
@@ -8,20 +8,20 @@ import { ENGINE } from "./engine";
 import { withMeantNames } from "./meant-names";
 import { StandIns } from "./stand-ins";
 
-/** Virtual time that passes at a stretch. */
+/** Virtual time between yields. */
 const STRETCH = 100 * MS;
-/** What cannot be done yet in a run that goes differently (the line before still runs) is tried for so long. */
+/** How long a diverged run retries a rejected command, e.g. while the previous command line is still running. */
 const PATIENCE = 5 * SECOND;
 
-/** What was done in a run, by which build, and the way that it went, if that is known. */
+/** A run's commands, the build that recorded them and, if known, its checkpoints. */
 export type Course = Pick<History, "engine" | "entries"> & Partial<Pick<History, "checkpoints">>;
 
 /**
- * Carries out the commands of a history on a cluster that has opened, up to the last one or `until`. `differs` is
- * told from when on it shows that the run is another than the recorded one.
+ * Applies a history's commands to a booted cluster, up to the last one or `until`. Calls `onDiverge` with the time
+ * of each detected divergence from the recording.
  *
- * In the same run a command that is refused is a bug. In another one it is done to whoever stands in for those who are
- * not there, or left out.
+ * In an identical run, a rejected command is a bug. In any other, missing pods are replaced by substitutes, or the
+ * command is skipped.
  */
 export function* liveAgain(
   cluster: Cluster,
@@ -49,7 +49,7 @@ export function* liveAgain(
   if (until !== undefined) yield* pass(cluster, until);
 }
 
-/** Does what can be done of a command, `limit` at the latest. True when it was done as it stands. */
+/** Retries a command until `limit`. Returns true only if it succeeded at once and unchanged. */
 function* attempt(
   cluster: Cluster,
   command: Command,
@@ -64,7 +64,7 @@ function* attempt(
   }
 }
 
-/** Runs to an instant; one that has passed is left alone. */
+/** Runs until a time, unless that time has passed. */
 function* pass({ kernel }: Cluster, until: Micros): Generator<void, void, undefined> {
   while (kernel.now < until) {
     kernel.runUntil(Math.min(until, kernel.now + STRETCH));
@@ -72,7 +72,7 @@ function* pass({ kernel }: Cluster, until: Micros): Generator<void, void, undefi
   }
 }
 
-/** The checkpoints of a run, beside those of the one that is there. */
+/** Compares recorded checkpoints with the current run. */
 class Signposts {
   readonly #points: readonly Checkpoint[];
   readonly #engine: string;
@@ -85,7 +85,10 @@ class Signposts {
     this.#differs = differs;
   }
 
-  /** Compares what was recorded until now. Call it at the opening, and at whole instants before something is done. */
+  /**
+   * Checks all checkpoints up to now. Call it when the stage opens, and at the end of the instant before each
+   * command.
+   */
   compare(cluster: Cluster): void {
     const { kernel } = cluster;
     for (; ; this.#next++) {
@@ -95,7 +98,7 @@ class Signposts {
     }
   }
 
-  /** The same build lives the same to the byte. Another one never does: there it counts what people see. */
+  /** The same build must match exactly. Another build never does, so only the visible state is compared. */
   #isMet({ at, hash, seen }: Checkpoint, { kernel, recorded }: Cluster): boolean {
     if (this.#engine === ENGINE) return at === kernel.now && hash === shortHash(kernel);
     return seen === undefined || seen === recorded.seen();

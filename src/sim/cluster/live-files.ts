@@ -1,4 +1,4 @@
-/** `/proc` of a machine: its processes, what its containers have of files, and the settings of its kernel. */
+/** A machine's `/proc`: its processes, its containers' files and its kernel settings. */
 import { compareText } from "../../shared/compare";
 import { baseName } from "../../shared/path";
 import { programText } from "../../shared/program-text";
@@ -10,7 +10,7 @@ import { containersOn } from "../node/runtime/shims";
 import { gzipped, KERNEL_CONFIG } from "../terminal/files";
 import { FileError, type FileStat, type Folders } from "../userland/files";
 
-/** Settings that hold for a whole machine, beside those that its pods see. */
+/** Host-wide sysctls, in addition to those that pods see. */
 const OF_MACHINE: Readonly<Record<string, string>> = {
   "kernel.dmesg_restrict": "1",
   "kernel.panic_on_oops": "1",
@@ -46,7 +46,7 @@ function writeSysctl(disk: Folders, path: string, current: string, text: string)
     throw new FileError(path, "the value is stored, but its effect is not simulated in Kubarium");
 }
 
-/** What the kernel tells of itself and of each process, by path. */
+/** The generated files for the kernel and each process, by path. */
 function toldBy(host: Host): ReadonlyMap<string, string> {
   const told = new Map(Object.entries(hardwareOf(host)));
   for (const [name, value] of Object.entries({ ...KERNEL_SETTINGS, ...OF_MACHINE }))
@@ -60,11 +60,11 @@ function toldBy(host: Host): ReadonlyMap<string, string> {
   return told;
 }
 
-/** The files of a machine's disk, and behind them what is there only while it runs. */
+/** Adds a generated `/proc` to a machine's file system. */
 export function withLiveFiles(host: Host, disk: Folders): Folders {
   const containerOf = (pid: string | undefined): Folders | undefined =>
     containersOn(host).find(({ alive, process }) => alive && String(process?.pid) === pid)?.files;
-  /** The files in which a path lies, and what it is called there. */
+  /** Resolves a path under a container's `/proc/PID` to its file system and the path within it. */
   const inner = (path: string): readonly [Folders, string] | undefined => {
     const [, pid, root, rest = ""] = /^\/proc\/(\d+)(\/root)?(\/.*)?$/.exec(path) ?? [];
     const files = pid === undefined ? undefined : containerOf(pid);

@@ -5,11 +5,11 @@ import type { Process, Program } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import { SECOND } from "../kernel/time";
 
-/** Seconds between two checks, checks that must fail in a row, checks that must succeed in a row. */
+/** The health check interval, and the consecutive failures and successes that change a backend's state. */
 const CHECK_INTERVAL = 2 * SECOND;
 const FALL = 3;
 const RISE = 2;
-/** A backend that has not answered a new connection for so long is given up for another one (`timeout connect`). */
+/** After this time, a new connection is redispatched to another backend (`timeout connect`). */
 const CONNECT_TIMEOUT = 5 * SECOND;
 
 export interface Backend {
@@ -17,7 +17,7 @@ export interface Backend {
   readonly ip: string;
 }
 
-/** What the load balancer shows of itself. */
+/** The load balancer's state, for views. */
 export interface LoadBalancerView {
   readonly backends: readonly {
     readonly name: string;
@@ -28,7 +28,7 @@ export interface LoadBalancerView {
 
 interface BackendState extends Backend {
   healthy: boolean;
-  /** It takes connections, whatever it says then. */
+  /** True if the backend accepts connections, regardless of its health. */
   reachable: boolean;
   streak: number;
   readonly connections: Set<Connection>;
@@ -37,11 +37,12 @@ interface BackendState extends Backend {
 const CHECK: ApiRequest = { method: "GET", path: "/readyz", query: {}, headers: {}, body: undefined };
 
 /**
- * The load balancer before the API servers: a proxy of connections (as HAProxy in TCP mode, with its default
- * check interval, fall and rise). Each connection goes to the healthy backend with the fewest, and to another one if
- * that does not answer (`option redispatch`); when a backend is marked down, its connections are shut
- * (`on-marked-down shutdown-sessions`). When none is healthy, those serve that take connections at all (a second
- * `backend` with `option tcp-check`): API servers that lost etcd can still answer from their caches.
+ * The API servers' load balancer. Models HAProxy in TCP mode, with its default check interval, fall and rise.
+ *
+ * Each connection goes to the healthy backend with the fewest connections, or to another if that one does not
+ * respond (`option redispatch`). Marking a backend down closes its connections (`on-marked-down shutdown-sessions`).
+ * If none is healthy, reachable backends are used (a second `backend` with `option tcp-check`), because API servers
+ * without etcd can still serve from their caches.
  */
 export function loadBalancerProgram(port: number, backends: readonly Backend[]): Program {
   return function* loadBalancer(process) {
@@ -86,7 +87,7 @@ export function loadBalancerProgram(port: number, backends: readonly Backend[]):
   };
 }
 
-/** Those that connections may go to: the healthy ones, else those that take connections, else all. */
+/** Returns the healthy backends, or else the reachable ones, or else all. */
 function best(states: readonly BackendState[]): readonly BackendState[] {
   const healthy = states.filter((s) => s.healthy);
   if (healthy.length > 0) return healthy;
@@ -104,20 +105,20 @@ function* check(
     dialTimeout: CHECK_INTERVAL,
     keepalive: 10 * SECOND,
   });
-  // The backends are not all checked at the same instant.
+  // Stagger the checks.
   yield process.kernel.rng("load-balancer").below(CHECK_INTERVAL);
   for (;;) {
     const connection = channel.get();
     const answer = yield* connection.call(CHECK, { timeout: CHECK_INTERVAL, quiet: true });
     const up = answer.ok && (answer.value as ApiResponse).status === 200;
     note(backend, up, connection.state === "open");
-    // Whether one that is silent can still be reached, a new connection will tell.
+    // Reconnect to find out whether an unresponsive backend is still reachable.
     if (!answer.ok) channel.close();
     yield CHECK_INTERVAL;
   }
 }
 
-/** Counts a check; true when the backend's health turned. */
+/** Records a check result, and returns whether the backend's health changed. */
 function turned(backend: BackendState, up: boolean): boolean {
   if (up === backend.healthy) {
     backend.streak = 0;

@@ -27,7 +27,7 @@ function log(world: World, pod: string, query = ""): Answer {
 
 const message = (answer: Answer): string => (answer.body as { message: string }).message;
 
-/** Follows a log: what has come, and how it ended. */
+/** Follows a log, collecting its text and how the stream ended. */
 function follow(world: World, pod: string) {
   const seen = { text: "", status: 0, ended: false, error: "" };
   world.cluster.kernel.external(() => {
@@ -43,7 +43,7 @@ function follow(world: World, pod: string) {
   return seen;
 }
 
-describe("logs of pods", () => {
+describe("pod logs", () => {
   const world = new World({ masters: 1, workers: 2, workload: "none" });
   world.until("workers are ready", () => {
     const nodes = world.get("/api/v1/nodes").body as ApiList<
@@ -69,7 +69,7 @@ describe("logs of pods", () => {
   );
   world.run(10 * SECOND);
 
-  it("are what the container wrote", () => {
+  it("contain the container's output", () => {
     const answer = log(world, "talker");
     expect([answer.status, answer.body]).toEqual([200, "one\ntwo\nthree\n"]);
     expect(answer.headers["content-type"]).toContain("text/plain");
@@ -81,7 +81,7 @@ describe("logs of pods", () => {
     expect(log(world, "site").body).toContain("[notice] 1#1: nginx/1.28.1\n");
   });
 
-  it("of the instance before, as long as there is one", () => {
+  it("return the previous instance's output, if there is one", () => {
     expect(log(world, "crasher", "?previous=true").body).toBe("attempt\n");
     const none = log(world, "talker", "?previous=true");
     expect([none.status, message(none)]).toEqual([
@@ -107,12 +107,12 @@ describe("logs of pods", () => {
       'PodLogOptions "talker" is invalid: limitBytes: Invalid value: 0: must be greater than 0',
     ],
     ["talker", "?tailLines=x", 400, 'strconv.ParseInt: parsing "x": invalid syntax'],
-  ])("of %s%s are refused", (pod, query, status, text) => {
+  ])("reject a request for %s%s", (pod, query, status, text) => {
     const answer = log(world, pod, query);
     expect([answer.status, message(answer)]).toEqual([status, text]);
   });
 
-  it("of what has not started say what it waits for", () => {
+  it("report the waiting reason of a container that has not started", () => {
     const waiting = log(world, "picture");
     expect(waiting.status).toBe(400);
     const [what, why] = message(waiting).split(" is waiting to start: ");
@@ -131,7 +131,7 @@ describe("logs of pods", () => {
     expect(seen).toEqual({ text: "1\n2\n", status: 200, ended: true, error: "" });
   });
 
-  it("lose at the machine's power cut what was not yet written back", () => {
+  it("lose unflushed lines in a power cut", () => {
     makePod(world, "ticker", { containers: [sh("i=0; while true; do i=$((i+1)); echo $i; sleep 1; done")] });
     world.until("it runs", () => podOf(world, "ticker").status.phase === "Running");
     world.run(60 * SECOND);
@@ -152,7 +152,7 @@ describe("logs of pods", () => {
     world.run(120 * SECOND);
   });
 
-  it("survive the machine's power, which a follower notices late and a reader by waiting", () => {
+  it("survive a power cut, during which followers and readers stall", () => {
     const host = podOf(world, "talker").spec.nodeName as string;
     const restarts = (): number => podOf(world, "talker").status.containerStatuses?.[0]?.restartCount ?? 0;
     const before = restarts();

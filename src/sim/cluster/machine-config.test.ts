@@ -28,7 +28,7 @@ function read(text: string) {
   return config.value;
 }
 
-it("builds the machines that a configuration names", () => {
+it("builds the machines listed in a configuration", () => {
   const cluster = new Cluster(read(FILE));
   cluster.boot();
   expect(cluster.config).toMatchObject({ masters: 1, workers: 2 });
@@ -48,7 +48,7 @@ it("builds the machines that a configuration names", () => {
   expect(nodes.get("worker-3")).toBeDefined();
 });
 
-it("gives them to the cloud with their zones", () => {
+it("registers the machines and their zones with the cloud", () => {
   const cluster = new Cluster({ ...read(FILE), cloud: true });
   cluster.boot();
   expect(cluster.recorded.nodes.get("big")?.metadata.labels).toMatchObject({
@@ -57,7 +57,7 @@ it("gives them to the cloud with their zones", () => {
   });
 });
 
-it("reads JSON, and a configuration without its heading", () => {
+it("reads JSON, and a configuration without the top-level cluster key", () => {
   expect(read(JSON.stringify({ workers: 2, cloud: false }))).toEqual({
     ...DEFAULT_CONFIG,
     workers: 2,
@@ -85,12 +85,12 @@ it.each([
   ["machines: [{ name: master-1 }]", "name of machine master-1 must be one that no master has"],
   ["workers: 3\nmachines: [{ name: a }]", "workers must be 1, as many as the machines name, not 3"],
   ["machines: [{ name: a, role: master }, { name: b, role: master }]", "masters must be 1, 3, 5 or 7, not 2"],
-])("says what is wrong with %s", (text, error) => {
+])("reports the error in %s", (text, error) => {
   const config = readConfigText(text);
   expect(config.ok ? "" : config.error).toContain(error);
 });
 
-it("checks a configuration that comes from a history, too", () => {
+it("also validates a configuration from a history", () => {
   const machines = [{ name: "a", role: "worker", cpu: "x" }] as const;
   expect(configError({ ...DEFAULT_CONFIG, workers: 1, machines })).toContain("cpu of machine a");
 });

@@ -1,4 +1,4 @@
-/** The machines that a configuration names: as people write them, and what each can be. */
+/** Normalizes and validates the `machines` of a cluster configuration. */
 import { isRecord } from "../../shared/record";
 import type { MachineSpec } from "../../shared/machine-spec";
 import { milliValue, quantityProblem } from "../api/notation/quantity";
@@ -10,23 +10,23 @@ export const integer = (least: number, most: number): Field => ({
 });
 
 const GIB = 1024 * 1024 * 1024;
-/** What stands outside of a cluster has these names. */
+/** The names of the hosts outside the cluster. */
 const OUTSIDE = ["load-balancer", "cloud", "workstation", "users"];
 const EFFECTS = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
 
-/** One thing that is wrong with a configuration. */
+/** A validation error in a configuration. */
 export interface ConfigFault {
-  /** Which member of the configuration it is in. */
+  /** The top-level field that contains the error. */
   readonly field: string;
-  /** What is wrong, as `masters` or `cpu of machine gpu-1`. */
+  /** The subject of the message, such as `masters` or `cpu of machine gpu-1`. */
   readonly what: string;
   readonly value: unknown;
-  /** What it can be; undefined when there is no such thing at all: `known` are those that there are. */
+  /** Describes the valid values. Undefined for an unknown field; `known` then lists the valid fields. */
   readonly takes?: string;
   readonly known?: readonly string[];
 }
 
-/** What a member of a configuration can be, in words and as a test. */
+/** A field's valid values, as a description and a predicate. */
 export interface Field {
   readonly takes: string;
   readonly fits: (value: unknown) => boolean;
@@ -87,7 +87,7 @@ const FIELDS: Readonly<Record<keyof MachineSpec, Field>> = {
 };
 const KNOWN = Object.keys(FIELDS) as (keyof MachineSpec)[];
 
-/** Machines as people write them, with texts in place of plain numbers. Who says no role is a worker. */
+/** Converts numbers to strings where strings are expected, and defaults the role to worker. */
 export function plainMachines(given: unknown): unknown {
   return Array.isArray(given) ? given.map(plainMachine) : given;
 }
@@ -108,7 +108,7 @@ const plainText = (value: unknown): unknown =>
 const plainTexts = (record: Readonly<Record<string, unknown>>): Record<string, unknown> =>
   Object.fromEntries(Object.entries(record).map(([key, value]) => [key, plainText(value)]));
 
-/** What is wrong with the machines of a configuration; where they name a role, they are all that it has. */
+/** Validates a configuration's machines. If any machine of a role is listed, all of that role must be. */
 export function machineFaults(config: Readonly<Record<string, unknown>>): readonly ConfigFault[] {
   const { machines } = config;
   if (machines === undefined) return [];
@@ -139,7 +139,7 @@ export function machineFaults(config: Readonly<Record<string, unknown>>): readon
         !FIELDS[field].fits(machine[field])
       )
         faults.push(fault(`${field} of machine ${called}`, machine[field], FIELDS[field].takes));
-    // Machines that nobody names have these names.
+    // Unlisted machines are named `master-N` and `worker-N`, so these names could collide.
     const [usual] = /^(?:master|worker)(?=-\d+$)/.exec(called) ?? [];
     if (usual !== undefined && usual !== machine["role"] && !machines.some(({ role }) => role === usual))
       faults.push(fault(`name of machine ${called}`, name, `one that no ${called.slice(0, 6)} has`));

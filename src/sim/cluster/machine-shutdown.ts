@@ -1,4 +1,4 @@
-/** What systemd does at a shutdown: it waits for the kubelet, ends services and containers, and syncs the disk. */
+/** systemd's shutdown sequence: wait for the kubelet, stop services and containers, and sync the disk. */
 import type { Host } from "../kernel/host";
 import type { Task } from "../kernel/task";
 import { MS, SECOND, type Micros } from "../kernel/time";
@@ -6,9 +6,9 @@ import { kubeletControls, waitUntil, type KubeletSettings } from "../node/kubele
 import { shutdownGroups, shutDownPods } from "../node/kubelet/machine/node-shutdown";
 import { containersOn } from "../node/runtime/shims";
 
-/** Containers that are left have so long after SIGTERM. */
+/** The time that remaining containers get after SIGTERM. */
 const LAST_GRACE: Micros = 2 * SECOND;
-/** For what was said last to leave the machine. */
+/** The time for the last messages to leave the machine. */
 const LAST_WORDS: Micros = 20 * MS;
 
 const shutdowns = new WeakMap<Host, { readonly boot: number; reboots: boolean }>();
@@ -17,7 +17,10 @@ function log({ journal, kernel }: Host, text: string): void {
   journal.add({ at: kernel.now, unit: "systemd-logind", pid: 1, text });
 }
 
-/** Tells the kubelet. @returns the wait for it; undefined: it holds no inhibitor lock */
+/**
+ * Notifies the kubelet.
+ * @returns a task that waits for it, or undefined if it holds no inhibitor lock
+ */
 function inhibitor(host: Host, assumed: KubeletSettings): Task | undefined {
   const kubelet = host.processes.get("kubelet");
   const control = kubelet && kubeletControls.get(kubelet);
@@ -40,14 +43,14 @@ function inhibitor(host: Host, assumed: KubeletSettings): Task | undefined {
   );
   return (function* wait() {
     yield* waitUntil(() => isReleased || !process.alive, seconds * SECOND);
-    // Other services end first: meanwhile the kubelet's last reports get out.
+    // Other services stop first, which gives the kubelet time to send its last status updates.
     yield SECOND;
   })();
 }
 
 /**
- * @param assumed counts where the kubelet's own settings give no period
- * @returns whether the kubelet delays it
+ * @param assumed used if the kubelet's settings have no grace period
+ * @returns whether the kubelet delays the shutdown
  */
 export function shutDown(host: Host, reboots: boolean, assumed: KubeletSettings = {}): boolean {
   if (shutdowns.get(host)?.boot === host.boots) return true;
@@ -75,7 +78,7 @@ export function shutDown(host: Host, reboots: boolean, assumed: KubeletSettings 
   return delay !== undefined;
 }
 
-/** A machine that was shut down starts again; one that is still at it, when it is through. */
+/** Boots a machine that was shut down. A shutdown in progress becomes a reboot. */
 export function bootAfterShutdown(host: Host): void {
   const shutdown = shutdowns.get(host);
   if (shutdown?.boot !== host.boots) return;

@@ -44,29 +44,29 @@ import { furnishNode } from "./node-disk";
 import { furnish, introduce } from "./workstation-disk";
 import { world } from "../world";
 
-/** systemd starts a service again after this long (kubelet.service: RestartSec=10). */
+/** systemd's restart delay for the kubelet (kubelet.service: RestartSec=10). */
 const KUBELET_RESTART = 10 * SECOND;
-/** ssh.service says nothing about it: systemd's own DefaultRestartSec. */
+/** ssh.service sets no delay, so systemd's DefaultRestartSec applies. */
 const SSHD_RESTART = 100 * MS;
 const OTHER_RESTART = 3 * SECOND;
 
-/** The machines of a cluster and what stands around them, each with what is installed on it. */
+/** Creates a cluster's machines and external hosts, and installs their software. */
 export class Machines {
   readonly kernel: Kernel;
   readonly config: ClusterConfig;
   readonly workstation: Workstation;
-  /** The operator's terminals, and the files of the machine on which they are. */
+  /** The workstation's terminals and files. */
   readonly terminals: Terminals;
   readonly workstationFiles: Folders;
   readonly users: Users;
-  /** undefined on-premises. */
+  /** Undefined on-premises. */
   readonly cloud: Cloud | undefined;
   readonly #workstation: Host;
   readonly masters: readonly Host[];
-  /** What the configuration says of masters, and of workers, in their order. */
+  /** The configured machines of each role, in order. */
   readonly #specs: Readonly<Record<MachineSpec["role"], readonly MachineSpec[]>>;
   readonly #zones = new Map<string, string>();
-  /** What it begins with, if it is somebody's cluster. */
+  /** The initial state, if the cluster is a twin. */
   readonly restored: Restored | undefined;
   readonly #network: ClusterNetwork;
   #lastWorker = 0;
@@ -101,7 +101,7 @@ export class Machines {
     for (let i = 0; i < config.workers; i++) this.addWorker();
   }
 
-  /** The workstation's way to the addresses of Services: over a master, which sends it on by its own rules. */
+  /** Routes the workstation's traffic to Service IPs through a master's packet rules. */
   #overMaster(): PacketRules {
     const services = parseCidr(this.#network.services);
     return (dst, _incoming, source) => {
@@ -115,7 +115,6 @@ export class Machines {
     return this.#lastWorker < MAX_WORKERS;
   }
 
-  /** A new machine joins as a worker. */
   addWorker(): void {
     const i = ++this.#lastWorker;
     const spec = this.#specs.worker[i - 1];
@@ -125,12 +124,12 @@ export class Machines {
     this.#installNode(host, i, { apiServer }, spec);
   }
 
-  /** Where a machine stands; "" for what is none of the cluster's. */
+  /** Returns a machine's zone, or "" for a host outside the cluster. */
   zoneOf(name: string): string {
     return this.#zones.get(name) ?? "";
   }
 
-  /** Gives a worker up for good: its machine is gone, and the cloud knows. */
+  /** Removes a worker permanently from the network and the cloud. */
   removeWorker(host: Host): void {
     this.kernel.fact("remove-worker", host.name, {});
     this.cloud?.removeMachine(host.name);
@@ -138,7 +137,7 @@ export class Machines {
     for (const { fault } of this.kernel.faults.active) this.kernel.faults.note(fault, host.name, false);
   }
 
-  /** The live processes of a pod's containers, wherever they run. */
+  /** The running processes of a pod's containers, on any host. */
   containerProcesses(namespace: string, pod: string, container?: string): Process[] {
     const found: Process[] = [];
     for (const host of this.kernel.network.hosts.values()) {
@@ -181,7 +180,7 @@ export class Machines {
     for (const [file, pod] of manifests) host.disk.provision(`${MANIFEST_DIRECTORY}/${file}`, pod);
   }
 
-  /** A part that is no pod, so that somebody's cluster has no more pods than it had. */
+  /** Installs a component as a systemd unit, so that a twin has no more pods than the original cluster. */
   #installPart(host: Host, name: string, program: Program): void {
     host.addUnit({ name, program, restartDelay: OTHER_RESTART });
   }
@@ -189,7 +188,7 @@ export class Machines {
   #installNode(host: Host, i: number, options: KubeletOptions, spec?: MachineSpec): void {
     const { cloud } = this.config;
     const named = new Set(this.#specs.worker.flatMap((one) => one.zone ?? []));
-    // Where machines of a dump stand nobody knows, if that does not say it.
+    // A twin's machine has no known zone unless the dump gives one.
     const usual = this.restored === undefined ? zoneOf(i, [...named]) : "";
     this.#zones.set(host.name, spec?.zone ?? usual);
     const zone = spec?.zone ?? (usual || ONLY_ZONE);
@@ -213,7 +212,7 @@ export class Machines {
     const kubelet: KubeletOptions = {
       ...options,
       taints: [...taints, ...(spec?.taints ?? [])],
-      // With a cloud, its controller writes where the machine stands.
+      // With a cloud, the cloud-controller-manager sets the zone label.
       labels: { ...spec?.labels, ...(!cloud && { "topology.kubernetes.io/zone": zone }) },
       ...(spec?.pods !== undefined && { maxPods: spec.pods }),
       ...(spec?.resources !== undefined && { resources: spec.resources }),

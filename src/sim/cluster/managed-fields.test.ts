@@ -14,7 +14,7 @@ import { World } from "../testing/world";
 
 const objects: ApiObject[] = [];
 
-/** All objects of a cluster in which pods have come and gone. */
+/** Collect all objects of a cluster after pods were created and deleted. */
 beforeAll(() => {
   const world = new World({ traffic: 5 });
   world.scale("web", 5);
@@ -35,7 +35,7 @@ function ownedBy(object: ApiObject): string[] {
   return pathsOf(all).map(describePath);
 }
 
-/** All places of an object that something is at, and those around them. */
+/** An object's leaf field paths, and all paths including their ancestors. */
 function placesOf(object: ApiObject): { leaves: string[]; all: Set<string> } {
   const paths = pathsOf(owned(fieldsOf(object, shapeOf(object.apiVersion, object.kind))));
   const all = new Set<string>();
@@ -43,10 +43,10 @@ function placesOf(object: ApiObject): { leaves: string[]; all: Set<string> } {
   return { leaves: paths.map(describePath), all };
 }
 
-/** What no client wrote, by kind: strategies, admission, bindings and allocators did. */
+/** Fields, by kind, set by strategies, admission, bindings or allocators instead of by a client. */
 const SERVERS_OWN: Readonly<Record<string, RegExp>> = {
   Namespace: /^\.spec\.finalizers|^\.status/,
-  // A Node is created with its status, which is not its creator's through that door.
+  // A Node is created with its status, but a write to the main resource does not own status fields.
   Node: /^\.status/,
   Pod: new RegExp(
     [
@@ -61,8 +61,8 @@ const SERVERS_OWN: Readonly<Record<string, RegExp>> = {
   PriorityLevelConfiguration: /^\.status$/,
 };
 
-describe("after some life of a cluster", () => {
-  it("the managers of every object are as the server writes them", () => {
+describe("managedFields after scaling up and down", () => {
+  it("every entry is in the server's canonical form", () => {
     expect(objects.length).toBeGreaterThan(250);
     for (const object of objects) {
       const entries = managersOf(object);
@@ -77,7 +77,7 @@ describe("after some life of a cluster", () => {
     }
   });
 
-  it("nobody owns what is not there, and everybody what was written", () => {
+  it("every owned field exists, and every client-written field has an owner", () => {
     const foreign: string[] = [];
     const unowned: string[] = [];
     for (const object of objects) {
@@ -94,7 +94,7 @@ describe("after some life of a cluster", () => {
     expect(unowned).toEqual([]);
   });
 
-  it("components are known by their names", () => {
+  it("managers are named after their components", () => {
     const names = new Set<string>();
     for (const object of objects) for (const { manager = "" } of managersOf(object)) names.add(manager);
     expect([...names].toSorted(compareText)).toEqual([
@@ -111,7 +111,7 @@ describe("after some life of a cluster", () => {
     ]);
   });
 
-  it("pods of a template share what their creator owns", () => {
+  it("pods from one template share the same fieldsV1 object", () => {
     const created = objects
       .filter(({ kind, metadata }) => kind === "Pod" && metadata.labels?.["app"] === "web")
       .map((pod) => managersOf(pod).find(({ subresource }) => subresource === undefined)?.fieldsV1);

@@ -1,4 +1,4 @@
-/** How a kubelet fetches the manifest that its `staticPodURL` names: as any program of its machine would. */
+/** Fetches a kubelet's `staticPodURL`, like any other program on its machine. */
 import { err, ok, type Result } from "../../shared/result";
 import type { Process } from "../kernel/process";
 import type { Task } from "../kernel/task";

@@ -4,23 +4,23 @@ import type { ComponentName } from "../../shared/simulated-settings";
 import { COMPONENT_IMAGES } from "./images";
 import type { ClusterNetwork } from "./topology";
 
-/** Where a kubelet looks for static pods. */
+/** The kubelet's static pod directory. */
 export const MANIFEST_DIRECTORY = "/etc/kubernetes/manifests";
 
-/** Where kubeadm puts etcd's certificates on a master; whoever looks after etcd has copies. */
+/** The directory of etcd's certificates on a master. etcd administrators have copies. */
 export const ETCD_PKI = "/etc/kubernetes/pki/etcd";
 
-/** Where a master's etcd has its data. */
+/** etcd's data directory on a master. */
 export const DATA_DIRECTORY = "/var/lib/etcd";
 
-/** Static pods by the names of their files. */
+/** Static pods by file name. */
 export type Manifests = ReadonlyMap<string, Pod>;
 
-/** The founders of etcd's cluster, as its members are told. */
+/** The value of etcd's `--initial-cluster`. */
 export const initialCluster = (masters: MasterPlan["masters"]): string =>
   masters.map(({ name, ip }) => `${name}=https://${ip}:2380`).join(",");
 
-/** What the manifests of a master depend on. */
+/** The inputs for a master's manifests. */
 export interface MasterPlan {
   readonly name: string;
   readonly ip: string;
@@ -35,7 +35,7 @@ interface Component {
   readonly cpu: string;
   readonly memory?: string;
   readonly args: readonly string[];
-  /** Folders and files of the host that it sees under the same path, by the volumes' names. */
+  /** Host paths by volume name, each mounted at the same path in the container. */
   readonly folders?: Readonly<Record<string, string>>;
 }
 
@@ -48,7 +48,7 @@ const CERTIFICATES: Readonly<Record<string, string>> = {
   "usr-share-ca-certificates": "/usr/share/ca-certificates",
 };
 
-/** Flags with the values that kubeadm gives them everywhere: they ask for what these components do anyway. */
+/** kubeadm's fixed flags. They match the simulated components' built-in behaviour. */
 const API_SERVER_FLAGS = [
   "--allow-privileged=true",
   "--authorization-mode=Node,RBAC",
@@ -77,7 +77,7 @@ const API_SERVER_FLAGS = [
   `--tls-private-key-file=${PKI}/apiserver.key`,
 ];
 
-/** Where a component finds the API server, and whom it asks about its own callers. */
+/** The kubeconfig flags for a component's API access, and for delegated authentication and authorization. */
 const kubeconfigs = (name: string): readonly string[] =>
   ["authentication-", "authorization-", ""].map((what) => `--${what}kubeconfig=/etc/kubernetes/${name}.conf`);
 

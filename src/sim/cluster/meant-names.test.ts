@@ -5,7 +5,7 @@ import { withMeantNames } from "./meant-names";
 const OLD = "web-6bd9785cd7-5qggc";
 const NOW = "web-6bd9785cd7-x2x2x";
 
-/** What is asked of it, and a cluster in which one pod stands in for another. */
+/** A fake `StandIns` that substitutes one pod and records its calls. */
 function standIns(): {
   meant: (name: string, namespace?: string) => string;
   deleted: () => void;
@@ -34,7 +34,7 @@ it.each([
   `kubectl delete pod "${OLD}" '${OLD}' $(echo ${OLD})`,
   `cat <<EOF | tee x\nfine\nEOF\nkubectl delete pod ${OLD}`,
   `echo don\\'t; kubectl get pod ${OLD} # the first`,
-])("puts the new name into %j", (text) => {
+])("substitutes the pod name in %j", (text) => {
   expect(line(text)).toBe(text.replaceAll(OLD, NOW));
 });
 
@@ -46,12 +46,12 @@ it.each([
   `cat <<EOF\n${OLD}`,
   `touch ${OLD}.txt my-${OLD} /tmp/x/${OLD} a=${OLD}`,
   `kubectl get pods # not ${OLD}\n`,
-])("leaves %j alone", (text) => {
+])("leaves %j unchanged", (text) => {
   const command = typed(text);
   expect(withMeantNames(command, standIns())).toBe(command);
 });
 
-it("asks in the namespace that the line names, and tells who is deleted", () => {
+it("resolves in the command's namespace, and reports deletions", () => {
   const who = standIns();
   withMeantNames(typed(`kubectl -n kube-system delete pod ${OLD}`), who);
   expect(who.asked).toContain(`kube-system/${OLD}`);
@@ -70,12 +70,12 @@ it.each([
   ["DELETE", `/api/v1/namespaces/default/pods/${OLD}`],
   ["GET", `/api/v1/namespaces/default/pods?fieldSelector=metadata.name%3D${OLD}&watch=true`],
   ["GET", `/api/v1/namespaces/default/events?fieldSelector=involvedObject.name%3D${OLD}`],
-] as const)("puts the new name into %s %s", (method, path) => {
+] as const)("substitutes the pod name in %s %s", (method, path) => {
   const made = withMeantNames(request(method, path), standIns());
   expect(made).toEqual({ ...request(method, path.replace(OLD, NOW)), insteadOf: [[OLD, NOW]] });
 });
 
-it("names the pod in the body of an eviction, too", () => {
+it("substitutes the pod name in an eviction's body", () => {
   const path = `/api/v1/namespaces/default/pods/${OLD}/eviction`;
   const body = { kind: "Eviction", metadata: { name: OLD, namespace: "default" } };
   const made = withMeantNames(request("POST", path, body), standIns());
@@ -84,12 +84,12 @@ it("names the pod in the body of an eviction, too", () => {
   });
 });
 
-it("leaves requests for other things alone", () => {
+it("leaves requests for other resources unchanged", () => {
   const other = request("GET", `/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/${OLD}`);
   expect(withMeantNames(other, standIns())).toBe(other);
 });
 
-it("keeps the name that the user gave when a stand-in has a stand-in", () => {
+it("keeps the original name when a substitute is itself substituted", () => {
   const command: Command = {
     type: "crash-container",
     namespace: "default",
@@ -99,7 +99,7 @@ it("keeps the name that the user gave when a stand-in has a stand-in", () => {
   expect(withMeantNames(command, standIns())).toEqual({ ...command, pod: NOW, insteadOf: [["first", NOW]] });
 });
 
-it("reads long lines without looking at each part of them again and again", () => {
+it("handles very long lines without quadratic scanning", () => {
   const lines = [
     `"${"\\".repeat(500_000)}`,
     "<<a\n".repeat(250_000),

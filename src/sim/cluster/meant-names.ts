@@ -1,18 +1,18 @@
-/** Finds the names of pods in what a user did, and puts in the names of those that are meant. */
+/** Replaces the pod names in a recorded command with their substitutes in this run. */
 import { isRecord } from "../../shared/record";
 import type { Command, HttpRequestSpec } from "./commands";
 import type { StandIns } from "./stand-ins";
 
-/** A name of a pod, and who is meant by it; the same when nobody stands in for it. */
+/** Maps a pod name to its substitute, or to itself if it has none. */
 type Meant = (name: string) => string;
 
-/** The next piece of a line: the beginning of a here-document, a quoted text, a word, or one character. */
+/** The next shell token: the start of a here-document, a quoted string, a word, or one character. */
 const PIECE = /<<<|<<-?[ \t]*(["']?)([\w.-]+)\1|'[^']*'|"(?:[^"\\]|\\[^])*"|\\[^]|[^\s'"\\|&;()<>`]+|[^]/y;
-/** A word that names a pod: `NAME`, `pod/NAME`, `NAMESPACE/NAME`, and for copies `NAME:/path`. */
+/** A word that names a pod: `NAME`, `pod/NAME`, `NAMESPACE/NAME`, or `NAME:/path` for `kubectl cp`. */
 const POD_WORD = /^(["']?)((?:[a-z0-9-]+\/)?)([a-z0-9][a-z0-9.-]*)((?::[^"']*)?)\1$/;
 const NAMESPACE = /(?:^|\s)(?:-n[ =]?|--namespace[ =])([a-z0-9-]+)/;
 
-/** The command with the names of those who are there; itself when that changes nothing. */
+/** Returns the command with substituted pod names, or the same object if nothing changed. */
 export function withMeantNames(command: Command, standIns: Pick<StandIns, "meant" | "deleted">): Command {
   const changed = new Map<string, string>();
   const meantIn =
@@ -27,7 +27,7 @@ export function withMeantNames(command: Command, standIns: Pick<StandIns, "meant
   return changed.size === 0 ? command : { ...made, insteadOf: insteadOf(command, changed) };
 }
 
-/** Who stands for whom now: whoever was a stand-in already keeps the name that the user gave. */
+/** Merges new substitutions into earlier ones, keeping the name that the user originally gave. */
 function insteadOf(command: Command, changed: Map<string, string>): [string, string][] {
   const before = (command.insteadOf ?? []).map(([old, name]): [string, string] => {
     const now = changed.get(name) ?? name;
@@ -67,7 +67,7 @@ function renameInRequest(request: HttpRequestSpec, meant: Meant): HttpRequestSpe
     (_all, before: string, name: string) => before + meant(name),
   );
   const { body } = request;
-  // A binding and an eviction name their pod twice.
+  // A binding or eviction also names its pod in the body.
   const metadata = isRecord(body) ? body["metadata"] : undefined;
   if (path === request.path || !isRecord(metadata) || typeof metadata["name"] !== "string")
     return { ...request, path };
@@ -75,7 +75,7 @@ function renameInRequest(request: HttpRequestSpec, meant: Meant): HttpRequestSpe
   return { ...request, path, body: { ...(body as object), metadata: { ...metadata, name } } };
 }
 
-/** Only whole words, and neither comments nor here-documents. */
+/** Replaces whole words only, and skips comments and here-documents. */
 function renameInLine(line: string, meant: Meant): string {
   const documents: string[] = [];
   let made = "";
@@ -97,7 +97,7 @@ function renameInLine(line: string, meant: Meant): string {
   return made;
 }
 
-/** Where the here-documents end that begin at `from`, each with a line that says so. */
+/** Returns the end of the consecutive here-documents at `from`, whose delimiters are `ends`. */
 function endOfDocuments(line: string, from: number, ends: readonly string[]): number {
   let at = from;
   for (const end of ends) {

@@ -11,7 +11,10 @@ interface Manifest extends Readonly<Record<string, unknown>> {
   readonly metadata: { readonly labels: object; readonly name: string; readonly namespace?: string };
 }
 
-/** As those leave it behind who install it: its manifest can be applied over it, and its chart take it over. */
+/**
+ * Adds kubectl's and Helm's ownership metadata, so that the upstream manifest or chart can be installed over the
+ * object.
+ */
 function post(path: string, { metadata, ...rest }: Manifest): HttpRequestSpec {
   const annotations = {
     "kubectl.kubernetes.io/last-applied-configuration": JSON.stringify({ ...rest, metadata }),
@@ -25,8 +28,8 @@ function post(path: string, { metadata, ...rest }: Manifest): HttpRequestSpec {
 }
 
 /**
- * metrics-server as its release manifest installs it (kubernetes-sigs/metrics-server `components.yaml`). Its port has
- * no name here, as that of the manifest is another one with the same.
+ * metrics-server as its release manifest installs it (kubernetes-sigs/metrics-server `components.yaml`). The
+ * container port is unnamed, because its name would clash with the manifest's port, which has another number.
  */
 export function metricsServer(): readonly HttpRequestSpec[] {
   return [...access(), service(), deployment()];

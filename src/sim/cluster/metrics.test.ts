@@ -29,7 +29,7 @@ describe("metrics.k8s.io", () => {
   world.run(40 * SECOND);
   const podMetrics = (query = "") => items(world.get(`${BASE}/namespaces/default/pods${query}`));
 
-  it("is found by those who look for it", () => {
+  it("appears in discovery", () => {
     const groups = (world.get("/apis").body as { groups: { name: string }[] }).groups;
     expect(groups.map((g) => g.name)).toContain("metrics.k8s.io");
     const accept = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
@@ -51,7 +51,7 @@ describe("metrics.k8s.io", () => {
     });
   });
 
-  it("says of what its objects are made", () => {
+  it("serves its OpenAPI schemas", () => {
     const { paths } = world.get("/openapi/v3").body as {
       paths: Record<string, { serverRelativeURL: string }>;
     };
@@ -63,7 +63,7 @@ describe("metrics.k8s.io", () => {
     }
   });
 
-  it("tells what nodes and pods use, by container", () => {
+  it("reports the usage of nodes, and of pods by container", () => {
     const nodes = items(world.get(`${BASE}/nodes`));
     expect(nodes.map((n) => n.metadata.name)).toEqual(["master-1", "worker-1", "worker-2"]);
     for (const node of nodes) expect(milli(node.usage)).toBeGreaterThan(30);
@@ -76,7 +76,7 @@ describe("metrics.k8s.io", () => {
     expect(podMetrics("?labelSelector=app%3Dnone")).toEqual([]);
   });
 
-  it("is a table for people", () => {
+  it("is served as a Table", () => {
     const headers = { accept: "application/json;as=Table;v=v1;g=meta.k8s.io,application/json" };
     const table = world.request({ method: "GET", path: `${BASE}/nodes`, headers }).body as {
       columnDefinitions: { name: string }[];
@@ -91,7 +91,7 @@ describe("metrics.k8s.io", () => {
     world.do({ type: "set-traffic", requestsPerSecond: 100 });
     world.run(60 * SECOND);
     const during = podMetrics().map((p) => milli(p.containers?.[0]?.usage));
-    // 100 requests a second of 2 ms each are 200 millicores over all.
+    // 100 requests per second at 2 ms each are 200 millicores in total.
     expect(during.reduce((a, b) => a + b, 0)).toBeGreaterThan(170);
     expect(during.reduce((a, b) => a + b, 0)).toBeLessThan(230);
     expect(Math.min(...during)).toBeGreaterThan(10 * before);
@@ -104,11 +104,11 @@ describe("metrics.k8s.io", () => {
     ["nodes/nope", 404, 'nodemetrics.metrics.k8s.io "nope" not found'],
     ["namespaces/default/pods/nope", 404, 'pods "nope" not found'],
     ["things", 404, "the server could not find the requested resource"],
-  ])("%s is refused", (path, code, message) => {
+  ])("rejects %s", (path, code, message) => {
     expect(world.get(`${BASE}/${path}`)).toMatchObject({ status: code, body: { code, message } });
   });
 
-  it("knows nothing yet of a young pod, and nothing of a node that does not answer", () => {
+  it("has no metrics for a new pod or an unreachable node", () => {
     world.scale("web", 4);
     const names = (): string[] => podMetrics().map((p) => p.metadata.name);
     const running = (): number =>
@@ -130,7 +130,7 @@ describe("metrics.k8s.io", () => {
     world.do({ type: "power-on", host: other });
   });
 
-  it("is unavailable when its server is not there", () => {
+  it("is unavailable while metrics-server is down", () => {
     world.patch("/apis/apps/v1/namespaces/kube-system/deployments/metrics-server/scale", {
       spec: { replicas: 0 },
     });
@@ -142,7 +142,7 @@ describe("metrics.k8s.io", () => {
 it.each([
   ["in the cloud", true, 10_255],
   ["on-premises", false, 10_250],
-])("metrics-server runs %s as old manifests call it, and on the port that they name", (_, cloud, port) => {
+])("metrics-server runs %s with the image and port of older manifests", (_, cloud, port) => {
   const world = new World({ masters: 1, workers: 1, traffic: 0, cloud });
   const path = "/apis/apps/v1/namespaces/kube-system/deployments/metrics-server";
   world.until("it is there", () => world.get(path).status === 200);

@@ -1,4 +1,4 @@
-/** The names by which Ingresses and Gateways publish a Service. */
+/** Finds the host name and path under which an Ingress or Gateway publishes a Service. */
 import type { Ingress } from "../api/types";
 import type { Site } from "../node/traffic/users";
 import type { Recorded } from "./recorded";
@@ -27,7 +27,7 @@ function byIngress({ ingresses, services }: Recorded, { namespace, name }: Sough
     const place = ingress.metadata.namespace === namespace ? placeIn(ingress, name) : undefined;
     if (ip === undefined || place === undefined) continue;
     const isSafe = (ingress.spec.tls ?? []).length > 0;
-    // Without a cloud the address is a machine's, and the port a node port of the controller.
+    // Without a cloud, the address is a machine's, and the port is the controller's node port.
     const spec = [...services.values()].find(({ metadata }) => isOfController(metadata.name))?.spec;
     const ports = spec?.type === "NodePort" ? spec.ports : undefined;
     const port = isSafe ? 443 : 80;
@@ -36,7 +36,7 @@ function byIngress({ ingresses, services }: Recorded, { namespace, name }: Sough
   return undefined;
 }
 
-/** The first name and path of an Ingress that lead to a Service. */
+/** Returns an Ingress's first host and path that route to the Service. */
 function placeIn({ spec }: Ingress, name: string): Pick<Site, "host" | "path"> | undefined {
   for (const { host, http } of spec.rules ?? []) {
     const found = http?.paths.find(({ backend }) => backend.service?.name === name);
@@ -47,7 +47,7 @@ function placeIn({ spec }: Ingress, name: string): Pick<Site, "host" | "path"> |
 
 function byGateway({ gateways, httpRoutes }: Recorded, { namespace, name }: Sought): Site | undefined {
   for (const { metadata, spec } of httpRoutes.values()) {
-    // A definition of people's own may not ask for a spec.
+    // A user-defined CRD might not require a spec.
     const { rules, parentRefs, hostnames } = (spec as typeof spec | undefined) ?? {};
     const rule = rules?.find(({ backendRefs }) => backendRefs?.some((to) => to.name === name));
     const parent = metadata.namespace === namespace ? parentRefs?.[0] : undefined;
@@ -63,8 +63,8 @@ function byGateway({ gateways, httpRoutes }: Recorded, { namespace, name }: Soug
   return undefined;
 }
 
-/** A name that a wildcard stands for; "": the address is all that people know. */
+/** Turns a wildcard host into a matching name. "" means that clients use the IP address. */
 const nameOf = (host = ""): string => host.replace("*", "www");
 
-/** What people type of a path that may be a regular expression. */
+/** Returns the literal prefix of a path that may be a regular expression. */
 const plain = (path = "/"): string => /^[\w/.~-]*/.exec(path)?.[0] || "/";

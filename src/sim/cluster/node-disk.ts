@@ -1,4 +1,4 @@
-/** What kubeadm has put on a node's disk, as far as one who logs in may look for it, and what is installed there. */
+/** Provisions a node's disk with the kubeadm files and programs that a logged-in user may look for. */
 import { CNI_PLUGINS, programText } from "../../shared/program-text";
 import { CLUSTER_CA, issue, KUBERNETES } from "../api/pki/authorities";
 import { KUBERNETES_VERSION } from "../api/version";
@@ -17,7 +17,7 @@ const PLUGINS = CNI_PLUGINS.map(
   (name) => [`/opt/cni/bin/${name}`, new ReleasedFile(() => programText(name, "v1.8.0"))] as const,
 );
 
-/** Some programs are on other machines alone, until somebody installs them here. */
+/** True for a program that only other machines have, until the user installs it on this one. */
 const isElsewhere = (host: Host, name: string): boolean =>
   (lacksTool(host, name) || (host.kind !== "master" && FOR_MASTERS.has(name))) &&
   host.disk.read(`/usr/local/bin/${name}`) === undefined;
@@ -28,10 +28,10 @@ export const machineOf = (host: Host): Machine => ({
 });
 const FOLDERS =
   "/etc/systemd/system /home /mnt /root /srv /tmp /usr/local/bin /usr/local/sbin /var/tmp".split(" ");
-/** Only masters have these: in labs people work there. */
+/** Installed on masters, where lab exercises use them. */
 const FOR_MASTERS: ReadonlySet<string> = new Set(["etcdctl", "etcdutl"]);
 
-/** What the kubelet of a node is known by: made when somebody looks. */
+/** Generates a kubelet's client certificate and key, on demand. */
 export function kubeletPair(name: string): string {
   const subject = [
     ["O", "system:nodes"],
@@ -41,7 +41,7 @@ export function kubeletPair(name: string): string {
   return certificate + key;
 }
 
-/** Puts the files onto the disk of a node that has not been switched on yet. */
+/** Writes a node's files before its first boot. */
 export function furnishNode(
   host: Host,
   masters: readonly { readonly name: string; readonly ip: string }[],

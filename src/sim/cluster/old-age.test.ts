@@ -3,7 +3,7 @@ import { MINUTE } from "../kernel/time";
 import { PageTerminal } from "../testing/page-terminal";
 import { Cluster } from "./cluster";
 
-it("still brings new Services to its machines after hours: tokens have been renewed", () => {
+it("still programs rules for new Services after hours, because tokens are renewed", () => {
   const cluster = new Cluster({
     seed: 1,
     masters: 1,

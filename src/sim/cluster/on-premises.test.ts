@@ -5,7 +5,7 @@ import { World } from "../testing/world";
 
 const PODS = "/api/v1/namespaces/default/pods";
 
-/** A pod on a node that asks another node's pod for its page, and the DNS for a name. */
+/** A pod on `node` that fetches a page from another node's pod and resolves a DNS name. */
 function asker(node: string, address: string): object {
   const script = `wget -q -O - http://${address}/ && nslookup web.default.svc.cluster.local`;
   const containers = [{ name: "c", image: "busybox:1.37", command: ["sh", "-c", script] }];
@@ -19,7 +19,7 @@ function asker(node: string, address: string): object {
 }
 
 describe("on-premises", () => {
-  it("nodes announce where their pods are, so that pods reach pods and the DNS of other nodes", () => {
+  it("nodes announce their pod routes, so pods reach pods and DNS on other nodes", () => {
     const world = new World({ masters: 1, workers: 3, cloud: false });
     const all = () => (world.get(PODS).body as ApiList<Pod>).items;
     world.until("pods run", () => all().filter((p) => p.status.phase === "Running").length >= 3);

@@ -1,4 +1,4 @@
-/** A component whose model here has a bug fails as a real one does, and the cluster lives on. */
+/** A bug in a simulated component crashes it like a real one, and the cluster keeps running. */
 import { expect, it, vi } from "vitest";
 import type { Pod } from "../api/types";
 import { CONTROLLERS } from "../controllers/table";
@@ -9,7 +9,7 @@ import type { Answer } from "./workstation";
 const MANAGER = "/api/v1/namespaces/kube-system/pods/kube-controller-manager-master-1";
 const config = { seed: 1, masters: 1, workers: 1, cloud: false, workload: "none", traffic: 0 } as const;
 
-/** A cluster whose controller manager meets a bug when it begins to lead for the first time. */
+/** Boots a cluster whose controller manager throws when it first becomes leader. */
 function boot(engineSays: string) {
   const faults: string[] = [];
   const [controller] = CONTROLLERS;
@@ -29,7 +29,7 @@ function get(cluster: Cluster, path: string): unknown {
   return answer?.body;
 }
 
-it("is started again by its kubelet, and every engine lives the same run", () => {
+it("restarts a component that throws, with a run hash independent of the error message", () => {
   const { cluster, faults } = boot("x is undefined");
   expect(faults).toEqual(["master-1/kube-controller-manager: x is undefined"]);
   expect(cluster.hash()).toBe(boot("undefined is not an object (evaluating 'x')").cluster.hash());

@@ -5,7 +5,7 @@ import type { Cluster } from "./cluster";
 import type { Command } from "./commands";
 import type { StreamCall } from "./workstation";
 
-/** What a command will do, or why it cannot be done, in words. */
+/** A function that executes a command, or the reason why the command is rejected. */
 export type Plan = Result<() => void, string>;
 
 export function withCall(cluster: Cluster, id: string, act: (call: StreamCall) => Plan): Plan {
@@ -18,7 +18,7 @@ export function withHost(cluster: Cluster, name: string, act: (host: Host) => Pl
   return host === undefined ? err(`there is no host "${name}"`) : act(host);
 }
 
-/** Only machines of the cluster have a plug that can be pulled. */
+/** Only the cluster's own machines can be powered on or off. */
 export function withMachine(cluster: Cluster, name: string, act: (host: Host) => Plan): Plan {
   return withHost(cluster, name, (h) =>
     h.kind === "master" || h.kind === "worker" || h.kind === "load-balancer"

@@ -17,7 +17,7 @@ function remove(world: World, name: string): void {
   world.run(1 * SECOND);
 }
 
-/** How users fared in the last ten seconds: the share that was answered, and why others were not. */
+/** The share of user requests that succeeded in the last ten seconds, and the last error. */
 function users(world: World): readonly [share: number, error: string] {
   world.run(15 * SECOND);
   const { ok, total, lastError } = world.cluster.machines.users.outcomes();
@@ -29,13 +29,13 @@ const DENY_IN = { podSelector: {}, policyTypes: ["Ingress"] };
 const SERVED = [1, ""] as const;
 const SHUT_OUT = [0, "timed out"] as const;
 
-describe("NetworkPolicies and users outside", () => {
+describe("NetworkPolicies and external users", () => {
   const world = new World({ traffic: 5, workers: 2 });
   const { network } = world.cluster.kernel;
   const systemctl = (verb: "stopUnit" | "startUnit", host: string): void =>
     world.cluster.kernel.external(() => network.host(host)[verb]("policy-agent"));
 
-  it("shut them out, not the probes of the pods' own nodes, and let them in again", () => {
+  it("block users but not kubelet probes, until the policy is removed", () => {
     expect(users(world)).toEqual(SERVED);
     create(world, "deny", DENY_IN);
     expect(users(world)).toEqual(SHUT_OUT);
@@ -44,7 +44,7 @@ describe("NetworkPolicies and users outside", () => {
     expect(users(world)).toEqual(SERVED);
   });
 
-  it("judge them by the address that kube-proxy leaves", () => {
+  it("match the source address as rewritten by kube-proxy", () => {
     const balancer =
       world.cluster.recorded.services.get("default/web")?.status.loadBalancer?.ingress?.[0]?.ip;
     const nodes = [...network.hosts.values()].filter(({ kind }) => kind === "worker").map(({ ip }) => ip);
@@ -52,7 +52,7 @@ describe("NetworkPolicies and users outside", () => {
       ...DENY_IN,
       ingress: [{ from: ips.map((ip) => ({ ipBlock: { cidr: `${ip}/32` } })) }],
     });
-    // The node that took a request in stands for its sender, unless the pod is there, too.
+    // The receiving node's IP replaces the source, unless the pod is on that node.
     create(world, "allow", from([balancer]));
     const [share] = users(world);
     expect(share).toBeGreaterThan(0);
@@ -63,7 +63,7 @@ describe("NetworkPolicies and users outside", () => {
     remove(world, "allow");
   });
 
-  it("hold where the agent is dead as it left them, and are caught up with when it is back", () => {
+  it("stay in force while the agent is down, and are resynced when it restarts", () => {
     create(world, "deny", DENY_IN);
     for (const host of ["worker-1", "worker-2"]) systemctl("stopUnit", host);
     expect(users(world)).toEqual(SHUT_OUT);
@@ -73,7 +73,7 @@ describe("NetworkPolicies and users outside", () => {
     expect(users(world)).toEqual(SERVED);
   });
 
-  it("hold while no API server can be asked, and after a node's power was cut", () => {
+  it("stay in force without an API server, and after a node's power cut", () => {
     create(world, "deny", DENY_IN);
     world.do({ type: "power-off", host: "worker-1" });
     world.do({ type: "power-on", host: "worker-1" });
@@ -91,14 +91,14 @@ describe("NetworkPolicies between pods", () => {
   const curl = (url: string, from = "client", limit = 3): KubectlRun =>
     station.args(["exec", from, "--", "curl", "-sS", "-m", String(limit), url]);
 
-  it("cost nothing until there is one", () => {
+  it("open no extra watches until a policy exists", () => {
     const watches = (): number[] =>
       ["master-1", "worker-1", "worker-2"].map((host) => {
         const agent = world.cluster.kernel.network.host(host).processes.get("policy-agent");
         return [...(agent?.connections ?? [])].reduce((sum, { active }) => sum + active, 0);
       });
     expect(watches()).toEqual([1, 1, 1]);
-    // Pods elsewhere count only where a pod is told from others by what these are.
+    // Other nodes' pods are watched only where a policy selects peers by label.
     create(world, "deny", DENY_IN);
     expect(watches()).toEqual([2, 2, 2]);
     create(world, "mates", { podSelector: {}, ingress: [{ from: [{ podSelector: {} }] }] });
@@ -107,7 +107,7 @@ describe("NetworkPolicies between pods", () => {
     expect(watches()).toEqual([1, 1, 1]);
   });
 
-  it("let in who has the label, by the pod's address behind a Service", () => {
+  it("admit pods by label, using their source IP even through a Service", () => {
     for (const name of ["client", "friend"]) {
       const run = station.run(
         `run ${name} --image=curlimages/curl:8.10.1 --labels=run=${name} -- sleep 3600`,
@@ -124,14 +124,14 @@ describe("NetworkPolicies between pods", () => {
     const refused = curl("http://web");
     expect(refused.code).toBe(28);
     expect(refused.err).toContain("curl: (28) Connection timed out after 300");
-    // A label more, and it is a friend.
+    // Adding the label admits the pod.
     station.run("label pod client run=friend --overwrite");
     world.run(1 * SECOND);
     expect(curl("http://web").code).toBe(0);
     remove(world, "friends");
   });
 
-  it("lock out names with all that goes out, until DNS is let through over UDP", () => {
+  it("block DNS along with all egress, until it is allowed over UDP", () => {
     const egress = (...ports: object[]): object => ({
       podSelector: { matchLabels: { run: "friend" } },
       policyTypes: ["Egress"],
@@ -152,7 +152,7 @@ describe("NetworkPolicies between pods", () => {
     expect(curl("http://web").code).toBe(28);
     create(world, "web", egress({ port: 8080 }));
     expect(curl("http://web").code).toBe(0);
-    // The node of the pod is always within reach.
+    // A pod can always reach its own node.
     const ip = podOf("client")?.status.hostIP;
     expect(curl(`http://${ip}:10256/healthz`).code).toBe(0);
   });

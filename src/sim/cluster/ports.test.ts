@@ -20,7 +20,7 @@ afterAll(() => watched.mockRestore());
 
 const world = new World({ masters: 1, workers: 1, workload: "none" });
 
-it("knows every port that a component listens on, and no other", () => {
+it("PORTS lists exactly the ports that components listen on", () => {
   world.run(120_000_000);
   const known = Object.values(PORTS).map(({ by, port }) => `${by} ${port}`);
   const strangers = [...opened].filter((each) => !known.includes(each));
@@ -35,7 +35,7 @@ it.each([
   ["DNS", { name: "kubernetes.io", type: "A" }],
   ["etcd", { method: "range", key: "/" }],
   ["HTTP", { method: "GET", path: "/", query: {}, headers: {}, body: undefined }],
-])("no component ends when somebody speaks %s to it", (_, request) => {
+])("no component crashes on an unexpected %s request", (_, request) => {
   const before = doors.filter(({ host, ip, port }) => typeof port === "number" && host.listener(ip, port));
   const listeners = () => before.map(({ host, ip, port }) => host.listener(ip, port)?.process.id);
   const known = listeners();

@@ -1,4 +1,4 @@
-/** kube-proxy as kubeadm installs it (cmd/kubeadm/app/phases/addons/proxy): a pod on each node, and what it reads. */
+/** kube-proxy as kubeadm installs it (cmd/kubeadm/app/phases/addons/proxy): a DaemonSet and its configuration. */
 import { ok, err, type Result } from "../../shared/result";
 import type { KubeProxyOptions } from "../node/kube-proxy/kube-proxy";
 import type { ContainerContext } from "../node/runtime/container-context";
@@ -13,7 +13,7 @@ const FOLDER = "/var/lib/kube-proxy";
 const ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount";
 const RBAC = "rbac.authorization.k8s.io";
 
-/** `mode` is empty for the usual one: iptables. */
+/** An empty `mode` selects the default, iptables. */
 const configuration = ({ pods }: ClusterNetwork): object => ({
   apiVersion: "kubeproxy.config.k8s.io/v1alpha1",
   bindAddress: "0.0.0.0",
@@ -24,7 +24,7 @@ const configuration = ({ pods }: ClusterNetwork): object => ({
   mode: "",
 });
 
-/** How it finds the API servers, by the token of its account. */
+/** A kubeconfig that uses the pod's ServiceAccount token. */
 const wayToApi = (api: string): object => ({
   apiVersion: "v1",
   clusters: [
@@ -105,7 +105,7 @@ const POD = {
   nodeSelector: { "kubernetes.io/os": "linux" },
 };
 
-/** What kube-proxy reads when it starts; or why it does not. */
+/** Reads kube-proxy's configuration at startup, or returns its startup error. */
 export function proxyOptions({ container, files }: ContainerContext): Result<KubeProxyOptions, string> {
   const path = /--config[= ](\S+)/.exec([...container.command, ...container.args].join(" "))?.[1] ?? "";
   const text = files.read(path);

@@ -1,4 +1,4 @@
-/** Where people ask for the site that the Service `web` is: what was published of it. */
+/** Finds the address at which external users reach the Service `web`. */
 import { Late } from "../../shared/late";
 import type { Network } from "../kernel/network";
 import type { Site } from "../node/traffic/users";
@@ -9,10 +9,10 @@ export const namedSites = new Late<(recorded: Recorded, service: string) => Site
   "what finds sites by their names",
 );
 
-/** The Service that people outside know. */
+/** The Service that external users call. */
 export const SITE = "default/web";
 
-/** Who gives a site a name tells people that; undefined: there is no way in. */
+/** Prefers an Ingress or Gateway name to the Service's own address. Returns undefined if the site is not exposed. */
 export function publishedSite(recorded: Recorded, network: Network): Site | undefined {
   recorded.refresh();
   const isNamed = recorded.ingresses.size + recorded.httpRoutes.size > 0;

@@ -5,14 +5,14 @@ import { World } from "../testing/world";
 
 const CACHED = "/api/v1/namespaces/default/pods?resourceVersion=0";
 
-describe("when two of three masters have lost their power", () => {
+describe("with two of three masters powered off", () => {
   it.each([
     ["1", "2"],
     ["2", "3"],
-  ])("(%s and %s) requests wait and fail, until one is back", (...lost) => {
+  ])("(%s and %s) requests hang and fail until one master returns", (...lost) => {
     const world = new World();
     for (const n of lost) world.do({ type: "power-off", host: `master-${n}` });
-    // A connection that leads to a master without power is noticed first.
+    // First wait for connections to the powered-off masters to be detected as dead.
     world.until("an answer", () => world.get(CACHED).status === 200, 15 * SECOND);
     world.run(20 * SECOND);
     const station = new KubectlStation(world);

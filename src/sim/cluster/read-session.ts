@@ -1,4 +1,4 @@
-/** Reads the text in which a session is kept, whoever wrote it. */
+/** Parses and validates a saved session from untrusted text. */
 import { isRecord } from "../../shared/record";
 import { err, ok, type Result } from "../../shared/result";
 import { shown } from "../../shared/shown";
@@ -21,15 +21,15 @@ import { twinConfig } from "./twin/twin-config";
 import { keepTwin, twinNamed } from "./twin/twins";
 
 const LONGEST_NAME = 200;
-/** Thirty days: to open a session is to live through it. */
+/** Limited to thirty days, because opening a session replays it. */
 const LONGEST_TIME = 30 * 24 * 3600 * SECOND;
 const TOO_LONG = "a session lasts thirty days at most";
-/** Entries of all lines together, what they share counted for each. */
+/** The total over all branches. Shared entries count once per branch. */
 const MOST_ENTRIES = 4_000_000;
 
 const LINE: readonly (keyof WrittenLine)[] = ["name", "time", "engine", "like", "checkpoints", "entries"];
 
-/** Reads what `writeSession` wrote, a bare history, the answer of `kubarium.history()`, or a twin. */
+/** Reads the output of `writeSession`, a bare history, the result of `kubarium.history()`, or a twin. */
 export function readSession(text: string): Result<SavedSession, string> {
   const read = readJson(text);
   if (!read.ok) return err(`this text is no saved session: ${read.error}`);
@@ -51,7 +51,7 @@ export function readSession(text: string): Result<SavedSession, string> {
   }
 }
 
-/** A twin by itself is a session in which nothing has been done yet. */
+/** A bare twin is a session without commands. */
 function beginTwin(input: unknown): Result<SavedSession, string> {
   const hash = keepTwin(input);
   if (!hash.ok) return hash;
@@ -132,7 +132,7 @@ function sharedEntries(like: unknown, before: readonly SavedLine[]): Result<read
   return ok(other.entries.slice(0, count as number));
 }
 
-/** `time`: until when it is meant; its last entry when that is not said. What was done later is left out. */
+/** Parses `{history, time}`. `time` defaults to the last entry's, and later entries are dropped. */
 function parseAnswer({
   history: input,
   time,

@@ -25,14 +25,14 @@ function restart(): void {
 
 beforeAll(() => cluster.boot());
 
-test("an API server that starts leaves built-in roles alone that nobody changed", () => {
+test("a restarting API server does not rewrite unchanged built-in roles", () => {
   const before = versions();
   expect(before).toMatch(/^[\d\s]+$/);
   restart();
   expect(versions()).toBe(before);
 });
 
-test("it adds what built-in roles and bindings lack, keeps what was added, and spares those that opt out", () => {
+test("restores missing parts of built-in RBAC, keeps additions, and honours autoupdate=false", () => {
   const rules = [{ apiGroups: [""], resources: ["secrets"], verbs: ["get"] }];
   const annotations = { "rbac.authorization.kubernetes.io/autoupdate": "false" };
   const reader = "role extension-apiserver-authentication-reader -n kube-system";

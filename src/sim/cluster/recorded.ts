@@ -31,7 +31,7 @@ import type { KeyValue } from "../etcd/records";
 import type { EtcdView } from "../etcd/view";
 import { memberOf } from "./member-of";
 
-/** The kinds that read models look at, with their place in etcd. */
+/** The etcd key prefixes of the kinds that read models use. */
 const PREFIXES = {
   pods: "/registry/pods/",
   nodes: "/registry/minions/",
@@ -56,13 +56,13 @@ const PREFIXES = {
   horizontalPodAutoscalers: "/registry/horizontalpodautoscalers/",
 } as const;
 
-/** Every key. */
+/** The prefix of every key. */
 const ALL = "/";
 
-/** `next` is undefined for an object that is gone, `prev` for a new one. */
+/** `next` is undefined for a deleted object, and `prev` for a new one. */
 type Watcher<T> = (key: string, next: T | undefined, prev: T | undefined) => void;
 
-/** One kind's objects by `namespace/name` (or name), as recorded. The same reference means unchanged. */
+/** The stored objects of one kind, by `namespace/name` or name. An unchanged object keeps its reference. */
 export class RecordedTable<T extends ApiObject> {
   readonly #prefix: string;
   readonly #objects = new Map<string, T>();
@@ -84,18 +84,18 @@ export class RecordedTable<T extends ApiObject> {
     return this.#objects.values();
   }
 
-  /** Does a key of etcd belong to this table? */
+  /** True if an etcd key belongs to this table. */
   owns(key: string): boolean {
     return key.startsWith(this.#prefix);
   }
 
-  /** Takes over all that a member has of the kind. */
+  /** Loads all of a member's objects of this kind. */
   read(store: EtcdView | undefined): IterableIterator<T> {
     for (const kv of store?.list(this.#prefix) ?? []) this.put(kv);
     return this.values();
   }
 
-  /** Tells one watcher of all that is there, and then of each change. */
+  /** Sets the single watcher, and calls it for each existing object and each later change. */
   watch(watcher: Watcher<T>): void {
     this.#watcher = watcher;
     for (const [key, object] of this.#objects) watcher(key, object, undefined);
@@ -121,8 +121,8 @@ export class RecordedTable<T extends ApiObject> {
 }
 
 /**
- * What etcd has recorded, read from the member that has applied most: the cluster's own knowledge, desired and
- * believed. Only read models, invariants and the history's hash use it; no component ever does.
+ * The desired and believed state in etcd, read from the member with the highest applied revision. Used only by read
+ * models, invariants and the history's hash, never by components.
  */
 export class Recorded {
   readonly pods = new RecordedTable<Pod>(PREFIXES.pods);
@@ -151,11 +151,11 @@ export class Recorded {
   readonly #tables: readonly Pick<RecordedTable<never>, "owns" | "put" | "delete" | "clear">[];
   readonly #network: Network;
   #store: EtcdView | undefined;
-  /** The machine of that member. */
+  /** The host of the member in `#store`. */
   #host: Host | undefined;
   #startedOver = 0;
   #revision = -1;
-  /** Counted when somebody asks. */
+  /** Computed on demand. */
   #endpoints: ReadonlyMap<string, readonly string[]> | undefined;
 
   constructor(network: Network) {
@@ -168,14 +168,14 @@ export class Recorded {
     return this.#revision;
   }
 
-  /** How often everything was read anew because the data that was known is no more. */
+  /** The number of full reloads caused by the known data being lost or replaced. */
   get startedOver(): number {
     return this.#startedOver;
   }
 
   /**
-   * Looks again. Members that died stay known by what they had applied, for as long as their data is there.
-   * @param changed the only machine whose member has news, if the caller knows that
+   * Updates the tables. A dead member's applied state stays visible as long as its data exists.
+   * @param changed the only host whose member has changed, if known
    */
   refresh(changed?: Host): void {
     let gone = this.#isGone();
@@ -197,7 +197,7 @@ export class Recorded {
     this.#endpoints = undefined;
   }
 
-  /** Was the data of the member that we know taken away, or put aside for other data? */
+  /** True if the tracked member's data was deleted or replaced. */
   #isGone(): boolean {
     const known = this.#store;
     if (known === undefined || this.#host === undefined) return false;
@@ -205,7 +205,7 @@ export class Recorded {
     return now === undefined ? known.lost : !now.sharesData(known);
   }
 
-  /** Follows the changes since the last look; when they are compacted away, reads everything. */
+  /** Applies the changes since the last refresh, or reloads everything if they were compacted. */
   #catchUp(store: EtcdView): void {
     const changes = this.#revision < 0 ? undefined : store.changesSince(this.#revision + 1);
     if (changes !== undefined) {
@@ -220,7 +220,7 @@ export class Recorded {
     for (const kv of store.list(ALL)) this.#tables.find((t) => t.owns(kv.key))?.put(kv);
   }
 
-  /** Every key, of whatever kind. */
+  /** All key-value pairs, of every kind. */
   entries(): readonly KeyValue[] {
     return this.#store?.list(ALL) ?? [];
   }
@@ -230,18 +230,18 @@ export class Recorded {
     return undefined;
   }
 
-  /** Ready endpoints of a Service, over all its slices. */
+  /** Counts a Service's ready endpoints over all its slices. */
   readyEndpoints(namespace: string, service: string): number {
     return this.readyTargets(namespace, service).length;
   }
 
-  /** Uids of the pods behind them; "" for an endpoint that is no pod. */
+  /** The pod UIDs of a Service's ready endpoints; "" for an endpoint that is not a pod. */
   readyTargets(namespace: string, service: string): readonly string[] {
     this.#endpoints ??= this.#countEndpoints();
     return this.#endpoints.get(`${namespace}/${service}`) ?? [];
   }
 
-  /** Nodes with the condition Ready. */
+  /** Counts the Ready nodes. */
   nodesReady(): number {
     this.refresh();
     let n = 0;
@@ -251,7 +251,7 @@ export class Recorded {
     return n;
   }
 
-  /** Are there Deployments, and has each as many ready replicas, of its newest template, as it wants? */
+  /** True if there are Deployments, and each has exactly its desired replicas, all updated and ready. */
   workloadsReady(): boolean {
     this.refresh();
     if (this.deployments.size === 0) return false;
@@ -265,7 +265,7 @@ export class Recorded {
     return true;
   }
 
-  /** Has every Service of type LoadBalancer its address? */
+  /** True if every LoadBalancer Service has an address. */
   addressesReady(): boolean {
     this.refresh();
     for (const s of this.services.values()) {
@@ -274,7 +274,7 @@ export class Recorded {
     return true;
   }
 
-  /** Pods with the condition Ready, mirror pods left out. */
+  /** Counts the Ready pods, excluding mirror pods. */
   podsReady(): number {
     this.refresh();
     let n = 0;
@@ -285,8 +285,8 @@ export class Recorded {
   }
 
   /**
-   * A hash over all that is recorded: 8 hexadecimal digits. Only members that live now count, so that it does not
-   * hang on who looked when.
+   * An 8-digit hex hash of all stored data. Reads only running members, so it does not depend on when `refresh` was
+   * called.
    */
   digest(): string {
     let h = FNV_START;
@@ -297,7 +297,7 @@ export class Recorded {
     return hex8(h);
   }
 
-  /** A hash as `digest`, over what people go by: which pods there are, and where, and which nodes are Ready. */
+  /** Like `digest`, but only over user-visible state: pod names and placement, and node readiness. */
   seen(): string {
     const store = this.#living();
     let h = FNV_START;
@@ -308,7 +308,6 @@ export class Recorded {
     return hex8(h);
   }
 
-  /** The member that lives now and has applied most. */
   #living(): EtcdView | undefined {
     let store: EtcdView | undefined;
     for (const host of this.#network.hosts.values()) {
@@ -331,7 +330,7 @@ export class Recorded {
   }
 }
 
-/** The object under a key of a resource, with its resourceVersion. */
+/** Decodes a stored object, and sets its resourceVersion. */
 function objectOf(kv: KeyValue): ApiObject {
   return decode(kv.value, kv.modRevision);
 }

@@ -1,4 +1,4 @@
-/** Disaster recovery: etcd's data restored on the masters' own disks, from the operator's terminal. */
+/** Disaster recovery: restores etcd's data on the masters' disks, from the operator's terminal. */
 import { describe, expect, it } from "vitest";
 import { compareText } from "../../shared/compare";
 import { SECOND } from "../kernel/time";
@@ -13,7 +13,7 @@ class Desk {
   readonly cluster: Cluster;
   readonly invariants: Invariants;
   readonly masters: readonly string[];
-  /** What the last line has printed, to wherever. */
+  /** The last command's stdout and stderr. */
   out = "";
   code: number | undefined;
   #line = "";
@@ -50,7 +50,7 @@ class Desk {
     return this.out;
   }
 
-  /** Runs a line that must not fail. */
+  /** Runs a command and asserts that it succeeds. */
   must(line: string): string {
     this.run(line);
     expect([line, this.out, this.code]).toEqual([line, this.out, 0]);
@@ -80,7 +80,7 @@ class Desk {
     return [...this.cluster.kernel.network.host(host).processes.keys()].toSorted(compareText);
   }
 
-  /** Is it as it was when the snapshot was saved, with pods that really run? */
+  /** True if the cluster matches the snapshot and its pods are actually running. */
   recovered(): boolean {
     const { recorded } = this.cluster;
     const names = new Set([...recorded.deployments.values()].map((d) => d.metadata.name));
@@ -93,7 +93,7 @@ class Desk {
   }
 }
 
-/** A cluster whose snapshot lies on all masters, and which has changed since. */
+/** A cluster that has a snapshot on every master, and has changed since. */
 function withSnapshot(masters: number): Desk {
   const desk = new Desk(masters);
   desk.must(`source etcd.env; ETCDCTL_ENDPOINTS=${masterIp(1)}:2379 etcdctl snapshot save snap.db`);
@@ -104,8 +104,8 @@ function withSnapshot(masters: number): Desk {
   return desk;
 }
 
-describe("etcd is restored", () => {
-  it("on three masters, in place; a power cut right afterwards loses nothing of it", () => {
+describe("etcd restore", () => {
+  it("works in place on three masters, and survives an immediate power cut", () => {
     const desk = withSnapshot(3);
     const cluster = desk.masters.map((m, i) => `${m}=https://${masterIp(i + 1)}:2380`).join(",");
     for (const master of desk.masters)
@@ -147,7 +147,7 @@ describe("etcd is restored", () => {
     expect(Cluster.replay(history, kernel.now).hash()).toBe(desk.cluster.hash());
   });
 
-  it("on one master, in another folder that its manifest then names; who knew more is started anew", () => {
+  it("works on one master with a new data directory and a control plane restart", () => {
     const desk = withSnapshot(1);
     desk.must("ssh master-1 etcdutl snapshot restore snap.db --data-dir /var/lib/etcd-restored");
     const manifests = "/etc/kubernetes/manifests";
@@ -165,7 +165,7 @@ describe("etcd is restored", () => {
     expect(desk.invariants.violations).toEqual([]);
   });
 
-  it("is needed where one of three has forgotten: alone it cannot go on, together they can be restored", () => {
+  it("a member that lost its data fails with a raft log error", () => {
     const desk = new Desk(3);
     desk.must("ssh master-3 'mv /etc/kubernetes/manifests/etcd.yaml .; sleep 30; rm -rf /var/lib/etcd'");
     desk.must("ssh master-3 mv etcd.yaml /etc/kubernetes/manifests/");
@@ -177,7 +177,7 @@ describe("etcd is restored", () => {
 });
 
 describe("ssh", () => {
-  it("is a shell on that machine until it is left, where Ctrl+C ends what runs there", () => {
+  it("opens an interactive remote shell, in which Ctrl+C interrupts commands", () => {
     const desk = new Desk(1);
     desk.type("ssh worker-1");
     desk.wait(1);
@@ -210,7 +210,7 @@ describe("ssh", () => {
     expect(desk.run("kubectl get pods edge-worker-1")).toContain("NotFound");
   });
 
-  it("runs commands there: output, input and exit code are theirs", () => {
+  it("forwards a remote command's input, output and exit code", () => {
     const desk = new Desk(1);
     expect(desk.must("echo one | ssh master-1 'cat > f; cat f f' | wc -l")).toBe("2\n");
     expect(
@@ -257,14 +257,14 @@ describe("ssh", () => {
       "ssh -o ConnectTimeout=5 worker-1 ls",
       `${cannot} Connection timed out`,
     ],
-  ])("fails to a machine %s", (_name, before, line, message) => {
+  ])("fails for a machine %s", (_name, before, line, message) => {
     const desk = new Desk(1);
     before(desk);
     desk.run(line, 200);
     expect([desk.out, desk.code]).toEqual([`${message}\n`, 255]);
   });
 
-  it("hears nobody who speaks something else, and nothing of that reaches the disk", () => {
+  it("rejects other protocols without writing to the disk", () => {
     const desk = new Desk(1);
     const curl = "curl -s http://10.0.1.1:22/etc/kubernetes/manifests/x.yaml; echo $?";
     expect(desk.run(curl)).toMatch(/^(?:52|56)\n$/);

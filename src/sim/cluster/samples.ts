@@ -1,4 +1,4 @@
-/** Manifests that lie in the operator's home, to begin with. */
+/** Sample manifests in the operator's home directory. */
 export const SAMPLES: Readonly<Record<string, string>> = {
   "pod.yaml": `apiVersion: v1
 kind: Pod

@@ -1,4 +1,4 @@
-/** Texts as people keep and send them, and texts that are none. */
+/** Tests reading sessions that were reformatted or re-encoded in transit, and invalid input. */
 import { describe, expect, it } from "vitest";
 import type { Command } from "./commands";
 import { DEFAULT_CONFIG } from "./config";
@@ -74,11 +74,11 @@ describe("a saved session", () => {
     ["UTF-16 without one", halves(ASCII)],
     ["UTF-16, the other way round", `\uFFFD\uFFFD${ASCII.replaceAll(/[^]/g, "\0$&")}`],
     ["UTF-8 as another code page, with its mark", `ï»¿${ASCII}`],
-  ])("opens where %s was read as UTF-8", (_what, text) => {
+  ])("opens after %s was read as UTF-8", (_what, text) => {
     expect(readSession(text)).toEqual(readSession(ASCII));
   });
 
-  it("opens as the history that the page gave before, and as today's", () => {
+  it("opens history exports in the old and the current format", () => {
     const { config } = SESSION;
     const old = { version: 1, config, entries };
     const read = {
@@ -98,7 +98,7 @@ describe("a saved session", () => {
   });
 });
 
-describe("what is no session", () => {
+describe("invalid input", () => {
   const none = "this text is no saved session: ";
   const many = (unit: string, length: number): string => unit.repeat(length / unit.length);
   const body = (value: string): string =>
@@ -188,7 +188,7 @@ describe("what is no session", () => {
       TEXT.replace('"time":999', '"time":99'),
       "line 1: the time of a line must be a whole number of microseconds, not before its last entry",
     ],
-  ])("is refused with its reason: %s", (_what, text, message) => {
+  ])("is rejected with a reason: %s", (_what, text, message) => {
     expect(wrong(text)).toEqual(message);
   });
 
@@ -196,7 +196,7 @@ describe("what is no session", () => {
     return text.replaceAll(/[^]/g, "$&\0").replace("ü\0", "\uFFFD\0");
   }
 
-  it("is refused when lines repeat each other without end", () => {
+  it("is rejected when shared entries exceed the total limit", () => {
     const twice = { name: "", time: 1e9, like: [0, 150_000], entries: [], checkpoints: [] };
     const long = Array.from({ length: 150_000 }, () => ({ at: 1, command: { type: "add-worker" } }));
     const lines = [
@@ -208,7 +208,7 @@ describe("what is no session", () => {
   });
 });
 
-it("never fails otherwise, whatever stands where", () => {
+it("never throws, whichever field holds a junk value", () => {
   const junk = [
     "null",
     "true",

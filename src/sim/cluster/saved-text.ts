@@ -1,17 +1,17 @@
-/** From the text of a file, as people keep and send such files, to the value that it holds. */
+/** Parses a saved file's JSON, tolerating the changes that editors, mail and chat make to it. */
 import { err, ok, type Result } from "../../shared/result";
 import { endOfString } from "../../shared/read-json";
 import { jsonFault } from "./json-fault";
 
-/** Longest text that is read, in characters. */
+/** In characters. */
 export const LONGEST_TEXT = 48_000_000;
-/** Members of objects and lists, all together: a twin of 5,000 pods has a million. */
+/** The total members of all objects and arrays. A twin with 5,000 pods has a million. */
 const MOST_MEMBERS = 2_000_000;
-/** Objects with more names than that take long to read. */
+/** Objects with more keys are slow to parse. */
 const MOST_NAMES = 20_000;
-/** Deeper than any object of the API with what is round it. */
+/** Deeper than any API object plus its envelope. */
 const DEEPEST = 280;
-/** Objects of the format itself lie no deeper; what users sent lies below. */
+/** The depth of the format's own objects. User payloads are nested below it. */
 const OWN_DEPTH = 6;
 const OWN_MEMBERS = 16;
 
@@ -25,7 +25,7 @@ const CLOSE_LIST = 93;
 const OPEN_OBJECT = 123;
 const CLOSE_OBJECT = 125;
 
-/** Reads JSON from a text; what is wrong with it otherwise, as the end of "this text is no saved session: …". */
+/** Parses JSON. An error completes the sentence "this text is no saved session: …". */
 export function readJson(text: string): Result<unknown, string> {
   if (text.length > LONGEST_TEXT) {
     const millions = (n: number): number => Math.round(n / 1e6);
@@ -36,21 +36,21 @@ export function readJson(text: string): Result<unknown, string> {
   const plain = unwrap(text);
   if (plain === undefined) return err("it was saved as UTF-16 and read as UTF-8; save it as UTF-8");
   if (plain === "") return err("it is empty");
-  // Who writes a session writes this character as an escape.
+  // `writeSession` escapes U+FFFD, so a literal one means a decoding error.
   const lost = plain.indexOf("\uFFFD");
   if (lost >= 0) return err(`characters were lost, ${placeOf(plain, lost)}; save it as UTF-8`);
   const wrong = lookOver(plain);
   if (wrong !== undefined) return err(wrong);
   try {
     const value: unknown = JSON.parse(plain);
-    // Copied out of a program, a text may be a text within a text.
+    // Text copied from a program may be JSON inside a JSON string.
     return typeof value === "string" && value.startsWith("{") ? readJson(value) : ok(value);
   } catch {
     return err(notJson(plain));
   }
 }
 
-/** Takes away what editors, mails and chats put round a text; undefined when its characters are lost. */
+/** Strips a byte-order mark, whitespace and code fences. Returns undefined for unrecoverable UTF-16. */
 function unwrap(text: string): string | undefined {
   const half = text.startsWith("\uFFFD\uFFFD") || text.charCodeAt(0) === 0 || text.charCodeAt(1) === 0;
   const whole = half ? fromHalves(text) : text;
@@ -60,8 +60,8 @@ function unwrap(text: string): string | undefined {
 }
 
 /**
- * UTF-16 that was read as UTF-8 has a zero beside every character, as long as they are those of ASCII; undefined when
- * there are others.
+ * Recovers UTF-16 that was read as UTF-8, which has a zero beside every ASCII character. Returns undefined if the
+ * text is not all ASCII.
  */
 function fromHalves(text: string): string | undefined {
   const start = text.startsWith("\uFFFD\uFFFD") ? 2 : 0;
@@ -79,10 +79,10 @@ function fromHalves(text: string): string | undefined {
   return parts.join("");
 }
 
-/** Finds what would make a text costly to read, or not whole, without reading it; what is wrong, or undefined. */
+/** Checks for truncation, duplicate keys and input that is too costly to parse. Returns an error, or undefined. */
 function lookOver(text: string): string | undefined {
   const names: string[][] = [];
-  /** How many more members the object or list at each depth may have. */
+  /** The number of members still allowed in the container at each depth. */
   const room = [MOST_MEMBERS];
   let depth = 0;
   let members = 0;
@@ -114,7 +114,7 @@ function lookOver(text: string): string | undefined {
   return depth > 0 ? "it is cut off: its end is missing" : undefined;
 }
 
-/** Does the string before `end` name a member? */
+/** True if the string that ends at `end` is an object key. */
 function isName(text: string, end: number): boolean {
   let next = end;
   while (text.charCodeAt(next) <= SPACE) next++;
@@ -132,7 +132,6 @@ function placeOf(text: string, index: number): string {
   return `in line ${line}, column ${index - start + 1}`;
 }
 
-/** Says why a text is not JSON. */
 function notJson(text: string): string {
   if (!/^[[{]/.test(text)) return `it is not JSON, but begins with ${JSON.stringify(text.slice(0, 20))}`;
   const quotes = /[“”„]/.test(text) ? "; an editor may have changed its quotes" : "";

@@ -30,7 +30,7 @@ const checkpoints = fc
   .uniqueArray(fc.nat(3e11), { maxLength: 4 })
   .map((times) => ascending(times).map((at) => ({ at, hash: at.toString(16).padStart(8, "0").slice(-8) })));
 
-/** Lines of which some begin like the one before. */
+/** Sessions in which some branches share a prefix with the previous one. */
 const session: fc.Arbitrary<SavedSession> = fc
   .array(
     fc.tuple(
@@ -53,7 +53,7 @@ const session: fc.Arbitrary<SavedSession> = fc
     return { config: DEFAULT_CONFIG, lines, current: lines.length - 1 };
   });
 
-it("gives back every session, and the same text again", () => {
+it("round-trips every session and its text", () => {
   fc.assert(
     fc.property(session, (given) => {
       const text = writeSession(given);
@@ -66,7 +66,7 @@ it("gives back every session, and the same text again", () => {
   );
 });
 
-it("writes once what lines have in common, and shares it after reading", () => {
+it("writes entries common to branches once, and shares them after reading", () => {
   const entries = [1, 2, 3].map((at) => ({
     at,
     command: { type: "power-off", host: `worker-${at}` } as const,
@@ -87,7 +87,7 @@ it("writes once what lines have in common, and shares it after reading", () => {
 
 const OLDER = "src/sim/cluster/testdata";
 
-it.each(readdirSync(OLDER))("opens %s, and writes it in today's form", (file) => {
+it.each(readdirSync(OLDER))("opens %s, and writes it in the current format", (file) => {
   const text = readFileSync(`${OLDER}/${file}`, "utf8");
   const read = readSession(text);
   if (!read.ok) throw new Error(read.error);
@@ -96,7 +96,7 @@ it.each(readdirSync(OLDER))("opens %s, and writes it in today's form", (file) =>
   expect(readSession(today)).toEqual(read);
 });
 
-it("refuses what nobody could live through", () => {
+it("rejects a session that is too long to replay", () => {
   const line = { name: "", time: 9e15, engine: "", entries: [], checkpoints: [] };
   const read = readSession(writeSession({ config: DEFAULT_CONFIG, lines: [line], current: 0 }));
   expect(read).toEqual({ ok: false, error: "line 1: a session lasts thirty days at most" });

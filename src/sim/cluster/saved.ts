@@ -1,22 +1,22 @@
-/** The text in which a session is kept: README.md says what is in it. */
+/** The saved session format, which README.md describes. The format calls branches "lines". */
 import { Late } from "../../shared/late";
 import type { Checkpoint, ClusterConfig, History, HistoryEntry } from "./commands";
 import { ENGINE, HISTORY_VERSION } from "./engine";
 import { twinText } from "./twin/twins";
 import type { readSession } from "./read-session";
 
-/** One course that a session took: what was done, and the time it has reached. */
+/** One branch of a session: its commands and the time it has reached. */
 export interface SavedLine {
-  /** "" = as it is called by itself. */
+  /** "" selects the default name. */
   readonly name: string;
   readonly time: number;
-  /** Build of the simulation that lived it; "" when that is not known. */
+  /** The simulation build that recorded the branch; "" if unknown. */
   readonly engine: string;
   readonly entries: readonly HistoryEntry[];
   readonly checkpoints: readonly Checkpoint[];
 }
 
-/** A session as it is kept: all its lines, of which one is the current. */
+/** All branches of a session, and the index of the current one. */
 export interface SavedSession {
   readonly config: ClusterConfig;
   readonly lines: readonly SavedLine[];
@@ -24,12 +24,12 @@ export interface SavedSession {
 }
 
 const FORMAT = "kubarium session";
-/** The newest version; `readSession` reads older ones, too. Version 1 knew no machines that differ. */
+/** The current format version; `readSession` also reads older ones. Version 1 had no custom machines. */
 export const VERSION = 2;
 
 /**
- * A line in the text. `engine`: if it is not the session's; `like`: of which earlier line, and how many of its entries
- * come first.
+ * A branch as written to the file. `engine` is set only if it differs from the session's. `like` gives an earlier
+ * branch and the number of leading entries shared with it.
  */
 export interface WrittenLine {
   readonly name: string;
@@ -40,10 +40,10 @@ export interface WrittenLine {
   readonly entries: readonly HistoryEntry[];
 }
 
-/** Reads such a text. */
+/** The lazily loaded session parser. */
 export const sessionReader = new Late<typeof readSession>("what reads saved sessions");
 
-/** The text of a session: one line an entry, what lines have in common written once. */
+/** Serializes a session with one entry per text line. Entries shared by branches are written once. */
 export function writeSession({ config, lines, current }: SavedSession): string {
   const engine = lines[current]?.engine ?? "";
   const texts = new Map<HistoryEntry, string>();
@@ -66,7 +66,7 @@ export function writeSession({ config, lines, current }: SavedSession): string {
     return `${JSON.stringify(head).slice(0, -1)},"entries":${listOf(entries.slice(shared))}}`;
   });
   const head = JSON.stringify({ format: FORMAT, version: VERSION, engine, config, current });
-  // Where this character stands itself, a program has put it in place of one that it could not read.
+  // U+FFFD is escaped below, so that a literal one in a file always means a decoding error.
   const twin = config.twin === undefined ? undefined : twinText(config.twin);
   const carried = twin === undefined ? "" : `,"twin":${twin}`;
   return `${head.slice(0, -1)}${carried},"lines":${listOf(parts)}}\n`.replaceAll("\uFFFD", "\\ufffd");
@@ -78,7 +78,7 @@ function textOf(entry: HistoryEntry, texts: Map<HistoryEntry, string>): string {
   return text;
 }
 
-/** The line that has most entries in common with these from the start on, the first of several; and how many. */
+/** Returns the index of the first branch with the longest common prefix, and that prefix's length. */
 function mostAlike(entries: readonly string[], lines: readonly (readonly string[])[]): [number, number] {
   let best: [number, number] = [0, 0];
   for (const [i, line] of lines.entries()) {
@@ -93,19 +93,19 @@ function listOf(items: readonly string[]): string {
   return items.length === 0 ? "[]" : `[\n${items.join(",\n")}\n]`;
 }
 
-/** The history of one of its lines; the current one unless said otherwise. */
+/** Returns a branch's history; by default the current branch's. */
 export function historyOf(session: SavedSession, line = session.current): History {
   const { config, lines } = session;
   const { engine = "", entries = [], checkpoints = [] } = lines[line] ?? {};
   return { version: HISTORY_VERSION, config, engine, entries, checkpoints };
 }
 
-/** A session of one line. */
+/** Wraps a history in a session with one branch. */
 export function sessionOf(history: History, time: number): SavedSession {
   const { config, engine, entries, checkpoints } = history;
   return { config, current: 0, lines: [{ name: "", time, engine, entries, checkpoints }] };
 }
 
-/** Another build lived this history, and left nothing by which to tell whether it goes the same way here. */
+/** True if another build recorded the history, with no checkpoint that could reveal a divergence here. */
 export const isUncomparable = ({ engine, checkpoints }: History): boolean =>
   engine !== ENGINE && checkpoints.every(({ seen }) => seen === undefined);

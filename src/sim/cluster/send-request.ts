@@ -1,4 +1,4 @@
-/** One request to a Service through the rules of one machine. */
+/** Sends one request to a Service through a machine's packet rules. */
 import { err, ok, type Result } from "../../shared/result";
 import type { Host } from "../kernel/host";
 import { RequestRound } from "../node/kube-proxy/rounds";
@@ -6,7 +6,7 @@ import { RuleTable } from "../node/kube-proxy/rule-table";
 import { askSite } from "../node/traffic/users";
 import type { Command } from "./commands";
 
-/** The one user who sends it has an address that no other has. */
+/** A source address that no other client uses. */
 const USER = "198.51.100.77";
 
 export function sendRequest(
@@ -29,7 +29,7 @@ export function sendRequest(
       const { answer, server } = yield* askSite(process, site, source);
       if (!round) return;
       round.answer = answer;
-      // Where no route leads to the first choice, the packet is sent again and the rule chooses anew.
+      // If the first endpoint has no route, the packet is retransmitted and the rule chooses again.
       round.target = server?.ip ?? round.target;
       table.traced.delete(round);
       kernel.rounds?.end(round);

@@ -11,7 +11,7 @@ function typed({ cluster }: World, line: string): string {
   return typing.screen;
 }
 
-it("a leader of etcd outlives a slow disk, and is voted out on a very slow one", () => {
+it("an etcd leader survives a slow disk, and loses leadership on a very slow one", () => {
   const world = new World({ workers: 1, workload: "none" });
   const leader = (): string =>
     [...world.cluster.kernel.network.hosts.values()].find((h) => memberOf(h)?.role === "leader")?.name ?? "";
@@ -30,7 +30,7 @@ it("a leader of etcd outlives a slow disk, and is voted out on a very slow one",
   expect(log).toContain("leader failed to send out heartbeat on time");
 });
 
-it("a program that syncs each block costs the controllers their leases, until it is killed", () => {
+it("dd with oflag=dsync makes the controllers lose their leases until it is killed", () => {
   const world = new World({ masters: 1, workers: 1, workload: "none" });
   const { disk } = world.cluster.kernel.network.host("master-1");
   typed(

@@ -2,31 +2,31 @@ import { compareText } from "../../shared/compare";
 import type { Pod } from "../api/types";
 import type { Cluster } from "./cluster";
 
-/** How a made-up name ends: five characters of the alphabet of `api/notation/names.ts`. */
+/** A generated name ends in five characters from the alphabet in `api/notation/names.ts`. */
 const GENERATED = /^[a-z0-9][a-z0-9.-]*[bcdfghjklmnpqrstvwxz2456789]{5}$/;
 const SUFFIX = 5;
-/** What comes before it in the names of a Deployment's pods: the Deployment, and a hash of its template. */
+/** The name prefix of a Deployment's pods: the Deployment's name and the template hash. */
 const OF_TEMPLATE = /^(.+-)[bcdfghjklmnpqrstvwxz2456789]{1,10}-$/;
 
 /**
- * Who stands in for pods that are not there.
+ * Picks substitutes for pods that a command names but that do not exist.
  *
- * Another build of the simulation may have given other names. What was done to one of its pods is done to a living
- * one of the same workload here, always to the same.
+ * Another build of the simulation may have generated other names. A command for one of its pods is applied to an
+ * active pod of the same workload, always the same one.
  */
 export class StandIns {
   readonly #cluster: Cluster;
-  /** Names that this cluster gave itself. */
+  /** Names that this cluster generated. */
   readonly #own = new Set<string>();
   readonly #chosen = new Map<string, Pod>();
-  /** Names whose pods the user deleted: nobody stands in for them once more. */
+  /** Names whose pods the user deleted. They get no new substitute. */
   readonly #deleted = new Set<string>();
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
   }
 
-  /** Whom a pod's name means here; the name itself when it is no other's. Without `namespace` it may be in any. */
+  /** Returns the substitute's name, or `name` if there is none. Without `namespace`, searches all namespaces. */
   meant(name: string, namespace?: string): string {
     if (!GENERATED.test(name) || this.#own.has(name)) return name;
     const before = this.#chosen.get(name);
@@ -42,7 +42,7 @@ export class StandIns {
     return next.metadata.name;
   }
 
-  /** The user deletes the pod of this name. */
+  /** Records that the user deleted the pod of this name. */
   deleted(name: string): void {
     this.#deleted.add(name);
   }
@@ -54,7 +54,7 @@ export class StandIns {
     return now !== undefined && now.metadata.uid === metadata.uid && isAlive(now);
   }
 
-  /** Is there a pod of this name, or was there one? What is long ago may be forgotten. */
+  /** True if a pod of this name exists or existed. Old pods may have been dropped from the trace. */
   #wasHere(name: string): boolean {
     const { recorded, kernel } = this.#cluster;
     for (const pod of recorded.pods.values()) if (pod.metadata.name === name) return true;
@@ -64,7 +64,7 @@ export class StandIns {
       .some(({ kind, subject }) => kind === "object" && subject.startsWith("pods/") && subject.endsWith(end));
   }
 
-  /** Those that run come first, then those that stand in for nobody yet, then the oldest. */
+  /** Prefers running pods, then pods that are not yet substitutes, then the oldest. */
   #choose(name: string, namespace: string | undefined): Pod | undefined {
     const all = [...this.#cluster.recorded.pods.values()].filter(
       (pod) => isAlive(pod) && (namespace === undefined || pod.metadata.namespace === namespace),
@@ -97,7 +97,7 @@ function isAlive({ metadata, status }: Pod): boolean {
   );
 }
 
-/** What a made-up name begins with; undefined when the name was given by somebody. */
+/** The prefix of a generated name; undefined if the name was set explicitly. */
 function prefixOf({ metadata }: Pod): string | undefined {
   return metadata.generateName === undefined ? undefined : metadata.name.slice(0, -SUFFIX);
 }

@@ -19,6 +19,6 @@ it.each([
   "sleep 100 & kill -STOP %1; kill %1; wait",
 ])("does not hang on a stopped job: %s", (line) => expect(outputOf(`${line}; echo over`)).toMatch(/over\n$/));
 
-it("keeps the text to which dd appends block by block", () => {
+it("keeps a file's content when dd appends to it block by block", () => {
   expect(outputOf("echo a > f; echo b | dd of=f oflag=append,sync conv=notrunc; cat f")).toBe("a\nb\n");
 });

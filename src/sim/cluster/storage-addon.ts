@@ -2,8 +2,8 @@ import { DEFAULT_STORAGE_CLASS, DISK_DRIVER, FOLDERS } from "../api/kinds/storag
 import type { HttpRequestSpec } from "./commands";
 
 /**
- * The class for claims that name none: disks of the cloud, or folders on nodes where there is none. Folders are also
- * had by the name that their provisioner gives its class.
+ * Requests that create the default StorageClass (cloud disks, or node directories without a cloud) and the
+ * `local-path` class.
  */
 export function storage(cloud: boolean): readonly HttpRequestSpec[] {
   const common = {
@@ -16,7 +16,7 @@ export function storage(cloud: boolean): readonly HttpRequestSpec[] {
     ...common,
     metadata: { name: "standard", annotations: { [DEFAULT_STORAGE_CLASS]: "true" } },
     provisioner: cloud ? DISK_DRIVER : FOLDERS,
-    // Its disks can follow their pods to machines of other zones.
+    // Regional disks can follow their pods to other zones.
     ...(cloud && { parameters: { replication: "regional" }, allowVolumeExpansion: true }),
   };
   const headers = { "content-type": "application/json" };

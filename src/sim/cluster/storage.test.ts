@@ -53,7 +53,7 @@ function setup(config: ConstructorParameters<typeof World>[0] = {}) {
 }
 
 describe("in the cloud", () => {
-  it("a claim gets a disk where its first pod runs, and both go together", () => {
+  it("provisions a disk where the claim's first pod runs, and deletes it with the claim", () => {
     const { world, kubectl, apply, claim, pod, pods, volumes, told, running } = setup();
     expect(kubectl.run("get sc").out.replace(/ +/g, " ")).toMatch(
       /^standard \(default\) disk\.csi\.kubarium\.dev Delete WaitForFirstConsumer true \d+/m,
@@ -87,7 +87,7 @@ describe("in the cloud", () => {
     expect(kubectl.run("describe csinode worker-1").out).toMatch(
       /disk\.csi\.kubarium\.dev:\n +Node ID: +worker-1/,
     );
-    // A claim in use stays until its pod is gone; then the disk goes with it.
+    // A claim in use remains until its pod is gone. Then its disk is deleted too.
     kubectl.run("delete pvc data --wait=false");
     world.run(5 * SECOND);
     expect(kubectl.run("get pvc").out).toMatch(/^data +Terminating/m);
@@ -96,7 +96,7 @@ describe("in the cloud", () => {
     expect(kubectl.run("get volumeattachments").err).toBe("No resources found\n");
   });
 
-  it("a disk is on one node at a time, and moves on when its pod is gone", () => {
+  it("attaches a disk to one node at a time, and moves it when its pod is gone", () => {
     const { world, kubectl, apply, claim, pod, list, told, running } = setup({ workers: 4 });
     const at = (name: string) => ({ nodeSelector: { "kubernetes.io/hostname": name } });
     apply(claim("data"), pod("first", "data", at("worker-1")));
@@ -117,7 +117,7 @@ describe("in the cloud", () => {
     expect(attachments()).toHaveLength(1);
   });
 
-  it("a claim that is made anew gets a new disk, and the old one goes", () => {
+  it("gives a recreated claim a new disk, and deletes the old one", () => {
     const { world, kubectl, apply, claim, pod, volumes, running } = setup({ workers: 1 });
     apply(claim("data"), pod("db", "data"));
     world.until("the first runs", running("db"));
@@ -130,7 +130,7 @@ describe("in the cloud", () => {
     expect(volumes()[0]?.metadata.name).not.toBe(first?.metadata.name);
   });
 
-  it("a volume that somebody has deleted is attached to no other pod, which is told why", () => {
+  it("does not attach a deleted volume for another pod, and reports why", () => {
     const { world, kubectl, apply, claim, pod, volumes, told, running } = setup({ workers: 4 });
     const at = (name: string) => ({ nodeSelector: { "kubernetes.io/hostname": name } });
     apply(claim("data"), pod("first", "data", at("worker-1")));
@@ -148,7 +148,7 @@ describe("in the cloud", () => {
     expect(kubectl.run("get volumeattachments").err).toBe("No resources found\n");
   });
 
-  it("the disk of a dead machine waits until somebody vouches for that", () => {
+  it("keeps a disk attached to a dead node until the node is marked out of service", () => {
     const { world, kubectl, apply, claim, pod, list, running } = setup({ workers: 4 });
     const at = (name: string) => ({ nodeSelector: { "kubernetes.io/hostname": name } });
     apply(claim("data"), pod("first", "data", at("worker-1")));
@@ -164,7 +164,7 @@ describe("in the cloud", () => {
     world.until("the second runs", running("second"));
   });
 
-  it("a pod with two disks is told of each once", () => {
+  it("emits one event per disk for a pod with two disks", () => {
     const { world, kubectl, apply, claim, pod, pods, list, running } = setup({ workers: 1 });
     const volumes = ["a", "b"].map((name) => ({ name, persistentVolumeClaim: { claimName: name } }));
     apply(claim("a"), claim("b"));
@@ -181,7 +181,7 @@ describe("in the cloud", () => {
     expect(attached.map(({ count }) => count)).toEqual([1, 1]);
   });
 
-  it("a disk that cannot be detached is tried less and less often", () => {
+  it("retries a failed detach with backoff", () => {
     const { world, kubectl, apply, claim, pod, list, running } = setup({ workers: 1 });
     apply(claim("data"), pod("db", "data"));
     world.until("the pod runs", running("db"));
@@ -197,7 +197,7 @@ describe("in the cloud", () => {
     expect(tries.size).toBeLessThan(8);
   });
 
-  it("a class that makes no volumes of one's choice says so, and the pod waits", () => {
+  it("fails to provision a claim with a selector, and leaves its pod Pending", () => {
     const { world, apply, claim, pod, told, pods } = setup();
     apply(claim("shared", { selector: { matchLabels: { fast: "yes" } } }), pod("web", "shared"));
     world.run(20 * SECOND);
@@ -207,7 +207,7 @@ describe("in the cloud", () => {
     );
   });
 
-  it("classes of other clouds get disks, too, which go with their claims", () => {
+  it("provisions and deletes disks for the classes of other clouds", () => {
     const { world, kubectl, apply, claim, volumes } = setup();
     for (const [at, provisioner] of ["kubernetes.io/aws-ebs", "k8s.io/minikube-hostpath"].entries()) {
       const name = `class-${at}`;
@@ -222,7 +222,7 @@ describe("in the cloud", () => {
     world.until("their disks are gone", () => volumes().length === 0);
   });
 
-  it("a claim may grow, as its class allows it, and never shrink", () => {
+  it("expands a claim if its class allows it, and rejects shrinking", () => {
     const { world, kubectl, apply, claim, pod, claims, volumes, told, running } = setup();
     apply(claim("data"), pod("db", "data"));
     world.until("the pod runs", running("db"));
@@ -243,7 +243,7 @@ describe("in the cloud", () => {
       `Resizing: External resizer is resizing volume ${volumes()[0]?.metadata.name}`,
     );
     expect(claims()[0]?.spec.resources?.requests).toEqual({ storage: "8Gi" });
-    // Its pod has that much room a little later.
+    // The pod sees the new size a little later.
     const room = (): string => kubectl.run("exec db -- df -h /data").out;
     expect(room()).toMatch(/^\/dev\/vdb +5G /m);
     world.run(95 * SECOND);
@@ -252,7 +252,7 @@ describe("in the cloud", () => {
 });
 
 describe("without a cloud", () => {
-  it("a claim gets a folder on the node of its pod", () => {
+  it("provisions a directory on the pod's node", () => {
     const { world, apply, claim, pod, pods, volumes, running } = setup({ cloud: false });
     apply(claim("data"), pod("db", "data"));
     world.until("the pod runs", running("db"));

@@ -29,7 +29,7 @@ function settled(world: World, replicas: number): void {
   });
 }
 
-/** The worker that runs the most copies of web. */
+/** The worker that runs the most replicas of `web`. */
 function busiest(world: World): string {
   const count = new Map<string, number>();
   for (const p of webPods(world))
@@ -37,8 +37,8 @@ function busiest(world: World): string {
   return [...count].sort((a, b) => b[1] - a[1] || compareText(a[0], b[0]))[0]?.[0] ?? "";
 }
 
-describe("a worker loses its power", () => {
-  it("is believed in until its lease is old, then its pods are replaced elsewhere; it rejoins", () => {
+describe("worker power loss", () => {
+  it("the node stays Ready until its lease expires, its pods are replaced, and it rejoins", () => {
     const world = new World();
     const lost = busiest(world);
     const before = webPods(world).filter((p) => p.spec.nodeName === lost);
@@ -80,8 +80,8 @@ describe("a worker loses its power", () => {
   });
 });
 
-describe("masters lose their power", () => {
-  it("one: writes go on; two: no quorum, writes fail, pods live and restart; then it heals", () => {
+describe("master power loss", () => {
+  it("writes survive one loss and fail after two; pods keep running and the cluster recovers", () => {
     const world = new World();
     world.do({ type: "power-off", host: "master-1" });
     world.run(30 * SECOND);
@@ -108,7 +108,7 @@ describe("masters lose their power", () => {
 
 describe("processes and containers crash", () => {
   it.each(["etcd", "kube-apiserver", "kube-scheduler", "kube-controller-manager", "kubelet", "containerd"])(
-    "%s on a master comes back",
+    "%s on a master restarts",
     (process) => {
       const world = new World();
       world.do({ type: "crash-process", host: "master-1", process });
@@ -121,7 +121,7 @@ describe("processes and containers crash", () => {
     },
   );
 
-  it("a container: same pod, restart count rises, back-off grows", () => {
+  it("a container restarts in the same pod, with a rising restart count and backoff", () => {
     const world = new World();
     const { name, namespace, uid } = (webPods(world)[0] as Pod).metadata;
     const restarts = (): number =>
@@ -164,11 +164,11 @@ describe("workloads change", () => {
       expect(world.scale("web", n).status).toBe(200);
       settled(world, n);
     }
-    // CoreDNS' two, metrics-server and each machine's kube-proxy run beside them.
+    // Plus two CoreDNS pods, metrics-server and one kube-proxy per machine.
     world.until("really", () => actualReady(world.cluster) === 3 + 2 + 1 + 6, 60 * SECOND);
   });
 
-  it("rolls out a new image with two ReplicaSets, never below its bound", () => {
+  it("rolls out a new image with two ReplicaSets, within maxUnavailable", () => {
     const world = new World();
     world.scale("web", 4);
     settled(world, 4);
@@ -220,8 +220,8 @@ describe("workloads change", () => {
   });
 });
 
-describe("the network is cut", () => {
-  it("a worker that nobody hears is like a dead one, but its pods run on; healed, it is believed again", () => {
+describe("network partition", () => {
+  it("an unreachable worker turns Unknown, keeps its pods running, and is Ready once healed", () => {
     const world = new World();
     const lost = busiest(world);
     const running = actualReady(world.cluster);
@@ -234,8 +234,8 @@ describe("the network is cut", () => {
   });
 });
 
-describe("clouds", () => {
-  it("give a LoadBalancer Service an address; on-premises it stays pending", () => {
+describe("cloud provider", () => {
+  it("gives a LoadBalancer Service an address; on-premises it stays pending", () => {
     const address = (world: World): string | undefined => {
       world.cluster.recorded.refresh();
       return world.cluster.recorded.services.get("default/web")?.status.loadBalancer?.ingress?.[0]?.ip;
@@ -250,7 +250,7 @@ describe("clouds", () => {
   });
 });
 
-describe("sizes", () => {
+describe("cluster sizes", () => {
   it.each([1, 5, 7])("boots with %i masters", (masters) => {
     const world = new World({ masters, workers: 1 });
     expect(world.cluster.recorded.nodesReady()).toBe(masters + 1);

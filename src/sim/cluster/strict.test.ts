@@ -5,7 +5,7 @@ import { decodeObject } from "../api/schema/decode";
 import { SECOND } from "../kernel/time";
 import { World } from "../testing/world";
 
-it("stores nothing in a cluster that strict validation would refuse", () => {
+it("every stored object passes strict validation", () => {
   const world = new World({ workers: 2, masters: 1 });
   world.run(90 * SECOND);
   const kinds = new Set<string>();

@@ -8,11 +8,11 @@ import type { Command } from "./commands";
 
 type TerminalCommand = Extract<Command, { type: "shell" | "shell-input" | "write-file" | "remove-file" }>;
 
-/** Longest line that may be typed: a manifest pasted into a here-document is one. */
+/** Large because a manifest pasted into a here-document counts as one line. */
 const LONGEST_LINE = 1_000_000;
 const MOST_COLUMNS = 2000;
 
-/** Checks the shape of a command of a terminal. */
+/** Validates the shape of a terminal command. */
 export function terminalError(command: TerminalCommand): string | undefined {
   switch (command.type) {
     case "shell":
@@ -57,7 +57,7 @@ function pathError(path: string): string | undefined {
     : `"${path}" is no plain absolute path of a file`;
 }
 
-/** What a command of a terminal will do, or why it cannot be done. */
+/** Returns a function that executes a terminal command, or the reason it cannot run. */
 export function planTerminal({ machines }: Cluster, command: TerminalCommand): Result<() => void, string> {
   const { terminals, workstationFiles: files } = machines;
   switch (command.type) {

@@ -1,4 +1,4 @@
-/** Terminals of the workstation on a whole cluster. */
+/** Tests the workstation's terminals against a full cluster. */
 import { expect, it } from "vitest";
 import { SECOND } from "../kernel/time";
 import type { ObjectRef } from "../userland/io";
@@ -8,12 +8,11 @@ import { commandError, parseHistory } from "./history";
 
 const CONFIG = { seed: 4, masters: 1, workers: 2, cloud: false, workload: "web", traffic: 0 } as const;
 
-/** What became of one line. */
 interface Line {
   out: string;
   err: string;
   code: number | undefined;
-  /** What was typed and nothing has read. */
+  /** Typed input that no program has read. */
   unread: readonly string[];
   readonly refs: (readonly [string, ObjectRef])[];
 }
@@ -58,7 +57,7 @@ function booted(): Cluster {
   return cluster;
 }
 
-it("runs kubectl as the admin, and rows keep their pods through pipes", () => {
+it("runs kubectl as admin, and keeps the rows' pod references through pipes", () => {
   const cluster = booted();
   const pods = run(cluster, "kubectl get pods | grep web | sort -r | head -2");
   expect([pods.err, pods.code]).toEqual(["", 0]);
@@ -70,7 +69,7 @@ it("runs kubectl as the admin, and rows keep their pods through pipes", () => {
   }
 });
 
-it("lives through a session of terminals again, to the byte", () => {
+it("replays a terminal session byte for byte", () => {
   const cluster = booted();
   run(cluster, "echo hello > note; kubectl get nodes");
   const watching = type(cluster, "cat > typed");
@@ -91,7 +90,7 @@ it("lives through a session of terminals again, to the byte", () => {
   expect(run(again, "cat note typed x/y.yaml").out).toBe("hello\none\na: 1\n");
 });
 
-it("shows etcd's keys to who has its certificate, and survives that one is taken away", () => {
+it("lists etcd keys only with a client certificate, and survives the deletion of a key", () => {
   const cluster = booted();
   expect(run(cluster, "etcdctl get /registry/namespaces --prefix --keys-only").code).toBe(1);
   const keys = run(cluster, "source etcd.env; etcdctl get /registry/pods/default/ --prefix --keys-only");
@@ -114,11 +113,11 @@ it.each([
   [{ type: "write-file", path: "x", text: "" }, "no plain absolute path"],
   [{ type: "write-file", path: "/a/../b", text: "" }, "no plain absolute path"],
   [{ type: "remove-file", path: "/" }, "no plain absolute path"],
-])("refuses the command %j of a foreign history", (command, problem) => {
+])("rejects the command %j in an imported history", (command, problem) => {
   expect(commandError(command)).toContain(problem);
 });
 
-it("refuses what cannot be done, and changes nothing", () => {
+it("rejects commands that cannot run, without changing state", () => {
   const cluster = booted();
   const before = cluster.hash();
   const refused = (command: Command): unknown => {
@@ -133,7 +132,7 @@ it("refuses what cannot be done, and changes nothing", () => {
   expect(refused({ type: "shell", id: "b", session: "1", line: "ls", width: 80 })).toBe("terminal 1 is busy");
 });
 
-it("shows once what is typed into a container, and leaves what comes after it for the prompt", () => {
+it("echoes container input once, and leaves input after exit for the prompt", () => {
   const cluster = booted();
   const { kernel } = cluster;
   kernel.runUntil(60 * SECOND);
@@ -151,7 +150,7 @@ it("shows once what is typed into a container, and leaves what comes after it fo
   expect([line.code, line.unread]).toEqual([0, ["echo later"]]);
 });
 
-it("says what the kubelet says of a container that does not run", () => {
+it("prints the kubelet's error for exec into a container that is not running", () => {
   const cluster = booted();
   run(cluster, "kubectl run none --image=nginx:0.0.1; sleep 5");
   expect(run(cluster, "kubectl exec none -- ls")).toMatchObject({

@@ -7,7 +7,7 @@ import { MS, SECOND } from "../kernel/time";
 
 const GIB = 1024 * 1024 * 1024;
 
-/** Addresses that everybody in the cluster is configured with. */
+/** Well-known addresses that all components are configured with. */
 export const ADDRESSES = {
   loadBalancer: "10.0.0.10",
   cloud: "10.255.0.1",
@@ -16,21 +16,21 @@ export const ADDRESSES = {
   apiPort: PORTS.apiServer.port,
 } as const;
 
-/** Where everybody finds the API servers. */
+/** The load-balanced endpoint of the API servers. */
 export const API = `${ADDRESSES.loadBalancer}:${ADDRESSES.apiPort}`;
 
-/** Ranges of addresses inside of a cluster, and those that everybody in it knows. */
+/** A cluster's address ranges and well-known Service IPs. */
 export interface ClusterNetwork {
-  /** Addresses of Services. */
+  /** The Service CIDR. */
   readonly services: string;
-  /** Of the Service `kubernetes`: the first one. */
+  /** The IP of the `kubernetes` Service: the first in the range. */
   readonly api: string;
   readonly dns: string;
-  /** The block that nodes get their pods' /24 from. */
+  /** The CIDR from which each node gets a /24 for its pods. */
   readonly pods: string;
 }
 
-/** 256 nodes have room, or 16384 in large clusters. */
+/** The pod CIDR fits 256 nodes, or 16384 in large clusters. */
 export const usualNetwork = (workers: number): ClusterNetwork => ({
   services: "10.96.0.0/12",
   api: "10.96.0.1",
@@ -38,9 +38,9 @@ export const usualNetwork = (workers: number): ClusterNetwork => ({
   pods: workers > 200 ? "10.128.0.0/10" : "10.244.0.0/16",
 });
 
-/** Zones that machines are spread over, in turn. */
+/** Machines are spread over these zones round-robin. */
 const ZONES = ["zone-a", "zone-b", "zone-c"] as const;
-/** In the cloud every machine stands somewhere. */
+/** In the cloud every machine needs a zone. */
 export const ONLY_ZONE = ZONES[0];
 
 export function masterIp(i: number): string {
@@ -52,16 +52,15 @@ export function workerIp(i: number): string {
   return `10.0.${1 + Math.floor((i - 1) / 250)}.${1 + ((i - 1) % 250)}`;
 }
 
-/** `named`: those of the configuration, if it names any. */
+/** `configured`: the zones from the configuration, if any. */
 export function zoneOf(i: number, named: readonly string[] = []): string {
   const zones = named.length > 0 ? named : ZONES;
   return zones[(i - 1) % zones.length] as string;
 }
 
-/** What a machine is that nobody has said anything of. */
 const USUAL = { cpuMilli: 4000, memoryBytes: 8 * GIB, latency: 100, bootTime: 5 * SECOND };
 
-/** Puts a machine into the network; `spec` says how it differs. */
+/** Adds a machine to the network. `spec` overrides the defaults. */
 export function addMachine(kernel: Kernel, kind: "master" | "worker", i: number, spec?: MachineSpec): Host {
   return kernel.network.addHost({
     ...USUAL,
@@ -73,14 +72,14 @@ export function addMachine(kernel: Kernel, kind: "master" | "worker", i: number,
   });
 }
 
-/** The usual name, or the next one that no other machine has. */
+/** The default name, or the next unused one. */
 function nameOf({ network }: Kernel, kind: "master" | "worker", i: number): string {
   let n = i;
   while (network.hosts.has(`${kind}-${n}`)) n++;
   return `${kind}-${n}`;
 }
 
-/** What stands outside the cluster: the API load balancer, the cloud, the operator's workstation, users. */
+/** Adds the hosts outside the cluster: API load balancer, cloud, workstation and users. */
 export function addOutside(kernel: Kernel): {
   loadBalancer: Host;
   cloud: Host;

@@ -5,17 +5,17 @@ import { usersProgram, type TrafficControl, type UsersView } from "../node/traff
 import { publishedSite } from "./published";
 import type { Recorded } from "./recorded";
 
-/** Outcomes older than this do not count any more. */
+/** Older request outcomes are ignored. */
 const WINDOW = 10 * SECOND;
 
-/** How users fared in the last ten seconds. */
+/** Results of user requests in the last ten seconds. */
 export interface TrafficOutcomes {
   readonly total: number;
   readonly ok: number;
   readonly lastError: string;
 }
 
-/** The people outside. They ask where the sample's site was published. */
+/** External users, who send requests to the sample site's published address. */
 export class Users {
   readonly program: Program;
   readonly control: TrafficControl;
@@ -27,7 +27,7 @@ export class Users {
     this.program = usersProgram(this.control);
   }
 
-  /** So many of their requests have failed since the beginning. */
+  /** The total number of failed requests. */
   get failures(): number {
     const { total = 0, answered = 0 } = this.#view ?? {};
     return total - answered;

@@ -3,15 +3,15 @@ import { KUBERNETES_VERSION } from "../api/version";
 import { Operator } from "../testing/operator";
 import { World } from "../testing/world";
 
-/** What an upgrade of one machine brings. */
+/** The version that a machine is upgraded to. */
 const NEXT = "v1.37.0";
 
-describe("each component states the version that is installed on its machine", () => {
+describe("each component reports the version installed on its machine", () => {
   const world = new World({ masters: 1, workers: 2 });
   const operator = new Operator(world);
   const hostOf = (name: string) => world.cluster.kernel.network.host(name);
 
-  it("a kubelet that of its binary", () => {
+  it("a kubelet reports its binary's version", () => {
     const host = hostOf("worker-1");
     world.cluster.kernel.external(() => {
       host.installed.set("kubelet", NEXT);
@@ -22,7 +22,7 @@ describe("each component states the version that is installed on its machine", (
     expect(operator.type("kubectl get node worker-2").out).toContain(KUBERNETES_VERSION);
   });
 
-  it("kubectl that of its binary, and an API server that of its image", () => {
+  it("kubectl reports its binary's version, and an API server its image's", () => {
     hostOf("workstation").installed.set("kubectl", NEXT);
     expect(operator.type("kubectl version").out).toMatch(`Client Version: ${NEXT}\n`);
     const manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";

@@ -22,7 +22,7 @@ describe("a webhook", () => {
     'Error from server (InternalError): Internal error occurred: failed calling webhook "hook.example.com": ' +
     'failed to call webhook: Post "https://gone.default.svc:443/x?timeout=10s": ';
 
-  it("that is not there stops what it wants to see, and nothing else", () => {
+  it("blocks only matching requests when it is unreachable", () => {
     ask(apply(webhook("Validating", service)));
     expect(ask("kubectl run a --image=nginx")).toBe(`${failed}service "gone" not found\n`);
     expect(ask("kubectl create configmap a")).toBe("configmap/a created\n");
@@ -30,7 +30,7 @@ describe("a webhook", () => {
     expect(ask("kubectl run a --image=nginx")).toBe(`${failed}no endpoints available for service "gone"\n`);
   });
 
-  it("is left out by its selectors and by its policy", () => {
+  it("is skipped according to its objectSelector and failurePolicy", () => {
     ask(apply(webhook("Validating", service, "objectSelector: {matchLabels: {seen: 'yes'}}")));
     expect(ask("kubectl run a --image=nginx")).toBe("pod/a created\n");
     expect(ask("kubectl run b --image=nginx -l seen=yes")).toContain("no endpoints");

@@ -1,4 +1,4 @@
-/** What lies on the operator's workstation before anything is typed: kubeconfig, certificates, sample manifests. */
+/** The workstation's initial files: kubeconfig, certificates and sample manifests. */
 import { KUBERNETES_VERSION } from "../api/version";
 import type { Host } from "../kernel/host";
 import { diskFiles } from "../userland/disk-files";
@@ -32,7 +32,7 @@ const ONLY_ON_NODES: ReadonlySet<string> = new Set([
   "swapon",
 ]);
 
-/** Puts the files onto the machine's disk. */
+/** Writes the initial files to the host's disk. */
 export function furnish(host: Host, masters: number): Machine {
   host.installed.set("kubectl", KUBERNETES_VERSION);
   const files = diskFiles(host.disk);
@@ -54,7 +54,7 @@ export function furnish(host: Host, masters: number): Machine {
   };
 }
 
-/** Names a machine of the cluster in the workstation's `/etc/hosts`. */
+/** Adds a cluster machine to the workstation's `/etc/hosts`. */
 export function introduce(workstation: Host, { name, ip }: Host): void {
   const files = diskFiles(workstation.disk);
   files.write("/etc/hosts", `${files.read("/etc/hosts") ?? ""}${ip}\t${name}\n`);

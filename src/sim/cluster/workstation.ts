@@ -13,7 +13,7 @@ import { SECOND } from "../kernel/time";
 import type { KernelEvent } from "../kernel/event-queue";
 import type { HttpRequestSpec } from "./commands";
 
-/** What became of a request of the workstation. `status` 0: no answer came, `error` says why. */
+/** The result of a workstation request. If `status` is 0, no response arrived and `error` gives the reason. */
 export interface Answer {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
@@ -21,20 +21,22 @@ export interface Answer {
   readonly error: string;
 }
 
-/** A request under way. */
+/** A request in flight. */
 export interface StreamCall {
-  /** Hangs up: nothing is told any more. */
+  /** Cancels the request. The sink gets no further calls. */
   cancel(): void;
-  /** Says more to a server whose answer goes on (`exec`); nothing once it is over. */
+  /** Sends input on a streaming request (`exec`). Does nothing after the stream has ended. */
   send(input: StreamInput): void;
 }
 
-/** Who follows an answer that may go on: a watch, a log. Each is called in the event in which it arrives. */
+/**
+ * Receives a response that may stream, such as a watch or a log. Callbacks run in the event that delivers the data.
+ */
 export interface StreamSink {
-  /** The answer, or why there is none. `more`: items follow it. */
+  /** The response or the transport error. `more`: stream items follow. */
   readonly onResponse: (answer: Answer, more: boolean) => void;
   readonly onItem: (item: unknown) => void;
-  /** After the last item; `error` says why the stream broke, "" when it ended properly. */
+  /** Called after the last item. `error` is "" if the stream ended normally. */
   readonly onEnd: (error: string) => void;
 }
 
@@ -52,10 +54,9 @@ const ADMIN: ClientCertificate = {
   ...FIRST_YEAR,
 };
 
-/** Longest that an HTTP client of the operator waits for an answer. */
 const CLIENT_TIMEOUT = 65 * SECOND;
 
-/** The operator's workstation: every request is a process' worth of kubectl, with a connection of its own. */
+/** The operator's workstation. Each request acts like one kubectl process, with its own connection. */
 export class Workstation {
   readonly program: Program;
   readonly #server: { readonly ip: string; readonly port: number };
@@ -67,7 +68,7 @@ export class Workstation {
     this.program = (process) => this.#main(process);
   }
 
-  /** Types a request in; `done` is called in the event in which the answer (or the failure) arrives. */
+  /** Sends a request. `done` runs in the event that delivers the response or the failure. */
   submit(spec: HttpRequestSpec, done: (answer: Answer) => void): void {
     const call = this.stream(spec, {
       onResponse: (answer, more) => {
@@ -79,7 +80,7 @@ export class Workstation {
     });
   }
 
-  /** Types in a request whose answer may go on. */
+  /** Sends a request whose response may stream. */
   stream(spec: HttpRequestSpec, sink: StreamSink): StreamCall {
     if (this.#inbox === undefined || this.#process === undefined) throw new Error("the workstation is off");
     const job: Job = {
@@ -160,7 +161,7 @@ export function toRequest(spec: HttpRequestSpec): ApiRequest {
   return duplicateFields === undefined ? request : { ...request, duplicateFields };
 }
 
-/** What a Go client prints when there is no answer. */
+/** The message that a Go client prints for a transport error. */
 function transportMessage(error: string, server: { readonly ip: string; readonly port: number }): string {
   const address = `${server.ip}:${server.port}`;
   switch (error) {

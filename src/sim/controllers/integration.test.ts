@@ -220,7 +220,7 @@ it("hands over to another manager when the leader dies, and goes on where it was
   const before = views().find((v) => v.view.leading)!;
   expect(views().filter((v) => v.view.leading)).toHaveLength(1);
   world.do({ type: "power-off", host: before.host.name });
-  // The lost machine may have led etcd too: whoever asks in that moment has to ask again.
+  // The lost machine may also have been the etcd leader, so the request may need a retry.
   world.until("the new size is written", () => world.scale("web", 4).status === 200, 60 * SECOND);
   world.until("another leads", () => views().some((v) => v.view.leading), 60 * SECOND);
   world.until("four pods run", () => web()?.status.availableReplicas === 4, 60 * SECOND);

@@ -1,7 +1,7 @@
 /**
- * Controllers of kinds that an ordinary cluster has no objects of. They are made when the first such object is seen,
- * and their code (`late-table.ts`) is not among what the page loads first. Until then they cost nothing: the garbage
- * collector has an informer of every kind anyway.
+ * Controllers for kinds that a typical cluster has no objects of. Each is created when the first such object
+ * appears, and its code (`lazy-table.ts`) loads lazily. Until then they cost nothing: the garbage collector already
+ * has an informer for every kind.
  */
 import { assert } from "../../shared/assert";
 import { Late } from "../../shared/late";
@@ -16,7 +16,7 @@ type Maker = ControllerEntry["make"];
 /** The code of the controllers, by name. */
 export const lateControllers = new Late<Readonly<Record<string, Maker>>>("the controllers of rare kinds");
 
-/** A kind whose objects call for a controller. `when`: only some do; they are asked when they appear or change. */
+/** A kind whose objects start a controller. `when` filters the objects on add and update. */
 export interface Trigger<T extends ApiObject = ApiObject> {
   readonly def: ResourceDefinition<T>;
   when?(obj: T): boolean;
@@ -55,7 +55,7 @@ class LateController implements Controller {
   }
 
   *#make(): Task {
-    // The informers are just telling their handlers of a change, and must not get new ones meanwhile.
+    // Yield first: handlers must not be added while the informers are dispatching an event.
     yield 0;
     const make = lateControllers.get()[this.#name];
     assert(make !== undefined, () => `there is no code of ${this.#name}`);

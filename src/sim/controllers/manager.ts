@@ -31,7 +31,7 @@ export interface ControllerManagerOptions extends ContextOptions {
   readonly controllers?: readonly ControllerEntry[] | undefined;
   readonly election?: ElectionConfig | undefined;
   readonly identity?: ClientCertificate | undefined;
-  /** Does it answer health checks at 127.0.0.1 alone? */
+  /** Whether health checks are served only on 127.0.0.1. */
   readonly isLocal?: boolean;
 }
 
@@ -66,7 +66,7 @@ export class ControllerManagerView {
     return this.#elector.leader;
   }
 
-  /** Its controllers, in order of start; none unless it leads. Live objects: read, do not keep. */
+  /** The controllers in start order; empty unless leading. The views are mutable: read, but do not retain them. */
   get controllers(): readonly ControllerView[] {
     return this.#running.flatMap(({ engine }) => engine);
   }

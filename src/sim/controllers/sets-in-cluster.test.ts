@@ -50,7 +50,7 @@ describe("a StatefulSet", () => {
     const now = (): Pod | undefined => pods("db").find((p) => p.metadata.name === "db-0");
     world.until("it is evicted", () => now()?.metadata.deletionTimestamp !== undefined, 8 * MINUTE);
     world.run(2 * MINUTE);
-    // Nobody can tell whether it still runs there: there are not two of it.
+    // The pod may still be running on that node, so it is not replaced.
     expect(now()?.metadata.uid).toBe(first.metadata.uid);
     expect(pods("db")).toHaveLength(2);
     const forced = world.request({

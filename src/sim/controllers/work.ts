@@ -1,6 +1,6 @@
 /**
- * What controllers do about objects that a cluster has only once somebody asks for them. The controllers themselves
- * watch from the start.
+ * Lazily loaded sync logic for objects that exist only once a user creates them. The controllers themselves watch
+ * from the start.
  */
 import { Late } from "../../shared/late";
 import type { CronTurn } from "./cronjob/turn";

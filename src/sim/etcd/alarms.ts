@@ -1,4 +1,4 @@
-/** How a member makes known that it is full. */
+/** Raises a member's NOSPACE alarm. */
 import type { EtcdMember } from "./member";
 
 export function raiseAlarm(member: EtcdMember): void {
@@ -7,7 +7,7 @@ export function raiseAlarm(member: EtcdMember): void {
     member.propose({ method: "alarm", action: "raise", member: member.id });
 }
 
-/** Tells those who look whether it is full, unless it only applies its old log again. */
+/** Reports to observers whether the member is full, except while it replays its old log. */
 export function noteSpace(member: EtcdMember, index = member.raft.log.applied): void {
   const { file, isFull } = member.backend;
   if (index < file.told) return;

@@ -10,13 +10,13 @@ const PAGE = 4096;
 
 /** What outlives the process. */
 interface DatabaseFile {
-  /** Only defragmenting makes it less. 0: nobody has asked, and nothing is measured. */
+  /** Shrinks only on defragmentation. 0 until first needed, and nothing is measured before then. */
   size: number;
   /** Compacted so far when it was defragmented: a member that starts goes through older states again. */
   defragmented: number;
   /** Old versions that are only counted, until this revision is compacted. */
   padding: { readonly bytes: number; readonly revision: number };
-  /** The log's index at which it was last told whether it is full. */
+  /** The log index at which fullness was last reported. */
   told: number;
 }
 
@@ -49,7 +49,7 @@ export class Backend {
   readonly #store: Store;
   #counted = { revision: 0, compactRevision: -1, bytes: 0 };
 
-  /** `data` tells this member's data from any other. */
+  /** `data` identifies this member's data by reference. */
   constructor(store: Store, data: object, quota = 0) {
     this.#store = store;
     this.quota = quota || DEFAULT_QUOTA;
@@ -89,7 +89,7 @@ export class Backend {
 
   fits(body: ReplicatedBody): boolean {
     const { quota, file } = this;
-    // A page has not the memory to come near the usual quota by writing.
+    // A browser tab lacks the memory to approach the default quota through writes.
     if (quota < 0 || (quota >= DEFAULT_QUOTA && 2 * file.size < quota) || !needsSpace(body)) return true;
     this.measure();
     return file.size + (body.method === "txn" ? bytesOf(body.success) : 0) < quota;

@@ -44,7 +44,7 @@ export interface EtcdRange {
   /** As of this revision; the newest when absent. */
   readonly revision?: number;
   readonly countOnly?: boolean;
-  /** The asked member's own state will do, stale or not. */
+  /** Read from the member's local state, which may be stale. */
   readonly serializable?: boolean;
 }
 
@@ -82,7 +82,7 @@ export interface EtcdTxnResult {
 }
 
 export type EtcdWatchItem =
-  /** Changes in order. An empty list says: everything up to `revision` has been told. */
+  /** Changes in order. An empty list means that everything up to `revision` has been delivered. */
   | { readonly type: "events"; readonly events: readonly WatchEvent[]; readonly revision: number }
   /** History before this revision is gone: read everything anew. */
   | { readonly type: "compacted"; readonly revision: number }
@@ -99,7 +99,7 @@ export interface EtcdCallOptions {
 type Reply<T> = Task<Result<T, EtcdError>>;
 
 const DEFAULT_TIMEOUT = 10 * SECOND;
-/** Reads are asked again after such a pause when a leader has just changed. Models clientv3: retry_interceptor.go. */
+/** The delay before retrying a read after a leader change. Models clientv3: retry_interceptor.go. */
 const RETRY_PAUSE = 25 * MS;
 const RETRIES = 4;
 
@@ -120,7 +120,7 @@ export class EtcdClient {
     });
   }
 
-  /** Reads keys; linearizable unless asked otherwise or at an old revision. */
+  /** Reads keys; linearizable unless `serializable` or at an old revision. */
   *range(range: EtcdRange, options: EtcdCallOptions = {}): Reply<EtcdRangeResult> {
     const { key, end } = boundsOf(range);
     const request: EtcdRequest = {
@@ -229,7 +229,7 @@ export class EtcdClient {
     return yield* this.#call<AlarmResponse>({ method: "alarm", action }, options);
   }
 
-  /** Gives back the room that compactions have freed, on this member alone. */
+  /** Reclaims the space freed by compactions, on this member only. */
   *defragment(options: EtcdCallOptions = {}): Reply<RevisionResponse> {
     return yield* this.#call<RevisionResponse>({ method: "defragment" }, options);
   }
@@ -256,7 +256,7 @@ export class EtcdClient {
     return yield* this.#call<MembersResponse>({ method: "memberPromote", id }, options);
   }
 
-  /** Hands leadership to a member; only the leader can. */
+  /** Transfers leadership to a member. Must be sent to the leader. */
   *moveLeader(id: number, options: EtcdCallOptions = {}): Reply<RevisionResponse> {
     return yield* this.#call<RevisionResponse>({ method: "moveLeader", id }, options);
   }
@@ -269,7 +269,7 @@ export class EtcdClient {
 
 function replyOf<T>(result: RpcResult, { connection }: Exchange): Result<T, EtcdError> {
   if (!result.ok) return err(transportFailure(result.error, connection.tlsError));
-  // A member answers each method with a reply of that method's type.
+  // The reply's type always matches the method.
   return result.value as Result<T, EtcdError>;
 }
 
@@ -333,7 +333,7 @@ function toOp(op: EtcdOp): Op {
   }
 }
 
-/** A broken transport as gRPC tells it. */
+/** Converts a transport error to its gRPC form. */
 function transportFailure(error: TransportError, tlsError?: string): EtcdError {
   if (tlsError !== undefined) {
     const message = `connection error: desc = "transport: authentication handshake failed: ${tlsError}"`;

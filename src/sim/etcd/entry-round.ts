@@ -1,4 +1,4 @@
-/** One entry on its way through the logs of all members, as those see it who look inside. */
+/** Records the replication of one entry to all members, for the inside view. */
 import { isRecord } from "../../shared/record";
 import type { Process } from "../kernel/process";
 import { Round } from "../kernel/round";
@@ -9,7 +9,7 @@ import type { ReplicatedBody } from "./state-machine";
 
 const rounds = new WeakMap<object, EntryRound>();
 
-/** It begins at the member that a client asks. */
+/** Starts at the member that receives the client's request. */
 export class EntryRound extends Round {
   readonly body: ReplicatedBody;
   /** undefined until a leader has it in its log. */

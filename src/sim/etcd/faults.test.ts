@@ -1,4 +1,4 @@
-/** Random faults on a whole group; what clients were told must hold, whatever happened. */
+/** Injects random faults into a group, and checks that every response to a client still holds. */
 import { describe, expect, it } from "vitest";
 import { Rng } from "../kernel/rng";
 import type { Task } from "../kernel/task";
@@ -19,7 +19,7 @@ interface Log {
   readonly reads: { readonly begun: number; readonly revision: number }[];
   increments: number;
   unknownIncrements: number;
-  /** Keys in the order in which a watcher was told of them, over all its reconnections. */
+  /** Keys in the order that a watcher received them, across reconnections. */
   readonly watched: { readonly key: string; readonly revision: number }[];
   stop: boolean;
 }
@@ -161,7 +161,7 @@ function judge({ group, log }: { group: TestGroup; log: Log }): void {
   const reference = group.view(1)?.list("") ?? [];
   for (const v of group.views()) expect(v.list("")).toEqual(reference);
 
-  // No acknowledged write is lost, and each is where its client was told.
+  // No acknowledged write is lost, and each has the revision that its client received.
   const content = new Map(reference.map((kv) => [kv.key, kv]));
   for (const w of log.writes) expect([w.key, content.get(w.key)?.modRevision]).toEqual([w.key, w.revision]);
   expect(new Set(log.writes.map((w) => w.revision)).size).toBe(log.writes.length);
@@ -184,7 +184,7 @@ function judge({ group, log }: { group: TestGroup; log: Log }): void {
   expect(total).toBeGreaterThanOrEqual(log.increments);
   expect(total).toBeLessThanOrEqual(log.increments + log.unknownIncrements);
 
-  // The watcher was told of every key, once, in order of revisions.
+  // The watcher received every key exactly once, in revision order.
   const revisions = log.watched.map((w) => w.revision);
   expect(revisions).toEqual([...revisions].sort((a, b) => a - b));
   expect(log.watched.map((w) => w.key).sort()).toEqual(

@@ -1,6 +1,6 @@
 /**
- * A member's log: lines of JSON, as etcd writes them with zap, about what it did. Few: nothing that happens with
- * every request or heartbeat. Models etcd: client/pkg/logutil, and raft's own messages.
+ * A member's log, in etcd's zap JSON format. Per-request and per-heartbeat messages are omitted. Models etcd:
+ * client/pkg/logutil, and raft's own messages.
  */
 import { isRecord } from "../../shared/record";
 import { formatMicroTime } from "../api/notation/time";
@@ -74,7 +74,7 @@ export class MemberLog {
     this.#write("info", "embed/serve.go:275", "serving client traffic securely", fields);
   }
 
-  /** Compares what the protocol says with what it said before. */
+  /** Logs changes of Raft role, leader or term. */
   note(raft: Raft): void {
     if (raft.role === this.#role && raft.lead === this.#lead && raft.term === this.#term) return;
     const { role, term, lead } = raft;

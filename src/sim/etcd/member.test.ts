@@ -5,7 +5,7 @@ import type { EtcdRequest } from "./records";
 import { memberInfo, putTask, TestGroup } from "./test-group";
 import { dataFiles } from "./wal";
 
-/** Everything that a watch tells, as `type key@revision`; the last may be how it ended. */
+/** Collects a watch's events as `type key@revision`; the last entry may be the reason it ended. */
 function follow(group: TestGroup, watch: EtcdWatch): string[] {
   const seen: string[] = [];
   group.start(

@@ -40,13 +40,13 @@ import { EntryRound, entryRound, noteAppended, noteStored } from "./entry-round"
 const DATA_GONE = "failed to save Raft snapshot: open snap: no such file or directory";
 
 /**
- * One etcd member: joins the protocol, the replicated state, the disk and the network. Everything happens in the
- * event that brought a message, a finished fsync or a tick; then `pump` does what the protocol asks.
- * Models etcd: server/etcdserver/server.go, raft.go.
+ * One etcd member: connects Raft, the state machine, the disk and the network. All work runs in the event of a
+ * message, a finished fsync or a tick, after which `pump` processes Raft's output. Models etcd:
+ * server/etcdserver/server.go, raft.go.
  */
 export class EtcdMember {
   readonly options: EtcdOptions;
-  /** As its data says; as its options say where there is none. */
+  /** From the data directory, or from the options if there is no data. */
   readonly id: number;
   readonly process: Process;
   readonly raft: Raft;
@@ -132,7 +132,7 @@ export class EtcdMember {
     this.#scheduleTick();
   }
 
-  /** Has a request replicated; the exchange is answered when it is applied here, or after `REQUEST_TIMEOUT`. */
+  /** Replicates a request. Responds once it is applied locally, or after `REQUEST_TIMEOUT`. */
   replicate(exchange: Exchange, body: ReplicatedBody): void {
     const { context, now } = this.#kernel;
     const deadline = now + REQUEST_TIMEOUT;
@@ -148,7 +148,7 @@ export class EtcdMember {
     this.#enqueue(body, 0, this.#kernel.context.id, true);
   }
 
-  /** Proposes a membership change; the exchange is answered when it is applied here. */
+  /** Proposes a membership change, and responds once it is applied locally. */
   changeMembers(exchange: Exchange, type: ConfChange["type"], member: MemberInfo): void {
     const { context, now } = this.#kernel;
     const deadline = now + REQUEST_TIMEOUT;
@@ -163,19 +163,19 @@ export class EtcdMember {
     this.pump();
   }
 
-  /** Asks for a linearizable read: the exchange is handed to `serveRead` once this member is up to date. */
+  /** Queues a linearizable read, which goes to `serveRead` once this member is up to date. */
   readLinearizable(exchange: Exchange): void {
     const { context, now } = this.#kernel;
     this.reads.add(exchange, now + REQUEST_TIMEOUT, context.id, context.quiet, now);
     this.pump();
   }
 
-  /** A member's address: as replicated, or as it was told at the start. */
+  /** A member's address, from the replicated state or else from the startup options. */
   memberById(id: number): MemberInfo | undefined {
     return this.state.members.get(id) ?? this.options.members.find((m) => m.id === id);
   }
 
-  /** Does what the protocol asks until it asks for nothing more. Called after everything that happened. */
+  /** Processes Raft's `Ready` batches until none is left. Called after every event. */
   pump(): void {
     const { raft } = this;
     if (this.proposals.queued > 0) this.#flushProposals();
@@ -226,7 +226,7 @@ export class EtcdMember {
     return this.proposals.writeTime(this.#kernel.now);
   }
 
-  /** Tells the data of this member from any other. */
+  /** Identifies this member's data by reference. */
   get dataIdentity(): object {
     return this.#wal.file;
   }
@@ -308,7 +308,7 @@ export class EtcdMember {
   }
 
   #synced(): void {
-    // The disk outlives the process that asked.
+    // An fsync can complete after its process has died.
     if (!this.process.alive) return;
     this.#syncTook = this.#kernel.now - this.#syncBegan;
     this.log.synced(this.#syncTook, this.raft);
@@ -430,7 +430,7 @@ export class EtcdMember {
     this.#nextTick = this.#kernel.schedule(delay, this.#tick, this as EtcdMember, true);
   }
 
-  /** Tells the protocol of the ticks that were slept through. */
+  /** Feeds Raft the ticks skipped while sleeping. */
   #catchUp(): void {
     // The one that is due at this very instant is still to come.
     const ticks = Math.floor((this.#kernel.now - this.#tickedAt - 1) / TICK);

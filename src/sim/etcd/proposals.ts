@@ -13,7 +13,7 @@ export interface PendingRequest {
 
 const NOTHING: readonly PendingRequest[] = [];
 
-/** An API server writes every 10 s at least. Where none does, the last write says nothing of the next. */
+/** An API server writes at least every 10 s. Without one, an old write does not predict the next. */
 const FORGOTTEN: Micros = 30 * SECOND;
 
 /**
@@ -68,7 +68,7 @@ export class Proposals {
     this.#seqs.push(seq);
   }
 
-  /** Takes all that is queued, without those whose client was told meanwhile that time ran out. */
+  /** Drains the queue, skipping proposals that have already timed out. */
   take(): readonly Proposal[] {
     const queue = this.#queue;
     const seqs = this.#seqs;

@@ -10,7 +10,7 @@ import { REQUEST_TIMEOUT } from "./options";
 import type { EtcdError } from "./records";
 
 /**
- * Asks again when the leader has not answered. Models etcd: server/etcdserver/read_index
+ * The retry interval when the leader does not respond. Models etcd: server/etcdserver/read_index
  * (readIndexRetryTime).
  */
 const RETRY: Micros = 500 * MS;
@@ -18,10 +18,7 @@ const RETRY: Micros = 500 * MS;
 interface WaitingRead {
   readonly exchange: Exchange;
   readonly deadline: Micros;
-  /**
-   * The event that brought it: what answers it is done on its behalf, not on that of the heartbeat that
-   * confirms it.
-   */
+  /** The event that delivered the read. The response is attributed to it, not to the confirming heartbeat. */
   readonly cause: number;
   readonly quiet: boolean;
 }
@@ -30,8 +27,8 @@ interface WaitingRead {
 const NOTHING: WaitingRead[] = [];
 
 /**
- * Linearizable reads: one question to the leader at a time, for all reads that waited when it was asked.
- * Models etcd: v3_server.go (linearizableReadLoop).
+ * Linearizable reads: one ReadIndex request at a time, covering all reads that were waiting when it was sent. Models
+ * etcd: v3_server.go (linearizableReadLoop).
  */
 export class ReadBarrier {
   readonly #raft: Raft;
@@ -42,7 +39,7 @@ export class ReadBarrier {
   #asked: WaitingRead[] = NOTHING;
   #context: number;
   #askedAt: Micros = 0;
-  /** Index that must be applied before those asked for are served; 0: not known yet. */
+  /** The index that must be applied before the in-flight reads are served; 0 until known. */
   #index = 0;
 
   constructor(
@@ -54,7 +51,7 @@ export class ReadBarrier {
   ) {
     this.#log = log;
     this.#raft = raft;
-    // An answer to the process that ran here before must not pass for one to us.
+    // A response meant for this host's previous process must not match.
     this.#context = pid * 0x1000000;
     this.#serve = serve;
     this.#fail = fail;
@@ -71,14 +68,14 @@ export class ReadBarrier {
     this.#ask(now);
   }
 
-  /** An answer from the leader. */
+  /** Handles the leader's ReadIndex response. */
   answered(read: ReadState): void {
-    // Any answer to this question will do, be it to the first asking or a repetition.
+    // A response to either the original request or a retry is valid.
     if (this.#asked.length > 0 && read.context === this.#context && this.#index === 0)
       this.#index = read.index;
   }
 
-  /** Serves what may be served; called when more is applied or answered. */
+  /** Serves the reads that are ready. Called after entries are applied or a ReadIndex response arrives. */
   advance(now: Micros): void {
     while (this.#index > 0 && this.#raft.log.applied >= this.#index) {
       const ready = this.#asked;
@@ -106,7 +103,7 @@ export class ReadBarrier {
     } else if (this.#index === 0 && now - this.#askedAt >= RETRY) this.#send(now);
   }
 
-  /** There is another leader than the one that was asked. */
+  /** Fails the reads still awaiting the old leader, and starts the next request. */
   leaderChanged(now: Micros): void {
     const lost = this.#asked;
     if (lost.length > 0 && this.#index === 0) {

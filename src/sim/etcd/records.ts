@@ -1,6 +1,6 @@
 /**
- * What an etcd member and its clients say to each other: plain records. Models etcd: api/etcdserverpb/rpc.proto
- * and api/mvccpb/kv.proto, cut down to what is used. Values are opaque references, never looked into.
+ * Messages between an etcd member and its clients, as plain records. Models the used subset of etcd's
+ * api/etcdserverpb/rpc.proto and api/mvccpb/kv.proto. Values are opaque references.
  */
 
 import { NO_END, prefixEnd } from "./client/wire";
@@ -117,7 +117,7 @@ export interface RangeRequest extends KeyRange {
   readonly limit: number;
   readonly revision: number;
   readonly countOnly: boolean;
-  /** Answer from this member's own state, which may be stale. */
+  /** Read from this member's local state, which may be stale. */
   readonly serializable: boolean;
 }
 
@@ -271,7 +271,6 @@ export interface EtcdError {
   readonly compactRevision?: number;
 }
 
-/** What travels back: an answer or an error. */
 export type EtcdReply =
   | { readonly ok: true; readonly value: unknown }
   | { readonly ok: false; readonly error: EtcdError };

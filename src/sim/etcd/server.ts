@@ -42,7 +42,7 @@ export function etcd(options: EtcdOptions): Program {
     yield* server.start();
     runningMembers.set(process, server.member);
     yield* server.member.removed;
-    // Its answer to whoever removed it still leaves; what is left of the cluster takes no more notice of it.
+    // Let the response to the removal request go out first. The other members already ignore this one.
     yield 1;
     process.exit(1, "Error");
   };
@@ -159,7 +159,7 @@ export class EtcdServer {
     else this.member.readLinearizable(exchange);
   }
 
-  /** Answers a read from this member's state: it is up to date, or the client does not mind. */
+  /** Serves a read from local state: either that is up to date, or the read is serializable. */
   #serveRead(exchange: Exchange): void {
     const request = exchange.request as EtcdRequest;
     if (request.method === "memberList") {
@@ -273,7 +273,7 @@ export class EtcdServer {
     else refuse(exchange, ERR_TIMEOUT);
   }
 
-  /** Has the leader answer a request. */
+  /** Forwards a request to the leader. */
   #forward(exchange: Exchange): void {
     const leader = this.member.memberById(this.member.raft.lead);
     if (leader === undefined) refuse(exchange, ERR_NO_LEADER);
@@ -311,7 +311,7 @@ export class EtcdServer {
     };
   }
 
-  /** Health as the kubelet asks for it. Models etcd: server/etcdserver/api/etcdhttp/health.go. */
+  /** Serves the kubelet's health probes. Models etcd: server/etcdserver/api/etcdhttp/health.go. */
   #probe(exchange: Exchange, request: ProbeRequest): void {
     const needsLeader = !request.path.startsWith("/livez");
     const healthy = !needsLeader || this.member.raft.lead !== 0;

@@ -27,7 +27,7 @@ export interface StoreImage {
 
 const NO_EVENTS: readonly WatchEvent[] = [];
 
-/** Told of each key that is put or deleted, with the leases before and after (0 for none). */
+/** Called for each put or delete, with the key's lease before and after (0 for none). */
 export type LeaseListener = (key: string, before: number, after: number) => void;
 
 /**
@@ -173,7 +173,7 @@ export class Store {
     };
   }
 
-  /** Replaces the content. Leases are not told: they come with the image's owner. */
+  /** Replaces the content without notifying the lease listener: the caller restores leases. */
   restore(image: StoreImage): void {
     this.#revision = image.revision;
     this.#compactRevision = image.compactRevision;
@@ -221,7 +221,7 @@ export class Store {
     const last = record?.current;
     const prevKv = last === undefined || last.version === 0 ? undefined : last;
     const kv: KeyValue = {
-      // The text that is known already: who hears of it compares it with that by reference.
+      // Reuse the existing string, so that watchers can compare keys by reference.
       key: record?.key ?? key,
       value,
       createRevision: prevKv === undefined ? revision : prevKv.createRevision,

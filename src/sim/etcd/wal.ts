@@ -4,11 +4,11 @@ import type { Restored } from "../raft/config";
 import { RaftPanic, type Entry, type HardState, type Snapshot } from "../raft/types";
 import type { Ready } from "../raft/ready";
 
-/** A member, and its cluster: 0 while a member that joins one has not heard of it. */
+/** Member and cluster IDs. The cluster ID is 0 until a joining member learns it. */
 export interface WalIdentity {
   readonly member: number;
   readonly cluster: number;
-  /** Members that `--force-new-cluster` removed. Their own logs do not say so. */
+  /** Members that `--force-new-cluster` removed. Their own logs do not record this. */
   readonly expelled?: readonly number[];
 }
 
@@ -47,7 +47,7 @@ export class Wal {
   #ends: number[] = [];
   #hardState: HardState | undefined;
 
-  /** `identity`: whose log it is to be; where there is one already, that says. */
+  /** `identity` applies only to a new log; an existing log keeps its own. */
   constructor(disk: Disk, dataDir: string, identity: WalIdentity) {
     this.#disk = disk;
     this.#names = dataFiles(dataDir);
@@ -70,7 +70,7 @@ export class Wal {
     return this.#log.records.length > 0;
   }
 
-  /** Tells this data from any other: whoever makes a folder anew makes another log. */
+  /** Identifies this data by reference: a recreated directory has a different log object. */
   get file(): object {
     return this.#log;
   }
@@ -118,7 +118,7 @@ export class Wal {
     return { hardState: this.#hardState, snapshot, entries };
   }
 
-  /** Writes what a `Ready` asks to be written. */
+  /** Persists a `Ready`. */
   write(ready: Ready): void {
     const applied = ready.committed.at(-1)?.index;
     if (applied !== undefined && applied > this.appliedIndex) appliedIndexes.set(this.#log, applied);

@@ -20,7 +20,7 @@ interface Group {
   readonly watchers: Watcher[];
 }
 
-/** So few groups are asked one by one. */
+/** Up to this many groups are scanned linearly. */
 const FEW = 4;
 /** Directories that are remembered; beyond, the memory starts anew. */
 const DIRECTORIES = 8192;
@@ -72,14 +72,14 @@ export class WatchHub {
     this.#dispatchMany(revision, events);
   }
 
-  /** Ends all watches that asked to be ended without a leader. */
+  /** Cancels all watches with `requireLeader`. */
   cancelRequiringLeader(revision: number, error: EtcdError): void {
     for (const group of [...this.#groups.values()]) {
       for (const w of [...group.watchers]) if (w.requireLeader) this.#cancel(w, revision, error);
     }
   }
 
-  /** A snapshot replaced the store: sends what its history tells of the time since `revision`. */
+  /** After a snapshot replaced the store, sends the changes since `revision` from its history. */
   resync(revision: number, store: Store): void {
     for (const group of [...this.#groups.values()]) {
       const changes = store.changesSince(group.range, revision + 1);

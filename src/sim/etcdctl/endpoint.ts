@@ -1,4 +1,4 @@
-/** endpoint status and health; what a member says of itself. */
+/** The `endpoint status`, `endpoint health`, `defrag` and `alarm` commands. */
 import { ETCD_VERSION } from "../etcd/client/version";
 import type { StatusResponse } from "../etcd/records";
 import type { Task } from "../kernel/task";

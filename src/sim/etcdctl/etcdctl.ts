@@ -108,7 +108,7 @@ const versionText = (program: string): string =>
 
 const CONNECTION = /^--(?:endpoints|cacert|cert|key)(?:=|$)/;
 
-/** What works on files asks no member. */
+/** Drops connection flags: commands on files contact no member. */
 const withoutConnection = (args: readonly string[]): readonly string[] =>
   args.filter(
     (arg, i) => !CONNECTION.test(arg) && !(CONNECTION.test(args[i - 1] ?? "") && !args[i - 1]?.includes("=")),

@@ -8,7 +8,7 @@ const FLAGS = `prefix keys-only print-value-only count-only cluster learner prev
 const RESTORE_FLAGS = `data-dir= wal-dir= name= initial-cluster= initial-cluster-token= initial-advertise-peer-urls=
   bump-revision= initial-memory-map-size= mark-compacted skip-hash-check`;
 
-/** What a command line of etcdctl says; what is not said there may stand in `ETCDCTL_…`. */
+/** A parsed etcdctl command line. Unset flags fall back to `ETCDCTL_…` variables. */
 export interface Flags {
   readonly words: readonly string[];
   has(name: string): boolean;

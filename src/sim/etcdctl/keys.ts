@@ -1,11 +1,11 @@
-/** get, put, del, watch, compaction: what works on keys. */
+/** The key commands: get, put, del, watch and compaction. */
 import type { KeyValue } from "../etcd/records";
 import type { Task } from "../kernel/task";
 import { CommandFailure, EXIT } from "./failure";
 import { formatOf, header, jsonKeyValue, valueText } from "./print";
 import type { Session } from "./session";
 
-/** Objects of Kubernetes live below this key. */
+/** The key prefix of Kubernetes objects. */
 const REGISTRY = "/registry/";
 
 function noTable(session: Session): "simple" | "json" {
@@ -44,7 +44,7 @@ export function* get(session: Session, words: readonly string[]): Task<number> {
     writeJson(session, { ...start, ...(kvs.length > 0 ? { kvs } : {}), ...(more ? { more } : {}), count });
     return 0;
   }
-  // The real one prints a count only among `fields`; here it is what was asked for.
+  // Real etcdctl prints the count only in `fields` format; here it is printed whenever requested.
   if (range.countOnly) io.out(`"Count" : ${count}\n`);
   for (const kv of entries) printKey(session, kv, flags.has("keys-only"));
   return 0;

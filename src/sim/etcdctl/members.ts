@@ -7,7 +7,7 @@ import type { Endpoint, Session } from "./session";
 
 const HEAD = ["ID", "Status", "Name", "Peer Addrs", "Client Addrs", "Is Learner"];
 
-/** A member that never started has told nobody its name and where its clients find it; here the name says which. */
+/** As in etcd, an unstarted member has published neither its name nor its client URL. */
 const rowOf = (m: MemberInfo, started: boolean): string[] => [
   hex(m.id),
   started ? "started" : "unstarted",
@@ -111,7 +111,7 @@ export function* promote(session: Session, words: readonly string[]): Task<numbe
   return 0;
 }
 
-/** Only the leader hands leadership on: one of the endpoints must be its. */
+/** Only the leader can transfer leadership, so it must be among the endpoints. */
 export function* moveLeader(session: Session, words: readonly string[]): Task<number> {
   const to = idOf(words, "move-leader command needs 1 argument");
   let leader: Endpoint | undefined;

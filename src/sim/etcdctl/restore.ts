@@ -1,4 +1,4 @@
-/** snapshot restore: from a file to the data folder of a member that is to be. */
+/** `snapshot restore`: creates a new member's data directory from a file. */
 import { parseInitialCluster } from "../etcd/client/initial-cluster";
 import { restoreDataDir } from "../etcd/restore";
 import { formatTime } from "../api/notation/time";
@@ -51,7 +51,7 @@ export function* restore(session: Session, words: readonly string[]): Task<numbe
   });
   io.process.fact("etcd-restored", io.process.host.name, { revision: snapshot.image.store.revision + bump });
   log("snapshot/v3_snapshot.go:333", "restored snapshot", place);
-  // As real ones do, which surprises most people.
+  // Real API servers also keep their stale caches, which is a common surprise.
   if (bump === 0)
     io.err(
       "Kubarium: API servers go on listing what they have cached. Restart them once etcd runs with this data.\n",

@@ -45,8 +45,8 @@ export class Session {
   }
 
   /**
-   * The first member that answers, and its status. A client of etcd is connected to all of its endpoints and uses
-   * those that it reached. Models clientv3: the round-robin balancer.
+   * The first member that responds, and its status. An etcd client connects to all endpoints and uses the reachable
+   * ones. Models clientv3: the round-robin balancer.
    */
   *reach(method: string): Task<{ readonly endpoint: Endpoint; readonly status: StatusResponse }> {
     const { process } = this.io;
@@ -70,7 +70,7 @@ export class Session {
     throw new CommandFailure("context deadline exceeded");
   }
 
-  /** The value of an answer; a failure ends the command as etcdctl tells it. */
+  /** Unwraps a result, or ends the command with etcdctl's error message. */
   need<T>(result: Result<T, EtcdError>, endpoint: Endpoint, method: string): T {
     if (result.ok) return result.value;
     const { code, message } = result.error;

@@ -1,4 +1,4 @@
-/** snapshot save and status: all that a member has, as a file. */
+/** The `snapshot save` and `snapshot status` commands. */
 import { FNV_START, mixText } from "../../shared/hash";
 import type { StateImage } from "../etcd/state-machine";
 import type { Task } from "../kernel/task";
@@ -21,7 +21,7 @@ const textOf = ({ store }: StateImage): string =>
 export const pathOf = (session: Session, name: string): string =>
   name.startsWith("/") ? name : `${session.io.cwd === "/" ? "" : session.io.cwd}/${name}`;
 
-/** Asks one member for all it has. */
+/** Saves a full snapshot from one member. */
 export function* save(session: Session, words: readonly string[]): Task<number> {
   const [name] = words;
   if (name === undefined || words.length > 1)
@@ -41,7 +41,7 @@ export function* save(session: Session, words: readonly string[]): Task<number> 
   return 0;
 }
 
-/** What a file holds; `verb`: what the system was asked to do with it. */
+/** Reads a snapshot file; `verb` is the system call named in errors. */
 export function readSnapshot(session: Session, name: string, verb: "stat" | "open"): SnapshotFile {
   const { files } = session.io;
   const path = pathOf(session, name);

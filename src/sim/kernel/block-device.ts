@@ -1,19 +1,19 @@
 import type { Host } from "./host";
 
-/** A disk that lies in no machine: what is written on it outlives every machine that it is attached to. */
+/** External storage whose content outlives the machines that it is attached to. */
 export interface Medium {
   bytes: number;
-  /** Known to whoever makes its file system; undefined: nothing was ever written. */
+  /** Opaque file system data; undefined if never written. */
   content: unknown;
 }
 
-/** A disk from outside, as one machine has it for as long as it is attached there. */
+/** One attachment of an external disk to a machine. */
 export class BlockDevice {
   readonly medium: Medium;
-  /** It was taken away: whoever still has it open reads and writes nothing more. */
+  /** True once detached. Reads and writes through open handles stop working. */
   gone = false;
   readonly #host: Host;
-  /** Since which boot of its machine somebody has it open; 0: nobody. */
+  /** The number of the host boot during which it was opened; 0 if closed. */
   #openSince = 0;
 
   constructor(host: Host, medium: Medium) {
@@ -21,7 +21,7 @@ export class BlockDevice {
     this.medium = medium;
   }
 
-  /** Does the machine have it open, as a file system or as it is? That ends with the power. */
+  /** True while mounted or open as a raw device. A power cut closes it. */
   get open(): boolean {
     return this.#host.powered && this.#openSince === this.#host.boots;
   }

@@ -4,7 +4,7 @@ import type { RpcResult } from "./exchange";
 import { SECOND } from "./time";
 import { forever, serving, world } from "./test-world";
 
-it("dials anew when its connection broke, and keeps it while it lives", () => {
+it("reuses an open connection, and redials after it breaks", () => {
   const { kernel, a, b } = world();
   const results: RpcResult[] = [];
   const connections = new Set<unknown>();
@@ -31,7 +31,7 @@ it("dials anew when its connection broke, and keeps it while it lives", () => {
   expect(results.map((r) => (r.ok ? "ok" : r.error))).toEqual(["ok", "ok", "refused", "ok"]);
 });
 
-it("closes what it has and can be used again", () => {
+it("closes its connection and can be used again", () => {
   const { kernel, a, b } = world();
   b.start(
     "server",

@@ -3,7 +3,7 @@ import type { CallOptions, Exchange, RpcResult } from "./exchange";
 import type { ConnectOptions, Process } from "./process";
 import type { Task } from "./task";
 
-/** A client's standing wish to be connected to an address: dials anew when the last connection broke. */
+/** A client connection to one address that redials on the next use after it breaks. */
 export class Channel {
   readonly process: Process;
   readonly ip: string;
@@ -18,7 +18,7 @@ export class Channel {
     this.#options = options;
   }
 
-  /** The living connection, or a new one. */
+  /** Returns the current connection, or a new one if it has closed. */
   get(): Connection {
     if (this.#connection === undefined || this.#connection.state === "closed") {
       this.#connection = this.process.connect(this.ip, this.port, this.#options);
@@ -26,23 +26,23 @@ export class Channel {
     return this.#connection;
   }
 
-  /** Sends a request over the living connection and waits for its answer. */
+  /** Sends a request and waits for its response. */
   *call(request: unknown, options?: CallOptions): Task<RpcResult> {
     return yield this.get().start(request, options).response;
   }
 
-  /** Sends a request; the exchange tells what comes back. */
+  /** Sends a request and returns its exchange. */
   start(request: unknown, options?: CallOptions): Exchange {
     return this.get().start(request, options);
   }
 
-  /** From now on it proves to be somebody else, over a new connection. */
+  /** Switches to another identity, which takes a new connection. */
   reconnectAs(identity: unknown): void {
     this.#options = { ...this.#options, identity };
     this.close();
   }
 
-  /** Closes the living connection, if there is one; the next call dials anew. */
+  /** Closes the current connection, if any. The next call redials. */
   close(): void {
     this.#connection?.close();
     this.#connection = undefined;

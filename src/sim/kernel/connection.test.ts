@@ -20,7 +20,7 @@ function client(host: Host, ip: string, timeout = 5 * SECOND) {
 }
 
 describe("connection", () => {
-  it("answers, and the round trip takes network time", () => {
+  it("delivers a response after a network round trip", () => {
     const { kernel, a, b } = world();
     b.start("server", echo);
     const results = client(a, b.ip);
@@ -28,7 +28,7 @@ describe("connection", () => {
     expect(results).toEqual([{ ok: true, value: { echo: "hi" } }]);
   });
 
-  it("is refused at once when nobody listens", () => {
+  it("is refused at once when the port has no listener", () => {
     const { kernel, a, b } = world();
     const results = client(a, b.ip);
     kernel.runUntil(10 * MS);
@@ -45,7 +45,7 @@ describe("connection", () => {
     expect(results[0]).toEqual({ ok: false, error: "timeout" });
   });
 
-  it("is reset when the server dies while the call is open, and lost when its host loses power", () => {
+  it("is reset when the server dies during a call, and lost when its host loses power", () => {
     for (const how of ["kill", "power"] as const) {
       const { kernel, a, b } = world();
       b.start("server", function* (p) {
@@ -63,7 +63,7 @@ describe("connection", () => {
     }
   });
 
-  it("carries on after a short cut and keeps order", () => {
+  it("resumes in order after a short cut", () => {
     const { kernel, a, b } = world();
     const got: unknown[] = [];
     b.start("server", function* (p) {
@@ -99,7 +99,7 @@ describe("connection", () => {
     expect(got).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, "end undefined"]);
   });
 
-  it("goes through a proxy to a living backend, and breaks with the proxy", () => {
+  it("reaches a healthy backend through a proxy, and breaks when the proxy dies", () => {
     const { kernel, a, b, c } = world();
     c.start("server", echo);
     const tried: number[] = [];
@@ -120,7 +120,7 @@ describe("connection", () => {
   });
 });
 
-/** An open connection from a to b with a stream on it, and what the client got from it. */
+/** Opens a stream between hosts a and b, and collects the items that the client receives. */
 function stream() {
   const w = world();
   const served: Exchange[] = [];
@@ -145,7 +145,7 @@ function stream() {
 }
 
 describe("connection: order", () => {
-  it("holds when the path is cut under what is on its way, and heals before all of it was missed", () => {
+  it("is preserved when the path is cut and healed with messages in flight", () => {
     const { kernel, a, b, served, got, run } = stream();
     served.push(1);
     run(50);
@@ -187,7 +187,7 @@ describe("connection: order", () => {
     expect(served.connection.state).toBe("open");
   });
 
-  it("traces what is sent again as a message of its own, with its first cause", () => {
+  it("traces a retransmission as a separate message with the original cause", () => {
     const { kernel, a, b, served, got, run } = stream();
     kernel.network.setFault(b, a, { cut: true });
     const from = kernel.trace.messageCount;
@@ -209,8 +209,8 @@ describe("connection: order", () => {
   });
 });
 
-describe("connection: how it breaks", () => {
-  it("delivers what a process said before it died, then the reset", () => {
+describe("connection: failures", () => {
+  it("delivers the items that a process sent before it died, then the reset", () => {
     const { server, served, got, run, x } = stream();
     for (let i = 0; i < 5; i++) served.push(i);
     server.kill();
@@ -219,7 +219,7 @@ describe("connection: how it breaks", () => {
     expect(x.endError).toBe("reset");
   });
 
-  it("loses what was on its way to a process that died", () => {
+  it("drops messages in flight to a process that died", () => {
     const { kernel, server, connection, run } = stream();
     const y = connection.start("unheard");
     server.kill();
@@ -228,7 +228,7 @@ describe("connection: how it breaks", () => {
     expect(kernel.trace.messagesSince(0).find((m) => m.payload === "unheard")?.dropped).toBe(true);
   });
 
-  it("tells the server when the client dies", () => {
+  it("notifies the server when the client dies", () => {
     const { process, served, run, server, kernel } = stream();
     process.kill();
     expect(served.open).toBe(true);
@@ -237,7 +237,7 @@ describe("connection: how it breaks", () => {
     expect([server.connections.size, kernel.network.connections.size]).toEqual([0, 0]);
   });
 
-  it("tells the server only after the keepalive when the client's host has no power", () => {
+  it("notifies the server only after the keepalive when the client's host loses power", () => {
     const { a, served, run, kernel } = stream();
     a.powerOff();
     run(44 * SECOND);
@@ -246,7 +246,7 @@ describe("connection: how it breaks", () => {
     expect([served.open, kernel.network.connections.size]).toEqual([false, 0]);
   });
 
-  it("is reset soon after a host came back that does not know it any more", () => {
+  it("is reset soon after the peer's host reboots", () => {
     const { b, run, x, kernel } = stream();
     kernel.external(() => b.powerOff());
     run(5 * SECOND);
@@ -256,7 +256,7 @@ describe("connection: how it breaks", () => {
     expect(x.endError).toBe("reset");
   });
 
-  it("is reset soon after the path to a process healed that died meanwhile", () => {
+  it("is reset soon after the path heals if the peer died meanwhile", () => {
     const { a, b, server, run, x, kernel } = stream();
     kernel.network.setFault(b, a, { cut: true });
     server.kill();
@@ -277,7 +277,7 @@ describe("connection: how it breaks", () => {
     expect([x.endError, served.open]).toEqual(["lost", false]);
   });
 
-  it("takes as long as its own keepalive says", () => {
+  it("is lost after its configured keepalive", () => {
     const { kernel, a, b } = world();
     b.start(
       "server",
@@ -292,7 +292,7 @@ describe("connection: how it breaks", () => {
     expect(x.response.value).toEqual({ ok: false, error: "lost" });
   });
 
-  it("closed by the client fails its exchanges at once, and the server's when that has arrived", () => {
+  it("close() fails client exchanges at once, and server exchanges after network delay", () => {
     const { connection, x, got, served, run, server, kernel } = stream();
     expect(connection.closed.settled).toBe(false);
     connection.close();
@@ -306,7 +306,7 @@ describe("connection: how it breaks", () => {
     expect(connection.start("again").response.value).toEqual({ ok: false, error: "closed" });
   });
 
-  it("closed over a dead path is noticed by the server's keepalive", () => {
+  it("the server detects a close over a cut path by keepalive", () => {
     const { connection, served, run, kernel, a, b } = stream();
     kernel.network.setFault(a, b, { cut: true });
     connection.close();
@@ -316,7 +316,7 @@ describe("connection: how it breaks", () => {
     expect(served.open).toBe(false);
   });
 
-  it("answers nobody after its client died, and the dead say nothing", () => {
+  it("sends nothing from a dead server, and is cleaned up when the client dies", () => {
     const { kernel, process, server, served, x, run } = stream();
     server.kill();
     const before = kernel.trace.messageCount;
@@ -345,7 +345,7 @@ describe("connection: memory", () => {
     expect(server.connections.size).toBe(0);
     expect(kernel.network.connections.size).toBe(0);
     expect(a.processes.get("client")?.connections.size).toBe(0);
-    // What is left of cancelled limits stays below the bound at which it is swept.
+    // Cancelled timeouts stay below the threshold that triggers a sweep.
     expect(kernel.pending().length).toBeLessThan(2200);
     expect(kernel.pending().filter((e) => e.over && e.arg !== undefined)).toEqual([]);
   });

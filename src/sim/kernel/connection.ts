@@ -16,29 +16,29 @@ import { SECOND, type Micros } from "./time";
 export { Channel } from "./channel";
 export { Exchange, STREAM_END, type CallOptions, type RpcResult, type TransportError } from "./exchange";
 
-/** A host that has come back resets what it does not know any more, when it is spoken to. */
+/** Delay until a host that is reachable again resets a connection that it no longer knows. */
 const RESET_AFTER: Micros = 1 * SECOND;
 
 type State = "idle" | "connecting" | "open" | "closed";
 
 /**
- * A connection of a client process to an address: reliable and in order, until it breaks. It carries any
- * number of exchanges at once, as HTTP/2 does. It may lead through proxies, each a process on a host.
+ * A reliable, ordered connection from a client process to an address. It multiplexes exchanges like HTTP/2, and may
+ * pass through proxy processes.
  */
 export class Connection {
   readonly client: Process;
   readonly ip: string;
   readonly port: number | string;
   readonly protocol: Protocol;
-  /** The address that it comes from. */
+  /** The source IP. */
   readonly source: string;
-  /** The address of a host on the way that has put its own in the place of the source's: who answers sees that. */
+  /** The source IP that the server sees if a host on the route masquerades. */
   seenFrom: string | undefined;
-  /** Who the client has proved to be. */
+  /** The client's authenticated identity. */
   readonly identity: unknown;
-  /** Who answers; undefined until it is reached. */
+  /** The server process; undefined until it is reached. */
   server: Process | undefined;
-  /** Why the client has refused the server's certificate. */
+  /** The reason the client rejected the server's certificate. */
   tlsError: string | undefined;
   readonly #verify: ConnectOptions["verify"];
   readonly #network: Network;
@@ -46,7 +46,7 @@ export class Connection {
   readonly #keepalive: Micros;
   readonly #pings: boolean;
   readonly #dialTimeout: Micros;
-  /** Exchanges in flight, as a list through themselves: the newest first. */
+  /** Head of the intrusive list of in-flight exchanges, newest first. */
   #newest: Exchange | undefined;
   #active = 0;
   #state: State = "idle";
@@ -58,15 +58,15 @@ export class Connection {
   #proxies: readonly Process[] = [];
   #there: Lane | undefined;
   #back: Lane | undefined;
-  /** From the end that the client speaks to (the first proxy, or the server) back to the client. */
+  /** The route from the client's direct peer (the first proxy, or the server) back to the client. */
   #nearBack: readonly Host[] = [];
-  /** Client, server or a proxy is no more; not everybody has noticed. */
+  /** The client, the server or a proxy has died, though the others may not have noticed yet. */
   #gone = false;
-  /** It was shut in the middle: nothing gets through any more. */
+  /** Closed at a proxy: no more messages get through. */
   #severed = false;
-  /** The own rules of a host drop what it carries: to both ends that is like a cut. */
+  /** A host's firewall drops the traffic. Both ends see this as a cut link. */
   #barred = false;
-  /** A proxy on its way is frozen: that is like a cut, too. */
+  /** A proxy on the route is frozen, which also looks like a cut link. */
   #stalled = false;
   #watchdog: KernelEvent | undefined;
   #closed: Future<void> | undefined;
@@ -91,7 +91,7 @@ export class Connection {
     return this.#state;
   }
 
-  /** Settles when it is closed, whoever closed it or however it broke. */
+  /** Settles when the connection closes for any reason. */
   get closed(): Future<void> {
     if (this.#closed === undefined) {
       this.#closed = new Future<void>(this.#kernel);
@@ -100,34 +100,34 @@ export class Connection {
     return this.#closed;
   }
 
-  /** What the server has proved to be; undefined: nothing, or it was not reached yet. */
+  /** The server's certificate; undefined if it has none or has not been reached. */
   get certificate(): unknown {
     return this.#certificate;
   }
 
-  /** Hosts from client to server, as far as it has been reached. */
+  /** The hosts from client to server, as far as the dial has got. */
   get route(): readonly Host[] {
     return this.#there?.route ?? this.#dial?.route ?? [this.client.host];
   }
 
-  /** Exchanges in flight. */
+  /** The number of exchanges in flight. */
   get active(): number {
     return this.#active;
   }
 
-  /** Makes the connection without asking for anything yet; gives why there is none. */
+  /** Connects without sending a request. Returns the error, if any. */
   *open(): Task<TransportError | undefined> {
     if (this.#state === "closed" || !this.client.alive) return "closed";
     if (this.#state === "idle") this.#connect(this.#kernel.context.quiet);
     return this.#state === "open" ? undefined : yield* (this.#opened ??= new Future(this.#kernel));
   }
 
-  /** Sends a request and waits for its answer. */
+  /** Sends a request and waits for its response. */
   *call(request: unknown, options: CallOptions = {}): Task<RpcResult> {
     return yield this.start(request, options).response;
   }
 
-  /** Sends a request; the exchange tells what comes back. Dials when that was not done yet. */
+  /** Sends a request and returns its exchange. Dials first if needed. */
   start(request: unknown, options: CallOptions = {}): Exchange {
     const context = this.#kernel.context;
     const exchange = new Exchange(this, request, options.quiet ?? context.quiet, this.#kernel);
@@ -146,7 +146,7 @@ export class Connection {
     return exchange;
   }
 
-  /** Closes it on the client's side; the server sees its exchanges close when that has reached it. */
+  /** Closes from the client side. The server's exchanges close after the network delay. */
   close(): void {
     if (this.#state === "closed") return;
     const exchanges = this.#exchanges();
@@ -159,7 +159,7 @@ export class Connection {
     for (const x of exchanges) x.failClient("closed");
   }
 
-  /** Shuts it from the middle, as a proxy does: both ends see a reset. */
+  /** Aborts as a proxy would: both ends see a reset. */
   abort(): void {
     if (this.#state === "closed" || this.#state === "idle") return;
     this.#gone = true;
@@ -169,7 +169,7 @@ export class Connection {
     this.#kernel.schedule(delay, reset, this as Connection, false);
   }
 
-  /** Called by exchanges that are over. */
+  /** Called by an exchange when it has finished. */
   forget(exchange: Exchange): void {
     const { newer, older } = exchange;
     if (newer === undefined && this.#newest !== exchange) return;
@@ -181,7 +181,7 @@ export class Connection {
     this.#active--;
   }
 
-  /** Called by exchanges: puts a message on its way. */
+  /** Called by an exchange to send a message. */
   transmit(
     exchange: Exchange,
     kind: MessageKind,
@@ -216,7 +216,7 @@ export class Connection {
     for (const p of proxies) p.connections.add(this);
   }
 
-  /** Called by the dial when it has found who answers. */
+  /** Called by the dial when it has found the listener. */
   accepted(listener: Listener, route: readonly Host[]): void {
     this.server = listener.process;
     this.#listener = listener;
@@ -227,12 +227,12 @@ export class Connection {
     this.server.connections.add(this);
   }
 
-  /** Called by the dial when who answers passes TLS on to somebody else. */
+  /** Called by the dial when the listener passes TLS through to another server. */
   proves(certificate: unknown): void {
     this.#certificate = certificate;
   }
 
-  /** Called by the dial when the client learns how it ended. */
+  /** Called by the dial when its result reaches the client. */
   dialed(error: TransportError | undefined): void {
     if (error !== undefined || this.#gone) {
       this.#break(error ?? "reset");
@@ -260,7 +260,7 @@ export class Connection {
     this.#kernel.adopt(here);
   }
 
-  /** One of its processes ended. Called by processes. */
+  /** Called when the client, the server or a proxy ends. */
   processGone(process: Process, silent: boolean): void {
     if (this.#state === "closed") return;
     if (this.#state === "connecting" && process === this.client) {
@@ -276,7 +276,7 @@ export class Connection {
       this.#watch(this.#keepalive, lose);
       return;
     }
-    // What it had sent before still arrives.
+    // Messages already sent still arrive.
     const underWay = (lane?.lastArrival ?? 0) - this.#kernel.now;
     const delay = Math.max(this.#network.delay(route, true), underWay);
     this.#kernel.schedule(delay, reset, this as Connection, false);
@@ -286,7 +286,7 @@ export class Connection {
     return this.route.includes(host);
   }
 
-  /** Some link, host or process of its route changed. */
+  /** Called when a link, host or process on the route changes. */
   pathChanged(): void {
     if (this.#state !== "open") return;
     const there = this.#there as Lane;
@@ -295,7 +295,7 @@ export class Connection {
     const thereOpen = this.#passes(there.route);
     const backOpen = this.#passes(back.route);
     if (this.#gone) {
-      // Whoever is left sends something at last, and learns from the answer that nobody knows it any more.
+      // The surviving end eventually sends something and gets a reset.
       const far = this.#watchdog !== undefined && this.#watchdog.at > this.#kernel.now + RESET_AFTER;
       if (far && thereOpen && backOpen) this.#watch(RESET_AFTER, reset);
       return;
@@ -310,7 +310,7 @@ export class Connection {
     }
   }
 
-  /** The own rules of a host have changed. */
+  /** Called when a host's firewall rules change. */
   filtersChanged(): void {
     const { server, protocol } = this;
     const last = this.#listener?.port;
@@ -348,7 +348,7 @@ export class Connection {
     if (!message.to.freezer?.holdIncoming(this, message)) this.read(message);
   }
 
-  /** Its receiver takes a message that has arrived. */
+  /** Hands an arrived message to its receiver. */
   read(message: Message): void {
     const exchange = message.exchange as Exchange;
     if (message.kind === "request") this.#listener?.onRequest?.(exchange);
@@ -367,7 +367,7 @@ export class Connection {
     this.#active++;
   }
 
-  /** Those in flight, the oldest first. */
+  /** The in-flight exchanges, oldest first. */
   #exchanges(): Exchange[] {
     const all: Exchange[] = [];
     for (let x = this.#newest; x !== undefined; x = x.older) all.push(x);
@@ -418,7 +418,7 @@ export class Connection {
     this.#dialTimer = undefined;
   }
 
-  /** Called by its own timers: everybody learns that it is over. */
+  /** Called by the connection's timers. Fails both ends. */
   fail(error: TransportError): void {
     this.#break(error);
   }
@@ -430,7 +430,7 @@ export class Connection {
     this.#shut();
     const { quiet } = this.#kernel.context;
     for (const x of exchanges) {
-      // That a heartbeat was not answered is no news in itself; that anything else was not, is.
+      // A failed heartbeat stays quiet. Any other failure does not.
       this.#kernel.setQuiet(quiet && x.quiet);
       x.failClient(error);
       x.closeServer();
@@ -438,7 +438,7 @@ export class Connection {
     this.#kernel.setQuiet(quiet);
   }
 
-  /** Takes it out of everybody's books. */
+  /** Closes the connection and unregisters it from the network and its processes. */
   #shut(): void {
     this.#state = "closed";
     this.#endDial();
@@ -456,7 +456,6 @@ export class Connection {
   }
 }
 
-/** Does a message of this kind go from client to server? */
 function isForth(kind: MessageKind): boolean {
   return kind === "request" || kind === "input" || kind === "cancel";
 }

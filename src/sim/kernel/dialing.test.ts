@@ -8,7 +8,7 @@ import { forever, idle, serving, world } from "./test-world";
 const POD = "10.244.3.9";
 const SERVICE = "10.96.0.1";
 
-/** Who answered, and over which hosts. */
+/** Sends a request, and returns its result and connection. */
 function ask(from: Host, ip: string, port: number, timeout = 20 * SECOND, at = 1 * SECOND) {
   const client = from.processes.get("idle") ?? idle(from);
   const connection = client.connect(ip, port);
@@ -57,7 +57,7 @@ describe("dialing by packet rules", () => {
     expect(connection.route.map((h) => h.name)).toEqual(["a", "b", "c"]);
   });
 
-  it("is refused by a reject on either side", () => {
+  it("is refused by a reject rule on either side", () => {
     const { a, c } = withPod();
     a.packetRules = () => "reject";
     expect(ask(a, POD, 80).result).toEqual({ ok: false, error: "refused" });
@@ -79,7 +79,7 @@ describe("dialing by packet rules", () => {
         c.packetRules = () => ({ ip: a.ip, port: 1 });
       },
     ],
-  ])("gets no answer when %s, and gives up in the end", (_why, fault) => {
+  ])("gets no response when %s, and times out", (_why, fault) => {
     const w = withPod();
     fault(w);
     const { x, connection } = ask(w.a, POD, 80, 0, 29 * SECOND);
@@ -103,7 +103,7 @@ describe("dialing by packet rules", () => {
 });
 
 describe("dialing over a path with faults", () => {
-  it("sends the SYN again: a cut that heals costs a second, not the whole limit", () => {
+  it("retransmits the SYN, so a short cut costs one second instead of the whole timeout", () => {
     const { kernel, a, c } = withPod();
     kernel.network.setFault(a, c, { cut: true });
     const { x } = ask(a, POD, 80, 0, 800 * MS);
@@ -112,7 +112,7 @@ describe("dialing over a path with faults", () => {
     expect(x.response.value).toEqual({ ok: true, value: "pod" });
   });
 
-  it("sends the answer again when it cannot get back, and does not dial a second time", () => {
+  it("retransmits the SYN-ACK when the return path is cut, without redialing", () => {
     const { kernel, a, c } = withPod();
     kernel.network.setFault(c, a, { cut: true });
     const { x, connection } = ask(a, POD, 80, 0, 2 * SECOND);
@@ -123,13 +123,13 @@ describe("dialing over a path with faults", () => {
     expect(x.response.value).toEqual({ ok: true, value: "pod" });
   });
 
-  it("is not refused by a host that cannot answer", () => {
+  it("is not refused while the return path is cut", () => {
     const { kernel, a, c } = withPod();
     kernel.network.setFault(c, a, { cut: true });
     expect(ask(a, POD, 81).result).toBeUndefined();
   });
 
-  it("finds a listener that opens while it tries, once the host is up", () => {
+  it("reaches a listener that opens during retries", () => {
     const { kernel, a, c } = withPod();
     c.powerOff();
     c.addUnit({ name: "server", program: answer("back"), restartDelay: 1 });
@@ -141,7 +141,7 @@ describe("dialing over a path with faults", () => {
 });
 
 describe("closing while connecting", () => {
-  it("fails what waits at once; the server never sees it", () => {
+  it("fails pending requests at once, and the server never sees them", () => {
     const { kernel, a, b } = world();
     let seen = 0;
     b.start(
@@ -160,7 +160,7 @@ describe("closing while connecting", () => {
     ]);
   });
 
-  it("happens with the client's end, without a trace at the server", () => {
+  it("leaves no connection on the server when the client dies", () => {
     const { kernel, a, b } = world();
     const server = b.start(
       "server",
@@ -174,7 +174,7 @@ describe("closing while connecting", () => {
     expect([server.connections.size, kernel.network.connections.size]).toEqual([0, 0]);
   });
 
-  it("resets a client whose server ends between SYN and answer", () => {
+  it("resets a client whose server dies between SYN and SYN-ACK", () => {
     const { kernel, a, b } = world();
     const server = b.start(
       "server",
@@ -204,7 +204,7 @@ describe("dialing through a proxy", () => {
     return { ...w, proxy, attempts };
   }
 
-  it("goes on to the target that it names", () => {
+  it("forwards to the target that the proxy picks", () => {
     const { a, c, attempts } = proxied([{ ip: "10.0.0.3", port: 80 }]);
     const { result, connection } = ask(a, "10.0.0.2", 6443);
     expect(result).toEqual({ ok: true, value: "server" });
@@ -213,7 +213,7 @@ describe("dialing through a proxy", () => {
     expect(attempts).toEqual([0]);
   });
 
-  it("tries others when a target refuses, also on the proxy's own host and behind a translated port", () => {
+  it("tries the next target after a refusal, also locally and behind a translated port", () => {
     const { a, b, attempts } = proxied([
       { ip: "10.0.0.3", port: 81 },
       { ip: "10.0.0.2", port: 81 },
@@ -226,7 +226,7 @@ describe("dialing through a proxy", () => {
     expect(attempts).toEqual([0, 1, 2]);
   });
 
-  it("goes on to another target when one does not answer, if the proxy has no more patience", () => {
+  it("tries the next target after the proxy's connect timeout", () => {
     const w = world();
     const targets = ["10.0.0.1", "10.0.0.3", "10.0.0.2"];
     w.b.start("proxy", function* (p: Process) {
@@ -243,7 +243,7 @@ describe("dialing through a proxy", () => {
     expect(connection.route.map((h) => h.name)).toEqual(["a", "b", "b"]);
   });
 
-  it("is refused when it has no target, or too many refused", () => {
+  it("is refused when the proxy has no target or runs out of retries", () => {
     const none = proxied([]);
     expect(ask(none.a, "10.0.0.2", 6443).result).toEqual({ ok: false, error: "refused" });
     const bad = { ip: "10.0.0.3", port: 81 };
@@ -252,7 +252,7 @@ describe("dialing through a proxy", () => {
     expect(all.attempts).toEqual([0, 1, 2]);
   });
 
-  it("is reset when the proxy ends while it dials on", () => {
+  it("is reset when the proxy dies while forwarding", () => {
     const { kernel, a, proxy } = proxied([{ ip: "10.0.0.3", port: 80 }]);
     const x = idle(a).connect("10.0.0.2", 6443).start("hi");
     kernel.runUntil(300);
@@ -261,7 +261,7 @@ describe("dialing through a proxy", () => {
     expect(x.response.value).toEqual({ ok: false, error: "reset" });
   });
 
-  it("can be shut by the proxy although the target's host is dead", () => {
+  it("can be aborted by the proxy although the target's host is down", () => {
     const { kernel, a, c } = proxied([{ ip: "10.0.0.3", port: 80 }]);
     const { connection } = ask(a, "10.0.0.2", 6443);
     c.powerOff();
@@ -273,7 +273,7 @@ describe("dialing through a proxy", () => {
     expect(x.response.value).toEqual({ ok: false, error: "reset" });
   });
 
-  it("can be shut by the proxy while its target does not answer", () => {
+  it("can be aborted by the proxy while its target does not respond", () => {
     const { kernel, a, c } = proxied([{ ip: "10.0.0.3", port: 80 }]);
     c.powerOff();
     const { x, connection } = ask(a, "10.0.0.2", 6443);
@@ -289,7 +289,7 @@ describe("dialing past firewalls", () => {
     w.kernel.trace.messagesSince(0).filter(({ kind }) => kind === "syn");
 
   it.each(["out", "in"] as const)(
-    "hears nothing when one stops it on its way %s, and says who did",
+    "gets no response when blocked on the way %s, and traces the blocking rule",
     (way) => {
       const w = withPod();
       const host = way === "out" ? w.a : w.c;
@@ -307,7 +307,7 @@ describe("dialing past firewalls", () => {
     },
   );
 
-  it("gets through as soon as nothing stops it, and stays connected", () => {
+  it("connects once the filter is removed, and stays connected when it returns", () => {
     const w = withPod();
     w.c.packetFilter = () => "deny";
     const { connection, x } = ask(w.a, POD, 80);
@@ -320,7 +320,7 @@ describe("dialing past firewalls", () => {
     expect(again.response.value).toEqual({ ok: true, value: "pod" });
   });
 
-  it("is judged by what translation has made of it", () => {
+  it("filters on the translated addresses", () => {
     const w = withPod();
     const seen: unknown[] = [];
     const masquerade = true;
@@ -329,7 +329,7 @@ describe("dialing past firewalls", () => {
     w.c.packetFilter = (packet, incoming) => void seen.push({ ...packet, incoming });
     expect(ask(w.a, w.b.ip, 30080).result).toEqual({ ok: true, value: "pod" });
     expect(seen).toEqual([{ protocol: "TCP", source: w.b.ip, ip: POD, port: 80, incoming: true }]);
-    // Where the pod is on the node that was asked, its firewall sees the address before it is replaced.
+    // If the pod is on the dialed node, its firewall sees the source before masquerading.
     seen.length = 0;
     w.c.packetRules = w.b.packetRules;
     expect(ask(w.a, w.c.ip, 30080).result).toEqual({ ok: true, value: "pod" });

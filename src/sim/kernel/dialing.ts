@@ -5,35 +5,34 @@ import { Message } from "./message";
 import type { Network } from "./network";
 import { SECOND, type Micros } from "./time";
 
-/** A SYN that got no answer is sent again after this long, then after twice as long, and so on. */
+/** Initial SYN retransmission delay. It doubles with each retry. */
 const SYN_RETRY: Micros = 1 * SECOND;
 const LOCALHOST = "127.0.0.1";
-/** How often a proxy tries another target when one refused, or did not answer. */
+/** The number of further targets that a proxy tries after a refusal or timeout. */
 const PROXY_RETRIES = 2;
-/** Address translation may lead a connection over so many hosts, then it goes in circles. */
+/** Longer routes are treated as address translation loops. */
 const MAX_HOPS = 16;
 
-/** A proxy on the way of a connection. */
 interface ProxyStop {
   readonly listener: Listener;
-  /** Length of the route when the connection had reached it. */
+  /** The route's length when the connection reached this proxy. */
   readonly depth: number;
 }
 
 type Address = { readonly ip: string; readonly port: number | string };
 
-/** The handshake of a connection: finds the way to a listener, host by host, rule by rule, and back. */
+/** A connection's handshake: routes the SYN through hosts and their rules to a listener, and the reply back. */
 export class Dial {
-  /** Hosts reached so far, from the client's on. */
+  /** The hosts reached so far, starting with the client's. */
   readonly route: Host[];
   readonly #connection: Connection;
   readonly #network: Network;
   readonly #quiet: boolean;
   readonly #proxies: ProxyStop[] = [];
-  /** The address that a host on the way has put in the place of the source's. */
+  /** The source IP substituted by a masquerading host on the route. */
   #masquerade: string | undefined;
   #attempt = 0;
-  /** The target of this attempt has answered. */
+  /** The target of the current attempt has accepted. */
   #found = false;
   #over = false;
 
@@ -52,25 +51,25 @@ export class Dial {
     this.#seek(own ?? to, false, SYN_RETRY);
   }
 
-  /** Where the rules of the network namespace with this address send the SYN instead. */
+  /** The redirect target set by the rules of the network namespace at `ip`, if any. */
   #diverted(host: Host, ip: string, port: Address["port"], incoming: boolean): Address | undefined {
     const rules = host.diversions.get(ip);
     const other = typeof port === "number" ? rules?.(this.#connection, port, incoming) : undefined;
     return other === undefined ? undefined : { ip, port: other };
   }
 
-  /** Nobody wants the result any more. */
+  /** Abandons the dial. */
   stop(): void {
     this.#over = true;
   }
 
-  /** The address that the SYN comes from. */
+  /** The SYN's current source IP. */
   get #source(): string {
     if (this.#masquerade !== undefined) return this.#masquerade;
     return this.#proxies.at(-1)?.listener.process.ip ?? this.#connection.source;
   }
 
-  /** The SYN goes on from the last host of the route so far. `incoming`: it has just come in there. */
+  /** Routes the SYN on from the last host reached. `incoming`: it has just arrived there. */
   #seek(to: Address, incoming: boolean, wait: Micros): void {
     const here = this.route[this.route.length - 1] as Host;
     const translated = this.#translate(here, to, incoming);
@@ -94,7 +93,7 @@ export class Dial {
     }
   }
 
-  /** Where a host sends the SYN, unless its own rules stop it. */
+  /** Applies a host's address translation, then its own firewall rules. */
   #translate(here: Host, to: Address, incoming: boolean): Translation | undefined {
     const source = this.#source;
     const translated = this.#network.translate(here, to.ip, to.port, incoming, source);
@@ -125,7 +124,7 @@ export class Dial {
     });
   }
 
-  /** Does the firewall of a host stop the SYN? Then its sender hears nothing. */
+  /** True if the host's packet filter silently drops the SYN. */
   #isStopped(host: Host, to: Address, incoming: boolean): boolean {
     const { ip, port } = to;
     if (host.packetFilter === undefined || typeof port === "string") return false;
@@ -142,7 +141,7 @@ export class Dial {
     return true;
   }
 
-  /** The SYN has reached the host that owns the address. */
+  /** Handles the SYN on the host that owns the address. */
   #knock(host: Host, to: Address, wait: Micros): void {
     if (this.#isStopped(host, to, true)) {
       this.#later(wait, () => this.#knockAgain(host, to, 2 * wait));
@@ -176,7 +175,7 @@ export class Dial {
     else this.#later(wait, () => this.#knockAgain(host, to, 2 * wait));
   }
 
-  /** A proxy opens the connection's next part. */
+  /** Has a proxy dial the next leg. */
   #forward(listener: Listener): void {
     if (listener.process.frozen) {
       this.#later(SYN_RETRY, () => (listener.process.alive ? this.#forward(listener) : this.#refuse()));
@@ -195,7 +194,7 @@ export class Dial {
     }
   }
 
-  /** A proxy whose target refused, or did not answer, may try another one. */
+  /** After a refusal or timeout, lets the proxy try another target if it has retries left. */
   #retryOrRefuse(): void {
     const proxy = this.#proxies.at(-1);
     if (proxy === undefined || !proxy.listener.process.alive || this.#attempt >= PROXY_RETRIES) {
@@ -226,7 +225,7 @@ export class Dial {
     });
   }
 
-  /** Nothing comes of it when the proxy has turned to another target by then. */
+  /** The callback is skipped if the dial has stopped or moved to another target. */
   #later(delay: Micros, run: () => void): void {
     const attempt = this.#attempt;
     const step = (dial: Dial): void => {

@@ -1,4 +1,4 @@
-/** How full a machine's disk is. Nobody counts before somebody asks, or writes a large file. */
+/** Disk space accounting. It starts only when usage is queried or a large file is written. */
 import { Late } from "../../shared/late";
 import { isRecord } from "../../shared/record";
 import type { Disk } from "./disk";
@@ -7,35 +7,35 @@ import type { Host } from "./host";
 export const NO_SPACE = "No space left on device";
 export const DISK_BYTES = 102_350 * 1024 * 1024;
 export const BLOCK = 4096;
-/** Where `du` finds images, and what containers have written. */
+/** The directory where `du` finds images and the containers' writable layers. */
 export const RUNTIME_FOLDER = "/var/lib/containerd";
 
 export interface DiskSpace {
   /** Counts the free bytes. */
   available(): number;
   runtimeBytes(): number;
-  /** How many of the wanted bytes a file can have that has `before`. */
+  /** Returns how many of the `wanted` bytes a file of size `before` may have. */
   grant(before: number, wanted: number): number;
-  /** A file was written or removed. */
+  /** Called when a file was written or removed. */
   changed(): void;
 }
 
-/** Of the disks that are counted. */
+/** The disks for which accounting has started. */
 export const diskSpaces = new WeakMap<Disk, DiskSpace>();
 
-/** From now on this machine's disk is counted. */
+/** Starts accounting for a machine's disk. */
 export const diskSpaceOf = new Late<(host: Host) => DiskSpace>("the count of a disk's space");
 
-/** How large a file says it is that holds no text; undefined: it says nothing. */
+/** The declared size of a non-text file, if it has one. */
 export const statedSize = (content: unknown): number | undefined =>
   isRecord(content) && typeof content["size"] === "number" ? content["size"] : undefined;
 
-/** What a file takes: less than its size if it has holes. An emptyDir says it of all its files. */
+/** The bytes that a file occupies: less than its size if sparse. An emptyDir reports the total of its files. */
 export function usedBy(content: unknown): number {
   if (typeof content === "string") return content.length;
   const used = isRecord(content) ? content["used"] : undefined;
   return typeof used === "number" ? used : (statedSize(content) ?? 0);
 }
 
-/** A file too large to be kept: only its size is. */
+/** A placeholder that stores only the size of a large file. */
 export const largeFile = (size: number, used = size): object => ({ size, used, asText: () => "\0" });

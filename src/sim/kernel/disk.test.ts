@@ -3,7 +3,7 @@ import { MS, SECOND } from "./time";
 import { idle, world } from "./test-world";
 
 describe("disk", () => {
-  it("keeps what was not fsynced through a crash of the process", () => {
+  it("keeps unsynced data through a process crash", () => {
     const { kernel, a } = world();
     const p = idle(a);
     a.disk.openLog("wal").append([1, 2]);
@@ -14,7 +14,7 @@ describe("disk", () => {
     expect(a.disk.read("state")).toBe("x");
   });
 
-  it("loses what was not fsynced with the power, and only that", () => {
+  it("loses only unsynced data in a power cut", () => {
     const { kernel, a } = world();
     a.disk.openLog("wal").append([1, 2]);
     a.disk.write("state", "old");
@@ -35,7 +35,7 @@ describe("disk", () => {
     expect(a.disk.list("")).toEqual(["state", "gone"]);
   });
 
-  it("writes back by itself what has been changed for half a minute", () => {
+  it("writes back files that have been dirty for 30 s", () => {
     const { kernel, a } = world();
     a.disk.provision("gone", 1);
     a.disk.remove("gone");
@@ -66,7 +66,7 @@ describe("disk", () => {
     expect(times.at(-1)).toBeGreaterThanOrEqual(100 * MS);
   });
 
-  it("never completes an fsync that the power cut met on its way, even when the power is back before", () => {
+  it("never completes an fsync interrupted by a power cut, even if power returns at once", () => {
     const { kernel, a } = world();
     kernel.runUntil(0);
     a.disk.openLog("wal").append([1]);
@@ -80,7 +80,7 @@ describe("disk", () => {
     expect(a.disk.openLog("wal").records).toEqual([]);
   });
 
-  it("makes durable what was written until the call, not what came after it", () => {
+  it("fsync covers only the writes before the call", () => {
     const { kernel, a } = world();
     a.disk.openLog("wal").append([1]);
     void a.disk.fsync();
@@ -90,7 +90,7 @@ describe("disk", () => {
     expect(a.disk.openLog("wal").records).toEqual([1]);
   });
 
-  it("completes fsyncs in the order of the calls: a later one vouches for what an earlier one writes", () => {
+  it("completes fsyncs in call order", () => {
     const { kernel, a } = world();
     for (let i = 0; i < 200; i++) {
       a.disk.write("first", i);
@@ -104,7 +104,7 @@ describe("disk", () => {
     expect(a.disk.read("first")).toBe(199);
   });
 
-  it("never puts an older content over a newer one", () => {
+  it("never overwrites newer content with older", () => {
     const { kernel, a } = world();
     a.disk.write("f", "v1");
     a.disk.slowdown = 50;
@@ -133,7 +133,7 @@ describe("disk", () => {
     expect(a.disk.openLog("wal").records).toEqual([4, 5]);
   });
 
-  it("renames and unlinks durably at once, and what a file holds stays as durable as it was", () => {
+  it("makes rename and unlink durable at once, without changing the content's durability", () => {
     const { kernel, a } = world();
     const { disk } = a;
     const log = disk.openLog("a/wal");
@@ -158,7 +158,7 @@ describe("disk", () => {
     expect(disk.list("").map((name) => [name, disk.read(name)])).toEqual([["b/snap", "new"]]);
   });
 
-  it("holds what was provisioned before the first boot, durably", () => {
+  it("keeps provisioned files through a power cut", () => {
     const { a } = world();
     a.disk.provision("manifest", { kind: "Pod" });
     a.powerOff();

@@ -5,11 +5,11 @@ import { Signal } from "./task";
 import { MS, SECOND, type Micros } from "./time";
 
 /**
- * An append-only file as whoever has opened it holds it: it may be renamed, or its name removed, meanwhile.
- * Positions are absolute: `base` records were dropped from its head already.
+ * An open handle to an append-only file, valid across rename and unlink. Positions are absolute: `base` records have
+ * been dropped from the head.
  */
 export class LogFile {
-  /** Oldest first, as the host sees them now: a view that later appends extend. */
+  /** The records as the host sees them, oldest first. Appends extend this array. */
   records: unknown[] = [];
   base = 0;
   /** Records before this position survive a power cut. */
@@ -28,19 +28,19 @@ export class LogFile {
   }
 }
 
-/** A file that grows in place: nobody fsyncs it, and a power cut takes its end. */
+/** A file that grows in place and is never fsynced. A power cut truncates it. */
 export interface GrowingFile {
-  /** What was written after `safe` is lost. */
+  /** Discards data written after `safe`. */
   powerCut(safe: Micros): void;
 }
 
-/** The system writes back what is older, fsync or not (Linux: vm.dirty_expire_centisecs). */
+/** Older dirty data is written back without an fsync (Linux: vm.dirty_expire_centisecs). */
 const WRITE_BACK: Micros = 30 * SECOND;
 
-/** Never added to. */
+/** A shared empty map. Do not mutate. */
 const NO_FILES = new Map<string, unknown>();
 
-/** What one fsync makes durable when it completes. */
+/** The data that one fsync makes durable when it completes. */
 interface Flush {
   readonly disk: Disk;
   readonly boot: number;
@@ -51,8 +51,8 @@ interface Flush {
 }
 
 /**
- * A host's disk: append-only logs and small files that are replaced as a whole. What was written but not
- * fsynced is in the page cache: it outlives a process crash, not a power cut.
+ * A host's disk: append-only logs, and small files that are replaced whole. Unsynced data is in the page cache, so
+ * it survives a process crash but not a power cut.
  */
 export class Disk {
   readonly #host: Host;
@@ -60,20 +60,20 @@ export class Disk {
   readonly #files = new Map<string, unknown>();
   readonly #durable = new Map<string, unknown>();
   readonly #rng: Rng;
-  /** Files that are other than on the disk, and since when. */
+  /** Dirty files, with the time they became dirty. */
   #dirty = new Map<string, Micros>();
-  /** Fsyncs under way that write files. */
+  /** In-flight fsyncs that write files. */
   readonly #flushes = new Set<Flush>();
-  /** Who is told when files change, by how their names begin. */
+  /** Change signals by file name prefix. */
   readonly #watched = new Map<string, Signal>();
-  /** When the newest fsync under way completes: they complete in the order in which they were asked for. */
+  /** Completion time of the newest in-flight fsync. Fsyncs complete in call order. */
   #lastFlush: Micros = 0;
-  /** All that was written until then is on the disk. */
+  /** All writes up to this time are durable. */
   #safe: Micros = 0;
-  /** A healthy fsync takes this long, and at random up to as much again. */
+  /** A healthy fsync takes between one and two times this long. */
   fsyncTime: Micros = 1 * MS;
   #slowdown = 1;
-  /** The slowdowns by programs that keep it busy now. */
+  /** Slowdown factors of the programs that currently saturate the disk. */
   readonly #loads: number[] = [];
 
   constructor(host: Host) {
@@ -90,7 +90,7 @@ export class Disk {
     this.#slowdown = factor;
   }
 
-  /** Keeps it busy for a while, whatever becomes of the program that does so. */
+  /** Slows the disk for `time`, even if the calling program ends earlier. */
   saturate(factor: number, time: Micros): void {
     const { kernel, name } = this.#host;
     const change = (begins: boolean): void => {
@@ -103,32 +103,31 @@ export class Disk {
     kernel.schedule(time, change, false);
   }
 
-  /** Opens a log, made when missing. */
+  /** Opens a log, creating it if needed. */
   openLog(name: string): LogFile {
     let log = this.#logs.get(name);
     if (log === undefined) this.#logs.set(name, (log = new LogFile()));
     return log;
   }
 
-  /** The log of this name; undefined when there is none. */
   log(name: string): LogFile | undefined {
     return this.#logs.get(name);
   }
 
-  /** Writes a small file as a whole. Not durable before an fsync, or half a minute. */
+  /** Replaces a small file. It becomes durable with an fsync, or after 30 s. */
   write(name: string, content: unknown): void {
     this.#changes(name);
     this.#files.set(name, content);
     this.#tell(name);
   }
 
-  /** A file is about to change. */
+  /** Call before changing a file. */
   #changes(name: string): void {
     this.#writeBack(name);
     if (!this.#dirty.has(name)) this.#dirty.set(name, this.#host.kernel.now);
   }
 
-  /** Does what the system has done by itself meanwhile, if a file has been changed for long enough. */
+  /** Lazily applies the background write-back if the file has been dirty long enough. */
   #writeBack(name: string): void {
     const { now } = this.#host.kernel;
     if (now - (this.#dirty.get(name) ?? now) < WRITE_BACK) return;
@@ -141,7 +140,7 @@ export class Disk {
     else this.#durable.set(name, content);
   }
 
-  /** Tells of each change of a file whose name begins so, as inotify does. */
+  /** Signals each change to a file with this prefix, like inotify. */
   watch(prefix: string): Signal {
     let signal = this.#watched.get(prefix);
     if (signal === undefined) this.#watched.set(prefix, (signal = new Signal(this.#host.kernel)));
@@ -169,19 +168,19 @@ export class Disk {
     return this.#files.get(name);
   }
 
-  /** Names of the small files that begin with a prefix, in order of their first writing. */
+  /** Names of the small files with a prefix, in creation order. */
   list(prefix: string): string[] {
     return [...this.#files.keys()].filter((n) => n.startsWith(prefix));
   }
 
-  /** Names of the logs that begin with a prefix, in the order in which they were made. */
+  /** Names of the logs with a prefix, in creation order. */
   listLogs(prefix: string): string[] {
     return [...this.#logs.keys()].filter((n) => n.startsWith(prefix));
   }
 
   /**
-   * Gives a file or log another name, in place of what had that. Names are the file system's own journal's: the
-   * change is durable at once, and what the file holds as durable as it was.
+   * Renames a file or log, replacing `to`. Metadata is journaled, so the rename is durable at once. The content's
+   * durability is unchanged.
    */
   rename(from: string, to: string): void {
     const log = this.#logs.get(from);
@@ -198,7 +197,7 @@ export class Disk {
     this.unlink(from);
   }
 
-  /** Puts a copy of a file or log under another name, in place of what had that. Not durable before an fsync. */
+  /** Copies a file or log, replacing `to`. Not durable before an fsync. */
   copy(from: string, to: string): void {
     const log = this.#logs.get(from);
     const has = this.#files.has(from);
@@ -212,7 +211,7 @@ export class Disk {
     if (has) this.write(to, this.#files.get(from));
   }
 
-  /** Removes the name of a file or log, durably at once. Who has the log open can go on with it. */
+  /** Removes a file's or log's name, durably at once. Open log handles stay usable. */
   unlink(name: string): void {
     this.#logs.delete(name);
     this.#files.delete(name);
@@ -222,7 +221,7 @@ export class Disk {
     this.#tell(name);
   }
 
-  /** Makes all that was written until now durable; settles when it is, never if the power goes first. */
+  /** Makes all earlier writes durable. Never settles if the power fails first. */
   fsync(): Future<void> {
     const kernel = this.#host.kernel;
     const logs: { log: LogFile; end: number }[] = [];
@@ -249,7 +248,7 @@ export class Disk {
     return files;
   }
 
-  /** The power went: what was neither fsynced nor written back is gone. Called by the host. */
+  /** Discards data that was neither fsynced nor written back. Called by the host. */
   powerCut(): void {
     for (const name of this.#dirty.keys()) this.#writeBack(name);
     for (const log of this.#logs.values()) log.records.length = Math.max(0, log.durable - log.base);

@@ -7,7 +7,7 @@ function event(at: number): KernelEvent {
   return { at, id: ++lastId, cause: 0, story: 0, quiet: false, run: () => {}, arg: "payload", over: false };
 }
 
-/** What a queue must be, in the plainest way. */
+/** A naive reference implementation. */
 class SortedTwin {
   events: KernelEvent[] = [];
   pop(): KernelEvent | undefined {
@@ -17,7 +17,7 @@ class SortedTwin {
 }
 
 describe("event queue", () => {
-  it("gives events in order of time, then of id", () => {
+  it("pops events in order of time, then id", () => {
     const q = new EventQueue();
     const [late, first, second] = [event(9), event(5), event(5)];
     for (const e of [second, late, first]) q.push(e);
@@ -53,7 +53,7 @@ describe("event queue", () => {
     expect(q.size).toBe(0);
   });
 
-  it("does not take out what lies beyond a limit", () => {
+  it("does not pop events past the limit", () => {
     const q = new EventQueue();
     const e = event(5);
     q.push(e);
@@ -62,7 +62,7 @@ describe("event queue", () => {
     expect(q.popUntil(5)).toBeUndefined();
   });
 
-  it("leaves an event alone that ran already", () => {
+  it("ignores the cancellation of an event that has run", () => {
     const q = new EventQueue();
     const ran = event(1);
     q.push(ran);
@@ -74,7 +74,7 @@ describe("event queue", () => {
     expect(ran.arg).toBe("payload");
   });
 
-  it("lets go of cancelled events and of what they carry", () => {
+  it("releases cancelled events and their arguments", () => {
     const q = new EventQueue();
     const kept = event(1_000_000);
     q.push(kept);

@@ -1,10 +1,10 @@
 import type { Micros } from "./time";
 
 /**
- * Something that will happen at an instant. Executed in order of (at, id); `id` also names it in the trace.
+ * A scheduled event. Events run in order of (at, id), and `id` also identifies them in the trace.
  *
- * An event is the causal context of all that is done while it runs: what it schedules inherits `story` (the
- * newest fact in its chain of causes) and `quiet` (it only serves heartbeats and the like).
+ * A running event is the causal context. Events that it schedules inherit `story` (the newest fact in its chain of
+ * causes) and `quiet` (routine traffic such as heartbeats).
  */
 export class KernelEvent {
   readonly at: Micros;
@@ -16,10 +16,10 @@ export class KernelEvent {
   readonly quiet: boolean;
   readonly run: ((arg: never) => void) | undefined;
   arg: unknown;
-  /** It has run or was cancelled: it will not run (again). */
+  /** True once the event has run or was cancelled. */
   over: boolean;
 
-  /** Without `run` it never happens, and is a context alone: one in whose name something goes on. */
+  /** Without `run` the event never executes, and serves only as a causal context. */
   constructor(
     at: Micros,
     id: number,
@@ -42,18 +42,17 @@ export class KernelEvent {
 
 /** Virtual time is cut into slots of 2^20 µs, a little more than a second. */
 const SLOT: Micros = 1 << 20;
-/** So many cancelled events may lie around before they are swept out. */
+/** Up to this many cancelled events are kept without a sweep. */
 const MAX_LITTER = 1024;
 
 /**
- * The events to come: those of the near future in a binary min-heap, the others in slots of time that are
- * poured into the heap when their turn comes. Most events of the far future are limits of calls, cancelled
- * long before: they cost next to nothing there. Cancelled events are dropped when they surface, or all at
- * once when they abound.
+ * Pending events: near ones in a binary min-heap, later ones in time slots that move to the heap when due. Most
+ * distant events are call timeouts that get cancelled, and cost almost nothing in a slot. Cancelled events are
+ * dropped when they reach the top, or in a sweep when there are many.
  */
 export class EventQueue {
   #heap: KernelEvent[] = [];
-  /** Events from here on lie in slots; always the beginning of one. */
+  /** Events at or after this time go into slots. Always a slot boundary. */
   #horizon: Micros = SLOT;
   readonly #slots = new Map<number, KernelEvent[]>();
   /** Numbers of the slots in use, the latest first. */
@@ -76,12 +75,11 @@ export class EventQueue {
     return this.#next()?.at;
   }
 
-  /** Takes the next event out; undefined when there is none. */
   pop(): KernelEvent | undefined {
     return this.popUntil(Number.POSITIVE_INFINITY);
   }
 
-  /** Takes the next event out if its time is `until` at the latest; else undefined. */
+  /** Pops the next event if it is due at or before `until`. */
   popUntil(until: Micros): KernelEvent | undefined {
     const next = this.#next();
     if (next === undefined || next.at > until) return undefined;
@@ -90,7 +88,7 @@ export class EventQueue {
     return next;
   }
 
-  /** Marks an event so that it never runs; one that ran already is left alone. */
+  /** Does nothing if the event has already run. */
   cancel(event: KernelEvent): void {
     if (event.over) return;
     event.over = true;
@@ -119,7 +117,7 @@ export class EventQueue {
     }
   }
 
-  /** Puts an event of the far future into its slot. */
+  /** Puts a distant event into its slot. */
   #defer(event: KernelEvent): void {
     const number = Math.floor(event.at / SLOT);
     const slot = this.#slots.get(number);
@@ -135,7 +133,7 @@ export class EventQueue {
     order.splice(i, 0, number);
   }
 
-  /** Pours the next slot in use into the empty heap. */
+  /** Moves the next slot's events into the empty heap. */
   #pour(): void {
     const number = this.#order.pop() as number;
     const slot = this.#slots.get(number) as KernelEvent[];

@@ -5,7 +5,7 @@ import type { Process } from "./process";
 import { MS, SECOND } from "./time";
 import { idle, serving, world } from "./test-world";
 
-/** A server that keeps its exchanges for the test to answer, and an open connection to it. */
+/** Starts a server that leaves responses to the test, and opens a connection to it. */
 function setup() {
   const w = world();
   const served: Exchange[] = [];
@@ -31,7 +31,7 @@ function drain(x: Exchange): unknown[] {
 }
 
 describe("exchange", () => {
-  it("carries many at once on one connection, answered in any order", () => {
+  it("multiplexes requests on one connection, with responses in any order", () => {
     const { connection, served, run } = setup();
     const xs = ["p", "q", "r"].map((name) => connection.start(name));
     run(1 * MS);
@@ -45,7 +45,7 @@ describe("exchange", () => {
     expect(connection.active).toBe(0);
   });
 
-  it("streams items after the answer, then its end", () => {
+  it("streams items after the response, then the end marker", () => {
     const { connection, served, run } = setup();
     const x = connection.start("watch", { timeout: 1 * SECOND });
     run(1 * MS);
@@ -65,7 +65,7 @@ describe("exchange", () => {
     expect(connection.active).toBe(0);
   });
 
-  it("fails at the caller's limit; the server learns it when the message gets there, not before", () => {
+  it("times out on the client, and closes on the server when the cancellation arrives", () => {
     const { connection, served, run, kernel } = setup();
     const x = connection.start("slow", { timeout: 10 * MS });
     run(10 * MS);
@@ -81,7 +81,7 @@ describe("exchange", () => {
     expect(kernel.trace.messagesSince(0).some((m) => m.kind === "cancel")).toBe(false);
   });
 
-  it("is over although answer and cancellation pass each other", () => {
+  it("finishes when response and cancellation cross in flight", () => {
     const { connection, served, run } = setup();
     const x = connection.start("slow", { timeout: 10 * MS });
     run(10 * MS);
@@ -91,7 +91,7 @@ describe("exchange", () => {
     expect(connection.active).toBe(0);
   });
 
-  it("carries what the client says during a stream, in order, until one of them is done", () => {
+  it("delivers client input in order until the stream ends", () => {
     const { connection, served, run } = setup();
     const x = connection.start("shell");
     run(1 * MS);
@@ -145,14 +145,14 @@ describe("exchange", () => {
     expect([drain(x), s.open]).toEqual([[], false]);
   });
 
-  it("has no limit when that is 0", () => {
+  it("never times out with a timeout of 0", () => {
     const { connection, run } = setup();
     const x = connection.start("forever", { timeout: 0 });
     run(3600 * SECOND);
     expect(x.response.settled).toBe(false);
   });
 
-  it("cancelled while the connection is being made is never sent", () => {
+  it("is never sent if cancelled while connecting", () => {
     const { client, b, served, run } = setup();
     const connection = client.connect(b.ip, 80);
     const x = connection.start("never");
@@ -164,7 +164,7 @@ describe("exchange", () => {
     expect(connection.active).toBe(1);
   });
 
-  it("tells a late asker that the client has left", () => {
+  it("has `closed` settled when first read after the client left", () => {
     const { connection, served, run } = setup();
     connection.start("x").cancel();
     run(1 * MS);
@@ -177,14 +177,14 @@ describe("exchange", () => {
     ["respond after begin", (s) => [s.begin(1), s.respond(2)]],
     ["send before the answer", (s) => s.send(1)],
     ["begins once", (s) => [s.begin(1), s.begin(2)]],
-  ])("refuses what makes no sense: %s", (message, misuse) => {
+  ])("throws on misuse: %s", (message, misuse) => {
     const { connection, served, run } = setup();
     connection.start("x");
     run(1 * MS);
     expect(() => misuse(served[0] as Exchange)).toThrow(message);
   });
 
-  describe("knows whether it is quiet, and in whose name it goes", () => {
+  describe("keeps its quiet flag and its cause", () => {
     it("also when it had to wait for the connection", () => {
       const { kernel, client, b } = setup();
       const connection = client.connect(b.ip, 80);
@@ -213,7 +213,7 @@ describe("exchange", () => {
       expect(seen).toEqual([quiet, quiet]);
     });
 
-    it("is loud when its peer died", () => {
+    it("fails non-quietly when its peer dies", () => {
       const { kernel, connection, server, run } = setup();
       const seen: boolean[] = [];
       const x = connection.start("heartbeat", { quiet: false });

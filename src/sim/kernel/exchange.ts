@@ -9,8 +9,8 @@ import { Mailbox, type Task } from "./task";
 import type { Micros } from "./time";
 
 /**
- * Why a call got no answer. `refused`: nobody listens. `reset`: the peer died. `lost`: the path has been dead
- * for as long as the keepalive allows. `timeout`: the caller's own limit. `closed`: closed on this side.
+ * The reason a call got no response. `refused`: no listener. `reset`: the peer died. `lost`: the keepalive expired.
+ * `timeout`: the caller's timeout. `closed`: closed locally.
  */
 export type TransportError = "refused" | "reset" | "lost" | "timeout" | "closed";
 
@@ -18,33 +18,33 @@ export type RpcResult =
   | { readonly ok: true; readonly value: unknown }
   | { readonly ok: false; readonly error: TransportError };
 
-/** Put into an exchange's inbox when its stream is over; `exchange.endError` says whether it broke. */
+/** Marks the end of a stream in an exchange's inbox. `exchange.endError` is set if the stream broke. */
 export const STREAM_END: unique symbol = Symbol("stream end");
 
 export interface CallOptions {
-  /** The caller's limit for the answer; default 60 s. Streams: for the first answer. 0: none. */
+  /** Timeout for the response, not for stream items. Default 60 s; 0 disables it. */
   readonly timeout?: Micros;
-  /** Serves heartbeats and the like; default: as the event that sends it. */
+  /** Marks routine traffic such as heartbeats. Defaults to the sending event's flag. */
   readonly quiet?: boolean | undefined;
 }
 
 /**
- * One request and what answers it: a response, and for streams any number of items after it, while the client may
- * say more too. Both ends hold the same object, but each end learns of the other only by what arrives.
+ * One request and its response, optionally followed by stream items in both directions. Both ends share this object,
+ * but each learns about the other only from messages that arrive.
  */
 export class Exchange {
   readonly connection: Connection;
   readonly request: unknown;
   readonly quiet: boolean;
-  /** Client's side: the answer, or why there is none. */
+  /** Client: the response or the transport error. */
   readonly response: Future<RpcResult>;
-  /** Client's side: why the stream broke; undefined when it ended properly. */
+  /** Client: the reason the stream broke; undefined if it ended normally. */
   endError: TransportError | undefined;
-  /** In whose name the request is sent, while it waits for the connection to open. */
+  /** The request's causal context, kept while it waits for the connection to open. */
   origin: KernelEvent | undefined;
-  /** As the round that sent it has noted it; for rounds alone. */
+  /** This call's record in the round that sent it. Used only by the round log. */
   readonly call: Call | undefined;
-  /** Its neighbours among those in flight on its connection, which keeps them. */
+  /** Links in the connection's list of in-flight exchanges. */
   newer: Exchange | undefined;
   older: Exchange | undefined;
   readonly #kernel: Kernel;
@@ -66,12 +66,12 @@ export class Exchange {
     this.call = kernel.rounds?.call(request, quiet);
   }
 
-  /** Client's side: items of the stream, then STREAM_END. */
+  /** Client: the stream's items, then `STREAM_END`. */
   get inbox(): Mailbox<unknown> {
     return (this.#inbox ??= new Mailbox(this.#kernel));
   }
 
-  /** Client's side: gives all that still comes to whoever asked for it here. */
+  /** Client: forwards all remaining stream items to `to`. */
   *passOn(to: Exchange): Task {
     for (;;) {
       const item = yield* this.inbox.receive();
@@ -80,7 +80,7 @@ export class Exchange {
     }
   }
 
-  /** Server's side: what the client sends after its request, then STREAM_END when it has gone or given up. */
+  /** Server: the client's input after the request, then `STREAM_END` when the client disconnects or cancels. */
   get input(): Mailbox<unknown> {
     if (this.#input === undefined) {
       this.#input = new Mailbox(this.#kernel);
@@ -89,7 +89,7 @@ export class Exchange {
     return this.#input;
   }
 
-  /** Server's side: settles when it learns that the client has gone or given up. */
+  /** Server: settles on learning that the client disconnected or cancelled. */
   get closed(): Future<void> {
     if (this.#closed === undefined) {
       this.#closed = new Future<void>(this.#kernel);
@@ -98,17 +98,17 @@ export class Exchange {
     return this.#closed;
   }
 
-  /** Server: is there still someone to answer, as far as it knows? */
+  /** Server: true while the client is still waiting, as far as the server knows. */
   get open(): boolean {
     return !this.#serverDone;
   }
 
-  /** Do items follow the answer? Known to the client when the answer is there, as by a header. */
+  /** True if items follow the response. The client may read this once the response has arrived, like a header. */
   get streaming(): boolean {
     return this.#streaming;
   }
 
-  /** Server: the whole answer. */
+  /** Server: sends a complete response. */
   respond(value: unknown, quiet?: boolean): void {
     if (this.#serverDone) return;
     assert(!this.#streaming, "respond after begin: end the stream instead");
@@ -117,7 +117,7 @@ export class Exchange {
     this.#forgetIfDone();
   }
 
-  /** Server: an answer that items follow. */
+  /** Server: sends a response that starts a stream. */
   begin(value: unknown, quiet?: boolean): void {
     if (this.#serverDone) return;
     assert(!this.#streaming, "a stream begins once");
@@ -125,14 +125,14 @@ export class Exchange {
     this.connection.transmit(this, "response", value, quiet);
   }
 
-  /** Server: an item of the stream. */
+  /** Server: sends a stream item. */
   push(item: unknown, quiet?: boolean): void {
     if (this.#serverDone) return;
     assert(this.#streaming, "push before begin");
     this.connection.transmit(this, "stream", item, quiet);
   }
 
-  /** Server: the stream is over. */
+  /** Server: ends the stream. */
   end(): void {
     if (this.#serverDone) return;
     assert(this.#streaming, "end before begin");
@@ -141,21 +141,21 @@ export class Exchange {
     this.#forgetIfDone();
   }
 
-  /** Client: says more to a server whose answer has begun a stream, e.g. what is typed into a shell. */
+  /** Client: sends input on a started stream, such as text typed into a shell. */
   send(item: unknown, quiet?: boolean): void {
     if (this.#clientDone) return;
     assert(this.response.settled, "send before the answer");
     this.connection.transmit(this, "input", item, quiet);
   }
 
-  /** Client: not interested any more. The server learns it when the message reaches it. */
+  /** Client: cancels the exchange. The server learns of it when the message arrives. */
   cancel(error: TransportError = "closed"): void {
     if (this.#clientDone) return;
     this.connection.transmit(this, "cancel", undefined, true);
     this.failClient(error);
   }
 
-  /** Client: sets the limit. Called by the connection. */
+  /** Client: starts the timeout. Called by the connection. */
   arm(timeout: Micros): void {
     if (timeout > 0) this.#timer = this.#kernel.schedule(timeout, expire, this as Exchange, this.quiet);
   }
@@ -186,7 +186,7 @@ export class Exchange {
     this.#forgetIfDone();
   }
 
-  /** The client's side learns that nothing (more) will come. Called by the connection. */
+  /** Ends the client side with an error. Called by the connection. */
   failClient(error: TransportError): void {
     this.#disarm();
     this.origin = undefined;
@@ -198,7 +198,7 @@ export class Exchange {
     this.#forgetIfDone();
   }
 
-  /** The server's side learns that nobody waits any more. Called by the connection. */
+  /** Ends the server side because the client has left. Called by the connection. */
   closeServer(): void {
     this.#serverDone = true;
     if (!this.#clientLeft) this.#input?.push(STREAM_END);

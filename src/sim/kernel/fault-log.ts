@@ -7,11 +7,13 @@ export interface ActiveFault {
   readonly since: number;
 }
 
-/** What is broken now, whether by a command, by a shell or by itself. For those who look: no process reads it. */
+/**
+ * Tracks active faults, whether caused by a command, a shell or the simulation. For views only: no process reads it.
+ */
 export class FaultLog {
   /** Replaced with each change. */
   active: readonly ActiveFault[] = [];
-  /** All that was ever broken. */
+  /** Every kind of fault that has occurred. */
   readonly hasBeen = new Set<FaultName>();
   readonly #kernel: Kernel;
 
@@ -19,7 +21,7 @@ export class FaultLog {
     this.#kernel = kernel;
   }
 
-  /** A change is a fact of the trace. */
+  /** Turns a fault on or off, and records a change as a fact. */
   note(fault: FaultName, target: string, on: boolean): void {
     const others = this.active.filter((one) => one.fault !== fault || one.target !== target);
     if (on === others.length < this.active.length) return;

@@ -15,7 +15,7 @@ function served() {
 }
 
 describe("a frozen process", () => {
-  it("accepts connections, and answers in order when it goes on", () => {
+  it("accepts connections, and responds in order when resumed", () => {
     const { b, server, client, heard, wait } = served();
     freezeProcess(server, true);
     const connection = client.connect(b.ip, 80);
@@ -29,7 +29,7 @@ describe("a frozen process", () => {
     expect(server.freezer).toBeUndefined();
   });
 
-  it("is given up by who pings, and by the others when their time is over", () => {
+  it("fails clients that ping by keepalive, and other clients by timeout", () => {
     const { b, server, client, wait } = served();
     const before = client.connect(b.ip, 80, { keepalive: 10 * SECOND });
     before.start("hello");
@@ -61,7 +61,7 @@ describe("a frozen process", () => {
     expect(fired).toEqual([20, "kept", 21]);
   });
 
-  it("stays so when its machine goes on, until it is killed", () => {
+  it("stays frozen when its machine resumes, until it is killed", () => {
     const { kernel, b, server } = served();
     freezeProcess(server, true);
     freezeHost(b, true);
@@ -73,7 +73,7 @@ describe("a frozen process", () => {
 });
 
 describe("a frozen machine", () => {
-  it("is cut off, and keeps the connections within it", () => {
+  it("loses external connections and keeps local ones", () => {
     const { b, client, wait } = served();
     const both = [client, idle(b)].map((from) => from.connect(b.ip, 80, { keepalive: 10 * SECOND }));
     for (const connection of both) connection.start("hello");
@@ -83,7 +83,7 @@ describe("a frozen machine", () => {
     expect(both.map(({ state }) => state)).toEqual(["closed", "open"]);
   });
 
-  it("starts no service until it goes on, and is cured by a power cut", () => {
+  it("starts no unit until resumed, and is unfrozen by a power cut", () => {
     const { kernel, b, wait } = served();
     b.addUnit({ name: "unit", program: forever, restartDelay: SECOND });
     freezeHost(b, true);

@@ -1,11 +1,11 @@
-/** Freezes processes and machines, and lets them go on. A process runs when neither it nor its machine is frozen. */
+/** Freezes and resumes processes and machines. A process runs when neither it nor its machine is frozen. */
 import { Freezer } from "./freezer";
 import type { Host } from "./host";
 import type { Process } from "./process";
 
-/** Those that got SIGSTOP. */
+/** Processes that received SIGSTOP. */
 const stopped = new WeakSet<Process>();
-/** The CPU that a frozen process will use again. */
+/** CPU usage to restore on resume. */
 const usualCpu = new WeakMap<Process, number>();
 
 function follow(process: Process): void {
@@ -24,7 +24,7 @@ function follow(process: Process): void {
   process.changed();
 }
 
-/** SIGSTOP, or SIGCONT. `isFault`: false where it is none of the cluster's. */
+/** SIGSTOP or SIGCONT. `isFault`: whether to record it as a cluster fault. */
 export function freezeProcess(process: Process, on: boolean, isFault = true): void {
   if (!process.alive || stopped.has(process) === on) return;
   if (on) stopped.add(process);
@@ -33,7 +33,7 @@ export function freezeProcess(process: Process, on: boolean, isFault = true): vo
   follow(process);
 }
 
-/** As a virtual machine that is paused: its network stands still, too. */
+/** Like pausing a virtual machine: its network stops too. */
 export function freezeHost(host: Host, on: boolean): void {
   if (!host.powered || host.frozen === on) return;
   const { kernel, name, freezer } = host;

@@ -5,7 +5,7 @@ import type { Message } from "./message";
 import type { Thread } from "./thread";
 import type { Micros } from "./time";
 
-/** A socket's buffer has room for so many datagrams; later ones are lost. */
+/** A socket buffer's capacity. Further datagrams are dropped. */
 const DATAGRAMS = 256;
 
 interface Held {
@@ -14,15 +14,15 @@ interface Held {
   readonly message: Message | undefined;
 }
 
-/** What came over a connection goes with it. */
+/** Messages are discarded when their connection closes. */
 const isDue = ({ message }: Held): boolean => message?.exchange?.connection.state !== "closed";
 
-/** Keeps what comes for something that stands still, and hands it over in order when that goes on. */
+/** Queues the work of a frozen process or machine, and runs it in order on resume. */
 export class Freezer {
   readonly since: Micros;
-  /** False once it goes on: it then catches up, within one instant. */
+  /** False once resumed. The backlog then runs within one instant. */
   holds = true;
-  /** Called when what it holds has ended. */
+  /** Called when the frozen process or machine ends. */
   onEnd: (() => void) | undefined;
   readonly #kernel: Kernel;
   readonly #threads = new Set<Thread>();
@@ -37,12 +37,12 @@ export class Freezer {
     this.since = kernel.now;
   }
 
-  /** What has arrived and was not read, the oldest first. */
+  /** Messages that have arrived but were not read, oldest first. */
   get unread(): readonly Message[] {
     return this.#held.filter(isDue).flatMap(({ message }) => message ?? []);
   }
 
-  /** These stand still. What others start in a process later (`exec`) is a program of its own, and runs. */
+  /** Freezes these threads and connections. Threads started later (`exec`) are separate programs and keep running. */
   freeze(threads: Iterable<Thread>, connections: Iterable<Connection> = []): void {
     this.holds = true;
     for (const thread of threads) {
@@ -58,21 +58,21 @@ export class Freezer {
     this.#sweepAt = 2 * this.#held.length + DATAGRAMS;
   }
 
-  /** As `hold`, for what may be a timer: until its turn it can still be cancelled. */
+  /** Like `hold`, for callbacks that may be timers: they stay cancellable until they run. */
   holdCall<A extends unknown[]>(code: (...args: A) => unknown, args: A): void {
     const { overdue, context } = this.#kernel;
     overdue.add(context);
     this.hold(() => void (overdue.has(context) && code(...args)));
   }
 
-  /** @returns false: it is for a program that runs */
+  /** @returns false if the receiving program is not frozen */
   holdIncoming(connection: Connection, message: Message): boolean {
     const isHeld = message.to === connection.server || this.#connections.has(connection);
     if (isHeld) this.hold(() => connection.read(message), message);
     return isHeld;
   }
 
-  /** @returns false: it is from a program that runs */
+  /** @returns false if the sending program is not frozen */
   holdOutgoing(connection: Connection, ...what: Parameters<Connection["transmit"]>): boolean {
     const isHeld = this.holds && this.#connections.has(connection);
     if (isHeld) this.#unsent.push(() => connection.transmit(...what));
@@ -84,7 +84,7 @@ export class Freezer {
     else message.dropped = true;
   }
 
-  /** Each thing that waits is an event, in the name of what brought it. */
+  /** Runs each queued item as its own event, in its original causal context. */
   thaw(caughtUp?: () => void): void {
     const kernel = this.#kernel;
     this.holds = false;
@@ -105,7 +105,7 @@ export class Freezer {
     kernel.schedule(0, next, undefined);
   }
 
-  /** Nothing comes of what waits. */
+  /** Discards the queued work. */
   end(): void {
     this.#held = [];
     this.holds = false;

@@ -1,20 +1,20 @@
 import type { Kernel } from "./kernel";
 
-/** Whoever waits for a future: a thread, a race. */
+/** A thread or race that waits for a future. */
 export interface Waiter {
   /** Called once, in the event that settled the future. */
   settled(value: unknown, future: Future<unknown>): void;
 }
 
 /**
- * A value that will be there later, settled once. `const v = yield* future` waits for it in a task.
- * There are no rejections: what can fail in a cluster is a value; what must not happen throws at once.
+ * A value that settles once. In a task, `const v = yield* future` waits for it. There are no rejections: expected
+ * failures are values, and bugs throw at once.
  */
 export class Future<T> {
   readonly #kernel: Kernel;
   #settled = false;
   #value: T | undefined;
-  /** Nearly always the only one. */
+  /** The first waiter, which is nearly always the only one. */
   #waiter: Waiter | undefined;
   #others: Waiter[] | undefined;
 
@@ -31,7 +31,7 @@ export class Future<T> {
     return this.#value;
   }
 
-  /** Settles the future; later calls change nothing. Waiters go on within the current event, in order. */
+  /** Settles the future; later calls do nothing. Waiters resume in order within the current event. */
   resolve(value: T): void {
     if (this.#settled) return;
     this.#settled = true;
@@ -45,7 +45,7 @@ export class Future<T> {
     if (others !== undefined) for (const w of others) this.#kernel.ready(w, value, this as Future<unknown>);
   }
 
-  /** Has the waiter told; within the current event when the future is settled already. */
+  /** If the future has already settled, the waiter is notified within the current event. */
   addWaiter(waiter: Waiter): void {
     if (this.#settled) this.#kernel.ready(waiter, this.#value, this as Future<unknown>);
     else if (this.#waiter === undefined) this.#waiter = waiter;
@@ -69,7 +69,7 @@ export class Future<T> {
   }
 }
 
-/** What a generator would do here, without being one, and its own result: most waits of a simulation go through it. */
+/** A hand-written iterator that is also its own result object, because most waits in a simulation go through it. */
 class Wait<T> implements Iterator<Future<T>, T, T> {
   done = false;
   value: Future<T> | T | undefined;
@@ -84,7 +84,7 @@ class Wait<T> implements Iterator<Future<T>, T, T> {
     const hasWaited = this.value === future;
     this.done = hasWaited || future.settled;
     this.value = hasWaited ? value : this.done ? future.value : future;
-    // Until it is done its value is the future, and then the future's.
+    // `value` is the future until done, then the future's value.
     return this as IteratorResult<Future<T>, T>;
   }
 }

@@ -47,7 +47,7 @@ describe("host", () => {
     expect([host.boots, host.bootedAt]).toEqual([2, 10 * SECOND]);
   });
 
-  it("starts nothing from a boot that a power cut ended", () => {
+  it("starts nothing from a boot interrupted by a power cut", () => {
     const { kernel, host, log, unit } = machine();
     unit("kubelet");
     kernel.external(() => host.powerOn());
@@ -72,7 +72,7 @@ describe("host", () => {
     expect(log).toEqual(["0 kubelet", "1200000 kubelet"]);
   });
 
-  it("does not restart a service after the power went, nor one that somebody started meanwhile", () => {
+  it("does not restart a service after a power cut, or if it was started meanwhile", () => {
     const { kernel, host, log, unit } = machine(0);
     unit("kubelet", 200_000);
     kernel.external(() => host.powerOn());
@@ -87,7 +87,7 @@ describe("host", () => {
     expect(host.processes.get("kubelet")?.alive).toBe(true);
   });
 
-  it("leaves a service that was stopped alone until it is started, or until the next boot", () => {
+  it("keeps a stopped service down until it is started or the host reboots", () => {
     const { kernel, host, unit } = machine(0);
     unit("u", 10);
     kernel.external(() => host.powerOn());
@@ -105,7 +105,7 @@ describe("host", () => {
     expect(host.processes.has("u")).toBe(true);
   });
 
-  it("is loud about restarts even when the service died in a heartbeat", () => {
+  it("restarts non-quietly even if the service died in a quiet event", () => {
     const { kernel, host } = machine(0);
     const quiets: boolean[] = [];
     host.addUnit({
@@ -123,7 +123,7 @@ describe("host", () => {
     expect(quiets).toEqual([false, false, false]);
   });
 
-  it("loses processes, ports, addresses and packet rules with the power, and tells nobody", () => {
+  it("silently loses processes, ports, addresses and packet rules in a power cut", () => {
     const { kernel, a } = world();
     a.addAddress("10.244.0.5");
     a.packetRules = () => undefined;
@@ -152,7 +152,7 @@ describe("host", () => {
     ]);
   });
 
-  it("refuses a second process of the same name, and any without power", () => {
+  it("rejects a duplicate process name, and any process while powered off", () => {
     const { a } = world();
     idle(a, "x");
     expect(() => idle(a, "x")).toThrow("already runs x");

@@ -12,26 +12,25 @@ import { Signal } from "./task";
 import { SECOND, type Micros } from "./time";
 import { WallClock } from "./wall-clock";
 
-/** A service of the operating system (systemd unit): started at boot, started again when it ends. */
+/** A systemd unit: started at boot, and restarted when it ends. */
 export interface Unit {
   readonly name: string;
   readonly program: Program;
-  /** Wait this long before starting it again. */
   readonly restartDelay: Micros;
 }
 
-/** Where a packet goes after the host's own address translation. */
+/** The result of a host's address translation. */
 export type Translation =
-  /** `masquerade`: on its way to another host it has this host's address as its source. */
+  /** `masquerade`: use this host's IP as the source when forwarding to another host. */
   | { readonly ip: string; readonly port: number; readonly masquerade?: boolean | undefined }
   /** Refused with a reset (an ICMP reject). */
   | "reject"
   | "drop";
 
 /**
- * The host's packet rules (netfilter): asked when a connection leaves one of its processes, and when one
- * arrives for an address of its own. `dst` is good for the call alone; `source` is the address it comes from
- * (a proxy's own). undefined: not translated.
+ * The host's NAT rules (netfilter), called for connections that leave its processes or arrive for its addresses.
+ * `dst` is valid only during the call. Behind a proxy, `source` is the proxy's IP. Returns undefined if no rule
+ * matches.
  */
 export type PacketRules = (
   dst: { readonly ip: string; readonly port: number },
@@ -41,7 +40,7 @@ export type PacketRules = (
 
 export type Protocol = "TCP" | "UDP";
 
-/** The first packet of a connection, with the addresses that translation has left it. */
+/** The first packet of a connection, after address translation. */
 export interface Packet {
   readonly protocol: Protocol;
   readonly source: string;
@@ -50,32 +49,33 @@ export interface Packet {
 }
 
 /**
- * The host's firewall: asked when a connection leaves one of its processes, and when one reaches an address of its
- * own, both after translation. What it gives is what stops the packet, and is for those who look at messages;
- * undefined: it passes. Who got through is not asked for again.
+ * The host's packet filter, called after translation for connections that leave its processes or reach its
+ * addresses. Returns the blocking rule, for display in the trace, or undefined to allow. Established connections are
+ * not rechecked.
  */
 export type PacketFilter = (packet: Packet, incoming: boolean) => unknown;
 
 /**
- * The rules that somebody has given a machine itself: asked for all that leaves it, reaches it or passes through, after
- * translation, and for what is open (`isOpen`) when they change. undefined: it passes, and so do its answers.
+ * Firewall rules configured on the machine itself. Called after translation for outgoing, incoming and forwarded
+ * traffic, and for open connections (`isOpen`) when the rules change. Returns undefined to allow the packet and its
+ * replies.
  */
 export type OwnFilter = (packet: Packet, isOpen: boolean) => "drop" | "reject" | undefined;
 
 /**
- * The rules of one network namespace: asked when a connection leaves it, and when one reaches `port` of its address.
- * What it gives is the port of the namespace at which the connection ends instead; undefined: it goes its way.
+ * Redirect rules of one network namespace, called for connections that leave it or reach its `port`. Returns the
+ * local port to redirect to, or undefined for none.
  */
 export type Diversion = (connection: Connection, port: number, incoming: boolean) => number | undefined;
 
 export interface HostOptions {
   readonly name: string;
   readonly ip: string;
-  /** What it is, for those who draw it: master, worker, … */
+  /** The host's role, for display: master, worker, … */
   readonly kind: string;
   readonly cpuMilli: number;
   readonly memoryBytes: number;
-  /** One-way time from it to the middle of the network. */
+  /** One-way latency to the middle of the network. */
   readonly latency: Micros;
   /** From power-on until its services start; default 8 s. */
   readonly bootTime?: Micros;
@@ -93,11 +93,11 @@ export class Host {
   readonly latency: Micros;
   readonly bootTime: Micros;
   readonly disk: Disk;
-  /** The versions of the programs that are installed on it, by their names. */
+  /** Versions of the installed programs, by name. */
   readonly installed = new Map<string, string>();
-  /** Disks from outside that are attached to it, by name. */
+  /** Attached external disks, by name. */
   readonly devices = new Map<string, BlockDevice>();
-  /** Live processes by name. */
+  /** Running processes by name. */
   readonly processes = new Map<string, Process>();
   /** Times that it was powered on. */
   boots = 0;
@@ -105,34 +105,33 @@ export class Host {
   bootedAt: Micros = 0;
   powered = false;
   readonly poweredOn: Signal;
-  /** What its operating system will do when it goes on; set while it is frozen. */
+  /** Queues the operating system's work while the host is frozen. */
   freezer: Freezer | undefined;
-  /** How far its clock is ahead. It counts where dates are written or checked, never for timers. */
+  /** How far the host's clock is ahead. Affects dates that are written or checked, never timers. */
   clockOffset: Micros = 0;
-  /** What sets that. */
+  /** Controls `clockOffset`. */
   readonly clock = new WallClock(this);
-  /** Kernel state: lost with the power, not with the process that set it. */
+  /** Kernel state: it outlives the process that set it, but not a power cut. */
   packetRules: PacketRules | undefined;
-  /** Ports of this machine that lead elsewhere, before all other rules. */
+  /** Port forwards, applied before all other rules. */
   readonly forwards = new Map<number, { readonly ip: string; readonly port: number }>();
-  /** As the packet rules. */
+  /** Kernel state, like `packetRules`. */
   packetFilter: PacketFilter | undefined;
-  /** As the packet rules. Who changes what it says tells the connections. */
+  /** Kernel state, like `packetRules`. Code that changes the rules must notify the connections. */
   ownFilter: OwnFilter | undefined;
-  /** As the packet rules. Does what leaves for this address get the machine's own as its source? */
+  /** Kernel state, like `packetRules`. `masks` is true for destinations that see the host's IP as the source. */
   masquerade: { readonly masks: (ip: string) => boolean; readonly rules: readonly NatRule[] } | undefined;
-  /** By the address of their network namespace, with which they go. */
+  /** Keyed by the IP of their network namespace, and removed with it. */
   readonly diversions = new Map<string, Diversion>();
-  /** CPU time of those processes that have ended. */
   #cpuOfEnded: Micros = 0;
   readonly #units: Unit[] = [];
   readonly journal = new Journal();
-  /** By port, then address: asked for every message, so no key is made up from both. */
+  /** By port, then address. Nested to avoid building a compound key for every message. */
   readonly #ports = new Map<number | string, Map<string, Listener>>();
-  /** What its network namespaces are called, by their addresses. */
+  /** Network namespace names by IP. */
   readonly #addresses = new Map<string, string>();
   readonly #restarts = new Map<string, KernelEvent>();
-  /** Units that were stopped by hand: they stay so until they are started by hand, or with the next boot. */
+  /** Units stopped manually. They stay stopped until a manual start or the next boot. */
   readonly #stopped = new Set<string>();
 
   /** Units that do not start with the machine. */
@@ -156,7 +155,7 @@ export class Host {
     return this.freezer !== undefined;
   }
 
-  /** CPU time that all its processes have used since it has power. */
+  /** CPU time used by all processes since power-on. */
   get cpuTime(): Micros {
     let total = this.#cpuOfEnded;
     for (const process of this.processes.values()) total += process.cpuTime;
@@ -180,7 +179,7 @@ export class Host {
     this.processes.get(name)?.kill({ code: 0, reason: "Completed" });
   }
 
-  /** Has somebody stopped it? Else it is started again when it ends. */
+  /** True if the unit was stopped manually, and so is not restarted. */
   isStopped(name: string): boolean {
     return this.#stopped.has(name);
   }
@@ -208,7 +207,7 @@ export class Host {
     this.kernel.schedule(this.bootTime, (b: number) => this.#startUnits(b), boot, false);
   }
 
-  /** Pulls the plug: processes vanish, the un-fsynced is lost, nobody is told. */
+  /** Cuts the power: processes vanish, unsynced data is lost, and peers are not notified. */
   powerOff(): void {
     if (!this.powered) return;
     this.kernel.fact("power-off", this.name, {}, { host: this.name, process: "" });
@@ -234,8 +233,8 @@ export class Host {
   }
 
   /**
-   * Starts a process. Its name is unique on the host. `ip`: its own network namespace's address (a pod's). `version`:
-   * that of the binary that it runs, if that has another name than the process, or is not the host's own.
+   * Starts a process, whose name must be unique on the host. `ip`: the address of its network namespace (a pod's).
+   * `version`: its binary's version, if that is not installed on the host under `name`.
    */
   start(
     name: string,
@@ -263,17 +262,17 @@ export class Host {
     return this.#ports.get(port)?.has(ip) === true;
   }
 
-  /** Is an address that of one of its pods (a network namespace)? */
+  /** True for the host's own IP and those of its pods. */
   ownsAddress(ip: string): boolean {
     return ip === this.ip || this.#addresses.has(ip);
   }
 
-  /** Gives a pod's network namespace an address on this host, and a name; lost with the power. */
+  /** Registers the IP and name of a pod's network namespace, until power-off. */
   addAddress(ip: string, name = ""): void {
     this.#addresses.set(ip, name);
   }
 
-  /** What the network namespace with this address is called; undefined: there is none here. */
+  /** The name of the network namespace with this IP; undefined if there is none on this host. */
   addressName(ip: string): string | undefined {
     return this.#addresses.get(ip);
   }
@@ -348,22 +347,22 @@ export class Host {
     });
   }
 
-  /** What the system says of a service. */
+  /** Writes systemd's message about a unit to the journal. */
   #note(unit: string, text: string): void {
     this.journal.add({ at: this.kernel.now, unit, pid: 1, text });
   }
 }
 
-/** The exit code that systemd has for a program that cannot be run. */
+/** systemd's exit code for a program that cannot be executed. */
 export const NO_PROGRAM = 203;
 
-/** As systemd says that a service has ended. */
+/** systemd's message for a service that has exited. */
 export function endText(unit: string, code: number): string {
   const usual = code > 128 ? `killed, status=${code - 128}` : `exited, status=${code}`;
   return `${unit}.service: Main process exited, code=${code === NO_PROGRAM ? "exited, status=203/EXEC" : usual}`;
 }
 
-/** As iptables lists it. */
+/** A rule as iptables lists it. */
 interface NatRule {
   readonly chain: string;
   readonly destination?: string;

@@ -1,21 +1,21 @@
 import type { Line } from "./process";
 import type { Micros } from "./time";
 
-/** Something that a service, or the system about it, has said. */
+/** A log line from a service, or from systemd about it. */
 export interface JournalEntry {
   readonly at: Micros;
   readonly unit: string;
-  /** Who said it: the service's process, 1 for the system, 0 for the kernel. */
+  /** The service's pid; 1 for systemd, 0 for the kernel. */
   readonly pid: number;
   readonly text: Line;
 }
 
 const MOST = 1000;
 
-/** What a machine keeps of its services' output, as journald does: the newest entries, over a loss of power too. */
+/** The newest output of a machine's services, like journald. It survives power cuts. */
 export class Journal {
   readonly #entries: JournalEntry[] = [];
-  /** How many there have been: who follows it knows what is new. */
+  /** The total number of entries ever added. Followers use it as a cursor. */
   count = 0;
 
   add(entry: JournalEntry): void {
@@ -24,7 +24,7 @@ export class Journal {
     if (this.#entries.length >= 2 * MOST) this.#entries.splice(0, MOST);
   }
 
-  /** Those of a service, or all; from the entry of this number on. */
+  /** The entries of one unit, or of all, starting at entry number `from`. */
   entries(unit?: string, from = 0): readonly JournalEntry[] {
     const first = this.count - this.#entries.length;
     const known = this.#entries.slice(Math.max(0, from - first));

@@ -7,7 +7,7 @@ import { SECOND } from "./time";
 import { forever, idle, serving, world } from "./test-world";
 
 describe("kernel: events", () => {
-  it("runs events in order and then stands at the end", () => {
+  it("runs events in order, then advances the clock to the limit", () => {
     const kernel = new Kernel({ seed: 1 });
     const log: string[] = [];
     const note = (s: string): void => void log.push(`${kernel.now} ${s}`);
@@ -35,13 +35,13 @@ describe("kernel: events", () => {
     expect(() => new Kernel({ seed: 1 }).schedule(delay, () => {}, 0)).toThrow("cannot schedule");
   });
 
-  it("is not run from within an event", () => {
+  it("rejects runUntil from within an event", () => {
     const kernel = new Kernel({ seed: 1 });
     kernel.schedule(1, () => kernel.runUntil(5), 0);
     expect(() => kernel.runUntil(10)).toThrow("within an event");
   });
 
-  it("says where it was when the simulation has a bug, and drops what was half done", () => {
+  it("adds seed, time and event to a thrown error, and drops pending wake-ups", () => {
     const kernel = new Kernel({ seed: 3 });
     const p = idle(world().a);
     let woke = false;
@@ -100,7 +100,7 @@ describe("kernel: causes", () => {
       kernel.trace.factsAfter(0).map((f) => [f.subject, kernel.trace.fact(f.cause)?.subject ?? ""]),
     );
 
-  it("hands the story on from event to event, and quiet with it", () => {
+  it("propagates story and quiet from event to event", () => {
     const kernel = new Kernel({ seed: 1 });
     const quiets: boolean[] = [];
     kernel.external(() => {
@@ -123,7 +123,7 @@ describe("kernel: causes", () => {
     expect(quiets).toEqual([false, true]);
   });
 
-  it("starts every kernel, every external act and every timer of nobody without a story", () => {
+  it("starts new kernels, external calls and top-level timers without a story", () => {
     const earlier = new Kernel({ seed: 1 });
     earlier.fact("power-off", "of another kernel", {});
     const kernel = new Kernel({ seed: 1 });
@@ -152,7 +152,7 @@ describe("kernel: causes", () => {
     expect(causes(kernel)).toMatchObject({ before: "", after: "before", x: "before", y: "before" });
   });
 
-  it("adopts the context of a work item, for this task and whom it wakes, and nobody else", () => {
+  it("applies an adopted context only to the task and the tasks that it wakes", () => {
     const { kernel, a } = world();
     const p = idle(a);
     const queue = new Mailbox<{ name: string; context: KernelEvent }>(kernel);
@@ -192,7 +192,7 @@ describe("kernel: causes", () => {
     });
   });
 
-  it("lets a batch work in the name of each entry", () => {
+  it("attributes each entry of a batch to its own cause", () => {
     const kernel = new Kernel({ seed: 1 });
     const entries: number[] = [];
     for (const name of ["A", "B"]) {
@@ -220,7 +220,7 @@ describe("kernel: causes", () => {
     });
   });
 
-  it("gives the current story for an entry that is too old to be known", () => {
+  it("falls back to the current story when the cause is too old", () => {
     const kernel = new Kernel({ seed: 1 });
     let old = 0;
     kernel.external(() => {
@@ -237,7 +237,7 @@ describe("kernel: causes", () => {
 });
 
 describe("kernel: external", () => {
-  it("comes after all that is due at its instant, so that the time alone places it in a history", () => {
+  it("runs after all events due at that instant, so time alone orders it in a history", () => {
     const run = (drive: (kernel: Kernel) => void): string[] => {
       const kernel = new Kernel({ seed: 1 });
       const log: string[] = [];
@@ -252,7 +252,7 @@ describe("kernel: external", () => {
     expect(live).toEqual(run((k) => k.runUntil(10)));
   });
 
-  it("carries out what it wakes before it returns, and restores the context when it throws", () => {
+  it("runs woken tasks before it returns, and restores the context when it throws", () => {
     const { kernel, a } = world();
     const p = idle(a);
     const f = new Future<void>(kernel);
@@ -275,7 +275,7 @@ describe("kernel: external", () => {
     expect(kernel.context.id).toBe(0);
   });
 
-  it("may be called from within an event, as a cause of its own", () => {
+  it("starts a new cause when called within an event", () => {
     const kernel = new Kernel({ seed: 1 });
     kernel.schedule(
       1,
@@ -307,7 +307,7 @@ describe("kernel: determinism", () => {
     return kernel.hash;
   };
 
-  it("has a hash that tells runs apart by their seed and by what happened in them", () => {
+  it("has a hash that depends on the seed and on the facts of the run", () => {
     const hash = run(1, "x");
     expect(hash).toMatch(/^[0-9a-f]{16}$/);
     expect(run(1, "x")).toBe(hash);
@@ -315,7 +315,7 @@ describe("kernel: determinism", () => {
     expect(run(1, "y")).not.toBe(hash);
   });
 
-  it("gives streams by name that do not disturb each other", () => {
+  it("provides independent random streams by name", () => {
     const [one, two] = [new Kernel({ seed: 1 }), new Kernel({ seed: 1 })];
     two.rng("another").next();
     expect(one.rng("a").next()).toBe(two.rng("a").next());

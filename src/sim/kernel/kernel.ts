@@ -13,15 +13,15 @@ import type { Micros } from "./time";
 import { Trace, type Fact, type FactData, type FactKind } from "./trace";
 import type { ModelGap } from "./model-gap";
 
-/** A pulse comes after so many events: a few milliseconds of work, seldom a second. A power of two. */
+/** Events between pulses: usually a few milliseconds of work, rarely a second. Must be a power of two. */
 const PULSE_EVENTS = 1024;
 /** How many events back the story of an event is still known (see `withCause`). */
 const STORY_RING = 1 << 17;
-/** The longest delay: 142 years. */
+/** About 142 years. */
 const LONGEST = 4.5e15;
-/** Entries of the ready list that belong together: waiter, value, future, context. */
+/** Slots per entry of the ready list: waiter, value, future, context. */
 const STRIDE = 4;
-/** Room that the ready list keeps between events. */
+/** Capacity that the ready list retains between events. */
 const READY_ROOM = 64 * STRIDE;
 
 export interface KernelOptions {
@@ -30,27 +30,30 @@ export interface KernelOptions {
   readonly traceMessages?: number;
   /** Facts that the trace keeps at least; default 8000. */
   readonly traceFacts?: number;
-  /** Rounds are noted, so that somebody can look inside the processes. */
+  /** Records rounds, so that processes can be inspected. */
   readonly rounds?: boolean;
-  /** What stays of an old fact (see `TraceOptions`); default: all of it. */
+  /** Shrinks an old fact (see `TraceOptions`). By default facts are kept whole. */
   readonly slimFact?: (fact: Fact) => Fact;
-  /** Called now and then between events, with the virtual time: who runs the kernel can tell that it still moves. */
+  /** Called periodically between events with the virtual time, as a sign of progress. */
   readonly pulse?: (now: Micros) => void;
   /**
-   * Told of what simulated programs threw and nobody expected; each program ends by that, and all else goes on.
-   * Without it such an error ends the run, so that no test overlooks one.
+   * Receives unexpected errors from simulated programs; only the failing program ends. Without this handler such an
+   * error aborts the run, so that no test misses it.
    */
   readonly onFault?: OnFault | undefined;
 }
 
-/** `program`: whose code it was, as `host/process`. What the engine says of the error must stay out of the world. */
+/**
+ * `program` is `host/process`. The error's text depends on the JavaScript engine, so it must not enter the
+ * simulation.
+ */
 export type OnFault = (error: Error, program: string) => void;
 
-/** A read model that must miss no instant. It only looks. */
+/** A read-only observer for read models that must see every change. */
 export interface KernelObserver {
-  /** A process began, ended, hangs, froze or went on, opened or closed a port, or shows something new. */
+  /** A process started, ended, hung, froze, resumed, opened or closed a port, or changed its view. */
   changed(process: Process): void;
-  /** An event is over, with all that it set off at once. */
+  /** Called after an event and all tasks that it woke have run. */
   flush(): void;
 }
 
@@ -63,11 +66,11 @@ export class Kernel {
   readonly trace: Trace;
   readonly faults = new FaultLog(this);
   readonly network: Network;
-  /** undefined where nobody will look inside. */
+  /** Undefined unless rounds are recorded. */
   readonly rounds: RoundLog | undefined;
-  /** For names that nobody may be given twice. As with `rng`, those who count by one name share it. */
+  /** Counters for unique names. As with `rng`, callers that use the same name share one. */
   readonly tally = new Tally();
-  /** Timers whose time has come while their process was frozen. */
+  /** Timers that fell due while their process was frozen. */
   readonly overdue = new WeakSet<KernelEvent>();
   observer: KernelObserver | undefined;
   /** Receives the gaps that processes report. It must not influence the run. */
@@ -76,7 +79,7 @@ export class Kernel {
   readonly #pulse: ((now: Micros) => void) | undefined;
   readonly #onFault: OnFault | undefined;
   readonly #rngs = new Map<string, Rng>();
-  /** By event id modulo its length: the newest fact in the event's name. */
+  /** Ring buffer of each event's newest fact, indexed by event id. */
   readonly #stories = new Float64Array(STORY_RING);
   /** The context outside of every event: no cause, no story. */
   readonly #origin = new KernelEvent(0, 0, 0, 0, false);
@@ -84,7 +87,7 @@ export class Kernel {
   #lastId = 0;
   #executed = 0;
   #current: KernelEvent = this.#origin;
-  /** An event, or something from outside, is being carried out. */
+  /** True while an event or an external call runs. */
   #busy = false;
   readonly #ready: unknown[] = [];
   #readyCount = 0;
@@ -116,7 +119,7 @@ export class Kernel {
     return this.#executed;
   }
 
-  /** The causal context of what is done now. Keep it and hand it to `adopt` to go on in its name. */
+  /** The current causal context. Pass it to `adopt` later to continue under it. */
   get context(): KernelEvent {
     return this.#current;
   }
@@ -133,22 +136,21 @@ export class Kernel {
     return r;
   }
 
-  /** A process id that was never given before. */
   newPid(): number {
     return this.#nextPid++;
   }
 
-  /** An id that no event has: for what is traced but never happens. */
+  /** A fresh event id, for something that is traced but never executed. */
   newId(): number {
     return ++this.#lastId;
   }
 
   /**
-   * Has `run(arg)` called after `delay` microseconds (0 or more; a fraction is rounded up). It inherits cause,
-   * story and quiet.
+   * Schedules `run(arg)` after `delay` microseconds (0 or more, rounded up). The event inherits cause, story and
+   * quiet.
    */
   schedule<A>(delay: Micros, run: (arg: A) => void, arg: A, quiet = this.#current.quiet): KernelEvent {
-    // Not by `assert`: a closure here would cost an allocation an event.
+    // Not `assert`: its closure would cost one allocation per event.
     if (!(delay >= 0 && delay <= LONGEST)) throw new AssertionError(`cannot schedule after ${delay} µs`);
     const { id, story } = this.#current;
     const event = new KernelEvent(this.#now + Math.ceil(delay), ++this.#lastId, id, story, quiet, run, arg);
@@ -156,7 +158,7 @@ export class Kernel {
     return event;
   }
 
-  /** Makes sure that an event does not happen; one that has happened is left alone. */
+  /** Cancels an event, unless it has already run. */
   cancel(event: KernelEvent): void {
     if (event.over) this.overdue.delete(event);
     else this.#queue.cancel(event);
@@ -169,7 +171,7 @@ export class Kernel {
     return f;
   }
 
-  /** Lets a waiter go on later within the current event, in the context of now; futures call it. */
+  /** Queues a waiter to resume later in this event, in the current context. Called by futures. */
   ready(waiter: Waiter, value: unknown, future: Future<unknown>): void {
     const ready = this.#ready;
     const i = this.#readyCount;
@@ -181,18 +183,18 @@ export class Kernel {
     if (!this.#busy) this.#carryOut(nothing, undefined);
   }
 
-  /** From here on, what the current task does counts as done on behalf of `of` (a work item's, say). */
+  /** Switches the current task to the causal context `of`, such as a work item's. */
   adopt(of: KernelEvent): void {
     if (of !== this.#current) this.#current = new KernelEvent(this.#now, of.id, of.cause, of.story, of.quiet);
   }
 
-  /** From here on, what the current task does follows from this fact. */
+  /** Makes this fact the story of the current task from here on. */
   follow(story: number): void {
     const c = this.#current;
     if (c.story !== story) this.#current = new KernelEvent(this.#now, c.id, c.cause, story, c.quiet);
   }
 
-  /** From here on, what the current task does is quiet (it only serves heartbeats and the like), or is not. */
+  /** Sets whether the current task is quiet (routine work such as heartbeats) from here on. */
   setQuiet(quiet: boolean): void {
     const c = this.#current;
     if (c.quiet !== quiet) this.#current = new KernelEvent(c.at, c.id, c.cause, c.story, quiet);
@@ -211,7 +213,7 @@ export class Kernel {
     }
   }
 
-  /** Records a lasting fact; what the current task does from here on has it as its story. */
+  /** Records a fact, which becomes the current task's story. */
   fact<K extends FactKind>(
     kind: K,
     subject: string,
@@ -229,7 +231,7 @@ export class Kernel {
       subject,
       data,
     });
-    // A context of its own: whoever kept the one before must not inherit what came later.
+    // Use a new context, so that holders of the previous one do not inherit this fact.
     if (this.#busy) this.#current = new KernelEvent(c.at, c.id, c.cause, fact.id, c.quiet);
     if (c.id > 0 && this.#lastId - c.id < STORY_RING) this.#stories[c.id % STORY_RING] = fact.id;
     this.rounds?.explain(fact.id, this.rounds.current);
@@ -238,7 +240,9 @@ export class Kernel {
     return fact;
   }
 
-  /** A program threw what nobody expected. When this returns, the caller ends it; else the whole run ends. */
+  /**
+   * Reports a program's unexpected error. If this returns, the caller ends the program. If it throws, the run ends.
+   */
   fault(error: unknown, program: string): void {
     if (this.#onFault === undefined || !(error instanceof Error)) throw error;
     this.#onFault(error, program);
@@ -255,8 +259,8 @@ export class Kernel {
   }
 
   /**
-   * Does something from outside the simulation (a command): a cause of its own, at the current time. All that
-   * is due until now happens first, so that the time alone tells where in a history it belongs.
+   * Runs an external action (a command) as a new root cause at the current time. All due events run first, so the
+   * time alone fixes its position in a history.
    */
   external(fn: () => void): void {
     if (!this.#busy) this.runUntil(this.#now);
@@ -283,7 +287,7 @@ export class Kernel {
     return true;
   }
 
-  /** Executes every event up to and including time `until`; then the clock stands at `until`. */
+  /** Executes all events up to and including `until`, then sets the clock to `until`. */
   runUntil(until: Micros): void {
     assert(!this.#busy, "runUntil within an event");
     for (;;) {
@@ -306,7 +310,7 @@ export class Kernel {
     if ((this.#executed & (PULSE_EVENTS - 1)) === 0) this.#pulse?.(this.#now);
   }
 
-  /** Runs something and then all who became ready by it, each in the context in which it did. */
+  /** Runs a callback, then all waiters that it woke, each in the context in which it was woken. */
   #carryOut(run: (arg: unknown) => void, arg: unknown): void {
     const before = this.#current;
     this.#busy = true;
@@ -344,7 +348,7 @@ export class Kernel {
     this.#forgetReady();
   }
 
-  /** Empties the list but keeps its room, unless it has grown out of proportion. */
+  /** Keeps the array's capacity unless it has grown too large. */
   #forgetReady(): void {
     if (this.#readyCount > READY_ROOM) this.#ready.length = 0;
     else for (let i = 0; i < this.#readyCount; i++) this.#ready[i] = undefined;

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { Lane } from "./lane";
 import type { Message } from "./message";
 
-it("knows which message is next, and gives back the held ones in their first order", () => {
+it("tracks the next message, and releases held messages in send order", () => {
   const lane = new Lane([]);
   const messages = [0, 1, 2].map(() => ({ seq: lane.nextSeq(), dropped: false }) as Message);
   const [first, second, third] = messages as [Message, Message, Message];

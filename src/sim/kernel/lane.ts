@@ -2,11 +2,11 @@ import type { Host } from "./host";
 import type { Message } from "./message";
 import type { Micros } from "./time";
 
-/** One direction of a connection: what is under way on it arrives in the order in which it was sent. */
+/** One direction of a connection. Messages arrive in send order. */
 export class Lane {
   /** Hosts from sender to receiver. */
   readonly route: readonly Host[];
-  /** When the newest message under way arrives. */
+  /** Arrival time of the newest message in flight. */
   lastArrival: Micros = 0;
   #sent = 0;
   #delivered = 0;
@@ -16,12 +16,12 @@ export class Lane {
     this.route = route;
   }
 
-  /** The place of a message that is sent now. */
+  /** Allocates the next sequence number. */
   nextSeq(): number {
     return this.#sent++;
   }
 
-  /** Has everything that was sent before this message been delivered? */
+  /** True if all earlier messages have been delivered. */
   isNext(message: Message): boolean {
     return message.seq === this.#delivered;
   }
@@ -30,7 +30,7 @@ export class Lane {
     this.#delivered++;
   }
 
-  /** Keeps a message that does not get through, to be sent again. */
+  /** Keeps a dropped message for retransmission. */
   hold(message: Message): void {
     message.dropped = true;
     this.#held.push(message);
@@ -40,11 +40,11 @@ export class Lane {
     return this.#held.length > 0;
   }
 
-  /** Takes out what did not get through, in the order in which it was sent first. */
+  /** Removes and returns the held messages, in send order. */
   release(): Message[] {
     const held = this.#held;
     this.#held = [];
-    // What was under way when the path was cut was found lost later than what was sent after the cut.
+    // Messages in flight at a cut are found lost later than those sent after it.
     return held.sort((a, b) => a.seq - b.seq);
   }
 }

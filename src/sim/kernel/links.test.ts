@@ -4,7 +4,7 @@ import { Rng } from "./rng";
 import { world } from "./test-world";
 
 describe("links", () => {
-  it("take the latencies of both ends and up to a quarter more; next to nothing within a host", () => {
+  it("add both ends' latencies plus up to 25% jitter, and almost none within a host", () => {
     const { a, b, c } = world();
     const links = new Links(new Rng(1, "l"));
     const times = Array.from({ length: 500 }, () => links.delay([a, b], true));
@@ -55,7 +55,7 @@ describe("links", () => {
     expect(links.delay([a, b], true)).toBeGreaterThan(200);
   });
 
-  it("of a host that is gone are forgotten", () => {
+  it("drop the faults of a removed host", () => {
     const { a, b, c } = world();
     const links = new Links(new Rng(1, "l"));
     for (const [x, y] of [

@@ -2,14 +2,14 @@ import type { Host } from "./host";
 import type { Rng } from "./rng";
 import { MS, type Micros } from "./time";
 
-/** TCP sends again after this long what got lost; each further time after twice as long. */
+/** Initial TCP retransmission timeout. It doubles with each retry. */
 export const RETRANSMIT: Micros = 200 * MS;
 /** Between two processes of one host. */
 const LOOPBACK: Micros = 15;
-/** What is sent again and again gets through even where nearly all is lost. */
+/** Caps the loss rate so that retransmissions eventually succeed. */
 const WORST_LOSS_PPM = 900_000;
 
-/** What is wrong with a link in one direction. */
+/** The fault of a link in one direction. */
 export interface LinkFault {
   readonly cut: boolean;
   /** Extra delay in microseconds. */
@@ -28,7 +28,7 @@ export class Links {
     this.#rng = rng;
   }
 
-  /** Has any link a fault? */
+  /** True if any link has a fault. */
   get faulty(): boolean {
     return this.#faults.size > 0;
   }
@@ -38,7 +38,7 @@ export class Links {
     return this.#faults.get(keyOf(from, to));
   }
 
-  /** Changes a link in one direction; gives what is wrong with it now. */
+  /** Changes a link in one direction, and returns its resulting fault. */
   change(from: Host, to: Host, change: Partial<LinkFault>): LinkFault {
     const key = keyOf(from, to);
     const next = { cut: false, delay: 0, lossPpm: 0, ...this.#faults.get(key), ...change };
@@ -47,14 +47,14 @@ export class Links {
     return next;
   }
 
-  /** Forgets all links of a host that is gone for good. */
+  /** Drops the link faults of a removed host. */
   forget(host: Host): void {
     for (const key of this.#faults.keys()) {
       if (key % 65536 === host.index || Math.floor(key / 65536) === host.index) this.#faults.delete(key);
     }
   }
 
-  /** Are all hosts of a route up and none of its links cut? Nothing enters or leaves a frozen one. */
+  /** True if all hosts of the route are up and no link is cut. No traffic enters or leaves a frozen host. */
   passable(route: readonly Host[]): boolean {
     const faulty = this.#faults.size > 0;
     for (let i = 0; i < route.length; i++) {
@@ -66,7 +66,7 @@ export class Links {
     return true;
   }
 
-  /** Time that a message takes along a route; `reliable` adds retransmissions, else -1 says that it got lost. */
+  /** Transit time along a route. On loss, adds retransmission delays if `reliable`, otherwise returns -1. */
   delay(route: readonly Host[], reliable: boolean): Micros {
     let total = 0;
     for (let i = 1; i < route.length; i++) {

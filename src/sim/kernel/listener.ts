@@ -3,12 +3,12 @@ import type { Message } from "./message";
 import type { Process } from "./process";
 import type { Micros } from "./time";
 
-/** Called once per request, in the event of its arrival; answers at once or later through the exchange. */
+/** Called once per request when it arrives. Responds through the exchange, at once or later. */
 export type RequestHandler = (exchange: Exchange) => void;
 
 /**
- * Called when a connection reaches a proxy: where it goes on to, or undefined to refuse it. `attempt` counts
- * from 0 and grows when the target before refused, or did not answer.
+ * Picks a proxy's target for a connection, or undefined to refuse it. `attempt` starts at 0 and grows after each
+ * refusal or timeout.
  */
 export type Acceptor = (
   connection: Connection,
@@ -23,19 +23,19 @@ export interface Listener {
   readonly port: number | string;
   readonly onRequest?: RequestHandler;
   /**
-   * Called when a connection has come in, which is open once `answer` is called: with what the server behind this one
-   * proves to be, where TLS goes through to it.
+   * Called for an incoming connection, which opens once the callback is called. For TLS passthrough, pass it the
+   * backend's certificate.
    */
   readonly onConnect?: (connection: Connection, answer: (certificate?: unknown) => void) => void;
-  /** Is it there for connections to 127.0.0.1 alone? */
+  /** Accepts only connections to 127.0.0.1. */
   readonly local?: boolean;
   readonly accept?: Acceptor;
-  /** A proxy turns to another target when one has not answered for so long; undefined: it never does. */
+  /** A proxy's connect timeout, after which it tries another target; undefined for none. */
   readonly patience?: Micros;
   readonly onDatagram?: DatagramHandler;
-  /** What the server proves to be to whoever connects; undefined: it proves nothing. */
+  /** The server's TLS certificate, if any. */
   readonly certificate?: unknown;
 }
 
-/** Who listens on it answers on each port of its address that nobody else has. */
+/** A listener on this port serves all otherwise unbound ports of its address. */
 export const ANY_PORT = 0;

@@ -4,14 +4,14 @@ import type { Process } from "./process";
 import type { Micros } from "./time";
 
 /**
- * What a message does on its connection; `datagram` has none. `input`: what a client says after its request. `syn`:
- * asks for a connection, and was stopped by the firewall of the last host of its route; its payload says what did.
+ * A message's role on its connection; a `datagram` has no connection. `input`: client data after the request. `syn`:
+ * a connection attempt blocked by the last host on its route, with the blocking rule as payload.
  */
 export type MessageKind = "syn" | "request" | "input" | "response" | "stream" | "end" | "cancel" | "datagram";
 
-/** A message on the network: one that was sent, whether it arrives or not. */
+/** A sent network message, whether or not it arrives. */
 export class Message {
-  /** Id of the event that delivers it; of no event while it does not get through. */
+  /** Id of the event that delivers it, or an unused id if it does not get through. */
   id = 0;
   readonly cause: number;
   /** Newest fact in its chain of causes. */
@@ -19,22 +19,22 @@ export class Message {
   readonly quiet: boolean;
   readonly kind: MessageKind;
   readonly from: Process;
-  /** undefined while nobody is known to listen at the other end. */
+  /** Undefined while no receiver is known. */
   to: Process | undefined;
   /** Hosts from sender to receiver, both included; one host twice for a message within it. */
   readonly route: readonly Host[];
-  /** Port that the connection (or datagram) goes to: tells the protocol. */
+  /** The destination port of the connection or datagram, which identifies the protocol. */
   readonly port: number | string;
   readonly sent: Micros;
   received: Micros;
   readonly payload: unknown;
   /** The exchange that it belongs to; undefined for datagrams. */
   readonly exchange: Exchange | undefined;
-  /** Place among those of its connection and direction, from 0. */
+  /** Sequence number within its connection and direction, from 0. */
   readonly seq: number;
   dropped = false;
 
-  /** It sets off now, caused by what happens now, or by what caused the one that it repeats. */
+  /** Sent now. The cause is the current context, or that of `original` for a retransmission. */
   constructor(
     kind: MessageKind,
     from: Process,
@@ -63,7 +63,7 @@ export class Message {
     this.seq = seq;
   }
 
-  /** The same, sent once more now. */
+  /** A copy of this message, sent now. */
   again(): Message {
     const { kind, from, to, route, port, payload, quiet, exchange, seq } = this;
     return new Message(kind, from, to, route, port, payload, quiet, exchange, seq, this);

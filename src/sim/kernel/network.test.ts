@@ -39,14 +39,14 @@ describe("network: addresses", () => {
     expect(kernel.network.hostOf("10.244.1.7", a)).toBeUndefined();
   });
 
-  it("refuses two hosts of one name or address, and names that it does not know", () => {
+  it("rejects duplicate host names and addresses, and unknown names", () => {
     const { kernel } = world();
     expect(() => addHost(kernel, "a", "10.0.0.9")).toThrow("a host a already");
     expect(() => addHost(kernel, "d", "10.0.0.1")).toThrow("10.0.0.1 already");
     expect(() => kernel.network.host("d")).toThrow("no host d");
   });
 
-  it("takes a machine away with its routes, faults and connections", () => {
+  it("removes a machine with its routes, faults and connections", () => {
     const { kernel, a, b, c } = world();
     b.start(
       "server",
@@ -129,7 +129,7 @@ describe("network: datagrams", () => {
     expect(kernel.trace.messagesSince(0).map((m) => m.to)).toEqual([process, process]);
   });
 
-  it.each(["drop", "reject"] as const)("are lost to a rule that says %s", (verdict) => {
+  it.each(["drop", "reject"] as const)("are dropped by a %s rule", (verdict) => {
     const { kernel, a, b } = world();
     const { got } = receiver(b, 53);
     const p = idle(a);

@@ -9,7 +9,7 @@ import type { Micros } from "./time";
 
 export type { LinkFault } from "./links";
 
-/** A block of addresses that lives behind a host, e.g. 10.244.3.0/24 as ("10.244.3.", host). */
+/** An address block routed to a host, e.g. 10.244.3.0/24 as ("10.244.3.", host). */
 interface Route {
   readonly prefix: string;
   readonly host: Host;
@@ -21,7 +21,7 @@ export interface DatagramPath {
   lastArrival: Micros;
 }
 
-/** A datagram under way. */
+/** A datagram in flight. */
 interface Datagram {
   readonly message: Message;
   readonly to: Host;
@@ -33,7 +33,7 @@ interface Datagram {
 export class Network {
   readonly kernel: Kernel;
   readonly hosts = new Map<string, Host>();
-  /** All that are being dialed or open. */
+  /** All connecting and open connections. */
   readonly connections = new Set<Connection>();
   readonly #links: Links;
   readonly #byIp = new Map<string, Host>();
@@ -55,7 +55,7 @@ export class Network {
     return host;
   }
 
-  /** Takes a machine away for good, with what was routed to it. Its peers find out as after a power cut. */
+  /** Removes a machine and its routes. Its peers see this as a power cut. */
   removeHost(host: Host): void {
     host.powerOff();
     const { faults } = this.kernel;
@@ -92,7 +92,7 @@ export class Network {
     return route?.host;
   }
 
-  /** Has any link a fault? */
+  /** True if any link has a fault. */
   get faulty(): boolean {
     return this.#links.faulty;
   }
@@ -102,19 +102,19 @@ export class Network {
     return this.#links.fault(from, to);
   }
 
-  /** Changes a link in one direction. Connections over it stall or go on. */
+  /** Changes a link in one direction. Connections over it stall or resume. */
   setFault(from: Host, to: Host, change: Partial<LinkFault>): void {
     const next = this.#links.change(from, to, change);
     this.kernel.fact("link", `${from.name}>${to.name}`, next);
     for (const c of this.connections) if (c.touches(from) && c.touches(to)) c.pathChanged();
   }
 
-  /** Are all hosts of a route up and none of its links cut? */
+  /** True if all hosts of the route are up and no link is cut. */
   passable(route: readonly Host[]): boolean {
     return this.#links.passable(route);
   }
 
-  /** Time that a message takes along a route; `reliable` adds retransmissions, else -1 says that it got lost. */
+  /** Transit time along a route. On loss, adds retransmission delays if `reliable`, otherwise returns -1. */
   delay(route: readonly Host[], reliable: boolean): Micros {
     return this.#links.delay(route, reliable);
   }
@@ -135,15 +135,15 @@ export class Network {
     const forward = host.forwards.get(port);
     if (forward !== undefined && ip === host.ip) return forward;
     if (host.packetRules === undefined) return undefined;
-    // One record for all questions: they are asked for every packet, and answered at once.
+    // Reuse one object: the rules run synchronously, for every packet.
     this.#asked.ip = ip;
     this.#asked.port = port;
     return host.packetRules(this.#asked, incoming, source);
   }
 
   /**
-   * Sends a datagram, translated by the packet rules of the sender's host and of the host that it comes to.
-   * Lost silently when the way is cut, the host is down or nobody listens.
+   * Sends a datagram through the packet rules of the sending and receiving hosts. It is dropped silently if the path
+   * is cut, the host is down or there is no listener.
    */
   datagram(
     from: Process,
@@ -212,7 +212,7 @@ export class Network {
     else listener.onDatagram(message.payload, message);
   }
 
-  /** A host's power came or went. Called by hosts. */
+  /** Called when a host's power state changes. */
   hostChanged(host: Host): void {
     for (const c of this.connections) if (c.touches(host)) c.pathChanged();
   }
@@ -228,7 +228,7 @@ function deliver(datagram: Datagram): void {
   datagram.to.kernel.network.datagramArrived(datagram);
 }
 
-/** Do the own rules of either host stop a stream that is open? Datagrams stand for such. */
+/** True if either host's firewall blocks an established TCP stream. Datagrams model such streams. */
 export function isBarred(host: Host, source: string, to: Host, ip: string, port: number): boolean {
   if (host.ownFilter === undefined && to.ownFilter === undefined) return false;
   const packet = { protocol: "TCP", source, ip, port } as const;

@@ -88,7 +88,7 @@ describe("process", () => {
     expect(x.response.value).toEqual({ ok: false, error: "reset" });
   });
 
-  it("runs and answers nobody when it hangs, not even what came before", () => {
+  it("stays alive but sends no responses when hung, even to earlier requests", () => {
     const { kernel, a, b } = world();
     const server = b.start("server", function* (p) {
       p.listen(80, (exchange) => void p.after(1 * SECOND, () => exchange.respond("late"), 0));
@@ -132,7 +132,7 @@ describe("process", () => {
     expect(x.response.value).toEqual({ ok: false, error: "closed" });
   });
 
-  it("loses its memory with its end", () => {
+  it("releases its view, CPU and ports when it ends", () => {
     const { a } = world();
     const p = idle(a);
     p.view = { big: true };
@@ -167,7 +167,7 @@ describe("process", () => {
     expect(pod.alive).toBe(true);
   });
 
-  it("makes news when it ends in the middle of a heartbeat", () => {
+  it("exits non-quietly even during a quiet event", () => {
     const { kernel, a } = world();
     const quiets: boolean[] = [];
     const p = a.start("p", function* (me) {
@@ -181,7 +181,7 @@ describe("process", () => {
   });
 });
 
-describe("a process whose code throws what nobody expected", () => {
+describe("a process that throws an unexpected error", () => {
   const thrown = new TypeError("x is undefined");
   const fail = (): never => {
     throw thrown;
@@ -263,7 +263,7 @@ describe("a process whose code throws what nobody expected", () => {
     }
   }
 
-  it.each(ways)("%s: ends alone, and is started again", (_where, program) => {
+  it.each(ways)("%s: only that process ends, and it is restarted", (_where, program) => {
     const faults: string[] = [];
     const { kernel, a, b } = world(7, (_error, name) => faults.push(name));
     const printed: unknown[] = [];
@@ -286,7 +286,7 @@ describe("a process whose code throws what nobody expected", () => {
     expect(other.alive).toBe(true);
   });
 
-  it.each(ways)("%s: ends the run of who has not asked to live on, as tests have not", (_where, program) => {
+  it.each(ways)("%s: aborts the run if there is no onFault handler", (_where, program) => {
     const { kernel, a } = world();
     expect(() => {
       a.start("p", program);
@@ -294,7 +294,7 @@ describe("a process whose code throws what nobody expected", () => {
     }).toThrow(/x is undefined|yielded soon/);
   });
 
-  it("leaves a run that is the same whatever the engine says of it", () => {
+  it("gives the same run regardless of the engine's error message", () => {
     const run = (message: string): string => {
       const { kernel, a } = world(7, () => {});
       const program = function* (): Task {
@@ -314,7 +314,7 @@ describe("a process whose code throws what nobody expected", () => {
     Object.assign(new Error("too much recursion"), { name: "InternalError" }),
     new RangeError("Invalid string length"),
     "out of memory",
-  ])("ends the run when a stack or memory is full: %s", (error) => {
+  ])("aborts the run on stack or memory exhaustion: %s", (error) => {
     const { a } = world(7, () => {});
     const program = (): Task => {
       throw error;
@@ -322,7 +322,7 @@ describe("a process whose code throws what nobody expected", () => {
     expect(() => a.start("p", program)).toThrow(/call stack|recursion|string length|out of memory/);
   });
 
-  it("ends alone by a bug that names memory", () => {
+  it("does not mistake a TypeError that mentions memory for exhaustion", () => {
     const faults: string[] = [];
     const { a } = world(7, (error) => faults.push(error.message));
     a.start("p", () => {
@@ -331,7 +331,7 @@ describe("a process whose code throws what nobody expected", () => {
     expect(faults).toEqual(["Cannot read properties of undefined (reading 'memory')"]);
   });
 
-  it("is not blamed for what belongs to no process", () => {
+  it("is not blamed for errors thrown outside any process", () => {
     const { kernel, a } = world(7, () => {});
     idle(a);
     kernel.schedule(5, fail, undefined);

@@ -12,44 +12,46 @@ import type { Micros } from "./time";
 import type { FactData, FactKind } from "./trace";
 import type { ModelGapKind } from "./model-gap";
 
-/** How a process ended. `code` as the shell tells it: 0 fine, 137 killed. */
+/** How a process ended. `code` is the shell's exit code: 0 for success, 137 if killed. */
 export interface ExitStatus {
   readonly code: number;
   /** Completed, Error, OOMKilled, Killed, … */
   readonly reason: string;
-  /** It ended by a fault of its model here, which the real program does not have. */
+  /** The process ended through a bug in its model, which the real program does not have. */
   readonly isFault?: true;
 }
 
-/** The last words of a program that has ended so. */
+/** Printed by a program that ends through such a bug. */
 export const FAULT = "a fault of Kubarium's own, not of this program";
 
-/** What engines say when a stack or memory is full, in errors of these kinds. Those of bugs may name anything. */
+/**
+ * Matches engine errors for stack or memory exhaustion. The type is checked too, because a bug's message may contain
+ * any word.
+ */
 const EXHAUSTED =
   /^(RangeError|InternalError|out of).*(call stack|recursion|memory|string length|allocation)/i;
 
 /** The main program of a process: when it returns, the process exits with code 0. */
 export type Program = (process: Process) => Task<void>;
 
-/** A line of output. What is seldom read is put into words when it is. */
+/** A line of output. The function form defers formatting until the line is read. */
 export type Line = string | (() => string);
 
-/** Options of a connection. */
 export interface ConnectOptions {
-  /** Who the client proves to be (its certificate); the server sees it as `connection.identity`. */
+  /** The client's certificate. The server sees it as `connection.identity`. */
   readonly identity?: unknown;
-  /** What the client has against a server's certificate; then it hangs up before it has sent anything. */
+  /** Checks the server's certificate. Returning an error closes the connection before anything is sent. */
   readonly verify?: ((certificate: unknown, client: Process) => string | undefined) | undefined;
   /** Give up connecting after this long; default 30 s. */
   readonly dialTimeout?: Micros;
   /**
-   * A dead path is noticed after this long (HTTP/2 ping 30 s + 15 s is the default of client-go). Who gives this or an
-   * identity pings, and so notices a frozen server, too.
+   * Time to detect a dead path; default 45 s, as in client-go (HTTP/2 ping 30 s + 15 s). Setting this or `identity`
+   * enables pings, which also detect a frozen server.
    */
   readonly keepalive?: Micros;
-  /** What firewalls see; default TCP. Here both are reliable and in order. */
+  /** The protocol that firewalls see; default TCP. Both are simulated as reliable and ordered. */
   readonly protocol?: Protocol;
-  /** Dials from another network namespace of its host: from this address; default: its own. */
+  /** The source IP, to dial from another network namespace of the host. Defaults to the process's IP. */
   readonly source?: string;
 }
 
@@ -62,30 +64,30 @@ export class Process {
   readonly name: string;
   readonly host: Host;
   readonly kernel: Kernel;
-  /** Address it listens on and speaks from: the host's, or its pod's. */
+  /** The IP that it listens on and sends from: the host's or its pod's. */
   readonly ip: string;
-  /** What its binary states as its version; "": nothing. */
+  /** The version that its binary reports; "" if none. */
   readonly version: string;
   readonly startedAt: Micros;
   readonly exited: Future<ExitStatus>;
   readonly connections = new Set<Connection>();
-  /** The ways of its datagrams; the network's. */
+  /** Datagram paths by destination host, maintained by the network. */
   readonly paths = new Map<Host, DatagramPath>();
-  /** What the component inside shows of itself to the read model; nobody else may look. */
+  /** State that the component exposes to the read model. No other code may read it. */
   view: unknown;
-  /** Under which name the host accounts for it (its control group); undefined: under its own. */
+  /** The cgroup that it is accounted under; undefined for its own name. */
   group: string | undefined;
-  /** Who reads what it prints (its standard output); undefined: nobody. */
+  /** The consumer of its standard output, if any. */
   output: ((line: Line) => void) | undefined;
-  /** How it was called, for those who look at the processes of its host; undefined: by its name alone. */
+  /** The command line in process listings; undefined to show only the name. */
   commandLine: (() => string) | undefined;
-  /** Is it written in Go? Those say where they were when they panic, and exit with 2. */
+  /** Go programs print a goroutine trace when they panic, and exit with 2. */
   isGo = true;
   /** Memory that it uses right now, in bytes. */
   memoryBytes = 0;
-  /** Heartbeats and the like that it has worked on, where rounds are noted. */
+  /** The number of quiet rounds, such as heartbeats. Counted only if rounds are recorded. */
   quietRounds = 0;
-  /** What waits for it, while it is frozen and until it has caught up. */
+  /** Queues the process's work while it is frozen, and until it has caught up. */
   freezer: Freezer | undefined;
   #cpuMilli = 0;
   #cpuSince: Micros = 0;
@@ -109,7 +111,7 @@ export class Process {
     this.#program = program;
   }
 
-  /** `host/name`: how the stage and the trace call it. */
+  /** `host/name`, as used by the stage and the trace. */
   get id(): string {
     return `${this.host.name}/${this.name}`;
   }
@@ -134,12 +136,12 @@ export class Process {
     return this.#alive;
   }
 
-  /** It runs, but answers nobody, not even who asks it to end. */
+  /** A hung process is alive but responds to nothing, not even a request to terminate. */
   get hangs(): boolean {
     return this.#hangs;
   }
 
-  /** It stands still, alone or with its machine, and may go on (see `freeze.ts`). */
+  /** True while the process or its machine is paused (see `freeze.ts`). */
   get frozen(): boolean {
     return this.freezer?.holds === true;
   }
@@ -166,7 +168,7 @@ export class Process {
     return this.kernel.now;
   }
 
-  /** What its machine's clock says: for dates that are written or checked. Timers go by `now`. */
+  /** The machine's clock, for dates that are written or checked. Timers use `now`. */
   get wallTime(): Micros {
     return this.kernel.now + this.host.clockOffset;
   }
@@ -179,12 +181,12 @@ export class Process {
       this.#main = this.#thread("main", task) as Thread;
       this.#main.start();
     } catch (e) {
-      // It ended itself before it had a first thread.
+      // The program may have exited before its first thread started.
       if (e !== EXIT || this.#alive) this.failed(e);
     }
   }
 
-  /** Has its own `run(arg)` called after `delay` microseconds, unless it has ended by then. */
+  /** Calls `run(arg)` in this process after `delay` microseconds, unless it has ended. */
   after<A>(delay: Micros, run: (arg: A) => void, arg: A, quiet?: boolean): KernelEvent {
     const unlessEnded = (given: A): void => {
       if (this.#alive) run(given);
@@ -192,7 +194,7 @@ export class Process {
     return this.kernel.schedule(delay, this.own(unlessEnded), arg, quiet);
   }
 
-  /** Code of this process that others call: a fault in it ends this process alone. It waits while that is frozen. */
+  /** Binds a callback to this process: an error ends only this process, and calls are deferred while it is frozen. */
   own<A extends unknown[], R>(code: (...args: A) => R): (...args: A) => R | undefined {
     return (...args) => {
       if (this.#hangs) return undefined;
@@ -209,9 +211,9 @@ export class Process {
     };
   }
 
-  /** Called with what its code threw. */
+  /** Handles an error thrown by the process's code. */
   failed(error: unknown): void {
-    // What was under way when a stack was full is half done, in the kernel, too.
+    // A stack overflow leaves work half done, even in the kernel.
     if (error === EXIT || EXHAUSTED.test(String(error))) throw error;
     this.kernel.fault(error, this.id);
     if (!this.#alive) return;
@@ -219,13 +221,13 @@ export class Process {
     this.#end({ code: this.isGo ? 2 : 1, reason: "Error", isFault: true }, false);
   }
 
-  /** Called by a thread that is over. */
+  /** Called by a thread when it finishes. */
   ended(thread: Thread): void {
     this.#threads.delete(thread);
     if (thread === this.#main && this.#alive) this.#end({ code: 0, reason: "Completed" }, false);
   }
 
-  /** Runs a task as a thread of this process. Of a process that has ended, nothing runs. */
+  /** Runs a task as a thread of this process, unless the process has ended. */
   spawn<T>(name: string, task: Task<T>): Thread<T> {
     const thread = this.#thread(name, task);
     if (this.#alive) thread.start();
@@ -244,27 +246,27 @@ export class Process {
     this.#end(status, false);
   }
 
-  /** Nothing comes of what reaches it from now on; only its end helps. */
+  /** Makes the process ignore all input until it ends. */
   hang(): void {
     this.#hangs = true;
     this.changed();
     this.cpuMilli = 0;
   }
 
-  /** The host lost its power: gone without a word. Called by the host. */
+  /** Ends the process without notifying peers. Called by the host on power loss. */
   vanish(): void {
     this.#end({ code: 137, reason: "PowerLoss" }, true);
   }
 
   /**
-   * Serves requests on a port of this process's address, behind TLS if there is a certificate. A port that is taken
-   * ends the process with code 1. `local`: only those to 127.0.0.1.
+   * Serves requests on a port, with TLS if there is a certificate. Exits with code 1 if the port is taken. `local`:
+   * accept only connections to 127.0.0.1.
    */
   listen(port: number | string, onRequest: RequestHandler, certificate?: unknown, local = false): void {
     this.#listen({ process: this, port, onRequest: this.own(onRequest), certificate, local });
   }
 
-  /** Serves a port no more; connections that there are stay. */
+  /** Stops listening on a port. Existing connections stay open. */
   unlisten(port: number): void {
     const at = this.#listeners.findIndex((listener) => listener.port === port);
     for (const listener of at < 0 ? [] : this.#listeners.splice(at, 1))
@@ -272,7 +274,10 @@ export class Process {
     this.changed();
   }
 
-  /** Listens for somebody else, and hears of each connection as it comes in. `local`: only of those to 127.0.0.1. */
+  /**
+   * Listens on behalf of another server, with a callback for each connection. `local`: accept only connections to
+   * 127.0.0.1.
+   */
   listenFor(port: number, relay: Required<Pick<Listener, "onConnect" | "onRequest" | "local">>): void {
     const { onConnect, onRequest, local } = relay;
     this.#listen({
@@ -285,8 +290,8 @@ export class Process {
   }
 
   /**
-   * Listens as a proxy of connections: `accept` names where each one goes on to, and another target when the first
-   * refuses, or has not answered after `patience`.
+   * Listens as a connection proxy. `accept` picks the target, and is called again after a refusal or after
+   * `connectTimeout`.
    */
   listenProxy(port: number, accept: Acceptor, patience?: Micros): void {
     this.#listen({
@@ -318,7 +323,7 @@ export class Process {
     this.output?.(line);
   }
 
-  /** Tells the kernel's observer to look at it again. The run stays the same. */
+  /** Notifies the kernel's observer. Does not affect the run. */
   changed(): void {
     this.kernel.observer?.changed(this);
   }
@@ -328,7 +333,7 @@ export class Process {
     this.kernel.onModelGap?.(this, { kind, subject, inExec });
   }
 
-  /** Records a lasting fact in this process's name. */
+  /** Records a fact attributed to this process. */
   fact<K extends FactKind>(kind: K, subject: string, data: FactData[K]): void {
     this.kernel.fact(kind, subject, data, { host: this.host.name, process: this.name });
   }
@@ -354,7 +359,7 @@ export class Process {
     if (!this.#alive) return;
     this.#alive = false;
     this.changed();
-    // Even a process that ends in the middle of a heartbeat is news.
+    // An exit is never quiet, even during a heartbeat.
     this.kernel.setQuiet(false);
     this.freezer?.end();
     for (const t of this.#threads) t.kill();

@@ -1,12 +1,12 @@
-/** For programs that pass on whatever is said over a connection, over one of their own. */
+/** Helpers for programs that relay a connection's traffic over another connection. */
 import { STREAM_END, type Connection, type Exchange } from "./connection";
 import type { Process } from "./process";
 import type { Task } from "./task";
 
-/** Where what is asked over a connection goes. */
+/** The upstream connection of each incoming one. */
 const onward = new WeakMap<Connection, Connection>();
 
-/** Each ends with the other from now on. */
+/** Links two connections, so that each closes with the other. */
 export function join(near: Connection, far: Connection): void {
   onward.set(near, far);
   near.closed.addWaiter({ settled: () => far.close() });
@@ -18,7 +18,7 @@ function* passInput(from: Exchange, to: Exchange): Task {
     to.send(item);
 }
 
-/** Gives an answer to whoever asked, and passes on what follows it, both ways. */
+/** Sends the response to the original client, then relays any stream in both directions. */
 export function* passBack(process: Process, asked: Exchange, passed: Exchange, answer: unknown): Task {
   if (!passed.streaming) {
     asked.respond(answer);
@@ -37,7 +37,7 @@ function* relay(process: Process, asked: Exchange, far: Connection): Task {
   if (answer.ok) yield* passBack(process, asked, passed, answer.value);
 }
 
-/** Passes a request on. @returns false: its connection leads nowhere */
+/** Relays a request. @returns false if its connection has no upstream */
 export function isPassedOn(process: Process, exchange: Exchange): boolean {
   const far = onward.get(exchange.connection);
   if (far !== undefined) process.spawn("tunnel", relay(process, exchange, far));

@@ -73,7 +73,7 @@ describe("rng", () => {
     expect(new Rng(5, "z").jitter(1000, 0)).toBe(1000);
   });
 
-  it("has chances from never to always", () => {
+  it("chance() honours probabilities from 0 to 1", () => {
     const rng = new Rng(9, "chance");
     const hits = (ppm: number): number =>
       Array.from({ length: 10_000 }, () => rng.chance(ppm)).filter(Boolean).length;

@@ -15,7 +15,7 @@ function started() {
   return { kernel, process, log: kernel.rounds! };
 }
 
-it("gives each round the calls of its own threads, however they take turns", () => {
+it("attributes calls to their thread's round when threads interleave", () => {
   const { kernel, process, log } = started();
   function* ask(what: string): Task {
     yield 10;
@@ -38,7 +38,7 @@ it("gives each round the calls of its own threads, however they take turns", () 
   ]);
 });
 
-it("keeps the newest 64, and numbers them alike whether somebody looks or not", () => {
+it("keeps the newest 64 rounds, with the same ids whether watched or not", () => {
   const [alone, watched] = ["", "users"].map((name) => {
     const { process, log } = started();
     log.watched = name;

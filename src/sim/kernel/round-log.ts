@@ -1,5 +1,5 @@
 /**
- * The rounds of all processes, for who looks inside them. They are no facts: they enter no hash, schedule nothing,
+ * Records the rounds of all processes for inspection. Rounds are not facts: they enter no hash, schedule nothing,
  * and no process reads them. They outlive their process.
  */
 import type { Call, Round } from "./round";
@@ -19,11 +19,11 @@ export const KEPT = {
 export interface Ring {
   readonly rounds: Round[];
   readonly quiet: Round[];
-  /** When the newest one began that is forgotten; -1: none is. */
+  /** Start time of the newest evicted round; -1 if none was evicted. */
   forgottenAt: Micros;
 }
 
-/** The user's last action, and the first rounds since. */
+/** A user action and the first rounds after it. */
 interface Trail {
   readonly fact: number;
   readonly type: string;
@@ -32,18 +32,18 @@ interface Trail {
 }
 
 export class RoundLog {
-  /** The round of the thread that runs. Threads keep it while they wait. */
+  /** The running thread's round. Threads save it while they wait. */
   current: Round | undefined;
-  /** Name of the processes that somebody looks into: their quiet rounds are kept, too. */
+  /** The name of the processes being inspected. Their quiet rounds are kept too. */
   watched = "";
   /** By the id of the process, then by loop. */
   readonly rings = new Map<string, Map<string, Ring>>();
-  /** By the id of a fact: the round that brought it about. */
+  /** The round that caused each fact, by fact id. */
   readonly behind = new Map<number, Round>();
   trail: Trail | undefined;
   /** Trails of the latest actions, newest first. */
   trails: readonly Trail[] = [];
-  /** The round that somebody looks at stays, also when its ring has gone on. */
+  /** The round on display, retained even after its ring evicts it. */
   shown: Round | undefined;
   #lastId = 0;
   #lastQuietId = 0;
@@ -54,16 +54,17 @@ export class RoundLog {
     this.trails = [this.trail, ...this.trails].slice(0, KEPT.actions);
   }
 
-  /** Notes a round that no single thread works on. */
+  /** Records a round that is not tied to one thread. */
   add<R extends Round>(round: R, quiet: boolean): R {
     if (!quiet) return this.keep(round);
     round.process.quietRounds++;
     return this.watched === round.process.name ? this.sample(round) : round;
   }
 
-  /** Keeps a quiet round for a short while, whether somebody looks or not. */
+  /** Keeps a quiet round briefly, whether or not its process is watched. */
   sample<R extends Round>(round: R): R {
-    // By its event, so that it has the same id for a whole class, whoever looked since when.
+    // Derive the id from the event count, so that it is the same for all members of a class, whenever they started
+    // watching.
     const first = -1024 * round.process.kernel.executed - 1;
     round.id = this.#lastQuietId = Math.min(first, this.#lastQuietId - 1);
     const { quiet: ring } = this.#ringOf(round);
@@ -71,7 +72,7 @@ export class RoundLog {
     return round;
   }
 
-  /** Notes a round that the running thread works on from now on. A quiet one is kept once it makes a loud call. */
+  /** Starts a round on the running thread. A quiet round is kept once it makes a non-quiet call. */
   begin<R extends Round>(round: R, quiet: boolean): R {
     this.current = round;
     return this.add(round, quiet);
@@ -102,7 +103,7 @@ export class RoundLog {
     return call;
   }
 
-  /** This round brought that fact about. */
+  /** Records that the round caused the fact. */
   explain(fact: number, round: Round | undefined): void {
     if (round === undefined || round.id <= 0) return;
     this.behind.set(fact, round);
@@ -110,7 +111,7 @@ export class RoundLog {
     for (const old of this.behind.keys()) if (this.behind.size > KEPT.facts) this.behind.delete(old);
   }
 
-  /** Machines and pods come and go: processes that ended long ago are forgotten. */
+  /** Drops the rounds of processes that ended long ago. */
   #sweep(): void {
     const isOld = ({ process, at }: Round): boolean => !process.alive && process.now - at > KEPT.ofDead;
     for (const [id, loops] of this.rings)

@@ -3,10 +3,7 @@ import { FNV_PRIME } from "../../shared/hash";
 
 export type Scattered = readonly [number, number, number, number];
 
-/**
- * Integers that look random and follow from a seed and a text alone: the same whatever has happened before. Texts that
- * differ have others, but for one chance in 2^64.
- */
+/** Pseudo-random integers that depend only on the seed and the text. Two texts collide with probability 2^-64. */
 export function scatter(seed: number, text: string): Scattered {
   let a = seed ^ 0x243f6a88;
   let b = seed ^ 0x85a308d3;
@@ -20,7 +17,7 @@ export function scatter(seed: number, text: string): Scattered {
   return [stir(a + d), stir(b + c), stir(c + 0x9e3779b9), stir(d + 0x3c6ef372)];
 }
 
-/** Spreads what differs in some bits over all of them. */
+/** Spreads a difference in any bit over all bits. */
 function stir(value: number): number {
   let h = value;
   h = Math.imul(h ^ (h >>> 16), 0x85ebca6b);

@@ -2,14 +2,14 @@ import { expect, it } from "vitest";
 import { scatter } from "./scatter";
 import { Tally } from "./tally";
 
-it("counts each name apart", () => {
+it("counts each name separately", () => {
   const tally = new Tally();
   expect([tally.add("a"), tally.add("a"), tally.add("b"), tally.of("a"), tally.of("c")]).toEqual([
     0, 1, 0, 2, 0,
   ]);
 });
 
-it("forgets who was not counted for long, but never gives a count twice", () => {
+it("evicts the least recently counted names, but never repeats a count", () => {
   const tally = new Tally(2);
   const given = new Set<string>();
   for (let i = 0; i < 300; i++) given.add(`${i % 7} ${tally.add(String(i % 7))}`);
@@ -17,7 +17,7 @@ it("forgets who was not counted for long, but never gives a count twice", () => 
   expect(given.size).toBe(400);
 });
 
-it("scatters texts that hardly differ, each seed in its own way", () => {
+it("hashes similar texts to distinct, unbiased values that depend on the seed", () => {
   const found = new Set<string>();
   const ones = [0, 0, 0, 0];
   const texts = 20_000;

@@ -1,11 +1,10 @@
-/** So many names are counted apart. */
 const MOST = 16_384;
 
 /**
- * How often something of a name was counted, for all who count by the same name.
+ * Shared counters by name.
  *
- * Names that were not counted for long are forgotten when there are too many, and all that are new begin above them: a
- * count never comes twice for one name.
+ * When there are too many names, the least recently counted is evicted. New names start from the highest evicted
+ * count, so a name never gets the same count twice.
  */
 export class Tally {
   readonly #counts = new Map<string, number>();
@@ -16,15 +15,15 @@ export class Tally {
     this.#most = most;
   }
 
-  /** How often the name was counted; of many names, perhaps more. */
+  /** The name's count. It may be too high once names have been evicted. */
   of(name: string): number {
     return this.#counts.get(name) ?? this.#floor;
   }
 
-  /** Counts the name once more; gives how often it was before. */
+  /** Increments the name's count and returns the previous value. */
   add(name: string): number {
     const before = this.of(name);
-    // Last in the map is the name that was counted last.
+    // Reinsert to keep the map in LRU order.
     this.#counts.delete(name);
     this.#counts.set(name, before + 1);
     if (this.#counts.size > this.#most) this.#forgetOldest();

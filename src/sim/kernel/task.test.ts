@@ -4,7 +4,7 @@ import { Mailbox, race, Signal, sleep, TIMED_OUT, within, type Task } from "./ta
 import { MS, SECOND } from "./time";
 import { idle, world } from "./test-world";
 
-/** Runs a task in a process of a fresh world and gives what it noted, with the times. */
+/** Runs a task in a fresh kernel, and returns its notes with timestamps. */
 function notes(body: (note: (what: unknown) => void, w: ReturnType<typeof setup>) => Task): unknown[] {
   const w = setup();
   const out: unknown[] = [];
@@ -22,7 +22,7 @@ function setup() {
 }
 
 describe("tasks", () => {
-  it("sleep, also for a time that has passed", () => {
+  it("sleep, also for negative and fractional durations", () => {
     const out = notes(function* (note) {
       yield* sleep(5 * MS);
       note("a");
@@ -54,7 +54,7 @@ describe("tasks", () => {
     ]);
   });
 
-  it("wait with a limit", () => {
+  it("wait with a timeout", () => {
     const out = notes(function* (note, { kernel }) {
       const f = kernel.timer(100);
       note(yield* within(f, 30));
@@ -127,7 +127,7 @@ describe("tasks", () => {
     expect(waiting).toBe(0);
   });
 
-  it("are told of a signal each time they wait for it", () => {
+  it("wake on each signal that they wait for", () => {
     const out = notes(function* (note, { kernel, process }) {
       const signal = new Signal(kernel);
       signal.notify();
@@ -168,7 +168,7 @@ describe("mailbox", () => {
     expect(expected).toBe(next);
   });
 
-  it("hands each item to one of those who wait", () => {
+  it("delivers each item to exactly one receiver", () => {
     const { kernel, process } = setup();
     const box = new Mailbox<number>(kernel);
     const got: number[][] = [[], []];
@@ -194,7 +194,7 @@ describe("mailbox", () => {
     expect(got.flat().sort((x, y) => x - y)).toEqual([0, 1, 2, 3, 4, 5, 100, 101, 102, 103, 104, 105]);
   });
 
-  it("tells that there is something, without taking it", () => {
+  it("nonEmpty() settles without taking the item", () => {
     const { kernel } = setup();
     const box = new Mailbox<string>(kernel);
     const before = box.nonEmpty();

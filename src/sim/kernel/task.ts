@@ -2,10 +2,10 @@ import { Future, type Waiter } from "./future";
 import type { Kernel } from "./kernel";
 import type { Micros } from "./time";
 
-/** What a wait with a limit gives when time ran out first. */
+/** The result of a wait that timed out. */
 export const TIMED_OUT: unique symbol = Symbol("timed out");
 
-/** A wait for a future that gives up after a time. Made by `within`. */
+/** A wait for a future with a timeout. Created by `within`. */
 export class TimedWait {
   readonly future: Future<unknown>;
   readonly limit: Micros;
@@ -15,7 +15,7 @@ export class TimedWait {
   }
 }
 
-/** What a task may yield: a number of microseconds to sleep, a future to wait for, a wait with a limit. */
+/** The values that a task may yield: microseconds to sleep, a future, or a wait with a timeout. */
 export type Effect = number | Future<unknown> | Future<never> | TimedWait;
 
 /**
@@ -25,12 +25,11 @@ export type Effect = number | Future<unknown> | Future<never> | TimedWait;
 // oxlint-disable-next-line typescript/no-explicit-any -- what comes back depends on the effect that was yielded
 export type Task<T = void> = Generator<any, T, any>;
 
-/** Is it a task that gives a value, rather than the value itself? */
+/** Distinguishes a task from a plain value. */
 export function isTask<T extends object>(made: T | Task<T>): made is Task<T> {
   return "next" in made && typeof made.next === "function";
 }
 
-/** Sleeps for a time. */
 export function* sleep(us: Micros): Task {
   yield us;
 }
@@ -82,13 +81,13 @@ export class Signal {
   }
 }
 
-/** Places that a mailbox keeps at hand. */
+/** The array capacity that an empty mailbox retains. */
 const ROOM = 64;
 
 /** An unbounded first-in first-out queue between tasks. */
 export class Mailbox<T> {
   readonly #kernel: Kernel;
-  /** Those from `#head` to `#tail` wait; the list keeps its room when it is empty. */
+  /** Queued items are those from `#head` up to `#tail`. The array is reused when empty. */
   #items: T[] = [];
   #head = 0;
   #tail = 0;

@@ -5,7 +5,7 @@ import type { Process, Program } from "./process";
 import type { Task } from "./task";
 import { MS, SECOND, type Micros } from "./time";
 
-/** Three hosts with power, for tests: 10.0.0.1 to 10.0.0.3, 200 to 250 µs apart. */
+/** Three powered hosts for tests: 10.0.0.1 to 10.0.0.3, 200 to 250 µs apart. */
 export interface World {
   readonly kernel: Kernel;
   readonly a: Host;
@@ -34,7 +34,7 @@ export function world(seed = 7, onFault?: OnFault): World {
   return { kernel, a: a as Host, b: b as Host, c: c as Host };
 }
 
-/** Lets the time of a test pass. */
+/** Base class for test harnesses that advance virtual time. */
 export abstract class Timed {
   abstract readonly kernel: Kernel;
 
@@ -60,7 +60,7 @@ export function* forever(): Task {
   for (;;) yield 3600 * SECOND;
 }
 
-/** A program that answers every request by `handle`. */
+/** A server program that passes every request to `handle`. */
 export function serving(port: number, handle: (x: Exchange) => void): Program {
   return function* server(p) {
     p.listen(port, handle);
@@ -68,7 +68,7 @@ export function serving(port: number, handle: (x: Exchange) => void): Program {
   };
 }
 
-/** A process that only lives, for tests that act through it. */
+/** Starts a process that does nothing, for tests to act through. */
 export function idle(host: Host, name = "idle", ip: string = host.ip): Process {
   return host.start(name, () => forever(), ip);
 }

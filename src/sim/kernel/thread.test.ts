@@ -86,7 +86,7 @@ describe("thread", () => {
     expect(log).toEqual(["still here", "cleanup"]);
   });
 
-  it("may settle a future in its own finally block, and others go on", () => {
+  it("wakes other threads by settling a future in its finally block", () => {
     const { kernel, process, log } = setup();
     const f = new Future<void>(kernel);
     function* task(): Task {
@@ -119,7 +119,7 @@ describe("thread", () => {
     expect(() => thread.cancel()).toThrow("waits in a finally block");
   });
 
-  it("tells what it yielded when that is no effect", () => {
+  it("throws an error that names an invalid yielded value", () => {
     const { kernel, process } = setup();
     function* task(): Task {
       yield 1;

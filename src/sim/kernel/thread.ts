@@ -8,10 +8,13 @@ import type { Round } from "./round";
 import { TIMED_OUT, TimedWait, type Task } from "./task";
 import type { Micros } from "./time";
 
-/** Thrown by `Process.exit` to unwind the code that calls it. Whatever catches it must throw it on. */
+/** Thrown by `Process.exit` to unwind the caller. Code that catches it must rethrow it. */
 export const EXIT: unique symbol = Symbol("exit");
 
-/** Of all generators: by name it would be looked up anew each time, as each function's are of a kind of their own. */
+/**
+ * The shared generator `next`. Each generator function has its own prototype, so `task.next` would need a fresh
+ * lookup on every call.
+ */
 const next = (Object.getPrototypeOf(function* () {}) as { readonly prototype: Generator }).prototype.next;
 
 /** A running task of a process. Ends with its generator, with `cancel`, or silently with its process. */
@@ -19,14 +22,14 @@ export class Thread<T = unknown> implements Waiter {
   readonly name: string;
   /** Settles with the result when the task ends by itself; never when it was cancelled or killed. */
   readonly done: Future<T>;
-  /** Set while it stands still. */
+  /** Set while the thread is frozen. */
   freezer: Freezer | undefined;
   readonly #kernel: Kernel;
   readonly #task: Task<T>;
   readonly #process: Process;
   #timer: KernelEvent | undefined;
   #waitingFor: Future<unknown> | undefined;
-  /** What it works on: at first what the thread did that started it. */
+  /** The current round, initially inherited from the spawning thread. */
   #round: Round | undefined;
   #dead = false;
   #running = false;
@@ -137,7 +140,7 @@ export class Thread<T = unknown> implements Waiter {
       }
       const effect = r.value;
       if (typeof effect === "number") {
-        // As in Go, to sleep until a moment that has passed already is to sleep not at all.
+        // As in Go, a negative sleep takes no time.
         this.#timer = this.#kernel.schedule(effect < 0 ? 0 : effect, wake, this as Thread);
         return;
       }

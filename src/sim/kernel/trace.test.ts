@@ -7,7 +7,7 @@ const WHERE = { cause: 0, event: 1, at: 5, host: "h", process: "p" };
 const fact = (subject: string) => ({ ...WHERE, kind: "power-on", subject, data: { boots: 1 } }) as const;
 
 describe("trace", () => {
-  it("keeps the newest messages and gives them from a cursor on", () => {
+  it("keeps the newest messages, and returns those since a cursor", () => {
     const trace = new Trace({ messages: 4, facts: 10 });
     for (let i = 0; i < 3; i++) trace.addMessage(message(i));
     const cursor = trace.messageCount;
@@ -19,7 +19,7 @@ describe("trace", () => {
     expect(trace.messagesSince(8).map((m) => m.id)).toEqual([8, 9]);
   });
 
-  it("keeps quiet messages apart, so that the others outlast them", () => {
+  it("stores quiet messages separately, so that they do not evict others", () => {
     const trace = new Trace({ messages: 4, facts: 10 });
     const quiet = (id: number) => ({ id, quiet: true }) as Message;
     for (const m of [message(0), quiet(1), message(2), quiet(3), quiet(4)]) trace.addMessage(m);
@@ -34,7 +34,7 @@ describe("trace", () => {
     expect(trace.messagesSince(0)).toEqual([]);
   });
 
-  it("slims the data of facts that are no longer fresh, and nothing else of them", () => {
+  it("slims only the data of facts that are no longer fresh", () => {
     const slim = (f: Fact): Fact => (f.kind === "power-on" ? { ...f, data: { boots: 0 } } : f);
     const boots = (f: Fact | undefined) => (f?.kind === "power-on" ? f.data.boots : undefined);
     const trace = new Trace({ messages: 1, facts: 10, fresh: 2, slim });

@@ -4,7 +4,7 @@ import type { Message } from "./message";
 import type { ExitStatus } from "./process";
 import type { Micros } from "./time";
 
-/** The kinds of facts, and what each says. Those of Kubernetes join them in `cluster/facts.ts`. */
+/** The payload of each kind of fact. `cluster/facts.ts` adds the Kubernetes kinds. */
 export interface FactData {
   readonly "power-on": { readonly boots: number };
   readonly "power-off": object;
@@ -20,7 +20,7 @@ export type FactKind = keyof FactData;
 interface FactOf<K extends FactKind> {
   /** Grows by one with each fact. */
   readonly id: number;
-  /** The fact that led to this one; 0 when a person did it or time alone. */
+  /** The fact that led to this one; 0 for a user action or the passing of time. */
   readonly cause: number;
   /** Kernel event during which it was recorded. */
   readonly event: number;
@@ -28,9 +28,8 @@ interface FactOf<K extends FactKind> {
   /** Where: host and process, "" for none. */
   readonly host: string;
   readonly process: string;
-  /** What kind of thing happened. */
   readonly kind: K;
-  /** What it is about, e.g. `pods/default/web-2`, `worker-1`. */
+  /** The affected entity, e.g. `pods/default/web-2` or `worker-1`. */
   readonly subject: string;
   readonly data: FactData[K];
 }
@@ -38,32 +37,32 @@ interface FactOf<K extends FactKind> {
 /** A lasting record of something that changed: an object, a host, a process, a link, a decision. */
 export type Fact<K extends FactKind = FactKind> = { [Kind in K]: FactOf<Kind> }[K];
 
-/** Facts are forgotten in bulk, when there are so many times as many as are kept. */
+/** Facts are evicted in bulk once their count exceeds the limit by this factor. */
 const SLACK = 1.25;
 
-/** Of quiet messages so many times fewer are kept: most are quiet, and the newest few will do. */
+/** The quiet ring is smaller by this factor: most messages are quiet, and the newest few suffice. */
 const QUIET_SHARE = 4;
 
-/** Where sequences may be drawn, `loudSince` reaches so many times farther back. */
+/** When sequence diagrams may be drawn, `loudSince` reaches back further by this factor. */
 const LONGER = 8;
 
 export interface TraceOptions {
-  /** Messages that are kept, quiet ones not counted. */
+  /** The number of non-quiet messages to keep. */
   readonly messages: number;
-  /** See `LONGER`. */
+  /** See `EXTENDED_RING_FACTOR`. */
   readonly longer?: boolean | undefined;
-  /** Facts that are kept at least. */
+  /** The minimum number of facts to keep. */
   readonly facts: number;
   /**
-   * What stays of a fact when it is no longer among the newest `fresh`: facts that hold on to whole
-   * objects would keep every version of everything in memory.
+   * Shrinks a fact once it is no longer among the newest `fresh`. Facts that hold whole objects would otherwise keep
+   * every version in memory.
    */
   readonly slim?: ((fact: Fact) => Fact) | undefined;
   /** Default 4000. */
   readonly fresh?: number;
 }
 
-/** The newest of some messages, each with its number among all. */
+/** A ring buffer of messages with their global sequence numbers. */
 class Ring {
   readonly #capacity: number;
   readonly #messages: (Message | undefined)[];
@@ -83,12 +82,12 @@ class Ring {
     this.#numbers[at] = number;
   }
 
-  /** When the oldest one was sent, if any before it is forgotten. */
+  /** Send time of the oldest message once the ring is full; otherwise -1. */
   get forgottenAt(): Micros {
     return this.#messages[this.#added % this.#capacity]?.sent ?? -1;
   }
 
-  /** Those from number `cursor` on, the newest first. */
+  /** Messages from number `cursor` on, newest first. */
   *since(
     cursor: number,
     most = this.#capacity,
@@ -104,8 +103,8 @@ class Ring {
 }
 
 /**
- * What has happened: bounded rings of the messages that travelled, and the facts, which last.
- * Readers keep a cursor (a count) and ask for what came since.
+ * The record of a run: bounded rings of messages, and the longer-lasting facts. Readers keep a cursor and fetch
+ * newer entries.
  */
 export class Trace {
   readonly #loud: Ring;
@@ -148,7 +147,7 @@ export class Trace {
     return found.sort((a, b) => a.number - b.number).map(({ message }) => message);
   }
 
-  /** The messages from a time on that are not quiet, oldest first; undefined when some of them are forgotten. */
+  /** Non-quiet messages sent since `time`, oldest first; undefined if some were evicted. */
   loudSince(time: Micros): Message[] | undefined {
     if (this.#loud.forgottenAt >= time) return undefined;
     const found: Message[] = [];
@@ -162,7 +161,7 @@ export class Trace {
   addFact<K extends FactKind>(fact: Omit<FactOf<K>, "id">): Fact {
     const { cause, event, at, host, process, kind, subject, data } = fact;
     const of: FactOf<K> = { id: this.lastFact + 1, cause, event, at, host, process, kind, subject, data };
-    // Each kind has its own data, which is all that a `Fact` promises; the compiler does not see it of any one `K`.
+    // The compiler cannot see that `FactOf<K>` is a member of the union for a generic `K`.
     const stored = of as Fact;
     this.#facts.push(stored);
     const aged = this.#facts.length - 1 - this.#fresh;

@@ -1,12 +1,12 @@
 import type { Host } from "./host";
 import { SECOND, type Micros } from "./time";
 
-/** Who sets a clock by another one's whole seconds misses it by less than this. */
+/** A clock set from another clock's whole seconds is off by less than this. */
 const CLOSE_ENOUGH = 2 * SECOND;
 
 /** A machine's own clock. Records keep the kernel's time, and get their date from here when they are shown. */
 export class WallClock {
-  /** How far it was ahead from which time on, the oldest first. */
+  /** The history of offsets, oldest first. */
   readonly steps: { readonly since: Micros; readonly offset: Micros }[] = [{ since: 0, offset: 0 }];
   readonly #host: Host;
   #hardwareOffset: Micros = 0;
@@ -19,11 +19,11 @@ export class WallClock {
     return this.at(this.#host.kernel.now);
   }
 
-  /** What it said at an instant. */
+  /** The clock's reading at a virtual time. */
   readonly at = (instant: Micros): Micros =>
     instant + (this.steps.findLast(({ since }) => since <= instant)?.offset ?? 0);
 
-  /** @param lasts the hardware's clock is set, too; so it always is when the time is right */
+  /** @param persist also set the hardware clock; a correct time always does */
   set(offset: Micros, lasts = false): void {
     const host = this.#host;
     const isWrong = Math.abs(offset) >= CLOSE_ENOUGH;
@@ -35,7 +35,7 @@ export class WallClock {
       host.kernel.faults.note("clock-skew", host.name, isWrong);
   }
 
-  /** A machine that starts takes the time from its hardware. */
+  /** Restores the time from the hardware clock. */
   boot(): void {
     this.set(this.#hardwareOffset);
   }

@@ -1,4 +1,4 @@
-/** What a command is given: its flags and arguments, and the ways to the world, made when first asked for. */
+/** A command's flags, arguments, I/O and lazily created clients. */
 import type { Task } from "../kernel/task";
 import type { ObjectRef, ProgramIo } from "../userland/io";
 import { usageFailure, type Failure } from "./cli/failure";

@@ -1,4 +1,4 @@
-/** Other programs, for those few commands that need one. */
+/** Runs external programs for the few commands that need one. */
 import type { Task } from "../kernel/task";
 import type { ProgramIo } from "../userland/io";
 

@@ -3,15 +3,15 @@ import type { Raft } from "./raft";
 import type { Message, Snapshot } from "./types";
 
 /**
- * Takes entries over, or says where the logs may still agree (§5.3).
- * Models etcd-io/raft: raft.go (handleAppendEntries, handleHeartbeat, handleSnapshot).
+ * Appends entries, or hints at where the logs may still match (§5.3). Models etcd-io/raft: raft.go
+ * (handleAppendEntries, handleHeartbeat, handleSnapshot).
  */
 export function handleAppend(r: Raft, m: Message): void {
   const { log } = r;
   const answer = r.message("MsgAppResp", m.from);
   answer.quiet = m.quiet;
   if (m.index < log.committed) {
-    // Late or repeated. What is committed agrees with every leader's log.
+    // Stale or duplicate. Committed entries match every leader's log.
     answer.index = log.committed;
     sendWhenDurable(r, answer);
     return;

@@ -6,9 +6,9 @@ export interface RaftConfig {
   readonly electionTicks: number;
   /** Ticks between a leader's heartbeats; about a tenth of `electionTicks`. */
   readonly heartbeatTicks: number;
-  /** Ask whether an election could be won before raising the term. */
+  /** Check that an election can be won before incrementing the term. */
   readonly preVote: boolean;
-  /** A leader that hears from no majority steps down; a follower that hears its leader gives no votes. */
+  /** A leader without an active quorum steps down, and a follower with an active leader grants no votes. */
   readonly checkQuorum: boolean;
   /** Entries in one append at most. */
   readonly maxAppendEntries: number;

@@ -6,7 +6,7 @@ import { NONE } from "./types";
 
 export type CampaignKind = "pre-vote" | "vote" | "transfer";
 
-/** Asks the other voters for their votes. Models etcd-io/raft: raft.go (campaign). */
+/** Requests votes from the other voters. Models etcd-io/raft: raft.go (campaign). */
 export function campaign(r: Raft, kind: CampaignKind): void {
   const asksOnly = kind === "pre-vote";
   if (asksOnly) r.becomePreCandidate();
@@ -29,7 +29,7 @@ export function campaign(r: Raft, kind: CampaignKind): void {
   if (asksOnly) recordVote(r, r.id, true);
 }
 
-/** Counts an answer to our candidacy and acts on the outcome. */
+/** Records a vote response and acts on the tally. */
 export function recordVote(r: Raft, from: NodeId, granted: boolean): void {
   if (!r.votes.has(from)) r.votes.set(from, granted);
   let yes = 0;
@@ -55,7 +55,7 @@ export function handleVoteRequest(r: Raft, m: Message): void {
   const granted = free && r.log.isUpToDate(m.index, m.logTerm);
   const answer = r.message(isPreVote ? "MsgPreVoteResp" : "MsgVoteResp", m.from);
   answer.reject = !granted;
-  // A granted pre-vote is for the term that was asked about, not for ours.
+  // A granted pre-vote carries the request's term, not the local one.
   if (granted) answer.term = m.term;
   if (granted && !isPreVote) {
     r.electionElapsed = 0;
@@ -88,7 +88,7 @@ export function stepCandidate(r: Raft, m: Message): void {
       if (r.role === "candidate") recordVote(r, m.from, !m.reject);
       break;
     default:
-      // Proposals and reads find no leader here: they are dropped, and the host's deadline tells its client.
+      // Without a leader, proposals and reads are dropped. The host's deadline fails the client's request.
       break;
   }
 }

@@ -1,4 +1,4 @@
-/** What lies beyond the paper's core: pre-vote, leases, reads, transfer, membership, snapshots, tags. */
+/** Features beyond the paper's core: pre-vote, leases, reads, transfer, membership, snapshots, tags. */
 import { describe, expect, it } from "vitest";
 import { TestCluster } from "./test-cluster";
 

@@ -72,7 +72,7 @@ export function handleProposals(r: Raft, proposals: readonly Proposal[]): Propos
   return "accepted";
 }
 
-/** Proposals that a follower passed on. It is not told what becomes of them. */
+/** Handles proposals forwarded by a follower, which gets no response. */
 function handleForwarded(r: Raft, m: Message): void {
   if (r.progressOf(r.id) === undefined || r.transferee !== NONE || m.entries.length === 0) return;
   const proposals = m.entries.map((e): Proposal => {
@@ -118,7 +118,7 @@ export function maybeCommit(r: Raft): boolean {
 /** Sends what is due: appends to followers that may get one, and the heartbeat round of waiting reads. */
 export function flushAppends(r: Raft): void {
   if (r.readQueue.due) broadcastHeartbeat(r, r.readQueue.quiet);
-  // Asked after every message, and seldom is there one to send.
+  // Fast path: this runs after every message, and an append is rarely due.
   let due = false;
   for (const p of r.progress) due ||= p.appendDue;
   if (!due) return;
@@ -158,7 +158,7 @@ function sendAppends(r: Raft, p: Progress): void {
   }
 }
 
-/** Is everything that this append tells, new entries and newly committed ones, quiet? */
+/** True if all new and newly committed entries in this append are quiet. */
 function isQuietNews(r: Raft, p: Progress, m: Message): boolean {
   for (let i = 0; i < m.entries.length; i++) if (m.entries[i]?.quiet === false) return false;
   const from = Math.max(p.sentCommit + 1, r.log.firstIndex);
@@ -199,7 +199,7 @@ function handleAcknowledgement(r: Raft, p: Progress, m: Message): void {
     p.acknowledged(m.index);
   }
   maybeCommit(r);
-  // There may be more to send, or a commit index to tell that the pause held back.
+  // The pause may have held back entries or a commit index.
   if (wasPaused || p.next <= r.log.lastIndex) p.appendDue = true;
   if (m.from === r.transferee && p.match === r.log.lastIndex) r.send(r.message("MsgTimeoutNow", m.from));
 }
@@ -208,7 +208,7 @@ function handleHeartbeatResponse(r: Raft, p: Progress, m: Message): void {
   p.probeSent = false;
   if (p.state === "replicate" && p.windowFull) p.freeOldest();
   if (p.state === "snapshot" && p.snapshotTicks > SNAPSHOT_PATIENCE * r.config.electionTicks) {
-    // It answers heartbeats but never the snapshot: that got lost.
+    // The follower acknowledges heartbeats but not the snapshot, so the snapshot was lost.
     p.pendingSnapshot = 0;
     p.becomeProbe();
   }

@@ -120,7 +120,7 @@ export class RaftLog {
     this.applied = index;
   }
 
-  /** Entries that the host has not been given for writing yet; marks them as given. */
+  /** Returns the entries not yet offered to the host for writing, and marks them as offered. */
   takeUnwritten(): readonly Entry[] {
     const entries = this.slice(this.offered + 1, this.lastIndex);
     this.offered = this.lastIndex;

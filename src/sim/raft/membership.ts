@@ -26,8 +26,8 @@ export function leavesNoVoter(members: Membership, change: ConfChange): boolean 
 }
 
 /**
- * The log that a new group starts from: one configuration entry a member, all of term 1 and committed.
- * Every founding member must be given the same list. Models etcd-io/raft: bootstrap.go.
+ * A new group's initial log: one committed term-1 configuration entry per member. All founders must use the same
+ * list. Models etcd-io/raft: bootstrap.go.
  */
 export function bootstrapEntries(founders: readonly { id: NodeId; context: unknown }[]): Entry[] {
   const sorted = [...founders].sort((a, b) => a.id - b.id);

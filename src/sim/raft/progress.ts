@@ -25,7 +25,7 @@ export class Progress {
   pendingSnapshot = 0;
   /** In `snapshot`: ticks since it was sent. */
   snapshotTicks = 0;
-  /** Heard of since the last quorum check. */
+  /** True if the member has responded since the last quorum check. */
   recentActive = false;
   readonly isLearner: boolean;
   /** An append is due at the next flush; `forceAppend`: even one without news. */
@@ -105,7 +105,7 @@ export class Progress {
     while (this.inFlight > 0 && (this.#window[this.#head] as number) <= index) this.freeOldest();
   }
 
-  /** Frees one place, so that a full window whose answers were lost can move on. */
+  /** Frees one slot, so that a full window can advance after lost responses. */
   freeOldest(): void {
     if (this.inFlight === 0) return;
     this.#head++;
@@ -119,8 +119,8 @@ export class Progress {
   }
 
   /**
-   * The member refused the append after index `rejected`, and its log may agree up to `hint`.
-   * False when the answer is out of date.
+   * Handles a rejected append after index `rejected`; the logs may match up to `hint`. Returns false if the
+   * rejection is stale.
    */
   maybeDecrement(rejected: number, hint: number): boolean {
     if (this.state === "replicate") {

@@ -1,4 +1,4 @@
-/** Counting in a majority. Models etcd-io/raft: quorum/majority.go. */
+/** Majority quorum calculations. Models etcd-io/raft: quorum/majority.go. */
 
 /** How many of `members` make a majority: 1→1, 2→2, 3→2, 4→3, 5→3. */
 export function quorumSize(members: number): number {
@@ -6,8 +6,8 @@ export function quorumSize(members: number): number {
 }
 
 /**
- * The largest value that a majority has reached, given what each voter has reached; 0 with no voters.
- * Sorts `reached` in place: callers hand in a scratch array.
+ * The largest value that a majority of voters has reached, or 0 without voters. Sorts `reached` in place, so pass a
+ * scratch array.
  */
 export function reachedByMajority(reached: number[]): number {
   const n = reached.length;

@@ -33,7 +33,7 @@ export class Raft {
   membership: Membership = NO_MEMBERS;
   /** What is known of each member, sorted by id; meaningful on the leader. */
   progress: readonly Progress[] = [];
-  /** Answers to our candidacy. */
+  /** Vote responses in the current campaign. */
   votes = new Map<NodeId, boolean>();
   /** So many votes made it the leader of its term. */
   electedBy = 0;
@@ -48,7 +48,7 @@ export class Raft {
   readQueue = new ReadQueue();
   /** Reads that came before the leader committed anything in its term. */
   earlyReads: Message[] = [];
-  /** A snapshot from the leader that the host has not been given yet. */
+  /** A snapshot from the leader, not yet passed to the host. */
   incomingSnapshot: Snapshot | undefined;
   #messages: Message[] = NO_MESSAGES;
   #afterSync: Message[] = [];
@@ -93,8 +93,8 @@ export class Raft {
   }
 
   /**
-   * How many units of time a member may sleep at a stretch: while it follows a leader, ticks only count up to its
-   * next election. Who sleeps has to tell it of the time with `slept` before anything else.
+   * The number of ticks that the host may skip: a follower's ticks only count toward its election timeout. After
+   * skipping, call `slept` before anything else.
    */
   get restingTicks(): number {
     if (this.role !== "follower" || this.lead === NONE) return 1;
@@ -121,7 +121,7 @@ export class Raft {
     else stepCandidate(this, m);
   }
 
-  /** Asks to have entries replicated, all or none. A follower passes them on to its leader. */
+  /** Proposes entries, all or none. A follower forwards them to its leader. */
   propose(proposals: readonly Proposal[]): ProposeResult {
     assert(proposals.length > 0, "nothing was proposed");
     if (this.role === "leader") return handleProposals(this, proposals);
@@ -139,8 +139,8 @@ export class Raft {
   }
 
   /**
-   * Asks up to where the log must be applied before a read that began now is linearizable. The answer comes
-   * in `Ready.reads` with the same `context`, or never: then ask again. False when there is no leader to ask.
+   * Requests the index that must be applied for a read starting now to be linearizable. The result arrives in
+   * `Ready.reads` with the same `context`; it may be lost, so callers must retry. Returns false without a leader.
    */
   readIndex(context: number, quiet: boolean): boolean {
     if (this.lead === NONE) return false;
@@ -152,7 +152,7 @@ export class Raft {
     return true;
   }
 
-  /** Hands leadership to a voter that has caught up, as soon as it has; gives up after an election timeout. */
+  /** Transfers leadership to a voter once it has caught up. Aborts after an election timeout. */
   transferLeadership(to: NodeId): void {
     if (this.lead === NONE) return;
     const m = new MessageFields("MsgTransferLeader", this.id, this.lead, 0);
@@ -204,7 +204,7 @@ export class Raft {
     );
   }
 
-  /** Hands out everything there is to do, once. */
+  /** Returns and clears all pending work. */
   ready(): Ready {
     if (this.role === "leader") flushAppends(this);
     const { log } = this;
@@ -281,7 +281,7 @@ export class Raft {
 
   send(m: Message): void {
     assert(m.to !== this.id, () => `${m.type} to oneself`);
-    // Nearly always the only one: an empty list would make room for sixteen more with its first.
+    // Usually the only message. Pushing onto an empty array would allocate 16 extra slots.
     if (this.#messages.length === 0) this.#messages = [m];
     else this.#messages.push(m);
   }
@@ -386,7 +386,7 @@ export class Raft {
       if (known !== undefined && known.isLearner === isLearner) return known;
       const p = this.#newProgress(id, isLearner);
       if (known !== undefined) p.match = known.match;
-      // Not held against the leader at the next quorum check: it has had no time to answer.
+      // Count it as active at the next quorum check, since it has had no time to respond.
       p.recentActive = true;
       return p;
     });
@@ -425,9 +425,9 @@ export class Raft {
       const byTransfer = m.context === 1;
       const heardLeader =
         this.config.checkQuorum && this.lead !== NONE && this.electionElapsed < this.config.electionTicks;
-      // As long as the leader is heard, nobody can talk us into an election (§6 of the paper, §4.2.3 of the thesis).
+      // Ignore vote requests while the leader is active (§6 of the paper, §4.2.3 of the thesis).
       if (isVote && heardLeader && !byTransfer) return false;
-      // Asking or granting a pre-vote in a future term commits nobody to it.
+      // Requesting or granting a pre-vote for a higher term does not change the term.
       if (m.type === "MsgPreVote" || (m.type === "MsgPreVoteResp" && !m.reject)) return true;
       const fromLeader = m.type === "MsgApp" || m.type === "MsgHeartbeat" || m.type === "MsgSnap";
       this.becomeFollower(m.term, fromLeader ? m.from : NONE);
@@ -435,7 +435,8 @@ export class Raft {
     }
     const guarded = this.config.checkQuorum || this.config.preVote;
     if (guarded && (m.type === "MsgHeartbeat" || m.type === "MsgApp")) {
-      // A leader of an old term cannot be told by our vote requests, which lease or pre-vote hold back.
+      // Notify the stale leader of the new term. Vote requests cannot, because the lease or pre-vote suppresses
+      // them.
       this.send(this.message("MsgAppResp", m.from));
     } else if (m.type === "MsgPreVote") {
       const answer = this.message("MsgPreVoteResp", m.from);

@@ -6,11 +6,11 @@ interface PendingRead {
   readonly index: number;
   readonly from: NodeId;
   readonly context: number;
-  /** Whoever asked serves nothing but heartbeats and polls with it. */
+  /** The read serves only heartbeats and polls. */
   readonly quiet: boolean;
 }
 
-/** A read that is confirmed: whoever asked may serve it at `index`. */
+/** A read that the requester may serve at `index`. */
 export type ConfirmedRead = PendingRead;
 
 /**

@@ -1,17 +1,17 @@
 import type { Entry, HardState, Message, ReadState, Snapshot } from "./types";
 
 /**
- * Everything that a member wants done since the last time. The host, for each of these, in this order:
+ * A member's pending work. For each `Ready`, the host must, in order:
  *
- * 1. sends `messages` (a leader's appends go out while its own disk still writes);
- * 2. writes `snapshot`, `entries` (which replace what its log holds from the first of them on) and `hardState`;
- *    then, when `sync` is set, makes all of it durable, calls `persisted()` and sends `afterSync`. Several of
- *    these may be under way; they must be reported in order;
- * 3. applies `snapshot`, then `committed`, to its state machine (calling `applyConfChange` for conf entries)
- *    and calls `appliedTo` before it asks for the next `Ready`;
- * 4. answers `reads` once their index is applied.
+ * 1. Send `messages` (a leader replicates in parallel with its own disk write).
+ * 2. Write `snapshot`, `entries` (replacing the log from their first index) and `hardState`.
+ *    If `sync` is set, make them durable, call `persisted()` and send `afterSync`.
+ *    Several writes may be in flight, but must be reported in order.
+ * 3. Apply `snapshot`, then `committed` (calling `applyConfChange` for conf entries),
+ *    and call `appliedTo` before taking the next `Ready`.
+ * 4. Serve `reads` once their index is applied.
  *
- * Models etcd-io/raft: node.go (Ready), with storage writes going on beside the protocol.
+ * Models etcd-io/raft: node.go (Ready), with asynchronous storage writes.
  */
 export interface Ready {
   /** Set when term, vote or commit changed. */

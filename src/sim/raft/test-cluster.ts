@@ -57,7 +57,7 @@ export interface TestClusterOptions {
   /** Applied entries between snapshots; 0 for none. */
   readonly snapshotEvery?: number;
   readonly snapshotKeep?: number;
-  /** Plants a bug: answers are sent and writes reported before they are on disk. */
+  /** Injects a bug: responses are sent and writes acknowledged before they are durable. */
   readonly lyingDisk?: boolean;
 }
 
@@ -222,7 +222,7 @@ export class TestCluster {
     this.pump(m);
   }
 
-  /** Does for a member what `Ready` asks. */
+  /** Processes a member's pending `Ready`s. */
   pump(m: TestMember): void {
     while (m.up && m.raft.hasReady()) {
       const ready = m.raft.ready();

@@ -22,7 +22,7 @@ export interface Entry {
 
 export type EntryKind = "normal" | "conf";
 
-/** What a host asks to have replicated; term and index are given by the leader. */
+/** An entry to replicate. The leader assigns its term and index. */
 export interface Proposal {
   readonly kind: EntryKind;
   readonly data: unknown;
@@ -46,7 +46,7 @@ export interface Membership {
   readonly learners: readonly NodeId[];
 }
 
-/** What must be on disk before a member answers for it. */
+/** State that must be durable before a member responds. */
 export interface HardState {
   readonly term: number;
   readonly vote: NodeId;
@@ -105,7 +105,7 @@ export class MessageFields {
   /** In MsgProp these have term and index 0. */
   entries = NO_ENTRIES;
   snapshot: Snapshot | null = null;
-  /** Opaque to the protocol: the host's tag of the group, to tell another's messages by. */
+  /** The host's group tag, used to reject other groups' messages. Opaque to the protocol. */
   group = 0;
   /** True for what only keeps the group alive: heartbeats, and appends all of whose news is quiet. */
   quiet = false;
@@ -124,7 +124,7 @@ export type Message = Readonly<MessageFields>;
 
 export const NO_ENTRIES: readonly Entry[] = [];
 
-/** Answer to a linearizable read: serve it once everything up to `index` is applied. */
+/** Result of a linearizable read request: serve the read once `index` is applied. */
 export interface ReadState {
   readonly index: number;
   /** The tag that the host gave to `readIndex`. */
@@ -140,7 +140,7 @@ export interface RandomSource {
 }
 
 /**
- * A member cannot go on: a leader tells it of a past that its own log contradicts, because a disk lied or somebody
- * took its data away. Models etcd-io/raft: where it panics.
+ * Thrown when a leader contradicts the member's log, because a disk lost synced writes or data was deleted.
+ * Corresponds to the panics in etcd-io/raft.
  */
 export class RaftPanic extends Error {}

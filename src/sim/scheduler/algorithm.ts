@@ -17,7 +17,7 @@ export interface Attempt {
   readonly scores: readonly PluginScores[];
   readonly totals: readonly number[];
   readonly diagnosis: Diagnosis;
-  /** The prepared filters, for preemption; undefined if a plugin said no to all nodes at once. */
+  /** The prepared filters, for preemption. Undefined if a plugin rejected all nodes up front. */
   readonly filters: FilterSet | undefined;
 }
 
@@ -130,7 +130,7 @@ function nothing(diagnosis: Diagnosis, filters: FilterSet | undefined): Attempt 
   return { chosen: undefined, feasible: [], scores: NO_SCORES, totals: [], diagnosis, filters };
 }
 
-/** What is said of the nodes that were not looked at because plugins named others. */
+/** The rejection for nodes outside the set that plugins preselected. */
 function elsewhere({ only, onlyBy }: PreparedFilters): Rejection | undefined {
   if (only === undefined) return undefined;
   const why = `node(s) didn't satisfy plugin(s) [${onlyBy.join(" ")}]`;

@@ -33,7 +33,7 @@ import { PodInfo } from "./pod-info";
 import type { Nominator } from "./queue/nominator";
 import type { SchedulingQueue } from "./queue/scheduling-queue";
 
-/** Where changes go to. The queue comes later than the watcher: it asks plugins that ask the watcher. */
+/** Consumers of changes. The queue is created after the watcher, because its plugins depend on the watcher. */
 export interface Destinations {
   readonly cache: Cache;
   readonly nominator: Nominator;
@@ -188,7 +188,7 @@ function isBound(pod: Pod): boolean {
   return (pod.spec.nodeName ?? "") !== "" && !isPodTerminal(pod);
 }
 
-/** Does a pod ask for less of something than it did? Only pods whose spec has changed can. */
+/** True if any of a pod's requests decreased, which requires a spec change. */
 function scaledDown(old: Pod, pod: Pod): boolean {
   if ((pod.metadata.generation ?? 1) <= 1) return false;
   const before = podRequests(old);

@@ -27,7 +27,7 @@ export const CLIENT_BURST = 100;
 export const SCHEDULER_NAME = "default-scheduler";
 /** Decisions that are kept for views. */
 export const DECISIONS_KEPT = 64;
-/** Up to this many nodes a decision tells of each; beyond, of the best and of reasons by number. */
+/** Above this many nodes, a decision records only the best ones and a count per rejection reason. */
 export const NODES_TOLD = 50;
 
 /**

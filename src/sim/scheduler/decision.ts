@@ -5,7 +5,7 @@ import { countReasons, type ReasonCount } from "./diagnosis";
 import type { Candidate } from "./preemption/victims";
 import type { PodInfo } from "./pod-info";
 
-/** What a decision says of one node: `failed` and `reason`, or scores. */
+/** The result for one node: `failed` and `reason`, or scores. */
 export interface NodeVerdict {
   readonly node: string;
   /** The plugin whose filter it did not pass. */
@@ -36,13 +36,13 @@ export interface Decision {
   readonly nodes: readonly NodeVerdict[];
   /** Why nodes fell out, with numbers. */
   readonly reasons: readonly ReasonCount[];
-  /** What the event says when there is no node; "" otherwise. */
+  /** The Event message if no node fits, else "". */
   readonly message: string;
-  /** Room that is being made for it. */
+  /** The preemption started for this pod. */
   readonly preemption?: { readonly node: string; readonly victims: readonly string[] };
 }
 
-/** Nodes that are told of when there are more than `NODES_TOLD`. */
+/** Number of nodes recorded when there are more than `NODES_TOLD`. */
 const BEST_TOLD = 10;
 
 /** Puts an attempt on record. */

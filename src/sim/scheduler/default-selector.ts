@@ -18,12 +18,12 @@ export interface WorkloadListers {
   replicationController(key: string): ReplicationController | undefined;
 }
 
-/** Answers that are kept; workloads with pending pods are few. */
+/** Cache size. Few workloads have pending pods. */
 const CAPACITY = 512;
 
 /**
- * The pods that a pod should be spread from when it says nothing itself: those of its Services and of its
- * controller (upstream `plugins/helper/spread.go`). Kept for each owner until a Service or an owner changes.
+ * Selects the peers for default topology spreading: the pods of the same Services and controller (upstream
+ * `plugins/helper/spread.go`). Cached per owner until a Service or owner changes.
  */
 export class DefaultSelector {
   readonly #listers: WorkloadListers;
@@ -44,7 +44,7 @@ export class DefaultSelector {
     const labels = pod.metadata.labels;
     if (owner !== undefined) {
       const known = this.#known.get(owner.uid);
-      // Pods of one owner may differ in labels added later: then the answer is made for this pod alone.
+      // Labels can differ between an owner's pods. Recompute if the cached selector does not match.
       if (known !== undefined && known.matches(labels)) return known;
     }
     const made = this.#make(pod, labels);

@@ -14,7 +14,7 @@ export interface Diagnosis {
   readonly nodes: number;
   /** Nodes that were looked at, all in vain. */
   readonly rejected: readonly RejectedNode[];
-  /** Said of all nodes that are not in `rejected`; undefined if there are none. */
+  /** Applies to all nodes not in `rejected`. Undefined if there are none. */
   readonly others: Rejection | undefined;
   /** A plugin found that no node can do; then the nodes were not looked at. */
   readonly preFilter: Rejection | undefined;
@@ -26,7 +26,7 @@ export interface ReasonCount {
   readonly count: number;
 }
 
-/** The reasons with their numbers, most frequent first as far as text order goes: sorted as upstream's message. */
+/** Counts the rejection reasons, sorted as strings like upstream's message. */
 export function countReasons({ nodes, rejected, others }: Diagnosis): ReasonCount[] {
   const counts = new Map<string, number>();
   for (const { rejection } of rejected) {
@@ -55,14 +55,13 @@ export function fitErrorMessage(diagnosis: Diagnosis, preemption: string): strin
 }
 
 /**
- * What is said of preemption, after the plugin for claims of devices has had its say: that pods have none to give back,
- * or, of a pod that no node was looked at for, that it does not know the pod (`plugins/dynamicresources` PostFilter).
+ * Combines the preemption message with the DRA plugin's: no claims to deallocate, or "not found" after a PreFilter
+ * rejection (`plugins/dynamicresources` PostFilter).
  */
 export function withClaims({ preFilter }: Diagnosis, preemption: string): string {
   return preFilter === undefined ? `no new claims to deallocate, ${preemption}` : "not found";
 }
 
-/** Names of the plugins that said no. */
 export function rejectingPlugins({ rejected, others, preFilter }: Diagnosis): Set<string> {
   const plugins = new Set<string>();
   if (preFilter !== undefined) plugins.add(preFilter.plugin);

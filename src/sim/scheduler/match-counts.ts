@@ -1,7 +1,7 @@
 import type { NodeInfo } from "./node-info";
 import type { PodInfo } from "./pod-info";
 
-/** How many counters are kept; the least recently used one makes room. */
+/** Size of the LRU cache of counters. */
 const CAPACITY = 128;
 
 /** How many pods that a question matches each node has; index by `NodeInfo.slot`. */
@@ -11,8 +11,8 @@ interface Counter {
 }
 
 /**
- * Numbers of matching pods for each node, kept up to date as pods come and go. Spreading and affinity ask the
- * same question for every pod of a workload, so a cycle reads numbers instead of walking all pods.
+ * Incrementally maintained counts of matching pods per node. Spreading and affinity run the same query for every pod
+ * of a workload, so this saves scanning all pods in each cycle.
  */
 export class MatchCounts {
   readonly #counters = new Map<string, Counter>();
@@ -24,8 +24,8 @@ export class MatchCounts {
   }
 
   /**
-   * The numbers for a question, by slot; absent means 0. `key` must name the question completely. The list is
-   * live: read it within the current event only.
+   * Counts by node slot; absent means 0. `key` must fully identify the query. The array is updated in place, so use
+   * it only within the current event.
    */
   get(key: string, matches: (pod: PodInfo) => boolean): readonly (number | undefined)[] {
     const known = this.#counters.get(key);
@@ -60,7 +60,7 @@ export class MatchCounts {
     }
   }
 
-  /** Forgets all answers: something besides pods changed that questions depend on. */
+  /** Drops all counters. Call when a query input other than pods changes. */
   clear(): void {
     this.#counters.clear();
   }

@@ -15,7 +15,7 @@ const NOTHING: Resources = { cpuMilli: 0, memoryBytes: 0, ephemeralBytes: 0, ext
  */
 export class NodeInfo {
   readonly name: string;
-  /** Index into the counters of `MatchCounts`; unique among living nodes. */
+  /** Index into the counters of `MatchCounts`, unique among existing nodes. */
   readonly slot: number;
   /** undefined while only pods that name this node are known, not the node itself. */
   node: Node | undefined;
@@ -46,7 +46,7 @@ export class NodeInfo {
     this.slot = slot;
   }
 
-  /** Takes over what the node's object says. */
+  /** Updates the cached fields from the Node object. */
   setNode(node: Node): void {
     const before = this.node;
     this.node = node;
@@ -82,7 +82,7 @@ export class NodeInfo {
     return pod;
   }
 
-  /** A copy on which preemption may try things out. */
+  /** Clones the node for a preemption dry run. */
   clone(): NodeInfo {
     const copy = new NodeInfo(this.name, this.slot);
     if (this.node !== undefined) copy.setNode(this.node);

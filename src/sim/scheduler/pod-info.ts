@@ -44,9 +44,9 @@ const NO_WEIGHTED: readonly WeightedAffinityTerm[] = [];
 const NO_LABELS: Labels = {};
 const specs = new WeakMap<PodSpec, SpecInfo>();
 
-/** A pod with all that filters and scores ask about it (upstream `framework.PodInfo`). */
+/** A pod with precomputed data for filters and scorers (upstream `framework.PodInfo`). */
 export class PodInfo {
-  /** The newest object whose answers to these questions are the same. */
+  /** The latest version of the pod for which this data is valid. */
   pod: Pod;
   /** `namespace/name`. */
   readonly key: string;

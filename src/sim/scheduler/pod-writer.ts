@@ -45,7 +45,7 @@ export class PodWriter {
     this.#recorder.event(pod, "Warning", "FailedScheduling", note);
   }
 
-  /** Says in the pod's status why it has no node. `nominated` undefined: leaves that as it is. */
+  /** Records in the pod's status why it is unscheduled. An undefined `nominated` leaves the nomination unchanged. */
   *reportUnscheduled(pod: Pod, reason: string, message: string, nominated: string | undefined): Task {
     const now = formatTime(this.#client.process.wallTime);
     const before = podCondition(pod, "PodScheduled");
@@ -67,7 +67,7 @@ export class PodWriter {
     yield* this.#patchStatus(pod, status);
   }
 
-  /** Takes a nomination back: a more important pod gets the room. */
+  /** Clears a nomination in favor of a higher-priority pod. */
   *clearNomination(pod: Pod): Task {
     yield* this.#patchStatus(pod, { nominatedNodeName: null });
   }

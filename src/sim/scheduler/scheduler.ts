@@ -52,13 +52,13 @@ export interface SchedulerOptions {
   /** False: it works at once, without a lease. */
   readonly leaderElect?: boolean;
   readonly leaseName?: string | undefined;
-  /** Does it answer health checks at 127.0.0.1 alone? */
+  /** Serve health checks on 127.0.0.1 only. */
   readonly isLocal?: boolean;
 }
 
 const IDENTITY: ClientCertificate = { commonName: "system:kube-scheduler", organizations: [] };
 
-/** What a scheduler shows of itself. Live: read it, never keep it. */
+/** A view of the scheduler's mutable state. Do not retain it. */
 export interface SchedulerView {
   /** Does this one hold the lease? */
   readonly leading: boolean;
@@ -71,7 +71,6 @@ export interface SchedulerView {
   readonly decisions: readonly Decision[];
 }
 
-/** Where it answers health checks. */
 const { port: HEALTH_PORT } = PORTS.scheduler;
 
 /**
@@ -107,7 +106,7 @@ class Scheduler {
   readonly #writer: PodWriter;
   readonly #volumes = new PodVolumes();
   readonly #volumeTools: VolumeTools;
-  /** Pods for which room is being made right now: not to be tried meanwhile. */
+  /** Pods with a preemption in progress, which must not be retried yet. */
   readonly #preempting = new Set<string>();
   /** Volumes that pods wait for before they are bound, by the uids of the pods. */
   readonly #awaited = new Map<string, Reservation>();
@@ -295,7 +294,7 @@ class Scheduler {
     klogS(this.#process, "I", "schedule_one.go:1113", message, { pod, err });
   }
 
-  /** A pod that got no node: tells about it and lets it wait (upstream `handleSchedulingFailure`). */
+  /** Reports the failure and requeues the pod (upstream `handleSchedulingFailure`). */
   #putBack(
     item: QueuedPod,
     rejectedBy: ReadonlySet<string>,

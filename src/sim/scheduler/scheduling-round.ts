@@ -1,4 +1,4 @@
-/** One attempt for one pod, as those see it who look inside. */
+/** Records one scheduling attempt for the inside view. */
 import type { Process } from "../kernel/process";
 import { Round } from "../kernel/round";
 import type { Decision } from "./decision";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { evaluate } from "./arithmetic";
 
-/** What bash 5.2 says of each: `$((…))`, as it stands between the brackets. */
+/** Expressions for `$((…))`, with their results in bash 5.2. */
 const ANSWERS = `
 -7 / 2, -7 % 2, 7 % -2                    1
 -7 / 2                                    -3

@@ -1,4 +1,4 @@
-/** Integers of 64 bits, as shells reckon with them in `$((…))`, `((…))` and `let`. */
+/** 64-bit integer arithmetic for `$((…))`, `((…))` and `let`. */
 
 /** Brackets and signs may nest so deep, and so deep variables that hold the names of others. */
 const DEEPEST = 100;

@@ -1,4 +1,4 @@
-/** Which words give a variable a value. */
+/** Recognizes variable assignments among a command's words. */
 import type { Assignment, Word } from "./script";
 
 const text = (plain: string): Word => (plain === "" ? [] : [{ kind: "text", text: plain, quoted: false }]);

@@ -1,4 +1,4 @@
-/** Where `$(` and `${` end, before anybody knows what stands in them. */
+/** Finds the end of `$(` and `${` without parsing their content. */
 import { INCOMPLETE, ScriptFault, TOO_DEEP } from "./fault";
 
 /** Brackets may lie so deep within brackets. */

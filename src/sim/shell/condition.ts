@@ -1,6 +1,6 @@
-/** What `test` and `[` decide. */
+/** Evaluates `test` and `[`. */
 
-/** What a condition may ask about a file, by the name that it gives; undefined when there is none. */
+/** Returns a file's metadata, or undefined if it does not exist. */
 export type AskStat = (
   name: string,
 ) =>

@@ -1,4 +1,4 @@
-/** What stands behind a backslash: in `$'…'` and the format of `printf`, in what `printf %b` is given, in `echo -e`. */
+/** Backslash escape contexts: `$'…'` and `printf` formats, `printf %b` arguments, and `echo -e`. */
 export type EscapedIn = "text" | "argument" | "echo";
 
 /** How bytes are written in octal digits; the others are the same everywhere. */

@@ -437,7 +437,7 @@ export function plain(word: Word): string | undefined {
 }
 
 /**
- * Cuts a script into words and operators; `parse` is asked for what stands in `$(…)`.
+ * Splits a script into words and operators, calling `parse` for the content of `$(…)`.
  * @throws ScriptFault
  */
 export function tokenize(text: string, parse: Parse, line: number): readonly Token[] {

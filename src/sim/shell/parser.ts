@@ -19,7 +19,7 @@ import type {
 } from "./script";
 import { alone } from "./walk";
 
-/** Loops and groups may nest so deep, and so deep `$(…)` with all of that in each: more is told no. */
+/** Nesting limits for loops and groups, and for `$(…)`. The first applies anew inside each substitution. */
 const MOST_NESTED = 12;
 const MOST_SUBSTITUTIONS = 6;
 

@@ -1,4 +1,4 @@
-/** What a script of the shell means: lists of pipelines of commands, as bash and POSIX shells read them. */
+/** The syntax tree of bash and POSIX shell scripts: lists of pipelines of commands. */
 
 /** A piece of a word. */
 export type Part =
@@ -179,7 +179,7 @@ export interface Pipeline {
   readonly joint: Joint;
   /** `!`: what fails succeeds. */
   readonly negated: boolean;
-  /** `time`: how long it took is said. */
+  /** Prefixed with `time`. */
   readonly timed: boolean;
   readonly commands: readonly Command[];
   /** `&`: nobody waits for it. */
@@ -191,6 +191,6 @@ export type Script = readonly Pipeline[];
 export interface ScriptError {
   /** More text may make it whole: a quote, a here-document, a loop or a pipe is still open. */
   readonly incomplete: boolean;
-  /** As a shell says it, without its name. */
+  /** The shell's error message, without the shell name prefix. */
   readonly message: string;
 }

@@ -37,7 +37,7 @@ export function isAlways({ condition: [pipeline, ...more], until }: Loop): boole
   return (until ? /^false$/ : /^(?:true|:|\[ (?:1|true) \])$/).test(command.words.map(literal).join(" "));
 }
 
-/** Such a loop that nothing in it leaves, as far as its text tells. */
+/** True if static analysis finds no way out of the loop. */
 export const neverEnds = (loop: Loop, functions: ReadonlyMap<string, unknown>): boolean =>
   isAlways(loop) &&
   ![...commandsOf(loop.body)].some((command) => {

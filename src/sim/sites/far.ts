@@ -1,4 +1,4 @@
-/** The way to the world outside: no machine of it is simulated, but firewalls stand before it. */
+/** Access to the internet. External hosts are not simulated, but firewalls apply. */
 import { PORTS } from "../api/ports";
 import type { Protocol } from "../kernel/host";
 import type { Process } from "../kernel/process";
@@ -7,12 +7,11 @@ import { MS, type Micros } from "../kernel/time";
 import type { DnsAnswer, DnsQuery } from "../wire/dns";
 import { isOutside, NAME_SERVERS, outsideAddress } from "./sites";
 
-/** How long a site of the world outside takes to answer. */
 const FAR: Micros = 90 * MS;
 
 /**
- * Waits until the world outside has answered at an address, or for `patience` if a firewall stops who asks.
- * @returns undefined: the address is none of the world outside
+ * Waits for an external address to respond, or for `timeout` if a firewall blocks the caller.
+ * @returns undefined if the address is not external
  */
 export function* reachOutside(
   process: Process,
@@ -30,7 +29,7 @@ export function* reachOutside(
   return !isStopped;
 }
 
-/** Asks one name server, once: one of the cluster, or one of the world outside. undefined: it says nothing. */
+/** Sends one query to a cluster or external name server. Returns undefined if there is no response. */
 export function* askServer(
   process: Process,
   server: string,
@@ -46,6 +45,6 @@ export function* askServer(
   const connection = process.connect(server, PORTS.dns.port, { protocol: "UDP" });
   const result = yield* connection.call(query, { timeout });
   connection.close();
-  // Whoever listens on that port answers so.
+  // Any listener on the DNS port responds with this type.
   return result.ok ? (result.value as DnsAnswer) : undefined;
 }

@@ -1,8 +1,8 @@
-/** The world outside, as far as names and requests go there. What lies at its addresses comes late. */
+/** Names and addresses of the simulated internet. Site content loads lazily. */
 import { ipNumber, ipText } from "../../shared/ipv4";
 import { world } from "../world";
 
-/** Of no network (RFC 5737; the cloud has others of these): who asks for a name and who asks for a text agree by it. */
+/** A documentation range (RFC 5737; the cloud uses the others), shared by DNS lookups and HTTP requests. */
 const NETWORK = "198.51.100.";
 
 export interface SiteAnswer {
@@ -16,13 +16,13 @@ export interface Sites {
   readonly hosts: readonly string[];
   /** What helps whoever looks for something else. */
   readonly hint: string;
-  /** What a site says. `path` begins with a slash; `login` is `USER:PASSWORD`. */
+  /** Fetches from a site. `path` begins with a slash; `login` is `USER:PASSWORD`. */
   readonly visit: (host: string, path: string, login?: string) => SiteAnswer;
 }
 
 /** The address (IPv4) behind a name of the world outside; undefined: it has no such name. */
 export function outsideAddress(name: string): string | undefined {
-  // Two services answer with the address that a name has in it: `shop.10.0.1.1.nip.io`.
+  // nip.io and sslip.io resolve to the address embedded in the name: `shop.10.0.1.1.nip.io`.
   const own = /(?:^|[.-])((?:\d{1,3}[.-]){3}\d{1,3})\.(?:nip|sslip)\.io$/
     .exec(name)?.[1]
     ?.replaceAll("-", ".");

@@ -1,4 +1,4 @@
-/** What Tab offers in a command line, as far as the shell itself knows: programs, files, variables. */
+/** The shell's own tab completion: programs, files and variables. */
 import { compareText } from "../../shared/compare";
 import { resolvePath } from "../../shared/path";
 import { type Folders } from "../userland/files";
@@ -83,12 +83,11 @@ export function withoutAlias(words: readonly string[], state: ShellState): reado
   return meant === undefined ? words : [...meant.split(/\s+/), ...rest];
 }
 
-/** What a program built with cobra answers to `__complete`. */
 export interface Offered {
   readonly values: readonly string[];
   /** Another word may not follow at once: `--namespace=`. */
   readonly noSpace: boolean;
-  /** Names of files are meant. */
+  /** Complete file names. */
   readonly files: boolean;
 }
 
@@ -98,7 +97,7 @@ const NO_FILES = 4;
 const FILTER_EXTENSIONS = 8;
 const FILTER_FOLDERS = 16;
 
-/** Reads the answer to `__complete`: `value<tab>description`, `:DIRECTIVE`. Models spf13/cobra: completions.go. */
+/** Parses `__complete` output: `value<tab>description`, `:DIRECTIVE`. Models spf13/cobra: completions.go. */
 export function readOffer(output: string): Offered {
   const lines = output.split("\n").filter((line) => line !== "");
   const at = lines.findLastIndex((line) => /^:\d+$/.test(line));

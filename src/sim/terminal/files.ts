@@ -1,4 +1,4 @@
-/** What lies on every machine of a cluster for who looks after it: nothing here reads what they say. */
+/** Files present on every machine for administrators to inspect. The simulation ignores their content. */
 import type { Host } from "../kernel/host";
 import { ProgramFile, type Folders } from "../userland/files";
 import { Late } from "../../shared/late";
@@ -11,7 +11,7 @@ export const machineFile = new Late<(path: string, host: Host, api: string) => s
 /** Lays what a running machine has below `/proc` behind the files of its disk. */
 export const liveFiles = new Late<(host: Host, disk: Folders) => Folders>("the files of processes");
 
-/** Packs a text as gzip does, and unpacks one; a text in place of bytes says why there are none. */
+/** gzip compression. `unpack` returns an error message on failure. */
 export const gzipped = new Late<{
   readonly pack: (text: string) => string;
   readonly unpack: (bytes: Uint8Array) => Uint8Array | string;

@@ -1,4 +1,4 @@
-/** Whatever is typed: an answer, never a crash or a hang, and nothing of it stays. */
+/** Arbitrary input must get a response, without a crash, hang or leak. */
 import { fc } from "../testing/property";
 import { describe, expect, it } from "vitest";
 import { parseScript } from "../shell/parser";
@@ -35,7 +35,7 @@ it("runs any line, and Ctrl+C ends it", () => {
       if (t.code === undefined) t.input({ kind: "interrupt" });
       t.wait(1);
       expect(t.code).toBeTypeOf("number");
-      // Jobs that were put behind live on.
+      // Background jobs keep running.
       const behind = /^\[\d+\] \d+$/m.test(t.out + t.err);
       if (!behind) expect([...t.host.processes.keys()]).toEqual(["bash-1"]);
     }),

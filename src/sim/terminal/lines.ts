@@ -1,4 +1,4 @@
-/** What is known of a line before it is run. */
+/** Static analysis and completion of command lines. */
 import { Late } from "../../shared/late";
 import type * as completion from "./completion";
 import type * as reading from "./read-only";

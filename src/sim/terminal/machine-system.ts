@@ -12,7 +12,7 @@ import { liveFiles } from "./files";
 import { namesOfMachine } from "../userland/resolver";
 import { world } from "../world";
 
-/** Scripts ask whether there is one, and do without it: so there is none that could do less than they expect. */
+/** No interpreters are installed: scripts can detect a missing one, but would break on a partial one. */
 const NO_LANGUAGES =
   "Small programs run in containers: docker run --rm python:3 python -c …; jq . formats JSON";
 
@@ -21,7 +21,7 @@ export const sandboxProcesses = new Late<(host: Host) => readonly Child[]>("the 
 /** What a machine provides to all of its shells. */
 export interface Machine {
   readonly host: Host;
-  /** Variables that every shell has beside the usual ones. */
+  /** Additional variables for every shell. */
   readonly variables: Readonly<Record<string, string>>;
   /** Is this program installed here? */
   readonly has: (program: string) => boolean;
@@ -45,7 +45,7 @@ const masterOf = ({ kernel }: Host): string =>
 /** A machine as shells see it: each program is a process of its own. */
 export function machineSystem({ host, has }: Machine): System {
   const { kernel } = host;
-  // Not before a line runs: a terminal opens without the late parts.
+  // Deferred until a command runs, so that a terminal opens without lazy modules.
   let made: System["files"] | undefined;
   const files = (): System["files"] => (made ??= liveFiles.get()(host, diskFiles(host.disk)));
   const children = new WeakMap<Process, Child>();

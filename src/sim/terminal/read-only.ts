@@ -1,4 +1,4 @@
-/** Does a line only look? Then to have typed it is nothing that could be undone. */
+/** Detects read-only command lines, which leave nothing to undo. */
 import { parseScript } from "../shell/parser";
 import type { Command, Redirect } from "../shell/script";
 import { commandsOf, isAlways, literal } from "../shell/walk";

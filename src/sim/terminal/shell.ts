@@ -60,7 +60,7 @@ export class Shell {
     return code;
   }
 
-  /** Ctrl+C: ends what runs, and what was to follow it; or is for the program that has asked for it. */
+  /** Ctrl+C: aborts the running command and the rest of the line, unless the program handles it. */
   interrupt(isKey = false): void {
     this.#group?.interrupt(isKey);
   }

@@ -1,7 +1,6 @@
 /**
- * sshd: whoever operates the cluster logs into its machines from the workstation. A session is one bash on this
- * machine; what it prints goes to the client as it is printed, and a line is asked for when something reads the
- * keyboard, so that the client's terminal knows whether anybody waits for it.
+ * sshd, for logging in to machines from the workstation. Each session is one bash process. Output is streamed, and
+ * input is requested only when a program reads it, so the client's terminal knows when input is awaited.
  */
 import { Late } from "../../shared/late";
 import { PORTS } from "../api/ports";
@@ -25,14 +24,13 @@ export interface SshLogin {
   readonly password: string | undefined;
 }
 
-/** The answer to it. */
 export interface SshVerdict {
   readonly isIn: boolean;
   /** What sshd takes: `publickey`, `password`. */
   readonly methods: readonly string[];
 }
 
-/** What a client asks for. Files are named as `scp` names them: relative to the home folder. */
+/** A client request. As in `scp`, paths are relative to the home folder. */
 export type SshRequest =
   | SshLogin
   | {
@@ -53,12 +51,12 @@ export type SshRequest =
       readonly content: unknown;
     }
   | { readonly method: "get"; readonly user: string; readonly path: string }
-  /** Nothing runs (`ssh -N`): the answer lasts as long as the way does. */
+  /** `ssh -N`: runs nothing, and stays open as long as the connection. */
   | { readonly method: "stay" }
   /** All that follows on this connection goes there. */
   | { readonly method: "forward"; readonly destination: Destination };
 
-/** What a session says. */
+/** Session messages from server to client. */
 export type SshNews =
   | { readonly t: "text"; readonly stream: "out" | "err"; readonly text: string; readonly ref?: ObjectRef }
   /** Something reads: a line is wanted. */
@@ -66,23 +64,23 @@ export type SshNews =
   | { readonly t: "edit"; readonly name: string; readonly text: string }
   | { readonly t: "exit"; readonly code: number };
 
-/** What the client says in a session. */
+/** Session messages from client to server. */
 export type SshInput =
   | { readonly t: "line"; readonly text: string }
   | { readonly t: "end" }
   | { readonly t: "interrupt" }
   | { readonly t: "edited"; readonly text: string | undefined };
 
-/** The answer to `put` and `get`. */
+/** The response to `put` and `get`. */
 export interface SshFile {
   readonly content?: unknown;
   /** Of a folder: what lies in it. */
   readonly names?: readonly string[];
-  /** As scp says it, without the file's name. */
+  /** scp's error message, without the file name. */
   readonly problem?: string;
 }
 
-/** Answers a request. */
+/** The request handler. */
 export const sshServer = new Late<(machine: Machine, sshd: Process, exchange: Exchange) => void>(
   "the server of ssh",
 );

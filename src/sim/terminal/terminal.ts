@@ -16,9 +16,9 @@ const HISTORY = 1000;
 /** Where the output of a line goes, each in the event in which it is written. */
 export interface TerminalSink {
   output(stream: "out" | "err", text: string, ref?: ObjectRef): void;
-  /** The line asks for the editor; `edited` in an input answers. */
+  /** Opens the editor. The result arrives as `edited` in an input. */
   edit(name: string, text: string): void;
-  /** The line asks for a page in the browser, and does not wait for that. */
+  /** Opens a URL in the browser without waiting. */
   browse?(url: string): void;
   /** The line is done; `cwd` is where the shell is now, `unread` what was typed meanwhile and read by nothing. */
   exit(code: number, cwd: string, unread: readonly string[]): void;
@@ -190,7 +190,7 @@ export class Terminals {
     this.#machine = machine;
   }
 
-  /** Asks to be told what becomes of the line of this id. */
+  /** Subscribes to the output and result of the command line with this id. */
   listen(id: string, sink: TerminalSink): void {
     this.#awaited.set(id, sink);
   }

@@ -1,4 +1,4 @@
-/** What real tools answer, as a text that people read: `userland/testdata/answers.txt` says how it is written. */
+/** Human-readable transcripts of real tools' output. `userland/testdata/answers.txt` describes the format. */
 
 /** A line that was typed, and what came of it. */
 export interface Answer {
@@ -6,11 +6,11 @@ export interface Answer {
   readonly out: string;
   readonly err: string;
   readonly code: number;
-  /** The tools of this world refuse it, and say so in a line with these words in it. */
+  /** If set, the simulated tools reject the command with a message that contains this text. */
   readonly refusal: string | undefined;
 }
 
-/** An answer, or a heading or remark between them. */
+/** A transcript, heading or comment. */
 export type Item = Answer | string;
 
 /** Characters that cannot be seen, but for tabs, have pictures: ␛ is Escape, ␠ a blank at a line's end. */
@@ -49,7 +49,7 @@ const marked = (text: string, mark: string): string[] =>
         .split("\n")
         .map((row) => (row === "" ? mark : `${mark} ${pictured(row)}`));
 
-/** Lines of an answer, without what was typed. */
+/** Formats a transcript's result, without the command line. */
 export function answerRows({ out, err, code, refusal }: Omit<Answer, "line">): readonly string[] {
   const open = out.endsWith("\n") ? "" : out.slice(out.lastIndexOf("\n") + 1);
   return [

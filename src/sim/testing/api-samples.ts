@@ -1,4 +1,4 @@
-/** What tests of the API server send again and again. */
+/** Shared fixtures for API server tests. */
 export const PODS = "/api/v1/namespaces/default/pods";
 export const CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
 

@@ -19,7 +19,7 @@ import { MS, SECOND } from "../kernel/time";
 
 export const ADMIN: ClientCertificate = { commonName: "kubernetes-admin", organizations: ["system:masters"] };
 
-/** What a request may say beside method and path. */
+/** Request options other than method and path. */
 export interface RequestExtras {
   readonly body?: unknown;
   readonly query?: Readonly<Record<string, string>>;
@@ -73,7 +73,7 @@ export class ApiWorld extends Timed {
     return view instanceof ApiServerView ? view : undefined;
   }
 
-  /** Sends a request and lets time pass until the answer is there. */
+  /** Sends a request and runs the simulation until the response arrives. */
   request(method: HttpMethod, path: string, extras: RequestExtras = {}): ApiResponse {
     let answer: ApiResponse | undefined;
     this.send(method, path, extras, (response) => (answer = response));
@@ -81,7 +81,7 @@ export class ApiWorld extends Timed {
     return answer as ApiResponse;
   }
 
-  /** Sends a request now; `done` gets the answer. A broken connection is an answer of status 0. */
+  /** Sends a request and calls `done` with the response. A broken connection yields status 0. */
   send(method: HttpMethod, path: string, extras: RequestExtras, done: (response: ApiResponse) => void): void {
     const connection = this.#connect(extras);
     const options = extras.quiet === undefined ? {} : { quiet: extras.quiet };

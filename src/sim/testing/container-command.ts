@@ -1,4 +1,4 @@
-/** One command in a container, without a runtime round it. */
+/** Runs one command in a container, without a runtime. */
 import type { Kernel } from "../kernel/kernel";
 import type { Process } from "../kernel/process";
 import { Future } from "../kernel/future";

@@ -11,7 +11,9 @@ import { fetchUrl, parseUrl, type HttpOutcome, type Url } from "../userland/http
 const GIB = 1024 * 1024 * 1024;
 const dns = { servers: [], searches: [], ndots: 5 };
 
-/** A machine with a container runtime and no Kubernetes: pulls images, runs containers, asks what they serve. */
+/**
+ * A test machine with a container runtime but no Kubernetes: pulls images, runs containers and sends them requests.
+ */
 export class ContainerMachine {
   readonly kernel = new Kernel({ seed: 3 });
   readonly host: Host;
@@ -89,7 +91,7 @@ export class ContainerMachine {
     this.#ask((cri) => cri.call("StopContainer", { containerId, timeout: 30 * SECOND }));
   }
 
-  /** Asks for a page, as somebody on this machine. */
+  /** Fetches a URL from a client process on this machine. */
   fetch(url: string, headers: Readonly<Record<string, string>> = {}): HttpOutcome {
     const { host } = this;
     return this.#task(() => {
@@ -156,7 +158,7 @@ export class TestContainer {
     return this.#shim.process?.memoryBytes ?? 0;
   }
 
-  /** `:8080/path`, or `/path`: what it answers; a failure is a word. */
+  /** Fetches `:8080/path` or `/path`. Returns the status and body, or the failure's name. */
   get(address: string, headers?: Readonly<Record<string, string>>): string {
     const outcome = this.#machine.fetch(`http://${this.ip}${address}`, headers);
     return outcome.ok ? `${outcome.status} ${outcome.body}` : outcome.failure;

@@ -1,8 +1,7 @@
 /* oxlint-disable typescript/no-explicit-any, typescript/no-unnecessary-type-parameters -- objects of any kind */
 /**
- * An API server in a few lines, for tests of what talks to one: a map of objects, one revision counter,
- * watches. No admission, no validation, no authorization, no etcd. Deleting follows finalizers; pods vanish
- * only when told.
+ * A minimal API server for client tests: an object map, a revision counter and watches, without admission,
+ * validation, authorization or etcd. Deletion honors finalizers; pods must be removed explicitly.
  */
 import { parseFieldRequirements } from "../api/requests/field-selector";
 import type { ApiRequest, ApiResponse, WatchEvent } from "../api/requests/http";
@@ -37,7 +36,7 @@ export class FakeApiServer {
   /** Every request that came, oldest first. */
   readonly requests: ApiRequest[] = [];
   revision = 100;
-  /** Watches from before this revision are answered with 410. */
+  /** Watches from before this revision get a 410. */
   oldest = 0;
   /** Refuses a request when it gives a Status. */
   refuse: (request: ApiRequest, path: ResourcePath) => Status | undefined = () => undefined;

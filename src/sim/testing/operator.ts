@@ -2,7 +2,7 @@ import { SECOND } from "../kernel/time";
 import { PageTerminal, type TypedLine } from "./page-terminal";
 import type { World } from "./world";
 
-/** Somebody at the page's terminal, who types lines and reads what they say. */
+/** Test driver that types commands into the page's terminal and reads their output. */
 export class Operator {
   readonly #world: World;
   readonly #terminal: PageTerminal;

@@ -1,4 +1,4 @@
-/** fast-check with a seed, for all property tests: a build that passed passes again. Another seed looks further. */
+/** fast-check with a fixed seed, so that property tests are reproducible. Change the seed to explore more cases. */
 import fc from "fast-check";
 
 fc.configureGlobal({ seed: 1 });

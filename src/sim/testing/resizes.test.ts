@@ -13,7 +13,7 @@ function pods(world: World): Pod[] {
   return [...world.cluster.recorded.pods.values()].filter((p) => p.metadata.labels?.["app"] === "sized");
 }
 
-/** Has a pod what it wants, or does it say why not? */
+/** True if the pod has its desired resources or reports why not. */
 function isSettled({ spec, status }: Pod): boolean {
   const given = status.containerStatuses?.[0];
   if (given?.state?.running === undefined) return false;

@@ -17,7 +17,7 @@ export interface NodeParts {
   readonly status?: Node["status"];
 }
 
-/** A Ready node; 4 CPUs, 8 GiB and 110 pods unless told otherwise. */
+/** A Ready node. Defaults to 4 CPUs, 8 GiB and 110 pods. */
 export function makeNode(name: string, parts: NodeParts = {}): Node {
   const { cpu = "4", memory = "8Gi", pods = "110" } = parts;
   return {
@@ -51,7 +51,7 @@ export interface PodParts {
   readonly metadata?: Partial<Pod["metadata"]>;
 }
 
-/** A pod with one container; it asks for nothing unless told otherwise. */
+/** A single-container pod, without requests by default. */
 export function makePod(name: string, parts: PodParts = {}): Pod {
   const requests: Record<string, string> = {};
   if (parts.cpu !== undefined) requests["cpu"] = parts.cpu;

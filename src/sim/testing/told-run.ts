@@ -13,7 +13,7 @@ export interface Told {
   readonly hash: string;
 }
 
-/** The run of a cluster as others hear of it, who live it again. */
+/** Records a cluster's run as a sequence of updates for replay elsewhere. */
 export class ToldRun {
   readonly name: string;
   readonly engine = ENGINE;

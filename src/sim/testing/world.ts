@@ -41,7 +41,7 @@ export class World {
     }
   }
 
-  /** Sends a request and runs until the answer is there. */
+  /** Sends a request and runs the simulation until the response arrives. */
   request(spec: HttpRequestSpec): Answer {
     let answer: Answer | undefined;
     const id = `test-${++this.#requests}`;

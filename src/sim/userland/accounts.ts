@@ -1,4 +1,4 @@
-/** Who there is on a system, by its files. */
+/** Reads user accounts from a system's files. */
 import { longHash } from "../../shared/hash";
 import { baseName } from "../../shared/path";
 import type { Files } from "./files";
@@ -43,7 +43,7 @@ export const systemFor = (system: System, user: System["user"]): System =>
   // What is made from it has all else of it.
   Object.create(system, { user: { value: user, enumerable: true } }) as System;
 
-/** What a shell says that lets nobody in; undefined: it is a real one. */
+/** The output of a shell that denies login, or undefined for a normal shell. */
 export function refusalOf(shell: string): string | undefined {
   if (baseName(shell) === "nologin") return "This account is currently not available.\n";
   return baseName(shell) === "false" ? "" : undefined;

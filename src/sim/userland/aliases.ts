@@ -1,4 +1,4 @@
-/** Aliases that are more than plain words: quotes, variables, pipes, other aliases. These are read as a line. */
+/** Aliases with quotes, variables, pipes or other aliases, which are parsed as a command line. */
 import type { Task } from "../kernel/task";
 import type { SimpleCommand } from "../shell/script";
 import { devicesOf } from "./devices";

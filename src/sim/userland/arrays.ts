@@ -1,11 +1,10 @@
-/** The arrays of bash: by number, or by name (`declare -A`). A change makes another, so subshells share them. */
+/** Indexed and associative (`declare -A`) bash arrays. Immutable, so that subshells can share them. */
 import { FNV_PRIME, FNV_START } from "../../shared/hash";
 import { utf8 } from "../api/notation/base64";
 import type { PlaceOf } from "../shell/arithmetic";
 
 export type ShellArray = readonly (string | undefined)[] | ReadonlyMap<string, string>;
 
-/** Most places of an array. */
 const MOST_ITEMS = 10_000;
 /** Of bash's table of names. */
 const BUCKETS = 1024;

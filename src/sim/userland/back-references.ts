@@ -1,4 +1,4 @@
-/** Patterns that ask for what a group has found (`\(.\)\1`). Go's cannot: here each way is tried in turn. */
+/** A backtracking matcher for patterns with backreferences (`\(.\)\1`), which Go's regexp lacks. */
 import { compileExpression, ExpressionError, type Expression } from "../../shared/expression";
 import { TooMuch } from "./effort";
 

@@ -1,4 +1,4 @@
-/** What the shell does itself, because it changes the shell: cd, alias, set, trap, wait, … */
+/** Builtins that change the shell's state: cd, alias, set, trap, wait, … */
 import { compareText } from "../../shared/compare";
 import { resolvePath } from "../../shared/path";
 import type { Task } from "../kernel/task";
@@ -97,14 +97,14 @@ function* type(io: ShellIo): Task<number> {
   return code;
 }
 
-/** Scripts ask by it whether there is a program. */
+/** Scripts use `hash` to test whether a program exists. */
 function* hash(io: ShellIo): Task<number> {
   const missing = io.args.filter((name) => !name.startsWith("-") && io.known(name) === undefined);
   for (const name of missing) io.complain(`hash: ${name}: not found`);
   return Number(missing.length > 0);
 }
 
-/** `command -v NAME` says what a name is; else it is run, whatever functions there are. */
+/** `command -v NAME` describes a name. Otherwise runs the command, bypassing functions. */
 function* command(io: ShellIo): Task<number> {
   const [flag = "", name = ""] = io.args;
   if (flag === "") return 0;

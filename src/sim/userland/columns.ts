@@ -1,4 +1,4 @@
-/** Tables as tools print them. */
+/** Column formatting for tool output. */
 
 type Rows = readonly (readonly string[])[];
 

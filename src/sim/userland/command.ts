@@ -1,4 +1,4 @@
-/** Simple commands: assignments, functions, what the shell does itself, and programs. */
+/** Runs simple commands: assignments, functions, builtins and programs. */
 import { FlagError, HelpRequest } from "../../shared/go-flags";
 import { devicesOf } from "./devices";
 import { edited } from "./editing";
@@ -82,7 +82,10 @@ function* expandCommand(words: readonly Word[], at: Surroundings): Task<string[]
   return found;
 }
 
-/** @param given where it goes when it is for one command alone. @returns false: it is too long */
+/**
+ * @param given receives the value if the assignment applies to one command only
+ * @returns false if the value is too long
+ */
 function* assign(
   shell: Interpreter,
   { name, value, append, index, list, isDeclared }: Assignment,
@@ -138,7 +141,7 @@ function aliased(
   return meant === undefined ? words : [...meant.split(/\s+/).filter((w) => w !== ""), ...rest];
 }
 
-/** Runs what words say. */
+/** Runs an expanded command. */
 export function* execute(
   shell: Interpreter,
   words: readonly string[],
@@ -223,7 +226,7 @@ function inPath({ place, state }: Interpreter, name: string): string | undefined
   return folders.map((folder) => resolvePath(folder, name)).find((path) => place.system.files.isFile(path));
 }
 
-/** Whenever a program has waited for something, it goes on only if there is room for what it writes. */
+/** Applies backpressure: after each wait, the program resumes only when its output has buffer space. */
 function* paced(task: Task<number>, room: () => Task): Task<number> {
   try {
     for (let next = task.next(); ;) {
@@ -334,7 +337,10 @@ function handedOn(
   return new Map([...(bare ? [] : [...env].filter(isOwn)), ...more]);
 }
 
-/** Runs what a program asks for. @param outer who was told of that program */
+/**
+ * Runs a command on behalf of a program.
+ * @param outer that program's `started` callback
+ */
 function* runFor(
   shell: Interpreter,
   env: ReadonlyMap<string, string>,
@@ -355,7 +361,7 @@ function* runFor(
   });
 }
 
-/** What a program is given. */
+/** Builds a program's `ShellIo`. */
 function makeIo(
   shell: Interpreter,
   process: Process,

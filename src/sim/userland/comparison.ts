@@ -1,4 +1,4 @@
-/** One question in `[[ … ]]`. It knows more than `test` does: patterns, arithmetic, variables. */
+/** Evaluates one condition in `[[ … ]]`, which extends `test` with patterns, arithmetic and variables. */
 import { resolvePath } from "../../shared/path";
 import type { Task } from "../kernel/task";
 import { holds } from "../shell/condition";

@@ -1,4 +1,4 @@
-/** Dates as `date`, `printf` and `jq` write and read them. All clocks here are in UTC. */
+/** Formats and parses dates for `date`, `printf` and `jq`. All clocks are in UTC. */
 import { civilFromDays, DAY_NAMES, daysFromCivil, MONTH_NAMES, weekday } from "../api/notation/civil";
 import { EPOCH_SECONDS } from "../api/pki/authorities";
 import { SECOND, type Micros } from "../kernel/time";
@@ -13,7 +13,7 @@ const LONG_DAYS = ["Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Frid
 const LONG_MONTHS =
   "January February March April May June July August September October November December".split(" ");
 
-/** What `date` prints when it is told nothing: `Thu Jan  1 00:00:07 UTC 2026`. */
+/** The default format of `date`: `Thu Jan  1 00:00:07 UTC 2026`. */
 const PLAIN = "%a %b %e %T %Z %Y";
 
 const two = (n: number, fill = "0"): string => String(n).padStart(2, fill);
@@ -110,7 +110,7 @@ const WORDS: Readonly<Record<string, string>> = {
 const monthOf = (name: string): number =>
   MONTH_NAMES.findIndex((known) => known.toLowerCase() === name.slice(0, 3).toLowerCase()) + 1;
 
-/** Reads what `date -d` is given: a date, a time, `tomorrow`, `+2 days`, `3 hours ago`; undefined: none. */
+/** Parses a `date -d` argument: a date, a time, `tomorrow`, `+2 days`, `3 hours ago`. Undefined if invalid. */
 export function readDate(text: string, now: number): number | undefined {
   const stamp = /^@(-?\d+(?:\.\d+)?)$/.exec(text.trim());
   if (stamp !== null) return Number(stamp[1]);

@@ -1,4 +1,4 @@
-/** What makes names and takes them away: export, declare, local, unset. */
+/** Variable builtins: export, declare, local, unset. */
 import { compareText } from "../../shared/compare";
 import type { Task } from "../kernel/task";
 import { evaluate } from "../shell/arithmetic";

@@ -1,4 +1,4 @@
-/** What redirections can name beside files: the console, the kernel's log, and in bash `/dev/tcp/HOST/PORT`. */
+/** Special redirection targets: the console, the kernel log and bash's `/dev/tcp/HOST/PORT`. */
 import type { Task } from "../kernel/task";
 import { CONNECT_TIMEOUT, dialled } from "./dial";
 import { Pipe } from "./pipe";

@@ -4,10 +4,10 @@ import type { Task } from "../kernel/task";
 import { SECOND, type Micros } from "../kernel/time";
 import { reachOutside } from "../sites/far";
 
-/** A connection that nobody answers is given up after this long, whoever waits (Linux, `tcp_syn_retries` 6). */
+/** The kernel's upper limit on a connection attempt (Linux, `tcp_syn_retries` 6). */
 export const CONNECT_TIMEOUT: Micros = 127 * SECOND;
 
-/** Why nobody answers, or the connection to who does; neither: that is somebody of the world outside. */
+/** Returns an error or a connection, or neither if an external host was reached. */
 export function* dialled(
   process: Process,
   address: string,

@@ -1,6 +1,6 @@
 /**
- * How shells and tools put what is wrong. All of them speak as bash and GNU's do; what dash and busybox say instead is
- * made of that here, and nowhere else.
+ * Error message dialects. Shells and tools produce bash and GNU wording; only this file converts it to dash and
+ * BusyBox wording.
  */
 import { own } from "../../shared/own";
 
@@ -21,7 +21,7 @@ const BASH: Readonly<Record<Trouble, Say>> = {
 };
 
 const absent = /^No such file or directory$/;
-/** What bash says of an expression (`shell/arithmetic`): which, why, and where. */
+/** Matches bash's arithmetic error (`shell/arithmetic`): expression, reason and token. */
 const reckoning = /^(.*): (.*) \(error token is ".*"\)$/s;
 
 const DASH: typeof BASH = {
@@ -78,7 +78,7 @@ const REFUSED: Readonly<Record<string, string>> = {
   touch: "cannot touch '%s'",
 };
 
-/** What a tool says of a file that it may not read or change. */
+/** A tool's error message for a file that it may not read or modify. */
 export function refusal(tool: string, args: readonly string[], path: string, why: string): string {
   const [source = path, target = path] = args.filter((arg) => !arg.startsWith("-")).slice(-2);
   const isSource = tool === "cp" && source === path;
@@ -87,7 +87,7 @@ export function refusal(tool: string, args: readonly string[], path: string, why
   return `${tool}: ${form.replaceAll(/%[st]/g, (place) => (place === "%s" ? named : target))}: ${why}`;
 }
 
-/** What busybox's tools say where GNU's say the first. */
+/** Rewrites from GNU messages to BusyBox messages. */
 const BUSYBOX: readonly (readonly [RegExp, string])[] = [
   [/^(ls|touch): cannot (?:access|touch) '(.*)': /, "$1: $2: "],
   [/^cat: (.*): Is a directory$/, "cat: read error: Is a directory"],
@@ -115,7 +115,7 @@ export interface Dialect {
   tool(text: string): string;
   /** Is it all one program, which shows in how it lists and counts? */
   readonly busybox: boolean;
-  /** Does its `nslookup` ask as all programs do, and show what that finds? */
+  /** True if `nslookup` uses the system resolver. */
   readonly looksUpAsAll?: boolean;
 }
 
@@ -136,5 +136,5 @@ export const BUSYBOX_WORDS: Dialect = {
   },
 };
 
-/** Before 1.29, which tutorials ask for because it searches the domains of Services. */
+/** BusyBox before 1.29, which tutorials use because its `nslookup` applies the search domains. */
 export const OLD_BUSYBOX_WORDS: Dialect = { ...BUSYBOX_WORDS, looksUpAsAll: true };

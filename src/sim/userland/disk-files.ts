@@ -140,7 +140,7 @@ function filesOn(disk: Disk): Folders {
   };
 }
 
-/** Throws unless there is room for a file. A large one takes what is left. */
+/** Throws if the file does not fit. A large file first consumes the remaining space. */
 function claim(disk: Disk, path: string, content: unknown): void {
   const space = diskSpaces.get(disk);
   const room = space?.grant(usedBy(disk.read(path)), usedBy(content));

@@ -1,4 +1,4 @@
-/** What a program does to its machine's disk when it waits for the disk after each block. */
+/** Simulates the disk load of a program that syncs after each block. */
 import { SLOW_DISK, VERY_SLOW_DISK } from "../../shared/faults";
 import type { Task } from "../kernel/task";
 import { MS, SECOND, type Micros } from "../kernel/time";
@@ -10,7 +10,10 @@ const BURST: Micros = 10 * SECOND;
 /** A disk works off its queue within this time. */
 const QUEUE: Micros = 100 * MS;
 
-/** Takes the time of `size` bytes in synced blocks. `wrote` hears each second how many there are; it may throw. */
+/**
+ * Waits as long as writing `size` bytes in synced blocks takes. Calls `wrote` with the total every second; it may
+ * throw.
+ */
 export function* writeSynced(io: ShellIo, size: number, block: number, wrote: (bytes: number) => void): Task {
   const { disk } = io.process.host;
   const each = disk.fsyncTime + Math.round(block / DISK_SPEED);

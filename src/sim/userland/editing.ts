@@ -1,4 +1,4 @@
-/** Who edits a file for a program: the page's editor, or a command that needs nobody, as `sed -i s/a/b/`. */
+/** Edits a file for a program, in the page's editor or with a non-interactive command such as `sed -i s/a/b/`. */
 import { baseName } from "../../shared/path";
 import type { Task } from "../kernel/task";
 import type { Interpreter } from "./interpreter";

@@ -1,4 +1,4 @@
-/** Whatever a line does, the clock goes on, and Ctrl+C ends it. */
+/** Every command line must let virtual time advance and be interruptible with Ctrl+C. */
 import { expect, it } from "vitest";
 import { TestTerminal } from "../terminal/test-terminal";
 

@@ -1,10 +1,10 @@
 import type { Kernel } from "../kernel/kernel";
 import { MS, type Micros } from "../kernel/time";
 
-/** What would take too long, or more than there is room for: whoever does it ends by it, with these words. */
+/** Terminates a program that exceeds a time or size limit, with this message. */
 export class TooMuch extends Error {}
 
-/** So many steps take a millisecond: a step looks at a character, say. */
+/** A step is roughly the work of examining one character. */
 const STINT = 50_000;
 /** After so many stints without a rest each takes twice as long, up to 256 ms: what never ends must cost little. */
 const TIRING = 100;

@@ -1,4 +1,4 @@
-/** What devices give to whoever reads them, without an end. */
+/** Devices that produce endless output. */
 import type { Kernel } from "../kernel/kernel";
 import { filled, Pipe } from "./pipe";
 

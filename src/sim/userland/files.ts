@@ -59,18 +59,18 @@ export interface Folders extends Files {
   rmdir(path: string): void;
   /** Moves a file, or a folder with all that is in it, to a path that is free or a file's. */
   move(from: string, to: string): void;
-  /** Copies a file, or a folder with all that is in it, to a path that is free or a file's. */
+  /** Copies a file or folder recursively. The target must be absent or a file. */
   copy(from: string, to: string): void;
   /** Is there a file? */
   isFile(path: string): boolean;
   isFolder(path: string): boolean;
   /** undefined: there is nothing of this name. */
   stat(path: string): FileStat | undefined;
-  /** How many bytes there is room for where a path lies; undefined: as many as on the machine's own disk. */
+  /** Capacity in bytes of the file system at `path`. Undefined for the machine's own disk. */
   room?(path: string): number | undefined;
   /** Absent: these files have no permissions of their own. */
   chmod?(path: string, mode: number): void;
-  /** Says when a file was last written; absent: these files keep no times. */
+  /** Sets a file's modification time. Absent if the file system has no timestamps. */
   stamp?(path: string, time: Micros): void;
   /** undefined: as it was. */
   chown?(path: string, uid: number | undefined, gid: number | undefined): void;
@@ -78,7 +78,7 @@ export interface Folders extends Files {
   suppose?(path: string, kind: "file" | "folder"): boolean;
   /** Is it certain that the folder of a file is not there? Where it is not, writing the file makes the folder. */
   lacksFolderOf?(path: string): boolean;
-  /** What a symbolic link leads to, as it says; undefined: it is none. All else follows links. */
+  /** A symlink's raw target, or undefined if `path` is not a link. All other methods follow links. */
   linkAt?(path: string): string | undefined;
   /** Makes a symbolic link; absent: there are none. */
   link?(target: string, path: string): void;
@@ -117,7 +117,7 @@ export function nameOf(files: Files, id: number, table = "/etc/passwd"): string 
   return line?.split(":")[0] ?? (id === 0 ? "root" : "");
 }
 
-/** What a script says it is to be run with, and its argument; undefined: it says nothing. */
+/** The interpreter and argument from a script's shebang, if it has one. */
 export function interpreterOf(text: string): readonly string[] | undefined {
   // A line of Windows keeps its end: there is no such program, as many have wondered.
   const [, interpreter, argument] = /^#![ \t]*([^ \t\n]+)(?:[ \t]+([^\n]*[^ \t\n]))?/.exec(text) ?? [];

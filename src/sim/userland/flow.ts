@@ -1,4 +1,4 @@
-/** What changes the course of a script: exit, return, break, source, eval, exec, trap, wait, jobs. */
+/** Control flow builtins: exit, return, break, source, eval, exec, trap, wait, jobs. */
 import { resolvePath } from "../../shared/path";
 import type { Future } from "../kernel/future";
 import { race, type Task } from "../kernel/task";

@@ -1,7 +1,6 @@
-/** Formats as `printf` has them, in the shell and in awk. */
+/** `printf` formatting for the shell and awk. */
 import { TooMuch } from "./effort";
 
-/** Widest value, and most digits of one. */
 const WIDEST = 100_000;
 const MOST_DIGITS = 100;
 
@@ -19,9 +18,9 @@ export interface Directive {
 const DIRECTIVE = /%([-+ 0#']*)(\*|\d*)(?:\.(\*|\d*))?[hlLjzt]*(?:([^\d(])|\(([^)]*)\)T)/g;
 
 /**
- * A format with its directives filled.
- * @param next gives the next value, as it is to stand there; a star asks for a number (`*`)
- * @param plain what is made of the text between them
+ * Expands a format string.
+ * @param next returns the next formatted value, or a number for `*`
+ * @param plain transforms the text between directives
  */
 export function filledFormat(
   format: string,
@@ -65,7 +64,7 @@ const padded = (text: string, { flags, width }: Directive): string =>
 export const shownText = (text: string, directive: Directive): string =>
   padded(directive.precision === undefined ? text : text.slice(0, directive.precision), directive);
 
-/** A number with its sign, and zeros before it if they are asked for. */
+/** Adds the sign and any requested zero padding. */
 function signed(digits: string, isNegative: boolean, directive: Directive, prefix = ""): string {
   const { flags, width } = directive;
   const sign = (isNegative ? "-" : flags.includes("+") ? "+" : flags.includes(" ") ? " " : "") + prefix;
@@ -82,7 +81,7 @@ export function shownInteger(value: bigint, directive: Directive): string {
   const base = BASES[kind] ?? 10;
   const plain = size.toString(base).padStart(precision ?? 1, "0");
   const prefix = !flags.includes("#") || size === 0n ? "" : base === 16 ? "0x" : base === 8 ? "0" : "";
-  // How many digits there are says enough: zeros for the width count no more.
+  // A precision overrides the `0` flag.
   const own = precision === undefined ? directive : { ...directive, flags: flags.replace("0", "") };
   const text = signed(
     plain,
@@ -115,7 +114,7 @@ export function shownFloat(value: number, directive: Directive): string {
   const isFinite = Number.isFinite(value);
   let text = "nan";
   if (size === Number.POSITIVE_INFINITY) text = "inf";
-  // Beyond that JavaScript writes an exponent, whatever it is asked for.
+  // From 1e21, `toFixed` switches to exponent notation.
   else if (isFinite && /f/i.test(kind))
     text =
       size < 1e21 ? size.toFixed(digits) : `${BigInt(size)}${digits > 0 ? `.${"0".repeat(digits)}` : ""}`;

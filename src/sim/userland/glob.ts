@@ -75,7 +75,7 @@ function oneOf(signs: readonly string[]): (character: string) => boolean {
   return (c) => ranges.some(([from, to]) => from <= c && c <= to) !== other;
 }
 
-/** The files that a pattern names, sorted; none when nothing matches. Hidden ones only where the pattern says so. */
+/** The sorted paths that match a pattern. Hidden files must be matched explicitly. */
 export function matchFiles(pattern: string, cwd: string, files: Folders): readonly string[] {
   const absolute = pattern.startsWith("/");
   let found = [absolute ? "/" : ""];

@@ -1,4 +1,4 @@
-/** How clients say why there was no answer. */
+/** Error messages of HTTP clients for failed requests. */
 import { MS } from "../kernel/time";
 import type { HttpOutcome, Url } from "./http";
 
@@ -19,7 +19,7 @@ const VERIFY_ERRORS = {
   "not-yet-valid": "certificate is not yet valid",
 } as const;
 
-/** How `curl` (8.x) says it: its exit code, and what it writes after `curl: (CODE) `. */
+/** curl 8.x: the exit code, and the text after `curl: (CODE) `. */
 export function curlFailure(
   { failure, elapsed }: Failed,
   { host, port }: Url,
@@ -87,7 +87,7 @@ export function wgetFailure({ failure, address }: Failed, { host }: Url): string
 
 const UNVERIFIED = "tls: failed to verify certificate: x509: certificate";
 
-/** What programs in Go say. */
+/** The error message of Go programs. */
 export function goFailure({ failure, address, tlsError = "" }: Failed, { host, port }: Url): string {
   const at = `${address}:${port}`;
   switch (failure) {

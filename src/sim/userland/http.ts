@@ -1,4 +1,4 @@
-/** Requests over HTTP and HTTPS as programs send them: `curl`, `wget`, servers that call others. */
+/** The HTTP(S) client used by `curl`, `wget` and servers that call others. */
 import { decodeBase64, encodeBase64 } from "../api/notation/base64";
 import { jsonOrText } from "../../shared/read-json";
 import { fromUnix, verifyDates } from "../api/pki/validity";
@@ -45,7 +45,7 @@ export interface HttpRequest {
 
 export interface HttpOptions {
   readonly names: Names;
-  /** For all of it: names, connection, answer. 0: none. */
+  /** Covers DNS, connection and response. 0 disables it. */
   readonly timeout: Micros;
   /** For names and connection. */
   readonly connectTimeout?: Micros;
@@ -53,19 +53,21 @@ export interface HttpOptions {
   readonly trust?: string | "anybody";
   /** It speaks no TLS 1.3. */
   readonly isOld?: boolean;
-  /** Is told when the connection stands. */
+  /** Called once connected. */
   readonly onOpen?: () => void;
   /** Whom it proves to be to a server that speaks TLS. */
   readonly identity?: ClientCertificate | undefined;
-  /** Takes the pieces of an answer that goes on (a watch, a log) as they come; without it they are its body. */
+  /** Receives the chunks of a streamed response (a watch, a log). If absent, they are collected into the body. */
   readonly onPiece?: (text: string) => void;
 }
 
 /**
- * Why there is no answer. `unreachable`: nobody says anything to a connection's first packet. `timeout`: connected,
- * but no answer in time. `no-tls`: the server does not speak it; `old-tls`: not in this version.
- * `untrusted`, `self-signed`, `misnamed`: its
- * certificate is signed by somebody unknown, by nobody else, or is somebody else's.
+ * The reason that a request failed.
+ * - `unreachable`: no reply to the first packet
+ * - `timeout`: connected, but no response in time
+ * - `no-tls`, `old-tls`: the server does not support TLS, or this version
+ * - `untrusted`, `self-signed`, `misnamed`: the certificate has an unknown issuer, no separate issuer, or the wrong
+ *   name
  */
 export type HttpFailure =
   | NameFailure
@@ -96,7 +98,7 @@ export type HttpOutcome =
       /** What the name was found to be; "" if it was not. */
       readonly address: string;
       readonly elapsed: Micros;
-      /** What Go says of a certificate that is out of its time. */
+      /** Go's error for a certificate outside its validity period. */
       readonly tlsError?: string | undefined;
     };
 
@@ -111,10 +113,10 @@ export function parseUrl(text: string): Url | undefined {
   return { scheme: secure ? "https" : "http", host, port, path };
 }
 
-/** As people write it: without the port that goes without saying. */
+/** Formats a URL, omitting the default port. */
 export const urlText = (url: Url): string => `${url.scheme}://${hostHeader(url)}${url.path}`;
 
-/** Where an answer sends its reader, if it does. */
+/** The redirect target, if any. */
 export function nextUrl(url: Url, answer: HttpOutcome & { ok: true }): string | undefined {
   const { location } = answer.headers;
   if (location === undefined || answer.status < 300 || answer.status >= 400) return undefined;
@@ -125,7 +127,7 @@ export function nextUrl(url: Url, answer: HttpOutcome & { ok: true }): string | 
   return urlText({ ...url, path: folder + location.replace(/^\.\//, "") });
 }
 
-/** What helps whoever asked a machine for something of the world outside that is not there. */
+/** A hint for a user who requested an external URL that the simulation lacks. */
 export function hintFor({ host }: Url, { dns }: Names, outcome: HttpOutcome): string | undefined {
   const isMissing = outcome.ok ? outcome.status === 404 : outcome.failure === "no-dns";
   const isOutside = dns.servers.length === 0 && /[a-z]\.[a-z]+$/i.test(host);
@@ -180,7 +182,7 @@ export function* fetchUrl(process: Process, request: HttpRequest, options: HttpO
   }
   const { status, headers = {}, body } = (answer.value ?? {}) as Partial<ApiResponse>;
   if (status === undefined) {
-    // Whoever answers speaks something else.
+    // The server does not speak HTTP.
     connection.close();
     return failed("reset", address);
   }
@@ -226,7 +228,7 @@ function distrust(
   return isGoodFor(shown, host) ? undefined : "misnamed";
 }
 
-/** What a client says in `Host`: the port too, unless it goes without saying. */
+/** The `Host` header, omitting the default port. */
 export const hostHeader = ({ scheme, host, port }: Url): string =>
   port === (scheme === "https" ? 443 : 80) ? host : `${host}:${port}`;
 
@@ -249,7 +251,7 @@ function textOf(body: unknown): string {
   return body === undefined ? "" : JSON.stringify(serialized(body), null, 2);
 }
 
-/** Hands on what follows an answer until that ends; gives why it broke. */
+/** Forwards a response stream until it ends. Returns the failure if it broke. */
 function* follow(
   exchange: Exchange,
   left: () => Micros,

@@ -93,7 +93,7 @@ export class Interpreter {
     return yield* execute(this, words, new Map());
   }
 
-  /** Says what is wrong, in the words of this shell; gives the exit code. */
+  /** Prints an error in this shell's dialect and returns the exit code. */
   complain(trouble: Trouble, what: string, why = "", code = 1): number {
     const { typed, system } = this.place;
     const { isBash, name } = this.state;
@@ -239,13 +239,12 @@ export class Interpreter {
     return 0;
   }
 
-  /** There is no room for another program. */
   get isCrowded(): boolean {
     const { process } = this.place;
     return Math.max(process.threads, process.host.processes.size) >= MOST_AT_A_TIME;
   }
 
-  /** Says so. Before it gives up, a shell waits whether something ends. */
+  /** Pauses before failing, as a real shell does while waiting for a process to exit. */
   *crowded(): Task<number> {
     yield SECOND;
     return this.complain("other", "fork: Resource temporarily unavailable", "", 254);
@@ -303,7 +302,7 @@ export class Interpreter {
       return true;
     };
     const shell = this.#subshell({ ...this.streams, terminal: false, out, room: undefined });
-    // There bash goes on after what fails, whatever `set -e` says.
+    // bash ignores `set -e` inside command substitution.
     if (this.state.isBash) shell.state.options.delete("e");
     this.state.status = yield* shell.#whole(shell.#script(script));
     return text;
@@ -433,7 +432,7 @@ export class Interpreter {
     return status;
   }
 
-  /** What fails here is an answer. */
+  /** Runs a condition, in which failure is a result rather than an error. */
   *#condition(script: Script): Task<number> {
     this.frame.tested++;
     const status = yield* this.#script(script);

@@ -1,7 +1,6 @@
 /**
- * What a program on the operator's workstation is given, whichever it is: kubectl, etcdctl, `grep`. The shell makes
- * it; programs know the shell by nothing else. Each program runs as a process of its own on the workstation's host,
- * and Ctrl+C kills that process.
+ * The only interface between the shell and workstation programs (kubectl, etcdctl, `grep`). Each program runs as its
+ * own process on the workstation, which Ctrl+C kills.
  */
 import type { Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
@@ -38,9 +37,9 @@ export interface Input {
   rest(): Task<string>;
 }
 
-/** What came of fetching a text: the server's answer (`404 Not Found`), or why there is none, as Go says it. */
+/** The server's response (status such as `404 Not Found`), or an error in Go's wording. */
 export type Download = ({ readonly status: string; readonly body: string } | { readonly problem: string }) & {
-  /** What helps who asked for something that this world does not have. */
+  /** Advice for a user who requested something that the simulation lacks. */
   readonly hint?: string | undefined;
 };
 
@@ -69,7 +68,7 @@ export interface ProgramIo {
   download(url: string): Task<Download>;
   /** The address of a name; undefined: it has none. Where this is absent, no name has one. */
   readonly resolve?: (name: string) => Task<string | undefined>;
-  /** Itself, for whom Ctrl+C may be: `onKey` says whether it has dealt with it. */
+  /** The program's own process handle. `onKey` returns true if it handled Ctrl+C. */
   readonly child?: { onKey: (() => boolean) | undefined } | undefined;
 }
 

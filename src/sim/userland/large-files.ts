@@ -1,4 +1,4 @@
-/** Files of which only the size is kept. They take their room on the disk all the same. */
+/** Files that store only their size, but still consume disk space. */
 import type { Task } from "../kernel/task";
 import { diskSpaceOf, largeFile, usedBy } from "../kernel/disk-space";
 import type { ShellIo } from "./shell-io";
@@ -7,7 +7,7 @@ import { LONGEST_FILE } from "./streams";
 /** A disk writes so many bytes in a microsecond. */
 export const DISK_SPEED = 500;
 
-/** Makes a file so large, or throws when it has taken what room there was. `used`: less, if it has holes. */
+/** Creates a file of `size` bytes, or fills the disk and throws. `used` is smaller for sparse files. */
 export function fill(io: ShellIo, path: string, size: number, used = size): void {
   if (path === "/dev/null") return;
   if (size <= LONGEST_FILE) return io.files.write(path, "\0".repeat(size));

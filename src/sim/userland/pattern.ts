@@ -1,4 +1,4 @@
-/** Patterns of grep, sed, awk and `[[ … =~ … ]]`, as POSIX has them, and some of Perl's. */
+/** POSIX regular expressions, with some Perl extensions, for grep, sed, awk and `[[ … =~ … ]]`. */
 import { compileExpression, ExpressionError } from "../../shared/expression";
 import { err, ok, type Result } from "../../shared/result";
 import { withReferences, type Finder } from "./back-references";
@@ -82,7 +82,7 @@ export interface PatternKind {
   readonly line?: boolean;
 }
 
-/** What GNU programs say where Go's words say something else. */
+/** Maps Go's regexp errors to GNU's. */
 const PROBLEMS: readonly (readonly [string, string])[] = [
   ["back reference", "Invalid back reference"],
   ["invalid perl operator", "look-around is known here at the ends of a pattern alone"],
@@ -95,7 +95,7 @@ const PROBLEMS: readonly (readonly [string, string])[] = [
   ["too large", "Regular expression too big"],
 ];
 
-/** Reads a pattern, or says what is wrong with it. */
+/** Compiles a pattern or returns an error message. */
 export function readPattern(pattern: string, how: PatternKind): Result<Search, string> {
   const perl = how.perl === true ? lookAround(pattern) : undefined;
   let source = perl ?? pattern;

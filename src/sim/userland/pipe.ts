@@ -11,7 +11,7 @@ const FULL = 1_000_000;
 const MOST = 16_000_000;
 /** What a line takes up beside its text, in characters; and the work that it is to take it. */
 const ROW = 16;
-/** Most characters that are passed on at a time, where lines do not matter. */
+/** Chunk size for reads that ignore line boundaries. */
 const MOST_AT_A_TIME = 32_768;
 /** So many characters can be passed on in one step of work. */
 const PER_STEP = 32;
@@ -47,7 +47,7 @@ export class Pipe implements RowInput {
   /** What is to be read; undefined: Ctrl+D at the keyboard, an end for whoever reads then, and for nobody else. */
   readonly #pieces: (Piece | undefined)[] = [];
   readonly #changed: Signal;
-  /** There is room again, or nobody who reads. */
+  /** Signaled when space is freed or the reader closes. */
   readonly #emptied: Signal;
   readonly #effort: Effort;
   #partial = "";
@@ -68,7 +68,7 @@ export class Pipe implements RowInput {
 
   readonly #wanted: (() => void) | undefined;
 
-  /** `wanted` is told each time when a reader begins to wait. */
+  /** Calls `wanted` whenever a reader starts waiting. */
   constructor(kernel: Kernel, piped: boolean, wanted?: () => void) {
     this.#changed = new Signal(kernel);
     this.#emptied = new Signal(kernel);
@@ -81,12 +81,11 @@ export class Pipe implements RowInput {
     return this.#held + this.#partial.length;
   }
 
-  /** Waits until there is room for more. */
   *room(): Task {
     while (this.#weight > FULL && !this.#broken && !this.#ended) yield* this.#emptied.wait();
   }
 
-  /** Nobody reads any more: whoever writes next is told so. */
+  /** Closes the read end. The next write sees a broken pipe. */
   breakOff(): void {
     this.#broken = true;
     this.#emptied.notify();
@@ -124,7 +123,7 @@ export class Pipe implements RowInput {
     this.#changed.notify();
   }
 
-  /** @param least so much of a line will do */
+  /** @param minChars a partial line of this length is enough */
   *#wait(least: number): Task {
     const isEmpty = (): boolean =>
       this.#head === this.#pieces.length && !this.#ended && this.#partial.length < least;
@@ -132,7 +131,7 @@ export class Pipe implements RowInput {
       const had = this.#partial.length;
       this.waiting = true;
       this.#wanted?.();
-      // Whoever is asked may answer at once.
+      // The callback may supply input synchronously.
       if (isEmpty() && this.#partial.length === had) yield* this.#changed.wait();
       this.waiting = false;
     }
@@ -188,10 +187,10 @@ export class Pipe implements RowInput {
   }
 
   /**
-   * More has come than there is room for here, which is far less than a real machine has. So the reader goes on as if
-   * it kept it all, until the kernel ends it, or the input ends.
-   * @param kept how much that is by now; undefined: the real program keeps nothing
-   * @throws TooMuch
+   * Handles input beyond the simulation's buffer limit, which is far below a real machine's memory. The reader is
+   * charged as if it retained everything, until it is OOM-killed or the input ends.
+   * @param kept the amount retained so far; undefined if the real program retains nothing
+   * @throws LimitExceededError
    */
   *overflow(kept: number | undefined): Task {
     const hold = kept === undefined ? () => {} : this.means?.hold;

@@ -1,4 +1,4 @@
-/** What is part of every shell and lies among the programs as well: echo, printf, test, pwd, true, false, kill. */
+/** Builtins that also exist as programs: echo, printf, test, pwd, true, false, kill. */
 import { resolvePath } from "../../shared/path";
 import { dateText, unixTime } from "./dates";
 import type { Task } from "../kernel/task";
@@ -32,7 +32,6 @@ function* echo(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** As a shell would have to be told it. */
 export function quotedForShell(text: string): string {
   if (text === "") return "''";
   // oxlint-disable-next-line no-control-regex -- these have to be written otherwise
@@ -169,7 +168,7 @@ function* kill(io: ShellIo): Task<number> {
     place.system.tell?.("kill", `${found?.pid ?? number}, ${signal === "0" ? "" : "SIG"}${signal}`);
     if (found !== undefined && !found.done.settled) {
       sendSignal(io, found, signal);
-      // A shell wakes its own job, so that it hears this.
+      // The shell resumes a stopped job so that it receives the signal.
       if (target.startsWith("%") && ["TERM", "HUP"].includes(signal) && isStopped(found))
         sendSignal(io, found, "CONT");
     } else if (target.startsWith("%")) code = io.complain(`kill: ${target}: no such job`);

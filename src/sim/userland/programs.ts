@@ -1,4 +1,4 @@
-/** What runs on the machines and in the containers: the shell and its programs, the same for every cluster. */
+/** The shell and programs for machines and containers, shared by all clusters. */
 import { Late } from "../../shared/late";
 import type { Result } from "../../shared/result";
 import type { Interpreter } from "./interpreter";

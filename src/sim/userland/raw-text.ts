@@ -1,4 +1,4 @@
-/** What `nc` and `telnet` send that is no HTTP travels as the body of a request. Its answer has the status 0. */
+/** Non-HTTP data from `nc` and `telnet` is carried in a request body. The response has status 0. */
 import { isRecord } from "../../shared/record";
 
 /** The method of such requests. */

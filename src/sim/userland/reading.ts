@@ -1,4 +1,4 @@
-/** What fills variables: read, getopts. */
+/** Builtins that read into variables: read, mapfile, getopts. */
 import { race, type Task } from "../kernel/task";
 import { SECOND } from "../kernel/time";
 import type { Future } from "../kernel/future";

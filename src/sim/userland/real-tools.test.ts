@@ -1,4 +1,4 @@
-/** Ours beside the real tools: `testdata/answers.txt` has what those say. */
+/** Compares the simulated tools with real output recorded in `testdata/answers.txt`. */
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { TestTerminal } from "../terminal/test-terminal";
@@ -15,7 +15,6 @@ const answers = readAnswers(read("answers.txt")).filter((item): item is Answer =
 
 const terminal = new TestTerminal();
 
-/** What ours say to a line. */
 function ask(line: string): Omit<Answer, "line"> {
   const { disk } = terminal.host;
   for (const name of disk.list(`${HOME}/`)) disk.remove(name);
@@ -35,7 +34,7 @@ function compare({ line, refusal, ...real }: Answer): void {
   }
 }
 
-/** Lines to which ours still say something else. Whoever mends one takes it off this list: the test asks for that. */
+/** Known differences. A test fails if a fixed line stays on this list. */
 const differ: readonly string[] = JSON.parse(read("differ.json"));
 
 it.each(answers.filter(({ line }) => !differ.includes(line)))("$line", compare);

@@ -1,4 +1,4 @@
-/** From names to addresses, as the C library finds them: /etc/hosts, then the name servers of /etc/resolv.conf. */
+/** Resolves names like libc: /etc/hosts, then the name servers in /etc/resolv.conf. */
 import { err, ok, type Result } from "../../shared/result";
 import type { Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
@@ -24,7 +24,7 @@ export interface Names {
   };
 }
 
-/** `unknown-host`: there is no such name. `no-dns`: no name server says anything. */
+/** `unknown-host`: the name does not exist. `no-dns`: no name server responded. */
 export type NameFailure = "unknown-host" | "no-dns";
 
 export interface Resolved {
@@ -48,7 +48,7 @@ export { RESOLVER };
 export const serversOf = ({ dns }: Pick<Names, "dns">): readonly string[] =>
   dns.servers.length === 0 ? [RESOLVER] : dns.servers;
 
-/** Finds an address, asking name servers for as long as `limit`; nothing is remembered. */
+/** Resolves a host within `limit`, without caching. */
 export function* resolve(
   process: Process,
   host: string,
@@ -100,7 +100,7 @@ function inHosts(text: string, name: string): string | undefined {
   return undefined;
 }
 
-/** Asks one name server after the other; undefined: none says anything. */
+/** Tries each name server in turn. Returns undefined if none responds. */
 export function* question(
   process: Process,
   query: DnsQuery,
@@ -118,7 +118,7 @@ export function* question(
   return undefined;
 }
 
-/** A machine asks no server: it has its file of hosts, and the world outside. */
+/** Machines use no name server, only /etc/hosts and external names. */
 export const namesOfMachine = (files: () => Pick<Files, "read">): Names => ({
   hosts: () => files().read("/etc/hosts"),
   dns: { servers: [], searches: [], ndots: 1 },

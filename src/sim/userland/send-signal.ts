@@ -1,4 +1,4 @@
-/** What `kill` and its like do: beside what a program hears, they stop it and let it go on. */
+/** Delivers signals for `kill` and similar tools, including stop and continue. */
 import { freezeProcess } from "../kernel/freeze";
 import { Freezer } from "../kernel/freezer";
 import type { ShellIo } from "./shell-io";

@@ -1,4 +1,4 @@
-/** `sh` and `bash`: run a script, or what they read; at a terminal they ask for it. */
+/** `sh` and `bash`: run a script or standard input, prompting on a terminal. */
 import { resolvePath } from "../../shared/path";
 import type { Future } from "../kernel/future";
 import { race, Signal, type Task } from "../kernel/task";
@@ -9,7 +9,6 @@ import { newState, withTilde } from "./shell-state";
 import { Group } from "./signals";
 import { absence, type Streams } from "./streams";
 
-/** What its arguments ask for. */
 interface Asked {
   readonly name: string;
   readonly args: readonly string[];
@@ -102,7 +101,7 @@ function askedOf(io: ShellIo): Asked | number {
   return { name: first, args: args.slice(at + 1), options, login, script, isFile: true };
 }
 
-/** A signal to a script: it does what its trap says, once what runs has ended. */
+/** Queues a script's trap for a signal, to run after the current command ends. */
 function trapped({ signals, group }: Place, { traps }: ShellState, signal: string): boolean {
   const trap = traps.get(signal);
   if (trap === undefined) return false;

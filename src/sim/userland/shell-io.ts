@@ -24,7 +24,7 @@ export interface ShellState {
   readonly variables: Map<string, string>;
   readonly arrays: Map<string, ShellArray>;
   readonly exported: Set<string>;
-  /** What `declare` has said of names: `r` read-only, `i` numbers, `l` and `u` small and capital letters. */
+  /** `declare` attributes: `r` read-only, `i` integer, `l` lowercase, `u` uppercase. */
   readonly marks: Map<string, string>;
   readonly aliases: Map<string, string>;
   readonly functions: Map<string, CompoundCommand>;
@@ -70,9 +70,9 @@ export interface Place {
   readonly begun: Micros;
   readonly group: Group;
   readonly screen: Screen;
-  /** Signals that wait for their trap; `arrived` tells those who wait. */
+  /** Signals awaiting their traps. `arrived` wakes waiters. */
   readonly signals: { readonly pending: string[]; readonly arrived: Signal };
-  /** Does somebody type line by line? Then complaints name no line. */
+  /** True for interactive shells, whose errors omit line numbers. */
   readonly typed: boolean;
 }
 
@@ -86,11 +86,11 @@ export interface RunOptions {
   readonly bare?: boolean;
   /** A function of that name does not count. */
   readonly noFunction?: boolean;
-  /** Is told of the program once it runs, and of those that it runs in turn. */
+  /** Called when the program, or any program that it runs, starts. */
   readonly started?: ((child: Child) => void) | undefined;
 }
 
-/** What programs of a Unix system are given: more than a foreign one (kubectl) gets. */
+/** Extends the interface of external programs (kubectl) for Unix tools. */
 export interface ShellIo extends ProgramIo, Means {
   /** The name that it was called by. */
   readonly name: string;
@@ -111,11 +111,11 @@ export interface ShellIo extends ProgramIo, Means {
   /** Is there a program of this name? */
   known(name: string): "program" | "builtin" | "function" | undefined;
   names(): readonly string[];
-  /** Says what is wrong, in the words of this system; gives the exit code. */
+  /** Prints an error in this system's dialect and returns the exit code. */
   complain(problem: string, code?: number): number;
   /** Reports something that may exist in reality and has no model. A file's name may be relative. */
   reportGap(kind: ModelGapKind, subject: string): void;
-  /** For what is part of the shell: says what is wrong with something. */
+  /** Prints a builtin's error about `what`. */
   trouble(trouble: Trouble, what: string, why: string): number;
   /** For what is part of the shell: leaves the script, a function or loops. @returns false when there is none */
   leave(departure: Departure): boolean;
@@ -132,9 +132,9 @@ export interface ShellIo extends ProgramIo, Means {
   output(line: string): Task<string>;
   /** For what is part of the shell: runs lines as if they stood here; `isFile`: `return` leaves them. */
   runHere(text: string, isFile?: boolean): Task<number>;
-  /** To be told of what may be long work, a step for each character that is looked at: then Ctrl+C comes through. */
+  /** Accounts for long work, one step per character examined, so that Ctrl+C can interrupt it. */
   work(steps: number): Task;
-  /** From now on Ctrl+C does not end this program: it is told. */
+  /** Installs a handler for Ctrl+C, which then no longer terminates the program. */
   onInterrupt(tell: () => void): void;
   /** Writes a line with what it is about. */
   row(text: string, ref: ObjectRef | undefined): void;

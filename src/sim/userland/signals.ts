@@ -26,10 +26,10 @@ const NUMBERS: Readonly<Record<string, number>> = {
   TSTP: 20,
   WINCH: 28,
 };
-/** What a program does not hear of unless it asks to. `sendSignal` stops programs. */
+/** Signals ignored unless handled. `sendSignal` implements stopping. */
 const IGNORED: ReadonlySet<string> = new Set(["CHLD", "CONT", "WINCH", "STOP", "TSTP"]);
 
-/** `9`, `KILL`, `SIGKILL` and `kill` are one signal. `0` asks whether a process is there. */
+/** Normalizes `9`, `KILL`, `SIGKILL` and `kill` to one name. `0` tests whether a process exists. */
 export function signalName(text: string): string | undefined {
   const name = text.toUpperCase().replace(/^SIG/, "");
   if (name === "0" || name === "EXIT" || NUMBERS[name] !== undefined) return name;
@@ -45,7 +45,7 @@ export interface ChildFacts {
   readonly process?: Process;
   /** Makes it end from outside; need not settle `done`. */
   readonly end: (code: number) => void;
-  /** The first process of a container hears only what it listens for. */
+  /** A container's PID 1 receives only the signals that it handles. */
   readonly isInit?: boolean;
   /** Who passes signals on to it in their own time. */
   readonly relay?: (signal: string) => boolean;

@@ -1,4 +1,4 @@
-/** Where a command reads and writes, and how redirections change that. */
+/** A command's streams and redirections. */
 import { resolvePath } from "../../shared/path";
 import type { Kernel } from "../kernel/kernel";
 import type { Task } from "../kernel/task";
@@ -11,7 +11,6 @@ import { FileError, type Folders } from "./files";
 import type { ObjectRef } from "./io";
 import { filled, type Pipe } from "./pipe";
 
-/** Most characters of one file. */
 export const LONGEST_FILE = 4_000_000;
 
 export const KERNEL_LOG = "/dev/kmsg";
@@ -25,7 +24,7 @@ export interface Streams {
   readonly err: Write;
   /** Standard output is the terminal. */
   readonly terminal: boolean;
-  /** Standard output is a pipe: waits until there is room in it. */
+  /** Set if stdout is a pipe. Waits for buffer space. */
   readonly room?: (() => Task) | undefined;
   /** Descriptors beyond 2 that redirections have opened or closed, in front of those that the shell keeps. */
   readonly others?: Descriptors | undefined;
@@ -113,7 +112,7 @@ export const behind = (
 ): Opened | undefined =>
   [{ input }, { write: out }, { write: err }][fd] ?? (others?.has(fd) === true ? others : kept)?.get(fd);
 
-/** @param meant undefined: it is closed, and what is written there is lost */
+/** @param meant the new target; undefined closes the descriptor and discards writes */
 function withDescriptor(streams: Streams, fd: number, meant: Opened | undefined): Streams {
   const { input = streams.input, write = () => true } = meant ?? {};
   if (fd === 0) return { ...streams, input };
@@ -176,7 +175,7 @@ function device(path: string, streams: Streams, { console, kernelLog }: Devices)
 function fileWriter(files: Folders, path: string, append: boolean): Write | string {
   if (files.lacksFolderOf?.(path) === true) return NO_FILE;
   try {
-    // Whoever may not write is told so before the program runs.
+    // Report write errors before the program runs.
     if (append) appendTo(files, path, "");
     else files.write(path, "");
   } catch (e) {

@@ -51,7 +51,7 @@ export interface System {
   readonly processes: readonly Child[];
   /** What it knows of the names of others. */
   readonly names: Names;
-  /** Is told of system calls that are not about files, for whoever watches. */
+  /** Reports non-file system calls to tracers. */
   readonly tell?: (call: string, args: string) => void;
   /** Where the first process writes (`/proc/1/fd/1`). */
   readonly console?: (text: string) => void;

@@ -1,4 +1,4 @@
-/** What the parts of a word stand for: text, `$NAME` and `${NAME…}`, `$(…)`, `$((…))`, `~`. */
+/** Expands word parts: text, `$NAME` and `${NAME…}`, `$(…)`, `$((…))`, `~`. */
 import { compileExpression, ExpressionError } from "../../shared/expression";
 import { trimEnd } from "../../shared/trim";
 import type { Task } from "../kernel/task";
@@ -24,7 +24,7 @@ export interface Surroundings {
   value(expression: string): bigint | string;
   /** Output of a script, for `$(…)`. */
   output(script: Script): Task<string>;
-  /** To be told of what may be long work, a step for each character that is looked at. */
+  /** Accounts for long work, one step per character examined. */
   work(steps: number): Task;
   /** `set -u`: a variable must be there. */
   readonly strict: boolean;
@@ -36,7 +36,7 @@ export interface Surroundings {
   readonly drops?: boolean;
 }
 
-/** What cannot be expanded; the rest of the script is given up. */
+/** A failed expansion, which aborts the script. */
 export class ExpansionError extends Error {}
 
 /** A piece of what comes out of a word. */
@@ -131,7 +131,7 @@ function* variableValues(written: Variable, at: Surroundings): Task<readonly Val
 
 const one = (text: string, quoted: boolean): Value => ({ text, quoted, split: !quoted, next: false });
 
-/** The variable that is meant, and its index: of `${!NAME}` those that the value names. */
+/** Returns the variable and index, following `${!NAME}` indirection. */
 function meant(part: Variable, index: string | undefined, at: Surroundings): [Variable, string | undefined] {
   if (part.indirect !== true || index === "@" || index === "*") return [part, index];
   const { indirect: _, ...direct } = part;

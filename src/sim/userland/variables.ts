@@ -1,4 +1,4 @@
-/** Gives a plain variable a value, for assignments, loops, `let`, `read` and `declare`. */
+/** Sets a scalar variable, for assignments, loops, `let`, `read` and `declare`. */
 import { SECOND } from "../kernel/time";
 import { evaluate } from "../shell/arithmetic";
 import type { Place, ShellState } from "./shell-io";
@@ -15,7 +15,7 @@ export function setVariable(
 ): boolean {
   const marks = state.marks.get(name) ?? "";
   if (marks.includes("r")) return false;
-  // `RANDOM` goes on drawing whatever it is given, and bash's `SECONDS` counts on from there.
+  // `RANDOM` ignores assignments, and bash's `SECONDS` counts on from the new value.
   if (name === "SECONDS" && state.isBash)
     state.secondZero = place.process.now - (Number.parseInt(value, 10) || 0) * SECOND;
   else if (name !== "RANDOM") state.variables.set(name, marks === "" ? value : marked(state, marks, value));

@@ -1,7 +1,7 @@
 import { resolve } from "./resolver";
 import type { ShellIo } from "./shell-io";
 
-/** What a foreign program is given that finds its server by a name. */
+/** Adds name resolution for external programs that find their server by hostname. */
 export const withNames = (io: ShellIo): ShellIo => ({
   ...io,
   *resolve(name) {

@@ -1,4 +1,4 @@
-/** What a kubelet and the driver of some devices say to each other. */
+/** The protocol between a kubelet and a device driver. */
 
 /** Where a driver leaves a file with its address, for the kubelet of its node. */
 export const registrationOf = (driver: string): string =>

@@ -1,4 +1,4 @@
-/** DNS as it travels in the simulation: one question, one answer. */
+/** Simulated DNS messages: one question, one answer. */
 
 export type DnsType = "A" | "AAAA" | "CNAME" | "SRV" | "PTR" | "TXT" | "NS" | "MX" | "SOA" | "ANY";
 
@@ -17,7 +17,7 @@ export interface DnsRecord {
   readonly type: DnsType;
   /** An address or a name; of SRV priority, weight, port and target. */
   readonly data: string;
-  /** It was not asked for, but whoever asked will want to know it next. */
+  /** Belongs to the additional section. */
   readonly isExtra?: true;
 }
 
@@ -25,7 +25,7 @@ export interface DnsAnswer {
   /** SERVFAIL: the server knows nothing yet. NXDOMAIN: there is no such name. */
   readonly code: "NOERROR" | "NXDOMAIN" | "SERVFAIL";
   readonly addresses: readonly string[];
-  /** All of it, where it is more than addresses of the name that was asked for. */
+  /** All records, if the answer has more than the queried name's addresses. */
   readonly records?: readonly DnsRecord[];
 }
 

@@ -1,4 +1,4 @@
-/** Metrics as text, for Prometheus. */
+/** The Prometheus text exposition format. */
 
 export type Row = readonly [labels: Readonly<Record<string, string>>, value: number];
 

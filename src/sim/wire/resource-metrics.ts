@@ -1,6 +1,6 @@
 /**
- * What a kubelet tells at `/metrics/resource`: upstream's figures as a record, where Prometheus' text would have to be
- * written and read again (`pkg/kubelet/metrics/collectors/resource_metrics.go`). Times are virtual microseconds.
+ * The kubelet's `/metrics/resource` data as a record, which avoids formatting and parsing Prometheus text
+ * (`pkg/kubelet/metrics/collectors/resource_metrics.go`). Times are virtual microseconds.
  */
 
 /** One container that runs. */

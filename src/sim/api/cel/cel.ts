@@ -1,4 +1,4 @@
-/** Expressions as policies and the schemas of custom kinds have them: read once, asked for each object. */
+/** CEL expressions of policies and CRD schemas: parsed once, evaluated for each object. */
 import { own } from "../../../shared/own";
 import { err, ok, type Result } from "../../../shared/result";
 import { evaluate, TYPES, variablesOf, type Scope } from "./evaluate";

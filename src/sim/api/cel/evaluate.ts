@@ -1,4 +1,4 @@
-/** What an expression is worth (cel-spec "Runtime"). */
+/** Evaluates CEL expressions (cel-spec "Runtime"). */
 import { own } from "../../../shared/own";
 import { isRecord, listIn } from "../../../shared/record";
 import { FUNCTIONS, METHODS, SPACES } from "./functions";
@@ -34,7 +34,7 @@ export const TYPES: ReadonlySet<string> = new Set([
   "null_type",
   "type",
 ]);
-/** Called on a list or map with a name, and what is to be said of each. */
+/** Macros on a list or map that take a variable name and an expression to evaluate for each element. */
 export const MACROS = new Set(["all", "exists", "exists_one", "map", "filter"]);
 /** Those that take two names: of an index or key, and of its value. */
 const OF_PAIRS = new Set(["all", "exists", "exists_one", "existsOne", "transformList", "transformMap"]);
@@ -211,7 +211,7 @@ function compared(a: unknown, b: unknown, operator: string): boolean {
   return operator === ">" ? left > right : left >= right;
 }
 
-/** Numbers of JSON are whole ones unless something says otherwise: `7 / 2` is 3. */
+/** JSON numbers count as integers unless the expression implies a double: `7 / 2` is 3. */
 const isReal = (node: Node): boolean =>
   (node.kind === "value" && node.isReal === true) ||
   (node.kind === "call" && node.name === "double") ||

@@ -1,4 +1,4 @@
-/** What expressions can call (cel-spec "Standard Definitions", apiserver `pkg/cel/library`). */
+/** The CEL function library (cel-spec "Standard Definitions", apiserver `pkg/cel/library`). */
 import { compileExpression, ExpressionError } from "../../../shared/expression";
 import { listIn } from "../../../shared/record";
 import { milliValue, quantityProblem } from "../notation/quantity";

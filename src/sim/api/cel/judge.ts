@@ -1,4 +1,4 @@
-/** What the expressions of a policy say of a write (apiserver `pkg/admission/plugin/cel`). */
+/** Evaluates a policy's expressions against a write (apiserver `pkg/admission/plugin/cel`). */
 import type { Scope } from "./evaluate";
 import { celValue } from "./cel";
 
@@ -27,7 +27,7 @@ export interface Failure {
   readonly reason?: string | undefined;
 }
 
-/** Names of expressions: those that are given, and the policy's own variables. */
+/** Builds the scope for expressions: the `known` bindings plus the policy's variables. */
 export function scopeOf(
   { variables = [] }: CelPolicy,
   known: Readonly<Record<string, () => unknown>>,
@@ -35,7 +35,7 @@ export function scopeOf(
   const values: Record<string, unknown> = {};
   const scope: Scope = (asked) =>
     asked === "variables" ? values : Object.hasOwn(known, asked) ? known[asked]?.() : undefined;
-  // Each may ask for those before it.
+  // A variable may refer to earlier ones.
   for (const variable of variables) {
     const result = celValue(variable.expression, scope);
     if (result.ok) values[variable.name] = result.value;

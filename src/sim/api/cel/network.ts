@@ -1,4 +1,4 @@
-/** Addresses and blocks of them in expressions (apiserver `pkg/cel/library/{ip,cidr}.go`). */
+/** The CEL IP and CIDR libraries (apiserver `pkg/cel/library/{ip,cidr}.go`). */
 import { addressBits, isWithin, parseCidr, type Block } from "../notation/cidr";
 import { CelError, noOverload, text } from "./values";
 

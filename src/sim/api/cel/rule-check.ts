@@ -1,7 +1,6 @@
 /**
- * What a definition's rules are refused for before any object meets them (apiextensions-apiserver
- * `pkg/apiserver/schema/cel/compilation.go`). Of types it knows what the schema says, and of costs a lower bound: it
- * takes some rules that a real API server refuses.
+ * Static checks of a CRD's validation rules (apiextensions-apiserver `pkg/apiserver/schema/cel/compilation.go`).
+ * Types come only from the schema and costs are a lower bound, so some rules pass that a real API server rejects.
  */
 import { own } from "../../../shared/own";
 import { recordsIn, textIn } from "../../../shared/record";
@@ -15,13 +14,13 @@ import { unescaped } from "./values";
 const BUDGET = 10_000_000;
 /** What has no limit of its own may fill a request. */
 const REQUEST_BYTES = 3 * 1024 * 1024;
-/** CEL's names of the types that can be told from each other here, and the shortest JSON of each. */
+/** The CEL name and minimum JSON size of each scalar type that the checker distinguishes. */
 const SCALARS: Readonly<Record<string, { readonly name: string; readonly bytes: number }>> = {
   boolean: { name: "bool", bytes: 4 },
   integer: { name: "int", bytes: 1 },
   string: { name: "string", bytes: 2 },
 };
-/** Each object has these, whatever its schema says. */
+/** Fields that every object has, regardless of its schema. */
 const IMPLICIT: ReadonlySet<string> = new Set(["apiVersion", "kind", "metadata"]);
 
 type Names = ReadonlyMap<string, Schema | undefined>;

@@ -26,7 +26,7 @@ function check(value: unknown, old: unknown, schema: Schema, path: string, error
   if (Array.isArray(value) && items !== undefined) {
     const before = listIn(old);
     for (const [i, item] of value.entries()) {
-      // Only items that have a name can be told from others.
+      // Only items with map keys can be correlated with their old values.
       const same = before.find(
         (one) =>
           keys.length > 0 && isRecord(one) && isRecord(item) && keys.every((key) => one[key] === item[key]),

@@ -8,7 +8,7 @@ export interface Cel {
   /** Why an expression makes no sense where only these names are known. */
   problem(text: string, names: readonly string[]): string | undefined;
   value(text: string, scope: (name: string) => unknown): Result<unknown, string>;
-  /** What the rules of a schema say of an object; `old`: what it was. */
+  /** Validates an object against a schema's rules; `old` is its previous version. */
   ruleErrors(object: unknown, old: unknown, schema: Schema): FieldError[];
   /** What is wrong with the rules themselves; `field`: where the schema stands. */
   schemaRuleProblems(schema: Schema, field: string): FieldError[];

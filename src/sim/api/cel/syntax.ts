@@ -1,4 +1,4 @@
-/** Common Expression Language, from text to tree (cel-spec `doc/langdef.md`, "Syntax"). */
+/** Parser for the Common Expression Language (cel-spec `doc/langdef.md`, "Syntax"). */
 import { isRecord, listIn } from "../../../shared/record";
 
 export type Node =
@@ -280,7 +280,7 @@ class Parser {
       this.#at++;
       return { kind: "value", value: textIn(text) };
     }
-    // A dot before a name says that it is one of the outermost.
+    // A leading dot refers to the root scope.
     if (kind === "name" || this.#takes(".")) {
       const name = this.#name();
       if (CONSTANTS.has(name)) return { kind: "value", value: CONSTANTS.get(name) };

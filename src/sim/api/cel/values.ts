@@ -1,11 +1,11 @@
-/** Values that JSON does not have, and what all values have in common. */
+/** CEL value types beyond JSON, and operations common to all values. */
 import { isRecord, listIn } from "../../../shared/record";
 import { deepEqual } from "../deep-equal";
 
 /** An expression that has no value: `no such key: replicas`. */
 export class CelError extends Error {}
 
-/** Nobody has said what an operation or a function is to do with such values. */
+/** Throws for an operator or function that is not defined for its operand types. */
 export function noOverload(): never {
   throw new CelError("no such overload");
 }

@@ -1,6 +1,5 @@
 /**
- * Columns that a definition gives its kind
- * (apiextensions-apiserver `pkg/registry/customresource/tableconvertor/tableconvertor.go`).
+ * Printer columns of a CRD (apiextensions-apiserver `pkg/registry/customresource/tableconvertor/tableconvertor.go`).
  */
 import { ageColumn, nameColumn } from "../columns";
 import type { Cell, Column } from "../columns";
@@ -12,7 +11,7 @@ import { findAll, parseJsonPath } from "./json-path";
 type Version = CustomResourceDefinition["spec"]["versions"][number];
 type Definition = NonNullable<Version["additionalPrinterColumns"]>[number];
 
-/** Name, then what the definition says; the age if it says nothing. */
+/** Name, followed by the CRD's columns, or by Age if it defines none. */
 export function columnsOf({ additionalPrinterColumns }: Version): Column[] {
   const defined = additionalPrinterColumns ?? [];
   return defined.length === 0 ? [nameColumn(), ageColumn()] : [nameColumn(), ...defined.map(columnOf)];

@@ -138,7 +138,7 @@ function conversionOf({ conversion, group, versions }: Spec): Pick<CustomKind, "
   return { conversion: { webhook: conversion.webhook, stored, fitted } };
 }
 
-/** What is said to all who ask for a version that its definition calls deprecated. */
+/** The warning for requests to a version that the CRD marks as deprecated. */
 function deprecationOf({ spec }: CustomResourceDefinition, version: Version): { deprecation?: string } {
   if (version.deprecated !== true) return {};
   const text = `${spec.group}/${version.name} ${spec.names.kind} is deprecated`;

@@ -1,6 +1,6 @@
 /**
- * Fills in the defaults of a schema (apiextensions-apiserver `pkg/apiserver/schema/defaulting`). A null where none may
- * be counts as nothing if there is a default for it.
+ * Applies schema defaults (apiextensions-apiserver `pkg/apiserver/schema/defaulting`). A null in a non-nullable
+ * field counts as absent if the field has a default.
  */
 import { isRecord } from "../../../shared/record";
 import { additionalOf, propertyOf, type Schema } from "./schema";

@@ -1,7 +1,4 @@
-/**
- * The formats of strings that schemas may ask for and that are checked (`kube-openapi/pkg/validation/strfmt`). Others
- * are taken as they are.
- */
+/** The string formats that are validated (`kube-openapi/pkg/validation/strfmt`). Other formats accept any value. */
 const DATE = /^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/u;
 const DATE_TIME = /^\d{4}-\d\d-\d\d[tT]\d\d:\d\d:\d\d(\.\d+)?([zZ]|[+-]\d\d:\d\d)$/u;
 const UUID = /^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$/iu;

@@ -1,4 +1,4 @@
-/** Regular expressions of schemas, which are Go's. */
+/** Schema patterns, which use Go's regular expression syntax. */
 import { compileExpression, ExpressionError, type Expression } from "../../../shared/expression";
 import { remembered } from "../../../shared/remembered";
 

@@ -1,7 +1,4 @@
-/**
- * Drops the fields that a schema does not know and nulls where none may be (apiextensions-apiserver
- * `pkg/apiserver/schema/pruning`).
- */
+/** Drops unknown fields, and nulls in non-nullable fields (apiextensions-apiserver `pkg/apiserver/schema/pruning`). */
 import { isRecord } from "../../../shared/record";
 import { additionalOf, propertyOf, type Schema } from "./schema";
 

@@ -1,6 +1,6 @@
 /**
- * The schema of a custom kind, as its definition states it (`apiextensions.k8s.io/v1` JSONSchemaProps): the part of
- * OpenAPI v3 that describes structure, and Kubernetes' own words for it.
+ * A CRD schema (`apiextensions.k8s.io/v1` JSONSchemaProps): the structural subset of OpenAPI v3, plus the Kubernetes
+ * extensions.
  */
 import { isRecord } from "../../../shared/record";
 
@@ -49,7 +49,7 @@ export function propertyOf(schema: Schema, name: string): Schema | undefined {
   return properties !== undefined && Object.hasOwn(properties, name) ? properties[name] : undefined;
 }
 
-/** What keys that are no properties hold, where the schema says it. */
+/** The schema of `additionalProperties`, if there is one. */
 export function additionalOf(schema: Schema): Schema | undefined {
   return isRecord(schema.additionalProperties) ? schema.additionalProperties : undefined;
 }

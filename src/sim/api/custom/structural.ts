@@ -1,6 +1,6 @@
 /**
- * Which schemas a definition may state: structural ones, in which every field has a type
- * (apiextensions-apiserver `pkg/apiserver/schema/validation.go`, `pkg/apis/apiextensions/validation`).
+ * Checks that a CRD schema is structural: every field has a type (apiextensions-apiserver
+ * `pkg/apiserver/schema/validation.go`, `pkg/apis/apiextensions/validation`).
  */
 import { ExpressionError } from "../../../shared/expression";
 import { cel } from "../cel/slot";
@@ -14,7 +14,7 @@ import { validateValue } from "./validate";
 const TYPES: readonly string[] = ["array", "boolean", "integer", "number", "object", "string"];
 const LIST_TYPES: readonly string[] = ["atomic", "map", "set"];
 const MAP_TYPES: readonly string[] = ["atomic", "granular"];
-/** Words that say what a value is, not what it must be like: only outside of compositions. */
+/** Keywords that describe a value rather than constrain it. Allowed only outside compositions. */
 const STRUCTURE_ONLY = ["title", "description", "default", "nullable", "additionalProperties"] as const;
 
 /** Checks the schema of a version; `field` is where it stands. */

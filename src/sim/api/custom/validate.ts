@@ -1,5 +1,5 @@
 /**
- * Checks values against a schema, in the words of kube-openapi (`pkg/validation/{validate,errors}`,
+ * Validates values against a schema, with kube-openapi's messages (`pkg/validation/{validate,errors}`,
  * apiextensions-apiserver `pkg/apiserver/validation/validation.go`).
  */
 import { compareText } from "../../../shared/compare";
@@ -130,7 +130,7 @@ function checkList(value: readonly unknown[], schema: Schema, path: string, erro
   if (found !== undefined) errors.push(duplicate(`${path}[${found}]`, identity(value[found])));
 }
 
-/** What tells the items of a map list apart; keys that are left out have their default. */
+/** The identity of an item in a map list; omitted keys take their defaults. */
 function identityOf(item: unknown, keys: readonly string[], schema: Schema | undefined): unknown {
   const record = isRecord(item) ? item : {};
   const entries = keys.map((key) => [key, record[key] ?? schema?.properties?.[key]?.default]);

@@ -1,9 +1,8 @@
 /**
  * Defaults of pods and pod templates (`pkg/apis/core/v1/defaults.go`).
  *
- * What has all its defaults is returned as it is, so the thousand pods of a ReplicaSet share the containers of its
- * template. That is checked field by field and not remembered by identity: weak maps that take several entries for
- * each pod cost more than the checks.
+ * Fully defaulted values are returned unchanged, so all pods of a ReplicaSet share its template's containers. This
+ * is checked field by field, not memoized: weak maps with several entries per pod cost more than the checks.
  */
 import { copyWith } from "../copy";
 import type { Container, ContainerPort, PodSpec, PodTemplateSpec, Probe } from "../types";

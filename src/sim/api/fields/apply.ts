@@ -48,7 +48,10 @@ const BEFORE_FIRST_APPLY = "before-first-apply";
 /** Only kubectl has a past of applying on the client's side. */
 const KUBECTL = "kubectl";
 
-/** The object as the configuration wants it, with its managers; the live object itself if nothing changes. */
+/**
+ * Returns the object with the configuration applied and its managers updated, or the live object itself if
+ * unchanged.
+ */
 export function applyConfiguration(application: Application): Result<ApiObject, Status> {
   const { config, manager, shape } = application;
   const problem = checkBody(application);
@@ -75,7 +78,7 @@ function checkBody({ config, manager, shape }: Application): Status | undefined 
   const version = apiVersion.includes("/") ? apiVersion : `/${apiVersion}`;
   const text = errors.length === 1 ? errors[0] : `errors:${errors.map((error) => `\n  ${error}`).join("")}`;
   const message = `failed to create typed patch object (${namespace}/${name}; ${version}, Kind=${kind}): ${text}`;
-  // Upstream answers with a bare error here, which has no reason.
+  // Upstream returns a plain error here, without a `reason`.
   return { kind: "Status", apiVersion: "v1", metadata: {}, status: "Failure", message, code: 500 };
 }
 

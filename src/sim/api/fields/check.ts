@@ -1,5 +1,6 @@
 /**
- * Whether a configuration fits the schema of its kind (structured-merge-diff `typed/validate.go`), in its words.
+ * Validates an apply configuration against its schema, with the messages of structured-merge-diff
+ * `typed/validate.go`.
  */
 import { textOrJson } from "../../../shared/read-json";
 import { isRecord } from "../../../shared/record";

@@ -1,7 +1,7 @@
 /**
- * What differs between two states of an object, as sets of fields (structured-merge-diff `typed/compare.go`).
+ * Diffs two versions of an object into field sets (structured-merge-diff `typed/compare.go`).
  *
- * Shared references are equal at once, so that the cost is that of what changed.
+ * Shared references are skipped, so the cost is proportional to the change.
  */
 import { deepEqual } from "../deep-equal";
 import type { ListShape, Shape } from "../schema/shape";
@@ -27,7 +27,7 @@ interface Branches {
   readonly children: FieldSet[];
 }
 
-/** Most places have one branch: a list that begins empty would make room for seventeen. */
+/** Most nodes have one child, and pushing to an empty array would allocate 17 slots. */
 function branch(to: Branches | undefined, element: string, child: FieldSet): Branches {
   if (to === undefined) return { elements: [element], children: [child] };
   to.elements.push(element);

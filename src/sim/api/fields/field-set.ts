@@ -1,9 +1,9 @@
 /**
- * Sets of fields, as trees (structured-merge-diff `fieldpath/set.go`).
+ * Field sets as trees (structured-merge-diff `fieldpath/set.go`).
  *
- * Sets that are equal are one object: each node is looked up among those that were made before. So the pods of a
- * template share what their managers own, and most questions are answered by comparing references. What was made is
- * forgotten in time; an equal node that is made later is another object then, which costs a little and changes nothing.
+ * Nodes are interned, so the pods of a template share their managed fields and most operations reduce to reference
+ * comparisons. Interned nodes are eventually evicted; an equal node created later is a different object, which is
+ * slightly slower but still correct.
  */
 import { FNV_PRIME, FNV_START, mixText } from "../../../shared/hash";
 import { sameItems } from "../deep-equal";
@@ -113,7 +113,7 @@ function zip(
   member: boolean,
   join: (a: MaybeSet, b: MaybeSet) => MaybeSet,
 ): MaybeSet {
-  // Made when the first part differs from that of `a`: most writes change nothing here.
+  // Allocated at the first difference from `a`: most writes change nothing here.
   let elements: string[] | undefined = member === a.member ? undefined : [];
   let children: FieldSet[] = [];
   let i = 0;

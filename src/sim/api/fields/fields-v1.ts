@@ -29,7 +29,7 @@ export function toFieldsV1(set: MaybeSet): FieldsV1 {
   return made;
 }
 
-/** What an object carries as a set; undefined both for an empty set and for what is none (`isFieldsV1` tells). */
+/** Decodes FieldsV1. Returns undefined for both empty and invalid input; `isFieldsV1` distinguishes them. */
 export function fromFieldsV1(fields: unknown): MaybeSet {
   if (!isRecord(fields)) return undefined;
   const known = setOf.get(fields as FieldsV1);

@@ -1,6 +1,6 @@
 /**
- * The annotation that `kubectl apply` keeps on the client's side, and what it means to an apply on the server's
- * (apimachinery `pkg/util/managedfields/internal/{lastapplied,lastappliedmanager,lastappliedupdater}.go`).
+ * Handles the annotation of client-side `kubectl apply` in server-side apply (apimachinery
+ * `pkg/util/managedfields/internal/{lastapplied,lastappliedmanager,lastappliedupdater}.go`).
  */
 import { compareText } from "../../../shared/compare";
 import { readJson } from "../../../shared/read-json";

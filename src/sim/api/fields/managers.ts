@@ -81,8 +81,8 @@ export function withSet(entry: ManagedFieldsEntry, set: MaybeSet): ManagedFields
 }
 
 /**
- * The managers that a write starts from. A client may write them, except through a subresource; one that sends none,
- * or what are none, leaves those of the live object (`decodeLiveOrNew`), and one empty entry takes all away.
+ * The managers that a write starts from. A client may set them, except through a subresource. Missing or invalid
+ * entries keep those of the live object (`decodeLiveOrNew`); a single empty entry clears them.
  */
 export function startingManagers(
   live: ApiObject | undefined,

@@ -1,6 +1,6 @@
 /**
- * Lays a configuration over an object (structured-merge-diff `typed/merge.go`): what the configuration names is as it
- * says, all else stays. What does not change keeps its identity.
+ * Merges a configuration into an object (structured-merge-diff `typed/merge.go`). Fields in the configuration win
+ * and all others are kept. Unchanged values keep their identity.
  */
 import { deepEqual } from "../deep-equal";
 import type { ListShape, Shape } from "../schema/shape";
@@ -44,10 +44,7 @@ function indexed(list: readonly unknown[], shape: ListShape): Indexed {
   return { elements, items: list, byElement };
 }
 
-/**
- * Items of both lists in an order that keeps that of the configuration, and that of the live list where the
- * configuration does not say otherwise (`visitListItems`).
- */
+/** Merges two lists, preserving the configuration's order and otherwise the live list's (`visitListItems`). */
 function mergeLists(
   live: readonly unknown[],
   config: readonly unknown[],

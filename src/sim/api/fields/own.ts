@@ -1,6 +1,4 @@
-/**
- * The fields that a configuration names (structured-merge-diff `typed/tofieldset.go`): what its applier owns.
- */
+/** The fields that a configuration sets, which its applier owns (structured-merge-diff `typed/tofieldset.go`). */
 import { isRecord } from "../../../shared/record";
 import type { ListShape, Shape } from "../schema/shape";
 import { granularityOf, memberShape, type Granularity } from "./always";

@@ -1,6 +1,6 @@
 /**
- * Takes fields out of an object (structured-merge-diff `typed/remove.go`), and which of them an applier that no longer
- * names them may take out (`merge/update.go` prune).
+ * Removes fields from an object (structured-merge-diff `typed/remove.go`), and prunes fields that an applier no
+ * longer sets (`merge/update.go` prune).
  */
 import type { ListShape, Shape } from "../schema/shape";
 import { granularityOf, memberShape, type Granularity } from "./always";

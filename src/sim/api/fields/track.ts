@@ -1,5 +1,5 @@
 /**
- * Who owns what after a write that is no apply (structured-merge-diff `merge/update.go` Update, apimachinery
+ * Tracks field ownership for writes other than apply (structured-merge-diff `merge/update.go` Update, apimachinery
  * `pkg/util/managedfields/internal/managedfieldsupdater.go`).
  */
 import type { Shape, StructShape } from "../schema/shape";
@@ -30,15 +30,15 @@ export interface Versioned {
 /** Gives the two states in another version; undefined for versions that are not served. */
 export type AtVersion = (apiVersion: string) => Versioned | undefined;
 
-/** What of an object a door leaves as it is. */
+/** The fields that a write to a resource or subresource leaves unchanged. */
 export interface ResetFields {
   /** Members such as `status`. */
   readonly members: readonly string[];
-  /** If given, all that is not at or below one of these places; `*` stands for any element. */
+  /** If set, everything not at or below one of these paths is reset; `*` matches any element. */
   readonly except?: readonly (readonly string[])[];
 }
 
-/** The part of a set that a door does not leave as it is. */
+/** Restricts a set to the paths that the subresource may write. */
 export function through(set: MaybeSet, { except }: ResetFields): MaybeSet {
   return except === undefined ? set : below(set, except);
 }
@@ -68,7 +68,7 @@ export function owned(set: MaybeSet): MaybeSet {
   return difference(set, UNOWNED);
 }
 
-/** What a write changes, but for what its door resets and for what nobody owns. */
+/** The fields that a write changes, excluding reset fields and fields that are never owned. */
 export function compareObjects({ before, after, shape }: Versioned, reset: ResetFields): Difference {
   if (before === after) return SAME;
   const left = (before ?? NOTHING) as Readonly<Record<string, unknown>>;

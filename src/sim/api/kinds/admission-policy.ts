@@ -1,4 +1,4 @@
-/** Policies of admission: expressions that say which objects may be written, and what becomes of them. */
+/** Admission policies: CEL expressions that validate or mutate objects on write. */
 import { ageColumn, column, nameColumn } from "../columns";
 import { lateRules } from "../late-rules";
 import { defineResource } from "../resource";

@@ -94,7 +94,7 @@ export const certificateSigningRequests = defineResource<CertificateSigningReque
     ),
     column("Condition", conditionCell),
   ],
-  // Who asks and what for does not change.
+  // The requester and the request are immutable.
   prepareUpdate: (next, prev) => ({ ...next, spec: prev.spec }),
   validate: (csr) => lateRules.get().certificateSigningRequest.validate(csr),
   validateUpdate(next, prev) {

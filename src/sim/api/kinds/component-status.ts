@@ -2,7 +2,7 @@ import { column, nameColumn } from "../columns";
 import { defineResource } from "../resource";
 import type { ComponentStatus } from "../types";
 
-/** Asked of the components each time; nothing is stored. */
+/** Probed from the components on each request; never stored. */
 export const componentStatuses = defineResource<ComponentStatus>({
   group: "",
   version: "v1",

@@ -1,4 +1,4 @@
-/** What drivers of storage say of themselves. */
+/** The kinds through which CSI drivers describe themselves. */
 import { ageColumn, column, nameColumn } from "../columns";
 import { lateRules } from "../late-rules";
 import { NONE } from "../printing/cells";

@@ -19,7 +19,7 @@ const DEFAULT_PRECEDENCE = 1000;
 const PRECEDENCE_MAX = 10_000;
 const DISTINGUISHERS = ["ByNamespace", "ByUser"];
 
-/** Those that are asked first come first. */
+/** Sorts FlowSchemas in matching order. */
 export function compareFlowSchemas(a: FlowSchema, b: FlowSchema): number {
   const order = (a.spec.matchingPrecedence ?? 0) - (b.spec.matchingPrecedence ?? 0);
   return order !== 0 ? order : compareText(a.metadata.name, b.metadata.name);

@@ -1,4 +1,4 @@
-/** Autoscalers as `autoscaling/v1` shows them (`rules/autoscaler-v1` says how). */
+/** The `autoscaling/v1` view of autoscalers (converted in `rules/autoscaler-v1`). */
 import type { Column } from "../columns";
 import { lateRules } from "../late-rules";
 import { defineResource } from "../resource";

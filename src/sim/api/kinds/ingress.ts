@@ -6,7 +6,7 @@ import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";
 import type { Ingress } from "../types";
 
-/** How the class of an Ingress was given before there was a field for it. */
+/** The legacy annotation that predates `spec.ingressClassName`. */
 export const INGRESS_CLASS_ANNOTATION = "kubernetes.io/ingress.class";
 const HOSTS_SHOWN = 3;
 

@@ -1,4 +1,4 @@
-/** What people leave out or get slightly wrong. The answers are those of a real API server. */
+/** Common omissions and small mistakes in manifests. The expected responses are those of a real API server. */
 import { describe, expect, it } from "vitest";
 import {
   container,

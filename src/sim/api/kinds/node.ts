@@ -114,7 +114,7 @@ export const nodes = defineResource<Node>({
       wide: true,
     }),
   ],
-  /** What a node can give is what it has, unless it says otherwise (`SetDefaults_NodeStatus`). */
+  /** `allocatable` defaults to `capacity` (`SetDefaults_NodeStatus`). */
   defaults(given) {
     const node = withPodCidrs(given);
     const { capacity, allocatable } = node.status ?? {};

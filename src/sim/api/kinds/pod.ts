@@ -9,7 +9,7 @@ import { POD_SUBRESOURCES } from "../requests/subresources";
 import type { DeleteOptions, Pod, PodStatus } from "../types";
 import { podRules } from "../validation/pods";
 
-/** What a new pod's status says (`pkg/registry/core/pod/strategy.go` PrepareForCreate). */
+/** The status of a new pod (`pkg/registry/core/pod/strategy.go` PrepareForCreate). */
 function initialStatus(pod: Pod): PodStatus {
   const status: PodStatus = { phase: "Pending", qosClass: qosClass(pod.spec) };
   if ((pod.spec.schedulingGates ?? []).length === 0) return status;
@@ -24,8 +24,8 @@ function initialStatus(pod: Pod): PodStatus {
 }
 
 /**
- * Seconds that a pod is given to end: none if it is not bound, or has ended
- * (`pkg/registry/core/pod/strategy.go` CheckGracefulDelete).
+ * The grace period in seconds: 0 for an unbound or terminated pod (`pkg/registry/core/pod/strategy.go`
+ * CheckGracefulDelete).
  */
 function gracePeriod(pod: Pod, options: DeleteOptions): number {
   const { phase } = pod.status;
@@ -34,7 +34,7 @@ function gracePeriod(pod: Pod, options: DeleteOptions): number {
   return asked < 0 ? 1 : asked;
 }
 
-/** What is said of a pod when it is new, or its spec changes. */
+/** Warnings for a new pod or a changed spec. */
 function warnings(pod: Pod, prev: Pod | undefined): string[] {
   if (prev !== undefined && (prev.spec === pod.spec || deepEqual(prev.spec, pod.spec))) return [];
   const texts = lateRules.given?.warnings.pod(pod.spec, pod.metadata) ?? [];

@@ -1,6 +1,6 @@
 /**
- * PriorityLevelConfigurations: how much of the API server a class of requests gets, and what becomes of those that
- * are too many (`pkg/apis/flowcontrol/validation`, `pkg/apis/flowcontrol/v1/defaults.go`).
+ * PriorityLevelConfigurations: the concurrency share of a class of requests, and the handling of excess requests
+ * (`pkg/apis/flowcontrol/validation`, `pkg/apis/flowcontrol/v1/defaults.go`).
  */
 import { ageColumn, column, nameColumn } from "../columns";
 import type { Cell } from "../columns";
@@ -85,7 +85,7 @@ function validate({ metadata: { name }, spec }: PriorityLevelConfiguration): Fie
   const fixed = MANDATORY_PRIORITY_LEVELS.find((level) => level.name === name);
   if (fixed === undefined) return errors;
   if (name === "exempt") {
-    // What is given to others of the exempt level's shares is for the administrator to say.
+    // Administrators may change how many of its shares the exempt level lends.
     if (!deepEqual({ ...fixed.spec, exempt: spec.exempt }, spec)) {
       const text = "spec of 'exempt' except the 'spec.exempt' field must equal the fixed value";
       errors.push(invalid("spec", spec, text));

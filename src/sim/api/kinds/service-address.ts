@@ -1,4 +1,4 @@
-/** The addresses of Services as objects: the ranges that they are taken from, and each that is taken. */
+/** ServiceCIDR and IPAddress: the ranges for Service IPs, and each allocated IP. */
 import { ageColumn, column, nameColumn } from "../columns";
 import { lateRules } from "../late-rules";
 import { NONE } from "../printing/cells";

@@ -25,7 +25,7 @@ export function isExposed({ type, externalIPs = [] }: ServiceSpec): boolean {
   return hasNodePorts(type) || (type === "ClusterIP" && externalIPs.length > 0);
 }
 
-/** Do load balancers ask each node whether it has a pod? */
+/** Whether load balancers health-check each node for a local pod. */
 export function isHealthChecked({ type, externalTrafficPolicy }: ServiceSpec): boolean {
   return type === "LoadBalancer" && externalTrafficPolicy === "Local";
 }

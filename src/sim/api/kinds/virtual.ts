@@ -1,6 +1,4 @@
-/**
- * Kinds that are asked, not stored: a POST is answered with the same object, filled in.
- */
+/** Kinds that are never stored: a POST returns the same object, filled in. */
 import { defineResource } from "../resource";
 import type {
   Binding,
@@ -12,7 +10,7 @@ import type {
   TokenReview,
 } from "../types";
 
-/** The old way to bind a pod; `pods/binding` is the usual door. */
+/** The legacy alternative to the `pods/binding` subresource. */
 export const bindings = defineResource<Binding>({
   group: "",
   version: "v1",

@@ -1,4 +1,4 @@
-/** What definitions of volumes and of claims for them have in common beyond their validation. */
+/** Helpers shared by the PersistentVolume and PersistentVolumeClaim definitions, other than validation. */
 import { column } from "../columns";
 import { isDeleting } from "../objects/meta";
 import type { ApiObject } from "../types";

@@ -1,4 +1,4 @@
-/** What definitions of workloads have in common beyond their validation. */
+/** Helpers shared by the workload definitions, other than validation. */
 import type { FieldError } from "../field-error";
 import type { ScaleAccess } from "../resource";
 import type { Selector } from "../requests/selector";
@@ -6,8 +6,8 @@ import type { ApiObject } from "../types";
 import { immutable } from "../validation/object-meta";
 
 /**
- * Defaults of a kind whose specs are large: `fill` completes a copy of a spec. A spec gets the same defaulted spec each
- * time, and that one itself, so that what has not changed can be told by identity.
+ * Memoized defaulting for kinds with large specs; `fill` completes a copy of the spec. A defaulted spec maps to
+ * itself, so an unchanged spec can be detected by identity.
  */
 export function specDefaults<T extends ApiObject & { spec: object }>(
   fill: (spec: T["spec"]) => void,

@@ -1,4 +1,4 @@
-/** Addresses and blocks of them as texts of bits: an address is in a block when it begins with the block's bits. */
+/** IP addresses and CIDR blocks as bit strings: a block contains an address if its bits are a prefix of it. */
 
 /** Whether a text is an IPv4 address in canonical form, or looks like an IPv6 one. */
 export function isIp(text: string): boolean {

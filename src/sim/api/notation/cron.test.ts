@@ -28,7 +28,7 @@ describe("next", () => {
     ["0 0 * Feb Mon", "2026-01-01T00:00:00Z", "2026-02-02T00:00:00Z"],
     ["0 0 29 2 *", "2026-01-01T00:00:00Z", "2028-02-29T00:00:00Z"],
     ["0 0 30 2 *", "2026-01-01T00:00:00Z", "never"],
-    // Both day fields given: either will do.
+    // With both day fields set, either may match.
     ["0 0 1,15 * Sun", "2026-01-01T00:00:00Z", "2026-01-04T00:00:00Z"],
     // A step of two takes the star's meaning away.
     ["0 0 */2 * Mon", "2026-01-01T00:00:00Z", "2026-01-03T00:00:00Z"],

@@ -1,6 +1,4 @@
-/**
- * Durations as people read them in tables (apimachinery `pkg/util/duration/duration.go`).
- */
+/** Human-readable durations for tables (apimachinery `pkg/util/duration/duration.go`). */
 import { parseTime } from "./time";
 
 const MICROSECONDS = 1_000_000;

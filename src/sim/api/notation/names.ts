@@ -1,6 +1,4 @@
-/**
- * Names that the cluster makes up: random suffixes, and hashes of pod templates.
- */
+/** Generated names: random suffixes and pod template hashes. */
 import { compareText } from "../../../shared/compare";
 import { FNV_PRIME, FNV_START } from "../../../shared/hash";
 import type { PodTemplateSpec } from "../types";

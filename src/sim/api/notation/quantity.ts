@@ -1,8 +1,8 @@
 /**
- * Quantities of resources: `500m`, `1Gi`, `2e3` (apimachinery `pkg/api/resource/quantity.go`).
+ * Resource quantities: `500m`, `1Gi`, `2e3` (apimachinery `pkg/api/resource/quantity.go`).
  *
- * Exact: the number is held in billionths as a bigint, the finest that the notation knows. Texts recur endlessly, so
- * parsing is remembered in a bounded table and the hot path is one map look-up.
+ * Values are exact: a bigint of billionths, the notation's finest unit. The same strings recur, so parsing uses a
+ * bounded cache and the hot path is one map lookup.
  */
 import { remembered } from "../../../shared/remembered";
 

@@ -1,6 +1,6 @@
 /**
- * Time zones by name: offset and rule of summer time, of the zones that are used most. A table of our own, as
- * engines differ in what they know; zones that are not in it are unknown here (`time.LoadLocation` upstream).
+ * Offsets and daylight saving rules of the most common time zones. The table is built in because engines differ in
+ * their zone data; other zones are unknown (`time.LoadLocation` upstream).
  */
 
 import { civilFromDays, daysFromCivil, weekday } from "./civil";

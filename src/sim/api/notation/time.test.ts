@@ -17,7 +17,7 @@ describe("formatTime", () => {
   });
 
   it("has the date of the day before the epoch, asked for it before any other", async () => {
-    // A module of its own, that has told no time yet.
+    // Import a fresh module instance, whose cache is empty.
     const address = "./time?first";
     const first = (await import(/* @vite-ignore */ address)) as { formatTime: typeof formatTime };
     expect(first.formatTime(-SECOND)).toBe("2025-12-31T23:59:59Z");

@@ -1,4 +1,4 @@
-/** Which claims of devices a pod names: outright, or through a template that one is made of for it. */
+/** The ResourceClaims that a pod references, directly or through a template. */
 import type { Pod, ResourceClaim } from "../types";
 
 /** Keeps a claim for as long as it has devices. */

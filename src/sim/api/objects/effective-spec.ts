@@ -1,6 +1,6 @@
 /**
- * What a pod counts as while it is resized in place
- * (`staging/src/k8s.io/component-helpers/resource/helpers.go` with UseStatusResources).
+ * A pod's effective resources during an in-place resize (`staging/src/k8s.io/component-helpers/resource/helpers.go`
+ * with UseStatusResources).
  */
 import { compareQuantities } from "../notation/quantity";
 import type { Container, ContainerStatus, Pod, PodSpec } from "../types";
@@ -15,9 +15,8 @@ export interface Resizable {
 }
 
 /**
- * The spec of a pod in which each container's resources are the most of what it is to have, what its node has
- * promised it, and what it has. What its node can never give does not count. The spec itself for pods whose
- * containers have what they are to have: nearly always, and told by their generation.
+ * Returns the spec with each container's resources set to the maximum of desired, allocated and actual. An
+ * infeasible resize is ignored. In the common case of no resize, detected by generation, returns the spec itself.
  */
 export function effectiveSpec(pod: Resizable): PodSpec {
   const { spec, status } = pod;

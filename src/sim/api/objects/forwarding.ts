@@ -1,13 +1,13 @@
 /**
- * What is said in `pods/NAME/portforward`, as JSON: by the client on channel 0, by the pod's node on channel 1. Where a
- * real client tunnels bytes, here go the records that programs send each other on the simulated network.
+ * The JSON messages of `pods/NAME/portforward`: from the client on channel 0, from the pod's node on channel 1. They
+ * carry the simulated network's records where a real client tunnels bytes.
  */
 
 /** `id` numbers the client's connections, `call` the requests on one of them. */
 export type ForwardInput =
   | { readonly t: "connect"; readonly id: number; readonly port: number }
   | { readonly t: "ask"; readonly id: number; readonly call: number; readonly request?: unknown }
-  /** More to a server whose answer goes on. */
+  /** Further input for a server whose response is still streaming. */
   | { readonly t: "say"; readonly id: number; readonly call: number; readonly item?: unknown }
   | { readonly t: "cancel"; readonly id: number; readonly call: number }
   | { readonly t: "close"; readonly id: number };
@@ -28,7 +28,7 @@ export type ForwardOutput =
   | { readonly t: "item"; readonly id: number; readonly call: number; readonly item?: unknown }
   | { readonly t: "end"; readonly id: number; readonly call: number };
 
-/** Reads what a client said, who may be anybody; undefined: it means nothing. */
+/** Parses an untrusted client message; undefined if invalid. */
 export function readForwardInput(text: string): ForwardInput | undefined {
   let said: unknown;
   try {

@@ -1,6 +1,4 @@
-/**
- * Small questions about objects that every component asks: keys, owners, conditions, pod state.
- */
+/** Object helpers shared by all components: keys, owners, conditions, pod state. */
 import { isRecord } from "../../../shared/record";
 import { parseTime } from "../notation/time";
 import type { ApiObject, IntOrString, OwnerReference, PodCondition, PodSpec, PodStatus } from "../types";

@@ -1,4 +1,4 @@
-/** A network plugin's own policies, as its pod tells the firewall of its node: addresses in the place of selectors. */
+/** A network plugin's own policies, as programmed into a node's firewall, with selectors resolved to addresses. */
 import { addressBits, isWithin, parseCidr } from "../notation/cidr";
 
 /** Blocks, or single addresses. */
@@ -18,13 +18,13 @@ export interface PluginRule {
   readonly http?: readonly { readonly method: string; readonly path: string }[] | undefined;
 }
 
-/** What one policy says of one pod, one way. The first rule that fits decides. */
+/** One policy's rules for one pod and direction. The first matching rule wins. */
 export interface PluginPolicy {
   /** Both are `namespace/name`. */
   readonly name: string;
   readonly pod: string;
   readonly way: "Ingress" | "Egress";
-  /** Is it asked before the NetworkPolicies? */
+  /** Whether the policy is evaluated before NetworkPolicies. */
   readonly isEarly: boolean;
   readonly rules: readonly PluginRule[];
 }

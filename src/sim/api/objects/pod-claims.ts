@@ -1,4 +1,4 @@
-/** Which claims a pod names: outright, or through an ephemeral volume whose claim is made for it. */
+/** The PersistentVolumeClaims that a pod references, directly or through an ephemeral volume. */
 import { isControlledBy, objectKey } from "./meta";
 import type { PersistentVolumeClaim, Pod, Volume } from "../types";
 

@@ -1,6 +1,4 @@
-/**
- * What a pod asks of a node (`staging/src/k8s.io/component-helpers/resource/helpers.go`).
- */
+/** Computes a pod's resource requests (`staging/src/k8s.io/component-helpers/resource/helpers.go`). */
 import { effectiveSpec, type Resizable } from "./effective-spec";
 import { milliValue, value } from "../notation/quantity";
 import type { Container, PodSpec } from "../types";
@@ -25,15 +23,14 @@ interface Sum {
 
 const cache = new WeakMap<PodSpec, Resources>();
 
-/** The resource requests of a pod; while it is resized, the most of what it has and what it is to have. */
+/** A pod's resource requests; during a resize, the maximum of actual and desired. */
 export function podRequests(pod: Resizable): Resources {
   return specRequests(effectiveSpec(pod));
 }
 
 /**
- * The resource requests of a spec: the sum over its containers and sidecars, or what its hungriest init container
- * needs while it runs, whichever is more; or what it asks for as a whole. Overhead comes on top. Remembered for each
- * spec.
+ * A spec's resource requests: the larger of the sum over containers and sidecars and the peak during init
+ * containers, or the pod-level requests if set, plus overhead. Cached per spec.
  */
 export function specRequests(spec: PodSpec): Resources {
   const known = cache.get(spec);

@@ -4,7 +4,7 @@ import type { PodTemplateSpec } from "../types";
 
 export const POD_TEMPLATE_HASH = "pod-template-hash";
 
-/** Whether two templates make the same pods: the hash that tells ReplicaSets apart is not part of it. */
+/** Whether two templates are equal, ignoring the `pod-template-hash` label. */
 export function sameTemplate(a: PodTemplateSpec | undefined, b: PodTemplateSpec | undefined): boolean {
   if (a === b) return true;
   if (a === undefined || b === undefined || !deepEqual(a.spec, b.spec)) return false;

@@ -1,4 +1,4 @@
-/** Rules of roles, compared (component-helpers `auth/rbac/validation/policy_comparator.go`). */
+/** Compares RBAC rules (component-helpers `auth/rbac/validation/policy_comparator.go`). */
 import type { PolicyRule } from "../types";
 
 /** A rule as rules of one verb, group, resource and name each. */

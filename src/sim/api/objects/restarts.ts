@@ -1,5 +1,5 @@
 /**
- * Whether containers are started again once they have ended: by rules of their own, by their own policy, by their pod's
+ * Decides whether an exited container restarts, from its rules, its own policy, then its pod's
  * (`pkg/api/v1/pod/util.go`).
  */
 import type { Container, PodSpec } from "../types";
@@ -7,7 +7,7 @@ import type { Container, PodSpec } from "../types";
 /** Ends of a container for which its rules have this to be done. */
 export const RESTART_ALL = "RestartAllContainers";
 
-/** What the first rule about an exit code says is to be done; undefined: no rule is about it. */
+/** The action of the first rule that matches the exit code, if any. */
 export function restartAction({ restartPolicyRules }: Container, exitCode: number): string | undefined {
   return restartPolicyRules?.find(({ exitCodes }) => {
     const listed = exitCodes?.values?.includes(exitCode) === true;

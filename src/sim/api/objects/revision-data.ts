@@ -1,4 +1,4 @@
-/** What a ControllerRevision keeps of the object that it is of. */
+/** The snapshot of its owner that a ControllerRevision stores. */
 import type { ControllerRevision, PodTemplateSpec } from "../types";
 
 /** A patch that makes the template what it was; `kubectl rollout undo` sends it as it is. */

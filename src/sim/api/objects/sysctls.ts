@@ -1,6 +1,6 @@
 /**
- * Settings of the kernel that belong to a pod alone, and since which version they count as such. Kubelets let pods set
- * these and no others (`pkg/kubelet/sysctl/safe_sysctls.go`).
+ * Pod-isolated sysctls, each with the version since which it counts as safe. Kubelets allow only these
+ * (`pkg/kubelet/sysctl/safe_sysctls.go`).
  */
 export const SAFE_SYSCTLS: Readonly<Record<string, number>> = {
   "kernel.shm_rmid_forced": 0,

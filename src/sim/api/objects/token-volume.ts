@@ -2,7 +2,10 @@
 import type { Volume } from "../types";
 
 export const TOKEN_PATH = "/var/run/secrets/kubernetes.io/serviceaccount";
-/** An hour and a bit, which old clients may be told apart by (`pkg/serviceaccount/claims.go`). */
+/**
+ * Slightly over an hour: this value marks tokens by which legacy clients can be detected
+ * (`pkg/serviceaccount/claims.go`).
+ */
 export const TOKEN_SECONDS = 3607;
 const MODE = 0o644;
 

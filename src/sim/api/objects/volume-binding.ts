@@ -1,6 +1,6 @@
 /**
- * Which volume a claim can have (`staging/src/k8s.io/component-helpers/storage/volume`). The controller that binds and
- * the scheduler ask alike.
+ * Matches claims to volumes (`staging/src/k8s.io/component-helpers/storage/volume`). Shared by the binding
+ * controller and the scheduler.
  */
 import { compareText } from "../../../shared/compare";
 import { accessModesCell, storageClassOf } from "../kinds/volume-parts";
@@ -10,7 +10,7 @@ import { compareQuantities } from "../notation/quantity";
 import { compileLabelSelector } from "../requests/selector";
 import type { Node, PersistentVolume, PersistentVolumeClaim, StorageClass } from "../types";
 
-/** Annotations by which binder, scheduler and provisioners tell each other how far a claim is. */
+/** Annotations through which the binder, scheduler and provisioners track a claim's progress. */
 export const BINDING = {
   /** Of claims: a volume was found once, so that its absence now is a loss. */
   completed: "pv.kubernetes.io/bind-completed",
@@ -32,7 +32,6 @@ export function annotationOf(obj: PersistentVolume | PersistentVolumeClaim, key:
   return obj.metadata.annotations?.[key];
 }
 
-/** What a claim asks for, and a volume has. */
 export function requestedStorage({ spec }: PersistentVolumeClaim): string {
   return spec.resources?.requests?.["storage"] ?? "0";
 }

@@ -62,7 +62,7 @@ function applyOperation(work: Work, operation: JsonObject): void {
   }
 }
 
-/** A value that may be changed without its original; all copies together have a limit. */
+/** Deep-copies a value. The total size of all copies is limited. */
 function copyOf(work: Work, value: unknown): unknown {
   const text = JSON.stringify(value) as string | undefined;
   work.copied += text?.length ?? 0;
@@ -190,7 +190,7 @@ function edit(
   return object;
 }
 
-/** The object itself if it was made for this patch, and else a copy. */
+/** Copy on write: returns the object itself if this patch created it, otherwise a copy. */
 function mine<T extends object>(own: WeakSet<object>, object: T, copy: () => T): T {
   if (own.has(object)) return object;
   const made = copy();

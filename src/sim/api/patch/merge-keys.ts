@@ -1,7 +1,6 @@
 /**
- * How lists and objects merge in a strategic merge patch: what upstream keeps in the `patchStrategy` and
- * `patchMergeKey` tags of its types, which the shapes of kinds carry. What no shape is known of is replaced (lists) or
- * merged key by key (objects).
+ * Merge strategies for strategic merge patch: upstream's `patchStrategy` and `patchMergeKey` tags, read from shapes.
+ * Without a shape, lists are replaced and objects are merged by key.
  */
 import type { Shape, StructShape } from "../schema/shape";
 import { shapeOf } from "../schema/shapes";

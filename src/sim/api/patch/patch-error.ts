@@ -1,7 +1,7 @@
 /** A patch that cannot be applied to an object. */
 export class PatchError extends Error {
   override readonly name = "PatchError";
-  /** What the server answers: it tells patches that are none from such that it does not get on with. */
+  /** The HTTP status, which distinguishes malformed patches from ones that cannot be applied. */
   readonly code: 400 | 413 | 422 | 500;
 
   constructor(message: string, code: 400 | 413 | 422 | 500 = 400) {

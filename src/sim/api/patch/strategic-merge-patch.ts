@@ -239,7 +239,7 @@ function liveOrder(
   return [...kept, ...made].slice(0, before.length);
 }
 
-/** Items of the patch must come in the order that it asks for. */
+/** The patch's items must follow its `$setElementOrder`. */
 function checkOrder(
   patch: readonly unknown[],
   order: readonly unknown[],
@@ -266,7 +266,7 @@ function identity(item: unknown, mergeKey: string | undefined): unknown {
 /** Short lists are gone through item by item. */
 const SHORT = 12;
 
-/** Whether a short list has just the items of an order, each once and in that order: most patches leave it so. */
+/** Fast path: whether a short list already has exactly the items of `order`, each once and in order. */
 function follows(list: readonly unknown[], order: readonly unknown[], mergeKey: string | undefined): boolean {
   if (list.length !== order.length || list.length > SHORT) return false;
   const keys = list.map((item) => identity(item, mergeKey));

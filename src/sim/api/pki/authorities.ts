@@ -1,4 +1,4 @@
-/** The authorities that kubeadm makes, and the certificates that they have signed. */
+/** The certificate authorities that kubeadm creates, and the certificates they issue. */
 import { writeCertificate } from "./certificate";
 import type { Bytes } from "./der";
 import { keyText, newKey, type PrivateKey } from "./keys";

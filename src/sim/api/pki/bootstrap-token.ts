@@ -1,7 +1,7 @@
 /** The token with which a machine joins: its id, and its secret. */
 export const BOOTSTRAP_TOKEN = /^([a-z0-9]{6})\.([a-z0-9]{16})$/;
 
-/** What kubeadm says of a text that is none. */
+/** kubeadm's error for a malformed token. */
 export const tokenProblem = (token: string): string | undefined =>
   BOOTSTRAP_TOKEN.test(token)
     ? undefined

@@ -1,4 +1,4 @@
-/** Certificates (X.509) as texts. */
+/** Encodes X.509 certificates as PEM. */
 import { utf8 } from "../notation/base64";
 import { civilFromDays } from "../notation/civil";
 import { element, integer, octets, oid, sequence, TAG, type Bytes } from "./der";

@@ -41,7 +41,7 @@ export function contentOf(element: Element | undefined, tag: number): Bytes {
   return element.content;
 }
 
-/** The bytes of a bit string, which says first how many bits of the last byte do not count. */
+/** The bytes of a BIT STRING, without the leading count of unused bits. */
 export const bitsOf = (element: Element | undefined): Bytes => contentOf(element, TAG.bits).slice(1);
 
 export function oidOf(element: Element | undefined): string {

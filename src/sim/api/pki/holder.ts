@@ -4,8 +4,8 @@ import { ETCD, KUBERNETES } from "./authorities";
 import { isSignedBy, readCertificate } from "./read-certificate";
 
 /**
- * Whom a client proves to be that has a certificate, as text or, as a kubeconfig has it, that in base64. Whether it is
- * believed is for the server to say.
+ * The identity in a client certificate, from PEM or base64-encoded PEM as in a kubeconfig. The server decides
+ * whether to trust it.
  */
 export function holderOf(data: string): ClientCertificate | undefined {
   const text = data.includes("-----BEGIN") ? data : (decodeBase64(data.replaceAll(/\s/g, "")) ?? "");

@@ -1,7 +1,6 @@
 /**
- * Keys of the simulated world. Their texts are those of real ones, but their numbers are noise: nothing is encrypted
- * with them, and a signature is a digest of what is signed and of the signer's public key. That keeps apart what
- * belongs to different people, and nobody here tries to forge.
+ * Simulated keys, with real encodings but random numbers. Nothing is encrypted, and a signature is a digest of the
+ * payload and the signer's public key. This distinguishes signers but does not prevent forgery.
  */
 import { twoHashes } from "../../../shared/hash";
 import { bits, element, integer, NULL, octets, oid, sequence, TAG, type Bytes } from "./der";

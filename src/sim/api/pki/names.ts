@@ -1,4 +1,4 @@
-/** Whom keys belong to: distinguished names, and the other names that a certificate is good for. */
+/** Encodes distinguished names and subject alternative names. */
 import { utf8 } from "../notation/base64";
 import { element, oid, sequence, TAG, type Bytes } from "./der";
 

@@ -1,4 +1,4 @@
-/** Passwords as web servers keep them: lines of `NAME:HASH`, which `htpasswd` writes. */
+/** Password files in `htpasswd` format: lines of `NAME:HASH`. */
 import { md5Bytes, sha1 } from "../../../shared/digests";
 import { remembered } from "../../../shared/remembered";
 import { decodeBase64, encodeBytes, utf8 } from "../notation/base64";

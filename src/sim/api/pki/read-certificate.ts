@@ -1,4 +1,4 @@
-/** What a certificate says. */
+/** Parses X.509 certificates. */
 import { EXTENDED_USAGES, EXTENSIONS, KEY_USAGES, type Certificate } from "./certificate";
 import { TAG, type Bytes } from "./der";
 import { bitsOf, contentOf, elementsIn, oidOf, partsOf } from "./der-reader";

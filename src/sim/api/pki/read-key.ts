@@ -1,4 +1,4 @@
-/** Private keys as texts, in the forms that openssl writes, now and in the past. */
+/** Parses PEM private keys in openssl's current and legacy formats. */
 import { bits, element, integer, NULL, oid, sequence, TAG, type Bytes } from "./der";
 import { bitsOf, contentOf, elementsIn, Malformed, oidOf, partsOf } from "./der-reader";
 import { CURVES, EC, RSA, type Curve, type PrivateKey } from "./keys";

@@ -1,4 +1,4 @@
-/** Distinguished and alternative names, read from what `names` writes, and as the texts that people see. */
+/** Decodes distinguished and alternative names, and converts subjects to and from text. */
 import { fromUtf8 } from "../notation/base64";
 import { TAG, type Bytes } from "./der";
 import { contentOf, elementsIn, oidOf, partsOf, type Element } from "./der-reader";
@@ -49,7 +49,7 @@ export const subjectText = (subject: Subject): string =>
 export function parseSubject(text: string): Subject | undefined {
   if (!text.startsWith("/")) return undefined;
   const subject: [string, string][] = [];
-  // A slash that is meant stands behind a backslash.
+  // A literal slash is escaped with a backslash.
   for (const part of text.slice(1).split(/(?<!\\)\//)) {
     if (part === "") continue;
     const equals = part.indexOf("=");

@@ -2,7 +2,7 @@ import { decodeBytes } from "../notation/base64";
 import type { Bytes } from "./der";
 import { Malformed } from "./der-reader";
 
-/** The first block of a text that says it is one of these; other text may stand around it. */
+/** Finds the first PEM block with one of the labels, ignoring surrounding text. */
 export function findBlock(
   text: string,
   ...labels: readonly string[]
@@ -16,7 +16,7 @@ export function findBlock(
   return undefined;
 }
 
-/** What `read` makes of the first such block; undefined if there is none, or if it is not what it says. */
+/** Parses the first matching block with `read`; undefined if it is missing or malformed. */
 export function readBlock<T>(
   text: string,
   labels: readonly string[],

@@ -1,4 +1,4 @@
-/** Requests for certificates (PKCS#10) as texts, those of real tools among them. */
+/** Encodes and parses PKCS#10 certificate requests, including those from real tools. */
 import { element, integer, octets, oid, sequence, TAG, type Bytes } from "./der";
 import { contentOf, elementsIn, oidOf, partsOf } from "./der-reader";
 import { EXTENSIONS } from "./certificate";

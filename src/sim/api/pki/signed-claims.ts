@@ -1,7 +1,7 @@
 /**
- * Claims about a ServiceAccount in three parts like a JWT, signed with a key that the control plane shares.
+ * JWT-like ServiceAccount tokens, signed with a key that the control plane shares.
  *
- * The signature is a keyed hash for a world without attackers on the wire; it keeps made-up tokens out, no more.
+ * The signature is a keyed hash. It rejects invented tokens, but is not secure against an attacker.
  */
 import { FNV_PRIME, FNV_START, hex8 } from "../../../shared/hash";
 import { decodeBase64Url, encodeBase64Url } from "../notation/base64url";
@@ -47,7 +47,7 @@ function movedClaims(claims: string, seconds: number): string {
   return encodeBase64Url((decodeBase64Url(claims) ?? "").replace(/"(exp|iat|nbf)":(\d+)/g, later));
 }
 
-/** What a token says; undefined if it was not signed with the key. */
+/** A token's claims; undefined if it was not signed with the key. */
 export function readClaims(key: string, given: string): unknown {
   const token = asIssued(given);
   const dot = token.lastIndexOf(".");

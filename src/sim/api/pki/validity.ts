@@ -1,4 +1,4 @@
-/** When a certificate is good, and what Go says of one that is not (`crypto/x509/verify.go`). */
+/** Checks certificate validity periods, with Go's error messages (`crypto/x509/verify.go`). */
 import { decodeBase64, fromUtf8 } from "../notation/base64";
 import { daysFromCivil } from "../notation/civil";
 import { formatTime } from "../notation/time";
@@ -12,10 +12,10 @@ import { readBlock } from "./read-pem";
 /** Of those that kubeadm has made with the cluster. */
 export const FIRST_YEAR: Validity = { notBefore: EPOCH_SECONDS - BACKDATE, notAfter: EPOCH_SECONDS + YEAR };
 
-/** What a certificate says, from its serial number on. */
+/** The TBSCertificate fields, starting at the serial number. */
 export function fieldsOf(bytes: Bytes): Element[] {
   const parts = partsOf(partsOf(elementsIn(bytes)[0])[0]);
-  // Certificates of the first version do not say so.
+  // Version 1 certificates omit the version field.
   return parts[0]?.tag === TAG.parts ? parts.slice(1) : parts;
 }
 

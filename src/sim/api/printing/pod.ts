@@ -1,7 +1,4 @@
-/**
- * How a pod is summed up in one line: what READY, STATUS and RESTARTS of `kubectl get pods` say
- * (`pkg/printers/internalversion/printers.go` printPod).
- */
+/** Computes READY, STATUS and RESTARTS of `kubectl get pods` (`pkg/printers/internalversion/printers.go` printPod). */
 import { ageColumn, column, nameColumn } from "../columns";
 import type { Column } from "../columns";
 import { humanDuration } from "../notation/duration";
@@ -91,7 +88,7 @@ function terminationText(
   return terminated.signal ? `Signal:${terminated.signal}` : `ExitCode:${terminated.exitCode}`;
 }
 
-/** Goes through the main containers, last to first, so that the first one's trouble is shown. */
+/** Visits the main containers in reverse, so that the first container's failure is shown. */
 function tallyMain(pod: Pod, sidecars: ReadonlySet<string>, tally: Tally): void {
   const { status } = pod;
   tally.restarts = 0;

@@ -1,6 +1,4 @@
-/**
- * What an object uses of a quota (`pkg/quota/v1/evaluator/core`).
- */
+/** Computes an object's quota usage (`pkg/quota/v1/evaluator/core`). */
 import { effectiveSpec } from "../objects/effective-spec";
 import { persistentVolumeClaims } from "../kinds/persistent-volume-claim";
 import { storageClassOf } from "../kinds/volume-parts";
@@ -43,7 +41,7 @@ export function usageOf(def: ResourceDefinition, object: ApiObject, nowUs = -Inf
   return usage;
 }
 
-/** A pod that should have gone, but whose machine cannot say so, must not stand in the way of the next one. */
+/** A pod stuck past its grace period on an unreachable node must not block its replacement. */
 function isOverdue({ metadata }: ApiObject, nowUs: number): boolean {
   const { deletionTimestamp, deletionGracePeriodSeconds } = metadata;
   if (deletionTimestamp === undefined || deletionGracePeriodSeconds === undefined) return false;

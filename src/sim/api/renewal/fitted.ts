@@ -1,6 +1,6 @@
 /**
- * Values that other programs wrote in their own way, as the API has them: `yes` for true, 5 for "5", a time with a gap
- * in it. What can be no such value goes, and nothing else with it.
+ * Coerces values written by other tools to API types: `yes` to true, 5 to "5", a timestamp with a space to RFC 3339.
+ * Drops only the values that cannot be coerced.
  */
 import { isRecord } from "../../../shared/record";
 import { quantityProblem } from "../notation/quantity";

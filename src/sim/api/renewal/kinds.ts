@@ -1,4 +1,4 @@
-/** Kinds of which objects of older versions can be renewed. Of a dump, a twin takes these alone. */
+/** Kinds whose objects can be migrated from older API versions. A twin imports only these from a dump. */
 import { resources } from "../registry";
 import type { ResourceDefinition } from "../resource";
 
@@ -26,7 +26,7 @@ const ONCE_EXTENSIONS: ReadonlySet<string> = new Set([
   "ReplicaSet",
 ]);
 
-/** Today's kind of objects that say this of themselves; undefined: none of these. */
+/** The current definition for an `apiVersion` and `kind`; undefined if unsupported. */
 export function takenKind(apiVersion: unknown, kind: string): ResourceDefinition | undefined {
   const def = byKind.get(kind);
   if (def === undefined || typeof apiVersion !== "string" || apiVersion === "") return def;

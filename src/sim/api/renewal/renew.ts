@@ -1,4 +1,4 @@
-/** What older versions of the API wrote, as it is written today. */
+/** Migrates objects from older API versions to the current ones. */
 import { isRecord, recordsIn } from "../../../shared/record";
 import type { ResourceDefinition } from "../resource";
 import { shapeOf } from "../schema/shapes";
@@ -17,7 +17,7 @@ export function modern(object: Fields): Fields | undefined {
   return { apiVersion: def.apiVersion, kind: def.kind, ...Object.fromEntries(kept) };
 }
 
-/** What is said anew of each object, or was said by the cluster that it came from. */
+/** Fields that are regenerated for each object, or that the source cluster set. */
 const RENEWED: ReadonlySet<string> = new Set(["apiVersion", "kind", "status"]);
 
 /** Controllers find what is named by the version that has it today. */

@@ -1,10 +1,10 @@
 /**
- * Requests and responses of the Kubernetes API as plain records: what travels between clients and API servers.
- * Bodies are objects shared by reference and never changed; nothing is serialized inside the simulation.
+ * Kubernetes API requests and responses as plain records. Bodies are immutable and shared by reference; nothing is
+ * serialized inside the simulation.
  *
- * What follows an answer of 200 is a stream of items: `WatchEvent`s of a watch, pieces of text of a log that is
- * followed, and of `exec` and `attach` (asked for with the header `upgrade: websocket`, and answered with 101) a
- * conversation: `StreamOutput`s from the server, `StreamInput`s from the client. A refusal is an answer as any other.
+ * A 200 response may be followed by a stream: `WatchEvent`s for a watch, text chunks for a followed log. `exec` and
+ * `attach` (header `upgrade: websocket`, status 101) stream both ways: `StreamOutput`s from the server,
+ * `StreamInput`s from the client. An error is an ordinary response.
  */
 
 import { isRecord, textIn } from "../../../shared/record";
@@ -18,7 +18,7 @@ export interface ApiRequest {
   readonly path: string;
   /** Decoded query parameters, e.g. `{ watch: "true", resourceVersion: "41" }`. */
   readonly query: Readonly<Record<string, string>>;
-  /** All values of those parameters that were given more than once, e.g. `{ command: ["ls", "/tmp"] }`. */
+  /** All values of repeated query parameters, e.g. `{ command: ["ls", "/tmp"] }`. */
   readonly repeated?: Readonly<Record<string, readonly string[]>>;
   /** Lower-case names: `content-type`, `accept`, `authorization`, `user-agent`. */
   readonly headers: Readonly<Record<string, string>>;
@@ -48,21 +48,24 @@ export interface WatchEvent<T = unknown> {
 export const CHANNEL = { stdin: 0, stdout: 1, stderr: 2, error: 3, resize: 4, close: 255 } as const;
 
 /**
- * What the server says in a conversation. On channels 1 and 2 pieces of text; last of all, on 3, a `Status` in JSON:
- * Success, or Failure of reason NonZeroExitCode with a cause of reason ExitCode whose message is the code.
+ * A stream frame from the server: text on channels 1 and 2, and finally a JSON `Status` on 3. That is Success, or
+ * Failure with reason NonZeroExitCode and an ExitCode cause whose message is the code.
  */
 export interface StreamOutput {
   readonly channel: 1 | 2 | 3;
   readonly data: string;
 }
 
-/** What the client says: text for stdin, `{"Width":80,"Height":24}` on 4, the number of a channel it closes on 255. */
+/**
+ * A stream frame from the client: stdin on channel 0, `{"Width":80,"Height":24}` on 4, a channel number to close on
+ * 255.
+ */
 export interface StreamInput {
   readonly channel: 0 | 4 | 255;
   readonly data: string;
 }
 
-/** What a request with a query given as text is about: each parameter's last value, and all of repeated ones. */
+/** Parses a query string into each parameter's last value, plus all values of repeated parameters. */
 export function queryOf(text: string): Pick<ApiRequest, "query" | "repeated"> {
   const all = new Map<string, string[]>();
   const query: Record<string, string> = {};
@@ -94,8 +97,8 @@ function decode(text: string): string {
 }
 
 /**
- * Who a client proves to be with its certificate (the connection's `identity`): common name and organizations.
- * Those of the cluster's components are taken as given; one that was read from a file (`pki/holder`) also says:
+ * A client's certificate (the connection's `identity`). Those of cluster components are trusted as is; one read from
+ * a file (`pki/holder`) also has the optional fields.
  */
 export interface ClientCertificate extends Partial<Validity> {
   readonly commonName: string;
@@ -121,7 +124,7 @@ export interface ServerCertificate extends Partial<Validity> {
   readonly redirectsPlain?: boolean;
   /** Has one of the authorities in a text signed it? Default: the text has the issuer's. */
   readonly isTrustedBy?: (authorities: string) => boolean;
-  /** What the server proves to be to a client that asks for a name (SNI), where that is something else. */
+  /** Selects a different certificate by SNI name. */
   readonly named?: (name: string) => ServerCertificate;
 }
 
@@ -133,7 +136,7 @@ export const SELF_SIGNED: ServerCertificate = {
   issuedBy: "CN=localhost-ca",
 };
 
-/** What a server proves to be to a client that asks for a name. */
+/** The certificate that a server presents for an SNI name. */
 export function certificateFor(certificate: unknown, name?: string): ServerCertificate {
   const own = certificate as ServerCertificate;
   return name === undefined ? own : (own.named?.(name) ?? own);
@@ -144,7 +147,7 @@ export function isGoodFor({ names }: ServerCertificate, host: string): boolean {
   return names.includes(name) || names.includes(`*${name.slice(name.indexOf("."))}`);
 }
 
-/** Is this request or answer one of HTTP? */
+/** Whether a message is an HTTP request or response. */
 export const isHttp = (said: unknown): boolean => isRecord(said) && isRecord(said["headers"]);
 
 interface Arrival {
@@ -152,7 +155,7 @@ interface Arrival {
   readonly connection: { abort(): void };
 }
 
-/** A server that hangs up on whoever speaks something else than HTTP to it: ssh, say. */
+/** Wraps a handler to abort connections that use another protocol, such as ssh. */
 export const httpOnly =
   <E extends Arrival>(serve: (exchange: E) => void) =>
   (exchange: E): void => {

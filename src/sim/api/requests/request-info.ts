@@ -1,5 +1,5 @@
 /**
- * What a request is about, read from its method and path (apiserver `pkg/endpoints/request/requestinfo.go`).
+ * Derives a request's verb and resource from its method and path (apiserver `pkg/endpoints/request/requestinfo.go`).
  */
 import { remembered } from "../../../shared/remembered";
 import type { Verb } from "../resource";
@@ -31,7 +31,7 @@ export interface ResourcePath {
 export interface RequestInfo extends ResourcePath {
   /** The API verb; for paths that name no resource, the HTTP method in lower case. */
   readonly verb: Verb | string;
-  /** `name`, unless a field selector has given that. */
+  /** Same as `name`, unless that came from a field selector. */
   readonly nameInPath: string;
   /** The query, decoded; of repeated keys the last one. */
   readonly query: Readonly<Record<string, string>>;
@@ -55,7 +55,7 @@ export function requestInfoOf(
   const of = parsePath(target);
   const { isResource, path, statedVerb, group, version, namespace, resource, subresource, collection } = of;
   const verb = isResource ? verbOf(method, of, query) : method.toLowerCase();
-  // Who may read certain objects may list and watch each of them, too: the selector says which one.
+  // Take the name from the field selector, so that `resourceNames` rules also apply to list and watch.
   const selects = statedVerb === "" && (verb === "list" || verb === "watch");
   const selector = selects ? query["fieldSelector"] : undefined;
   const name = selector === undefined ? of.name : selectedName(selector);
@@ -118,7 +118,7 @@ export function isTrue(value: string | undefined): boolean {
   return value !== undefined && value !== "0" && value.toLowerCase() !== "false";
 }
 
-/** Reads a path; remembered, as few thousand paths make up nearly all requests. */
+/** Memoized, because a few thousand paths cover nearly all requests. */
 export const parsePath: (path: string) => ResourcePath = remembered(8192, parsePathUncached);
 
 function other(path: string): ResourcePath {
@@ -156,7 +156,7 @@ function parsePathUncached(target: string): ResourcePath {
   const [resource = "", name = "", last = ""] = rest;
   const group = core ? "" : parts[1]!;
   const version = parts[prefixLength - 1]!;
-  // What follows there is a path of what is asked.
+  // For the proxy verb, the remainder is a path on the target.
   const subresource = statedVerb === "proxy" ? "" : last;
   const collection = `resource ${group}/${version}/${namespace}/${resource}/${subresource}`;
   return {

@@ -1,11 +1,11 @@
 /**
- * What Go's encoder makes of an answer. Inside the simulation objects are shared and never written out, so this is
- * for the places where an answer becomes text.
+ * Mimics Go's JSON encoding of a response. Needed only where a response becomes text: inside the simulation objects
+ * are shared by reference.
  */
 import { at, isRecord } from "../../../shared/record";
 import { resources } from "../registry";
 
-/** An object, a list or an event of a watch. Items of built-in kinds do not say their type. */
+/** Takes an object, a list or a watch event. List items of built-in kinds omit `apiVersion` and `kind`. */
 export function serialized(body: unknown): unknown {
   if (!isRecord(body)) return body;
   if (body["kind"] === undefined && isRecord(body["object"]))

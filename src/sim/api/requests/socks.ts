@@ -1,4 +1,4 @@
-/** SOCKS: the first request on a connection says where all others go. */
+/** SOCKS: the first request on a connection names the destination of all later ones. */
 import { isRecord } from "../../../shared/record";
 
 export interface Destination {
@@ -20,5 +20,5 @@ export interface SocksAnswer {
 export const isSocksRequest = (request: unknown): request is SocksRequest =>
   isRecord(request) && isRecord(request["socks"]);
 
-/** Does this answer come from a proxy that has reached the destination? */
+/** Whether the response shows that the proxy reached the destination. */
 export const isOpened = (answer: unknown): boolean => isRecord(answer) && "certificate" in answer;

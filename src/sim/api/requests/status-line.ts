@@ -1,4 +1,4 @@
-/** What servers' codes are called. */
+/** HTTP reason phrases by status code. */
 const PHRASES: Readonly<Record<number, string>> = {
   200: "OK",
   201: "Created",

@@ -35,7 +35,7 @@ function detailsOf(of: GroupResource, name: string): StatusDetails {
   return details;
 }
 
-/** A bare success, e.g. the answer to a deletion that left nothing behind. */
+/** A success without an object, e.g. the response to a completed deletion. */
 export function success(details?: StatusDetails, code = 200): Status {
   const outcome = { ...HEAD, metadata: {}, status: "Success" } as const;
   return details === undefined ? { ...outcome, code } : { ...outcome, details, code };
@@ -50,7 +50,7 @@ export function pathNotFound(): Status {
   return failure(404, "NotFound", "the server could not find the requested resource", {});
 }
 
-/** Nothing of this kind is served. Upstream answers with a bare 404, and its clients make these words of it. */
+/** The kind is not served. Upstream returns a bare 404, from which its clients build this message. */
 export function kindNotFound(method: string, of: GroupResource, name: string): Status {
   const asked = [method.toLowerCase(), resourceName(of), name].join(" ").trimEnd();
   return failure(404, "NotFound", `the server could not find the requested resource (${asked})`, {});
@@ -68,7 +68,7 @@ export function generateNameConflict(of: GroupResource, name: string, retryAfter
   return failure(409, "AlreadyExists", message, { ...detailsOf(of, name), retryAfterSeconds });
 }
 
-/** What optimistic locking answers to a stale resourceVersion. */
+/** The optimistic locking error for a stale resourceVersion. */
 const OBJECT_MODIFIED =
   "the object has been modified; please apply your changes to the latest version and try again";
 
@@ -118,7 +118,7 @@ export function tooOldResourceVersion(asked: number, oldest: number): Status {
   return expired(`too old resource version: ${asked} (${oldest})`);
 }
 
-/** 504, e.g. when the storage did not answer in time. */
+/** 504, e.g. when storage timed out. */
 export function timeout(message: string, retryAfterSeconds = 0): Status {
   return failure(504, "Timeout", `Timeout: ${message}`, retryDetails(retryAfterSeconds));
 }
@@ -172,12 +172,11 @@ function retryDetails(seconds: number): StatusDetails {
   return seconds > 0 ? { retryAfterSeconds: seconds } : {};
 }
 
-/** Whether an answer's body is a `Status` rather than an object. */
+/** Whether a response body is a `Status` rather than an object. */
 export function isStatus(body: unknown): body is Status {
   return typeof body === "object" && body !== null && (body as Status).kind === "Status";
 }
 
-/** Whether an answer is a refusal. */
 export function isFailure(body: unknown): body is Status {
   return isStatus(body) && body.status === "Failure";
 }

@@ -1,6 +1,6 @@
 /**
- * How addresses and blocks of them have to be written (apimachinery `pkg/util/validation/ip.go`). Some texts have more
- * than one reading, and are refused: `010.0.0.1`, `::ffff:10.0.0.1`, `10.0.0.1/24`.
+ * Validation of IP addresses and CIDRs (apimachinery `pkg/util/validation/ip.go`). Ambiguous forms are rejected:
+ * `010.0.0.1`, `::ffff:10.0.0.1`, `10.0.0.1/24`.
  */
 import type { FieldError } from "../field-error";
 import { addressBits } from "../notation/cidr";
@@ -40,7 +40,6 @@ export function isIpv6(text: string): boolean {
   return bits.length === 128 && !bits.startsWith(MAPPED);
 }
 
-/** Complaints about an address. */
 export function ipComplaints(text: string): readonly string[] {
   if (PLAIN_IPV4.test(text)) return [];
   const found = read(text);
@@ -60,7 +59,7 @@ function canonical(bits: string): string {
   return `${groups.slice(1, at)}::${groups.slice(at + longest.length + 1)}`;
 }
 
-/** Complaints about a text of a newer field, which takes one notation alone: an address, or a block. */
+/** Validates an IP or CIDR in a newer field, which accepts only the canonical form. */
 export function strictComplaints(text: string): readonly string[] {
   const [ip = "", length] = text.split("/", 2);
   const complaints = length === undefined ? ipComplaints(text) : cidrComplaints(text);
@@ -68,7 +67,6 @@ export function strictComplaints(text: string): readonly string[] {
   return complaints.length > 0 || form === text ? complaints : [`must be in canonical form ("${form}")`];
 }
 
-/** Complaints about a block of addresses. */
 export function cidrComplaints(text: string): readonly string[] {
   const slash = text.indexOf("/");
   const length = text.slice(slash + 1);
@@ -83,7 +81,7 @@ export function cidrComplaints(text: string): readonly string[] {
   return [];
 }
 
-/** Complaints about an address to which others are to send something. */
+/** Validates an IP that is used as a traffic destination. */
 export function destinationComplaints(text: string): readonly string[] {
   const { bits } = read(text) ?? { bits: "" };
   const begins = (v4: string, v6: string): boolean => bits.startsWith(bits.length === 32 ? v4 : v6);

@@ -1,4 +1,7 @@
-/** Webhooks and policies of admission (`pkg/apis/admissionregistration/{validation/validation,v1/defaults}.go`). */
+/**
+ * Defaults and validation of admission webhooks and policies
+ * (`pkg/apis/admissionregistration/{validation/validation,v1/defaults}.go`).
+ */
 import { cel } from "../cel/slot";
 import {
   complain,

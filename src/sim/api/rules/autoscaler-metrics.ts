@@ -1,5 +1,5 @@
 /**
- * What an autoscaler goes by: one source of metrics for each of its metrics, with a target
+ * Validation of autoscaler metrics: each has one source and a target
  * (`pkg/apis/autoscaling/validation/validation.go` validateMetricSpec).
  */
 import { forbiddenField, invalid, notSupported, required, type FieldError } from "../field-error";
@@ -18,7 +18,7 @@ type SourceName = (typeof SOURCES)[number];
 export function validateMetric(metric: HpaMetric, field: string, errors: FieldError[]): void {
   const type = metric.type ?? "";
   if (type === "") errors.push(required(`${field}.type`, "must specify a metric source type"));
-  // Upstream says so twice.
+  // Upstream reports this error twice.
   const complaint = METRIC_TYPES.includes(type) ? [] : [notSupported(`${field}.type`, type, METRIC_TYPES)];
   errors.push(...complaint);
   const present = SOURCES.filter((name) => metric[name] !== undefined);

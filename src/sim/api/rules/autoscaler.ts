@@ -30,7 +30,7 @@ function defaults(hpa: HorizontalPodAutoscaler): HorizontalPodAutoscaler {
         { type: "Pods", value: 4, periodSeconds: 15 },
         { type: "Percent", value: 100, periodSeconds: 15 },
       ]),
-      // The window of scaling down is the controller's own, unless it is given.
+      // If unset, the scale-down stabilization window comes from the controller.
       scaleDown: rules(scaleDown, undefined, [{ type: "Percent", value: 100, periodSeconds: 15 }]),
     };
   }

@@ -1,4 +1,4 @@
-/** What a claim asks for (`pkg/apis/resource/{validation/validation,v1/defaults}.go`). */
+/** Defaults and validation of ResourceClaim specs (`pkg/apis/resource/{validation/validation,v1/defaults}.go`). */
 import { duplicate, invalid, notSupported, required, type FieldError } from "../field-error";
 import type { LateRules } from "../late-rules";
 import type { DeviceSubRequest } from "../types";

@@ -1,4 +1,4 @@
-/** How many pods may be away (`pkg/apis/policy/validation/validation.go`). */
+/** Validation of PodDisruptionBudgets (`pkg/apis/policy/validation/validation.go`). */
 import { invalid, notSupported } from "../field-error";
 import type { FieldError } from "../field-error";
 import type { LateRules } from "../late-rules";

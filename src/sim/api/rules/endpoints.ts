@@ -1,4 +1,4 @@
-/** Where the pods of a Service are (`pkg/apis/discovery/validation/validation.go`, `ValidateEndpoints`). */
+/** Validation of EndpointSlices and Endpoints (`pkg/apis/discovery/validation/validation.go`, `ValidateEndpoints`). */
 import { complain, duplicate, invalid, notSupported, required, tooMany } from "../field-error";
 import type { FieldError } from "../field-error";
 import type { LateRules } from "../late-rules";
@@ -21,7 +21,7 @@ const ADDRESSES_MAX = 100;
 const TOPOLOGY_MAX = 16;
 const HINTS_MAX = 8;
 
-/** What both kinds say of an address: whose it is. */
+/** The fields that identify the owner of an address in both kinds. */
 interface Owner {
   readonly hostname?: string;
   readonly nodeName?: string;
@@ -89,7 +89,7 @@ function validatePorts(ports: readonly SlicePort[], errors: FieldError[]): void 
   }
 }
 
-/** A name that says where in the DNS it is. */
+/** Validates a fully qualified domain name. */
 function fullNameComplaints(name: string): readonly string[] {
   const bare = name.endsWith(".") ? name.slice(0, -1) : name;
   const complaints = isDns1123Subdomain(bare, false);

@@ -162,7 +162,7 @@ function validateStatus({ status }: Ingress): FieldError[] {
   return errors;
 }
 
-/** Where the class is given twice, both say the same. */
+/** The class annotation and `ingressClassName` must match if both are set. */
 function validateNew(ingress: Ingress): FieldError[] {
   const errors = validateIngress(ingress);
   const annotated = ingress.metadata.annotations?.[INGRESS_CLASS_ANNOTATION];

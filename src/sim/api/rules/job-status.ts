@@ -1,4 +1,4 @@
-/** What may be said of a Job's run (`validateJobStatus`, `ValidateJobStatusUpdate`): only what changes is looked at. */
+/** Validation of Job status (`validateJobStatus`, `ValidateJobStatusUpdate`). Only changed fields are checked. */
 import { deepEqual } from "../deep-equal";
 import { invalid, invalidWhole, required } from "../field-error";
 import type { FieldError } from "../field-error";

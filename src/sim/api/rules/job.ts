@@ -37,7 +37,7 @@ function defaultSpec(spec: JobSpec): JobSpec {
 
 type FailurePolicy = NonNullable<JobSpec["podFailurePolicy"]>;
 
-/** A condition that a rule names must be True unless it says otherwise. */
+/** The status in `onPodConditions` defaults to True. */
 export function defaultPolicy(policy: FailurePolicy): FailurePolicy {
   const rules = (policy.rules ?? []).map((rule) => {
     if (rule.onPodConditions === undefined) return rule;
@@ -47,7 +47,7 @@ export function defaultPolicy(policy: FailurePolicy): FailurePolicy {
   return { ...policy, rules };
 }
 
-/** Labels that tell this Job's pods from all others, and a selector for them, unless the user selects himself. */
+/** Generates unique pod labels and a selector for the Job, unless `manualSelector` is set. */
 function withSelector(job: Job): Job {
   const template = job.spec.template ?? {};
   const { name, uid } = job.metadata;
@@ -126,7 +126,7 @@ function validateHostnames({ spec, metadata }: Job, errors: FieldError[]): void 
   errors.push(invalid("metadata.name", metadata.name, text));
 }
 
-/** Whether a Job may still change what its pods ask for, and where they run: it is suspended, and has none. */
+/** Whether pod resources and placement are still mutable: the Job is suspended and has no active pods. */
 function isOpen({ spec, status }: Job): boolean {
   if (spec.suspend !== true || (status.active ?? 0) > 0) return false;
   return status.startTime === undefined || conditionStatus(status.conditions, "Suspended") === "True";

@@ -1,4 +1,4 @@
-/** What a node may say of itself, and which addresses its pods may have (`ValidateNode`). */
+/** Validation of a Node's status and pod CIDRs (`ValidateNode`). */
 import { complain, duplicate, invalid } from "../field-error";
 import type { FieldError } from "../field-error";
 import type { LateRules } from "../late-rules";
@@ -30,7 +30,7 @@ function validateAlways({ status }: Node): FieldError[] {
   return errors;
 }
 
-/** What the kubelet says it can do: names in order, each once. */
+/** Declared features must be sorted and unique. */
 function validateFeatures(features: readonly string[], errors: FieldError[]): void {
   for (const [i, name] of features.entries()) {
     const at = `status.declaredFeatures[${i}]`;

@@ -124,7 +124,7 @@ function restore(made: Spec, before: Spec, key: keyof Spec): void {
   if (before[key] !== undefined) Object.assign(made, { [key]: before[key] });
 }
 
-/** Whether the field may now say which class it is: that of the annotation, or, without one, any. */
+/** Whether this update may set `storageClassName`: to the annotation's class, or to any if there is no annotation. */
 function mayNameClass(
   { metadata, spec }: PersistentVolumeClaim,
   prev: PersistentVolumeClaim,

@@ -193,7 +193,7 @@ function validateUpdate(next: PersistentVolume, prev: PersistentVolume): FieldEr
   return errors;
 }
 
-/** The nodes of before, by the newer names of labels where they are asked for by those now. */
+/** The old node affinity, with deprecated label keys replaced wherever the new affinity uses their successors. */
 function relabelled({ nodeAffinity: before }: Spec, { nodeAffinity: now }: Spec): Spec["nodeAffinity"] {
   const terms = before?.required?.nodeSelectorTerms.map((term, i) => {
     const { matchExpressions: next = [] } = now?.required?.nodeSelectorTerms?.[i] ?? {};

@@ -1,4 +1,4 @@
-/** What containers and whole pods may ask for, and how much of it (`validateResourceRequirements`). */
+/** Validation of container and pod-level resources (`validateResourceRequirements`). */
 import { compareText } from "../../../shared/compare";
 import { duplicate, forbiddenField, invalid, notFoundField, required } from "../field-error";
 import type { FieldError } from "../field-error";
@@ -23,7 +23,7 @@ export const isExtended = (name: string): boolean => !isNative(name) && !name.st
 
 export const isHuge = (name: string): boolean => name.startsWith(HUGE);
 
-/** @param claims the names that the pod has given to claims of devices */
+/** @param claims the names in the pod's `resourceClaims` */
 export function validateResources(
   resources: Requirements,
   claims: ReadonlySet<string>,
@@ -76,7 +76,6 @@ function isMultiple(amount: string, page: string): boolean {
   return size > 0n && size % 1_000_000_000n === 0n && parseQuantity(amount).nano % size === 0n;
 }
 
-/** The name of something that a container can ask for. */
 export function validateContainerResourceName(name: string, field: string, errors: FieldError[]): void {
   validateResourceName(name, field, errors);
   if (!name.includes("/")) {

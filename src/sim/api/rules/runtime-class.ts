@@ -8,7 +8,7 @@ import { validateLabels } from "../validation/object-meta";
 import { validateTolerations } from "../validation/scheduling";
 import { validateResources } from "./resources";
 
-/** What tells tolerations apart. */
+/** The fields that identify a toleration. */
 const TOLERATION = { Key: "", Operator: "", Value: "", Effect: "" };
 
 export const runtimeClass: LateRules["runtimeClass"] = {

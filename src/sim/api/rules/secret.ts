@@ -1,11 +1,11 @@
-/** What must be in a Secret with the passwords of registries. */
+/** Validation of Secrets that hold registry credentials. */
 import { isRecord } from "../../../shared/record";
 import { invalid } from "../field-error";
 import type { LateRules } from "../late-rules";
 import { decodeBase64 } from "../notation/base64";
 import { inspectJson } from "../text/json";
 
-/** What Go says of a text that is no JSON object. */
+/** Go's error for text that is not a JSON object. */
 function recordProblem(text: string): string | undefined {
   const { problem } = inspectJson(text);
   if (problem !== undefined) return problem;

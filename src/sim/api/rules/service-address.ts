@@ -1,4 +1,4 @@
-/** The ranges that Services take their addresses from, and the addresses (`pkg/apis/networking/validation`). */
+/** Validation of ServiceCIDRs and IPAddresses (`pkg/apis/networking/validation`). */
 import { complain, invalid, required } from "../field-error";
 import type { FieldError } from "../field-error";
 import type { LateRules } from "../late-rules";

@@ -1,6 +1,6 @@
 /**
- * Which addresses a Service may ask for (`ValidateServiceClusterIPsRelatedFields`), and which it can have in a cluster
- * that gives out IPv4 ones alone (`pkg/registry/core/service/storage/alloc.go` initIPFamilyFields).
+ * Validation of a Service's cluster IPs and IP families (`ValidateServiceClusterIPsRelatedFields`), and the limits
+ * of an IPv4-only cluster (`pkg/registry/core/service/storage/alloc.go` initIPFamilyFields).
  */
 import { duplicate, invalid, notSupported } from "../field-error";
 import type { FieldError } from "../field-error";
@@ -23,7 +23,7 @@ export function validateFamilies(spec: Spec): FieldError[] {
   return errors;
 }
 
-/** An address or family that is there stays; the second may come, and go where the policy says so. */
+/** Existing IPs and families are immutable. A second one may be added, or removed if `ipFamilyPolicy` allows. */
 export function validateFamiliesUpdate(next: Spec, prev: Spec): FieldError[] {
   const errors: FieldError[] = [];
   if (next.type === "ExternalName" || prev.type === "ExternalName") return errors;
@@ -107,7 +107,7 @@ function validateMatch(ips: readonly string[], families: readonly string[], erro
   }
 }
 
-/** What no address can be given for here. */
+/** Rejects Services for which this cluster cannot allocate an address. */
 export function validateSupport({ spec }: Service): FieldError[] {
   const errors: FieldError[] = [];
   if (spec.type === "ExternalName") return errors;

@@ -27,7 +27,7 @@ const TOPOLOGY_MODE = "service.kubernetes.io/topology-mode";
 const TOPOLOGY_HINTS = "service.kubernetes.io/topology-aware-hints";
 const SOURCE_RANGES = "service.beta.kubernetes.io/load-balancer-source-ranges";
 
-/** Upstream allocates before it validates, so addresses that cannot be meant are all that it speaks of. */
+/** Upstream allocates before it validates, so IP errors hide all other errors. */
 function validate(service: Service): FieldError[] {
   const errors = validateFamilies(service.spec);
   return errors.length > 0 ? errors : validateWhole(service);
@@ -128,7 +128,7 @@ function validateAffinity({ sessionAffinity, sessionAffinityConfig }: Spec, erro
   errors.push(invalid("spec.sessionAffinityConfig.clientIP.timeoutSeconds", seconds, text));
 }
 
-/** No number is given out twice for one protocol. */
+/** Port numbers must be unique per protocol. */
 function validateNumbers(
   ports: readonly ServicePort[],
   type: string | undefined,

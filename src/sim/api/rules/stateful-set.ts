@@ -61,7 +61,7 @@ function defaultClaim(claim: Claim): Claim {
 
 function defaultStrategy(strategy: Strategy): Strategy {
   const { type = "RollingUpdate" } = strategy;
-  // Who names the strategy and says no more of it gets no partition.
+  // An explicit `type` without `rollingUpdate` gets no default partition.
   if (type !== "RollingUpdate" || (strategy.type && !strategy.rollingUpdate)) return strategy;
   return { ...strategy, type, rollingUpdate: { partition: 0, ...strategy.rollingUpdate } };
 }

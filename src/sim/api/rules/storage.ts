@@ -1,4 +1,7 @@
-/** Drivers of storage and their classes (`pkg/apis/storage/{validation/validation,v1/defaults}.go`). */
+/**
+ * Defaults and validation of CSI kinds and storage classes
+ * (`pkg/apis/storage/{validation/validation,v1/defaults}.go`).
+ */
 import { compareText } from "../../../shared/compare";
 import { deepEqual } from "../deep-equal";
 import {

@@ -10,7 +10,7 @@ import { SIZE_MAX, sizeOf, validateDriverName } from "./storage";
 const MESSAGE_MAX = 1024;
 const INLINE = "in the context of inline volumes";
 
-/** A volume of a driver that is nowhere but here: what is kept of others for claims may not be said. */
+/** An inline CSI volume may not set the fields that are used for binding to claims. */
 function inlineErrors(metadata: VolumeAttachment["metadata"], spec: PersistentVolume["spec"]): FieldError[] {
   const at = "spec.source.inlineVolumeSpec";
   const errors: FieldError[] = [];

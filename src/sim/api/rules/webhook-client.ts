@@ -1,4 +1,4 @@
-/** Where a webhook is (apiserver `pkg/util/webhook/validation.go`). */
+/** Validation of a webhook's client config (apiserver `pkg/util/webhook/validation.go`). */
 import { invalid, required, type FieldError } from "../field-error";
 
 interface WebhookClient {

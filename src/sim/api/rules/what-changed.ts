@@ -1,6 +1,6 @@
 /**
- * What a refused update would have changed, as the lines that follow the refusal. Upstream compares all lines of its Go
- * structs; here only the members that differ stand, in the same form.
+ * The diff appended to the error for a rejected update. Upstream diffs whole Go structs; this lists only the
+ * differing members, in the same format.
  */
 import { own } from "../../../shared/own";
 import { isRecord } from "../../../shared/record";
@@ -38,7 +38,7 @@ function compare(
     const inner = "list" in shape ? shape.list : "map" in shape ? shape.map : own(shape.fields, key);
     const name = "list" in shape ? "" : `${JSON.stringify("map" in shape ? key : inGo(key))}: `;
     const [was, is] = [old.get(key), next.get(key)];
-    // It tells which container or variable is meant.
+    // Keep the name as context, to identify the container or variable.
     if (key === "name" && was === is) lines.push(` ${indent} ${name}${JSON.stringify(is)}`);
     compare(was, is, inner, `${indent} ${name}`, lines);
   }

@@ -1,7 +1,7 @@
 /**
- * Reads a body as an object of a kind, and gives what Go's types write after they have read the same: wrong types are
- * refused, fields that the kind does not have go, and so do nulls and zero values of optional fields; quantities and
- * times have one notation. What comes after this step never meets an empty text where a default belongs.
+ * Decodes a body as a round trip through Go's types would: rejects wrong types, drops unknown fields, nulls and zero
+ * values of optional fields, and canonicalizes quantities and times. Later steps never see an empty string where a
+ * default belongs.
  */
 import { afterFirst } from "../../../shared/path";
 import { isRecord } from "../../../shared/record";
@@ -22,7 +22,7 @@ import { goType } from "./shape";
 import type { ListShape, MapShape, ScalarShape, Shape, StructShape } from "./shape";
 import { shapeOf } from "./shapes";
 
-/** Unknown fields that are told of; upstream's decoder counts no further. */
+/** The maximum number of unknown fields reported, as in upstream's decoder. */
 const UNKNOWN_MAX = 100;
 
 /** Where decoding is, for messages only. */
@@ -234,7 +234,7 @@ function decodeMap(value: unknown, shape: MapShape, place: Place): unknown {
   return made ?? value;
 }
 
-/** An item of a list or a value of a map: a null is what Go has when nothing is said. */
+/** Decodes a list item or map value; null becomes Go's zero value. */
 function decodeItem(
   member: unknown,
   item: Shape,

@@ -1,6 +1,6 @@
 /**
- * What is said of types and fields in OpenAPI documents and by `kubectl explain`. It comes late, is the same for every
- * cluster, and changes nothing that a cluster does.
+ * Type and field descriptions for OpenAPI and `kubectl explain`. Loaded lazily, shared by all clusters, and without
+ * effect on the simulation.
  */
 import { Late } from "../../../shared/late";
 
@@ -9,7 +9,7 @@ export type Descriptions = Readonly<Record<string, Readonly<Record<string, strin
 
 export const descriptions = new Late<Descriptions>("what is said of the API's types");
 
-/** What is said of a type, or of a field of it; undefined if nothing is known. */
+/** The description of a type or one of its fields, if any. */
 export function descriptionOf(schema: string, field = ""): string | undefined {
   const table = descriptions.get();
   const text = Object.hasOwn(table, schema) ? table[schema]?.[field] : undefined;

@@ -1,4 +1,4 @@
-/** What Go calls the type of a field, for the refusal of a value that has another. */
+/** Go type names of fields, for type mismatch errors. */
 import { namedString } from "./named-strings";
 import { goType, type Shape } from "./shape";
 

@@ -106,7 +106,7 @@ function property(schema: string, field: FieldRecord): Json {
     ...extensions(field),
   };
   const description = descriptionOf(schema, field.name);
-  // Beside a reference nothing else counts, so what there is to say goes round it.
+  // Siblings of `$ref` are ignored, so wrap it in `allOf`.
   const bare = "$ref" in body && (description !== undefined || Object.keys(extra).length > 0);
   return described(schema, field.name, { ...(bare ? { allOf: [body] } : body), ...extra });
 }

@@ -1,4 +1,4 @@
-/** Values without members on their way into the store: what Go takes for each, and in which notation it writes it. */
+/** Decodes scalars as Go does, and converts them to their canonical form. */
 import { canonicalQuantity, quantityProblem } from "../notation/quantity";
 import { formatMicroTime, formatTime, parseTime } from "../notation/time";
 import type { ScalarShape } from "./shape";
@@ -16,7 +16,7 @@ export interface Problem {
   readonly converter: string;
 }
 
-/** A value that does not fit its shape; `message` is what `encoding/json` would say. */
+/** A value that does not fit its shape; `message` matches that of `encoding/json`. */
 export class DecodeError extends Error {
   override readonly name = "DecodeError";
   readonly problem: Problem;

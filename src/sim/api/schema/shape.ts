@@ -25,7 +25,7 @@ export interface ListShape {
   readonly list: Shape;
   /** How owners share it (`x-kubernetes-list-type`); absent: atomic. */
   readonly listType?: "atomic" | "set" | "map";
-  /** Fields that tell items of a `map` list apart (`x-kubernetes-list-map-keys`). */
+  /** The key fields of a `map` list (`x-kubernetes-list-map-keys`). */
   readonly keys?: readonly string[];
   /** Strategic merge patch (`x-kubernetes-patch-strategy`): items are merged rather than the list replaced. */
   readonly merge?: boolean;

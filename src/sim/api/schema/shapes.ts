@@ -1,6 +1,4 @@
-/**
- * Shapes of the kinds of the Kubernetes API, made of the records in `structure.ts` as they are asked for.
- */
+/** Shapes of the Kubernetes kinds, built on demand from the records in `structure.ts`. */
 import type { Shape, ScalarShape, StructShape } from "./shape";
 import { schemaOfKind, structRecord } from "./structure";
 import type { FieldRecord, StructRecord, TypeRecord } from "./structure";

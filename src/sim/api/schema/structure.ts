@@ -1,10 +1,10 @@
 /**
- * The types of the Kubernetes API as records: read from the text that `.ci/schemas.mjs` makes at build time.
- * A type is read when it is first asked for.
+ * Kubernetes API types as records, each parsed on first use from the text that `.ci/schemas.mjs` generates at build
+ * time.
  *
- * The text has three parts: packages (`folder name group`), types with a notation of their own (`letter schema`), and
- * one line for each struct: `package.Name` (`!`: one owner for the whole), then fields `name[!]:type[;fact]…`, where
- * `!` means required. The facts are those of `.ci/schema-facts.txt`; `@n` is the n-th struct, in base 36.
+ * The text has three parts: packages (`folder name group`), types with a custom encoding (`letter schema`), and one
+ * line per struct: `package.Name` (`!`: atomic), then fields `name[!]:type[;fact]…`, where `!` means required. The
+ * facts are those of `.ci/schema-facts.txt`; `@n` is the n-th struct, in base 36.
  */
 import text from "virtual:kubernetes-schema";
 import { assert } from "../../../shared/assert";
@@ -171,7 +171,7 @@ function canBeZero(type: TypeRecord): boolean {
   return "letter" in type ? "sildbB".includes(type.letter) : !("schema" in type);
 }
 
-/** What Go leaves in a field that is not given, where the published schema says so. */
+/** Go's zero value for an omitted field, where the published schema declares one. */
 export function zeroOf(type: TypeRecord): unknown {
   if ("schema" in type) return {};
   if (!("letter" in type)) return undefined;

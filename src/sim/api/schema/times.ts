@@ -1,6 +1,6 @@
 /**
- * Times in what is said over the API: the texts in fields that the API types as `Time` or `MicroTime`. Any other text
- * belongs to whoever wrote it, however much it looks like a time.
+ * Rewrites timestamps in API payloads. Only fields typed `Time` or `MicroTime` count; other strings are left alone
+ * even if they look like times.
  */
 import { assertDefined } from "../../../shared/assert";
 import { isRecord } from "../../../shared/record";
@@ -32,9 +32,9 @@ function customShape(): StructShape {
 }
 
 /**
- * An object with its times changed; the same reference if it has none. Lists and tables have those of what is in them.
+ * Returns the object with its times changed, or the same reference if it has none. Recurses into lists and tables.
  *
- * @param type of an object that does not say what it is
+ * @param type used if the object lacks `apiVersion` or `kind`
  */
 export function withTimes<T>(object: T, change: Change, type?: TypeMeta): T {
   if (!isRecord(object)) return object;

@@ -1,7 +1,6 @@
 /**
- * Looks through the text of a JSON body for what a parser does not tell: keys that are there twice, numbers that
- * JavaScript cannot hold, and, where it is no JSON, what is wrong in the words of Go (`encoding/json`, scanner.go),
- * in which API servers say it.
+ * Scans JSON text for what `JSON.parse` does not report: duplicate keys, numbers that JavaScript cannot represent,
+ * and syntax errors with the API server's messages (Go's `encoding/json`, scanner.go).
  */
 import { MAX_DEPTH, TOO_DEEP } from "../../../shared/max-depth";
 
@@ -16,7 +15,7 @@ export interface JsonFindings {
 
 class Problem extends Error {}
 
-/** What is said of a text that ends too early. */
+/** The error for truncated input. */
 export const END = "unexpected end of JSON input";
 
 export function inspectJson(text: string): JsonFindings {

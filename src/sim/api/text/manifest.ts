@@ -5,7 +5,7 @@ import { readYaml, splitDocuments } from "./yaml";
 
 type Value = Result<unknown, string>;
 
-/** What is no YAML or JSON at all ends the text: the last entry then says why. */
+/** Stops at the first syntax error, which becomes the last entry. */
 export const valuesIn = (text: string): readonly Value[] =>
   /^\s*\{/.test(text) ? jsonValues(text) : yamlValues(text);
 
@@ -57,7 +57,7 @@ export function endOfJson(text: string): number {
   return text.length;
 }
 
-/** The objects of a list, or the object itself. Those of a `PodList` need not say that they are pods. */
+/** The items of a list, or the object itself. Items of a typed list such as `PodList` may omit their kind. */
 export function itemsOf(object: Record<string, unknown>): Record<string, unknown>[] {
   const { items, apiVersion } = object;
   const list = String(object["kind"]);

@@ -1,18 +1,18 @@
 import type { YAMLError } from "yaml";
 
-/** What is wrong, and whose complaint it is: the scanner counts lines from one, the parser from zero. */
+/** An error and its source: the scanner counts lines from one, the parser from zero. */
 interface Complaint {
   readonly of: "scanner" | "parser";
   readonly line: number;
   readonly what: string;
 }
 
-/** What go-yaml says instead of the parser's complaints; undefined if there is none. */
+/** Translates parser errors to go-yaml's message; undefined if there are none. */
 export function yamlProblem(text: string, errors: readonly YAMLError[]): string | undefined {
   const found = errors.filter(({ code }) => code !== "MULTIPLE_DOCS");
   const [first] = found;
   if (first === undefined) return undefined;
-  // Of several complaints about one place, the one that says what stands there.
+  // Among several errors at one position, prefer the one that names the offending token.
   const same = found.filter(({ pos }) => pos[0] === first.pos[0]);
   const { of, line, what } = complaintOf(text, same.find(({ code }) => TELLING.has(code)) ?? first);
   // What is wrong in the first line has no number.

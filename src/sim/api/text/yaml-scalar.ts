@@ -1,6 +1,4 @@
-/**
- * What a plain YAML scalar means to go-yaml v2 (resolve.go): its own mixture of YAML 1.1 and 1.2.
- */
+/** Resolves plain scalars as go-yaml v2 does (resolve.go), with its mixture of YAML 1.1 and 1.2. */
 
 const BOOLS: Readonly<Record<string, boolean>> = {
   y: true,

@@ -1,4 +1,4 @@
-/** Reads YAML as kubectl and the API server do (go-yaml v2): each document becomes what JSON can say. */
+/** Parses YAML as kubectl and the API server do (go-yaml v2): each document becomes a JSON value. */
 import {
   Composer,
   isAlias,
@@ -58,7 +58,7 @@ function firstDocument(text: string): Document {
 
 /** More than anybody indents. */
 const DEEP = " ".repeat(200);
-/** Who has more of what stands too far left is told so: each is read anew. */
+/** Each under-indented value that is repaired costs a reparse, so beyond this many the error is reported. */
 const MOST_MOVED = 100;
 const TOO_FAR_LEFT = /^Missing closing (["'])quote|^Flow .* sufficiently indented and end with a ([}\]])/;
 const QUOTED_OR_BRACKET = /"(?:\\.|[^"\\])*"|'[^']*'|[{}[\]]/gs;

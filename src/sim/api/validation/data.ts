@@ -48,7 +48,7 @@ function utf8Length(text: string): number {
   return length;
 }
 
-/** Complaints about the key of a ConfigMap or Secret. */
+/** Returns the validation errors for a ConfigMap or Secret key. */
 export function isConfigKey(key: string): readonly string[] {
   const complaints: string[] = [];
   if (key.length > KEY_MAX) complaints.push(maxLengthText(KEY_MAX));

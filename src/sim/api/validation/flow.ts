@@ -65,7 +65,7 @@ function validateAccount(
     errors.push(invalid(`${at}.namespace`, namespace, text));
 }
 
-/** A list that is not empty, with `*` standing alone. */
+/** The list must be non-empty, and `*` must be its only entry if present. */
 function validateList(
   list: readonly string[],
   at: string,

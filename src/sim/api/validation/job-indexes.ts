@@ -1,4 +1,4 @@
-/** Lists of completion indexes that somebody wrote wrongly. */
+/** Validation of completion index lists. */
 
 /** What is wrong with a text that should be a list below `limit`, in the words of `validateIndexesFormat`. */
 export function indexesProblem(text: string, limit: number): string | undefined {

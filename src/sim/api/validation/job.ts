@@ -274,7 +274,7 @@ const GO_FORMS: Readonly<Record<string, object>> = {
   successPolicy: { Rules: [{ SucceededIndexes: null, SucceededCount: null }] },
 };
 
-/** Errors of what changed between two specs; `open`: what pods ask for, and their placement, may still change. */
+/** Validates a spec update. With `open`, pod resources and placement are still mutable. */
 export function validateJobSpecUpdate(
   next: JobSpec,
   prev: JobSpec,

@@ -1,11 +1,11 @@
 /**
  * Rules for names, label keys and label values (apimachinery `pkg/util/validation/validation.go`).
  *
- * Each rule returns the complaints about a value, none if it is valid. Names recur (a pod's labels are checked on
- * every write), so what was found valid is remembered in bounded sets.
+ * Each rule returns error messages, none for a valid value. Names recur (a pod's labels are checked on every write),
+ * so valid values are cached in bounded sets.
  */
 
-/** Complaints about a name; `prefix` means it is a generateName, so a trailing dash is allowed. */
+/** Returns a name's validation errors. `prefix` marks a generateName, which may end in a dash. */
 export type NameRule = (name: string, prefix: boolean) => readonly string[];
 
 const NONE: readonly string[] = [];
@@ -90,7 +90,7 @@ const LABEL_VALUE =
   "start and end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345', regex used for " +
   "validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')";
 
-/** Upstream's complaint about length; of values of labels it says bytes. */
+/** Upstream's length error; for label values the unit is bytes. */
 export function maxLengthText(length: number, unit = "characters"): string {
   return `must be no more than ${length} ${unit}`;
 }

@@ -1,5 +1,5 @@
 /**
- * What a write to pods/NAME/resize may change (`pkg/registry/core/pod/strategy.go` podResizeStrategy,
+ * Validation of writes to pods/NAME/resize (`pkg/registry/core/pod/strategy.go` podResizeStrategy,
  * `pkg/apis/core/validation/validation.go` ValidatePodResize).
  */
 import { deepEqual } from "../deep-equal";
@@ -14,8 +14,8 @@ type Amounts = Requirements["limits"];
 type List = "containers" | "initContainers";
 
 /**
- * The pod as it is, with the resources and resize policies that were asked for: nothing else of a resize counts.
- * Containers that were renamed, moved, added or left out stay as they were asked for, and are refused later.
+ * Applies only the requested resources and resize policies to the stored pod. Renamed, reordered, added or removed
+ * containers are kept as requested, for validation to reject.
  */
 export function onlyResize(next: Pod, prev: Pod): Pod {
   const spec = { ...prev.spec, containers: resized(next.spec.containers ?? [], prev.spec.containers) };
@@ -106,7 +106,7 @@ function validateWhole(
   errors.push(forbiddenField("spec", "only cpu and memory resources are mutable at pod-level"));
 }
 
-/** Whether what the node reports of the pod tells of a kubelet that can resize it; without a report it may. */
+/** Whether the pod's status shows that its kubelet supports resizing; true if no container is reported as running. */
 function nodeSupportsResize({ status }: Pod): boolean {
   const running = status.containerStatuses?.find(({ state }) => state?.running !== undefined);
   return running === undefined || running.resources !== undefined;

@@ -1,6 +1,6 @@
 /**
- * Where pods and their templates are checked. The checks come after the stage (`rules/pod`): until somebody asks the
- * API for anything there are only the pods that a cluster makes by itself, and those are valid.
+ * Entry points for pod and pod template validation. The rules (`rules/pod`) load lazily: until the first user
+ * request, only the cluster's own pods exist, and those are valid.
  */
 import { Late } from "../../../shared/late";
 import type { FieldError } from "../field-error";
@@ -12,7 +12,7 @@ export const MIRROR = "kubernetes.io/config.mirror";
 export const NOWHERE = "[]";
 
 export interface PodRules {
-  /** The pod with its affinity narrowed to pods that have the same labels, where it asks for that. */
+  /** Merges label keys such as `matchLabelKeys` into the pod's affinity selectors. */
   prepare(pod: Pod): Pod;
   validate(pod: Pod): FieldError[];
   validateUpdate(next: Pod, prev: Pod): FieldError[];

@@ -1,4 +1,4 @@
-/** Validation of ports and of words from a list (`pkg/apis/core/validation/validation.go`). */
+/** Validation of ports and enum values (`pkg/apis/core/validation/validation.go`). */
 import { invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
 import type { IntOrString } from "../types";

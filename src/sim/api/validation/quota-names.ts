@@ -1,5 +1,5 @@
 /**
- * The names under which quotas and limits speak of resources (`pkg/apis/core/helper/helpers.go`,
+ * Resource names in ResourceQuotas and LimitRanges (`pkg/apis/core/helper/helpers.go`,
  * `pkg/apis/core/validation/validation.go`).
  */
 import { invalid } from "../field-error";

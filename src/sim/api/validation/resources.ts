@@ -7,7 +7,7 @@ import { parseQuantity, quantityProblem } from "../notation/quantity";
 
 export const NOT_NEGATIVE = "must be greater than or equal to 0";
 
-/** A quantity that parses, is not negative and, where asked, is whole. */
+/** The quantity must parse and be non-negative; with `whole`, it must be an integer. */
 export function validateQuantity(text: unknown, field: string, errors: FieldError[], whole = false): void {
   const problem = quantityProblem(text);
   if (problem !== undefined) {

@@ -70,7 +70,6 @@ export function validateTaints(taints: readonly Taint[], field: string, errors: 
   }
 }
 
-/** A label selector; `required` ones must not be empty where the caller says so. */
 export function validateLabelSelector(selector: LabelSelector, field: string, errors: FieldError[]): void {
   if (selector.matchLabels !== undefined)
     validateLabels(selector.matchLabels, `${field}.matchLabels`, errors);

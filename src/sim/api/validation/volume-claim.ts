@@ -1,6 +1,4 @@
-/**
- * What claims for volumes and volumes have in common (`pkg/apis/core/validation/validation.go`).
- */
+/** Validation shared by PersistentVolumes and their claims (`pkg/apis/core/validation/validation.go`). */
 import { forbiddenField, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
 import { isDns1123Subdomain } from "./names";
@@ -13,7 +11,7 @@ const ACCESS_MODES: readonly string[] = [
 ];
 const VOLUME_MODES: readonly string[] = ["Block", "Filesystem"];
 
-/** @param why what is said of a list without any */
+/** @param why the error detail for an empty list */
 export function validateAccessModes(
   modes: readonly string[] = [],
   field: string,

@@ -12,7 +12,10 @@ import { validateLabelSelector } from "./scheduling";
 
 const NO_MATCH = "`selector` does not match template `labels`";
 
-/** The selector is given, valid and not empty; `kind` as upstream's message has it, which is not always right. */
+/**
+ * The selector must be present, valid and non-empty. `kind` follows upstream's message, which sometimes names the
+ * wrong kind.
+ */
 export function validateSelector(
   selector: LabelSelector | undefined,
   field: string,
@@ -40,7 +43,7 @@ export function validateWorkloadTemplate(
   errors: FieldError[],
 ): void {
   const given = template ?? {};
-  // No selector selects nothing; one that is wrong is not asked.
+  // A missing selector matches nothing; an invalid one is not evaluated.
   if (selector === undefined || selector === null) checkLabels(false, given, errors);
   else if (!errors.some(({ field }) => field.startsWith("spec.selector"))) {
     checkLabels(compileLabelSelector(selector).matches(given.metadata?.labels), given, errors);
@@ -147,7 +150,6 @@ export function validateIntOrPercent(
   }
 }
 
-/** A percentage of all at the most. */
 export function validateAtMostAll(value: IntOrString | undefined, field: string, errors: FieldError[]): void {
   if ((percentOf(value) ?? 0) > 100) errors.push(invalid(field, value, "must not be greater than 100%"));
 }

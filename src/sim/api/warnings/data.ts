@@ -1,4 +1,4 @@
-/** What is legal in volumes, claims and Secrets, but deprecated or seldom meant. */
+/** Warnings about deprecated or probably unintended values in volumes, claims and Secrets. */
 import { own } from "../../../shared/own";
 import { textIn } from "../kinds/secret";
 import { BETA_CLASS } from "../kinds/volume-parts";

@@ -1,5 +1,5 @@
 /**
- * What is legal in a pod or a template of pods, but deprecated or seldom meant (`pkg/api/pod/warnings.go`,
+ * Warnings about deprecated or probably unintended values in pods and pod templates (`pkg/api/pod/warnings.go`,
  * `pkg/api/node/util.go`).
  */
 import { APPARMOR_CONTAINER, SECCOMP_CONTAINER, SECCOMP_POD } from "../../../shared/profile-annotations";
@@ -41,7 +41,7 @@ const NO_SELECTOR = "a null labelSelector results in matching no pod";
 
 type Say = (text: string) => void;
 
-/** What there is to say of a pod's spec and metadata; `base` is the path of what holds them, "" for a pod. */
+/** Warnings for a pod's spec and metadata; `base` is the path of their parent, "" for a pod. */
 export function podWarnings(spec: PodSpec, meta: ObjectMeta | undefined, base = ""): string[] {
   const texts: string[] = [];
   const say: Say = (text) => texts.push(base === "" ? text : `${base}.${text}`);
@@ -169,7 +169,7 @@ function containerWarnings(container: Container, path: string, say: Say): void {
   const seen = new Set<string>();
   for (const [i, variable] of (container.env ?? []).entries()) {
     const { name, value = "", valueFrom } = variable;
-    // A value that builds on the one before it is meant.
+    // A duplicate that extends the previous value is intentional.
     const own = `$(${name})`;
     const hides = valueFrom !== undefined || value === own || !value.includes(own);
     if (seen.has(name) && hides) {

@@ -1,6 +1,6 @@
 import type { ApiObject } from "../types";
 
-/** What is said of a new object of a kind that real clusters act on, and this one does not; `why` ends the sentence. */
+/** Warns on creation that the simulation stores this kind but does not act on it; `why` ends the sentence. */
 export const storedOnly =
   (why: string) =>
   (obj: ApiObject, prev: ApiObject | undefined): string[] =>

@@ -61,7 +61,7 @@ function fieldsOf(obj: ApiObject | undefined): ReadonlyMap<string, string> {
   return found;
 }
 
-/** What is said of an object in which somebody has set fields that nothing here acts on. */
+/** Warns about newly set fields that the simulation ignores. */
 export function unheededWarnings(obj: ApiObject, prev: ApiObject | undefined): string[] {
   const found = fieldsOf(obj);
   if (found.size === 0) return [];

@@ -1,5 +1,5 @@
 /**
- * What is said of new and changed workloads (`pkg/registry/apps`, `pkg/registry/batch`: WarningsOnCreate,
+ * Warnings for created and updated workloads (`pkg/registry/apps`, `pkg/registry/batch`: WarningsOnCreate,
  * WarningsOnUpdate).
  */
 import { lateRules } from "../late-rules";
@@ -7,8 +7,8 @@ import type { ApiObject, PodTemplateSpec } from "../types";
 import { isDns1123Label } from "../validation/names";
 
 /**
- * What is said of a kind with a template of pods at `path`: whenever the object's spec is new or has changed.
- * `named`: its name goes into the names of its pods.
+ * Warnings for a kind with a pod template at `path`, emitted when the spec is new or changed. `named`: pod names
+ * derive from the object's name.
  */
 export function templateWarnings<T extends ApiObject>(
   path: string,

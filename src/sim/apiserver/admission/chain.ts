@@ -1,6 +1,6 @@
 /**
- * The admission plugins that are on by default, in upstream's order (`pkg/kubeapiserver/options/plugins.go`), with
- * NodeRestriction, which kubeadm adds. A kind of write meets only the plugins that have something to say to it.
+ * The default admission plugins in upstream's order (`pkg/kubeapiserver/options/plugins.go`), plus NodeRestriction,
+ * which kubeadm enables. Each write runs only the plugins that handle it.
  */
 import type { ResourceDefinition } from "../../api/resource";
 import type { Task } from "../../kernel/task";

@@ -1,5 +1,5 @@
 /**
- * By default pods stay 300 s on a node that is not ready or not reachable, unless they say something else
+ * Adds 300 s tolerations for not-ready and unreachable nodes, unless the pod has its own
  * (`plugin/pkg/admission/defaulttolerationseconds/admission.go`).
  */
 import { copyWith } from "../../api/copy";

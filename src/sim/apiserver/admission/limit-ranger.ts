@@ -1,6 +1,6 @@
 /**
- * Gives containers the defaults of a namespace's LimitRanges, and holds them to their bounds
- * (`plugin/pkg/admission/limitranger/admission.go`). Few namespaces have any, so what they say comes later.
+ * Applies the defaults of a namespace's LimitRanges and enforces their bounds
+ * (`plugin/pkg/admission/limitranger/admission.go`). Few namespaces have any, so the implementation loads lazily.
  */
 import { Late } from "../../../shared/late";
 import { limitRanges } from "../../api/kinds/limit-range";

@@ -12,7 +12,7 @@ import type { AdmissionAttributes, AdmissionEnvironment, AdmissionPlugin, Verdic
 import { refuse } from "./plugin";
 
 const IMMORTAL = new Set(["default", "kube-system", "kube-public", "kube-node-lease"]);
-/** How long a cache is given to learn of a namespace that was made a moment ago. */
+/** How long to wait for a newly created namespace to reach the cache. */
 const MISSING_WAIT = 50 * MS;
 const NAMESPACES = { group: "", resource: "namespaces" };
 

@@ -1,4 +1,4 @@
-/** Plugins that change a write see it before it is validated; those that judge it, after. */
+/** Mutating plugins run before validation, validating plugins after. */
 import { expect, it } from "vitest";
 import { SECOND } from "../../kernel/time";
 import { ApiWorld } from "../../testing/api-world";

@@ -24,9 +24,9 @@ export interface AdmissionAttributes {
   /** `""` while a name is still to be generated, and for deletions of whole collections. */
   readonly name: string;
   readonly user: User;
-  /** What would be stored, or the body of the subresource. Plugins put a changed copy here. */
+  /** The object to store, or the subresource body. Mutating plugins replace it with a modified copy. */
   object: ApiObject | undefined;
-  /** Takes what is to be said of the write, beside its answer. */
+  /** Collects warnings to send with the response. */
   readonly notes?: Notes;
   /** What is there now; undefined for creations. */
   readonly old: ApiObject | undefined;
@@ -37,7 +37,7 @@ export interface AdmissionEnvironment {
   readonly caches: Caches;
   readonly storage: Storage;
   readonly rng: Rng;
-  /** The API server that asks others. */
+  /** The API server process, for outgoing calls. */
   readonly process: Process;
   readonly served?: ServedResources;
 }
@@ -47,9 +47,9 @@ export type Verdict = Status | undefined;
 
 export interface AdmissionPlugin {
   readonly name: string;
-  /** It changes nothing, and is asked when the object is whole and valid. */
+  /** Marks a validating plugin, which changes nothing and runs once the object is complete and valid. */
   readonly judges?: boolean;
-  /** Asked once for each kind of write. */
+  /** Called once per combination of resource, subresource and operation. */
   handles(def: ResourceDefinition, subresource: string, operation: Operation): boolean;
   admit(attributes: AdmissionAttributes, environment: AdmissionEnvironment): Verdict | Task<Verdict>;
 }

@@ -1,6 +1,6 @@
 /**
- * Holds pods to the Pod Security Standards that the labels of their namespace name
- * (`plugin/pkg/admission/security/podsecurity`). Nearly no namespace has such labels, so the checks come later.
+ * Enforces the Pod Security Standards selected by namespace labels (`plugin/pkg/admission/security/podsecurity`).
+ * Few namespaces have them, so the checks load lazily.
  */
 import { Late } from "../../../shared/late";
 import { namespaces } from "../../api/kinds/namespace";

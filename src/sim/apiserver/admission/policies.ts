@@ -1,6 +1,6 @@
 /**
- * Changes writes by the expressions of MutatingAdmissionPolicies, and holds them to those of the validating ones
- * (apiserver `pkg/admission/plugin/policy`). Few clusters have any, so what evaluates them comes later.
+ * The MutatingAdmissionPolicy and ValidatingAdmissionPolicy plugins (apiserver `pkg/admission/plugin/policy`). Few
+ * clusters have policies, so the evaluator loads lazily.
  */
 import { Late } from "../../../shared/late";
 import {

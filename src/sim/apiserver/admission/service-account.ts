@@ -23,7 +23,7 @@ import {
 
 const DEFAULT_NAME = "default";
 const VOLUME_PREFIX = "kube-api-access-";
-/** The default account of a new namespace may be a moment late. */
+/** The default account of a new namespace may not exist yet. */
 const DEFAULT_TRIES = 10;
 const RETRY = 100 * MS;
 

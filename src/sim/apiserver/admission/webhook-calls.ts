@@ -1,4 +1,4 @@
-/** How webhooks are asked (apiserver `pkg/admission/plugin/webhook`). */
+/** Calls admission webhooks (apiserver `pkg/admission/plugin/webhook`). */
 import { klog } from "../../api/klog";
 import { readJson } from "../../../shared/read-json";
 import { isRecord, textsIn } from "../../../shared/record";
@@ -97,8 +97,8 @@ function matches(rule: Rule, { def, subresource, operation }: AdmissionAttribute
 }
 
 /**
- * What a webhook says; a text: why it cannot be asked. Undefined: whoever is there has nothing to say, as programs that
- * nobody here knows.
+ * Returns the webhook's response, a string if the call failed, or undefined if the backend has no opinion, as with
+ * unmodelled programs.
  */
 function* ask(
   { clientConfig, timeoutSeconds = 10 }: Webhook,

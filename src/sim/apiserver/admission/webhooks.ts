@@ -1,4 +1,4 @@
-/** Webhooks that people have installed: each is asked of the writes that it wants to see. */
+/** The admission webhook plugins: each installed webhook is called for the writes that match its rules. */
 import { Late } from "../../../shared/late";
 import {
   mutatingWebhookConfigurations,
@@ -9,7 +9,7 @@ import type { WebhookConfiguration } from "../../api/types";
 import type { Task } from "../../kernel/task";
 import type { AdmissionAttributes, AdmissionEnvironment, AdmissionPlugin, Verdict } from "./plugin";
 
-/** Asks the webhooks of all configurations of a kind, one after the other. */
+/** Calls the webhooks of all configurations of one kind, in sequence. */
 export const webhookCalls = new Late<
   (
     configurations: ResourceDefinition<WebhookConfiguration>,

@@ -1,4 +1,7 @@
-/** Whether the server behind an APIService answers, and what it serves (kube-aggregator `pkg/controllers/status`). */
+/**
+ * Probes the availability and resources of the server behind each APIService (kube-aggregator
+ * `pkg/controllers/status`).
+ */
 import { at, recordsIn } from "../../../shared/record";
 import { ok, type Result } from "../../../shared/result";
 import { apiServices } from "../../api/kinds/api-service";
@@ -19,12 +22,12 @@ import { call, type Called } from "./call";
 
 export type Condition = Readonly<Record<"status" | "reason" | "message", string>>;
 
-/** What a server has found when it last asked. */
+/** The result of the last probe. */
 interface Finding {
   readonly condition: Condition;
   /** As an APIResourceList has them. */
   readonly resources?: readonly Record<string, unknown>[];
-  /** Somebody answers, and is no API server. */
+  /** The backend responds, but is not an API server. */
   readonly isPage?: boolean;
 }
 
@@ -32,7 +35,7 @@ const PASSED: Condition = { status: "True", reason: "Passed", message: "all chec
 const AGGREGATOR = { name: "system:kube-aggregator", groups: ["system:masters"] };
 const FRONT_PROXY = { commonName: "front-proxy-client", organizations: [] };
 const TIMEOUT: Micros = 5 * SECOND;
-/** How soon it asks again. */
+/** Delays until the next probe. */
 const AFTER_SUCCESS: Micros = 30 * SECOND;
 const AFTER_FAILURE: Micros = 2 * SECOND;
 
@@ -46,7 +49,7 @@ function doorOf({ caches }: Server, { service: { namespace = "", name = "", port
   return { namespace, name, port, service, behind, ip: service?.spec.clusterIP ?? "" };
 }
 
-/** What the objects of the cluster say against it, before anybody is asked. */
+/** A failure that is evident from the cluster's objects, without probing. */
 function obstacle(server: Server, remote: Remote): Condition | undefined {
   const { namespace, name, port, service, behind } = doorOf(server, remote);
   const which = `service/${name} in "${namespace}"`;
@@ -64,7 +67,7 @@ export function findingOf(server: Server, remote: Remote): Finding {
   return condition ? { condition } : (findings.get(server)?.get(nameOf(remote)) ?? { condition: PASSED });
 }
 
-/** Sends a request on in a user's name: the headers say who that is, and the certificate that they may be believed. */
+/** Proxies a request for a user: headers carry the identity, and the front-proxy certificate vouches for them. */
 export function askFor(
   server: Server,
   remote: Remote,
@@ -109,7 +112,7 @@ function* probe(server: Server, remote: Remote): Task<Finding> {
 export function* watchApiServices(server: Server): Task {
   const found = new Map<string, Finding>();
   findings.set(server, found);
-  /** Until when nobody is asked, unless something of this changes. */
+  /** Probes are skipped until `until`, unless `state` changes. */
   const resting = new Map<string, { readonly state: string; readonly until: Micros }>();
   for (;;) {
     yield SECOND;

@@ -1,4 +1,4 @@
-/** How an API server asks a program that extends it (apiserver `pkg/util/webhook/client.go`). */
+/** The API server's client for webhooks and extension servers (apiserver `pkg/util/webhook/client.go`). */
 import { at } from "../../../shared/record";
 import { err, ok, type Result } from "../../../shared/result";
 import { decodeBase64 } from "../../api/notation/base64";
@@ -43,7 +43,7 @@ function distrust(process: Process, certificate: unknown, { host, caBundle }: Ca
   return isTrusted ? undefined : `${UNVERIFIED} signed by unknown authority`;
 }
 
-/** The answer, or in Go's words why there is none. */
+/** Returns the response, or Go's error message. */
 export function* call(process: Process, callee: Callee, request: ApiRequest): Task<Result<Called, string>> {
   const { ip, port, identity, timeout } = callee;
   const connection = process.connect(ip, port, { dialTimeout: timeout, ...(identity && { identity }) });
@@ -58,7 +58,7 @@ export function* call(process: Process, callee: Callee, request: ApiRequest): Ta
     const answer = yield* connection.call(request, { timeout });
     if (!answer.ok) return err(answer.error === "timeout" ? "context deadline exceeded" : "EOF");
     if (!Number(at(answer.value, "status"))) return err("EOF");
-    // What has a status is an answer of HTTP.
+    // A reply with a status is an HTTP response.
     return ok({ response: answer.value as ApiResponse, isSecure: connection.certificate !== undefined });
   } finally {
     connection.close();

@@ -1,4 +1,4 @@
-/** What others serve, in the documents of discovery (kube-aggregator `pkg/apiserver/handler_{apis,discovery}.go`). */
+/** Adds aggregated APIs to the discovery documents (kube-aggregator `pkg/apiserver/handler_{apis,discovery}.go`). */
 import { textIn } from "../../../shared/record";
 import { digest } from "../../api/notation/digest";
 import type { ApiRequest, ApiResponse } from "../../api/requests/http";
@@ -11,7 +11,7 @@ import type { Server } from "../server";
 import { findingOf } from "./availability";
 
 const { group: metrics, version: beta } = METRICS;
-/** They are known before anybody has asked metrics-server. */
+/** The metrics resources are known before metrics-server has been probed. */
 const OF_METRICS: readonly ResourceDefinition[] = [
   { resource: "nodes", kind: "NodeMetrics", namespaced: false },
   { resource: "pods", kind: "PodMetrics", namespaced: true },
@@ -20,7 +20,7 @@ const OF_METRICS: readonly ResourceDefinition[] = [
 const isAvailable = (server: Server, remote: Remote): boolean =>
   findingOf(server, remote).condition.status === "True";
 
-/** By their groups, the most wanted first. */
+/** Groups APIServices by API group, highest priority first. */
 function byGroup(remotes: readonly Remote[]): [string, Remote[]][] {
   const sorted = remotes.toSorted(
     (a, b) =>
@@ -55,13 +55,13 @@ function versionEntry(server: Server, remote: Remote): object {
   return { version, resources, freshness: "Current" };
 }
 
-/** The answer of discovery with the groups of others, in either form. `ask` answers for what is served here. */
+/** The discovery response, in either format, with aggregated groups added. `serveLocal` handles the local groups. */
 export function withRemotes(
   server: Server,
   request: ApiRequest,
   ask: (request: ApiRequest) => ApiResponse | undefined,
 ): ApiResponse | undefined {
-  // What only stands in for an API server would make every client complain.
+  // Omit backends that are only stand-ins, which would make every client report errors.
   const remotes = remotesOf(server).filter((one) => findingOf(server, one).isPage !== true);
   const groups = byGroup(remotes);
   if (request.path !== "/apis" || groups.length === 0) {
@@ -73,7 +73,7 @@ export function withRemotes(
   if (answer === undefined) return undefined;
   const list = answer.body as { readonly groups?: unknown[]; readonly items?: unknown[] };
   if (list.groups !== undefined) {
-    // A group that cannot say what it serves would fail those who ask group by group.
+    // An unavailable group would break clients that run discovery group by group.
     const available = byGroup(remotes.filter((one) => isAvailable(server, one)));
     return { ...answer, body: { ...list, groups: [...list.groups, ...available.map(apiGroup)] } };
   }

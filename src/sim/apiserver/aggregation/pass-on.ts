@@ -1,4 +1,4 @@
-/** Requests for a group version that somebody else serves (kube-aggregator `pkg/apiserver/handler_proxy.go`). */
+/** Proxies requests for an aggregated group version (kube-aggregator `pkg/apiserver/handler_proxy.go`). */
 import { isRecord } from "../../../shared/record";
 import type { ApiRequest, ApiResponse } from "../../api/requests/http";
 import type { Task } from "../../kernel/task";
@@ -10,12 +10,12 @@ import { askFor, findingOf } from "./availability";
 
 const UNAVAILABLE = reply(503, "service unavailable\n", TEXT_HEADERS);
 
-/** Those who ask have been let in already. */
+/** The request has already been authorized. */
 export function* passOn(server: Server, remote: Remote, user: User, request: ApiRequest): Task<ApiResponse> {
   if (findingOf(server, remote).condition.status !== "True") return UNAVAILABLE;
   const asked = yield* askFor(server, remote, user, request);
   if (!asked.ok) return reply(503, `error trying to reach service: ${asked.error}\n`, TEXT_HEADERS);
   const { response } = asked.value;
-  // Whoever answers with a page is about to fail the check of availability.
+  // A backend that returns a web page is about to fail its availability check.
   return response.status < 300 && !isRecord(response.body) ? UNAVAILABLE : response;
 }

@@ -1,6 +1,6 @@
 /**
- * Who makes a request: client certificate, then bearer token, else anonymous
- * (apiserver `pkg/authentication/request/*`, `pkg/kubeapiserver/authenticator/config.go`).
+ * Authenticates a request: client certificate, then bearer token, else anonymous (apiserver
+ * `pkg/authentication/request/*`, `pkg/kubeapiserver/authenticator/config.go`).
  */
 import { BOOTSTRAP_TOKEN } from "../../api/pki/bootstrap-token";
 import { validityError } from "../../api/pki/validity";
@@ -18,7 +18,7 @@ import type { ServiceAccountTokens } from "./service-account-tokens";
 import { ANONYMOUS, AUTHENTICATED, makeUser, serviceAccountUser, type User } from "./user";
 import { serviceAccounts } from "../../api/kinds/service-account";
 
-/** A token that an operator was given, and whose it is. */
+/** An operator's static token and its user. */
 export interface StaticToken {
   readonly token: string;
   readonly user: string;
@@ -86,14 +86,14 @@ export class Authenticator {
     return bound?.ok ? bound.value : (this.#ofSecret(token) ?? this.#ofNewcomer(token, now));
   }
 
-  /** What the log says of a token that was refused, or of a certificate that is out of its time. */
+  /** The log message for a rejected token, or for a certificate outside its validity period. */
   refusalOf(identity: unknown, authorization: string | undefined, now: Micros): string | undefined {
     return authorization === undefined
       ? validityError(identity ?? {}, now)
       : this.tokenError(authorization.slice(BEARER.length).trim(), now);
   }
 
-  /** What a TokenReview says of a token that is not valid. */
+  /** The TokenReview error for an invalid token. */
   tokenError(token: string, now: Micros): string {
     if (this.#tokens.hasUnknownKey(token)) return "[invalid bearer token, invalid signature, no keys found]";
     const bound = this.#tokens.authenticate(token, now);

@@ -1,4 +1,4 @@
-/** Collections that are remembered; beyond, the memory starts anew. */
+/** The cache is cleared when it exceeds this size. */
 const COLLECTIONS = 4096;
 
 /** What was found out about requests, by their collection and verb. */

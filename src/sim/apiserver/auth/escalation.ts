@@ -1,6 +1,6 @@
 /**
- * Nobody gives what they do not have: who writes a role must hold all that it allows, or the right to `escalate`; who
- * binds one must hold it, or the right to `bind` it (`pkg/registry/rbac/{escalation_check.go,validation}`).
+ * Prevents privilege escalation: writing a role requires all its permissions or the `escalate` verb, and binding one
+ * requires them or `bind` (`pkg/registry/rbac/{escalation_check.go,validation}`).
  */
 import { clusterRoleBindings } from "../../api/kinds/cluster-role-binding";
 import { clusterRoles } from "../../api/kinds/cluster-role";

@@ -1,4 +1,4 @@
-/** Acting as others, asking what one may, and giving no more than one has. */
+/** Impersonation, self-reviews and escalation prevention. */
 import { beforeAll, describe, expect, it } from "vitest";
 import { encodeBase64 } from "../../api/notation/base64";
 import type { ClientCertificate } from "../../api/requests/http";
@@ -59,7 +59,7 @@ describe("impersonation", () => {
     ],
   ])("%j", (headers, userInfo) => {
     const answer = whoami(headers);
-    // The anonymous may not even ask who they are.
+    // Anonymous users may not create a SelfSubjectReview.
     if (headers["impersonate-user"] === "system:anonymous") expect(answer.status).toBe(403);
     else expect(answer.body).toMatchObject({ kind: "SelfSubjectReview", status: { userInfo } });
   });

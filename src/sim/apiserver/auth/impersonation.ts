@@ -1,8 +1,8 @@
 /**
- * Acting as somebody else: `Impersonate-*` headers, each of which the real user must be allowed to use
- * (apiserver `pkg/endpoints/filters/impersonation`).
+ * Handles `Impersonate-*` headers, each of which the real user must be authorized to use (apiserver
+ * `pkg/endpoints/filters/impersonation`).
  *
- * A header that is sent several times reaches the server as one, its values separated by commas.
+ * A repeated header arrives as one, with comma-separated values.
  */
 import { decoded } from "../../../shared/decoded";
 import { err, ok, type Result } from "../../../shared/result";
@@ -28,7 +28,7 @@ interface Wanted {
 
 export class Impersonation {
   readonly #authorizer: Authorizer;
-  /** Users by what the headers say of them, as what is known of a user's rights is kept by reference. */
+  /** Users are interned by header values, because permissions are cached by user reference. */
   readonly #users = new Map<string, User>();
 
   constructor(authorizer: Authorizer) {

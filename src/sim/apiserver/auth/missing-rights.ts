@@ -1,4 +1,4 @@
-/** Which of the rights that somebody gives they do not have themselves. */
+/** Finds the permissions that a user tries to grant without holding them. */
 import { compareText } from "../../../shared/compare";
 import { uncovered } from "../../api/objects/policy-rules";
 import { forbidden } from "../../api/requests/status";

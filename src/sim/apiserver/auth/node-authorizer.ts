@@ -1,6 +1,6 @@
 /**
- * What a kubelet may do (`plugin/pkg/auth/authorizer/node/{node_authorizer,graph}.go`): read and write its own Node
- * and Lease, its pods, and read what those pods use; the rest of its doings by a fixed list of rules.
+ * Authorizes kubelets (`plugin/pkg/auth/authorizer/node/{node_authorizer,graph}.go`). A kubelet may read and write
+ * its own Node, Lease and pods, and read the objects that those pods use. Static rules cover all other requests.
  */
 import { persistentVolumes } from "../../api/kinds/persistent-volume";
 import { pods } from "../../api/kinds/pod";

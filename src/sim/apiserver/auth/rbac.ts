@@ -145,12 +145,11 @@ export function appliesTo(subjects: readonly Subject[] | undefined, user: User, 
   return false;
 }
 
-/** Whether a rule allows what is asked. */
 export function ruleAllows(rule: PolicyRule, asked: AuthorizationAttributes): boolean {
   return ruleFits(rule, asked) && nameFits(rule, asked);
 }
 
-/** The same, whatever object is asked for. */
+/** Like `ruleAllows`, but ignores the object's name. */
 function ruleFits(rule: PolicyRule, asked: AuthorizationAttributes): boolean {
   if (!rule.verbs.includes("*") && !rule.verbs.includes(asked.verb)) return false;
   if (!asked.isResource) return rule.nonResourceURLs?.some((url) => pathMatches(url, asked.path)) ?? false;

@@ -48,14 +48,14 @@ interface Claims {
   readonly exp: number;
   readonly iat: number;
   readonly iss: string;
-  /** Tells this token from all others. */
+  /** The unique token ID. */
   readonly jti?: string;
   readonly "kubernetes.io": {
     readonly namespace: string;
     readonly serviceaccount: { readonly name: string; readonly uid: string };
     readonly pod?: { readonly name: string; readonly uid: string };
     readonly secret?: { readonly name: string; readonly uid: string };
-    /** Of a token that is bound to a pod, it only says where that runs. */
+    /** Only informational in a pod-bound token. */
     readonly node?: { readonly name: string; readonly uid?: string };
     readonly warnafter?: number;
   };

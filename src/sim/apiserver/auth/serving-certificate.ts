@@ -1,4 +1,4 @@
-/** What an API server proves to be. It reads the file once, when it starts. */
+/** The API server's serving certificate, read once at startup. */
 import { CLUSTER_CA } from "../../api/pki/authorities";
 import { FIRST_YEAR, fromUnix, readValidity } from "../../api/pki/validity";
 import type { ServerCertificate } from "../../api/requests/http";
@@ -13,7 +13,10 @@ const SERVICE_NAMES = [
   "kubernetes.default.svc.cluster.local",
 ];
 
-/** Good for the names and addresses under which pods and people know the API, and for the time that its file says. */
+/**
+ * The certificate covers the names and addresses that pods and users reach the API by. Its validity period comes
+ * from the file.
+ */
 export function loadServingCertificate(
   { process, services, commandLine }: Server,
   moreNames: readonly string[] = [],

@@ -1,4 +1,4 @@
-/** Who makes a request (apiserver `pkg/authentication/user/user.go`). */
+/** The identity behind a request (apiserver `pkg/authentication/user/user.go`). */
 export interface User {
   readonly name: string;
   readonly uid: string;

@@ -1,9 +1,9 @@
 /**
- * The watch cache of one resource (apiserver `pkg/storage/cacher/cacher.go`): the newest state that this API server
- * knows of each object, the events that led there, and the clients that want to hear of the next ones.
+ * The watch cache of one resource (apiserver `pkg/storage/cacher/cacher.go`): the latest known state of each object,
+ * recent events, and the watchers.
  *
- * Watchers that pin one value of the resource's trigger field (pods: `spec.nodeName`; nodes, leases, secrets,
- * config maps: the name) are filed under it, so that events of others cost them nothing.
+ * Watchers that select one value of the trigger field (pods: `spec.nodeName`; nodes, leases, secrets, config maps:
+ * the name) are indexed by it, so unrelated events cost them nothing.
  */
 import { compareText } from "../../../shared/compare";
 import { copyWith } from "../../api/copy";
@@ -30,7 +30,7 @@ export class Cacher {
   readonly listeners: ((event: CacheEvent) => void)[] = [];
   readonly #objects: Objects = new Map();
   readonly #byTrigger = new Map<string, Objects>();
-  /** Made when somebody asks for a namespace: of events and leases, which are many, hardly anybody does. */
+  /** Built on the first lookup by namespace. Events and leases are numerous and rarely need it. */
   #byNamespace: Map<string, Objects> | undefined;
   readonly #unfiled = new Set<Watcher>();
   readonly #filed = new Map<string, Set<Watcher>>();
@@ -123,7 +123,7 @@ export class Cacher {
     if (filed.size === 0) this.#filed.delete(watcher.indexKey);
   }
 
-  /** Ends all watches: the resource is no longer served, or the cache is given up. */
+  /** Ends all watches, when the resource is no longer served or the cache is invalidated. */
   endWatches(): void {
     const watchers = [...this.#unfiled];
     for (const filed of this.#filed.values()) watchers.push(...filed);
@@ -133,7 +133,7 @@ export class Cacher {
     }
   }
 
-  /** Fills the cache anew. Changes that watchers have missed are told to them as events of `revision`. */
+  /** Refills the cache. Watchers receive the changes they missed as events at `revision`. */
   replace(
     objects: readonly { readonly key: string; readonly object: ApiObject }[],
     revision: number,

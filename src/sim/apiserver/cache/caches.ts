@@ -1,6 +1,4 @@
-/**
- * The watch caches of one API server, one a stored resource.
- */
+/** The watch caches of one API server, one per stored resource. */
 import { assertDefined } from "../../../shared/assert";
 import { hubOf, resources } from "../../api/registry";
 import type { ResourceDefinition } from "../../api/resource";
@@ -30,7 +28,7 @@ export class Caches {
     return own ?? assertDefined(this.#byResource.get(hubOf(def)), `${def.resource} is not stored`);
   }
 
-  /** The object of this name, as this API server last heard of it. */
+  /** The cached object with this name, which may be stale. */
   find<T extends ApiObject>(def: ResourceDefinition<T>, namespace: string, name: string): T | undefined {
     return this.of(def).find(namespace, name) as T | undefined;
   }

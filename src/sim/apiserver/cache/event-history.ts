@@ -7,8 +7,8 @@ const MAX_EVENTS = 102_400;
 const WINDOW: Micros = 75 * SECOND;
 
 /**
- * The last events of one resource, in order of revision (apiserver `pkg/storage/cacher/watch_cache.go`): what a
- * watch from a past revision is answered from.
+ * Recent events of one resource in revision order, for watches that start in the past (apiserver
+ * `pkg/storage/cacher/watch_cache.go`).
  */
 export class EventHistory {
   #events: CacheEvent[] = [];

@@ -1,6 +1,4 @@
-/**
- * What a list or a watch asks for: a namespace, labels, fields.
- */
+/** The filter of a list or watch: namespace, labels and fields. */
 import { err, ok, type Result } from "../../../shared/result";
 import { compileFieldSelector, type FieldSelector } from "../../api/requests/field-selector";
 import type { ResourceDefinition } from "../../api/resource";

@@ -29,7 +29,7 @@ const COMPACTED = "etcdserver: mvcc: required revision has been compacted";
 const RETRY_MAX: Micros = 2 * SECOND;
 /** `pkg/storage/cacher/cacher.go`: MaxInternalErrorRetryDuration. */
 const NO_LEADER_LIMIT: Micros = 30 * SECOND;
-/** With each second of downtime clients are told to wait longer (`pkg/storage/cacher/util.go`). */
+/** Retry-After grows by this factor per second of downtime (`pkg/storage/cacher/util.go`). */
 const RETRY_AFTER_GROWTH = 1.0618;
 const RETRY_AFTER_MAX = 30;
 
@@ -75,7 +75,7 @@ export class WatchFeed {
     return this.#revision;
   }
 
-  /** What lists and watches are told from when the caches were given up until they are filled again. */
+  /** The error for lists and watches while the caches are invalidated and not yet refilled. */
   notReady(): Status | undefined {
     if (this.#downSince === undefined) return undefined;
     let seconds = 1;
@@ -164,7 +164,7 @@ export class WatchFeed {
   }
 
   #logFailure(message: string): void {
-    // A member that answers was reached.
+    // An error from the etcd server is not a connection failure.
     if (message.startsWith("etcdserver:")) return;
     const to = `{Addr: "${this.#etcdIp}:2379", ServerName: "${this.#etcdIp}:2379", }`;
     const failed = `grpc: addrConn.createTransport failed to connect to ${to}. Err: ${message}`;
@@ -172,7 +172,7 @@ export class WatchFeed {
     this.#warn("logging.go:55", text);
   }
 
-  /** Once for each trouble: it tries again five times a second. */
+  /** Suppresses repeats, because the feed retries five times a second. */
   #warn(where: string, text: string): void {
     if (text === this.#lastWarning) return;
     this.#lastWarning = text;

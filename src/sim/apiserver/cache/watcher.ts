@@ -8,7 +8,7 @@ import type { Cacher } from "./cacher";
 import type { Selection } from "./selection";
 import { RequestRound } from "../request-round";
 
-/** Turns an object into what this client asked to see: another version, a table row. */
+/** Converts an object to the requested form, such as another version or a table row. */
 export type Presenter = (obj: ApiObject) => unknown;
 
 export interface WatcherOptions {
@@ -75,7 +75,7 @@ export class Watcher implements Waiter {
     this.#send("ADDED", obj, undefined, undefined);
   }
 
-  /** Tells the revision that this watch has reached. */
+  /** Reports the revision that this watch has reached. */
   sendBookmark(revision: number, initialEventsEnd: boolean): void {
     const { def } = this.#cacher;
     const metadata: ApiObject["metadata"] = { resourceVersion: String(revision) };

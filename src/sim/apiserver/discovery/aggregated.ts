@@ -8,7 +8,7 @@ import { groupsOf, resourcesOf, type GroupVersions } from "./groups";
 
 export type AggregatedVersion = "v2" | "v2beta1";
 
-/** What a client that asks for it gets as the content type; it checks it. */
+/** The response's content type, which clients verify. */
 export function aggregatedType(version: AggregatedVersion): string {
   return `application/json;g=apidiscovery.k8s.io;v=${version};as=APIGroupDiscoveryList`;
 }

@@ -1,6 +1,6 @@
 /**
- * Answers what is served, in the form that the client asks for: two documents for all (aggregated), or one for each
- * group version. Made from the list of resources, and kept for as long as that list is the server's.
+ * Serves discovery, either aggregated (two documents) or per group version. Documents are built from the resource
+ * list and cached until it changes.
  */
 import { digest } from "../../api/notation/digest";
 import type { ApiRequest, ApiResponse } from "../../api/requests/http";
@@ -49,7 +49,7 @@ function documentsOf(resources: readonly ResourceDefinition[]): Documents {
   return documents;
 }
 
-/** What `/version` says: also which older versions the server stays compatible with. */
+/** The body of `/version`, including the minimum compatibility version. */
 function versionDocument(version: string): unknown {
   const { major, minor, ...build } = versionInfo(version);
   return {
@@ -63,7 +63,7 @@ function versionDocument(version: string): unknown {
   };
 }
 
-/** The version of aggregated discovery that a client wants most; undefined if it wants none. */
+/** The client's preferred version of aggregated discovery, if it accepts any. */
 export function aggregatedVersion(accept: string): AggregatedVersion | undefined {
   for (const range of accept.split(",")) {
     const [type = "", ...parameters] = range.split(";").map((part) => part.trim());

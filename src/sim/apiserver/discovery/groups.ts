@@ -1,5 +1,5 @@
 /**
- * The order of groups and versions in discovery: the most wanted first (`cmd/kube-apiserver/app/server.go`
+ * Orders groups and versions for discovery, highest priority first (`cmd/kube-apiserver/app/server.go`
  * apiVersionPriorities, `apimachinery/pkg/version/helpers.go`).
  */
 import { compareText } from "../../../shared/compare";

@@ -1,4 +1,4 @@
-/** Which requests are written down, and how much of them (apiserver `pkg/audit/policy/checker.go`). */
+/** Decides which requests are audited, and at which level (apiserver `pkg/audit/policy/checker.go`). */
 import { isRecord, listIn, recordsIn, textsIn } from "../../../shared/record";
 import { err, ok, type Result } from "../../../shared/result";
 import type { OwnFiles, Served } from "./extras";

@@ -1,4 +1,4 @@
-/** The log of who asked for what (apiserver `plugin/pkg/audit/log/backend.go`): a line of JSON for each event. */
+/** The audit log, with one JSON line per event (apiserver `plugin/pkg/audit/log/backend.go`). */
 import { isRecord } from "../../../shared/record";
 import { ok, type Result } from "../../../shared/result";
 import { formatMicroTime } from "../../api/notation/time";
@@ -30,7 +30,7 @@ class AuditLog {
   }
 }
 
-/** Makes what notes requests; undefined when no policy asks for it. */
+/** Builds the audit logger from flags; undefined without a policy. */
 export function readAudit(
   flags: ReadonlyMap<string, string>,
   files: OwnFiles,

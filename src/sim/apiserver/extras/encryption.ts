@@ -1,4 +1,4 @@
-/** Which values are written to etcd under a key of somebody's own (apiserver `pkg/server/options/encryptionconfig`). */
+/** Reads the configuration for encryption at rest (apiserver `pkg/server/options/encryptionconfig`). */
 import { isRecord, listIn, textIn, textsIn } from "../../../shared/record";
 import { err, ok, type Result } from "../../../shared/result";
 import { decodeBytes } from "../../api/notation/base64";

@@ -1,4 +1,4 @@
-/** `--etcd-servers`, `--etcd-cafile`: an API server looks for etcd as it is told to, and ends when it finds none. */
+/** `--etcd-servers`, `--etcd-cafile`: the API server tries the configured members, and exits if none is reachable. */
 import { klog } from "../../api/klog";
 import { verifyDates } from "../../api/pki/validity";
 import { PORTS } from "../../api/ports";

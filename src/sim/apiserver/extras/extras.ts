@@ -1,7 +1,4 @@
-/**
- * What an API server does only when its command line says so. Nobody's cluster begins with such a flag, so the code
- * comes late.
- */
+/** API server features that need a command line flag. No cluster starts with such a flag, so the code loads lazily. */
 import { Late } from "../../../shared/late";
 import type { Result } from "../../../shared/result";
 import type { ApiRequest, ApiResponse } from "../../api/requests/http";
@@ -17,7 +14,7 @@ import type { User } from "../auth/user";
 import type { Server } from "../server";
 import type { Transformer } from "../storage/transformer";
 
-/** A request that has been answered. */
+/** A completed request. */
 export interface Served {
   readonly info: RequestInfo;
   readonly user: User;
@@ -35,11 +32,11 @@ export interface Extras {
   readonly transformer?: Transformer;
   /** One of its providers is a plugin, and none listens. */
   readonly lacksKms?: boolean;
-  /** `--etcd-servers`: the address of the member that answers; undefined: the server has given up. */
+  /** `--etcd-servers`: returns the address of a reachable member, or undefined after giving up. */
   readonly findEtcd?: (process: Process) => Task<string | undefined>;
   /** `--runtime-config`: kinds that are switched off. */
   readonly unserved?: ReadonlySet<ResourceDefinition>;
-  /** `--runtime-config`: what is said of versions that are switched on, and not there. */
+  /** `--runtime-config`: the message for versions that are enabled but not simulated. */
   readonly unsimulated?: string | undefined;
   /** `--tls-min-version=VersionTLS13` */
   readonly refusesOldTls?: boolean;
@@ -63,9 +60,9 @@ export interface OwnFiles {
   read(path: string): string | undefined;
   content(path: string): unknown;
   put(path: string, content: object): void;
-  /** What a text says; undefined: it is no YAML. */
+  /** Parses YAML; undefined if invalid. */
   parse(text: string): unknown;
-  /** What its /etc/resolv.conf says. */
+  /** The settings from /etc/resolv.conf. */
   readonly dns: {
     readonly servers: readonly string[];
     readonly searches: readonly string[];
@@ -73,7 +70,7 @@ export interface OwnFiles {
   };
 }
 
-/** What flags ask for, by their names; or why no server starts with them. */
+/** Builds the features from flags, or returns the error that prevents startup. */
 export const readExtras = new Late<
   (flags: ReadonlyMap<string, string>, files: OwnFiles) => Result<Extras, string>
 >("what API servers are told by flags");

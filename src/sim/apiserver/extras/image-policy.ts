@@ -1,4 +1,7 @@
-/** Asks a backend whether the images of a pod may run (`plugin/pkg/admission/imagepolicy`). */
+/**
+ * The ImagePolicyWebhook plugin: a backend decides whether a pod's images may run
+ * (`plugin/pkg/admission/imagepolicy`).
+ */
 import { at, recordsIn, textIn } from "../../../shared/record";
 import { ok, type Result } from "../../../shared/result";
 import { pods } from "../../api/kinds/pod";
@@ -8,12 +11,11 @@ import { SECOND, type Micros } from "../../kernel/time";
 import { refuse, type AdmissionAttributes, type AdmissionPlugin } from "../admission/plugin";
 
 /**
- * Sends JSON to a URL; gives what the answer means, or why there is none.
- * @param cluster as a kubeconfig describes a server
+ * POSTs JSON and returns the parsed response or an error.
+ * @param cluster the server, as a kubeconfig cluster entry
  */
 export type Post = (process: Process, cluster: unknown, body: object) => Task<Result<unknown, string>>;
 
-/** How many answers are remembered. */
 const MOST = 1024;
 
 function specOf({ object, subresource, namespace }: AdmissionAttributes): object {

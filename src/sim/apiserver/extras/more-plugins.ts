@@ -1,4 +1,4 @@
-/** Admission plugins that are off unless somebody asks for them (`plugin/pkg/admission`). */
+/** Admission plugins that are disabled by default (`plugin/pkg/admission`). */
 import { isRecord } from "../../../shared/record";
 import { namespaces } from "../../api/kinds/namespace";
 import { pods } from "../../api/kinds/pod";
@@ -54,7 +54,7 @@ const namespaceAutoProvision = (server: () => Server): AdmissionPlugin => ({
 
 const NODE_SELECTOR = "scheduler.alpha.kubernetes.io/node-selector";
 
-/** What a namespace says of its pods' nodes. */
+/** Applies a namespace's node selector annotation to its pods. */
 const podNodeSelector: AdmissionPlugin = {
   name: "PodNodeSelector",
   handles: isNewPod,

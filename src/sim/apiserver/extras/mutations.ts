@@ -1,4 +1,4 @@
-/** What MutatingAdmissionPolicies make of a write (apiserver `pkg/admission/plugin/policy/mutating`). */
+/** Applies MutatingAdmissionPolicies to a write (apiserver `pkg/admission/plugin/policy/mutating`). */
 import { isRecord } from "../../../shared/record";
 import { celValue } from "../../api/cel/cel";
 import { failed, isMeant, scopeOf, type Failure } from "../../api/cel/judge";

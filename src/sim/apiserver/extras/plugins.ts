@@ -1,4 +1,4 @@
-/** Which admission plugins a server has, and what it is told of them (`pkg/kubeapiserver/options/plugins.go`). */
+/** Selects and configures admission plugins from flags (`pkg/kubeapiserver/options/plugins.go`). */
 import { isRecord, recordsIn, textIn, textsIn } from "../../../shared/record";
 import { err, ok, type Result } from "../../../shared/result";
 import { namespaces } from "../../api/kinds/namespace";
@@ -59,7 +59,7 @@ export function readPlugins(
 
 type Settings = Readonly<Record<string, unknown>>;
 
-/** What the file says of each plugin, in it or in another file that it names. */
+/** Reads each plugin's configuration, either inline or from a referenced file. */
 function readConfigured(
   path: string | undefined,
   files: OwnFiles,
@@ -88,7 +88,7 @@ function readFile(path: string, files: OwnFiles): Result<Settings, string> {
   return isRecord(value) ? ok(value) : err(`${path} has no settings`);
 }
 
-/** Finds the backend that is asked whether an image may run. */
+/** Builds the ImagePolicyWebhook plugin for the configured backend. */
 function imagePolicyWebhook(
   settings: Settings | undefined,
   files: OwnFiles,

@@ -1,4 +1,4 @@
-/** What ValidatingAdmissionPolicies say of a write (apiserver `pkg/admission/plugin/policy/validating`). */
+/** Evaluates ValidatingAdmissionPolicies against a write (apiserver `pkg/admission/plugin/policy/validating`). */
 import { failuresOf, scopeOf, type Failure } from "../../api/cel/judge";
 import {
   validatingAdmissionPolicies,

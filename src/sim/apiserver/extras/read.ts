@@ -1,4 +1,4 @@
-/** Reads what the flags of an API server ask for, beside what every server does. */
+/** Builds an API server's optional features from its flags. */
 import { err, ok, type Result } from "../../../shared/result";
 import type { StaticToken } from "../auth/authenticator";
 import { readAudit } from "./audit";

@@ -11,7 +11,7 @@ function wordsFor({ group, version, resource }: ResourceDefinition): readonly st
   return [...versions.map((one) => `${one}/${resource}`), ...versions, `api/${stage}`, "api/all"];
 }
 
-/** Groups that upstream knows and does not serve unless it is told to. */
+/** Groups that upstream recognizes but does not serve by default. */
 const OTHER_GROUPS = new Set([
   "api",
   "extensions",

@@ -1,6 +1,6 @@
 /**
- * Which requests a FlowSchema is about, and what tells its flows apart
- * (apiserver `pkg/util/flowcontrol/{rule,formatting}.go`).
+ * Matches requests to FlowSchemas and computes flow distinguishers (apiserver
+ * `pkg/util/flowcontrol/{rule,formatting}.go`).
  */
 import type { RequestInfo } from "../../api/requests/request-info";
 import type { FlowPathRule, FlowResourceRule, FlowRule, FlowSchema, FlowSubject } from "../../api/types";
@@ -55,7 +55,7 @@ function pathMatches(rule: FlowPathRule, { verb, path }: RequestInfo): boolean {
   );
 }
 
-/** What tells a request's flow from others of its schema; `""` if nothing does. */
+/** The request's flow distinguisher; `""` if the schema has none. */
 export function distinguisherOf(schema: FlowSchema["spec"], user: User, info: RequestInfo): string {
   switch (schema.distinguisherMethod?.type) {
     case "ByUser":

@@ -1,9 +1,8 @@
 /**
- * Priority and fairness: which level a request is of, and how many seats that level has
- * (apiserver `pkg/util/flowcontrol/apf_controller.go`). Made anew from FlowSchemas and PriorityLevelConfigurations
- * whenever one of them changes.
+ * API Priority and Fairness: assigns requests to priority levels, and seats to levels (apiserver
+ * `pkg/util/flowcontrol/apf_controller.go`). Rebuilt whenever a FlowSchema or PriorityLevelConfiguration changes.
  *
- * Seats are shared out by the levels' shares. Levels lend nothing: what one does not use, others do not get.
+ * Seats are divided by the levels' shares. Levels do not lend unused seats.
  */
 import { MANDATORY_FLOW_SCHEMAS, MANDATORY_PRIORITY_LEVELS } from "../../api/kinds/flow-defaults";
 import { compareFlowSchemas, flowSchemas } from "../../api/kinds/flow-schema";
@@ -20,7 +19,7 @@ import { PriorityLevel, type LevelLimits, type Queuing } from "./priority-level"
 
 /** Seats of a server: `--max-requests-inflight` and `--max-mutating-requests-inflight` together. */
 const SERVER_SEATS = 400 + 200;
-/** Objects of a list for each seat that it takes (`pkg/util/flowcontrol/request/list_work_estimator.go`). */
+/** A list takes one seat per this many objects (`pkg/util/flowcontrol/request/list_work_estimator.go`). */
 const OBJECTS_PER_SEAT = 100;
 
 type Headers = Readonly<Record<string, string>>;
@@ -29,9 +28,9 @@ type Headers = Readonly<Record<string, string>>;
 export interface Flow {
   readonly schema: FlowSchema;
   readonly level: PriorityLevel;
-  /** What answers say of it. */
+  /** Response headers that identify the schema and level. */
   readonly headers: Headers;
-  /** The same, and that the answer is JSON. */
+  /** The same headers, plus the JSON content type. */
   readonly jsonHeaders: Headers;
 }
 
@@ -39,9 +38,9 @@ export class FlowControl {
   readonly #kernel: Kernel;
   readonly #caches: Caches;
   #levels = new Map<string, PriorityLevel>();
-  /** In the order in which they are asked; undefined when that has to be worked out anew. */
+  /** In matching order; undefined when it must be rebuilt. */
   #flows: readonly Flow[] | undefined;
-  /** By user. A collection and a verb say all that the rest depends on. */
+  /** Classification cache. The result depends only on user, collection and verb. */
   #known = new WeakMap<User, ByCollection<Flow>>();
 
   constructor(kernel: Kernel, caches: Caches) {
@@ -69,7 +68,7 @@ export class FlowControl {
     return found;
   }
 
-  /** Seats that a request takes: lists take more of them, the more objects there are. */
+  /** The seats that a request occupies. For a list this grows with the number of objects. */
   seatsOf({ level }: Flow, info: RequestInfo, stored: number): number {
     if (info.verb !== "list" || info.name !== "") return 1;
     const limit = Number(info.query["limit"] ?? 0);

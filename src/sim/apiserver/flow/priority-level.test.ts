@@ -127,7 +127,7 @@ describe("fairness", () => {
     bench.run(0.1);
     bench.send("few", 4);
     bench.run(4.5);
-    // Two were working when "few" came; then each gets one of the two seats.
+    // Two requests were executing when "few" arrived; after that each flow gets one of the two seats.
     expect(count(bench.log, "few")).toBe(4);
     expect(count(bench.log, "many")).toBe(2 + 4);
   });

@@ -1,11 +1,11 @@
 /**
- * A priority level at work: seats that requests take while they are worked on, and queues in which those wait that
- * find none (apiserver `pkg/util/flowcontrol/fairqueuing/queueset`, `pkg/util/shufflesharding`).
+ * A priority level's seats, held by executing requests, and its queues of waiting requests (apiserver
+ * `pkg/util/flowcontrol/fairqueuing/queueset`, `pkg/util/shufflesharding`).
  *
- * Fairness is start-time fair queuing, counted in seats: each queue has a start tag that moves on by the seats of
- * every request taken from it, and the queue with the lowest tag is next. A queue that was empty begins at the tag of
- * the last request that was taken, so that nobody saves up. Upstream counts in seats times seconds of work, which it
- * guesses beforehand and corrects afterwards; here all requests count as equally long.
+ * Uses start-time fair queuing, counted in seats: each queue's start tag advances by the seats of every dispatched
+ * request, and the lowest tag goes next. A queue that was empty starts at the last dispatched tag, so it cannot
+ * accumulate credit. Upstream counts seat-seconds, estimated and later corrected; here all requests count as equally
+ * long.
  */
 import { Future, type Waiter } from "../../kernel/future";
 import type { Kernel } from "../../kernel/kernel";
@@ -17,7 +17,7 @@ import type { Micros } from "../../kernel/time";
 export interface LevelLimits {
   /** Seats; Infinity for the exempt level. */
   readonly seats: number;
-  /** Absent: who finds no seat is turned away. */
+  /** If absent, requests that find no free seat are rejected. */
   readonly queuing?: Queuing;
 }
 
@@ -35,13 +35,13 @@ interface Waiting {
 
 class Queue {
   readonly requests: Waiting[] = [];
-  /** Seats that its requests want. */
+  /** The total seats that the queued requests need. */
   seats = 0;
   /** Start tag of its next request. */
   start = 0;
 }
 
-/** The most seats that one request may take, at the usual number of seats in all. */
+/** The maximum seats per request, at the default server concurrency. */
 const WIDTH_MAX = 10;
 const WIDTH_PART = 0.15;
 const HANDS_MAX = 1024;
@@ -91,14 +91,13 @@ export class PriorityLevel {
     this.#seatWaiting();
   }
 
-  /** Takes seats, if they are free and nobody waits for them. */
+  /** Acquires seats if they are free and no request is queued. */
   take(seats: number): boolean {
     if (this.waiting > 0 || !this.#fits(seats)) return false;
     this.inUse += seats;
     return true;
   }
 
-  /** Gives seats back. */
   release(seats: number): void {
     this.inUse -= seats;
     if (this.waiting > 0) this.#seatWaiting();
@@ -107,8 +106,8 @@ export class PriorityLevel {
   /**
    * Waits for seats in the shortest queue of the flow's hand.
    *
-   * @param gone settles when the client does not want an answer any more
-   * @returns false if there is no room to wait, if that took too long, or the client has gone
+   * @param gone settles when the client cancels
+   * @returns false if the queue is full, the wait timed out, or the client cancelled
    */
   *wait(flow: string, seats: number, patience: Micros, gone: Future<void>): Task<boolean> {
     const { queuing } = this.#limits;

@@ -1,7 +1,6 @@
 /**
- * An APIService for each group version that is served (kube-aggregator `pkg/controllers/autoregister`).
- * Nothing in a cluster needs them, so they are made and looked after when people ask for them, and are as old as what
- * they stand for.
+ * Registers an APIService for each served group version (kube-aggregator `pkg/controllers/autoregister`). No
+ * component needs them, so they are reconciled when a user requests them, and backdated.
  */
 import { apiServices } from "../../api/kinds/api-service";
 import { customResourceDefinitions } from "../../api/kinds/custom-resource-definition";
@@ -21,7 +20,7 @@ const LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 const PRIORITY = { own: { first: 18_000, step: 100, version: 15 }, custom: { group: 1000, version: 100 } };
 
 interface Wanted {
-  /** A label says how long local ones stay: as long as the server runs, or as their kinds are defined. */
+  /** A label records a local APIService's lifetime: that of the server, or of its CRDs. */
   readonly metadata: ObjectMeta;
   readonly spec: ApiService["spec"];
   readonly condition: Condition;
@@ -81,7 +80,7 @@ function firstRemote(server: Server): Wanted[] {
 
 function* settle(server: Server, { metadata, spec, condition, like }: Wanted): Task {
   const name = nameOf(spec);
-  // Somebody has given this version to another server.
+  // This version has been delegated to an aggregated server.
   if (server.caches.find(apiServices, "", name)?.spec.service !== undefined) return;
   const object: ApiObject & Pick<ApiService, "spec"> = { ...make(apiServices, { name, ...metadata }), spec };
   yield* ensureOld(server, apiServices, object, like);

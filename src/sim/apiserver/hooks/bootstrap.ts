@@ -56,7 +56,7 @@ export function* bootstrap(server: Server): Task {
   for (const wanted of [...namespacesWanted(), ...policy, ...classesWanted()]) {
     while (!(yield* ensure(server, wanted))) yield RETRY;
   }
-  // Only a request or a dump changes a role, and both wait for the late parts.
+  // Only a request or a dump changes a role, and both wait for the lazy modules.
   const reconcile = lateDoors.given?.reconcilePolicy;
   if (reconcile === undefined) return;
   for (const wanted of policy)

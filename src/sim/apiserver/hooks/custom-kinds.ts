@@ -1,4 +1,4 @@
-/** Follows CustomResourceDefinitions. Few clusters have any, so what is done for them comes later. */
+/** Watches CustomResourceDefinitions. Few clusters have any, so their controllers load lazily. */
 import { Late } from "../../../shared/late";
 import { customResourceDefinitions } from "../../api/kinds/custom-resource-definition";
 import { Mailbox, type Task } from "../../kernel/task";

@@ -1,6 +1,6 @@
 /**
- * Objects that real clusters have from their beginning. Nothing here needs them before somebody asks (`http/deferred`
- * says when), so they are made then, and are as old as what they belong to.
+ * Objects that real clusters have from the start. Here they are created on first request (see `http/deferred`) and
+ * backdated.
  */
 import { readJson } from "../../../shared/read-json";
 import { textsIn } from "../../../shared/record";
@@ -52,7 +52,7 @@ const AUTHORITIES = ["client-ca-file", "requestheader-client-ca-file"];
 const LISTS = ["allowed-names", "extra-headers-prefix", "group-headers", "uid-headers", "username-headers"];
 
 /**
- * Tells extension API servers whom to believe. What other servers, or earlier flags, have put there stays
+ * Publishes the trust configuration for extension API servers, keeping entries from other servers or earlier flags
  * (`pkg/controlplane/controller/clusterauthenticationtrust`).
  */
 export function* publishAuthentication(server: Server, name: string): Task {

@@ -1,7 +1,6 @@
 /**
- * What every API server does for priority and fairness: makes the levels and schemas that every cluster has, sets them
- * back where they were changed (`pkg/registry/flowcontrol/ensurer`), and says of each schema whether its level is
- * there (apiserver `pkg/util/flowcontrol/apf_controller.go`).
+ * Creates the default priority levels and FlowSchemas, reverts changes to them (`pkg/registry/flowcontrol/ensurer`),
+ * and reports whether each schema's level exists (apiserver `pkg/util/flowcontrol/apf_controller.go`).
  */
 import { ok } from "../../../shared/result";
 import { deepEqual } from "../../api/deep-equal";
@@ -92,7 +91,7 @@ function isKept({ metadata }: ApiObject): boolean {
   return metadata.annotations?.[AUTO_UPDATE] === "true";
 }
 
-/** Says whether the level of a schema is there. */
+/** Updates a schema's Dangling condition. */
 function* settle(server: Server, name: string): Task {
   const schema = server.caches.find(flowSchemas, "", name) as FlowSchema | undefined;
   if (schema === undefined || withDangling(server, schema) === schema) return;

@@ -1,6 +1,6 @@
 /**
- * Each API server says by a Lease that it is there, and removes those that have run out
- * (`pkg/controlplane/apiserver/server.go`, `pkg/controlplane/controller/apiserverleasegc`). All of it is quiet.
+ * Each API server holds an identity Lease and deletes expired ones (`pkg/controlplane/apiserver/server.go`,
+ * `pkg/controlplane/controller/apiserverleasegc`). All these writes are `quiet`.
  */
 import { copyWith } from "../../api/copy";
 import { leases } from "../../api/kinds/lease";

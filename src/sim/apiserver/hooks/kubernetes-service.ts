@@ -67,7 +67,7 @@ function serviceFor(server: Server, { port, nodePort }: Advertised): ApiObject {
   return { apiVersion: "v1", kind: "Service", metadata, spec } as ApiObject;
 }
 
-/** Says that this API server is alive; gives the lease that says so, or 0 when that failed. */
+/** Renews this API server's etcd lease. Returns its ID, or 0 on failure. */
 function* renew({ storage: { etcd } }: Server, { ip }: Advertised, held: number): Task<number> {
   if (held > 0) {
     const kept = yield* etcd.keepAlive(held, { quiet: true });

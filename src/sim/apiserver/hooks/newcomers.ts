@@ -1,6 +1,6 @@
 /**
- * The bindings by which kubelets get their certificates (kubeadm's `phases/bootstraptoken/node`). They are made with
- * the first token that lets a machine join.
+ * The RBAC bindings that let kubelets obtain certificates (kubeadm's `phases/bootstraptoken/node`), created with the
+ * first bootstrap token.
  */
 import { clusterRoleBindings } from "../../api/kinds/cluster-role-binding";
 import type { Task } from "../../kernel/task";

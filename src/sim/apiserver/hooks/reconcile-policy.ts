@@ -1,6 +1,6 @@
 /**
- * A built-in role or binding that is there already gets what it lacks, and keeps what somebody has added
- * (component-helpers `auth/rbac/reconciliation`).
+ * Adds missing entries to an existing built-in role or binding, keeping user additions (component-helpers
+ * `auth/rbac/reconciliation`).
  */
 import { deepEqual } from "../../api/deep-equal";
 import { RBAC_AUTO_UPDATE } from "../../api/kinds/cluster-role";

@@ -1,4 +1,4 @@
-/** The range that Services take addresses from, as an object (`pkg/controlplane/controller/defaultservicecidr`). */
+/** The default ServiceCIDR (`pkg/controlplane/controller/defaultservicecidr`). */
 import { ok } from "../../../shared/result";
 import { DEFAULT_SERVICE_CIDR, SERVICE_CIDR_FINALIZER, serviceCidrs } from "../../api/kinds/service-address";
 import { formatTime } from "../../api/notation/time";
@@ -10,7 +10,7 @@ import { changeObject } from "../registry/update";
 import type { Server } from "../server";
 import { ensure } from "./bootstrap";
 
-/** Makes it and says that it is ready; false when that failed. */
+/** Creates the ServiceCIDR and marks it Ready; false on failure. */
 export function* ensureServiceCidr(server: Server): Task<boolean> {
   const known = server.caches.find(serviceCidrs, "", DEFAULT_SERVICE_CIDR);
   if (known?.status.conditions !== undefined) return true;

@@ -1,4 +1,4 @@
-/** Refuses a request whose `Accept` names no form that objects come in (go-restful's choice of a route). */
+/** Rejects a request whose `Accept` lists no supported media type (go-restful's route selection). */
 import { badRequest } from "../../api/requests/status";
 import type { Status } from "../../api/types";
 

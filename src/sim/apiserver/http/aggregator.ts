@@ -1,4 +1,4 @@
-/** Which group versions somebody else serves, as APIServices say. What is done for them is in `aggregation/`. */
+/** Finds the group versions that APIServices delegate to other servers. `aggregation/` handles them. */
 import { apiServices } from "../../api/kinds/api-service";
 import { services } from "../../api/kinds/service";
 import { findResource } from "../../api/registry";
@@ -44,7 +44,7 @@ export function remoteFor(
   server: Server,
   { path, group, version, resource }: RequestInfo,
 ): Remote | undefined {
-  // Asked for every request, and nearly always about a kind of the API itself.
+  // Fast path: this runs for every request, and nearly all are for built-in kinds.
   if (!path.startsWith("/apis/") || findResource(group, version, resource) !== undefined) return undefined;
   return remotesOf(server).find((one) => `${path}/`.startsWith(`/apis/${one.group}/${one.version}/`));
 }

@@ -1,4 +1,4 @@
-/** Which requests need objects that are only made when they are needed (`hooks/deferred`). */
+/** Detects requests that need objects created on demand (`hooks/deferred`). */
 import { textIn } from "../../../shared/record";
 import { apiServices } from "../../api/kinds/api-service";
 import { configMaps } from "../../api/kinds/config-map";
@@ -16,7 +16,7 @@ const AUTHENTICATION = "extension-apiserver-authentication";
 export function deferredFor(server: Server, scope: Scope, body: unknown): Task | undefined {
   const { hub, user, verb, namespace, name, query } = scope;
   if (namespace !== "" && namespace !== "kube-system") return undefined;
-  // Controllers that look after all kinds ask for them, too, and have no use for them.
+  // Controllers that watch all kinds also request these objects, but do not need them.
   const isPerson = !user.name.startsWith("system:");
   if (hub === configMaps) {
     const isListed = isPerson && verb === "list" && query["resourceVersion"] === undefined;

@@ -1,6 +1,4 @@
-/**
- * From a request on a resource to the function of the registry that serves it (apiserver `pkg/endpoints/installer.go`).
- */
+/** Routes a resource request to its registry function (apiserver `pkg/endpoints/installer.go`). */
 import { ok, type Result } from "../../../shared/result";
 import type { ApiRequest, ApiResponse } from "../../api/requests/http";
 import { bindings } from "../../api/kinds/virtual";
@@ -51,7 +49,7 @@ import {
   type Presentation,
 } from "./reply";
 
-/** Built-in kinds that answer a deletion with the object as it was. */
+/** Built-in kinds whose DELETE returns the deleted object. */
 const RETURN_DELETED = new Set(
   `CSIDriver CSINode DeviceClass PersistentVolume PersistentVolumeClaim Pod PodTemplate ResourceClaim
   ResourceClaimTemplate ResourceQuota ResourceSlice Service ServiceAccount StorageClass VolumeAttachment
@@ -74,11 +72,11 @@ interface Call {
   readonly shown: Presentation;
   /** undefined: no webhook converts the kind. */
   readonly converting: Converting | undefined;
-  /** What a watch says beside its own headers. */
+  /** Extra response headers for a watch. */
   readonly streamHeaders: Readonly<Record<string, string>>;
 }
 
-/** Serves a request on a resource; undefined when the answer is a stream that has begun. */
+/** Serves a resource request; undefined if a streaming response has started. */
 export function* dispatch(
   server: Server,
   info: RequestInfo,
@@ -296,7 +294,7 @@ function* serveScale(call: Call): Task<ApiResponse> {
   return showObject({ ...call, shown }, yield* getScale(call.server, call.scope));
 }
 
-/** The type of what a door takes. */
+/** The body type of a subresource. */
 function bodyType(def: ResourceDefinition, sub: Subresource): { apiVersion: string; kind: string } {
   const { group, version, kind } = { ...def, ...sub };
   return { apiVersion: group === "" ? version : `${group}/${version}`, kind };

@@ -1,4 +1,4 @@
-/** What a server says of itself: which kinds there are, and their schemas. */
+/** Serves the discovery and OpenAPI documents. */
 import { encodeBytes } from "../../api/notation/base64";
 import { newKey } from "../../api/pki/keys";
 import type { ApiRequest, ApiResponse } from "../../api/requests/http";

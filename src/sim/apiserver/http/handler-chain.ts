@@ -1,6 +1,6 @@
 /**
- * The way of every request (apiserver `pkg/server/config.go` DefaultBuildHandlerChain): what is it about, who asks,
- * is there room for it (`flow/`), may they, and then to whoever serves it.
+ * The handler chain (apiserver `pkg/server/config.go` DefaultBuildHandlerChain): request info, authentication, flow
+ * control (`flow/`), authorization, then dispatch.
  */
 import { err, ok, type Result } from "../../../shared/result";
 import { copyWith } from "../../api/copy";
@@ -54,7 +54,7 @@ export class HandlerChain {
     return this.#working;
   }
 
-  /** Serves one request from its arrival to its answer. */
+  /** Serves one request from arrival to response. */
   *handle(exchange: Exchange): Task {
     this.requestsTotal++;
     const request = exchange.request as ApiRequest;
@@ -130,7 +130,7 @@ export class HandlerChain {
     return this.#impersonation.apply(caller, headers);
   }
 
-  /** Serves a request when its level has room for it. Of a watch only the beginning takes up room. */
+  /** Serves a request once its priority level has capacity. A watch holds seats only while it starts. */
   *#serve(
     info: RequestInfo,
     user: User,
@@ -165,7 +165,7 @@ export class HandlerChain {
     return def === undefined || def.virtual ? 0 : this.#server.caches.of(def).size;
   }
 
-  /** What a user is told who may not do this. */
+  /** The error response if the user is not authorized. */
   #denied(info: RequestInfo, user: User): ApiResponse | undefined {
     const asked = attributesOf(user, info);
     const decision = this.#server.authorizer.authorize(asked, info.collection);
@@ -215,7 +215,7 @@ function patienceOf(info: RequestInfo): Micros {
   return Math.floor(timeoutOf(info) / WAITING_PART);
 }
 
-/** The answer, saying which schema and level the request was of. */
+/** Adds the FlowSchema and priority level headers to a response. */
 function withFlow(response: ApiResponse, flow: Flow): ApiResponse {
   const { status, headers, body } = response;
   const all = headers === JSON_HEADERS ? flow.jsonHeaders : copyWith(headers, flow.headers);

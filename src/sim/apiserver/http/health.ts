@@ -1,6 +1,6 @@
 /**
- * `/healthz`, `/livez`, `/readyz` (apiserver `pkg/server/healthz`, `pkg/server/options/etcd.go`). All three ask
- * whether etcd answers a linearizable read within 2 s.
+ * `/healthz`, `/livez`, `/readyz` (apiserver `pkg/server/healthz`, `pkg/server/options/etcd.go`). All three check
+ * that etcd completes a linearizable read within 2 s.
  */
 import type { ApiResponse } from "../../api/requests/http";
 import { Future } from "../../kernel/future";
@@ -67,7 +67,7 @@ export class Health {
     ]);
   }
 
-  /** Answers a health path, or undefined if it is none. */
+  /** Serves a health path; undefined for any other path. */
   *answer(path: string, query: Readonly<Record<string, string>>): Task<ApiResponse | undefined> {
     const slash = path.indexOf("/", 1);
     const group = slash < 0 ? path.slice(1) : path.slice(1, slash);
@@ -77,7 +77,7 @@ export class Health {
     if (checks.length === 0) return undefined;
     const excluded = query["exclude"]?.split(",") ?? [];
     const failed: Check[] = [];
-    // One answer of etcd serves both of its checks. Without one, each waits its own 2 s.
+    // One etcd response satisfies both etcd checks. Without one, each waits its own 2 s.
     let hasEtcd = false;
     for (const check of checks) {
       if (excluded.includes(check.name)) continue;

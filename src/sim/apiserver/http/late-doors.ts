@@ -1,4 +1,4 @@
-/** What only people and their tools ask an API server for. */
+/** API server handlers that only users and their tools need. */
 import { Late } from "../../../shared/late";
 import type { applyJsonPatch } from "../../api/patch/json-patch";
 import type { allComponentStatuses, componentStatus } from "../registry/health-of-components";
@@ -23,7 +23,7 @@ import type { proxyRequest } from "./proxy";
 
 export interface LateDoors {
   readonly applyJsonPatch: typeof applyJsonPatch;
-  /** Rules for who asks for certificates, and who gives them. */
+  /** Rules for requesting, approving and signing certificates. */
   readonly certificates: typeof certificates;
   readonly documentAt: typeof documentAt;
   /** Passes requests on to pods, Services and nodes. */

@@ -1,5 +1,6 @@
 /**
- * `/metrics`, in the words of Prometheus (apiserver `pkg/endpoints/metrics/metrics.go`), as far as anything is counted.
+ * `/metrics` in Prometheus format, limited to what the simulation counts (apiserver
+ * `pkg/endpoints/metrics/metrics.go`).
  */
 import { compareText } from "../../../shared/compare";
 import type { ApiResponse } from "../../api/requests/http";

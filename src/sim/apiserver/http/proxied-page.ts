@@ -5,7 +5,7 @@ const LEADING = "href|src|action|cite|data|poster|formaction|background|longdesc
 /** One of them with a path of the same server. */
 const LINK = new RegExp(String.raw`(<[a-z][^<>]*?\s(?:${LEADING})\s*=\s*["'])(\/(?!\/)[^"']*)`, "gi");
 
-/** An answer whose links lead through the door by which it came. */
+/** Rewrites a response's links to go through the proxy subresource. */
 export function withLinksTo(door: string, response: ApiResponse): ApiResponse {
   const { headers, body } = response;
   const through = (path: string): string => (path.startsWith(door) ? path : door + path);

@@ -1,5 +1,5 @@
 /**
- * `pods/NAME/proxy/…`, `services/NAME/proxy/…` and `nodes/NAME/proxy/…`: the API server asks in the client's place
+ * `pods/NAME/proxy/…`, `services/NAME/proxy/…` and `nodes/NAME/proxy/…`: forwards the client's request
  * (`pkg/registry/core/{pod,service,node}` ResourceLocation, apimachinery `pkg/util/proxy`).
  */
 import { err, ok, type Result } from "../../../shared/result";
@@ -46,7 +46,7 @@ interface Named {
   readonly port: string;
 }
 
-/** Passes a request on, and its answer back; undefined: that was a stream, which has been passed on. */
+/** Forwards a request and returns its response; undefined if it was a stream, which has been relayed. */
 export function* proxyRequest({ server, info, request, exchange }: ProxyCall): Task<ApiResponse | undefined> {
   const found = targetOf(server, info.resource, info.namespace, info.name);
   if (!found.ok) return refusal(found.error);
@@ -165,7 +165,7 @@ function serviceTarget(
   const targets = subsets.flatMap(({ addresses = [], ports = [] }) =>
     ports
       .filter((p) => (p.name ?? "") === portName)
-      // Only pods are asked: an address could be anybody's.
+      // Proxy only to pods: a bare address could point anywhere.
       .flatMap((p) =>
         addresses.filter((a) => a.targetRef?.kind === "Pod").map((a) => ({ ip: a.ip, port: p.port })),
       ),

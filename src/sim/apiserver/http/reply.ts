@@ -1,6 +1,4 @@
-/**
- * Answers: status, headers, body, in the form that the client accepts.
- */
+/** Builds responses in the form that the client accepts. */
 import { copyWith } from "../../api/copy";
 import type { ApiResponse } from "../../api/requests/http";
 import type { ResourceDefinition } from "../../api/resource";
@@ -27,7 +25,7 @@ export interface Presentation {
 
 const META = "meta.k8s.io/v1";
 
-/** Whether an `Accept` header asks first for metadata only. */
+/** Whether the first type in an `Accept` header is metadata-only. */
 function wantsPartial(accept: string): boolean {
   const comma = accept.indexOf(",");
   const first = comma < 0 ? accept : accept.slice(0, comma);
@@ -77,7 +75,7 @@ export function reply(status: number, body: unknown, headers: Headers = JSON_HEA
   return { status, headers, body };
 }
 
-/** An answer that refuses: 429 and 503 may say when to come again. */
+/** An error response; 429 and 503 may carry Retry-After. */
 export function refusal(status: Status): ApiResponse {
   const seconds = status.details?.retryAfterSeconds;
   if (seconds === undefined || !isFailure(status)) return reply(status.code, status);

@@ -9,7 +9,7 @@ export interface RequestCount extends Pick<
   count: number;
 }
 
-/** The requests that a server has answered, for `/metrics`. */
+/** Counts completed requests, for `/metrics`. */
 export class RequestCounts {
   readonly #byResource = new Map<string, RequestCount[]>();
 

@@ -1,6 +1,4 @@
-/**
- * Objects as rows of a table, as people read them (apiserver `pkg/endpoints/handlers/response.go` asTable).
- */
+/** Converts objects to table rows (apiserver `pkg/endpoints/handlers/response.go` asTable). */
 import type { Cell } from "../../api/columns";
 import type { ResourceDefinition } from "../../api/resource";
 import type { ApiObject } from "../../api/types";
@@ -27,7 +25,7 @@ export interface Table {
   readonly rows: readonly Row[];
 }
 
-/** Whether an `Accept` header asks for a table first. */
+/** Whether the first type in an `Accept` header is a Table. */
 export function wantsTable(accept: string): boolean {
   const comma = accept.indexOf(",");
   const first = comma < 0 ? accept : accept.slice(0, comma);

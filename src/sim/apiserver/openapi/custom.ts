@@ -56,7 +56,7 @@ function member(name: string, description: string): Json {
   return { description, allOf: [refTo(`${META}.${name}`)] };
 }
 
-/** The members that say what an object is; they are described alike in all kinds. */
+/** The TypeMeta fields, whose descriptions are the same for all kinds. */
 function typeMeta(): Json {
   const text = (field: string): Json => {
     const description = descriptionOf(`${META}.Status`, field);

@@ -1,6 +1,6 @@
 /**
- * OpenAPI documents, one for each group version (kube-openapi `pkg/handler3`), and the index of them. Made from the
- * list of resources when they are asked for, and kept for as long as that list is the server's.
+ * OpenAPI documents per group version, and their index (kube-openapi `pkg/handler3`). Built on demand from the
+ * resource list and cached until it changes.
  */
 import { digest } from "../../api/notation/digest";
 import type { ResourceDefinition } from "../../api/resource";

@@ -1,6 +1,4 @@
-/**
- * Answers requests below `/openapi` (kube-openapi `pkg/handler3`, `pkg/handler`).
- */
+/** Serves requests under `/openapi` (kube-openapi `pkg/handler3`, `pkg/handler`). */
 import type { ApiRequest, ApiResponse } from "../../api/requests/http";
 import type { ResourceDefinition } from "../../api/resource";
 import { notAcceptable } from "../../api/requests/status";
@@ -10,8 +8,8 @@ import { openApiDocuments } from "./documents";
 
 const V2_PROTOBUF = "application/com.github.proto-openapi.spec.v2.v1.0+protobuf";
 /**
- * An OpenAPI v2 document with nothing in it but its version: field 1 is "2.0". Clients that ask for version 2 have
- * types of their own for what they go on to do.
+ * An OpenAPI v2 document with only its version: field 1 is "2.0". Clients that request v2 fall back on their
+ * built-in types.
  */
 const EMPTY_V2 = Uint8Array.of(0x0a, 0x03, 0x32, 0x2e, 0x30);
 const YEAR = 31_536_000;

@@ -71,7 +71,7 @@ function inNamespace({ def, namespace: wanted }: Scope, metadata: ObjectMeta): R
   return ok(rest);
 }
 
-/** A body that is not the object itself: what one of its doors takes, or a question. */
+/** Decodes a body other than the object itself: that of a subresource or a review. */
 export function readOther(
   scope: Scope,
   { apiVersion, kind }: { readonly apiVersion: string; readonly kind: string },

@@ -1,5 +1,5 @@
 /**
- * Who may approve and sign requests for certificates, and what may be asked for
+ * Admission of CertificateSigningRequests: approval, signing and subject restrictions
  * (`plugin/pkg/admission/certificates/{approval,signing,subjectrestriction}`).
  */
 import { lateRules } from "../../api/late-rules";
@@ -41,7 +41,7 @@ export function isSigning(
   return next.certificate !== prev.certificate || hasFailed(next) !== hasFailed(prev);
 }
 
-/** Nobody may ask for a certificate that no role can limit. */
+/** Rejects requests for a client certificate that would bypass RBAC. */
 export function checkSubject(
   scope: Scope,
   { metadata, spec }: CertificateSigningRequest,

@@ -1,6 +1,4 @@
-/**
- * Where a list that was cut at a limit goes on (apiserver `pkg/storage/continue.go`).
- */
+/** The position at which a paginated list resumes (apiserver `pkg/storage/continue.go`). */
 import { err, ok, type Result } from "../../../shared/result";
 import { badRequest } from "../../api/requests/status";
 import type { Status } from "../../api/types";

@@ -1,4 +1,7 @@
-/** Asks for objects in another version (apiextensions-apiserver `pkg/apiserver/conversion/webhook_converter.go`). */
+/**
+ * Converts objects to another version through a webhook (apiextensions-apiserver
+ * `pkg/apiserver/conversion/webhook_converter.go`).
+ */
 import { readJson } from "../../../shared/read-json";
 import { at, listIn, textIn } from "../../../shared/record";
 import { err, ok, type Result } from "../../../shared/result";

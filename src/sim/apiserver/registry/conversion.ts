@@ -78,7 +78,7 @@ export class Converting extends Storage {
     return stored.apiVersion !== this.#storedVersion || this.#server.storage.isStale(key, stored);
   }
 
-  /** What has come from the cache, in the version that was asked for. */
+  /** Converts a list from the cache to the requested version. */
   *list(list: ApiList): Task<Result<ApiList, Status>> {
     const items = yield* convertByWebhook(this.#server, this.#scope, list.items, this.#scope.def.apiVersion);
     return items.ok ? ok({ ...list, items: items.value }) : err(items.error);

@@ -83,7 +83,7 @@ function uidFor({ kernel }: Server, scope: Scope, name: string, generated: boole
   return generated ? uidOfUnique(kernel, key) : nextUid(kernel, key);
 }
 
-/** The object with what only the server may say; the members are in one order so that objects have one shape. */
+/** Adds the server-set metadata. Members are added in a fixed order, so that all objects share one shape. */
 function withServerMetadata(server: Server, scope: Scope, object: ApiObject, name = ""): ApiObject {
   const from = object.metadata;
   const metadata: ObjectMeta = { name };
@@ -100,7 +100,7 @@ function withServerMetadata(server: Server, scope: Scope, object: ApiObject, nam
   return copyWith(object, { metadata });
 }
 
-/** A request for a certificate says who made it (`pkg/registry/certificates/certificates/strategy.go`). */
+/** Records the requester in a CertificateSigningRequest (`pkg/registry/certificates/certificates/strategy.go`). */
 function asRequestedBy({ hub, user }: Scope, draft: ApiObject): ApiObject {
   if (hub !== certificateSigningRequests) return draft;
   const { spec } = draft as CertificateSigningRequest;

@@ -1,6 +1,4 @@
-/**
- * What the conditions of a CustomResourceDefinition say.
- */
+/** Status conditions of a CustomResourceDefinition. */
 import { findCondition } from "../../api/objects/meta";
 import { formatTime } from "../../api/notation/time";
 import type { CustomResourceDefinition } from "../../api/types";
@@ -21,7 +19,7 @@ export function withCondition(
   return (conditions ?? []).map((condition) => (condition.type === next.type ? made : condition));
 }
 
-/** The definition with what is said of its end. */
+/** Sets the Terminating condition. */
 export function withTermination(
   crd: CustomResourceDefinition,
   verdict: Omit<Condition, "type">,

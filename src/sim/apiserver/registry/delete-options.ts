@@ -1,6 +1,6 @@
 /**
- * Options of deletions: in the body, or in the query, and what they may say
- * (apiserver `pkg/endpoints/handlers/delete.go`, apimachinery `pkg/apis/meta/v1/validation`).
+ * Parses and validates DeleteOptions (apiserver `pkg/endpoints/handlers/delete.go`, apimachinery
+ * `pkg/apis/meta/v1/validation`).
  */
 import { err, ok, type Result } from "../../../shared/result";
 import { invalid as invalidField, notSupported } from "../../api/field-error";
@@ -18,7 +18,7 @@ type Query = Readonly<Record<string, string>>;
 const TYPE = { apiVersion: "v1", kind: "DeleteOptions" } as const;
 const POLICIES: readonly string[] = ["Foreground", "Background", "Orphan", "nil"];
 
-/** What a request to delete says of how. A body counts for all; without one the query does. */
+/** Reads the options from the body if there is one, otherwise from the query. */
 export function readDeleteOptions(scope: Scope, { body, query }: ApiRequest): Result<DeleteOptions, Status> {
   const read = body === undefined || body === null ? ofQuery(query) : readOther(scope, TYPE, body);
   if (!read.ok) return read;

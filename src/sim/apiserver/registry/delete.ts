@@ -32,12 +32,12 @@ import { warn } from "./warnings";
 
 export const ORPHAN = "orphan";
 export const FOREGROUND = "foregroundDeletion";
-/** Said to who deletes a Job without saying what becomes of its pods (`pkg/registry/batch/job/storage/storage.go`). */
+/** The warning for deleting a Job without a propagation policy (`pkg/registry/batch/job/storage/storage.go`). */
 const PODS_STAY =
   "child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them " +
   "or set propagationPolicy=Orphan to suppress this warning";
 
-/** Deletes the scope's object. The outcome tells whether it is gone or only on its way. */
+/** Deletes the scope's object. The result shows whether it was removed or only marked for deletion. */
 export function* deleteObject(
   server: Server,
   scope: Scope,
@@ -153,7 +153,7 @@ function put(object: ApiObject): Plan {
   return { act: "put", object, type: "update" };
 }
 
-/** Seconds that the object is given; `pending` when it is given them already; undefined for kinds that need none. */
+/** The grace period in seconds; `pending` if it is already running; undefined for kinds without graceful deletion. */
 function graceOf(scope: Scope, existing: ApiObject, options: DeleteOptions): number | "pending" | undefined {
   const grace = scope.hub.gracefulDelete(existing, options);
   if (grace === undefined) return undefined;
@@ -161,7 +161,7 @@ function graceOf(scope: Scope, existing: ApiObject, options: DeleteOptions): num
   if (deletionTimestamp === undefined) return grace;
   if (given === undefined || given === 0) return 0;
   const asked = options.gracePeriodSeconds;
-  // A pod that ended, or was never bound, need not wait for what it was given.
+  // A terminated or unbound pod need not wait out its grace period.
   if (asked === undefined) return grace === 0 ? 0 : "pending";
   return grace >= given ? "pending" : grace;
 }
@@ -210,7 +210,7 @@ function planNamespace(namespace: Namespace, existing: ApiObject, now: Micros): 
   return put({ ...namespace, metadata, status: { ...namespace.status, phase: "Terminating" } } as Namespace);
 }
 
-/** The finalizers with those that tell the garbage collector what to do with dependents. */
+/** The object's finalizers, including the garbage collector's for the propagation policy. */
 function garbageCollectionFinalizers(
   scope: Scope,
   existing: ApiObject,

@@ -52,7 +52,7 @@ export function* evictPod(server: Server, asked: Scope, body: unknown): Task<Res
     markEvicted(server, deletion, options, existing as Pod | undefined),
   );
   if (!marked.ok) return marked;
-  // What was asked for holds of the pod as it was before it said why it goes.
+  // The client's precondition referred to the pod before it was marked as evicted.
   const { resourceVersion } = marked.value.object.metadata;
   const preconditions = { ...options.preconditions, resourceVersion };
   const versioned =
@@ -65,7 +65,7 @@ function* removed(server: Server, deletion: Scope, options: DeleteOptions): Task
   return deleted.ok ? ok(success(undefined, 201)) : deleted;
 }
 
-/** The pod says for itself why it has to go. */
+/** Records the reason for the eviction on the pod. */
 function markEvicted(
   server: Server,
   scope: Scope,
@@ -86,7 +86,7 @@ function markEvicted(
   return ok({ act: "put", object: { ...pod, status: { ...pod.status, conditions } } as Pod, type: "status" });
 }
 
-/** The request may say it, the options of the deletion in its body, or both alike. */
+/** Dry run may be set in the query, in the body's DeleteOptions, or identically in both. */
 function isDryRun({ dryRun: asked }: Scope, { dryRun = [] }: DeleteOptions): Result<boolean, Status> {
   if (dryRun.length === 0) return ok(asked);
   if (!asked || (dryRun.length === 1 && dryRun[0] === "All")) return ok(true);
@@ -115,7 +115,7 @@ function budgetsOf(server: Server, pod: Pod): PodDisruptionBudget[] {
   return found;
 }
 
-/** A pod that is not ready may go where the healthy ones suffice without it, or where the budget says so. */
+/** An unready pod may be evicted if enough healthy pods remain, or if the budget's policy is AlwaysAllow. */
 function unhealthyMayGo(budget: PodDisruptionBudget, pod: Pod): boolean {
   if (isPodReady(pod)) return false;
   if (budget.spec.unhealthyPodEvictionPolicy === "AlwaysAllow") return true;

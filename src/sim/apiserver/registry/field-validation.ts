@@ -1,6 +1,6 @@
 /**
- * Fields that a kind does not have, or that a body has twice: ignored, told of or refused, as the client wishes
- * (apiserver `pkg/endpoints/handlers/rest.go` fieldValidation, apimachinery `pkg/runtime/error.go`).
+ * Ignores, warns about or rejects unknown and duplicate fields, as the client requests (apiserver
+ * `pkg/endpoints/handlers/rest.go` fieldValidation, apimachinery `pkg/runtime/error.go`).
  */
 import { notSupported, type FieldError } from "../../api/field-error";
 import { invalid } from "../../api/requests/status";
@@ -26,7 +26,7 @@ export function checkWriteOptions(kind: string, query: Scope["query"]): Status |
   return errors.length === 0 ? undefined : invalid("meta.k8s.io", kind, "", errors);
 }
 
-/** Tells of unknown and duplicate fields, or gives what is wrong where the client wants a refusal. */
+/** Warns about unknown and duplicate fields, or returns the error in Strict mode. */
 export function reportFields(scope: Scope, unknown: readonly string[]): string | undefined {
   const { duplicateFields } = scope.notes;
   if (unknown.length === 0 && duplicateFields.length === 0) return undefined;

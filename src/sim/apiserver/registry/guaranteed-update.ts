@@ -1,6 +1,6 @@
 /**
- * Changes a key until it works (apiserver `pkg/storage/etcd3/store.go` GuaranteedUpdate): computes the new state from
- * the one in the watch cache, and only when that proves stale from the newest one.
+ * Updates a key, retrying on conflict (apiserver `pkg/storage/etcd3/store.go` GuaranteedUpdate). Starts from the
+ * watch cache's state, and uses the latest only if that proves stale.
  */
 import { err, ok, type Result } from "../../../shared/result";
 import { deepEqual } from "../../api/deep-equal";

@@ -1,6 +1,6 @@
 /**
- * What `componentstatuses` answers (`pkg/registry/core/componentstatus/rest.go`): the API server asks the components
- * beside it, as it is asked.
+ * Serves `componentstatuses` by probing the local components on each request
+ * (`pkg/registry/core/componentstatus/rest.go`).
  */
 import { isRecord } from "../../../shared/record";
 import { err, ok, type Result } from "../../../shared/result";

@@ -1,6 +1,6 @@
 /**
- * The way from the API server to a kubelet (`pkg/kubelet/client/kubelet_client.go`): by the address that the Node
- * object tells, with the certificate `apiserver-kubelet-client`. What is answered there passes through.
+ * The API server's kubelet client (`pkg/kubelet/client/kubelet_client.go`). Connects to the Node's address with the
+ * `apiserver-kubelet-client` certificate, and relays responses.
  */
 import { compareText } from "../../../shared/compare";
 import { err, ok, type Result } from "../../../shared/result";
@@ -33,7 +33,7 @@ export interface KubeletAddress {
   readonly port: number;
 }
 
-/** The kubelet of a node, as far as the node's object tells. */
+/** The kubelet's address according to its Node object. */
 export function kubeletOf(server: Server, nodeName: string): Result<KubeletAddress, Status> {
   const node = server.caches.find(nodes, "", nodeName) as Node | undefined;
   if (node === undefined) return err(notFound(nodes, nodeName));
@@ -47,9 +47,8 @@ export function kubeletOf(server: Server, nodeName: string): Result<KubeletAddre
 }
 
 /**
- * Passes a request on to a kubelet, and its answer back to whoever asked. undefined: the answer was a stream, which
- * has been passed on to its end; what the client says meanwhile goes the other way. A refusal of the kubelet is
- * worded as one about the object that is named, if one is.
+ * Forwards a request to a kubelet and returns the response. A stream is relayed in both directions until it ends,
+ * and yields undefined. A kubelet error is reworded to refer to `about`, if set.
  */
 export function* proxyToKubelet(
   server: Server,

@@ -19,9 +19,9 @@ export interface ListOptions {
   /** 0: everything. */
   readonly limit: number;
   readonly token: string;
-  /** Undefined: not said. */
+  /** Undefined if unset. */
   readonly initialEvents: boolean | undefined;
-  /** 0: not said. */
+  /** 0 if unset. */
   readonly timeoutSeconds: number;
 }
 
@@ -96,7 +96,7 @@ function checkWatch(query: Query): FieldError[] {
   return errors;
 }
 
-/** A revision in a query; undefined when it is not given. */
+/** Parses a revision in a query; undefined if absent. */
 export function parseRevision(text: string | undefined): Result<number | undefined, Status> {
   if (text === undefined || text === "") return ok(undefined);
   const revision = Number(text);
@@ -106,7 +106,7 @@ export function parseRevision(text: string | undefined): Result<number | undefin
   return err(badRequest(`resourceVersion: Invalid value: ${shown}: ${why}`));
 }
 
-/** A whole number in a query; 0 when it is not given. */
+/** Parses an integer in a query; 0 if absent. */
 export function parseInteger(text: string | undefined): Result<number, Status> {
   if (text === undefined || text === "") return ok(0);
   const problem = !INTEGER.test(text)

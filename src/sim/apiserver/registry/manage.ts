@@ -1,6 +1,6 @@
 /**
- * Notes in an object who owns which of its fields, with every write
- * (apimachinery `pkg/util/managedfields/fieldmanager.go`, apiserver `pkg/endpoints/handlers/{create,update,patch}.go`).
+ * Updates an object's managed fields on every write (apimachinery `pkg/util/managedfields/fieldmanager.go`,
+ * apiserver `pkg/endpoints/handlers/{create,update,patch}.go`).
  */
 import { remembered } from "../../../shared/remembered";
 import { copyWith } from "../../api/copy";
@@ -22,7 +22,7 @@ const NAME_MAX = 128;
 /** Letters, marks, numbers, punctuation and symbols, and of spaces the plain one (Go's `unicode.IsPrint`). */
 const PRINTABLE = /^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u;
 
-/** Who writes, when the client does not say: the beginning of its user agent, up to a slash (`managerOrUserAgent`). */
+/** The default field manager: the user agent up to its first slash (`managerOrUserAgent`). */
 export const managerOfAgent = remembered(1000, (userAgent: string | undefined = ""): string => {
   let name = "";
   let bytes = 0;
@@ -69,7 +69,7 @@ export function checkManagerOptions(
   return errors.length === 0 ? undefined : invalid("meta.k8s.io", options, "", errors);
 }
 
-/** The manager of a write through a door. */
+/** The manager of a write to a resource or subresource. */
 export function managerOf(
   { def, manager }: Scope,
   subresource: string,
@@ -89,7 +89,10 @@ const RESIZED: ResetFields = {
   ]),
 };
 
-/** What a door leaves as it is, so that nobody comes to own it there (`GetResetFields` of the strategies). */
+/**
+ * The fields that a subresource leaves unchanged, and so cannot confer ownership of (`GetResetFields` of the
+ * strategies).
+ */
 export function resetBy({ hub }: Scope, subresource: string): ResetFields {
   if (subresource === "resize") return RESIZED;
   if (subresource === "status" || subresource === "approval") return RESET_SPEC;
@@ -125,7 +128,7 @@ export type Manage = (
   existing: ApiObject | undefined,
 ) => ApiObject;
 
-/** A write through a door: who changes a field owns it. */
+/** Tracks a write to a subresource: the manager that changes a field owns it. */
 export function trackAs(door: string): Manage {
   return (server, scope, wanted, existing) => track(server, scope, wanted, existing, door);
 }
@@ -155,7 +158,7 @@ function track(
   return withManagers(wanted, managers);
 }
 
-/** An object that the API server makes on its own behalf, beside what it was asked to write. */
+/** Sets the managed fields of an object that the API server creates itself, as a side effect of a request. */
 export function ownedByServer(object: ApiObject, { apiVersion, kind }: ResourceDefinition): ApiObject {
   const manager: Manager = { name: "kube-apiserver", operation: "Update", apiVersion, subresource: "" };
   const states = { before: undefined, after: object, shape: shapeOf(apiVersion, kind) };

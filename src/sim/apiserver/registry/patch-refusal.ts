@@ -1,6 +1,6 @@
 /**
- * Refusals of patches whose outcome is no object of the kind, or has fields that the kind does not have
- * (apiserver `pkg/endpoints/handlers/patch.go`).
+ * Errors for patches whose result cannot be decoded or has unknown fields (apiserver
+ * `pkg/endpoints/handlers/patch.go`).
  */
 import { compareText } from "../../../shared/compare";
 import { isRecord } from "../../../shared/record";

@@ -29,7 +29,7 @@ export const MERGE_PATCH = "application/merge-patch+json";
 export const STRATEGIC_PATCH = "application/strategic-merge-patch+json";
 export const APPLY_PATCH = "application/apply-patch+yaml";
 const ACCEPTED = [JSON_PATCH, MERGE_PATCH, STRATEGIC_PATCH, APPLY_PATCH];
-/** How lists of a custom kind merge is for its schema to say, which strategic merge patch does not ask. */
+/** Strategic merge patch is excluded: it does not read list strategies from CRD schemas. */
 const ACCEPTED_BY_CUSTOM = [JSON_PATCH, MERGE_PATCH, APPLY_PATCH];
 
 /** How a patch is applied to an object, as the client sees it. */
@@ -96,7 +96,7 @@ export function isApply(contentType: string): boolean {
   return mediaType(contentType) === APPLY_PATCH;
 }
 
-/** Why a body is no patch of its type, as Go's decoder says it. */
+/** Go's decoding error if the body is not a valid patch of its type. */
 function patchProblem(type: string, body: unknown): string | undefined {
   if (type === JSON_PATCH) {
     if (Array.isArray(body)) return undefined;

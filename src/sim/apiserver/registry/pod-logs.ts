@@ -1,6 +1,6 @@
 /**
- * GET pods/NAME/log: asked of the kubelet that runs the pod (`pkg/registry/core/pod/{rest/log.go,strategy.go}`
- * LogLocation, `pkg/apis/core/validation` ValidatePodLogOptions).
+ * GET pods/NAME/log, proxied to the pod's kubelet (`pkg/registry/core/pod/{rest/log.go,strategy.go}` LogLocation,
+ * `pkg/apis/core/validation` ValidatePodLogOptions).
  */
 import { err, ok, type Result } from "../../../shared/result";
 import { forbiddenField, invalid as invalidField, type FieldError } from "../../api/field-error";
@@ -22,7 +22,7 @@ type Query = Readonly<Record<string, string>>;
 const NUMBERS = ["limitBytes", "sinceSeconds", "tailLines"] as const;
 const FLAGS = ["follow", "previous", "timestamps"] as const;
 
-/** Answers with a container's log, or passes it on as it grows. */
+/** Returns a container's log, or streams it when following. */
 export function* podLogs(server: Server, scope: Scope, exchange: Exchange): Task<ApiResponse | undefined> {
   const options = logQuery(scope.query, scope.name);
   if (!options.ok) return refusal(options.error);
@@ -52,7 +52,7 @@ export function* askedContainer(
   return container.ok ? ok({ pod, container: container.value }) : container;
 }
 
-/** The container that is meant; a pod with several wants it named. */
+/** Resolves the container name, which is required if the pod has several. */
 function containerOf(pod: Pod, asked: string): Result<string, Status> {
   const { containers, initContainers = [], ephemeralContainers = [] } = pod.spec;
   const { name: podName } = pod.metadata;
@@ -70,7 +70,7 @@ function containerOf(pod: Pod, asked: string): Result<string, Status> {
   return err(badRequest(message + init));
 }
 
-/** The options as the kubelet is asked, validated. */
+/** Validates the options and builds the query for the kubelet. */
 function logQuery(query: Query, name: string): Result<Query, Status> {
   const asked: Record<string, string> = {};
   for (const key of FLAGS) if (isTrue(query[key])) asked[key] = "true";

@@ -1,5 +1,5 @@
 /**
- * pods/NAME/exec, attach and portforward: conversations with a pod, by way of its kubelet
+ * pods/NAME/exec, attach and portforward: bidirectional streams through the pod's kubelet
  * (`pkg/registry/core/pod/{rest/subresources.go,strategy.go}` streamLocation).
  */
 import { valuesOf, type ApiRequest, type ApiResponse } from "../../api/requests/http";
@@ -51,7 +51,7 @@ export function* podPorts(server: Server, scope: Scope, exchange: Exchange): Tas
   return yield* converse(server, read.value as Pod, request, exchange);
 }
 
-/** Asks the kubelet of a pod, and passes on what both sides say from then on. */
+/** Sends the request to the pod's kubelet, then relays the stream in both directions. */
 function* converse(
   server: Server,
   pod: Pod,

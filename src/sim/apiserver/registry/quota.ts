@@ -1,4 +1,4 @@
-/** Quotas of namespaces. Few have any, so what charges them comes later. */
+/** ResourceQuota admission. Few namespaces have quotas, so the implementation loads lazily. */
 import { Late } from "../../../shared/late";
 import { resourceQuotas } from "../../api/kinds/resource-quota";
 import type { ApiObject, Status } from "../../api/types";
@@ -11,7 +11,7 @@ export const chargeQuotas = new Late<
   (server: Server, scope: Scope, object: ApiObject, old: ApiObject | undefined) => Task<Status | undefined>
 >("the charges of quotas");
 
-/** Whether a write is any quota's business: nearly never, and then nothing else is asked. */
+/** Fast check for whether the write's namespace has any quota. */
 export function isQuotaed(server: Server, { hub, namespace }: Scope): boolean {
   if (!hub.namespaced) return false;
   for (const _quota of server.caches.of(resourceQuotas).inNamespace(namespace)) return true;

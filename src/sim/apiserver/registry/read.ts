@@ -1,6 +1,6 @@
 /**
- * Reads: one object, or a list, as new as the client asks for
- * (apiserver `pkg/storage/cacher/{cacher,delegator}.go`, `pkg/storage/etcd3/store.go`).
+ * Serves get and list at the requested freshness (apiserver `pkg/storage/cacher/{cacher,delegator}.go`,
+ * `pkg/storage/etcd3/store.go`).
  */
 import { err, ok, type Result } from "../../../shared/result";
 import { badRequest, expired, internalError, notFound, timeout } from "../../api/requests/status";
@@ -15,7 +15,7 @@ import { readToken, writeToken } from "./continue-token";
 import { parseRevision, readListOptions, type ListOptions } from "./list-options";
 import { groupResource, keyOf, type Scope } from "./scope";
 
-/** A read waits so long for the cache to become as new as asked. */
+/** How long a read waits for the cache to reach the requested revision. */
 const FRESH_LIMIT = 3 * SECOND;
 
 /** Reads the scope's object. */
@@ -95,7 +95,7 @@ export function* waitFresh(server: Server, revision: number): Task<Status | unde
   if (feed.revision >= revision && feed.revision > 0) return undefined;
   const { context } = server.kernel;
   const reached = yield* feed.reach(Math.max(revision, 1), FRESH_LIMIT);
-  // The answer is the consequence of the request, not of the change that it happened to wait for.
+  // The response is caused by the request, not by the change that it happened to wait for.
   server.kernel.adopt(context);
   if (reached) return undefined;
   const message = `Too large resource version: ${revision}, current: ${feed.revision}`;
@@ -175,7 +175,7 @@ const EXPIRED =
   "results. Continuing with the provided token results in an inconsistent list - objects that were created, " +
   "modified, or deleted between the time the first chunk was returned and now may show up in the list.";
 
-/** How many items a page leaves; told only where no selector was applied. */
+/** `remainingItemCount`, which is reported only without a selector. */
 function rest(selection: Selection, count: number): number | undefined {
   return selection.wholeNamespace ? count : undefined;
 }

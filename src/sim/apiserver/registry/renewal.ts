@@ -1,6 +1,6 @@
 /**
- * Nearly all writes of an idle cluster set the `renewTime` of a Lease. What such a write makes of the object is known
- * without decoding, comparing and validating it. `renewals.test` holds it to what the long way gives.
+ * Fast path for writes that set a Lease's `renewTime`, which are nearly all writes in an idle cluster. Skips
+ * decoding, comparison and validation. `renewals.test` checks it against the full path.
  */
 import { copyWith } from "../../api/copy";
 import { has } from "../../api/fields/field-set";

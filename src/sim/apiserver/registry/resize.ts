@@ -1,4 +1,4 @@
-/** Gives the containers of a pod more or less while they run (`pkg/registry/core/pod/strategy.go`, resize). */
+/** In-place resizing of a pod's containers (`pkg/registry/core/pod/strategy.go`, resize). */
 import { err, ok, type Result } from "../../../shared/result";
 import { invalid } from "../../api/requests/status";
 import type { Pod, Status } from "../../api/types";

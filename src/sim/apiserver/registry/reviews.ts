@@ -1,6 +1,6 @@
 /**
- * Questions that are answered and not stored: who is this, may they do that
- * (`pkg/registry/authentication`, `pkg/registry/authorization`).
+ * Authentication and authorization reviews, which are evaluated and never stored (`pkg/registry/authentication`,
+ * `pkg/registry/authorization`).
  */
 import { err, ok, type Result } from "../../../shared/result";
 import { invalid as invalidField } from "../../api/field-error";

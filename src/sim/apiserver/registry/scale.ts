@@ -1,6 +1,4 @@
-/**
- * The number of replicas as an object of its own (`pkg/registry/apps/deployment/storage/storage.go` ScaleREST).
- */
+/** The scale subresource (`pkg/registry/apps/deployment/storage/storage.go` ScaleREST). */
 import { isRecord } from "../../../shared/record";
 import { err, ok, type Result } from "../../../shared/result";
 import { invalid as invalidField } from "../../api/field-error";
@@ -69,7 +67,7 @@ export function* patchScale(
 
 const SCALE = { apiVersion: "autoscaling/v1", kind: "Scale" };
 
-/** Applies the number of replicas: of the object, it is the one field that this door has. */
+/** Server-side apply of the replica count, the only field that this subresource writes. */
 function* applyScale(server: Server, scope: Scope, body: unknown): Task<Result<Scale, Status>> {
   const { def, hub } = scope;
   const { scale: access } = hub;

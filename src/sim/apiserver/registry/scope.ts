@@ -1,6 +1,4 @@
-/**
- * What a request is about, once it has been let in.
- */
+/** The context of an authorized request. */
 import { joinKey } from "../../api/objects/meta";
 import { storageKey } from "../../api/registry";
 import type { ResourceDefinition } from "../../api/resource";
@@ -14,7 +12,7 @@ import { RequestRound } from "../request-round";
 
 export interface Scope {
   readonly user: User;
-  /** The API verb, or `bind` and `evict` for those doors; it goes into the trace. */
+  /** The API verb, or `bind` and `evict` for those subresources. Recorded in the trace. */
   readonly verb: string;
   /** The resource as the client named it. */
   readonly def: ResourceDefinition;
@@ -77,7 +75,7 @@ export function groupResource({ def }: Scope): GroupResource {
   return def;
 }
 
-/** Custom kinds say their group: Knative has `services` too, and Longhorn `nodes`. */
+/** Custom resources are qualified by group: Knative also has `services`, and Longhorn `nodes`. */
 const subjectKind = ({ custom, resource, group }: ResourceDefinition): string =>
   custom === undefined ? resource : `${resource}.${group}`;
 

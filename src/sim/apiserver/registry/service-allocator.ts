@@ -1,9 +1,9 @@
 /**
- * Cluster addresses and node ports of Services (`pkg/registry/core/service/{ipallocator,portallocator,storage}`).
+ * Allocates cluster IPs and node ports (`pkg/registry/core/service/{ipallocator,portallocator,storage}`).
  *
- * Each allocation is a key of its own in etcd, taken or given back in the same transaction as the Service; that of an
- * address holds an object, which clients can read (`kubectl get ipaddresses`). So two API
- * servers never give out the same address, and none leaks, whatever crashes; nothing has to be repaired afterwards.
+ * Each allocation is its own etcd key, acquired or released in the same transaction as the Service. An IP's key
+ * holds an object that clients can read (`kubectl get ipaddresses`). So API servers never allocate an address twice
+ * or leak one in a crash, and no repair loop is needed.
  */
 import { ipNumber, ipText } from "../../../shared/ipv4";
 import { err, ok, type Result } from "../../../shared/result";
@@ -29,7 +29,7 @@ const ADDRESS_LABELS = {
   "ipaddress.kubernetes.io/ip-family": "IPv4",
   "ipaddress.kubernetes.io/managed-by": "ipallocator.k8s.io",
 };
-/** Addresses at the beginning of the range are left to those who ask for one by name (at most this many). */
+/** At most this many addresses at the start of the range are reserved for explicit requests. */
 const STATIC_BAND = 256;
 const STATIC_BAND_MIN = 16;
 
@@ -48,7 +48,7 @@ export interface Allocation {
 
 type Spec = Service["spec"];
 
-/** Which address and ports a Service is given follows from its uid, as far as they are free. */
+/** Derives a Service's IP and ports from its uid, provided that they are free. */
 export class ServiceAllocator {
   readonly #kernel: Kernel;
   /** The range of all addresses, as `10.96.0.0/12`. */

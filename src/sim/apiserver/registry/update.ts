@@ -26,7 +26,7 @@ import { groupResource, type Scope } from "./scope";
 import { warnOf } from "./warnings";
 import { requestRound } from "../request-round";
 
-/** Kinds whose updates must say which revision they are based on; so must those of admission, and custom ones. */
+/** Kinds whose updates require a resourceVersion. Admission kinds and custom resources also do. */
 const CONDITIONAL = new Set([
   "APIService",
   "CSIDriver",
@@ -72,7 +72,7 @@ export function* updateObject(server: Server, scope: Scope, body: unknown): Task
   return created.ok ? ok({ object: created.value, created: true }) : created;
 }
 
-/** Changes the scope's object; conflicts that the client did not ask to hear of are retried. */
+/** Updates the scope's object. Conflicts are retried unless the client set a precondition. */
 export function changeObject(
   server: Server,
   scope: Scope,
@@ -113,7 +113,7 @@ function* planChange(
   return ok(planFinalize(managed, existing));
 }
 
-/** Only admission has a say; where that changes the object, it goes the long way from there. */
+/** Runs only admission. If that mutates the object, the update continues on the full path. */
 function* planRenewal(
   server: Server,
   scope: Scope,

@@ -1,13 +1,13 @@
 /**
- * What the server has to say beside its answer: `Warning` headers (apiserver `pkg/endpoints/filters/warning.go`,
- * apimachinery `pkg/util/net/http.go` NewWarningHeader).
+ * `Warning` response headers (apiserver `pkg/endpoints/filters/warning.go`, apimachinery `pkg/util/net/http.go`
+ * NewWarningHeader).
  */
 import { lateRules } from "../../api/late-rules";
 import type { ApiResponse } from "../../api/requests/http";
 import type { ApiObject } from "../../api/types";
 import type { Scope } from "./scope";
 
-/** What a request brought along and what is to be said of it. */
+/** A request's duplicate fields and collected warnings. */
 export interface Notes {
   readonly duplicateFields: readonly string[];
   /** Texts for the client, each once. */
@@ -23,12 +23,12 @@ export function newNotes(duplicateFields: readonly string[] = NO_FIELDS): Notes 
   return { duplicateFields, warnings: [] };
 }
 
-/** Has the client told something; nothing is said twice. */
+/** Adds a warning for the client, ignoring duplicates. */
 export function warn({ notes }: Scope, text: string): void {
   if (text !== "" && !notes.warnings.includes(text)) notes.warnings.push(text);
 }
 
-/** The answer with what there is to say. */
+/** Adds the collected warnings to a response. */
 export function withWarnings(answer: ApiResponse, { notes }: Scope): ApiResponse {
   const { warnings } = notes;
   if (warnings.length === 0) return answer;
@@ -52,7 +52,7 @@ export function warningHeader(texts: readonly string[]): string {
 // oxlint-disable-next-line no-control-regex -- these are what may not be in a header
 const CONTROLS = /[\u0000-\u001f\u007f]/g;
 
-/** Adds what there is to say of an object that is made or changed, unless nobody hears it. */
+/** Collects the warnings for a created or updated object, unless the request is `quiet`. */
 export function warnOf(scope: Scope, object: ApiObject, prev: ApiObject | undefined): void {
   if (scope.quiet) return;
   for (const text of scope.hub.warnings(object, prev)) warn(scope, text);

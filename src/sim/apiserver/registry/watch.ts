@@ -17,11 +17,11 @@ import { readListOptions } from "./list-options";
 import { catchUp, waitFresh } from "./read";
 import type { Scope } from "./scope";
 
-/** A watch lasts half an hour to an hour unless the client says how long. */
+/** A watch lasts 30 to 60 minutes unless the client sets a timeout. */
 const MIN_SECONDS = 1800;
 const HEADERS = { "content-type": "application/json", "cache-control": "no-cache, private" };
 
-/** Answers with a stream of events; a Status if it cannot begin. */
+/** Starts an event stream, or returns a Status on failure. */
 export function* watchObjects(
   server: Server,
   scope: Scope,

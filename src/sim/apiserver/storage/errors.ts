@@ -20,7 +20,7 @@ export function plainError(message: string, code = 500): Status {
   return { kind: "Status", apiVersion: "v1", metadata: {}, status: "Failure", message, code };
 }
 
-/** What a request answers when etcd failed it. */
+/** The Status for a request that failed in etcd. */
 export function storageFailure(failure: EtcdError): Status {
   if (failure.code === "DeadlineExceeded") {
     const message = `Timeout: ${failure.message}`;

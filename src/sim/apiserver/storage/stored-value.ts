@@ -1,9 +1,8 @@
 /**
- * What lies in etcd for an object: the object itself, by reference, and who wrote it, for the trace.
+ * An object's value in etcd: the object by reference, and its writer for the trace.
  *
- * An object carries its own resourceVersion, which is known only once etcd has applied the write. So a value is
- * encoded with a place for it, and whoever decodes it first fills it in: once, whatever the number of API servers
- * and watchers. All that a value holds was made for this one write.
+ * The resourceVersion is known only once etcd has applied the write. So a value is encoded with a placeholder that
+ * the first decoder fills in, once for all API servers and watchers. Each value belongs to a single write.
  */
 import { assert } from "../../../shared/assert";
 import { copyWith } from "../../api/copy";
@@ -123,7 +122,7 @@ export function recordWrite(kernel: Kernel, write: Write): void {
   write.next = undefined;
 }
 
-/** Records writes of which nobody knew until these entries were read: who made them did not live to hear of it. */
+/** Records writes that are first seen in these entries, because their writer died before the acknowledgement. */
 export function recordUnheard(kernel: Kernel, entries: readonly KeyValue[]): void {
   const unheard = entries.filter(({ value }) => value instanceof StoredValue && isUnheard(value.write));
   if (unheard.length === 0) return;

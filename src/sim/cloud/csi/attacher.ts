@@ -1,7 +1,4 @@
-/**
- * Attaches disks to machines as VolumeAttachments say, and detaches them when these are deleted
- * (`kubernetes-csi/external-attacher`).
- */
+/** Attaches disks for VolumeAttachments, and detaches them on deletion (`kubernetes-csi/external-attacher`). */
 import { volumeAttachments } from "../../api/kinds/volume-attachment";
 import { persistentVolumes } from "../../api/kinds/persistent-volume";
 import { conditionHolds, isDeleting, objectKey } from "../../api/objects/meta";
@@ -107,7 +104,7 @@ export class Attacher {
     const { nodeName } = attachment.spec;
     if (disk !== undefined) {
       const node = this.#tools.nodes.get(nodeName);
-      // A machine that does not answer cannot unmount: whoever takes the disk away all the same has decided that.
+      // An unresponsive node cannot unmount, so deleting its attachment implies a forced detach.
       const force = node !== undefined && !conditionHolds(node.status.conditions, "Ready");
       const done = yield* this.#tools.cloud.detachDisk(disk, nodeName, force);
       if (!done.ok && done.error.code !== 404) {

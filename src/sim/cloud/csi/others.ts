@@ -1,4 +1,4 @@
-/** Who makes folders in the clusters for one machine. Their volumes have just the size that was asked for. */
+/** Host path provisioners of single-node clusters. Their volumes have exactly the requested size. */
 export const OF_FOLDERS: ReadonlySet<string> = new Set(
   "k8s.io/minikube-hostpath microk8s.io/hostpath docker.io/hostpath rancher.io/local-path".split(" "),
 );

@@ -1,6 +1,6 @@
 /**
- * Says that the driver is there, and on which nodes. In a real cluster each kubelet writes the latter when the driver's
- * pod on its node has told it.
+ * Registers the CSIDriver and its CSINodes. In a real cluster each kubelet writes its CSINode once the driver's pod
+ * has registered with it.
  */
 import { csiDrivers, csiNodes } from "../../api/kinds/csi";
 import type { Node } from "../../api/types";

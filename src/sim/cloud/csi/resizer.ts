@@ -1,5 +1,5 @@
 /**
- * Makes disks larger whose claims ask for more than they have; the file system is the kubelet's affair
+ * Expands disks whose claims request more than their capacity; the kubelet resizes the file system
  * (`kubernetes-csi/external-resizer`).
  */
 import { persistentVolumeClaims } from "../../api/kinds/persistent-volume-claim";
@@ -96,7 +96,7 @@ export class Resizer {
     return written.ok || isNotFound(written.error);
   }
 
-  /** Says how far the claim is; one of the two conditions holds at a time. */
+  /** Reports the claim's progress. The two resize conditions are mutually exclusive. */
   *#setCondition(claim: PersistentVolumeClaim, type: string, message: string): Task<boolean> {
     const { namespace, name } = claim.metadata;
     const live = yield* this.#tools.client.get(persistentVolumeClaims, namespace, name);

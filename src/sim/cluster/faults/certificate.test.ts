@@ -23,8 +23,8 @@ function begin() {
   };
 }
 
-describe("an API server's certificate that has ended", () => {
-  it("is refused by all who check it, until it is renewed and the server has started anew", () => {
+describe("an expired API server certificate", () => {
+  it("is rejected by verifying clients until it is renewed and the server restarts", () => {
     const { world, type, onMaster, expire, faults } = begin();
     expire(true);
     expect(type("sleep 60; kubectl get nodes")).toContain(`Unable to connect to the server: ${ENDED}`);
@@ -46,7 +46,7 @@ describe("an API server's certificate that has ended", () => {
     expect(faults()).toEqual([]);
   });
 
-  it("outlasts a power cut, and is taken back by the command", () => {
+  it("persists across a power cut, and is renewed by clearing the fault", () => {
     const { cluster, type, expire, faults } = begin();
     expire(false);
     expect(type("kubectl get nodes")).toContain("Ready");
@@ -59,7 +59,7 @@ describe("an API server's certificate that has ended", () => {
     expect(faults()).toEqual([]);
   });
 
-  it("can be made with openssl", () => {
+  it("can be created with openssl", () => {
     const { type, onMaster, faults } = begin();
     onMaster(`cd ${PKI}; openssl req -new -key apiserver.key -subj /CN=kube-apiserver -out r`);
     onMaster(
@@ -69,7 +69,7 @@ describe("an API server's certificate that has ended", () => {
     expect(faults()).toEqual(["certificate-expired"]);
   });
 
-  it("leaves connections alone that were made in its time", () => {
+  it("does not affect connections opened before it expired", () => {
     const { type, onMaster, faults } = begin();
     onMaster(`printf "kind: ClusterConfiguration\\ncertificateValidityPeriod: 2m\\n" > c`);
     onMaster(`kubeadm certs renew apiserver --config=c; ${RESTART}`);

@@ -6,7 +6,7 @@ import { SERVING_CERTIFICATE } from "../../apiserver/auth/serving-certificate";
 import { SECOND } from "../../kernel/time";
 import type { MachineFaultPlanner } from "./planner";
 
-/** Gives the API server a certificate whose year is just over, or a good one again, and has it start anew. */
+/** Installs a just-expired serving certificate, or a valid one again, and restarts the API server. */
 export const planExpiredCertificate: MachineFaultPlanner = (host, { fault, on }, { kernel }) => {
   const isServed = kernel.faults.active.some((one) => one.fault === fault && one.target === host.name);
   const old = readCertificate(String(host.disk.read(SERVING_CERTIFICATE)));

@@ -18,8 +18,8 @@ function begin(masters = 1) {
   };
 }
 
-describe("a machine's clock", () => {
-  it("is set by date until the next boot, and by the command for good", () => {
+describe("clock skew", () => {
+  it("lasts until reboot when set with date, and persists when set by the fault", () => {
     const { world, type, on, skew, wrong } = begin();
     const dayAfterBoot = (): string => {
       world.do({ type: "power-off", host: "worker-1" });
@@ -44,7 +44,7 @@ describe("a machine's clock", () => {
   it.each([
     [2, "2026-01-03"],
     [-2, "2025-12-30"],
-  ])("dates what a worker writes %i days off, while its timers go on", (days, day) => {
+  ])("shifts a worker's timestamps by %i days without affecting its timers", (days, day) => {
     const { type, skew } = begin();
     skew("worker-1", days * DAY);
     const readinessProbe = { exec: { command: ["true"] }, initialDelaySeconds: 40 };
@@ -67,7 +67,7 @@ describe("a machine's clock", () => {
     expect(type("sleep 80; kubectl get events")).not.toMatch(/NodeNotReady +pod/);
   });
 
-  it("takes no leader's lease away", () => {
+  it("does not change any lease holder", () => {
     const { type, skew } = begin(3);
     const holders = (): string => type("kubectl get leases -n kube-system -o jsonpath={..holderIdentity}");
     const before = holders();
@@ -77,7 +77,7 @@ describe("a machine's clock", () => {
     expect(holders()).toBe(before);
   });
 
-  it("decides on an API server which tokens are good", () => {
+  it("changes which tokens an API server accepts", () => {
     const { type, on, skew } = begin();
     const asked = (token: string): string =>
       type(`curl -sk https://10.0.0.10:6443/api -H "Authorization: Bearer ${token}"`);
@@ -96,7 +96,7 @@ describe("a machine's clock", () => {
     );
   });
 
-  it("decides on a client whether the server's certificate is good", () => {
+  it("makes a client reject the server's certificate", () => {
     const { type, on, skew } = begin();
     skew("worker-1", -2 * DAY);
     expect(on("worker-1", "systemctl restart kubelet; sleep 70; journalctl -u kubelet")).toMatch(
@@ -107,7 +107,7 @@ describe("a machine's clock", () => {
     expect(type("sleep 60; kubectl get node worker-1")).toContain(" Ready");
   });
 
-  it("ends all certificates of a master that is years ahead", () => {
+  it("expires all certificates on a master that is years ahead", () => {
     const { type, on, skew } = begin();
     skew("master-1", 800 * DAY);
     expect(type("sleep 30; kubectl get nodes")).toContain("You must be logged in");

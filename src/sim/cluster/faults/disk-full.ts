@@ -6,7 +6,7 @@ import { DISK_BYTES, statedSize, usedBy } from "../../kernel/disk-space";
 import type { MachineFaultPlanner } from "./planner";
 
 const LOG = "/var/log/debug.log";
-/** The kubelet collects images until so much is free. */
+/** The free space at which the kubelet's image garbage collection stops. */
 const ENOUGH = DISK_BYTES * 0.2;
 
 function fill(host: Host): void {
@@ -14,7 +14,7 @@ function fill(host: Host): void {
   diskUsageOf(host).available();
 }
 
-/** Removes the log, and then the largest files, whoever made them. What pods hold is for the kubelet to free. */
+/** Removes the runaway log, then the largest files of any origin. The kubelet frees space used by pods. */
 function free(host: Host): void {
   const { disk, kernel, name } = host;
   if (!kernel.faults.active.some(({ fault, target }) => fault === "disk-full" && target === name)) return;

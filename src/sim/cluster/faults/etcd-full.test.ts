@@ -20,7 +20,7 @@ function reboot(world: World): void {
   world.run(90 * SECOND);
 }
 
-it("a full etcd needs compact, defrag and disarm, whatever reboots come between", () => {
+it("a full etcd needs compact, defrag and disarm, even across reboots", () => {
   const world = new World({ masters: 1, workers: 1, workload: "none" });
   const { faults } = world.cluster.kernel;
   typed(world, "kubectl create configmap old");
@@ -41,7 +41,7 @@ it("a full etcd needs compact, defrag and disarm, whatever reboots come between"
   expect(typed(world, `etcdctl alarm list; ${WRITE}`)).toBe("configmap/more created\n");
 });
 
-it("one full member stops all, and is freed once it is back", () => {
+it("one full member blocks all writes, and is freed once it restarts", () => {
   const world = new World({ workers: 1, workload: "none" });
   world.do(FILL);
   world.run(SECOND);

@@ -17,7 +17,7 @@ function memberOn(host: Host): EtcdMember | undefined {
 const isFull = ({ kernel, name }: Host): boolean =>
   kernel.faults.active.some(({ fault, target }) => fault === "etcd-full" && target === name);
 
-/** What an operator does: compact, defragment, disarm. It waits for a member that is away, or has no leader. */
+/** Recovers as an operator would: compact, defragment, disarm. Retries while the member is down or has no leader. */
 function free(host: Host): void {
   nextSteps.delete(host);
   const member = memberOn(host);
@@ -26,7 +26,7 @@ function free(host: Host): void {
   if (member === undefined || member.raft.lead === 0) return;
   const { revision, compactRevision } = member.state.store;
   if (compactRevision < revision) {
-    // So that nobody writes meanwhile.
+    // Block writes during the recovery.
     raiseAlarm(member);
     member.propose({ method: "compact", revision });
   } else {

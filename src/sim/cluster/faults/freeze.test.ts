@@ -9,7 +9,7 @@ import { memberOf } from "../member-of";
 const freeze = (world: World, target: string, on: boolean): void =>
   world.do({ type: "fault", fault: target.includes("/") ? "process-frozen" : "machine-frozen", target, on });
 
-it("lets a leader wake too late: it has lost its lease, and ends when it cannot renew it", () => {
+it("a frozen leader loses its lease, and exits on resuming when it cannot renew", () => {
   const world = new World({ workers: 1, workload: "none" });
   const lease = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler";
   const holder = (): string => /(master-\d)_/.exec(JSON.stringify(world.get(lease)))?.[1] ?? "";
@@ -25,18 +25,21 @@ it("lets a leader wake too late: it has lost its lease, and ends when it cannot 
   expect(process?.exited.value?.code).toBe(1);
 });
 
-it.each(["", "/etcd", "/kube-apiserver"])("goes on without a frozen master%s, and takes it back", (part) => {
-  const world = new World({ workers: 2 });
-  const leaders = (): string[] =>
-    machinesOf(world.cluster).flatMap((host) => (memberOf(host)?.role === "leader" ? host.name : []));
-  const target = `${leaders()[0]}${part}`;
-  freeze(world, target, true);
-  world.run(55 * SECOND);
-  expect(world.scale("web", 4)).toMatchObject({ status: 200 });
-  freeze(world, target, false);
-  world.run(60 * SECOND);
-  expect([leaders().length, complaints(world.cluster)]).toEqual([1, []]);
-});
+it.each(["", "/etcd", "/kube-apiserver"])(
+  "keeps working with a frozen master%s, which rejoins when resumed",
+  (part) => {
+    const world = new World({ workers: 2 });
+    const leaders = (): string[] =>
+      machinesOf(world.cluster).flatMap((host) => (memberOf(host)?.role === "leader" ? host.name : []));
+    const target = `${leaders()[0]}${part}`;
+    freeze(world, target, true);
+    world.run(55 * SECOND);
+    expect(world.scale("web", 4)).toMatchObject({ status: 200 });
+    freeze(world, target, false);
+    world.run(60 * SECOND);
+    expect([leaders().length, complaints(world.cluster)]).toEqual([1, []]);
+  },
+);
 
 it("stops programs by signal, on machines and in containers", () => {
   const type = smallTerminal();
@@ -52,7 +55,7 @@ it("stops programs by signal, on machines and in containers", () => {
   expect(type(`kubectl exec box -- bash -c 'kill -STOP 1; ${job}'`)).toMatch(/Stopped +sleep 1[^]*143/);
 });
 
-it("lets containers go on under a frozen containerd", () => {
+it("keeps containers running while containerd is frozen", () => {
   const type = smallTerminal({ workers: 1, workload: "web" });
   const ip = type("kubectl get pods -o jsonpath='{.items[0].status.podIP}'").trim();
   const port = type(

@@ -50,7 +50,7 @@ function lab(workers = 1) {
 }
 
 describe("a full disk", () => {
-  it("costs images, then pods in order; the pressure outlasts it by five minutes", () => {
+  it("removes images, then evicts pods in order; DiskPressure lasts five more minutes", () => {
     const { sh, ssh, run, wait, fault, faults, condition, status } = lab();
     sh("kubectl create priorityclass high --value=10");
     run("modest", "fallocate -l 3G /f", {}, { resources: { requests: { "ephemeral-storage": "4Gi" } } });
@@ -82,7 +82,7 @@ describe("a full disk", () => {
     expect(condition("DiskPressure")?.status).toBe("False");
   });
 
-  it("comes of each usual line, but not of a hole", () => {
+  it("results from the common ways to fill a disk, but not from a sparse file", () => {
     const { ssh, fault, faults } = lab();
     for (const line of [
       "fallocate -l 95G /a; fallocate -l 95G /b",
@@ -105,14 +105,14 @@ describe("a full disk", () => {
     expect(ssh("truncate -s 1T /hole; du /hole")).toBe("0\t/hole\n");
   });
 
-  it("is forgotten with its machine", () => {
+  it("is cleared when its machine is removed", () => {
     const { world, fault, faults } = lab();
     fault("disk-full", true);
     world.do({ type: "remove-worker", host: NODE });
     expect(faults()).toEqual([]);
   });
 
-  it.each(["/f", "/v/f"])("costs only the pod that has filled it by %s", (path) => {
+  it.each(["/f", "/v/f"])("evicts only the pod that filled it through %s", (path) => {
     const { run, wait, status, faults } = lab();
     run("other");
     run(
@@ -125,7 +125,7 @@ describe("a full disk", () => {
     expect([status("hog")?.reason, status("other")?.phase, faults()]).toEqual(["Evicted", "Running", []]);
   });
 
-  it("goes by the kubelet's own thresholds, also after a reboot", () => {
+  it("follows the kubelet's configured thresholds, even after a reboot", () => {
     const { ssh, run, wait, status, configure, condition } = lab();
     configure("evictionSoft: {nodefs.available: 60Gi}\nevictionSoftGracePeriod: {nodefs.available: 1m}");
     run("one");
@@ -168,7 +168,7 @@ it.each([
 });
 
 describe("a shutdown", () => {
-  it.each(["shell", "command"])("by %s ends pods, which are replaced at once", (way) => {
+  it.each(["shell", "command"])("by %s terminates pods, which are replaced at once", (way) => {
     const { sh, ssh, run, wait, fault, faults, configure, condition, status, isOn } = lab(2);
     run("deaf");
     wait(10);
@@ -192,7 +192,7 @@ describe("a shutdown", () => {
     expect(ssh("crictl ps")).toContain("kube-proxy");
   });
 
-  it("without a period tells the cluster nothing; it can be put off and cancelled", () => {
+  it("without a grace period does not notify the cluster, and can be delayed or cancelled", () => {
     const { ssh, run, wait, status, isOn } = lab();
     run("one");
     expect(ssh("shutdown soon; shutdown; shutdown -c")).toMatch(/^Failed to parse.*\nShutdown scheduled for/);

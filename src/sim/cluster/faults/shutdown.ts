@@ -2,7 +2,10 @@ import { err, ok } from "../../../shared/result";
 import { bootAfterShutdown, shutDown } from "../machine-shutdown";
 import type { MachineFaultPlanner } from "./planner";
 
-/** kubeadm sets no period, and without one a shutdown looks like a power cut. The command shows the other case. */
+/**
+ * kubeadm sets no grace period, so a shutdown would look like a power cut. The fault assumes these to show a
+ * graceful one.
+ */
 const ASSUMED = { shutdownGracePeriod: "30s", shutdownGracePeriodCriticalPods: "10s" };
 
 export const planShutdown: MachineFaultPlanner = (host, { on }) => {

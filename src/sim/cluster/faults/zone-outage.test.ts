@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { machinesOf } from "../../testing/swarm/deeds";
 import { World } from "../../testing/world";
 
-it("takes the power of a zone's machines, until the last has it again", () => {
+it("powers off a zone's machines, and lasts until all are powered on again", () => {
   const world = new World({ masters: 1, workload: "none" });
   const { cluster } = world;
   const zone = (target: string, on: boolean): void =>

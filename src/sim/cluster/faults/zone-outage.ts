@@ -5,12 +5,12 @@ import type { Cluster } from "../cluster";
 import { Recorded } from "../recorded";
 import type { FaultPlanner } from "./planner";
 
-/** The machines of each outage: their labels may be out of reach by its end. */
+/** The machines of each outage, saved because their labels may be unavailable when it ends. */
 const struck = new WeakMap<ActiveFault, readonly Host[]>();
 
-/** By the label of its node, or else by where it was set up. */
+/** Groups machines by their node's zone label, or else by their configured zone. */
 function machinesByZone({ kernel: { network }, machines }: Cluster): ReadonlyMap<string, readonly Host[]> {
-  // Read anew: what the cluster's own record knows of dead members depends on who has looked when.
+  // Use a fresh read model: the shared one's view of dead members depends on when it was refreshed.
   const recorded = new Recorded(network);
   recorded.refresh();
   const zones = new Map<string, readonly Host[]>();
@@ -22,7 +22,7 @@ function machinesByZone({ kernel: { network }, machines }: Cluster): ReadonlyMap
   return zones;
 }
 
-/** An outage lasts until all its machines have power again, whoever gives it to them. */
+/** An outage lasts until all its machines are powered on again, by any means. */
 export const planZoneOutage: FaultPlanner = (cluster, { fault, target, on }) => {
   const { network, faults } = cluster.kernel;
   const outage = (): ActiveFault | undefined =>

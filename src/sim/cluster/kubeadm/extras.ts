@@ -1,10 +1,10 @@
-/** What a ClusterConfiguration adds to the control plane (cmd/kubeadm/app/phases/controlplane). */
+/** Applies a ClusterConfiguration's extra settings to the static pods (cmd/kubeadm/app/phases/controlplane). */
 import type { Pod } from "kubernetes-types/core/v1";
 import { compareText } from "../../../shared/compare";
 import { own } from "../../../shared/own";
 import { at, isRecord, recordsIn, textIn } from "../../../shared/record";
 
-/** Where the configuration speaks of each static pod. */
+/** The path of each static pod's section in the configuration. */
 const PLACES: Readonly<Record<string, string>> = {
   "kube-apiserver": "apiServer",
   "kube-controller-manager": "controllerManager",
@@ -12,7 +12,7 @@ const PLACES: Readonly<Record<string, string>> = {
   etcd: "etcd.local",
 };
 
-/** A list of names with values; before v1beta4, a map. */
+/** `extraArgs` is a list of names and values, or a map before v1beta4. */
 const flagsOf = (extra: unknown): readonly string[] =>
   (isRecord(extra) ? Object.entries(extra) : recordsIn(extra).map(({ name, value }) => [name, value])).map(
     ([name, value]) => `--${String(name)}=${String(value)}`,
@@ -20,7 +20,7 @@ const flagsOf = (extra: unknown): readonly string[] =>
 
 const nameOf = (flag: string): string => flag.replace(/=.*/, "");
 
-/** A static pod with `extraArgs`, which replace kubeadm's own of the same name, `extraEnvs` and `extraVolumes`. */
+/** Adds `extraArgs`, `extraEnvs` and `extraVolumes` to a static pod. Extra flags replace defaults of the same name. */
 export function withExtras(pod: Pod, configuration: unknown): Pod {
   const part = at(configuration, own(PLACES, pod.metadata?.name ?? "") ?? "none");
   const [container] = pod.spec?.containers ?? [];

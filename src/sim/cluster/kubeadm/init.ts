@@ -1,4 +1,4 @@
-/** `kubeadm init`: a blank master becomes a cluster of its own, with the files and add-ons that each one here has. */
+/** `kubeadm init`: turns a blank master into a new cluster with the standard files and add-ons. */
 import { tryGoFlags, type GoFlags } from "../../../shared/go-flags";
 import { baseName, resolvePath } from "../../../shared/path";
 import { err, ok, type Result } from "../../../shared/result";
@@ -38,7 +38,7 @@ const FLAGS = `pod-network-cidr= service-cidr= apiserver-advertise-address= apis
   control-plane-endpoint= kubernetes-version= skip-phases= upload-certs node-name= dry-run config= token=
   ${COMMON_FLAGS}`;
 
-/** Flags that have a field in the file of `--config`, in the order in which kubeadm names them. */
+/** Flags that also have a field in the `--config` file, in the order in which kubeadm reports them. */
 const SAID_BY_FILE = [
   "apiserver-advertise-address",
   "apiserver-cert-extra-sans",
@@ -54,13 +54,13 @@ const STATIC_PODS = ["kube-apiserver", "kube-controller-manager", "kube-schedule
 
 interface Plan {
   readonly network: ClusterNetwork;
-  /** Where everybody finds the API server: `ADDRESS:PORT`. */
+  /** The control plane endpoint, as `ADDRESS:PORT`. */
   readonly api: string;
-  /** What all kubelets are configured with, as YAML. */
+  /** The KubeletConfiguration for all nodes, as YAML. */
   readonly kubelet: string;
 }
 
-/** As `cmd/kubeadm/app/apis/kubeadm/validation` has it, but for what Kubarium cannot do. */
+/** Validates the subnets like `cmd/kubeadm/app/apis/kubeadm/validation`, and also against Kubarium's limits. */
 function rangeProblem(pods: string, services: string): string | undefined {
   const ofPods = (why: string): string => `networking.podSubnet: Invalid value: "${pods}": ${why}`;
   const ofServices = (why: string): string =>
@@ -86,7 +86,7 @@ function rangeProblem(pods: string, services: string): string | undefined {
     : `in Kubarium the addresses of Services begin at ${first}`;
 }
 
-/** What flags or a file ask for, or why that cannot be. */
+/** Builds and validates the plan from the flags or the configuration file. */
 function* planOf(io: ShellIo, given: GoFlags): Task<Result<Plan, string>> {
   const { host } = io.process;
   const path = given.value("config");
@@ -148,7 +148,7 @@ function writeManifests(io: ShellIo, network: ClusterNetwork, isWanted: (file: s
   }
 }
 
-/** Kubeconfigs that are missing, of this name or `all`. */
+/** Writes the named kubeconfig, or `all`, keeping existing files. */
 function writeKubeconfigs(io: ShellIo, { api }: Plan, wanted: string): void {
   const write = (path: string, content: { asText(): string }): void => {
     const name = baseName(path);
@@ -163,7 +163,7 @@ function writeKubeconfigs(io: ShellIo, { api }: Plan, wanted: string): void {
   writeUnread(write, host);
 }
 
-/** Certificates, kubeconfigs and static pods. */
+/** Writes certificates, kubeconfigs and static pods, and starts the kubelet. */
 function writeFiles(io: ShellIo, { network, api, kubelet }: Plan): void {
   const { host } = io.process;
   say(io, "certs", `Using certificateDir folder "${PKI}"`);
@@ -182,7 +182,7 @@ function writeFiles(io: ShellIo, { network, api, kubelet }: Plan): void {
   startKubelet(io, kubelet, `${host.ip}:${ADDRESSES.apiPort}`);
 }
 
-/** What is asked of the new API server: the phase, what is said when it is done, and its requests. */
+/** The phases that call the new API server, each as its name, completion message and requests. */
 const phasesOf = (
   name: string,
   { network, api, kubelet }: Plan,
@@ -196,7 +196,7 @@ const phasesOf = (
     "upload-config",
     '[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace',
     [
-      // Before the usual one, which then is there already.
+      // Created first, so that it takes precedence over the default one.
       post("api/v1", "kube-system", "configmaps", {
         metadata: { name: "kubelet-config" },
         data: { kubelet },
@@ -235,7 +235,7 @@ Then you can join any number of worker nodes by running the following on each as
 ${join.trim().replace(" --discovery", " \\\n\t--discovery")}
 `;
 
-/** `kubeadm config validate --config FILE`: as far as init reads it. */
+/** `kubeadm config validate --config FILE`. Checks only the fields that `init` reads. */
 export function* validate(io: ShellIo): Task<number> {
   const given = tryGoFlags(io.args, FLAGS);
   if (!given.has("config")) return fail(io, given.problem ?? "the --config flag is mandatory");
@@ -245,7 +245,7 @@ export function* validate(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** Asks the API server for what these phases make. */
+/** Sends the API requests of the selected phases. */
 function* request(io: ShellIo, plan: Plan, isWanted: (phase: string) => boolean): Task<number> {
   const { process } = io;
   const [ip = "", port] = plan.api.split(":");
@@ -262,7 +262,7 @@ function* request(io: ShellIo, plan: Plan, isWanted: (phase: string) => boolean)
   return 0;
 }
 
-/** Phases that can be had alone, with their parts. */
+/** The phases that can run separately, with their subphases. */
 const PARTS: ReadonlyMap<string, readonly string[]> = new Map([
   ["kubeconfig", ["all", "admin", "super-admin", "kubelet", "controller-manager", "scheduler"]],
   ["control-plane", ["all", "apiserver", "controller-manager", "scheduler"]],
@@ -271,7 +271,7 @@ const PARTS: ReadonlyMap<string, readonly string[]> = new Map([
   ["addon", ["all", "coredns", "kube-proxy"]],
 ]);
 
-/** `kubeadm init phase control-plane scheduler`: makes again what somebody has lost. */
+/** Runs one phase, such as `kubeadm init phase control-plane scheduler`, to recreate lost files or objects. */
 function* initPhase(io: ShellIo, plan: Plan, words: readonly string[]): Task<number> {
   const [word, phase = "", part = "all"] = words;
   if (phase === "upload-certs") return fail(io, NO_MORE_MASTERS);

@@ -1,4 +1,4 @@
-/** `kubeadm join`: a blank machine finds a cluster, makes sure that it is the right one, and becomes a worker of it. */
+/** `kubeadm join`: discovers and verifies a cluster, then adds a blank machine to it as a worker. */
 import { sha256 } from "../../../shared/digests";
 import { tryGoFlags, type GoFlags } from "../../../shared/go-flags";
 import { err, ok, type Result } from "../../../shared/result";
@@ -36,7 +36,6 @@ const DISCOVERY = 5 * MINUTE;
 const FLAGS = `token,discovery-token= discovery-token-ca-cert-hash= discovery-token-unsafe-skip-ca-verification
   control-plane certificate-key= apiserver-advertise-address= node-name= ${COMMON_FLAGS}`;
 
-/** What is wrong with a command line. */
 function problemOf({ process: { host } }: ShellIo, given: GoFlags): string | undefined {
   if (given.has("control-plane") || host.kind === "master") return NO_MORE_MASTERS;
   const token = given.value("token");
@@ -54,7 +53,7 @@ function problemOf({ process: { host } }: ShellIo, given: GoFlags): string | und
   return name === host.name ? undefined : `in Kubarium a node has the name of its machine: ${host.name}`;
 }
 
-/** The cluster's authority and its address, as `cluster-info` has them under the token's signature. */
+/** Reads the cluster's CA and API address from `cluster-info`, and verifies the token's signature. */
 function* discover(
   io: ShellIo,
   anybody: RestClient,
@@ -120,7 +119,7 @@ export function* join(io: ShellIo): Task<number> {
       "kubelet-start",
     );
   io.files.write(AUTHORITY, found.value.authority);
-  // Upstream the kubelet asks for it, with the same token.
+  // Upstream, the kubelet requests the certificate, with the same token.
   const asking = process.spawn("bootstrap", requestCertificate(newcomer, name, "client"));
   const pair = yield* within(asking.done, PATIENCE);
   asking.cancel();

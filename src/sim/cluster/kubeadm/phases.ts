@@ -1,4 +1,4 @@
-/** What `kubeadm init`, `join` and `reset` have in common (cmd/kubeadm/app/cmd/phases). */
+/** Code shared by `kubeadm init`, `join` and `reset` (cmd/kubeadm/app/cmd/phases). */
 import type { Status } from "../../api/types";
 import type { RestClient } from "../../client/rest-client";
 import type { Task } from "../../kernel/task";
@@ -19,7 +19,6 @@ export const NO_MORE_MASTERS =
   "in Kubarium workers join, and masters do not: a cluster keeps the number of masters that it begins with. " +
   "For high availability start a new cluster with 3, 5 or 7 of them";
 
-/** Flags of all three. */
 export const COMMON_FLAGS = "ignore-preflight-errors= cri-socket= v,v=";
 
 export const isPort = (text: string): boolean => /^[1-9]\d{0,4}$/.test(text) && Number(text) <= 65_535;
@@ -27,7 +26,7 @@ export const isPort = (text: string): boolean => /^[1-9]\d{0,4}$/.test(text) && 
 export const say = (io: ShellIo, phase: string, ...lines: readonly string[]): void =>
   io.out(lines.map((line) => `[${phase}] ${line}\n`).join(""));
 
-/** Says why nothing more is done. @returns the exit code */
+/** Prints a fatal error, and returns the exit code. */
 export function fail(io: ShellIo, why: string, phase?: string): number {
   const where = phase === undefined ? "" : `error execution phase ${phase}: `;
   io.err(`error: ${where}${why}\nTo see the stack trace of this error execute with --v=5 or higher\n`);
@@ -36,14 +35,14 @@ export function fail(io: ShellIo, why: string, phase?: string): number {
 
 interface Wanted {
   readonly ports: readonly number[];
-  /** Files that must not be there, and folders that must be empty. */
+  /** Files that must not exist, and folders that must be empty. */
   readonly files: readonly string[];
   readonly folders: readonly string[];
   /** Values of `--ignore-preflight-errors`. */
   readonly ignored: readonly string[];
 }
 
-/** Looks whether a machine is free for a cluster, and says what stands against it. */
+/** Runs the preflight checks, prints their failures, and returns whether to continue. */
 export function* preflight(io: ShellIo, { ports, files, folders, ignored }: Wanted): Task<boolean> {
   const { host } = io.process;
   say(io, "preflight", "Running pre-flight checks");
@@ -80,7 +79,9 @@ export function* preflight(io: ShellIo, { ports, files, folders, ignored }: Want
   return false;
 }
 
-/** Gives the kubelet its files, and starts it. `api`: where its API server is. `pair`: its certificate and key. */
+/**
+ * Writes the kubelet's files and restarts it. `api` is its API server's address; `pair` is its certificate and key.
+ */
 export function startKubelet(io: ShellIo, configuration: string, api: string, pair?: string): void {
   const { host } = io.process;
   for (const path of [KUBECONFIG, ...MACHINE_FILES.filter((one) => one.startsWith("/var/lib/kubelet/"))])
@@ -98,7 +99,7 @@ export function startKubelet(io: ShellIo, configuration: string, api: string, pa
   host.startUnit("kubelet");
 }
 
-/** Tries each second until nothing is wrong. @returns what is wrong when the time is over */
+/** Retries every second until `attempt` returns no error. Returns the last error on timeout. */
 export function* until(
   { process }: ShellIo,
   attempt: () => Task<string | undefined>,
@@ -112,11 +113,11 @@ export function* until(
   }
 }
 
-/** Sends a request; what is there already counts as made. @returns what went wrong */
+/** Sends a request, and returns its error, if any. 409 (already exists) counts as success. */
 export function* send(client: RestClient, spec: HttpRequestSpec): Task<string | undefined> {
   const answer = yield* client.raw({ query: {}, headers: {}, body: undefined, ...spec });
   if (!answer.ok) return answer.error.message;
   const { status, body } = answer.value;
-  // A refusal's body is a Status, but for those of health checks.
+  // An error's body is a Status, except for health checks.
   return status < 300 || status === 409 ? undefined : ((body as Partial<Status>).message ?? String(body));
 }

@@ -1,4 +1,4 @@
-/** `kubeadm reset`: a machine forgets its cluster. The cluster is not told. */
+/** `kubeadm reset`: removes a machine's local cluster state, without notifying the cluster. */
 import { tryGoFlags } from "../../../shared/go-flags";
 import type { Task } from "../../kernel/task";
 import { CriClient } from "../../node/runtime/cri/client";

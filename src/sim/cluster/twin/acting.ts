@@ -1,4 +1,4 @@
-/** Plays the part of a program as a dump tells of it. */
+/** A stub program that behaves as the dump describes its container. */
 import type { TwinDeed } from "../../../shared/twin";
 import { MS, SECOND } from "../../kernel/time";
 import type { ContainerContext, ImageProgram } from "../../node/runtime/container-context";
@@ -11,10 +11,10 @@ import { expectedPorts, isExpectedToEnd } from "../../node/runtime/stand-in";
 
 export const STARTUP = 500 * MS;
 const MEMORY = 24 * MIB;
-/** Who is to come to an end, and was seen at work, takes this long. */
+/** Run time of a container that was running in the dump and is expected to exit. */
 const RUN = 2 * SECOND;
 
-/** @param stays is it to go on for as long as it did in the dump, whatever it is there for? */
+/** @param keepsRunning keep running as in the dump, even if the container is expected to exit */
 export function acting(deed: TwinDeed, stays: boolean): ImageProgram {
   return (context) =>
     function* main(process) {
@@ -36,7 +36,7 @@ function partOf(deed: TwinDeed, stays: boolean, { container, host, ip }: Contain
   };
   if (deed.does === "ends") return { ...part, ends: { after: 0, code: deed.exitCode ?? 0 } };
   if (isExpectedToEnd(container) && !stays) return { ...part, ends: { after: RUN, code: 0 } };
-  // In a real cluster some ports are somebody else's now and then, and programs know how to go without.
+  // Skip ports in use. That also happens in real clusters, and programs cope with it.
   const ports = (expectedPorts(container) ?? []).filter((port) => !host.isTaken(ip, port));
   const serving = { ports, latency: [1 * MS, 4 * MS], cpuPerRequest: 1 * MS } as const;
   return { ...part, startup: STARTUP, ...(ports.length > 0 && { serving }) };

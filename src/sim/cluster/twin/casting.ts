@@ -1,4 +1,4 @@
-/** Who plays which container of a twin. */
+/** Decides which program runs in each container of a twin. */
 import type { Twin, TwinDeed } from "../../../shared/twin";
 import { controllerOf, objectKey } from "../../api/objects/meta";
 import type { Container, Pod } from "../../api/types";
@@ -31,17 +31,17 @@ export class Casting implements Cast {
   /** Names and images for which the fingerprint has to be computed. */
   readonly #fingerprinted = new Set<string>();
   readonly #parts = new Map<string, ImageProgram>();
-  /** Can it be pulled? By its whole reference. */
+  /** Whether an image can be pulled, by full reference. */
   readonly #images = new Map<string, boolean>();
-  /** As their pods' specs name them, by machine. */
+  /** Images as named in pod specs, by machine. */
   readonly #onMachines = new Map<string, Set<string>>();
 
-  /** Images that a pod did not get, though others may: by its uid and their whole reference. */
+  /** Images that one pod failed to pull although others may succeed, keyed by pod uid and full reference. */
   readonly #denied = new Set<string>();
 
   readonly #there = new Map<string, Pod>();
 
-  /** @param partOf what runs in place of a container that was a part of the system */
+  /** @param systemProgramOf returns the simulated program for a system component's container */
   constructor(
     deeds: Twin["deeds"],
     pods: Iterable<Pod>,
@@ -57,7 +57,7 @@ export class Casting implements Cast {
       if (!this.#deeds.has(key)) this.#deeds.set(key, deed);
     }
     for (const pod of pods) this.#note(pod, partOf);
-    // What is said of pods that are still to come needs their images, too.
+    // Stubs for pods that do not exist yet need their images too.
     for (const { image, does } of deeds) {
       const full = parseImageReference(image)?.full ?? image;
       if (does !== "no-image" && !this.#images.has(full)) this.#images.set(full, true);
@@ -81,7 +81,7 @@ export class Casting implements Cast {
     }
   }
 
-  /** What the dump says of a container of a pod; undefined: it does what its image does. */
+  /** The stub behaviour of a container; undefined if it runs its image's program. */
   deedOf(pod: Named, container: Container): TwinDeed | undefined {
     const { name, image = "" } = container;
     const own = this.#deeds.get(inPod(pod.namespace, pod.name, name));
@@ -92,7 +92,7 @@ export class Casting implements Cast {
     return this.#deeds.get(inAny(pod.namespace, name, image, containerFingerprint(container)));
   }
 
-  /** From now on such containers just run, whatever their image does here. */
+  /** From now on, matching containers simply keep running, whatever their image's model does. */
   standIn(namespace: string, { name, image = "" }: Played): void {
     this.#deeds.set(inAny(namespace, name, image), { namespace, container: name, image, does: "runs" });
   }
@@ -117,7 +117,7 @@ export class Casting implements Cast {
     if (part !== undefined && (deed === undefined || deed.does === "runs"))
       return { program: part, stop: { kind: "ends", after: 0, code: 0 } };
     const seen = this.#there.get(`${pod.namespace}/${pod.name}`);
-    // Of what was seen at work only Jobs are known to come to an end.
+    // Of the pods that were running in the dump, only those of Jobs are known to exit.
     const stays = seen !== undefined && (deed?.pod === pod.name || controllerOf(seen)?.kind !== "Job");
     return deed && { program: acting(deed, stays), stop: { kind: "handled" } };
   }
@@ -126,7 +126,7 @@ export class Casting implements Cast {
     return this.#there.has(objectKey(pod));
   }
 
-  /** What probes of a container find; undefined: they have to ask. */
+  /** The fixed result of a container's probes; undefined if the probes must really run. */
   isReady({ metadata }: Pod, container: Played): boolean | undefined {
     const deed = this.deedOf(metadata, container);
     if (deed !== undefined) return deed.does === "runs";

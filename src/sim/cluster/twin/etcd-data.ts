@@ -1,4 +1,4 @@
-/** What etcd holds before its members are first switched on. */
+/** Builds the data that etcd holds before its members first start. */
 import { compareText } from "../../../shared/compare";
 import { formatTime } from "../../api/notation/time";
 import { findKind, hubOf, storageKey } from "../../api/registry";
@@ -29,13 +29,13 @@ export function asStored(object: ApiObject, uid: string): ApiObject {
   return { ...made, metadata: { creationTimestamp: formatTime(0), uid, ...made.metadata } };
 }
 
-/** Every object with a revision of its own; nobody can ask for what was before. */
+/** Gives each object its own revision. Earlier revisions count as compacted. */
 export function etcdData(objects: readonly ApiObject[]): StateImage {
   let revision = 1;
   const versions = objects.flatMap((object) => {
-    // Without what an API server leaves out: else it would find a change where there is none.
+    // Drop the fields that an API server omits, or it would detect spurious changes.
     const decoded = decodeObject(object.apiVersion, object.kind, object).object;
-    // Whoever has a spec has a status, be it empty.
+    // An object with a spec always has a status, even an empty one.
     const plain = "spec" in decoded && !("status" in decoded) ? { ...decoded, status: {} } : decoded;
     const { namespace, name = "" } = plain.metadata;
     const kind = findKind(object.apiVersion, object.kind);

@@ -1,14 +1,14 @@
-/** Which ranges of addresses a twin has: those of its dump, as far as they can be had here. */
+/** Derives a twin's address ranges from its dump, where the simulation can use them. */
 import { ipNumber, ipText } from "../../../shared/ipv4";
 import type { Node, Service } from "../../api/types";
 import { usualNetwork, type ClusterNetwork } from "../topology";
 
-/** Our own machines, and what stands around them, have addresses that begin so. */
+/** Address prefixes of the simulated machines and external hosts. */
 const OURS = /^10\.(?:0|255)\./;
 const SMALLEST_SERVICES = 24;
 const PODS = 16;
 
-/** The smallest block, not smaller than `prefix` says, that has all of them. */
+/** The smallest CIDR that contains all addresses and has a prefix length of at most `prefix`. */
 function around(
   addresses: readonly number[],
   prefix: number,
@@ -22,7 +22,7 @@ function around(
   return { from, cidr: `${ipText(from)}/${length}` };
 }
 
-/** Blocks of pods, by node: the dump's where each has one of its own that can be had, else ours. */
+/** Pod CIDRs by node: those of the dump if all are distinct and usable, otherwise the defaults. */
 export function podBlocks(nodes: readonly Node[], usual: ClusterNetwork): ReadonlyMap<string, string> {
   const theirs = nodes.map(({ spec }) => spec.podCIDR ?? "");
   const isWhole =

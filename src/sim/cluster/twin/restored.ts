@@ -1,4 +1,4 @@
-/** The beginning of a cluster that was read from a dump: what its machines have on their disks, and what runs there. */
+/** The initial state of a cluster restored from a dump: its machines' disk contents and programs. */
 import { assertDefined } from "../../../shared/assert";
 import { longHash } from "../../../shared/hash";
 import { isRecord } from "../../../shared/record";
@@ -31,18 +31,18 @@ import { twinNamed } from "./twins";
 
 const GIB = 1024 * 1024 * 1024;
 const CLOUD_MANAGER = "registry.k8s.io/cloud-controller-manager";
-/** What kubelets find out anew. */
+/** Pod conditions that kubelets recompute. */
 const FOUND_OUT: ReadonlySet<string> = new Set(["Ready", "ContainersReady"]);
 
 export class Restored {
   readonly network: ClusterNetwork;
   readonly casting: Casting;
-  /** The pods that were ready in the dump, and were not about to end. */
+  /** The pods that were ready in the dump and not about to terminate. */
   readonly serving: readonly Pod[];
   readonly #machines: ReadonlyMap<string, TwinMachine>;
   readonly #blocks: ReadonlyMap<string, string>;
   readonly #nodes: ReadonlyMap<string, Node>;
-  /** Static pods as the API showed them. */
+  /** Mirror pods of the dump's static pods. */
   readonly #mirrors: readonly Pod[];
   readonly #pods: readonly Pod[];
   readonly #volumes: readonly PersistentVolume[];
@@ -79,7 +79,7 @@ export class Restored {
     return this.#machines.get(machine)?.off === true;
   }
 
-  /** Puts on a machine's disk what lay there; `ours`: the manifests of the parts that run here. */
+  /** Restores a machine's disk contents. `builtIn`: the manifests of the simulated components. */
   furnish({ name, disk }: Host, ours: Manifests, masters: readonly Host[]): void {
     const block = this.#blocks.get(name);
     if (block !== undefined) disk.provision(CNI_CONFIG, block.slice(0, block.lastIndexOf(".") + 1));
@@ -95,7 +95,7 @@ export class Restored {
     provisionDataDir(disk, this.#data, { dataDir: DATA_DIRECTORY, owner, members, bump: 0 });
   }
 
-  /** Disks that the cloud has already, by the claims' volumes. */
+  /** The cloud disks that back the dump's PersistentVolumes. */
   get disks(): readonly CloudDiskSpec[] {
     return this.#volumes.flatMap(({ spec }) => {
       if (spec.csi?.driver !== DISK_DRIVER) return [];
@@ -108,9 +108,9 @@ export class Restored {
     });
   }
 
-  /** Has a machine no kube-proxy among its pods? */
+  /** True if no kube-proxy pod runs on the machine. */
   lacksProxy(machine: string): boolean {
-    // DaemonSets have no pod on masters that are nobody's nodes.
+    // DaemonSets have no pods on managed masters, which are not Nodes.
     const isNode = this.#machines.get(machine)?.managed !== true;
     const proxies = [...this.#pods, ...this.#mirrors].filter(({ spec }) =>
       spec.containers.some(({ name }) => name === "kube-proxy"),
@@ -122,7 +122,7 @@ export class Restored {
     );
   }
 
-  /** Does no pod of a machine run the cloud-controller-manager that is ours here? */
+  /** True if no pod on the machine runs the simulated cloud-controller-manager. */
   lacksCloudManager(machine: string): boolean {
     const runsIt = ({ metadata, spec }: Pod): boolean =>
       spec.nodeName === machine &&
@@ -134,7 +134,6 @@ export class Restored {
     return !this.#mirrors.some(runsIt) && !this.#pods.some(runsIt);
   }
 
-  /** What a machine's kubelet has of its own. */
   kubeletOf(machine: string): Partial<KubeletOptions> {
     const node = this.#nodes.get(machine);
     const { capacity, allocatable } = node?.status ?? {};
@@ -149,7 +148,7 @@ export class Restored {
     };
   }
 
-  /** Are all pods ready again that were? */
+  /** True once all pods that were ready in the dump are ready again. */
   isAtRest(recorded: Recorded): boolean {
     recorded.refresh();
     if (recorded.revision < this.#data.store.revision) return false;
@@ -159,7 +158,7 @@ export class Restored {
     });
   }
 
-  /** What etcd has of the dump, and what our own parts may do. */
+  /** The objects for etcd: those of the dump, plus RBAC for the simulated components. */
   #objects(twin: Twin, config: ClusterConfig): readonly ApiObject[] {
     const access = [...policyAgentAccess(), ...workloadRequests(config)]
       .map(({ body }) => body)
@@ -205,7 +204,7 @@ const isEnding = (pod: Pod): boolean =>
 
 const OWN_LABEL = /^(?:beta\.)?kubernetes\.io\/(?:arch|os|hostname)$/;
 
-/** Of a node's labels, those that its kubelet writes; else it would write them as of our machines. */
+/** The node labels that the kubelet sets. It would otherwise overwrite them with the simulated machine's values. */
 const ownLabels = ({ metadata }: Node): Record<string, string> =>
   Object.fromEntries(Object.entries(metadata.labels ?? {}).filter(([key]) => OWN_LABEL.test(key)));
 
@@ -216,7 +215,7 @@ interface Kinds {
   readonly PersistentVolume: PersistentVolume;
 }
 
-/** The reader has decoded all objects as their kinds say. */
+/** The dump reader has already decoded each object by its kind. */
 const all = <K extends keyof Kinds>({ objects }: Twin, kind: K): readonly Kinds[K][] =>
   objects.filter((object): object is typeof object & Kinds[K] => object.kind === kind);
 
@@ -231,7 +230,7 @@ function restoredPod(pod: Pod): Pod {
   };
 }
 
-/** The addresses that machines get, by name. */
+/** Machine IPs by name. */
 function addressesOf({ machines = [] }: ClusterConfig): ReadonlyMap<string, string> {
   const of = (role: string, ip: (i: number) => string): [string, string][] =>
     machines.filter((one) => one.role === role).map(({ name }, i) => [name, ip(i + 1)]);

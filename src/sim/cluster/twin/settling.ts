@@ -1,15 +1,15 @@
-/** The last stretch of a twin's boot, for one in which not all works at once. */
+/** The last phase of a twin's boot, for twins that are not healthy at once. */
 import { objectKey } from "../../api/objects/meta";
 import { SECOND } from "../../kernel/time";
 import type { Cluster } from "../cluster";
 import type { Restored } from "./restored";
 
-/** Programs have until then to begin. */
+/** Programs must have started by this time. */
 const PATIENCE = 60 * SECOND;
-/** Longer than any back-off of a kubelet: it tries all again, and says in Events what is wrong. */
+/** Longer than any kubelet backoff, so that it retries everything and reports errors in Events. */
 const GRACE = 330 * SECOND;
 
-/** Lets time pass until the twin passes its check, or has had its time. */
+/** Advances time until the twin passes its check or times out. */
 export function* settle(
   cluster: Cluster,
   passes: (cluster: Cluster) => boolean,
@@ -31,8 +31,8 @@ export function* settle(
 }
 
 /**
- * A modelled program may fail for want of what no dump has: files, custom kinds, a database outside. Its containers
- * start again, and then do what the dump says. So do their successors.
+ * A modelled program may fail because dumps lack its files, custom kinds or external database. Restarts such
+ * containers as stubs that behave as in the dump. Their replacements are stubs too.
  */
 function standInForFailed(cluster: Cluster, { casting, serving }: Restored): void {
   const failed = serving.flatMap((pod) => {

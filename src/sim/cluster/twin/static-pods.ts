@@ -1,18 +1,18 @@
-/** The manifests that lay on a machine's disk, as far as the mirrors in the API tell. */
+/** Reconstructs a machine's static pod manifests from its mirror pods. */
 import type { Pod as Manifest } from "kubernetes-types/core/v1";
 import type { Pod } from "../../api/types";
 import { isMirror } from "../../node/kubelet/pods/pod-kind";
 
 const OF_KUBELETS = /^kubernetes\.io\/config\./;
 
-/** Parts of a master that run here by manifests of our own. */
+/** Control plane components that run from the simulation's own manifests. */
 const OURS = new Set(["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"]);
 
-/** Does a static pod of the dump stand for a part that is ours here? */
+/** True if the pod mirrors a component that the simulation provides itself. */
 export const isOurs = (pod: Pod): boolean =>
   isMirror(pod) && pod.spec.containers.some(({ name }) => OURS.has(name));
 
-/** Without what the kubelet added. */
+/** Strips the fields that the kubelet added. */
 function manifestOf({ metadata, spec }: Pod, node: string): Manifest {
   const { name, namespace, labels, annotations = {} } = metadata;
   const own = Object.entries(annotations).filter(([key]) => !OF_KUBELETS.test(key));
@@ -27,9 +27,8 @@ function manifestOf({ metadata, spec }: Pod, node: string): Manifest {
 }
 
 /**
- * What a machine's folder of manifests holds: `ours`, by file, under the names that the dump's own have; then the
- * dump's others.
- * @param mirrors of this machine
+ * A machine's manifests by file name: `builtIn` with the metadata from the dump, then the dump's other static pods.
+ * @param mirrors the mirror pods of this machine
  */
 export function manifestsOf(
   ours: ReadonlyMap<string, Manifest>,

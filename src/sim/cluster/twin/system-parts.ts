@@ -1,4 +1,4 @@
-/** Which containers of a dump were parts of the system that have a program of their own here. */
+/** Maps a dump's system containers to their simulated programs. */
 import type { ImageProgram } from "../../node/runtime/container-context";
 import { COREFILE, parseCorefile } from "../../node/dns/corefile";
 import { corednsProgram } from "../../node/dns/coredns";
@@ -10,13 +10,13 @@ import { expectedPorts } from "../../node/runtime/stand-in";
 
 const DNS_PORTS = [53, 5353];
 
-/** The Service that pods ask for names. */
+/** Finds the cluster DNS Service. */
 export const dnsService = (services: readonly Service[]): Service | undefined =>
   services
     .filter(({ spec }) => spec.selector !== undefined && spec.ports?.some(({ port }) => port === 53))
     .find(({ metadata }) => /^(?:kube-system|openshift-dns)$/.test(metadata.namespace));
 
-/** The name of the container that answers them; undefined: the pod is another one. */
+/** The name of the container that serves DNS; undefined if this is not a DNS pod. */
 function dnsContainer({ metadata, spec }: Pod, service: Service | undefined): string | undefined {
   // Some dumps have no Services.
   if (service === undefined) return spec.containers.find(({ name }) => name === "coredns")?.name;
@@ -31,7 +31,7 @@ function dnsContainer({ metadata, spec }: Pod, service: Service | undefined): st
   return (answering ?? spec.containers[0])?.name;
 }
 
-/** What runs in place of a container of a pod; undefined: it is no part of the system. */
+/** The simulated program for a container; undefined if it is not a system component. */
 export function systemPart(
   pod: Pod,
   container: string,
@@ -59,7 +59,7 @@ export function systemPart(
     });
 }
 
-/** Dumps hide some of them, or they ask for plugins that nobody has here. */
+/** A dumped Corefile may be redacted, or use plugins that are not simulated. */
 function isUsable(text: string): boolean {
   return text.includes("kubernetes") && parseCorefile(text, "").ok;
 }

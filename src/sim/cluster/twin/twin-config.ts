@@ -4,12 +4,11 @@ import { milliValue, value } from "../../api/notation/quantity";
 import { DISK_DRIVER } from "../../api/kinds/storage-class";
 import type { ClusterConfig } from "../commands";
 
-/** What our own parts need; the Node says what the dump says. */
+/** The simulated components need this much. The Node still reports the dump's value. */
 const LEAST_MEMORY = 2 * 1024 * 1024 * 1024;
-/** Clouds say whose machines they are. */
 const RENTED = /^(?:aws|gce|azure|digitalocean|linode|openstack|vsphere|hcloud|kubarium)\b/;
 
-/** The configuration of a cluster that begins as a twin. */
+/** The cluster configuration for a twin. */
 export function twinConfig({ machines, objects }: Twin, hash: string): ClusterConfig {
   const count = (role: string): number => machines.filter((machine) => machine.role === role).length;
   const isCloudy = ({ kind, spec }: TwinObject): boolean =>

@@ -14,14 +14,14 @@ import { forgetTwinsBut, keepTwin, twinNamed } from "./twins";
 const LEFT_OUT = new Set(["Event", "Lease", "EndpointSlice", "Endpoints"]);
 const IMAGE = "registry.shop.example/shop:7";
 
-/** What somebody could have read from a cluster of ours, with machines of other names. */
+/** A dump of a simulated cluster, with its machines renamed. */
 function dumped(): { machines: Twin["machines"]; objects: TwinObject[] } {
   const cluster = new Cluster({ seed: 5, masters: 1, workers: 2, cloud: false, workload: "web", traffic: 0 });
   cluster.boot();
   const objects = [...memberOf(cluster.machines.masters[0]!)!.list("/registry/")]
     .map(({ value }) => (value as { object?: ApiObject }).object)
     .filter((object) => object !== undefined && !LEFT_OUT.has(object.kind));
-  // Dumps leave out what is empty.
+  // Dumps omit empty fields.
   const plain = objects.map((object) =>
     object?.kind === "Service" ? { ...object, status: undefined } : object,
   );
@@ -59,7 +59,7 @@ const places = (pods: Iterable<Pod>): string[] =>
     .toSorted();
 
 describe("a twin", () => {
-  it("has its pods where they were, and keeps them", () => {
+  it("restores pods on their original nodes, and keeps them there", () => {
     const cluster = begun();
     cluster.boot();
     expect(cluster.openedAt).toBeLessThan(30 * SECOND);
@@ -73,7 +73,7 @@ describe("a twin", () => {
     expect(again.hash()).toBe(cluster.hash());
   });
 
-  it("has successors for the pods of a machine that is lost", () => {
+  it("replaces the pods of a lost machine", () => {
     const cluster = begun();
     cluster.boot();
     cluster.apply({ type: "power-off", host: "node-1" });
@@ -89,7 +89,7 @@ describe("a twin", () => {
     );
   });
 
-  it("has its DNS, whoever made it, also where a dump has no Services", () => {
+  it("runs cluster DNS even if the dump has no Services", () => {
     const cluster = begun({ objects: objects.filter(({ kind }) => kind !== "Service") });
     cluster.boot();
     expect(cluster.openedAt).toBeLessThan(30 * SECOND);
@@ -99,7 +99,7 @@ describe("a twin", () => {
     expect(dns.map((pod) => isPodReady(pod))).toEqual([true, true]);
   });
 
-  it("is durable from the start", () => {
+  it("survives a power cycle of the masters during boot", () => {
     const cluster = begun();
     cluster.kernel.runUntil(5.2 * SECOND);
     for (const host of cluster.machines.masters) host.powerOff();
@@ -108,7 +108,7 @@ describe("a twin", () => {
     expect(places(cluster.recorded.pods.values())).toEqual(places(inDump));
   });
 
-  it("shows what was broken, and leaves off what was off", () => {
+  it("reproduces crashed containers and powered-off machines", () => {
     const { namespace, name } = web!.metadata;
     const ends = { namespace, pod: name, container: "web", image: IMAGE, does: "ends" as const, exitCode: 3 };
     const runs = { namespace, container: "web", image: IMAGE, does: "runs" as const };
@@ -126,7 +126,7 @@ describe("a twin", () => {
     expect(off.kernel.network.hosts.get("node-2")?.powered).toBe(false);
   });
 
-  it("can have masters that nobody sees, and as many as there were", () => {
+  it("supports any number of managed masters that are not Nodes", () => {
     const hidden = machines.map((m) => (m.role === "master" ? { ...m, managed: true as const } : m));
     const others = objects.filter(({ metadata }) => metadata.name !== "boss");
     const second = { ...hidden[0]!, name: "boss-2" };
@@ -138,8 +138,8 @@ describe("a twin", () => {
   });
 });
 
-describe("a session of a twin", () => {
-  it("carries it once, and goes on anywhere", () => {
+describe("a twin session", () => {
+  it("embeds the twin once, and can be resumed elsewhere", () => {
     const twin = { name: "shop", machines, objects, deeds: [], guesses: [] };
     const begun = readSession(JSON.stringify(twin));
     expect(begun.ok && isUncomparable(historyOf(begun.value))).toBe(false);
@@ -158,7 +158,7 @@ describe("a session of a twin", () => {
     expect(other).toEqual({ ok: false, error: "its twin is not the one that its configuration names" });
   });
 
-  it("is refused without it", () => {
+  it("rejects a malformed twin", () => {
     const none = { machines: [], objects: [], deeds: [], guesses: [] };
     for (const wrong of [{}, { ...none, machines: [null] }, { ...none, objects: [{ kind: "Pod" }] }])
       expect(keepTwin(wrong)).toEqual({

@@ -1,4 +1,4 @@
-/** The twins that this program has read. Each is kept once, for all that is lived through with it. */
+/** The registry of loaded twins. Each is stored once and shared by all runs that use it. */
 import { longHash } from "../../../shared/hash";
 import { isRecord } from "../../../shared/record";
 import { err, ok, type Result } from "../../../shared/result";
@@ -9,7 +9,7 @@ interface Kept {
   readonly twin: Twin;
 }
 
-/** By the hashes of their texts, which name them in configurations. */
+/** Configurations refer to a twin by the hash of its text. */
 const kept = new Map<string, Kept>();
 
 const LISTS = ["machines", "objects", "deeds", "guesses"] as const;
@@ -22,7 +22,7 @@ const allHaveMetadata = (objects: unknown): boolean =>
 const isTwin = (value: unknown): value is Twin =>
   isRecord(value) && LISTS.every((name) => isListOfRecords(value[name])) && allHaveMetadata(value["objects"]);
 
-/** Takes note of a twin. @returns its name in configurations, or what is wrong with it */
+/** Validates and stores a twin. @returns its hash, or the validation error */
 export function keepTwin(twin: unknown): Result<string, string> {
   if (!isTwin(twin)) return err(`this is no twin: it needs ${LISTS.join(", ")}`);
   const text = JSON.stringify(twin);
@@ -35,7 +35,6 @@ export const twinNamed = (hash: string): Twin | undefined => kept.get(hash)?.twi
 
 export const twinText = (hash: string): string | undefined => kept.get(hash)?.text;
 
-/** Forgets all others. */
 export function forgetTwinsBut(hash: string | undefined): void {
   for (const one of kept.keys()) if (one !== hash) kept.delete(one);
 }

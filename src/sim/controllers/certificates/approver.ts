@@ -1,7 +1,4 @@
-/**
- * Approves the requests of kubelets for their client certificates, where those who ask have the right to that
- * (`pkg/controller/certificates/approver/sarapprove.go`).
- */
+/** Approves kubelet client CSRs from authorized requesters (`pkg/controller/certificates/approver/sarapprove.go`). */
 import { certificateSigningRequests } from "../../api/kinds/certificate-signing-request";
 import { subjectAccessReviews } from "../../api/kinds/virtual";
 import { decodeBase64 } from "../../api/notation/base64";

@@ -1,6 +1,6 @@
 /**
- * Signs `cluster-info` with each token that lets machines join: who has one knows by it that the answer comes from the
- * cluster (`pkg/controller/bootstrap/{bootstrapsigner,jws}.go`).
+ * Signs `cluster-info` with each bootstrap token, so that a token's holder can verify it
+ * (`pkg/controller/bootstrap/{bootstrapsigner,jws}.go`).
  */
 import { configMaps } from "../../api/kinds/config-map";
 import { isBootstrapToken, secrets, textIn } from "../../api/kinds/secret";

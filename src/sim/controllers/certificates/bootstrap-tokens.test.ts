@@ -1,4 +1,4 @@
-/** Tokens with which machines join: what they sign, and their end. */
+/** Bootstrap tokens: signing and expiry. */
 import { createHmac } from "node:crypto";
 import { expect, it } from "vitest";
 import type { ConfigMap } from "../../api/types";

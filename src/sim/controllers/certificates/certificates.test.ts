@@ -1,4 +1,4 @@
-/** A user's way to the cluster, from a key to what they may do; and what comes of requests that nobody signs. */
+/** The CSR flow from a user's key to authorized requests, and the handling of unsigned CSRs. */
 import { beforeAll, describe, expect, it } from "vitest";
 import { decodeBase64, encodeBase64 } from "../../api/notation/base64";
 import { EPOCH_SECONDS } from "../../api/pki/authorities";

@@ -1,6 +1,6 @@
 /**
- * Clears requests for certificates away: soon after they were decided, and those that nobody decides after a day
- * (`pkg/controller/certificates/cleaner/cleaner.go`, which looks once an hour).
+ * Deletes decided CSRs after an hour and pending ones after a day (`pkg/controller/certificates/cleaner/cleaner.go`,
+ * which polls hourly).
  */
 import { certificateSigningRequests } from "../../api/kinds/certificate-signing-request";
 import { parseTime } from "../../api/notation/time";

@@ -25,7 +25,7 @@ type Status = CertificateSigningRequest["status"];
 const NAME = "certificatesigningrequest-signing-controller";
 const WORKERS = 5;
 const MINUTE = 60;
-/** The usual `--cluster-signing-duration`, and the least that may be asked for. */
+/** The default `--cluster-signing-duration`, and the minimum that can be requested. */
 const LONGEST = 365 * 86_400;
 const SHORTEST = 10 * MINUTE;
 /** Below this, that little is not taken from the end. */

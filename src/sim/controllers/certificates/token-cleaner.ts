@@ -1,4 +1,4 @@
-/** Deletes tokens that let machines join, once their time is over (`pkg/controller/bootstrap/tokencleaner.go`). */
+/** Deletes expired bootstrap tokens (`pkg/controller/bootstrap/tokencleaner.go`). */
 import { isBootstrapToken, secrets, textIn } from "../../api/kinds/secret";
 import { parseTime } from "../../api/notation/time";
 import type { Secret } from "../../api/types";

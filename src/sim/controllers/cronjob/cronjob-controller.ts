@@ -1,6 +1,6 @@
 /**
- * Makes Jobs by the clock (`pkg/controller/cronjob/cronjob_controllerv2.go`). It does not poll: each CronJob is looked
- * at when it is next due.
+ * Creates Jobs on a schedule (`pkg/controller/cronjob/cronjob_controllerv2.go`). Each CronJob is requeued for its
+ * next due time, without polling.
  */
 import { cronJobs } from "../../api/kinds/cron-job";
 import { jobs } from "../../api/kinds/job";

@@ -9,7 +9,7 @@ import type { CronJob } from "../../api/types";
 import { SECOND, type Micros } from "../../kernel/time";
 import { err, ok, type Result } from "../../../shared/result";
 
-/** More missed starts than these are taken as a clock gone wrong, and told so. */
+/** More missed starts than this suggest clock skew, and are reported. */
 const MANY_MISSED = 100;
 /** Seconds from 1970 to the virtual epoch. */
 const EPOCH = 20_454 * 86_400;
@@ -61,7 +61,7 @@ export function unixSeconds(at: Micros): number {
   return Math.floor(at / SECOND) + EPOCH;
 }
 
-/** `Thu, 01 Jan 2026 00:05:00 +0000`, as events tell times. */
+/** Formats a time for events: `Thu, 01 Jan 2026 00:05:00 +0000`. */
 export function mailTime(at: Micros): string {
   const text = formatTime(at);
   const day = DAY_NAMES[weekday(Math.floor(unixSeconds(at) / 86_400))];

@@ -1,6 +1,4 @@
-/**
- * One look at one CronJob (`pkg/controller/cronjob/cronjob_controllerv2.go` syncCronJob).
- */
+/** One sync of a CronJob (`pkg/controller/cronjob/cronjob_controllerv2.go` syncCronJob). */
 import { compareText } from "../../../shared/compare";
 import { deepEqual } from "../../api/deep-equal";
 import { cronJobs } from "../../api/kinds/cron-job";

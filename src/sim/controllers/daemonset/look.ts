@@ -1,5 +1,5 @@
 /**
- * One look at one DaemonSet: its revisions, a pod for each node that should have one, its status
+ * One sync of a DaemonSet: its revisions, a pod for each eligible node, and its status
  * (`pkg/controller/daemon/daemon_controller.go` syncDaemonSet).
  */
 import { deepEqual } from "../../api/deep-equal";

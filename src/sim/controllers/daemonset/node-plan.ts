@@ -1,5 +1,6 @@
 /**
- * What one node needs of a DaemonSet (`pkg/controller/daemon/daemon_controller.go` podsShouldBeOnNode).
+ * Plans a DaemonSet's pod creations and deletions for one node (`pkg/controller/daemon/daemon_controller.go`
+ * podsShouldBeOnNode).
  */
 import { compareText } from "../../../shared/compare";
 import { isPodAvailable, isPodReady } from "../../api/objects/meta";
@@ -8,7 +9,7 @@ import type { Pod } from "../../api/types";
 import type { Micros } from "../../kernel/time";
 import type { Placement } from "./placement";
 
-/** Label of a daemon's pod that says of which template it is. */
+/** The pod label that identifies the template revision. */
 export const REVISION_HASH = "controller-revision-hash";
 
 /** What the plans of all nodes are made by. */
@@ -19,7 +20,7 @@ export interface PlanBasis {
   readonly surges: boolean;
   readonly minReadySeconds: number;
   readonly now: Micros;
-  /** A failed pod that must wait before it is replaced says how long it waits; undefined: it goes now. */
+  /** The remaining backoff before a failed pod is replaced; undefined to delete it now. */
   backOff(pod: Pod): Micros | undefined;
 }
 

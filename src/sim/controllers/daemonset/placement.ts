@@ -41,7 +41,7 @@ export function daemonPodSpec(spec: PodSpec, node: string): PodSpec {
   return { ...spec, affinity: { ...spec.affinity, nodeAffinity }, tolerations: daemonTolerations(spec) };
 }
 
-/** The node that a daemon's pod is for, bound or not; `""` if it says none. */
+/** The node that a daemon pod targets, bound or not; `""` if it names none. */
 export function targetNode(pod: Pod): string {
   if (pod.spec.nodeName !== undefined && pod.spec.nodeName !== "") return pod.spec.nodeName;
   const required = pod.spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;

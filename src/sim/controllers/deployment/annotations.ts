@@ -1,4 +1,4 @@
-/** What a Deployment writes on its ReplicaSets (`pkg/controller/deployment/util/deployment_util.go`). */
+/** The annotations that a Deployment sets on its ReplicaSets (`pkg/controller/deployment/util/deployment_util.go`). */
 import type { Deployment, ReplicaSet } from "../../api/types";
 import { maxSurge } from "./fenceposts";
 
@@ -85,7 +85,7 @@ export function newestAnnotations(
   return made;
 }
 
-/** The revision that a Deployment is asked to return to; 0: the one before; undefined: none asked for. */
+/** The requested rollback revision: 0 for the previous one, undefined for no rollback. */
 export function rollbackRevision(deployment: Deployment): number | undefined {
   const text = deployment.metadata.annotations?.[ROLLBACK_TO];
   if (text === undefined) return undefined;

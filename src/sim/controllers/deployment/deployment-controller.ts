@@ -1,6 +1,4 @@
-/**
- * Rolls templates out: Deployments to ReplicaSets (`pkg/controller/deployment/deployment_controller.go`).
- */
+/** Reconciles Deployments into ReplicaSets (`pkg/controller/deployment/deployment_controller.go`). */
 import { deployments } from "../../api/kinds/deployment";
 import { pods } from "../../api/kinds/pod";
 import { replicaSets } from "../../api/kinds/replica-set";

@@ -1,4 +1,4 @@
-/** How many pods a rolling update may have too many and too few. */
+/** Resolves `maxSurge` and `maxUnavailable` to pod counts. */
 import { resolveIntOrPercent } from "../../api/objects/meta";
 import type { Deployment, IntOrString } from "../../api/types";
 

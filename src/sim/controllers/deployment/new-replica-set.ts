@@ -16,10 +16,7 @@ import { condition, hasProgressDeadline, progressing, withCondition } from "./pr
 import { findNew, newReplicaSetSize } from "./replica-sets";
 import type { Rollout } from "./rollout";
 
-/**
- * Sorts a rollout's ReplicaSets into new and old, and makes the new one if it is missing and `create` says
- * so.
- */
+/** Splits a rollout's ReplicaSets into new and old. With `create`, creates the new one if it is missing. */
 export function* syncRevision(rollout: Rollout, create: boolean): Task<SyncError> {
   const { all, deployment } = rollout;
   const found = findNew(deployment, all);
@@ -137,7 +134,7 @@ function* creationFailed(rollout: Rollout, name: string, error: Status): Task<Sy
   const { deployment, tools } = rollout;
   const message = `Failed to create new replica set "${name}": ${error.message ?? ""}`;
   if (hasProgressDeadline(deployment)) {
-    // The reason why the creation failed matters more than whether it could be told.
+    // Ignore a failed status write: the creation error matters more.
     yield* rollout.writeStatus(withProgress(deployment, rollout, "False", "ReplicaSetCreateError", message));
   }
   tools.recorder.event(deployment, "Warning", "ReplicaSetCreateError", message);

@@ -1,5 +1,5 @@
 /**
- * How far a rollout is: status, conditions, deadline (`pkg/controller/deployment/progress.go`,
+ * Rollout progress: status, conditions and deadline (`pkg/controller/deployment/progress.go`,
  * `util/deployment_util.go`).
  */
 import { deepEqual } from "../../api/deep-equal";
@@ -30,7 +30,7 @@ export function condition(
   return { type, status, lastUpdateTime: at, lastTransitionTime: at, reason, message };
 }
 
-/** The conditions with one set; what says the same as before keeps its times. */
+/** Sets a condition. One with unchanged status and reason keeps its timestamps. */
 export function withCondition(conditions: Conditions, next: DeploymentCondition): Conditions {
   const before = findCondition(conditions, next.type);
   if (before?.status === next.status && before.reason === next.reason) return conditions;
@@ -114,7 +114,7 @@ function deadlineOf(deployment: Deployment, current: DeploymentCondition): Micro
   return from + (deployment.spec.progressDeadlineSeconds ?? 0) * SECOND;
 }
 
-/** The status of a rollout under way, with what its progress says. */
+/** The status of an ongoing rollout, including its Progressing condition. */
 export function rolloutStatus(
   deployment: Deployment,
   all: readonly ReplicaSet[],

@@ -1,6 +1,4 @@
-/**
- * Recreate: everything old goes before anything new comes (`pkg/controller/deployment/recreate.go`).
- */
+/** The Recreate strategy: removes all old pods before creating new ones (`pkg/controller/deployment/recreate.go`). */
 import { isPodTerminal } from "../../api/objects/meta";
 import type { Pod, ReplicaSet } from "../../api/types";
 import type { Task } from "../../kernel/task";

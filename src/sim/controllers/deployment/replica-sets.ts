@@ -1,4 +1,4 @@
-/** Questions about a Deployment's ReplicaSets; nothing here acts. */
+/** Pure helpers over a Deployment's ReplicaSets. */
 import { compareText } from "../../../shared/compare";
 import { sameTemplate } from "../../api/objects/pod-template";
 import { parseTime } from "../../api/notation/time";

@@ -1,7 +1,7 @@
 /**
- * Goes back to the template of an earlier revision when the old annotation asks for it
- * (`pkg/controller/deployment/rollback.go`). Newer clients write the old template themselves; either way the
- * ReplicaSet of that template becomes the newest again.
+ * Restores an earlier revision's template when the deprecated rollback annotation is set
+ * (`pkg/controller/deployment/rollback.go`). Newer clients write the old template themselves; either way its
+ * ReplicaSet becomes the newest again.
  */
 import { sameTemplate, withoutHash } from "../../api/objects/pod-template";
 import { deployments } from "../../api/kinds/deployment";

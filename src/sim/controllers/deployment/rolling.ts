@@ -1,5 +1,6 @@
 /**
- * A rolling update: one step a sync, never beyond the bounds (`pkg/controller/deployment/rolling.go`).
+ * The RollingUpdate strategy: one step per sync, within the surge and unavailability limits
+ * (`pkg/controller/deployment/rolling.go`).
  */
 import type { ReplicaSet, Status } from "../../api/types";
 import type { Task } from "../../kernel/task";

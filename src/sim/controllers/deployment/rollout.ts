@@ -1,7 +1,6 @@
 /**
- * One look at one Deployment: what all strategies share (`pkg/controller/deployment/sync.go`). It holds the
- * newest copies that this sync has got from the server, so that one write does not make the next one stale.
- *
+ * The state of one Deployment sync, shared by all strategies (`pkg/controller/deployment/sync.go`). Holds the latest
+ * objects returned by the server, so that one write does not make the next one stale.
  */
 import { isRolledOut } from "../../api/objects/rolled-out";
 import { deployments } from "../../api/kinds/deployment";
@@ -34,7 +33,7 @@ export interface RolloutTools {
   readonly recorder: EventRecorder;
   readonly engine: Engine;
   now(): Micros;
-  /** The controller's local copy of a ReplicaSet, by key. */
+  /** Looks up a ReplicaSet in the informer cache. */
   replicaSet(key: string): ReplicaSet | undefined;
 }
 
@@ -75,7 +74,7 @@ export class Rollout {
     this.tools.engine.decide(this.key, ["of-template", this.wanted], sets, action);
   }
 
-  /** Writes the Deployment's status (and annotations); later writes build on the answer. */
+  /** Writes the Deployment's status and annotations; later writes build on the response. */
   *writeStatus(next: Deployment): Task<SyncError> {
     const written = yield* this.tools.client.update(deployments, next, { subresource: "status" });
     if (!written.ok) return isNotFound(written.error) ? undefined : written.error;

@@ -1,4 +1,4 @@
-/** Makes pods' claims of devices from templates, and frees those that nobody uses (`pkg/controller/resourceclaim`). */
+/** Creates pods' ResourceClaims from templates, and releases unused ones (`pkg/controller/resourceclaim`). */
 import { resourceClaims, resourceClaimTemplates } from "../../api/kinds/device";
 import { pods } from "../../api/kinds/pod";
 import {

@@ -23,7 +23,7 @@ const DISRUPTION_ALLOWED = "DisruptionAllowed";
 export interface Expectation {
   readonly expected: number;
   readonly desired: number;
-  /** Names of pods that belong to nothing that could be asked how many there should be. */
+  /** Names of pods without a controller that could supply an expected count. */
   readonly unmanaged: readonly string[];
 }
 
@@ -122,7 +122,7 @@ export function nextStatus(budget: PodDisruptionBudget, counted: Counted, now: M
   return deepEqual(known, status) ? budget : ({ ...budget, status } as PodDisruptionBudget);
 }
 
-/** What a budget says that could not be counted. */
+/** The budget with its status set to SyncFailed. */
 export function syncFailed(budget: PodDisruptionBudget, message: string, now: Micros): PodDisruptionBudget {
   const failed = { status: "False", reason: "SyncFailed", message };
   const status = {

@@ -1,6 +1,6 @@
 /**
- * Counts for each PodDisruptionBudget how many of its pods are well and how many may go now
- * (`pkg/controller/disruption/disruption.go`). The eviction door takes from that number.
+ * Computes each PodDisruptionBudget's healthy pods and allowed disruptions
+ * (`pkg/controller/disruption/disruption.go`). The eviction subresource decrements the latter.
  */
 import { podDisruptionBudgets } from "../../api/kinds/pod-disruption-budget";
 import { pods } from "../../api/kinds/pod";

@@ -1,4 +1,4 @@
-/** One look at one PodDisruptionBudget: its pods are counted, and its status says how many may go. */
+/** One sync of a PodDisruptionBudget: counts its pods and writes the allowed disruptions to its status. */
 import { podDisruptionBudgets } from "../../api/kinds/pod-disruption-budget";
 import type { Pod, PodDisruptionBudget } from "../../api/types";
 import type { EventRecorder } from "../../client/event-recorder";

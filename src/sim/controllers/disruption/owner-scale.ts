@@ -1,5 +1,6 @@
 /**
- * How many pods the owners of some pods want (`pkg/controller/disruption/disruption.go`, podControllerFinders).
+ * Computes the expected pod count from the pods' owners (`pkg/controller/disruption/disruption.go`,
+ * podControllerFinders).
  */
 import { err, ok, type Result } from "../../../shared/result";
 import { deployments } from "../../api/kinds/deployment";
@@ -81,7 +82,7 @@ export class OwnerScale {
     return ok({ uid: deployment.metadata.uid, replicas: deployment.spec.replicas ?? 0 });
   }
 
-  /** Asks any other owner that can be scaled. */
+  /** Fetches the replica count of any other scalable owner. */
   *#asked(namespace: string, ref: OwnerReference): Task<Result<OwnerCount | undefined, Status>> {
     const def = this.#kinds.find(ref.apiVersion, ref.kind);
     if (def === undefined) return ok(undefined);

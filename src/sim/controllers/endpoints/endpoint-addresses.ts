@@ -77,7 +77,7 @@ export class EndpointAddresses {
       pod === undefined ||
       !isListed(pod) ||
       (pod.metadata.deletionTimestamp !== undefined && !publishAll) ||
-      // It has none of the ports that are asked for. Headless Services may ask for none.
+      // The pod has none of the Service's ports. A headless Service may define no ports.
       (ports.length === 0 && (service.spec.ports ?? []).length > 0);
     if (leaves) {
       if (before === undefined) return;

@@ -152,7 +152,7 @@ class EndpointsController {
     if (changed === undefined) return state;
     if (changed === "all") {
       state.wanted.clear();
-      // It may well be the same as before: only a look at the whole can tell.
+      // The result may be unchanged, which only a full comparison can show.
       state.revision = "";
     }
     for (const pod of changed === "all" ? members.keys() : changed) {

@@ -9,7 +9,7 @@ export type Endpoint = EndpointSlice["endpoints"][number];
 
 /** An endpoint that a Service should have. */
 export interface Wanted {
-  /** What it says. Where a slice says the same already, that slice's own object: comparing is cheap then. */
+  /** Reuses a slice's own object if equal, which makes comparison cheap. */
   endpoint: Endpoint;
   /** The last plan that found it in a slice. */
   foundBy: number;
@@ -39,12 +39,11 @@ export interface SlicePlan {
   readonly deletions: readonly EndpointSlice[];
 }
 
-/** What tells endpoints apart: the pod, or without one the address. */
+/** An endpoint's identity: its pod's uid, or else its address. */
 export function endpointKey(endpoint: Endpoint): string {
   return endpoint.targetRef?.uid ?? endpoint.addresses[0] ?? "";
 }
 
-/** Whether two endpoints say the same. */
 export function sameEndpoint(a: Endpoint, b: Endpoint): boolean {
   return (
     a.addresses[0] === b.addresses[0] &&
@@ -105,7 +104,7 @@ function planGroup(
   deletions: EndpointSlice[],
 ): void {
   const { drafts, missing } = keepWhatFits(group, slices);
-  // First into slices that are written anyway, then into the fullest that has room for all the rest.
+  // First fill the slices that are being written anyway, then the fullest one that fits the remainder.
   for (const draft of drafts) if (draft.changed) fill(draft, missing, limit);
   while (missing.length > 0) {
     const home = roomiestFit(drafts, missing.length, limit);
@@ -162,7 +161,7 @@ function fill(draft: Draft, missing: Endpoint[], limit: number): void {
   draft.changed = true;
 }
 
-/** The fullest slice, still unchanged, that has room for so many endpoints. */
+/** The fullest unchanged slice with capacity for `count` more endpoints. */
 function roomiestFit(drafts: readonly Draft[], count: number, limit: number): Draft | undefined {
   let best: Draft | undefined;
   for (const draft of drafts) {

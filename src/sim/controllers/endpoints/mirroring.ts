@@ -24,7 +24,7 @@ const BY_ENDPOINTS = "mirrored";
 /** `--mirroring-max-endpoints-per-subset` */
 const MOST = 1000;
 
-/** The key of the Endpoints that one of our slices is a copy of. */
+/** The key of the Endpoints that a slice mirrors, if this controller manages it. */
 function sourceOf({ metadata: { labels, namespace } }: EndpointSlice): string | undefined {
   return labels?.[MANAGED_BY_LABEL] === MANAGER ? `${namespace}/${labels[SERVICE_NAME_LABEL]}` : undefined;
 }

@@ -15,7 +15,7 @@ interface Entry {
   readonly members: Map<string, Pod>;
 }
 
-/** Hears of a Service whose endpoints may be different now: because of one pod, or altogether. */
+/** Called when a Service's endpoints may have changed, for one pod or for all. */
 export type MemberListener = (service: string, pod: string | undefined) => void;
 
 const made = new WeakMap<InformerFactory, ServiceMembers>();
@@ -29,7 +29,7 @@ export class ServiceMembers {
   readonly pods: Informer<Pod>;
   /** By key; only Services with a selector. */
   readonly #entries = new Map<string, Entry>();
-  /** `namespace|key=value` → the Services that ask for this pair. */
+  /** `namespace|key=value` → the Services that select this label. */
   readonly #byPair = new Map<string, Set<string>>();
   /** Pod → the Services that select it. */
   readonly #ofPod = new Map<string, readonly string[]>();
@@ -63,7 +63,7 @@ export class ServiceMembers {
     for (const key of this.#entries.keys()) listener(key, undefined);
   }
 
-  /** The pods of a Service; live. undefined if it has no selector. */
+  /** A Service's pods, updated in place; undefined if it has no selector. */
   of(service: string): ReadonlyMap<string, Pod> | undefined {
     return this.#entries.get(service)?.members;
   }

@@ -11,7 +11,7 @@ interface Group {
   readonly endpoints: Map<string, Wanted>;
 }
 
-/** Where a pod runs, as far as endpoints tell; undefined while its node is not known. */
+/** A pod's zone; undefined while its node is unknown. */
 export type ZoneOf = (pod: Pod) => { readonly zone: string | undefined } | undefined;
 
 /** The endpoints that one Service should have, changed pod by pod: nothing here walks all of them. */

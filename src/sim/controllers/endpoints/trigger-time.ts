@@ -1,4 +1,4 @@
-/** When the change happened that endpoints are written for (endpointslice `util/trigger_time_tracker.go`). */
+/** Tracks the time of the change that triggered an endpoints update (endpointslice `util/trigger_time_tracker.go`). */
 import { findCondition } from "../../api/objects/meta";
 import type { Labels, Pod, Service } from "../../api/types";
 

@@ -29,10 +29,10 @@ export class WrittenSlices {
     this.#kernel = kernel;
   }
 
-  /** A slice was written; `cached` is what the local copy has of it. */
+  /** Records a write to a slice; `cached` is its version in the informer cache. */
   wrote(service: string, slice: EndpointSlice, cached: EndpointSlice | undefined): void {
     const revision = Number(slice.metadata.resourceVersion);
-    // The watch may have been faster than the answer.
+    // The watch event may have arrived before the response.
     if (cached !== undefined && Number(cached.metadata.resourceVersion) >= revision) return;
     this.#writes(service).expected.set(slice.metadata.name, { revision, at: this.#kernel.now });
   }
@@ -41,7 +41,7 @@ export class WrittenSlices {
     this.#writes(service).deleted.add(slice.metadata.name);
   }
 
-  /** True if a sync has to wait; `seen` will say when. */
+  /** True if a sync must wait for the cache; `seen` reports when it has caught up. */
   waits(service: string): boolean {
     const writes = this.#byService.get(service);
     if (writes === undefined) return false;

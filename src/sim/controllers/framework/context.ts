@@ -23,7 +23,7 @@ interface NodeConfig {
 /** What a controller gets to work with. */
 export interface ControllerContext {
   readonly process: Process;
-  /** One copy of each collection for all controllers. */
+  /** One cache per collection, shared by all controllers. */
   readonly informers: InformerFactory;
   /** What the API serves. */
   readonly kinds: ServedKinds;

@@ -1,6 +1,6 @@
 /**
- * What all controllers share: keys come from informers into a queue, workers take them and bring one object
- * a time closer to what its spec says. A failed key comes back, later each time.
+ * The reconcile loop shared by all controllers: informers enqueue keys, and each worker syncs one object at a time.
+ * Failed keys are requeued with backoff.
  */
 import type { ApiObject, Status } from "../../api/types";
 import type { RateLimiter } from "../../client/rate-limiter";
@@ -22,7 +22,7 @@ export interface Decision {
   readonly key: string;
   /** What the spec wants, e.g. 3 pods. */
   readonly want: Phrase;
-  /** What the controller's copy of the world has. */
+  /** The state observed in the controller's caches. */
   readonly have: Phrase;
   /** What it does about it, e.g. create 2 pods; `nothing` when they agree. */
   readonly action: Phrase;
@@ -105,7 +105,7 @@ export class Engine implements ControllerView {
     if (this.decisions.length > DECISIONS_KEPT) this.decisions.shift();
   }
 
-  /** Starts the workers as soon as the local copies are complete. */
+  /** Starts the workers once the caches have synced. */
   start(synced: readonly Future<void>[]): void {
     this.#process.spawn(this.name, this.#begin(synced));
   }

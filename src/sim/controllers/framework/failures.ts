@@ -1,9 +1,9 @@
-/** What the log says of a sync that failed, in the words of upstream's controllers. */
+/** Logs failed syncs with the messages of upstream's controllers. */
 import { klogS, type LogTarget, type Severity } from "../../api/klog";
 
 /**
- * Where upstream says it, and what: `%k` is the key, `%e` the error. With a name for the key, the line has key and
- * error beside its text.
+ * Upstream's source location and message: `%k` is the key, `%e` the error. If `key` names a field, the key and error
+ * are logged as structured values.
  */
 type Words = readonly [where: string, text: string, key?: string, severity?: Severity];
 

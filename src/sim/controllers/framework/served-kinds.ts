@@ -1,6 +1,6 @@
 /**
- * The kinds that the API serves, as the controllers of a process know them: those of the API itself, and those of the
- * CustomResourceDefinitions that an informer has brought. (Upstream asks discovery every half a minute.)
+ * The served kinds as known to a process's controllers: built-in kinds, plus CRDs from an informer. Upstream instead
+ * polls discovery every 30 s.
  */
 import { customResourceDefinitions } from "../../api/kinds/custom-resource-definition";
 import { lateRules } from "../../api/late-rules";
@@ -11,7 +11,7 @@ import type { CustomResourceDefinition } from "../../api/types";
 import type { InformerFactory } from "../../client/informer-factory";
 import type { Future } from "../../kernel/future";
 
-/** Told when a custom kind comes and goes; `def` is the version that is stored. */
+/** Notified when a custom kind is added or removed; `def` is its storage version. */
 export interface KindListener {
   added(def: ResourceDefinition): void;
   removed(def: ResourceDefinition): void;
@@ -35,13 +35,13 @@ export class ServedKinds {
     });
   }
 
-  /** Hears of custom kinds from now on, and of those that are there. */
+  /** Subscribes to custom kinds, starting with the existing ones. */
   listen(listener: KindListener): void {
     this.#listeners.push(listener);
     for (const [stored] of this.#custom.values()) if (stored !== undefined) listener.added(stored);
   }
 
-  /** The kind whose objects say `apiVersion` and `kind`. */
+  /** Looks up a definition by `apiVersion` and `kind`. */
   find(apiVersion: string, kind: string): ResourceDefinition | undefined {
     const own = findKind(apiVersion, kind);
     if (own !== undefined || this.#custom.size === 0) return own;

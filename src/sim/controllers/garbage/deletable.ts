@@ -10,7 +10,7 @@ export function collectableKinds(resources: readonly ResourceDefinition[]): Reso
   return resources.filter((def) => isStored(def) && !isIgnored(def) && def.verbs.includes("watch"));
 }
 
-/** Every kind whose objects live in namespaces and can be deleted; kinds that are served twice, once. */
+/** All deletable namespaced kinds. A kind served in several versions appears once. */
 export function namespacedKinds(resources: readonly ResourceDefinition[]): ResourceDefinition[] {
   return resources.filter(
     (def) => isStored(def) && def.namespaced && (def.conversion === undefined || def.custom !== undefined),

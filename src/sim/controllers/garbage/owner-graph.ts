@@ -1,5 +1,5 @@
 /**
- * Who owns whom, as the garbage collector knows it from its informers
+ * The garbage collector's ownership graph, built from informers
  * (`pkg/controller/garbagecollector/graph_builder.go`).
  */
 import type { ApiObject, OwnerReference } from "../../api/types";
@@ -30,7 +30,7 @@ export interface GraphNode extends ObjectIdentity {
   virtual: boolean;
 }
 
-/** Told by the graph of what it found to be done. */
+/** Receives the work that the graph detects. */
 export interface GraphListener {
   /** Its owners may be gone, or it may be free to go. */
   attemptToDelete(node: GraphNode): void;
@@ -59,7 +59,7 @@ export class OwnerGraph {
   /** An object appeared, or changed. `old`: what it was, if it is known. */
   upsert(obj: ApiObject, old?: ApiObject): void {
     const { metadata } = obj;
-    // Most changes are to status and lease times: nothing that the graph knows of.
+    // Most updates change only status or lease times, which the graph does not track.
     if (
       old !== undefined &&
       old.metadata.ownerReferences === metadata.ownerReferences &&
@@ -203,10 +203,7 @@ function newNode(obj: ApiObject, uid: string, owners: readonly OwnerReference[])
   };
 }
 
-/**
- * An owner that only a reference tells of. Its namespace, if its kind has one, must be that of its
- * dependent.
- */
+/** An owner known only from a reference. If namespaced, it must be in its dependent's namespace. */
 function virtualNode(ref: OwnerReference, namespace: string): GraphNode {
   return {
     uid: ref.uid,

@@ -61,7 +61,7 @@ class TtlAfterFinishedController implements Controller {
   *#sync(key: string): Task<SyncError> {
     const known = this.#jobs.get(key);
     if (known === undefined) return undefined;
-    // Asked of the server itself: somebody may have raised the time just now.
+    // Read from the server: the TTL may just have been raised.
     const { namespace, name } = known.metadata;
     const fresh = yield* this.#client.get(jobs, namespace, name);
     if (!fresh.ok) return isNotFound(fresh.error) ? undefined : fresh.error;

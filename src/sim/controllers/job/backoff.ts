@@ -14,7 +14,7 @@ export interface FailureRecord {
 
 const NONE: FailureRecord = { failures: 0, lastFailure: 0 };
 
-/** The record after more pods have ended, at the times given. */
+/** Updates the record with the finish times of more pods. */
 export function addEnds(
   record: FailureRecord | undefined,
   succeeded: readonly Micros[],

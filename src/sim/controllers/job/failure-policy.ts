@@ -1,6 +1,4 @@
-/**
- * What a pod's failure means by the Job's policy (`pkg/controller/job/pod_failure_policy.go`).
- */
+/** Matches a failed pod against the Job's pod failure policy (`pkg/controller/job/pod_failure_policy.go`). */
 import type { Job, Pod } from "../../api/types";
 
 export type FailureAction = "Count" | "FailIndex" | "FailJob" | "Ignore";

@@ -27,7 +27,7 @@ const WORKERS = 5;
 const BATCH = SECOND;
 const RETRY = SECOND;
 const MAX_RETRY = MINUTE;
-/** Jobs that say so are somebody else's business. */
+/** Jobs with any other `managedBy` belong to an external controller. */
 const MANAGER = "kubernetes.io/job-controller";
 
 class JobController implements Controller {
@@ -38,9 +38,9 @@ class JobController implements Controller {
   readonly #managed: ManagedPods<Job>;
   readonly #tools: LookTools;
   readonly #failures = new Map<string, FailureRecord>();
-  /** uids of pods whose finalizer was taken off, until the watch says so. */
+  /** uids of pods whose finalizer was removed, until the watch confirms it. */
   readonly #released = new Set<string>();
-  /** Revision of our last write to a Job: an older copy of it would have us count again. */
+  /** The revision of the last write to each Job. Syncing an older cached version would count pods twice. */
   readonly #written = new Map<string, number>();
 
   constructor(context: ControllerContext) {

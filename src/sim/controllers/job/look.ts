@@ -1,5 +1,5 @@
 /**
- * One look at one Job: count what has ended, start or stop pods, write down how it stands
+ * One sync of a Job: counts finished pods, creates or deletes pods, and writes the status
  * (`pkg/controller/job/job_controller.go` syncJob).
  */
 import { deepEqual } from "../../api/deep-equal";
@@ -54,7 +54,7 @@ export interface LookTools {
 export class JobLook {
   readonly #tools: LookTools;
   readonly #key: string;
-  /** The newest copy that this look has from the server. */
+  /** The latest version that this sync has received from the server. */
   #job: Job;
   #count: Count;
   readonly #record: FailureRecord;

@@ -1,6 +1,4 @@
-/**
- * Whether a Job has come to its end, and to which (`pkg/controller/job/job_controller.go`, `success_policy.go`).
- */
+/** Decides whether a Job has succeeded or failed (`pkg/controller/job/job_controller.go`, `success_policy.go`). */
 import { conditionStatus, findCondition } from "../../api/objects/meta";
 import { parseIndexes } from "../../api/objects/job-indexes";
 import { parseTime } from "../../api/notation/time";
@@ -117,7 +115,7 @@ export function completion(job: Job, tally: Tally, active: number): Outcome | un
   const { completions } = job.spec;
   const enough =
     completions === undefined
-      ? // Any success says that there is no more work; the others finish theirs.
+      ? // Any success signals that no work is left; the other pods finish theirs.
         tally.succeeded > 0 && active === 0
       : tally.succeeded >= completions && active === 0;
   if (!enough) return undefined;

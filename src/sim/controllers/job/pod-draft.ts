@@ -26,7 +26,7 @@ export function jobPodExtras(job: Job, index: number | undefined, failures: numb
   };
 }
 
-/** The container with its index in its environment, unless the template says something else there. */
+/** Adds the completion index to the container's environment, unless the template defines that variable. */
 function withIndex(container: Container): Container {
   const env = container.env ?? [];
   if (env.some((variable) => variable.name === INDEX_VARIABLE)) return container;

@@ -1,6 +1,4 @@
-/**
- * What a Job sees in its pods (`pkg/controller/job/job_controller.go`, `indexed_job_utils.go`).
- */
+/** Helpers that inspect a Job's pods (`pkg/controller/job/job_controller.go`, `indexed_job_utils.go`). */
 import { isPodActive, isPodReady, podCondition } from "../../api/objects/meta";
 import { parseTime } from "../../api/notation/time";
 import type { Job, Pod } from "../../api/types";
@@ -56,7 +54,7 @@ export function readyCount(pods: readonly Pod[]): number {
   return pods.filter(isPodReady).length;
 }
 
-/** When a pod ended, as far as can be told. */
+/** The best estimate of when a pod finished. */
 export function finishTime(pod: Pod): Micros {
   let last = NaN;
   for (const status of [

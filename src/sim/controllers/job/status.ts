@@ -25,7 +25,7 @@ export function withCount(
   return value === 0 ? rest : { ...rest, [key]: value };
 }
 
-/** The conditions with one set; the same list if it says so already. */
+/** Sets a condition, unless it is already set that way. */
 export function withCondition(
   conditions: readonly JobCondition[] | undefined,
   type: string,

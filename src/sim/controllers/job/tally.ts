@@ -1,7 +1,7 @@
 /**
- * What has been counted of a Job's pods, and what is to be counted now. A pod is counted once: it bears a finalizer
- * until its uid is in the status, and the status keeps the uid until the finalizer is gone
- * (`pkg/controller/job/job_controller.go` trackJobStatusAndRemoveFinalizers).
+ * Counts each finished pod of a Job exactly once: the pod keeps a finalizer until its uid is in the status, and the
+ * status keeps the uid until the finalizer is gone (`pkg/controller/job/job_controller.go`
+ * trackJobStatusAndRemoveFinalizers).
  */
 import { formatIndexes, readIndexes } from "../../api/objects/job-indexes";
 import type { Job, JobStatus, Pod } from "../../api/types";
@@ -25,8 +25,8 @@ export interface Count extends Tally {
 }
 
 /**
- * @param released uids of pods whose finalizer is gone, though the watch has yet to say so
- * @param isLost the Job has failed: so has each pod that still runs, however well it ends
+ * @param released uids of pods whose finalizer removal the watch has not yet confirmed
+ * @param isLost the Job has failed, so every running pod counts as failed however it exits
  */
 export function countPods(
   job: Job,

@@ -1,5 +1,5 @@
 /**
- * Gives ClusterRoles that are made of others the rules of those
+ * Fills in the rules of aggregated ClusterRoles
  * (`pkg/controller/clusterroleaggregation/clusterroleaggregation_controller.go`).
  */
 import { compareText } from "../../../shared/compare";

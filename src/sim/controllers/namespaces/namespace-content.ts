@@ -9,7 +9,7 @@ import { namespacedKinds } from "../garbage/deletable";
 import type { ServedKinds } from "../framework/served-kinds";
 import { checkDiscovery, type DiscoveryFailure } from "./namespace-discovery";
 
-/** What is still in a namespace after everything in it was told to go. */
+/** The content left in a namespace after a deletion pass. */
 export interface Remaining {
   readonly kinds: readonly { readonly resource: string; readonly group: string; readonly count: number }[];
   /** How many objects wait for each finalizer. */

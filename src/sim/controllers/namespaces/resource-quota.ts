@@ -1,6 +1,6 @@
 /**
- * Counts what each namespace uses of its quotas: when a quota is new, when something goes, and now and then anyway
- * (`pkg/controller/resourcequota/resource_quota_controller.go`). What comes is charged by the API server.
+ * Recomputes quota usage for new quotas, after deletions, and periodically
+ * (`pkg/controller/resourcequota/resource_quota_controller.go`). The API server charges new objects.
  */
 import { deepEqual } from "../../api/deep-equal";
 import { pods } from "../../api/kinds/pod";

@@ -1,6 +1,6 @@
 /**
- * Fills in Secrets of type `kubernetes.io/service-account-token` that somebody made by hand, and deletes
- * those whose account is gone (`pkg/controller/serviceaccount/tokens_controller.go`). Such a token never ends.
+ * Populates manually created `kubernetes.io/service-account-token` Secrets, and deletes those whose account is gone
+ * (`pkg/controller/serviceaccount/tokens_controller.go`). These tokens never expire.
  */
 import { encodeBase64 } from "../../api/notation/base64";
 import { secrets } from "../../api/kinds/secret";
@@ -73,7 +73,7 @@ export function serviceAccountTokenController(context: ControllerContext): Contr
 
   function* discard(key: string, secret: Secret, name: string): Task<SyncError> {
     const { namespace, uid } = secret.metadata;
-    // The local copy may be behind: only a live answer justifies a deletion.
+    // The cache may be stale, so confirm with the server before deleting.
     const live = yield* client.get(serviceAccounts, namespace, name);
     const expected = secret.metadata.annotations?.[ACCOUNT_UID];
     if (live.ok && (expected === undefined || expected === live.value.metadata.uid)) return undefined;

@@ -4,7 +4,7 @@ import type { Lease, Node, NodeCondition } from "../../api/types";
 import { SECOND, type Micros } from "../../kernel/time";
 import { zoneKey } from "./zone-state";
 
-/** How long a node may be silent; one that has never said anything gets longer (`nodelifecycle/config`). */
+/** How long a node may go without a heartbeat; longer if it has never reported (`nodelifecycle/config`). */
 export const MONITOR_GRACE = 50 * SECOND;
 export const STARTUP_GRACE = 60 * SECOND;
 
@@ -12,7 +12,7 @@ const JUDGED = ["Ready", "MemoryPressure", "DiskPressure", "PIDPressure"];
 
 export type ReadyStatus = "True" | "False" | "Unknown";
 
-/** What is known of a node's signs of life. Times are this controller's own: when it saw them. */
+/** A node's last heartbeats, timed by when this controller observed them. */
 export interface NodeHealth {
   node: Node;
   /** Region and zone of the node. */
@@ -33,7 +33,7 @@ export interface Observation {
 
 const HEALTHY: Observation = { observed: "True", silent: false };
 
-/** The signs of life of all nodes (`tryUpdateNodeHealth`). */
+/** Tracks the heartbeats of all nodes (`tryUpdateNodeHealth`). */
 export class NodeHealths {
   readonly #healths = new Map<string, NodeHealth>();
   readonly #monitorGrace: Micros;
@@ -64,12 +64,12 @@ export class NodeHealths {
     this.#healths.delete(name);
   }
 
-  /** Every node counts as just heard of: after all were silent it was likely not they who were away. */
+  /** Resets every node's probe time: if all were silent, the fault was probably not theirs. */
   renewAll(now: Micros): void {
     for (const health of this.#healths.values()) health.probeAt = now;
   }
 
-  /** Takes in what node and lease say now. Cheap when neither has changed. */
+  /** Records the current Node and Lease. Cheap when neither has changed. */
   observe(node: Node, lease: Lease | undefined, now: Micros, wallTime = now): Observation {
     let health = this.#healths.get(node.metadata.name);
     if (health === undefined || health.node !== node) health = this.#takeNode(health, node, now, wallTime);
@@ -85,7 +85,7 @@ export class NodeHealths {
     return { observed: (ready?.status as ReadyStatus | undefined) ?? "Unknown", silent };
   }
 
-  /** The conditions were changed by this controller: that is no sign of life. */
+  /** Records this controller's own change to the conditions, which must not count as a heartbeat. */
   noteOwnWrite(node: Node): void {
     const health = this.#healths.get(node.metadata.name);
     if (health === undefined) return;

@@ -1,7 +1,4 @@
-/**
- * Gives each node its block of pods' addresses: a /24 of the cluster's range
- * (`pkg/controller/nodeipam/ipam/range_allocator.go`).
- */
+/** Assigns each node a pod CIDR: a /24 of the cluster's range (`pkg/controller/nodeipam/ipam/range_allocator.go`). */
 import { ipNumber, ipText } from "../../../shared/ipv4";
 import { nodes } from "../../api/kinds/node";
 import type { Node } from "../../api/types";
@@ -14,7 +11,7 @@ import type { Controller } from "../table";
 const NAME = "node-ipam-controller";
 const NODE_MASK = 24;
 
-/** Hands out /24 blocks of a range, lowest first, and takes them back. */
+/** Allocates and releases /24 blocks of a range, lowest first. */
 export class CidrSet {
   readonly #base: number;
   readonly #count: number;

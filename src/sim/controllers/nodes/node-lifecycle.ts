@@ -1,6 +1,6 @@
 /**
- * Watches over nodes: notices when one falls silent, mirrors its conditions in taints, and has pods evicted from
- * it, with care when many are silent at once (`pkg/controller/nodelifecycle/node_lifecycle_controller.go`).
+ * Monitors node heartbeats, mirrors conditions as taints, and triggers evictions, throttled when many nodes fail at
+ * once (`pkg/controller/nodelifecycle/node_lifecycle_controller.go`).
  */
 import { klogS, type LogValues } from "../../api/klog";
 import { leases } from "../../api/kinds/lease";

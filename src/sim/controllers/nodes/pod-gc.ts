@@ -1,7 +1,6 @@
 /**
- * Clears away pods that nobody else will: too many that ended, those of nodes that are gone, those deleted
- * before they had a node, and those on nodes that are out of service
- * (`pkg/controller/podgc/gc_controller.go`).
+ * Garbage-collects pods: excess terminated pods, pods of deleted nodes, terminating pods that were never scheduled,
+ * and pods on out-of-service nodes (`pkg/controller/podgc/gc_controller.go`).
  */
 import { compareText } from "../../../shared/compare";
 import { nodes } from "../../api/kinds/node";

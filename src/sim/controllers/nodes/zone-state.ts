@@ -7,7 +7,7 @@ export const SECONDARY_EVICTION_RATE = 0.01;
 export const LARGE_ZONE = 50;
 export const UNHEALTHY_PERCENT = 55;
 
-/** How a zone fares; "Initial" before it was looked at for the first time. */
+/** A zone's health; "Initial" before its first evaluation. */
 export type ZoneState = "Initial" | "Normal" | "PartialDisruption" | "FullDisruption";
 
 export interface ZoneCount {

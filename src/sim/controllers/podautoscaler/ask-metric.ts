@@ -14,7 +14,7 @@ import { podUses } from "./resource-metrics";
 /** `--horizontal-pod-autoscaler-tolerance`. */
 const TOLERANCE = 0.1;
 
-/** Who asks, and about which pods. */
+/** The autoscaler and the pods that it scales. */
 interface Asking {
   readonly client: RestClient;
   readonly hpa: HorizontalPodAutoscaler;
@@ -38,7 +38,7 @@ export function metricWords({ type, resource, containerResource, external }: Hpa
   return `${failed(`${name} external`)}failed to get ${inner}: `;
 }
 
-/** What a metric asks for, or why that cannot be said. */
+/** The replica count that a metric proposes, or an error. */
 export function* askMetric(
   { client, pods, hpa, selector, replicas, now }: Asking,
   metric: HpaMetric,

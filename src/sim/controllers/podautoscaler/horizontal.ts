@@ -1,6 +1,6 @@
 /**
- * Scales workloads so that their metrics come near to what their autoscaler wants
- * (`pkg/controller/podautoscaler/horizontal.go`). Looks at each every 15 s.
+ * Scales workloads towards their autoscalers' metric targets, every 15 s
+ * (`pkg/controller/podautoscaler/horizontal.go`).
  */
 import { horizontalPodAutoscalers } from "../../api/kinds/horizontal-pod-autoscaler";
 import { pods } from "../../api/kinds/pod";

@@ -1,6 +1,6 @@
 /**
- * From what the metrics ask for to what is done: windows of stabilization, policies of speed, bounds
- * (`pkg/controller/podautoscaler/horizontal.go` normalizeDesiredReplicas…). Pure but for the memory it is handed.
+ * Applies stabilization windows, rate policies and bounds to a recommendation
+ * (`pkg/controller/podautoscaler/horizontal.go` normalizeDesiredReplicas…). Pure, except for the history passed in.
  */
 import type { HorizontalPodAutoscaler, HpaScalingRules } from "../../api/types";
 import { MINUTE, SECOND, type Micros } from "../../kernel/time";
@@ -14,7 +14,7 @@ const SCALE_UP_MINIMUM = 4;
 export interface Memory {
   /** Of its target's pods, once it has been looked at. */
   selector?: string;
-  /** What the metrics asked for. */
+  /** Earlier replica counts proposed by the metrics. */
   recommendations: { readonly at: Micros; readonly replicas: number }[];
   /** Replicas that were added, and taken away. */
   ups: { readonly at: Micros; readonly change: number }[];
@@ -187,7 +187,7 @@ function changed(events: Memory["ups"], since: Micros): number {
   return total;
 }
 
-/** Notes what was done; what no policy can ask for any more is forgotten. */
+/** Records a scale event, and drops those older than any policy's period. */
 export function remember(memory: Memory, before: number, after: number, now: Micros): void {
   const kept = (events: Memory["ups"]): Memory["ups"] => events.filter(({ at }) => at > now - 30 * MINUTE);
   memory.ups = kept(memory.ups);

@@ -1,5 +1,5 @@
 /**
- * One look at one autoscaler: what its metrics ask for, and what is done of it
+ * One sync of an autoscaler: evaluates its metrics and scales the target
  * (`pkg/controller/podautoscaler/horizontal.go` reconcileAutoscaler).
  */
 import { compareText } from "../../../shared/compare";
@@ -33,7 +33,7 @@ interface Draft {
 /** What the metrics of an autoscaler came to. */
 interface Computed {
   readonly replicas: number;
-  /** The metric that asked for it. */
+  /** The metric that proposed this count. */
   readonly name: string;
   readonly statuses: HpaMetricStatus[];
 }
@@ -117,7 +117,7 @@ export class AutoscalerLook {
     yield* this.#rescale(draft, memory, found.value, replicas, reason);
   }
 
-  /** undefined: nothing can be said now. */
+  /** Undefined if the count cannot be computed now. */
   *#wantedReplicas(
     draft: Draft,
     memory: Memory,
@@ -166,7 +166,7 @@ export class AutoscalerLook {
     return true;
   }
 
-  /** The largest of what the metrics ask for; a metric that fails keeps replicas from being taken away. */
+  /** The largest proposal of all metrics. A failing metric prevents scaling down. */
   *#computeMetrics(draft: Draft, scale: Scale, current: number): Task<Computed | undefined> {
     const { hpa } = draft;
     const selector = scale.status?.selector ?? "";

@@ -1,4 +1,4 @@
-/** Metrics that are not of resources (`pkg/controller/podautoscaler/{replica_calculator,metrics/client}.go`). */
+/** Custom and external metrics (`pkg/controller/podautoscaler/{replica_calculator,metrics/client}.go`). */
 import { at, recordsIn, textIn } from "../../../shared/record";
 import { err, ok, type Result } from "../../../shared/result";
 import { formatMilli, milliValue, quantityProblem } from "../../api/notation/quantity";
@@ -11,7 +11,7 @@ import { fetchMetrics } from "./resource-metrics";
 
 const CUSTOM = "custom.metrics.k8s.io";
 
-/** What a metric asks for, and what the status says of it. */
+/** A metric's proposed replica count and its status entry. */
 export interface MetricAnswer {
   readonly replicas: number;
   readonly name: string;
@@ -97,7 +97,7 @@ export function* askObject(
   return ok({ replicas: wanted, name: `${kind} metric ${metric.name}`, status });
 }
 
-/** What one amount for all pods asks for. */
+/** The proposal for a single value that covers all pods. */
 function judged(total: number, target: HpaMetricTarget, { replicas, ready, tolerance }: Scaled) {
   const isShared = target.averageValue !== undefined;
   const goal = milliValue(target.averageValue ?? target.value ?? "1");

@@ -1,6 +1,7 @@
 /**
- * How many replicas a metric asks for (`pkg/controller/podautoscaler/{replica_calculator,metrics/utilization}.go`).
- * Pure: pods and their use in, a number out. Amounts are millis (of cores, or thousandths of bytes).
+ * Computes the replica count for a metric from pod usage
+ * (`pkg/controller/podautoscaler/{replica_calculator,metrics/utilization}.go`). Pure. Amounts are in milli-units of
+ * cores or bytes.
  */
 import { err, ok, type Result } from "../../../shared/result";
 import { podCondition } from "../../api/objects/meta";

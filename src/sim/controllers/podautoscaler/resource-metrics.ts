@@ -62,7 +62,7 @@ export function* fetchMetrics(
   );
 }
 
-/** As client-go words an answer that is no Status. */
+/** client-go's message for an error response that is not a Status. */
 function why(status: number, what: string): string {
   if (status === 503) return `the server is currently unable to handle the request ${what}`;
   if (status === 404) return `the server could not find the requested resource ${what}`;

@@ -1,6 +1,6 @@
 /**
- * Taking and giving up ownership: an owner adopts what nobody manages and its selector matches, and
- * releases what it manages but does not match any more (`pkg/controller/controller_ref_manager.go`).
+ * An owner adopts orphans that match its selector, and releases its objects that no longer match
+ * (`pkg/controller/controller_ref_manager.go`).
  */
 import { controllerRef } from "../../api/objects/meta";
 import type { ResourceDefinition } from "../../api/resource";
@@ -18,8 +18,8 @@ export interface Claimant {
 }
 
 /**
- * Makes the claimant the managing owner of some objects, unless it is being deleted; tells of each that has been
- * adopted, though the watch may have yet to say so.
+ * Makes the claimant the controller of the objects, unless it is being deleted. Calls `adopted` for each, possibly
+ * before the watch confirms it.
  */
 export function* adoptAll<T extends ApiObject>(
   { client, def: ownerDef, owner }: Claimant,
@@ -77,8 +77,8 @@ function* release<T extends ApiObject>(
 }
 
 /**
- * Whether an owner may adopt: asked of the server itself, as the local copy may not know yet that the owner
- * is being deleted or has been replaced.
+ * Whether an owner may adopt. Reads from the server, because the cache may not yet show that the owner was deleted
+ * or replaced.
  */
 function* mayAdopt<T extends ApiObject>(
   client: RestClient,

@@ -1,6 +1,6 @@
 /**
- * The pods that the objects of one kind manage: which are whose, and whom a change of a pod concerns. Each controller
- * of pods sets out from here, and reads then as its own idea only.
+ * Maps the owners of one kind to their pods, and pod changes to the affected owners. Shared by all pod controllers,
+ * so that each contains only its own logic.
  */
 import { pods } from "../../api/kinds/pod";
 import { controllerOf, isDeleting, isPodReady, objectKey } from "../../api/objects/meta";
@@ -32,7 +32,7 @@ export interface ManagedPodsOptions<T extends PodOwner> {
   readonly client: RestClient;
   /** Whose queue the owners' keys go into. */
   readonly engine: Engine;
-  /** Told of pods that come and go. */
+  /** Notified of pod creations and deletions. */
   readonly expectations?: Expectations | undefined;
   /** Changes of pods are gathered for so long, so that many of them make one sync; default: not at all. */
   readonly batch?: Micros | undefined;
@@ -64,7 +64,7 @@ export class ManagedPods<T extends PodOwner> {
     });
   }
 
-  /** Settle once both local copies are complete. */
+  /** Futures that settle once both caches have synced. */
   get synced(): readonly Future<void>[] {
     return [this.owners.synced, this.pods.synced];
   }
@@ -92,7 +92,7 @@ export class ManagedPods<T extends PodOwner> {
       strangers.map(([, pod]) => pod),
     );
     if (released !== undefined) return released;
-    // This very sync must not count them, though the watch may have yet to say so.
+    // Exclude released pods from this sync without waiting for the watch.
     for (const [key] of strangers) set.remove(key);
     const orphans = this.pods.bucket(BY_CONTROLLER, orphansOf(owner.metadata.namespace));
     const found: Pod[] = [];

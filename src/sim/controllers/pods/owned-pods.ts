@@ -99,7 +99,7 @@ function hasLabels(pod: Pod, wanted: Labels | undefined): boolean {
   return true;
 }
 
-/** The pods of all owners of one kind. Make it before the handlers that ask it. */
+/** The pods of all owners of one kind. Construct this before registering handlers that read it. */
 export class OwnedPods {
   readonly #kind: string;
   readonly #sets = new Map<string, PodSet>();

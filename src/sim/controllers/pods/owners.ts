@@ -1,6 +1,6 @@
 /**
- * From a thing to its owner (`pkg/controller/controller_ref_manager.go` and each controller's resolveControllerRef):
- * the one that manages it, and those whose selectors say that they might.
+ * Finds an object's controller, and potential owners whose selectors match it
+ * (`pkg/controller/controller_ref_manager.go` and each controller's resolveControllerRef).
  */
 import { controllerOf } from "../../api/objects/meta";
 import type { Selector } from "../../api/requests/selector";

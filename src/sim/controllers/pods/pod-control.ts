@@ -1,7 +1,4 @@
-/**
- * Creates and deletes pods in the name of an owner, and tells so in Events
- * (`pkg/controller/controller_utils.go`).
- */
+/** Creates and deletes pods for an owner, and records Events (`pkg/controller/controller_utils.go`). */
 import { pods } from "../../api/kinds/pod";
 import { controllerRef, objectKey } from "../../api/objects/meta";
 import type { ApiObject, Draft, Labels, ObjectMeta, Pod, PodTemplateSpec, Status } from "../../api/types";
@@ -75,15 +72,12 @@ export class PodControl {
     return creations + deletions;
   }
 
-  /** Says what is about to be done for an owner: so many creations, and these deletions. */
+  /** Sets an owner's expectations for upcoming creations and deletions. */
   expect(owner: ApiObject, creations: number, deletions: readonly Pod[]): void {
     this.expectations.expect(objectKey(owner), creations, deletions.map(objectKey), this.#process.now);
   }
 
-  /**
-   * Creates `count` expected pods from a template, slowly at first; `extrasOf` says what the one of that turn has
-   * beyond it.
-   */
+  /** Creates `count` expected pods from a template, with slow start. `extrasOf` supplies per-pod additions. */
   *create(
     template: PodTemplateSpec,
     owner: ApiObject,

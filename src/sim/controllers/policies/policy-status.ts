@@ -1,6 +1,6 @@
 /**
- * Says which generation of a ValidatingAdmissionPolicy was seen (`pkg/controller/validatingadmissionpolicystatus`).
- * Types of expressions are not checked here, so `typeChecking` never has warnings.
+ * Sets `observedGeneration` of ValidatingAdmissionPolicies (`pkg/controller/validatingadmissionpolicystatus`).
+ * Expressions are not type-checked, so `typeChecking` never has warnings.
  */
 import { validatingAdmissionPolicies as policies } from "../../api/kinds/admission-policy";
 import { isNotFound } from "../../client/transport-error";

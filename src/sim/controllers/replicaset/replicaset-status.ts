@@ -60,7 +60,6 @@ function failureConditions(
   return [...(before ?? []), condition];
 }
 
-/** Whether a status says the same as the one that is stored. */
 export function sameReplicaStatus(a: ReplicaStatus, b: ReplicaStatus): boolean {
   return (
     a.replicas === b.replicas &&

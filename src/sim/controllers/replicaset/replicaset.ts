@@ -1,7 +1,4 @@
-/**
- * Keeps as many pods as an object wants: ReplicaSets, and by the same code ReplicationControllers
- * (`pkg/controller/replicaset/replica_set.go`).
- */
+/** Maintains the pod count of ReplicaSets and ReplicationControllers (`pkg/controller/replicaset/replica_set.go`). */
 import { klogS, type LogValues } from "../../api/klog";
 import { controllerOf, isPodActive } from "../../api/objects/meta";
 import type { Pod, PodTemplateSpec, Status } from "../../api/types";
@@ -69,7 +66,7 @@ export class ReplicaSetController {
     // Pods that have ended count for nothing, whoever owns them.
     const claimed = yield* this.#managed.claim(owner, isPodActive);
     if (claimed !== undefined) return claimed;
-    // The status tells what this sync found. What it makes of that, the next one tells.
+    // The status reflects the pods at the start of this sync; its changes show in the next.
     const counts = replicaCounts(owner, set, this.#process.wallTime);
     let failure: Status | undefined;
     if (!this.#control.settled(owner)) {

@@ -1,5 +1,5 @@
 /**
- * Keeps a range of addresses that is deleted as long as a Service has one of them that no other range has
+ * Blocks deletion of a ServiceCIDR while a Service has an IP that no other range covers
  * (`pkg/controller/servicecidrs`).
  */
 import { addressBits, isWithin, parseCidr, type Block } from "../../api/notation/cidr";

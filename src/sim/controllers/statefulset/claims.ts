@@ -1,5 +1,5 @@
 /**
- * The claims of a StatefulSet's pods: made from templates, kept or let go as the set's policy says
+ * Creates a StatefulSet's claims from templates, and applies its retention policy
  * (`pkg/controller/statefulset/stateful_pod_control.go`).
  */
 import { controllerRef } from "../../api/objects/meta";

@@ -1,5 +1,5 @@
 /**
- * Who the pods of a StatefulSet are: names by number, labels, host names, claims
+ * The identity of StatefulSet pods: ordinal names, labels, hostnames and claims
  * (`pkg/controller/statefulset/stateful_set_utils.go`).
  */
 import { isPodAvailable, isPodReady, isDeleting } from "../../api/objects/meta";

@@ -1,6 +1,6 @@
 /**
- * One look at one StatefulSet: its revisions, a turn of its pods, its status
- * (`pkg/controller/statefulset/stateful_set.go` syncStatefulSet).
+ * One sync of a StatefulSet: its revisions, pods and status (`pkg/controller/statefulset/stateful_set.go`
+ * syncStatefulSet).
  */
 import { deepEqual } from "../../api/deep-equal";
 import { statefulSets } from "../../api/kinds/stateful-set";
@@ -79,7 +79,7 @@ export class StatefulSetLook {
 
   *#writeStatus(members: readonly Pod[], names: RevisionNames): Task<SyncError> {
     const set = this.#set;
-    // As they are by now: what this turn created or deleted shows as soon as the watch has said so.
+    // Reread the pods from the cache, which may already reflect this sync's changes.
     const fresh = members.map((pod) => this.#tools.managed.pods.get(objectKey(pod)) ?? pod);
     const status = statefulStatus(set, fresh, names, this.#tools.process.wallTime);
     const next = untilAvailable(fresh, set.spec.minReadySeconds ?? 0, this.#tools.process.wallTime);

@@ -1,6 +1,4 @@
-/**
- * Pods with names and an order (`pkg/controller/statefulset/stateful_set.go`).
- */
+/** Manages ordered pods with stable identities (`pkg/controller/statefulset/stateful_set.go`). */
 import { statefulSets } from "../../api/kinds/stateful-set";
 import { compileLabelSelector, type Selector } from "../../api/requests/selector";
 import type { StatefulSet } from "../../api/types";

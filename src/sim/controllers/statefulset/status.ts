@@ -49,7 +49,7 @@ export function statefulStatus(
   if (ready > 0) status.readyReplicas = ready;
   if (current > 0) status.currentReplicas = current;
   if (updated > 0) status.updatedReplicas = updated;
-  // Once collisions were counted, or none have been: upstream always says which.
+  // Upstream always sets `collisionCount`, even when it is 0.
   status.collisionCount = revisions.collisionCount ?? 0;
   const { conditions } = set.status;
   if (conditions !== undefined) status.conditions = conditions;

@@ -1,6 +1,6 @@
 /**
- * One look at one StatefulSet: pods are made, mended, deleted and replaced one after the other, or all at once if the
- * set's policy is Parallel (`pkg/controller/statefulset/stateful_set_control.go` updateStatefulSet).
+ * Creates, repairs, deletes and replaces a StatefulSet's pods: one at a time, or all at once with the Parallel
+ * policy (`pkg/controller/statefulset/stateful_set_control.go` updateStatefulSet).
  */
 import { isDeleting } from "../../api/objects/meta";
 import { pods as podKind } from "../../api/kinds/pod";
@@ -37,7 +37,7 @@ export interface TurnTools {
   readonly engine: Engine;
 }
 
-/** What a step says: go on with the next pod, or leave it at that for now. */
+/** Whether to continue with the next pod or end this sync. */
 type Step = { readonly stop: boolean; readonly error?: SyncError };
 
 const GO_ON: Step = { stop: false };

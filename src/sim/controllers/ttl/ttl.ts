@@ -1,4 +1,7 @@
-/** Tells kubelets how long they may keep Secrets and ConfigMaps: longer in large clusters (`pkg/controller/ttl`). */
+/**
+ * Annotates nodes with how long kubelets may cache Secrets and ConfigMaps: longer in large clusters
+ * (`pkg/controller/ttl`).
+ */
 import { nodes } from "../../api/kinds/node";
 import type { Node } from "../../api/types";
 import { isNotFound } from "../../client/transport-error";

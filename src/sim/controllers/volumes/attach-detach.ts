@@ -37,7 +37,7 @@ import {
 import { indexByClaim } from "./claims-of-pods";
 
 const NAME = "persistentvolume-attach-detach-controller";
-/** A node that does not answer may go on using a volume for so long before it is taken away. */
+/** How long an unresponsive node may keep a volume before it is force-detached. */
 const LONGEST_UNMOUNT = 6 * MINUTE;
 
 class AttachDetach implements Controller {
@@ -52,7 +52,7 @@ class AttachDetach implements Controller {
   readonly #attachments: Informer<VolumeAttachment>;
   /** Since when an attachment is not wanted any more, by uid. */
   readonly #unwanted = new Map<string, Micros>();
-  /** What pods have been told of each of their volumes, by uid, so that it is not told again. */
+  /** The last event per pod uid and volume, to avoid repeats. */
   readonly #told = new Map<string, Map<string, string>>();
 
   constructor(context: ControllerContext) {
@@ -186,7 +186,7 @@ class AttachDetach implements Controller {
     return made.ok || isAlreadyExists(made.error) ? undefined : made.error;
   }
 
-  /** The driver has answered, or not yet. */
+  /** Handles the driver's result, if it has reported one yet. */
   *#settle(volume: PersistentVolume, attachment: VolumeAttachment, users: readonly Pod[]): Task<SyncError> {
     const { name } = volume.metadata;
     this.#unwanted.delete(attachment.metadata.uid);
@@ -201,7 +201,7 @@ class AttachDetach implements Controller {
     const error = yield* this.#publish(attachment.spec.nodeName);
     if (error !== undefined) return error;
     const done = `AttachVolume.Attach succeeded for volume "${name}" `;
-    // Whoever runs has had it for long, and was told by the one that led before.
+    // Running pods already got this event from the previous leader.
     for (const pod of users.filter(({ status }) => status.phase !== "Running"))
       this.#tell(pod, name, "attached", "SuccessfulAttachVolume", done);
     return undefined;

@@ -1,4 +1,4 @@
-/** Where a volume is wanted, and where it is (`pkg/controller/volume/attachdetach/{cache,util}`). */
+/** The desired and actual attachments of a volume (`pkg/controller/volume/attachdetach/{cache,util}`). */
 import { digest } from "../../api/notation/digest";
 import { volumeAttachments } from "../../api/kinds/volume-attachment";
 import { conditionStatus, isPodTerminal, joinKey } from "../../api/objects/meta";

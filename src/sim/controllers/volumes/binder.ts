@@ -1,6 +1,4 @@
-/**
- * Brings claims and volumes together, and volumes to their end (`pkg/controller/volume/persistentvolume`).
- */
+/** Binds claims to volumes, and reclaims released volumes (`pkg/controller/volume/persistentvolume`). */
 import { persistentVolumeClaims } from "../../api/kinds/persistent-volume-claim";
 import { persistentVolumes } from "../../api/kinds/persistent-volume";
 import { pods } from "../../api/kinds/pod";
@@ -20,7 +18,7 @@ import { indexByClaim } from "./claims-of-pods";
 import { lookAtVolume, type VolumeTools } from "./volume-look";
 
 const NAME = "persistentvolume-binder-controller";
-/** A claim without a volume is looked at again this often: nothing else tells it of volumes that are new. */
+/** The resync period of unbound claims, which are not otherwise requeued for new volumes. */
 const RESYNC = 15 * SECOND;
 
 class VolumeBinder implements Controller {

@@ -1,6 +1,6 @@
 /**
- * What the binder writes: each step of a binding is a write of its own, and any of them may be the last one that
- * succeeds, so each leaves a state from which the next look goes on.
+ * The binder's writes. Each step of a binding is a separate write and may be the last to succeed, so each leaves a
+ * state that the next sync can resume from.
  */
 import { persistentVolumeClaims } from "../../api/kinds/persistent-volume-claim";
 import { persistentVolumes } from "../../api/kinds/persistent-volume";
@@ -19,7 +19,7 @@ type VolumePhase = "Available" | "Bound" | "Released" | "Failed";
 type ClaimPhase = "Pending" | "Bound" | "Lost";
 type Written<T> = Task<Result<T, Status>>;
 
-/** What is said of a change that happened. */
+/** The Event to record for a change. */
 export type Telling = readonly [type: "Normal" | "Warning", reason: string, message: string];
 
 export class Bindings {
@@ -50,7 +50,7 @@ export class Bindings {
     return written.ok ? ok(this.#claims.wrote(written.value)) : written;
   }
 
-  /** Sets a volume's phase; what is to be told is told only if it changes. */
+  /** Sets a volume's phase, and records the event only if the phase changes. */
   *setPhase(volume: PersistentVolume, phase: VolumePhase, telling?: Telling): Written<PersistentVolume> {
     if (volume.status.phase === phase) return ok(volume);
     const status: PersistentVolume["status"] = { ...volume.status, phase };

@@ -1,5 +1,5 @@
 /**
- * One look at one claim: finds it a volume, has one made, or notices that it lost its own
+ * One sync of a claim: finds a volume, requests provisioning, or detects a lost volume
  * (`pkg/controller/volume/persistentvolume/pv_controller.go`, `syncClaim`).
  */
 import { defaultClass } from "../../api/kinds/storage-class";
@@ -106,7 +106,7 @@ class ClaimLook {
     }
   }
 
-  /** Asks whoever makes volumes of this class for one. */
+  /** Requests a volume from the class's provisioner. */
   *#provision(className: string, storageClass: StorageClass | undefined): Task<SyncError> {
     const found = provisionerOf(className, storageClass);
     if (!found.ok) {

@@ -1,5 +1,5 @@
 /**
- * Notices claims that ask for more than they have; drivers outside Kubernetes do the rest
+ * Detects claims that request more than their capacity; external drivers do the resizing
  * (`pkg/controller/volume/expand`).
  */
 import { persistentVolumeClaims } from "../../api/kinds/persistent-volume-claim";

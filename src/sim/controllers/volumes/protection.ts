@@ -1,5 +1,5 @@
 /**
- * Keeps volumes and claims that are deleted while somebody uses them: a finalizer goes only when nobody does any more
+ * Blocks deletion of volumes and claims that are in use, by keeping their finalizer
  * (`pkg/controller/volume/{pvcprotection,pvprotection,vacprotection}`).
  */
 import { persistentVolumeClaims } from "../../api/kinds/persistent-volume-claim";

@@ -1,5 +1,5 @@
 /**
- * One look at one volume: whose it is, and what becomes of it once its claim is gone
+ * One sync of a volume: checks its binding, and reclaims it once its claim is gone
  * (`pkg/controller/volume/persistentvolume/pv_controller.go`, `syncVolume`).
  */
 import { persistentVolumeClaims } from "../../api/kinds/persistent-volume-claim";
@@ -73,7 +73,7 @@ function* claimOf(
   return live.value.metadata.uid === uid ? live.value : undefined;
 }
 
-/** The claim is gone: the volume is kept, deleted or emptied as it says. */
+/** Applies the reclaim policy to a volume whose claim is gone. */
 function* release(tools: VolumeTools, engine: Engine, given: PersistentVolume): Task<SyncError> {
   let volume = given;
   if (volume.status.phase !== "Failed") {

@@ -1,6 +1,6 @@
 /**
- * Who clients of etcd prove to be. A member trusts certificates of etcd's own authority and no others; whoever has
- * one may do anything. Models kubeadm: etcd with --client-cert-auth and an authority of its own.
+ * etcd client certificates. A member trusts only etcd's own CA, and any certificate from it grants full access.
+ * Models kubeadm: etcd with --client-cert-auth and a separate CA.
  */
 import type { EtcdError } from "../records";
 

@@ -1,4 +1,4 @@
-/** What `--initial-cluster` says: names of the founders and where their peers find them. */
+/** Parses `--initial-cluster`: the founding members' names and peer URLs. */
 import { compareText } from "../../../shared/compare";
 import { FNV_START, mixText } from "../../../shared/hash";
 import type { Result } from "../../../shared/result";
@@ -10,7 +10,7 @@ const URL = /^https?:\/\/(localhost|\d+\.\d+\.\d+\.\d+):\d+$/;
 
 /** A cluster to be. */
 export interface InitialCluster {
-  /** Tells it from others: members take no notice of another cluster's. */
+  /** The cluster ID. Members ignore those of other clusters. */
   readonly id: number;
   readonly members: readonly MemberInfo[];
 }

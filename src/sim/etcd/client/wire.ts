@@ -1,4 +1,4 @@
-/** What clients and members both have to know at run time; the rest of what they share is types (`records`). */
+/** Runtime values shared by clients and members. Shared types are in `records`. */
 import type { EtcdError } from "../records";
 
 /** As the `end` of a range: no upper bound. */

@@ -1,4 +1,4 @@
-/** What a command of kubectl is: data from which parsing, help and completion are made, and a function that runs it. */
+/** The definition of a kubectl command: data for parsing, help and completion, and its run function. */
 import type { Task } from "../../kernel/task";
 import type { Context } from "../context";
 
@@ -67,7 +67,7 @@ export interface Command {
   readonly suggestFor?: readonly string[];
   /** A group whose help goes to standard error when it is called without a subcommand. */
   readonly helpToStderr?: boolean;
-  /** Exit code of failures where one says something else; absent: 1. */
+  /** The exit code for failures, if 1 has another meaning. Default: 1. */
   readonly failureCode?: number;
   /** A group that is content to be called without a subcommand: it ends in success. */
   readonly helpIsSuccess?: boolean;

@@ -1,4 +1,4 @@
-/** Durations as Go reads them, with its words on what is wrong with one. Microseconds here. */
+/** Parses Go durations to microseconds, with Go's error messages. */
 import { parseGoDuration } from "../../api/notation/go-duration";
 
 const UNIT = /^(?:ns|us|µs|μs|ms|s|m|h)$/;

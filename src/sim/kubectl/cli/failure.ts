@@ -41,7 +41,7 @@ export function bare(message: string, code = 1): Failure {
   return new Failure({ type: "bare", message }, code);
 }
 
-/** Ends with an exit code; all has been said. */
+/** Exits with a code, without further output. */
 export function silent(code = 1): Failure {
   return new Failure({ type: "silent" }, code);
 }
@@ -113,7 +113,7 @@ function flatten(failures: readonly Failure[]): Failure[] {
   return failures.flatMap((f) => (f.reason.type === "many" ? flatten(f.reason.failures) : [f]));
 }
 
-/** What kubectl says of failures that it knows (StandardErrorMessage); undefined: nothing special. */
+/** kubectl's message for well-known failures (StandardErrorMessage); undefined for others. */
 export function standardText(failure: Failure): string | undefined {
   const { reason } = failure;
   switch (reason.type) {

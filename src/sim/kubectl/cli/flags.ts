@@ -12,7 +12,7 @@ const INT_RANGES: Readonly<Partial<Record<string, bigint>>> = {
   int64: 2n ** 63n,
 };
 
-/** Why a text is no value of a type, as Go's parsers say it; undefined when it is one. */
+/** Go's parse error if the text is not valid for the flag's type. */
 function wrongValue(flag: Flag, text: string): string | undefined {
   switch (flag.type) {
     case "bool":
@@ -52,7 +52,7 @@ function intOf(text: string): bigint {
   return text.startsWith("-") ? -BigInt(digits) : BigInt(digits);
 }
 
-/** Values of the flags of one command line. Asking for a flag that the command has not declared is a bug. */
+/** The flag values of one command line. Reading an undeclared flag is a bug. */
 export class FlagValues {
   readonly #known: ReadonlyMap<string, Flag>;
   readonly #given = new Map<string, string[]>();
@@ -77,7 +77,7 @@ export class FlagValues {
     else before.push(text);
   }
 
-  /** As they were given, in one order for all: `--image=a`. */
+  /** The flags that were set, in a uniform form: `--image=a`. */
   get given(): readonly string[] {
     return [...this.#given].flatMap(([name, texts]) => texts.map((text) => `--${name}=${text}`));
   }
@@ -87,7 +87,7 @@ export class FlagValues {
     return this.#known.has(name);
   }
 
-  /** Was the flag given? */
+  /** Whether the flag was set on the command line. */
   changed(name: string): boolean {
     return this.#given.has(name);
   }

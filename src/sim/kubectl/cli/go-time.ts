@@ -1,4 +1,4 @@
-/** What Go says of a text that is no RFC 3339 time (`time.Parse`). */
+/** Go's error for an invalid RFC 3339 time (`time.Parse`). */
 import { goQuote } from "./quote";
 
 const LAYOUT = "2006-01-02T15:04:05Z07:00";

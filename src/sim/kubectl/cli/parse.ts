@@ -1,6 +1,4 @@
-/**
- * The command line as cobra and pflag take it apart: which command is meant, then its flags and arguments.
- */
+/** Parses a command line as cobra and pflag do: resolves the command, then its flags and arguments. */
 import { normalize, scanFlags } from "../../../shared/pflag";
 import type { Command, Flag } from "./command";
 import { Failure, fail, usageFailure } from "./failure";
@@ -8,7 +6,7 @@ import { FlagValues } from "./flags";
 import { goQuote } from "./quote";
 import { suggestionsText } from "./suggest";
 
-/** `--help` stands for itself: it is asked for, not wrong. */
+/** `--help` is a valid flag, not a usage error. */
 export const HELP: Flag = { name: "help", short: "h", type: "bool", help: "Shows help for the command." };
 
 export interface Parsed {

@@ -9,7 +9,7 @@ export function randomNumber({ now, pid }: Pick<Process, "now" | "pid">): string
   return String(1_000_000_000 + (stirred % 3_000_000_000));
 }
 
-/** Five letters, as generated names end. They follow from what comes before them, and from how often that was asked. */
+/** A five-character suffix as in generated names, derived from the prefix and how often it has been used. */
 export function suffixAfter({ kernel }: Pick<Process, "kernel">, prefix: string): string {
   const key = `kubectl ${prefix}`;
   return randomSuffix(nthSuffix(scatter(kernel.seed, key), kernel.tally.add(key)));

@@ -1,4 +1,4 @@
-/** "Did you mean this?": commands that a mistyped name may have meant (cobra SuggestionsFor). */
+/** "Did you mean this?": suggestions for a mistyped command (cobra SuggestionsFor). */
 import { editDistance } from "../../../shared/edit-distance";
 import type { Command } from "./command";
 

@@ -46,7 +46,7 @@ function* changeAnnotations(context: Context, info: Info, marks: Marks): Task<An
   const before = info.object?.metadata?.annotations ?? {};
   if (!context.flags.bool("overwrite")) {
     const taken = [...marks.set].filter(
-      // What says why may always be overwritten.
+      // The change-cause annotation may always be overwritten.
       ([key, value]) => key !== CHANGE_CAUSE && before[key] !== undefined && before[key] !== value,
     );
     if (taken.length > 0) {

@@ -70,7 +70,7 @@ function isWanted({ flags }: Context, r: ResourceInfo): boolean {
   );
 }
 
-/** By group and name, unless otherwise said. */
+/** Sorts by group and name by default. */
 function sorted(all: readonly ResourceInfo[], by: string): ResourceInfo[] {
   const keys = (r: ResourceInfo): string[] =>
     by === "name" ? [r.resource] : by === "kind" ? [r.kind] : [r.group, r.resource];

@@ -1,4 +1,4 @@
-/** How `attach`, `run -i` and `debug` stay with a container's main program (kubectl `pkg/cmd/attach/attach.go`). */
+/** Attaches to a container's main process for `attach`, `run -i` and `debug` (kubectl `pkg/cmd/attach/attach.go`). */
 import type { Task } from "../../kernel/task";
 import type { Flag } from "../cli/command";
 import type { Context } from "../context";
@@ -27,7 +27,7 @@ export function* stayWith(context: Context, pod: PodObject, container: string): 
   const { containers = [], initContainers = [], ephemeralContainers = [] } = pod.spec ?? {};
   const isTemporary = ephemeralContainers.some((c) => c.name === container);
   const found = [...containers, ...initContainers, ...ephemeralContainers].find((c) => c.name === container);
-  // Who has a terminal is spoken to by one, whatever was asked for.
+  // The container's `tty` setting overrides the flag.
   const hasTerminal = found?.tty === true;
   if (flags.bool("tty") && !hasTerminal)
     say(`error: Unable to use a TTY - container ${container} did not allocate one\n`);

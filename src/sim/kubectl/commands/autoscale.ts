@@ -107,7 +107,7 @@ function common({ flags }: Context, { mapping, name }: Info) {
   };
 }
 
-/** Why what is asked for cannot be said in version 1; undefined when it can. */
+/** The reason that the flags cannot be expressed in `autoscaling/v1`, if any. */
 function olderMeans({ flags }: Context): string | undefined {
   const cpu = flags.string("cpu").trim();
   if (cpu === "") return "empty input";

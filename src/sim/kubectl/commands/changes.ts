@@ -1,4 +1,4 @@
-/** What commands share that change objects they have read (kubectl `pkg/cmd/set/helper.go`). */
+/** Helpers for commands that read and then patch objects (kubectl `pkg/cmd/set/helper.go`). */
 import { mergeSchemaOf } from "../../api/patch/merge-keys";
 import { isTask, type Task } from "../../kernel/task";
 import type { Flag } from "../cli/command";

@@ -1,4 +1,4 @@
-/** Commands as they are typed, against a booted cluster: what they print, say and leave behind. */
+/** Runs command lines against a booted cluster, and checks stdout, stderr and the resulting objects. */
 import { beforeAll, describe, expect, it } from "vitest";
 import { KubectlStation } from "../../testing/kubectl";
 import { World } from "../../testing/world";

@@ -1,4 +1,4 @@
-/** `kubectl config set…` and `unset`: what changes the kubeconfig. */
+/** `kubectl config set…` and `unset`, which modify the kubeconfig. */
 import { decodeBase64, encodeBase64 } from "../../api/notation/base64";
 import type { Command, Flag } from "../cli/command";
 import { fail, type Failure } from "../cli/failure";
@@ -43,7 +43,7 @@ function write(context: Context, section: Section, name: string, entry: Entry | 
   writeEntry(context.io, context.flags.string("kubeconfig"), section, name, entry);
 }
 
-/** Takes over the flags that were given; an empty value removes a field. */
+/** Copies the flags that were set into the entry; an empty value removes the field. */
 function takeFlags(context: Context, entry: Entry, names: readonly string[]): void {
   for (const name of names) {
     if (!context.flags.changed(name)) continue;
@@ -179,7 +179,7 @@ function changedPairs(
   return [...pairs];
 }
 
-/** What the flags say of those who give a user tokens. */
+/** Applies the auth-provider and exec plugin flags to a user entry. */
 function takeGivers({ flags }: Context, entry: Record<string, unknown>): void {
   const { "auth-provider": provider, exec } = entry;
   const isGiven = (start: string): boolean =>

@@ -5,7 +5,7 @@ import { Failure } from "../cli/failure";
 import { Stream } from "../rest/client";
 import { talk } from "./exec";
 
-/** Passes on what is typed and what is said in a session with a container of this machine; gives its exit code. */
+/** Relays input and output of a session with a container on this machine, and returns its exit code. */
 export function* conversed(
   io: ProgramIo,
   exchange: Exchange,
@@ -18,7 +18,7 @@ export function* conversed(
     return yield* talk(speaker, new Stream(exchange), session);
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
-    // It has said its own last words; others are those of the runtime.
+    // A program that exited has printed its own error; any other error comes from the runtime.
     if (!error.message.includes("exit code")) io.err(`${error.message}\n`);
     return error.code === 1 && !error.message.includes("exit code") ? 126 : error.code;
   }

@@ -49,11 +49,11 @@ export const deleteCommand: Command = {
 export interface DeleteOptions {
   readonly dryRun: DryRun;
   readonly propagationPolicy: string;
-  /** Seconds; negative: as the object says. */
+  /** In seconds; a negative value uses the object's own. */
   readonly gracePeriod: number;
   readonly ignoreNotFound: boolean;
   readonly wait: boolean;
-  /** Say that objects without a namespace do not care about the one that was given. */
+  /** Warn that the namespace flag does not apply to cluster-scoped objects. */
   readonly warnClusterScope: boolean;
 }
 
@@ -139,9 +139,9 @@ function* confirmed(context: Context, infos: readonly Info[]): Task<boolean> {
 /**
  * Deletes objects one by one.
  *
- * @param found what failed before, which is said last
+ * @param found an earlier failure, reported last
  * @returns the exit code
- * @throws Failure of all that failed
+ * @throws Failure that aggregates all failures
  */
 export function* deleteObjects(
   context: Context,
@@ -174,7 +174,7 @@ export function* deleteObjects(
   return 0;
 }
 
-/** Deletes an object; gives its uid where the server told it. */
+/** Deletes an object, and returns its uid if the response has one. */
 function* deleteOne(
   context: Context,
   options: DeleteOptions,

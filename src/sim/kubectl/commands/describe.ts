@@ -60,7 +60,7 @@ function* run(context: Context): Task<number> {
   let first = true;
   for (const found of infos) {
     try {
-      // A file says only what is asked about.
+      // A file only identifies the object, so fetch it from the server.
       const info = found.source === "" ? found : { ...found, object: yield* getObject(context.rest, found) };
       if (!first) context.out("\n\n");
       first = false;

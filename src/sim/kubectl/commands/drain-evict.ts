@@ -1,4 +1,4 @@
-/** How the pods of a node are made to go: evicted, or deleted (kubectl `pkg/drain/drain.go`). */
+/** Evicts or deletes the pods of a node (kubectl `pkg/drain/drain.go`). */
 import { formatGoDuration } from "../../api/notation/go-duration";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
@@ -10,7 +10,7 @@ import { isLongGone, type Pod } from "./drain-pods";
 
 /** After a refusal, before the next try. */
 const RETRY = 5 * SECOND;
-/** How often is asked whether a pod is gone. */
+/** The interval for polling whether a pod is gone. */
 const POLL = SECOND;
 
 interface Job {
@@ -36,7 +36,7 @@ export function* removePods(context: Context, pods: readonly Pod[]): Task {
   yield* evictPods(job, pods);
 }
 
-/** Does the server know evictions? It says so in its old way of discovery alone. */
+/** Checks for eviction support, using legacy discovery. */
 function* evictionIsServed(context: Context): Task<boolean> {
   const list = yield* context.rest.get<{
     readonly resources: readonly { readonly name: string; readonly kind: string; readonly group?: string }[];
@@ -154,7 +154,7 @@ function* deletePods(job: Job, pods: readonly Pod[]): Task {
   if (job.dryRun !== "server") yield* waitUntilGone(job, pods, "deleted");
 }
 
-/** Asks again and again until none of the pods is there; says of each when it is gone. */
+/** Polls until all pods are gone, and reports each as it goes. */
 function* waitUntilGone(job: Job, pods: readonly Pod[], done: string): Task {
   const { context } = job;
   let left = pods;

@@ -1,4 +1,4 @@
-/** Which pods of a node may go, and why others may not (kubectl `pkg/drain/filters.go`). */
+/** Selects the pods that a drain may remove, with reasons for the others (kubectl `pkg/drain/filters.go`). */
 import { parseTime } from "../../api/notation/time";
 import type { Volume } from "../../api/types";
 import type { Task } from "../../kernel/task";
@@ -71,7 +71,7 @@ function grouped(
 
 const GOES: Verdict = { goes: true };
 
-/** Asks one rule after the other; the first that keeps a pod has the last word, otherwise the last one. */
+/** Runs the filters in order. Returns the first verdict that keeps the pod, or else the last. */
 function* judge(context: Context, pod: Pod): Task<Verdict> {
   let verdict = GOES;
   for (const rule of [skipDeleted, ofDaemonSet, mirror, localStorage, unreplicated]) {

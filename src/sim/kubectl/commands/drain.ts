@@ -50,7 +50,7 @@ export const drain: Command = {
 
 function* checkedNodes(context: Context): Task<readonly Info[]> {
   const { args, flags } = context;
-  // What is wrong with the nodes is said first.
+  // Errors in the node arguments are reported first.
   if (args.length > 0 || flags.string("selector") !== "") {
     try {
       parseLabelSelector(flags.string("pod-selector"));

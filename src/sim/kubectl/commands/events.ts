@@ -92,7 +92,7 @@ function complete(event: EventObject): EventObject {
   };
 }
 
-/** What asks for events about one object. */
+/** Builds the list query, limited to one object's events with `--for`. */
 function* queryOf(context: Context): Task<Record<string, string>> {
   const query: Record<string, string> = { limit: "500" };
   const about = context.flags.string("for");

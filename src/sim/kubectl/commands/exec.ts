@@ -85,7 +85,10 @@ export function* converse(
 
 type Speaker = Pick<Context, "io" | "out" | "err">;
 
-/** Passes on what is typed and what is said, until the end; gives the exit code. @throws Failure with that, too */
+/**
+ * Relays input and output until the stream ends, and returns the exit code. @throws Failure that carries the exit
+ * code
+ */
 export function* talk(
   context: Speaker,
   stream: Stream,
@@ -99,7 +102,7 @@ export function* talk(
   if (tty && stdin && child !== undefined)
     child.onKey = () => {
       if (!passInterrupt(stream, echo)) return false;
-      // It asks anew for what is typed from now on.
+      // Restart the reader for further input.
       typing?.cancel();
       typing = listen();
       return true;
@@ -133,8 +136,8 @@ function passInterrupt(stream: Stream, echo: Echo): boolean {
 }
 
 /**
- * What the terminal of a container says again of what was typed. The page's own terminal has shown it already, as it
- * gathers whole lines; the real kubectl hands on single keys and shows none.
+ * Filters out the container terminal's echo of typed input. The page's terminal is line-buffered and has already
+ * shown it, whereas real kubectl forwards single keys without local echo.
  */
 class Echo {
   #awaited = "";
@@ -155,7 +158,7 @@ class Echo {
   }
 }
 
-/** The running pod that is meant, and its container. @throws Failure when it has ended */
+/** Resolves the target pod and container. @throws Failure if the pod has terminated */
 export function* sessionPlace(
   context: Context,
   what: "exec" | "attach",
@@ -190,7 +193,7 @@ function* podOf(context: Context, what: "exec" | "attach"): Task<PodObject> {
   return pod;
 }
 
-/** Hands on what is typed or piped in, then says that it is over. */
+/** Forwards typed or piped input, then signals its end. */
 function* passInput(context: Speaker, stream: Stream, echo: Echo | undefined): Task {
   const { input } = context.io;
   for (let line = yield* input.line(); line !== undefined; line = yield* input.line()) {

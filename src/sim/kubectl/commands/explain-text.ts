@@ -36,7 +36,7 @@ function valuesOf(schema: Schema): Schema | undefined {
   return typeof schema.additionalProperties === "object" ? schema.additionalProperties : undefined;
 }
 
-/** What is said of the field at a path; "" when there is no such field. */
+/** The documentation of the field at a path; "" if there is no such field. */
 export function schemaText(
   document: OpenApi,
   schema: Schema,

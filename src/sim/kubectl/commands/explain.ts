@@ -1,4 +1,4 @@
-/** `kubectl explain`: what the server's OpenAPI documents say of a kind and its fields. */
+/** `kubectl explain`: documents a kind and its fields from the server's OpenAPI. */
 import { trimEnd } from "../../../shared/trim";
 import type { Task } from "../../kernel/task";
 import type { Command } from "../cli/command";
@@ -71,7 +71,7 @@ function* subjectOf(
   const [type = ""] = parts;
   const found = yield* context.mapper.lookUp(type);
   if (found === undefined) throw bare(`the server doesn't have a resource type "${type}"`);
-  // Said by the way that reads it with its warnings.
+  // Resolve the type through the context too, so that its warnings are printed.
   yield* context.resource(type);
   return { mapping: yield* versioned(context, found), fields: parts.slice(1) };
 }

@@ -1,4 +1,4 @@
-/** What objects tell a service about their pods (kubectl `pkg/polymorphichelpers`). */
+/** Extracts a Service's selector, ports and protocols from the exposed object (kubectl `pkg/polymorphichelpers`). */
 import type { Container, PodSpec } from "../../api/types";
 import { fail } from "../cli/failure";
 import type { Info } from "../resource/info";

@@ -1,4 +1,4 @@
-/** Which ports of a pod are meant by those that a user names, of a pod or of a Service. */
+/** Resolves the pod or Service ports that a user names to pod ports. */
 import { fail } from "../cli/failure";
 import type { AnyObject } from "../resource/info";
 import type { PodObject } from "../resource/pods-of";

@@ -1,4 +1,4 @@
-/** Local ports whose connections go on to a pod (client-go `tools/portforward/portforward.go`). */
+/** Forwards connections from local ports to a pod (client-go `tools/portforward/portforward.go`). */
 import { CHANNEL, type StreamOutput } from "../../api/requests/http";
 import type { ForwardInput, ForwardOutput } from "../../api/objects/forwarding";
 import { STREAM_END, type Connection, type Exchange } from "../../kernel/connection";
@@ -40,7 +40,7 @@ export class Forwarder {
     });
   }
 
-  /** Passes on what both sides say until the way to the pod is lost. */
+  /** Relays messages in both directions until the stream to the pod ends. */
   *run(): Task {
     for (;;) {
       const item = (yield* this.#stream.next()) as StreamOutput | undefined;

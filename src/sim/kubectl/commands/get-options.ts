@@ -1,4 +1,4 @@
-/** What the flags of `kubectl get` mean, for its list and its watch. */
+/** The options of `kubectl get`, shared by list and watch. */
 import type { Failure } from "../cli/failure";
 import type { Context } from "../context";
 import type { Selection } from "../resource/builder";

@@ -61,7 +61,7 @@ function showObjects(context: Context, info: Info): Show {
   };
 }
 
-/** Tells every change after a revision, until the server ends the watch. */
+/** Emits every change after a revision, until the server ends the watch. */
 function* follow(
   context: Context,
   info: Info,

@@ -1,4 +1,4 @@
-/** `kubectl kuberc`: shows and changes what the user prefers (kubectl `pkg/cmd/kuberc`). */
+/** `kubectl kuberc`: shows and changes user preferences (kubectl `pkg/cmd/kuberc`). */
 import type { Task } from "../../kernel/task";
 import { readYaml } from "../../api/text/yaml";
 import type { Command, Flag } from "../cli/command";
@@ -164,7 +164,7 @@ const CHANGES: Readonly<Record<string, Change>> = {
     const old = defaults?.find((entry) => entry.command === command);
     if (old !== undefined && !flags.bool("overwrite"))
       throw fail(`defaults for command ${goQuote(command)} already exist, use --overwrite to replace`);
-    // What is not said again stays.
+    // Keep the old options if no new ones are passed.
     const made = { command, options: options.length > 0 ? options : (old?.options ?? null) };
     return { defaults: replaced(defaults ?? [], old, made) };
   },

@@ -180,7 +180,7 @@ function queryOf({ flags }: Context, { container }: Source): Record<string, stri
   return query;
 }
 
-/** Runs a step; a failure is only noted where `--ignore-errors` says so. */
+/** Runs a step. With `--ignore-errors` a failure is printed instead of thrown. */
 function* tolerant(context: Context, step: () => Task): Task {
   try {
     yield* step();
@@ -190,7 +190,7 @@ function* tolerant(context: Context, step: () => Task): Task {
   }
 }
 
-/** Waits for a log that is to be followed: says what the server has against it, and asks again. */
+/** Follows a log, printing server errors and retrying until it is available. */
 function* followLog(context: Context, mapping: ResourceInfo, source: Source): Task {
   const { flags, io } = context;
   const deadline = io.process.now + flags.duration("pod-running-timeout");

@@ -1,4 +1,4 @@
-/** What `label` and `annotate` share: both change maps in the metadata of objects. */
+/** Logic shared by `label` and `annotate`, which both edit metadata maps. */
 import type { Task } from "../../kernel/task";
 import type { Flag } from "../cli/command";
 import { DRY_RUN_FLAG, dryRunOf, fieldManagerFlag } from "../cli/dry-run";
@@ -44,7 +44,7 @@ export interface Marking {
   /** The object with its marks. @throws Failure when it may not have them */
   change(context: Context, info: Info, marks: Marks): Task<AnyObject>;
   done(before: AnyObject, after: AnyObject): string;
-  /** What `done` says when there is nothing to send; absent: it is sent all the same. */
+  /** The result of `done` that means nothing needs sending. If absent, the change is always sent. */
   readonly nothingDone?: string;
 }
 

@@ -114,7 +114,7 @@ function patchText(context: Context): string {
   return text;
 }
 
-/** What is sent. JSON goes as it is: what is wrong with it is for the server to say. */
+/** The request body. JSON is sent as is, for the server to validate. */
 function bodyOf(text: string): unknown {
   if (/^\s*\{/.test(text)) {
     try {

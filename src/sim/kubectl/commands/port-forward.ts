@@ -102,7 +102,7 @@ const NO_ADDRESS = "cannot assign requested address";
 const unable = (protocol: string, address: string, port: number, why: string): string =>
   `unable to create listener: Error listen ${protocol} ${address}:${port}: bind: ${why}`;
 
-/** Opens one local port; says why not where it cannot. */
+/** Opens one local port, or prints why it cannot. */
 function listen(
   context: Context,
   forwarder: Forwarder,

@@ -1,4 +1,4 @@
-/** What `kubectl run` does with a pod that it stays with (kubectl `pkg/cmd/run/run.go`). */
+/** Attaches `kubectl run` to the pod that it created (kubectl `pkg/cmd/run/run.go`). */
 import type { Task } from "../../kernel/task";
 import { bare, fail, Failure } from "../cli/failure";
 import type { Context } from "../context";
@@ -71,7 +71,7 @@ function* follow(context: Context, info: Info): Task {
     return;
   }
   try {
-    // What it said before anybody listened.
+    // Print the output from before the attach.
     yield* printLog(context, info, container);
   } catch (e) {
     if (!(e instanceof Failure)) throw e;

@@ -208,7 +208,7 @@ function serviceFor(wanted: Wanted): AnyObject {
   };
 }
 
-/** Creates an object; in a dry run of the client it is only told where it would be. */
+/** Creates an object. A client dry run only sets its namespace, if one was specified. */
 function* created(context: Context, object: AnyObject, resource: string): Task<AnyObject> {
   const { namespace } = context;
   const dryRun = dryRunOf(context);

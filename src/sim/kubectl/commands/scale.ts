@@ -20,7 +20,7 @@ interface Scale {
   readonly status?: { readonly replicas: number };
 }
 
-/** How often is asked whether as many run as are wanted, and whether a conflict is over. */
+/** The interval for polling the replica count and for retrying conflicts. */
 const INTERVAL = SECOND;
 /** How long conflicts are tried again. */
 const RETRY = 300 * SECOND;

@@ -1,4 +1,4 @@
-/** What `kubectl wait --for` may wait for. */
+/** The conditions of `kubectl wait --for`. */
 import { trimEnd } from "../../../shared/trim";
 import { fail } from "../cli/failure";
 import { goQuote } from "../cli/quote";
@@ -40,7 +40,7 @@ function conditionHolds(text: string): (object: AnyObject) => boolean {
     };
     const condition = status.conditions?.find((c) => c.type?.toLowerCase() === name.toLowerCase());
     if (condition === undefined) return false;
-    // A condition that was seen before the last change says nothing of it.
+    // Ignore a condition observed at an older generation.
     const generation = object.metadata?.generation ?? 0;
     const observed = condition.observedGeneration ?? status.observedGeneration;
     if (observed !== undefined && observed < generation) return false;

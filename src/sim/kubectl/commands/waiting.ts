@@ -1,4 +1,4 @@
-/** Waits until an object is as it should be: looks, then watches (kubectl `pkg/cmd/wait`). */
+/** Waits for an object to meet a condition: lists, then watches (kubectl `pkg/cmd/wait`). */
 import { TIMED_OUT, type Task } from "../../kernel/task";
 import type { Micros } from "../../kernel/time";
 import { fail, statusFailure, type Failure } from "../cli/failure";
@@ -9,7 +9,7 @@ import type { Status } from "../../api/types";
 
 /** A week: as good as for ever. */
 export const FOR_EVER: Micros = 7 * 24 * 3600 * 1_000_000;
-/** Before it asks again after a watch has ended. */
+/** The delay before relisting after a watch ends. */
 const RELIST_AFTER: Micros = 1_000_000;
 
 export function timedOut(info: Info): Failure {

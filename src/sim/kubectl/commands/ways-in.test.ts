@@ -1,4 +1,4 @@
-/** What passes through kubectl on its way to pods: ports, files, the API itself. */
+/** The commands that tunnel through kubectl: port-forward, cp and proxy. */
 import { beforeAll, describe, expect, it } from "vitest";
 import { PageTerminal, type TypedLine } from "../../testing/page-terminal";
 import { World } from "../../testing/world";

@@ -1,6 +1,6 @@
 /**
- * `kubectl __complete WORDS… TYPED`: what the last word may become, one line each, then cobra's directive. All of it
- * comes from the table of commands and from the API.
+ * `kubectl __complete WORDS… TYPED`: prints one completion of the last word per line, then cobra's directive.
+ * Candidates come from the command table and the API.
  */
 import { compareText } from "../../../shared/compare";
 import type { Task } from "../../kernel/task";

@@ -1,4 +1,4 @@
-/** What completes the arguments of commands that take kinds and names. */
+/** Completers for kind and name arguments. */
 import { compareText } from "../../../shared/compare";
 import { resourceName } from "../../api/requests/status";
 import type { Task } from "../../kernel/task";
@@ -52,7 +52,7 @@ export function* completeTypes(context: Context, typed: string): Task<readonly s
   return listable.map((r) => typed.slice(0, comma) + resourceName(r)).sort(compareText);
 }
 
-/** Names of the objects of a kind in the command's namespace; none when it cannot be asked. */
+/** Names of a kind's objects in the command's namespace; empty if the request fails. */
 export function* namesOf(context: Context, type: string): Task<readonly string[]> {
   try {
     const mapping = yield* context.resource(type);

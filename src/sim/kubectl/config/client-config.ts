@@ -1,6 +1,6 @@
 /**
- * What a command needs to know to speak to a cluster: address, credentials, namespace. Flags come before the
- * kubeconfig (client-go `clientcmd/client_config.go`).
+ * A command's connection settings: server, credentials, namespace. Flags override the kubeconfig (client-go
+ * `clientcmd/client_config.go`).
  */
 import type { Destination } from "../../api/requests/socks";
 import type { ClientCertificate } from "../../api/requests/http";
@@ -33,11 +33,11 @@ export interface ClientConfig {
   /** Headers that carry credentials and impersonation. */
   readonly headers: Readonly<Record<string, string>>;
   readonly namespace: string;
-  /** The namespace was asked for by flag. */
+  /** Whether the namespace was set by a flag. */
   readonly namespaceGiven: boolean;
   /** Limit of each request in microseconds; 0 for none. */
   readonly timeout: number;
-  /** How much is said of each request (`-v`). */
+  /** The log level for requests (`-v`). */
   readonly verbosity: number;
 }
 

@@ -1,4 +1,4 @@
-/** Who a user of a kubeconfig proves to be (client-go `clientcmd/validation.go`, Go's `tls.X509KeyPair`). */
+/** Loads the identity of a kubeconfig user (client-go `clientcmd/validation.go`, Go's `tls.X509KeyPair`). */
 import { decodeBase64 } from "../../api/notation/base64";
 import type { ClientCertificate } from "../../api/requests/http";
 import { holderOf } from "../../api/pki/holder";

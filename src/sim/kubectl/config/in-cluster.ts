@@ -1,4 +1,4 @@
-/** What a program in a pod finds of its cluster, when nobody has told it of another (client-go: `rest/config.go`). */
+/** In-cluster configuration, the fallback for programs in a pod (client-go `rest/config.go`). */
 import type { ProgramIo } from "../../userland/io";
 import type { ContextEntry, ClusterEntry, UserEntry } from "./kubeconfig";
 

@@ -1,4 +1,4 @@
-/** What a user prefers changes what commands do, until it is said otherwise. */
+/** kuberc preferences change command behaviour unless overridden. */
 import { beforeAll, expect, it } from "vitest";
 import { KubectlStation } from "../../testing/kubectl";
 import { World } from "../../testing/world";

@@ -1,4 +1,4 @@
-/** What users prefer, in `~/.kube/kuberc`: defaults of flags, and aliases of commands (kubectl `pkg/kuberc`). */
+/** User preferences in `~/.kube/kuberc`: flag defaults and command aliases (kubectl `pkg/kuberc`). */
 import { isRecord } from "../../../shared/record";
 import { readYaml, splitDocuments } from "../../api/text/yaml";
 import type { ProgramIo } from "../../userland/io";
@@ -154,7 +154,7 @@ function defaultsFor(
   });
 }
 
-/** Flags that the user has not given already. */
+/** The default flags that are not already on the command line. */
 function optionsOf(
   path: readonly Command[],
   options: readonly OptionDefault[],

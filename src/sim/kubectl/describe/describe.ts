@@ -1,4 +1,4 @@
-/** Which kind is described how; any other kind is described field by field. */
+/** Maps kinds to describers; other kinds are described field by field. */
 import type { ApiObject } from "../../api/types";
 import type { Task } from "../../kernel/task";
 import { describeAutoscaler } from "./autoscaler";

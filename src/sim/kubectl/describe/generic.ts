@@ -8,7 +8,7 @@ import { annotations, labels, sortedKeys, Writer } from "./writer";
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Told already, or only for machines. */
+/** Fields that are already printed, or not human-readable. */
 const SKIPPED = new Set([
   ".metadata.managedFields",
   ".metadata.name",

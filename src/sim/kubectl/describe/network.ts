@@ -1,4 +1,4 @@
-/** Services and what stands round them (kubectl `pkg/describe/describe.go`). */
+/** Services, endpoints, Ingresses and NetworkPolicies (kubectl `pkg/describe/describe.go`). */
 import { compareCodePoints } from "../../../shared/compare";
 import type * as networking from "kubernetes-types/networking/v1";
 import type {

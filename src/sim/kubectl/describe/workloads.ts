@@ -1,4 +1,4 @@
-/** Workloads: what keeps pods running (kubectl `pkg/describe/describe.go`). */
+/** Describers for workloads (kubectl `pkg/describe/describe.go`). */
 import { compareCodePoints } from "../../../shared/compare";
 import type * as apps from "kubernetes-types/apps/v1";
 import { isRecord } from "../../../shared/record";
@@ -28,7 +28,7 @@ function plainSelector(selector: LabelSelector | undefined): string {
   return text === "<none>" ? "" : text;
 }
 
-/** How the pods of a controller fare, in numbers. */
+/** Counts a controller's pods by phase. */
 function* podCounts(related: Related, owner: ApiObject, selector: string): Task<string> {
   const counts = { Running: 0, Pending: 0, Succeeded: 0, Failed: 0 };
   const path = `/api/v1/namespaces/${owner.metadata.namespace}/pods`;
@@ -127,7 +127,7 @@ function* replicaSetsOf(related: Related, deployment: Deployment): Task<Sets> {
   return { current, old: owned.filter((rs) => rs !== current) };
 }
 
-/** A template in one notation, without the label that tells templates apart. */
+/** A canonical serialization of the template, without `pod-template-hash`. */
 function templateText({ spec }: Deployment | ReplicaSet): string {
   return JSON.stringify(spec.template, (key, value: unknown) => {
     if (key === "pod-template-hash") return undefined;

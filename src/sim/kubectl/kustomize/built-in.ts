@@ -1,4 +1,4 @@
-/** `transformers` and `helmCharts`: what kustomize's own plugins do, said at length. */
+/** `transformers` and `helmCharts`: explicit configuration of kustomize's built-in plugins. */
 import { resolvePath } from "../../../shared/path";
 import { at, isRecord, recordsIn } from "../../../shared/record";
 import type { Task } from "../../kernel/task";
@@ -8,7 +8,7 @@ import { outputOf } from "../others";
 import { toYaml } from "../print/yaml";
 import { textOf, type Dict } from "./resource";
 
-/** The fields of a kustomization that say the same as a transformer. @throws Failure for those of others */
+/** The kustomization fields equivalent to a built-in transformer. @throws Failure for other transformers */
 export function fieldsOf(transformer: Dict): Dict {
   const { kind, path, patch, target, prefix, suffix } = transformer;
   const paths = recordsIn(transformer["fieldSpecs"]).map((one) => textOf(one["path"]));

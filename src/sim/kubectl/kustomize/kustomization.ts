@@ -34,7 +34,7 @@ const DEPRECATED: readonly (readonly [string, string])[] = [
 export interface Folder {
   read(path: string): string | undefined;
   list(path: string): readonly string[] | undefined;
-  /** Says something to whoever reads the errors. */
+  /** Prints a warning to stderr. */
   warn(text: string): void;
 }
 

@@ -150,7 +150,7 @@ function merge(patch: Dict, targets: readonly Resource[], all: Resource[]): void
 
 function change(resource: Resource, patched: () => unknown): void {
   try {
-    // A copy: what a patch brought may be in several objects.
+    // Deep-copy, or several objects could share values from one patch.
     resource.object = JSON.parse(JSON.stringify(patched())) as Dict;
   } catch (e) {
     if (e instanceof PatchError) throw fail(e.message);

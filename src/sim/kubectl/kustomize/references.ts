@@ -1,4 +1,4 @@
-/** Where objects name others: those names follow when the others are renamed (kustomize `namereference.go`). */
+/** Updates name references when their targets are renamed (kustomize `namereference.go`). */
 import { isRecord } from "../../../shared/record";
 import {
   isCalled,
@@ -32,7 +32,7 @@ const BY_MEMBER: readonly (readonly [string, string | undefined, string])[] = [
   ["storageClassName", undefined, "StorageClass"],
   ["volumeName", undefined, "PersistentVolume"],
 ];
-/** Members that say the kind themselves. */
+/** Reference fields that carry their own `kind`. */
 const BY_KIND: ReadonlySet<string> = new Set(["roleRef", "scaleTargetRef", "subjects"]);
 
 /** Puts the present names of objects in the places of those that they had. */

@@ -1,4 +1,4 @@
-/** `replacements`, and `vars` before them: a value of one object goes into fields of others. */
+/** `replacements` and the older `vars`: copy a value from one object into fields of others. */
 import { isRecord } from "../../../shared/record";
 import { fail } from "../cli/failure";
 import { dictsOf, listOf } from "./kustomization";

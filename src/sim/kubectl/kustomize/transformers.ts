@@ -1,4 +1,4 @@
-/** What a kustomization sets in all of its objects (kustomize `builtinpluginconsts`). */
+/** The transformers that a kustomization applies to all its objects (kustomize `builtinpluginconsts`). */
 import { isRecord } from "../../../shared/record";
 import { fail } from "../cli/failure";
 import { dictsOf, textsOf } from "./kustomization";

@@ -1,7 +1,7 @@
 /**
- * What must be patched to make one object of another (apimachinery `pkg/util/strategicpatch/patch.go`, diffMaps):
- * fields that are new or other, `null` for those that go, and the directives `$setElementOrder/x`,
- * `$deleteFromPrimitiveList/x`, `$retainKeys` and `$patch: delete` for lists that merge.
+ * Diffs two objects into a strategic merge patch (apimachinery `pkg/util/strategicpatch/patch.go`, diffMaps): added
+ * and changed fields, `null` for removed ones, and the directives `$setElementOrder/x`,
+ * `$deleteFromPrimitiveList/x`, `$retainKeys` and `$patch: delete` for merged lists.
  */
 import { compareCodePoints } from "../../../shared/compare";
 import { isRecord } from "../../../shared/record";
@@ -28,7 +28,7 @@ export interface DiffOptions {
   readonly changes: boolean;
   /** What is gone. */
   readonly deletions: boolean;
-  /** Say the order of lists that merge. */
+  /** Emit `$setElementOrder` for merged lists. */
   readonly order: boolean;
 }
 

@@ -23,10 +23,10 @@ export function twoWayMergePatch(original: JsonObject, modified: JsonObject): Js
 }
 
 /**
- * The patch that brings `current` to what `modified` says, and removes what `original` had and it has no more.
+ * The patch that updates `current` to `modified`, and removes the fields dropped since `original`.
  *
- * @param overwrite false: fields that somebody else has changed meanwhile are a failure
- * @throws Failure on such a conflict
+ * @param overwrite if false, fields changed by another writer are a conflict
+ * @throws Failure on a conflict
  */
 export function threeWayMergePatch(
   original: JsonObject,

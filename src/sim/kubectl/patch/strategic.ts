@@ -1,6 +1,6 @@
 /**
- * Strategic merge patches that kubectl sends: from two objects, and from three, where what the server or others have
- * set stays (apimachinery `pkg/util/strategicpatch/patch.go`). Nothing is changed in place.
+ * Creates two-way and three-way strategic merge patches; the latter preserve fields set by other writers
+ * (apimachinery `pkg/util/strategicpatch/patch.go`). Inputs are never mutated.
  */
 import { isRecord } from "../../../shared/record";
 import { listSchema, memberSchema, isReplaced, type MergeSchema } from "../../api/patch/merge-keys";
@@ -17,11 +17,11 @@ export function twoWayPatch(original: JsonObject, modified: JsonObject, schema: 
 }
 
 /**
- * The patch that brings `current` to what `modified` says: sets all that it has, and removes what `original`, the
- * configuration before it, had and it has no more.
+ * The patch that updates `current` to `modified`, and removes the fields dropped since `original`, the previous
+ * configuration.
  *
- * @param overwrite false: fields that somebody else has changed meanwhile are a failure
- * @throws Failure when lists cannot be merged, or on such a conflict
+ * @param overwrite if false, fields changed by another writer are a conflict
+ * @throws Failure on a conflict, or if lists cannot be merged
  */
 export function threeWayPatch(
   original: JsonObject,

@@ -1,4 +1,4 @@
-/** What Go says of values that came from JSON: `%#v` and their types. */
+/** Go's `%#v` format and type names for JSON values. */
 import { GoFloat, isGoMap } from "../../api/notation/go-float";
 import { goNumber } from "../../api/notation/go-text";
 import { goQuote } from "../cli/quote";

@@ -30,9 +30,7 @@ export function compactJson(value: unknown): string {
   return scalar(value);
 }
 
-/**
- * With one line a value. `order`: keys sorted, as of maps, or as they were given, as of Go's structs.
- */
+/** Prints one value per line. `order`: sorted keys as for Go maps, or insertion order as for Go structs. */
 export function indentedJson(
   value: unknown,
   indent: string,

@@ -117,7 +117,7 @@ function noSuchFormat(output: string, formats: readonly string[]): Error {
   );
 }
 
-/** Without the bookkeeping of who manages what, unless it is asked for. */
+/** Strips `managedFields` unless `showManagedFields` is set. */
 export function visible(given: AnyObject, request: Pick<PrintRequest, "showManagedFields">): AnyObject {
   const object = withNullTimes(given);
   if (request.showManagedFields) return object;

@@ -1,11 +1,11 @@
-/** What a printer is asked for, and what it is. */
+/** The printer type and its options. */
 import type { AnyObject } from "../resource/info";
 
 /** Gives the text for an object or a list. */
 export type ObjectPrinter = (object: AnyObject) => string;
 
 export interface PrintRequest {
-  /** As given to `-o`. */
+  /** The value of `-o`. */
   readonly output: string;
   readonly template: string;
   readonly showManagedFields: boolean;

@@ -1,4 +1,4 @@
-/** `-o jsonpath` and `-o go-template`, with what kubectl says when a template fails. */
+/** `-o jsonpath` and `-o go-template`, with kubectl's error messages. */
 import { fail } from "../cli/failure";
 import { goQuote } from "../cli/quote";
 import { resolvePath } from "../config/paths";

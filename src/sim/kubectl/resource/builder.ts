@@ -41,7 +41,7 @@ export interface Selection {
   readonly ignore?: ((failure: Failure) => boolean) | undefined;
 }
 
-/** What was found, and how it was asked for. */
+/** The objects found, and how they were selected. */
 export interface Found {
   readonly infos: readonly Info[];
   /** All failures as one. */
@@ -135,7 +135,7 @@ function* visitOne(
   yield* visitFlat(context, selection, { ...info, object }, visit, failures);
 }
 
-/** What is not there in a namespace that is not there either, is said of the namespace. */
+/** If the namespace is missing too, the NotFound error names the namespace. */
 function* readOne(context: Context, selection: Selection, info: Info): Task<AnyObject> {
   const path = pathOf(info.mapping, info.namespace, info.name, selection.subresource);
   try {

@@ -59,7 +59,7 @@ function checked(document: unknown, source: string): LoadedObject | Failure {
   return { object: withHead(JSON.parse(compactJson(object)) as Record<string, unknown>), source };
 }
 
-/** The object without what is empty or no text where kubectl reads its name and kind: as if nothing was said. */
+/** Drops empty or non-string values from the name and kind fields, so that they count as absent. */
 function withHead(object: Record<string, unknown>): Record<string, unknown> {
   const { metadata } = object as { metadata?: Record<string, unknown> | null };
   if (typeof object["apiVersion"] !== "string") delete object["apiVersion"];

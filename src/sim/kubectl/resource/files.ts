@@ -20,11 +20,11 @@ export interface FileOptions {
   readonly filenames: readonly string[];
   readonly recursive: boolean;
   readonly kustomize: string;
-  /** The namespace was asked for: objects of another one are refused. */
+  /** The namespace was set explicitly, so objects in another are rejected. */
   readonly requireNamespace: boolean;
   /** What is no object ends the command, before anybody looks for its kind. */
   readonly validated?: boolean;
-  /** No server is asked: kinds are what the files call them. */
+  /** Do not contact the server; take kinds from the files. */
   readonly local?: boolean;
 }
 
@@ -121,7 +121,7 @@ function selectorOf(text: string): Selector {
   }
 }
 
-/** @throws Failure when an object names another namespace than the one that was asked for */
+/** @throws Failure if an object's namespace differs from the requested one */
 function checkNamespace(own: string, asked: string): void {
   if (own === "" || asked === "" || own === asked) return;
   throw fail(
@@ -130,7 +130,7 @@ function checkNamespace(own: string, asked: string): void {
   );
 }
 
-/** Of an object that no server is asked about: nobody knows whether it needs a namespace, so it is given none. */
+/** Without the server the object's scope is unknown, so it gets no default namespace. */
 function* localInfo(object: Record<string, unknown>, source: string, asked: string): Task<Info> {
   const typed = object as AnyObject;
   const { kind = "", apiVersion = "", metadata = {} } = typed;

@@ -45,7 +45,7 @@ export interface Info {
   readonly source: string;
 }
 
-/** What is said of an object that has no name. */
+/** The error for an object without a name. */
 export const NAMELESS = "resource name may not be empty";
 
 /** Path of a collection or an object. @throws Failure for an object without a name */

@@ -1,4 +1,4 @@
-/** What kubectl finds wrong with a value before it asks any server (kubectl `pkg/validation/schema.go`). */
+/** Client-side validation before any request (kubectl `pkg/validation/schema.go`). */
 import { isRecord } from "../../../shared/record";
 
 /** Why a value is no object, or no list of objects; undefined if it is. */

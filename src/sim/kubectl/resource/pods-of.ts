@@ -1,5 +1,5 @@
 /**
- * The pods behind what users name in `logs`, `exec` and `attach`: a pod, or what selects pods (kubectl
+ * Resolves the target of `logs`, `exec` and `attach`, a pod or an object with a selector, to pods (kubectl
  * `pkg/polymorphichelpers`, `pkg/util/podutils`).
  */
 import { compareText } from "../../../shared/compare";
@@ -178,12 +178,12 @@ export function containersOf(pod: PodObject): readonly Container[] {
   return [...initContainers, ...containers, ...ephemeralContainers];
 }
 
-/** The container that a pod says is meant when none is named; `""` for none. */
+/** The pod's annotated default container, or `""`. */
 export function annotatedContainer(pod: PodObject): string {
   return pod.metadata?.annotations?.["kubectl.kubernetes.io/default-container"] ?? "";
 }
 
-/** The container of a name; of none, the one that is meant then. @throws Failure when the pod has none such */
+/** The named container, or the default if `name` is empty. @throws Failure if the pod has no such container */
 export function containerOf(context: Pick<Context, "err">, pod: PodObject, name: string): string {
   const wanted = name || annotatedContainer(pod);
   if (wanted === "") return firstContainer(context, pod);
@@ -192,7 +192,7 @@ export function containerOf(context: Pick<Context, "err">, pod: PodObject, name:
   throw fail(`container ${wanted} is not valid for pod ${podName} out of: ${containerNames(pod)}`);
 }
 
-/** Says which it is when there are several. */
+/** Prints the choice if the pod has several containers. */
 export function firstContainer(context: Pick<Context, "err">, pod: PodObject): string {
   const first = pod.spec?.containers?.[0]?.name ?? "";
   if (containersOf(pod).length > 1)

@@ -1,4 +1,4 @@
-/** A selector in words, taken apart into labels and expressions (apimachinery `meta/v1` ParseToLabelSelector). */
+/** Parses a selector string into labels and expressions (apimachinery `meta/v1` ParseToLabelSelector). */
 import { parseLabelSelector, SelectorError } from "../../api/requests/selector";
 import { fail } from "../cli/failure";
 import { goQuote } from "../cli/quote";

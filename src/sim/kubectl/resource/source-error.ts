@@ -2,7 +2,7 @@ import type { Task } from "../../kernel/task";
 import { fail, Failure, statusFailure } from "../cli/failure";
 import { goQuote } from "../cli/quote";
 
-/** Runs a request for an object of a file; a failure says which file it was (`cmdutil.AddSourceToErr`). */
+/** Runs a request, and adds the object's source file to any failure (`cmdutil.AddSourceToErr`). */
 export function* whileDoing<T>(verb: string, source: string, request: Task<T>): Task<T> {
   try {
     return yield* request;

@@ -1,6 +1,6 @@
 /**
- * Requests of kubectl to the API server: one connection a command, credentials of the kubeconfig, failures in Go's
- * words, warnings to standard error.
+ * kubectl's REST client: one connection per command, kubeconfig credentials, Go's error messages, and warnings on
+ * stderr.
  */
 import { verifyDates } from "../../api/pki/validity";
 import { isOpened, type Destination, type SocksRequest } from "../../api/requests/socks";
@@ -27,7 +27,7 @@ export type Query = Readonly<Record<string, string>>;
 
 export interface CallExtras {
   readonly query?: Query;
-  /** Parameters that are given more than once. */
+  /** Repeated query parameters. */
   readonly repeated?: Readonly<Record<string, readonly string[]>>;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: unknown;
@@ -55,13 +55,13 @@ const VERBS: Readonly<Record<HttpMethod, string>> = {
   PATCH: "Patch",
   DELETE: "Delete",
 };
-/** Nobody answers within that: Go's dialer gives up (client-go's default). */
+/** client-go's default. */
 const DIAL_TIMEOUT = 30 * SECOND;
 /** Go's clients follow so many. */
 const REDIRECTS = 10;
 const LIMIT = "Client.Timeout exceeded while awaiting headers";
 
-/** An answer that items follow: a watch, a log. */
+/** A streaming response, such as a watch or a log. */
 export class Stream {
   readonly #exchange: Exchange;
 
@@ -129,7 +129,7 @@ export class Rest {
     return this.#warned.size;
   }
 
-  /** Sends a request; gives the answer's body. @throws Failure when it fails or is refused */
+  /** Sends a request and returns the response body. @throws Failure on a transport or API error */
   *call<T = unknown>(method: HttpMethod, path: string, extras: CallExtras = {}): Task<T> {
     let place = path;
     for (let turn = 0; turn < REDIRECTS; turn++) {
@@ -158,7 +158,7 @@ export class Rest {
     return yield* this.call<T>("GET", path, { query, accept });
   }
 
-  /** Sends a request; gives the whole answer, whatever its status. @throws Failure when no answer comes */
+  /** Sends a request and returns the response, whatever its status. @throws Failure if there is no response */
   *send(method: HttpMethod, path: string, extras: CallExtras = {}): Task<ApiResponse> {
     const { response, exchange } = yield* this.#start(method, path, extras);
     if (exchange.streaming) exchange.cancel();
@@ -187,7 +187,10 @@ export class Rest {
     throw new Failure({ type: "text", message: `unable to upgrade connection: ${words}` });
   }
 
-  /** Asks in somebody else's name: `begin` is told the answer, which may go on. @throws Failure when none comes */
+  /**
+   * Forwards another client's request. Returns the response and its exchange, which may go on streaming. @throws
+   * Failure if there is no response
+   */
   *pass({
     method,
     path,
@@ -323,7 +326,7 @@ export class Rest {
   }
 }
 
-/** What a refusal's body says: a Status, or one made from the code (client-go rest.transformResponse). */
+/** Converts an error response, using its Status or one built from the code (client-go rest.transformResponse). */
 function refusal(response: ApiResponse): Failure {
   const body = response.body as Partial<Status> | undefined;
   if (typeof body === "object" && body !== null && body.kind === "Status")
@@ -355,7 +358,7 @@ function hostName(host: string): string {
   return host.replace(/:\d+$/, "");
 }
 
-/** The address that a name is without asking anybody. */
+/** Resolves `localhost` and IP literals, which need no DNS lookup. */
 const addressIn = (name: string): string | undefined =>
   name === "localhost" ? "127.0.0.1" : /^\d+\.\d+\.\d+\.\d+$/.test(name) ? name : undefined;
 
@@ -381,7 +384,7 @@ function endpointOf(server: string): Endpoint {
   };
 }
 
-/** The annotation that says why an object is as it is. */
+/** The annotation that records the cause of an object's last change. */
 export const CHANGE_CAUSE = "kubernetes.io/change-cause";
 
 /** An object, or a patch of one that looks like it, with the command that makes it so. */

@@ -1,6 +1,6 @@
 /**
- * What the server serves, as it tells by `/api` and `/apis`: aggregated where it can (`apidiscovery.k8s.io/v2`),
- * otherwise document by document. Kept in files for six hours, as kubectl does.
+ * Discovery through `/api` and `/apis`: aggregated if supported (`apidiscovery.k8s.io/v2`), otherwise document by
+ * document. Cached on disk for six hours, as in kubectl.
  */
 import { FileError, type ProgramIo } from "../../userland/io";
 import type { Task } from "../../kernel/task";
@@ -61,7 +61,7 @@ interface CacheFile {
   readonly discovered: Discovered;
 }
 
-/** Answers what is served; remembers it for the command and, in a file, for later ones. */
+/** Fetches discovery, and caches it in memory for this command and on disk for later ones. */
 export class Discovery {
   readonly #io: ProgramIo;
   readonly #rest: Rest;
@@ -86,7 +86,7 @@ export class Discovery {
     this.#io.files.remove(this.#file);
   }
 
-  /** @throws Failure when the server cannot be asked */
+  /** @throws Failure if the request fails */
   *discovered(): Task<Discovered> {
     this.#known ??= this.#cached() ?? (yield* this.#fetch());
     return this.#known;
@@ -109,7 +109,7 @@ export class Discovery {
     try {
       this.#io.files.write(this.#file, JSON.stringify(file));
     } catch (e) {
-      // Where nothing can be kept, it asks each time.
+      // If the cache is not writable, every command fetches again.
       if (!(e instanceof FileError)) throw e;
     }
     this.#fresh = true;
@@ -117,12 +117,12 @@ export class Discovery {
   }
 }
 
-/** How often kubectl asks before it believes that there is no server. */
+/** Attempts before kubectl treats the server as unreachable. */
 const ATTEMPTS = 5;
 
 /**
- * The first question of most commands: a server that does not answer is asked again, and each failure logged
- * (client-go `memcache.go`).
+ * Retries the first request of most commands while the server does not respond, logging each failure (client-go
+ * `memcache.go`).
  */
 export function* insisting<T>(io: ProgramIo, ask: () => Task<T>): Task<T> {
   for (let attempt = 1; ; attempt++) {

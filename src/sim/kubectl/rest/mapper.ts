@@ -1,6 +1,6 @@
 /**
- * From what users write to what the server serves: `po`, `pods`, `pod`, `Pod`, `deploy.v1.apps`, `deployments.apps`,
- * `all` (client-go `restmapper`, apimachinery `meta/restmapper.go`).
+ * Maps user input to served resources: `po`, `pods`, `pod`, `Pod`, `deploy.v1.apps`, `deployments.apps`, `all`
+ * (client-go `restmapper`, apimachinery `meta/restmapper.go`).
  */
 import type { Task } from "../../kernel/task";
 import { fail } from "../cli/failure";
@@ -35,7 +35,7 @@ export class Mapper {
     return yield* this.#findAgain((all) => findByArgument(all, arg));
   }
 
-  /** A short name that several groups use means the first; said once. */
+  /** Warns once that a short name used by several groups resolves to the first. */
   *#warnOfAmbiguity(name: string): Task {
     if (name.includes(".") || this.#warned.has(name)) return;
     const [first, ...others] = preferredResources(yield* this.discovered()).filter((r) =>
@@ -57,7 +57,7 @@ export class Mapper {
         (r) => groupVersion(r) === apiVersion && (r.kind === kind || r.kind.toLowerCase() === kind),
       ),
     );
-    // In small letters a kind is found too, and keeps the name that it was given: the server says what it is.
+    // A lowercase kind also matches, and keeps its spelling for the server to validate.
     if (found !== undefined) return found.kind === kind ? found : { ...found, kind };
     throw fail(`no matches for kind ${goQuote(kind)} in version ${goQuote(apiVersion)}`);
   }

@@ -1,10 +1,10 @@
-/** What `-v=6` and more have kubectl say of its requests (client-go `transport/round_trippers.go`). */
+/** Request logging for `-v=6` and above (client-go `transport/round_trippers.go`). */
 import { klogLine } from "../../api/klog";
 import type { ApiRequest, ApiResponse } from "../../api/requests/http";
 import { statusLine } from "../../api/requests/status-line";
 import type { ProgramIo } from "../../userland/io";
 
-/** From this level on it says anything. */
+/** The lowest verbosity that logs anything. */
 export const TALKS = 6;
 const HEADERS = 7;
 const BODIES = 8;
@@ -36,14 +36,14 @@ function bodyText(body: unknown, level: number): string {
   return JSON.stringify(`${text.slice(0, BODY_MAX)} [truncated ${text.length - BODY_MAX} chars]`);
 }
 
-/** Says which files were read. */
+/** Logs which files were read. */
 export function talkOfFiles(io: ProgramIo, level: number, files: readonly string[]): void {
   if (level < TALKS) return;
   for (const file of files.filter((one) => io.files.read(one) !== undefined))
     io.err(`${klogLine(io.process.wallTime, "I", "loader.go:407", `Config loaded from file:  ${file}`)}\n`);
 }
 
-/** Says what is asked; gives what says how it ended. */
+/** Logs a request, and returns a function that logs its response. */
 export function talk(
   io: ProgramIo,
   level: number,

@@ -20,9 +20,9 @@ import { blockFor, outcomeOf, withBefore, type Forwarded } from "./plugins";
 import type { Known } from "./records";
 import { COREDNS_BUILD, COREDNS_VERSION } from "./version";
 
-/** It answers with what it has when the API server has not answered for so long (plugin/kubernetes). */
+/** How long CoreDNS waits for the API server before it starts serving unsynced (plugin/kubernetes). */
 const STARTUP_WAIT: Micros = 5 * SECOND;
-/** It says every so often that it waits. */
+/** The interval between log lines during that wait. */
 const STARTUP_LOG: Micros = 500 * MS;
 const VERSION = [`CoreDNS-${COREDNS_VERSION}`, `linux/amd64, ${COREDNS_BUILD.go}, ${COREDNS_BUILD.revision}`];
 const ANSWER_TIME: readonly [Micros, Micros] = [80, 400];
@@ -41,11 +41,11 @@ export interface CoreDnsOptions {
   /** The text of its configuration as it is now; default: as kubeadm writes it. */
   readonly corefile?: () => string | undefined;
   readonly identity?: ClientCertificate;
-  /** Where it answers; default 53. */
+  /** The listening port; default 53. */
   readonly port?: number | undefined;
 }
 
-/** The cluster's DNS server: answers as its configuration says, most of all from Services and EndpointSlices. */
+/** The cluster's DNS server. Follows its Corefile, and answers mainly from Services and EndpointSlices. */
 export function corednsProgram(options: CoreDnsOptions = {}): Program {
   return function* main(process) {
     process.cpuMilli = 2;
@@ -142,7 +142,7 @@ class CoreDns implements Known {
   #serve(exchange: Exchange): void {
     const process = this.#process;
     if ((exchange.request as Partial<DnsQuery>).name === undefined) {
-      // Somebody who does not speak DNS, curl say.
+      // Not a DNS client, e.g. curl.
       exchange.connection.abort();
       return;
     }
@@ -208,14 +208,14 @@ class CoreDns implements Known {
   }
 }
 
-/** Asks other name servers, one after the other. */
+/** Tries the upstream name servers in order. */
 function* forward(
   process: Process,
   { servers, name, before }: Forwarded,
   { type = "A", hops = 0 }: DnsQuery,
   answer: (found: DnsAnswer) => void,
 ): Task {
-  // Upstream a server that finds itself asked ends at once (`plugin/loop`); here the question ends.
+  // Real CoreDNS exits when it detects a forwarding loop (`plugin/loop`); here only the query fails.
   for (const server of hops < MAX_HOPS ? servers : []) {
     const found = yield* askServer(process, server, { name, type, hops: hops + 1 }, FORWARD_TIMEOUT);
     if (found !== undefined) {

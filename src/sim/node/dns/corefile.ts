@@ -1,4 +1,4 @@
-/** CoreDNS's configuration, as text and taken apart (`caddyfile/parse.go`, `core/dnsserver/zdirectives.go`). */
+/** The default Corefile and its parser (`caddyfile/parse.go`, `core/dnsserver/zdirectives.go`). */
 import { err, ok, type Result } from "../../../shared/result";
 
 /** What kubeadm configures (cmd/kubeadm/app/phases/addons/dns/manifests.go). */
@@ -50,13 +50,13 @@ const PLUGINS: ReadonlySet<string> = new Set(
   ).split(" "),
 );
 
-/** The blocks of a configuration; the error is what CoreDNS says of one that it does not understand. */
+/** Parses a Corefile into server blocks, or returns CoreDNS's error message. */
 export function parseCorefile(text: string, file: string): Result<readonly ServerBlock[], string> {
   const lines = text.split("\n").map(wordsOf);
   const blocks: ServerBlock[] = [];
   let at = 0;
   const fault = (why: string): Result<never, string> => err(`${file}:${at} - Error during parsing: ${why}`);
-  /** The next line that says something; undefined at the end. */
+  /** The next non-empty line; undefined at the end. */
   const next = (): readonly string[] | undefined => {
     while (at < lines.length) {
       const words = lines[at++] as readonly string[];

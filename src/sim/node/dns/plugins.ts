@@ -1,10 +1,10 @@
-/** What CoreDNS's plugins make of a question, one after the other, in the order in which it was built with them. */
+/** Runs a query through CoreDNS's plugins, in their compiled-in order. */
 import { outsideAddress } from "../../sites/sites";
 import { recordsOf, type DnsAnswer, type DnsRecord, type DnsType } from "../../wire/dns";
 import { isWithin, zoneOf, type Directive, type ServerBlock } from "./corefile";
 import { lookUp, rareRecords, type Known } from "./records";
 
-/** The name servers that are asked for a name. */
+/** A name, and the upstream servers to forward it to. */
 export interface Forwarded {
   readonly servers: readonly string[];
   readonly name: string;
@@ -35,7 +35,7 @@ export function blockFor(blocks: readonly ServerBlock[], name: string): ServerBl
   return best;
 }
 
-/** `known` undefined: the API server has not told everything yet. */
+/** `known` is undefined until the caches have synced. */
 export function outcomeOf(
   block: ServerBlock,
   asked: string,
@@ -47,13 +47,13 @@ export function outcomeOf(
   const alias = "servers" in found ? undefined : found.records?.at(-1);
   if (alias?.type !== "CNAME" || type === "CNAME") return found;
   if (aliases === 0) return SERVFAIL;
-  // Whoever asks for a name wants to know what it stands for, too.
+  // Resolve the CNAME's target too.
   const next = outcomeOf(block, alias.data, known, type, aliases - 1);
   if ("servers" in next) return { ...next, before: [alias, ...(next.before ?? [])] };
   return next.code === "SERVFAIL" ? next : withBefore(next, [alias], alias.data);
 }
 
-/** An answer to what a name stands for, as one to the name itself. */
+/** Prepends the CNAME records to their target's answer. */
 export function withBefore(answer: DnsAnswer, before: readonly DnsRecord[], name: string): DnsAnswer {
   return { ...answer, code: "NOERROR", records: [...before, ...recordsOf(answer, name)] };
 }
@@ -103,7 +103,7 @@ function rewritten({ args }: Directive, name: string): string | undefined {
 
 const MATCHES: ReadonlySet<string> = new Set(["exact", "prefix", "suffix", "substring", "regex"]);
 
-/** May a name that a plugin does not know be asked of the next one? */
+/** Whether a plugin passes an unknown name to the next plugin. */
 function fallsThrough({ lines }: Directive, name: string): boolean {
   const line = lines.find((words) => words[0] === "fallthrough");
   return (

@@ -1,4 +1,4 @@
-/** Records of DNS that programs do without: services with their ports, and whose an address is. */
+/** SRV and PTR records, which the simulated programs do not need. */
 import type { DnsAnswer, DnsRecord } from "../../wire/dns";
 import { placesOf, type Known, type Place } from "./records";
 

@@ -1,4 +1,4 @@
-/** What the cluster's names mean (CoreDNS `plugin/kubernetes`), by what the API server has told. */
+/** Resolves cluster names from cached API objects (CoreDNS `plugin/kubernetes`). */
 import { Late } from "../../../shared/late";
 import type { EndpointSlice, Service } from "../../api/types";
 import type { DnsAnswer, DnsType } from "../../wire/dns";
@@ -7,7 +7,7 @@ export interface Known {
   service(namespace: string, name: string): Service | undefined;
   slices(namespace: string, service: string): Iterable<EndpointSlice>;
   hasNamespace(name: string): boolean;
-  /** All there are, for who asks whose an address is. */
+  /** For reverse lookups. */
   allServices(): Iterable<Service>;
 }
 
@@ -27,11 +27,11 @@ export interface Place {
   readonly ports: readonly Port[];
 }
 
-/** Records that only people ask for. */
+/** Record types that only users query. */
 export const rareRecords = new Late<{
-  /** What SRV says of a name. */
+  /** Answers an SRV query. */
   readonly servicesAt: (name: string, places: readonly Place[]) => DnsAnswer;
-  /** What PTR says of one. */
+  /** Answers a PTR query. */
   readonly ownersOf: (name: string, domain: string, known: Known) => DnsAnswer;
 }>("the rarer records of DNS");
 

@@ -1,4 +1,4 @@
-/** kube-proxy's rules as chains of netfilter (`pkg/proxy/iptables/proxier.go`), worked out when asked for. */
+/** kube-proxy's rules as netfilter chains (`pkg/proxy/iptables/proxier.go`), computed on demand. */
 import { sha256 } from "../../../shared/digests";
 import type { Host } from "../../kernel/host";
 import { SECOND } from "../../kernel/time";
@@ -15,7 +15,7 @@ export interface ChainRule {
   readonly comment?: string | undefined;
   /** Further conditions. */
   readonly when?: string;
-  /** The target, and what it is told. */
+  /** The target and its options. */
   readonly jump: string;
 }
 
@@ -26,7 +26,7 @@ export interface Tables {
 
 const BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
-/** The first 16 letters of a hash in base 32, by which chains are told apart. */
+/** A chain name suffix: the first 16 characters of a base32 hash. */
 function hashed(text: string): string {
   const digest = BigInt(`0x${sha256(Array.from(text, (c) => c.charCodeAt(0))).slice(0, 20)}`);
   return Array.from({ length: 16 }, (_, i) => BASE32[Number((digest >> BigInt(75 - 5 * i)) & 31n)]).join("");
@@ -119,7 +119,7 @@ class PortRules {
     this.#hash = hashed(this.#name + this.#protocol);
   }
 
-  /** Nobody answers: whoever connects hears so. */
+  /** REJECT rules for a port without endpoints. */
   refusals(): readonly ChainRule[] {
     const { cluster, port, clusterIps, externalIps, nodePort } = this.#port;
     if (cluster.length > 0) return [];

@@ -1,7 +1,4 @@
-/**
- * Endpoints as rules need them, worked out once for each EndpointSlice object however many nodes read it: the
- * object is shared, and so is what is made of it.
- */
+/** Parses endpoints for rules, once per EndpointSlice object. All nodes share both the object and the result. */
 import type { EndpointSlice } from "../../api/types";
 
 /** One address and port behind a Service. */
@@ -11,7 +8,7 @@ export interface Endpoint {
   readonly nodeName: string;
   readonly pod?: string | undefined;
   readonly ready: boolean;
-  /** It answers, though it may be ending. */
+  /** Able to serve, even if terminating. */
   readonly serving: boolean;
   readonly terminating: boolean;
 }
@@ -62,7 +59,7 @@ export function distinct(endpoints: readonly Endpoint[]): readonly Endpoint[] {
 }
 
 /**
- * Those that get traffic: the ready ones; when there are none, those that end but still answer
+ * The endpoints that get traffic: the ready ones, or else terminating ones that are still serving
  * (`pkg/proxy/topology.go`).
  */
 export function usable(endpoints: readonly Endpoint[]): readonly Endpoint[] {

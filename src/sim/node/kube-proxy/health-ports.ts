@@ -8,8 +8,8 @@ interface Checked {
 }
 
 /**
- * Where load balancers ask whether a node has endpoints of a Service that keeps traffic on its node: a port for each
- * (`pkg/proxy/healthcheck/service_health.go`).
+ * One health check port per Service with externalTrafficPolicy Local, which reports to load balancers whether this
+ * node has endpoints (`pkg/proxy/healthcheck/service_health.go`).
  */
 export class HealthPorts {
   readonly #process: Process;

@@ -38,7 +38,7 @@ export interface KubeProxyOptions {
   readonly clusterCidr?: string;
   /** The token that it shows, as it is now; default: a certificate of its own. */
   readonly token?: () => string | undefined;
-  /** What it says of how it forwards; default iptables. It makes the same rules whatever this is. */
+  /** The reported proxy mode; default iptables. Does not affect the rules. */
   readonly mode?: string;
   /** Name of its node; default the host's. */
   readonly nodeName?: string;
@@ -191,7 +191,7 @@ class KubeProxy implements KubeProxyView {
 
 const NO_PORTS = [] as const;
 
-/** What is asked for on its node: is it well, and how does it forward? */
+/** Serves `/healthz` and `/proxyMode` on the node. */
 const servePeople =
   (mode: string) =>
   (exchange: Exchange): void => {

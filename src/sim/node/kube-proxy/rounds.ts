@@ -1,4 +1,4 @@
-/** What those see who look inside kube-proxy. The subject of each round is a Service. */
+/** kube-proxy's rounds for the inside view. The subject of each is a Service. */
 import type { WatchChange } from "../../client/sync-round";
 import type { RpcResult } from "../../kernel/exchange";
 import { Round } from "../../kernel/round";

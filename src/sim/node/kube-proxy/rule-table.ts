@@ -11,13 +11,13 @@ import type { RequestRound } from "./rounds";
 /** What happens to a new connection. */
 export interface Rule {
   readonly service: string;
-  /** Endpoints, one of which it goes to. Empty: `none` says what happens. */
+  /** The candidate endpoints. If empty, `none` applies. */
   readonly endpoints: readonly Endpoint[];
   readonly none: "reject" | "drop";
-  /** What goes on to another node has this one's address as its source, so that answers come back this way. */
+  /** Traffic forwarded to another node gets this node's source address, so that replies return through it. */
   readonly masquerade: boolean;
   readonly affinity: Micros;
-  /** Whoever connects from elsewhere hears nothing. */
+  /** Connections from other sources are dropped. */
   readonly sources?: readonly Block[];
 }
 
@@ -26,7 +26,7 @@ interface Sticky {
   used: Micros;
 }
 
-/** Rules by address and port; asked for every connection, so no key is made up. */
+/** Rules by address and port. Nested maps avoid building a key for every connection. */
 type Rules = Map<string, Map<number, Rule>>;
 
 function isAmong(blocks: readonly Block[], ip: string): boolean {

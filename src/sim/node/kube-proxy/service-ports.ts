@@ -24,7 +24,7 @@ export interface ServicePortInfo {
   readonly spoken: readonly Spoken[];
   /** 0: none. */
   readonly nodePort: number;
-  /** Addresses that load balancers and people have given it. */
+  /** Load balancer IPs and user-assigned external IPs. */
   readonly externalIps: readonly string[];
   /** Those of load balancers, and from where alone they can be reached; undefined: from anywhere. */
   readonly guarded:

@@ -1,4 +1,4 @@
-/** How a kubelet gets its certificates from the cluster, and new ones in time (`pkg/kubelet/certificate`). */
+/** Requests and rotates the kubelet's certificates (`pkg/kubelet/certificate`). */
 import { certificateSigningRequests } from "../../api/kinds/certificate-signing-request";
 import { klog } from "../../api/klog";
 import { decodeBase64, encodeBase64 } from "../../api/notation/base64";
@@ -14,7 +14,7 @@ import { KUBELET_PAIR } from "./launch";
 
 const PERIOD = 5 * SECOND;
 
-/** Asks until a certificate is there; a request that is gone is made anew. @returns it, and its key */
+/** Polls until a certificate is issued, recreating the CSR if it disappears. @returns the certificate and its key */
 export function* requestCertificate(
   client: RestClient,
   node: string,
@@ -39,7 +39,7 @@ export function* requestCertificate(
     },
   };
   let name: string | undefined;
-  // A controller answers at once; a person takes longer.
+  // A controller approves client certificates at once; serving certificates wait for manual approval.
   for (let wait = serves ? PERIOD : SECOND / 4; ; wait = Math.min(2 * wait, PERIOD)) {
     const found = yield* name === undefined
       ? client.create(certificateSigningRequests, undefined, wanted)
@@ -53,7 +53,7 @@ export function* requestCertificate(
   }
 }
 
-/** Speaks with the certificate on its disk. @param rotates it asks for the next after 70 to 90 % of that one's time */
+/** Authenticates with the certificate on disk. @param rotates request a new one after 70 to 90% of its lifetime */
 export function* keepClientCertificate(client: RestClient, node: string, rotates: boolean): Task {
   const { process } = client;
   const { disk } = process.host;

@@ -1,4 +1,4 @@
-/** `KubeletConfiguration`: what a file on its node's disk tells a kubelet when it starts. */
+/** The `KubeletConfiguration` file, which a kubelet reads from disk at startup. */
 import { compareText } from "../../../shared/compare";
 import { isRecord, textsIn } from "../../../shared/record";
 import { ok } from "../../../shared/result";
@@ -17,7 +17,7 @@ export const CONFIG_FILE = "/var/lib/kubelet/config.yaml";
 export const MANIFESTS = "/etc/kubernetes/manifests";
 const AUTHORITY = "/etc/kubernetes/pki/ca.crt";
 
-/** The file that says what options say. */
+/** The configuration file equivalent to the options. */
 export function configurationOf(options: KubeletOptions) {
   return {
     apiVersion: "kubelet.config.k8s.io/v1beta1",
@@ -66,7 +66,7 @@ export function configured({ host }: Process, options: KubeletOptions): KubeletO
   if (found?.["kind"] !== "KubeletConfiguration")
     return `${failed}failed to decode: Object 'Kind' is missing or no YAML`;
   const { authentication, authorization, clusterDNS, clusterDomain, maxPods, staticPodPath } = found;
-  // 0 stands for the usual one.
+  // 0 means the default port.
   const port = Number(found["port"] ?? 0);
   const [wrong] = port === 0 ? [] : isPortNumber(port);
   if (wrong !== undefined) return `invalid configuration: port (--port) ${port} ${wrong}`;

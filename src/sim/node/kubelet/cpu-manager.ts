@@ -1,4 +1,4 @@
-/** The policy `static`: containers of guaranteed pods that ask for whole processors have these to themselves. */
+/** The `static` policy: containers of Guaranteed pods that request whole CPUs get exclusive use of them. */
 import { mixText, FNV_START } from "../../../shared/hash";
 import { milliValue } from "../../api/notation/quantity";
 import type { Container, Pod } from "../../api/types";

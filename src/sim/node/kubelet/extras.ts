@@ -1,4 +1,4 @@
-/** What a kubelet does only when somebody has written so into its files. The code for it comes late. */
+/** Lazily loaded kubelet features, enabled only by editing its configuration files. */
 import { Late } from "../../../shared/late";
 import { ok, type Result } from "../../../shared/result";
 import { klogS } from "../../api/klog";
@@ -13,9 +13,9 @@ import { flagFiles } from "./reserved";
 
 export interface Extras {
   readonly heartbeat?: HeartbeatConfig;
-  /** What its credential providers have for an image. */
+  /** The kubelet's fatal log entry: upstream source location, message and error. */
   readonly logins?: (image: string) => Task<readonly RegistryLogin[]>;
-  /** With the gate `EventedPLEG`: is told of each pod that the runtime has news of. */
+  /** With the `EventedPLEG` gate, called for each pod that has a runtime event. */
   readonly evented?: (podUid: string) => void;
 }
 

@@ -74,7 +74,7 @@ export function kubeletProgram(options: KubeletOptions): Program {
   };
 }
 
-/** Only a configuration that somebody has written asks for it. */
+/** Needed only by a user-edited configuration. */
 export const servingCertificate = new Late<(process: Process, client: RestClient, node: string) => Task>(
   "a kubelet's request for a certificate",
 );

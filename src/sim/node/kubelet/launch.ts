@@ -1,4 +1,4 @@
-/** What starts a kubelet and leads it to the API: its unit and its kubeconfig, once somebody has changed them. */
+/** Applies user edits to the kubelet's systemd unit and kubeconfig at startup. */
 import { machinePath } from "../../../shared/path";
 import { isRecord, textsIn } from "../../../shared/record";
 import type { Disk } from "../../kernel/disk";

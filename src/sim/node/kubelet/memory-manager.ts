@@ -1,4 +1,4 @@
-/** The policy `Static`: the memory of guaranteed pods is booked on the machine's one NUMA node, in a file. */
+/** The `Static` policy: reserves memory for Guaranteed pods on the single NUMA node, recorded in a state file. */
 import { FNV_START, mixText } from "../../../shared/hash";
 import { readJson } from "../../../shared/read-json";
 import { at, isRecord, recordsIn, textIn } from "../../../shared/record";

@@ -1,4 +1,4 @@
-/** What a kubelet learns of the network for pods from its runtime, and when. */
+/** Tracks the pod network status that the runtime reports. */
 import type { Process } from "../../kernel/process";
 import { CNI_FOLDER } from "../runtime/cri/network";
 import type { RuntimeStatus } from "../runtime/cri/types";
@@ -7,7 +7,7 @@ import type { RuntimeStatus } from "../runtime/cri/types";
 export const networkErrorOf = ({ network: { ready, reason, message } }: RuntimeStatus): string | undefined =>
   ready ? undefined : `NetworkReady=false reason:${reason} message:${message}`;
 
-/** A real kubelet asks every five seconds; this one only when the answer may be another. */
+/** Upstream polls every 5 s. This checks only when the status may have changed. */
 export function watchNetwork(process: Process, ask: () => void): void {
   const settled = (): void => {
     if (!process.alive) return;

@@ -5,7 +5,7 @@ import type { Reserved } from "./reserved";
 
 /** What is known of pods without looking. Who has it also has every volume that pods name, whatever kind it is. */
 export interface KubeletCast {
-  /** What probes of a container find while it runs; undefined: they have to ask. */
+  /** Overrides the probe results of a running container. If undefined, probes run normally. */
   isReady(pod: Pod, container: Container): boolean | undefined;
   /** So long such a container takes until it listens: no probe finds anything before. */
   readonly startup: Micros;
@@ -28,21 +28,21 @@ export interface KubeletOptions {
   readonly clusterDns?: string;
   /** Default `cluster.local`. */
   readonly clusterDomain?: string;
-  /** `--config`: a file on the host's disk that says some of this; absent: there is none. */
+  /** `--config`: optional file on the host's disk that sets some of these options. */
   readonly configFile?: string;
   /** Where static pods' manifests lie on the host's disk; default `/etc/kubernetes/manifests`. */
   readonly manifestDirectory?: string;
-  /** Reads YAML, or says why the text is none. Only asked where somebody has written a manifest. */
+  /** Parses YAML or returns an error. Called only for user-written manifests. */
   readonly readYaml?: (text: string) => Result<unknown, string>;
   /** Is there a flag of this name? */
   readonly isFlag?: (name: string) => boolean;
-  /** Whether it answers those who prove to be nobody (`authentication.anonymous`), and everybody (`AlwaysAllow`). */
+  /** Whether to accept anonymous clients (`authentication.anonymous`) and authorize all requests (`AlwaysAllow`). */
   readonly answers?: { readonly anonymous: boolean; readonly all: boolean };
-  /** All that its configuration says, for who asks. */
+  /** The full configuration, served on request. */
   readonly written?: Readonly<Record<string, unknown>>;
   /** Of its own server; default 10250. */
   readonly port?: number;
-  /** `serverTLSBootstrap`: it asks the cluster for the certificate of its server. */
+  /** `serverTLSBootstrap`: request a serving certificate from the cluster. */
   readonly asksForCertificate?: boolean;
   readonly maxPods?: number;
   /** Names that pods may set beside the safe ones; `*` at the end stands for any rest. */
@@ -53,7 +53,7 @@ export interface KubeletOptions {
   readonly reserved?: Reserved;
   /** What device plugins offer, such as `nvidia.com/gpu: 2`. */
   readonly resources?: Readonly<Record<string, string>>;
-  /** What the Node says that it has, where that is not simply the machine's. */
+  /** Overrides the resources that the Node reports, which default to the machine's. */
   readonly size?: Pick<Node["status"], "capacity" | "allocatable">;
   /** It never registers: static pods are all that it runs. */
   readonly standalone?: boolean;

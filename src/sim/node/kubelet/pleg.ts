@@ -8,22 +8,21 @@ import type { ContainerEvent, PodStatus } from "../runtime/cri/types";
 import { RELIST_PERIOD, RUNTIME_RETRY_INITIAL, RUNTIME_RETRY_MAX } from "./defaults";
 import type { Extras } from "./extras";
 
-/** Longer than the runtime takes to answer: no question overtakes another. */
+/** Longer than the runtime's latency, so that requests stay in order. */
 const EVENT_DELAY: Micros = 20 * MS;
 
-/** Told of what a relist found: `now` undefined: the runtime has nothing of the pod any more. */
+/** Called for each change that a relist finds. `now` is undefined if the pod is gone from the runtime. */
 export type PodChanged = (uid: string, before: PodStatus | undefined, now: PodStatus | undefined) => void;
 
-/** Told when the runtime can be reached (again), and when not any more. */
+/** Called when the runtime becomes reachable or unreachable. */
 export type RuntimeReached = (up: boolean) => void;
 
 /**
- * The pod life cycle event generator: knows what the runtime has of each pod as of the last relist.
+ * The pod lifecycle event generator. Caches each pod's runtime status as of the last relist.
  *
- * Upstream asks the runtime once a second (`pkg/kubelet/pleg/generic.go`). Here the runtime's event stream says
- * which pods a relist would find changed; they are asked for at the next full second since the kubelet's start,
- * so that what can be observed is the same and a quiet node costs nothing.
- * With `EventedPLEG` they are asked for at once.
+ * Upstream polls the runtime every second (`pkg/kubelet/pleg/generic.go`). Here the runtime's event stream marks
+ * changed pods, which are relisted at the next full second since kubelet start. Observable behavior is the same, and
+ * an idle node costs nothing. With `EventedPLEG` they are relisted immediately.
  */
 export class Pleg {
   readonly #process: Process;
@@ -34,7 +33,7 @@ export class Pleg {
   readonly #cache = new Map<string, PodStatus>();
   /** Pods that changed since the last relist, and in whose name. */
   #dirty = new Map<string, KernelEvent>();
-  /** Pods that a relist under way asks for. */
+  /** Pods covered by the relist in flight. */
   #asking = new Map<string, KernelEvent>();
   readonly #start: Micros;
   readonly #relisted: Signal;
@@ -82,7 +81,7 @@ export class Pleg {
     while (this.#up && (this.#dirty.has(uid) || this.#asking.has(uid))) yield* this.#relisted.wait();
   }
 
-  /** Follows the runtime for as long as the kubelet lives. */
+  /** Watches runtime events until the kubelet exits. */
   *run(): Task {
     let wait = RUNTIME_RETRY_INITIAL;
     for (;;) {
@@ -138,7 +137,7 @@ export class Pleg {
     this.#asking = new Map();
     if (!result.ok) {
       for (const [uid, context] of asked) if (!this.#dirty.has(uid)) this.#dirty.set(uid, context);
-      // A runtime that hangs keeps its stream open: nothing else would ask again.
+      // A hung runtime keeps its stream open, so nothing else would trigger a retry.
       if (result.error.code === "DeadlineExceeded") for (const uid of asked.keys()) this.#mark(uid);
       this.#relisted.notify();
       return;
@@ -158,7 +157,7 @@ export class Pleg {
     for (const update of updates) update();
   }
 
-  /** Asks for everything: at the start, and when the runtime has been away. */
+  /** Relists all pods, at startup and after reconnecting to the runtime. */
   *#relistAll(): Task<boolean> {
     const result = yield* this.#cri.call("ListPodSandbox", { podUids: undefined });
     if (!result.ok) return false;
@@ -176,7 +175,7 @@ export class Pleg {
     return true;
   }
 
-  /** Takes a status in; what to tell others of it, if anything. */
+  /** Caches a status. Returns a callback that reports the change, if any. */
   #store(uid: string, status: PodStatus | undefined): (() => void) | undefined {
     const before = this.#cache.get(uid);
     if (before === status) return undefined;

@@ -1,4 +1,4 @@
-/** The kubelet's work on one pod, for those who look inside: the syncs from a gap to the report that closes it. */
+/** Records a pod's syncs for the inside view, from a detected difference to the status report that resolves it. */
 import { conditionHolds, objectKey } from "../../api/objects/meta";
 import type { Pod, PodStatus } from "../../api/types";
 import type { Process } from "../../kernel/process";

@@ -1,4 +1,4 @@
-/** What a kubelet keeps from its pods: for the system, for itself, and so that memory never runs out. */
+/** Resources withheld from pods: system-reserved, kube-reserved and the eviction threshold. */
 import { isRecord, textsIn } from "../../../shared/record";
 import { milliValue, quantityProblem, value } from "../../api/notation/quantity";
 import type { Disk } from "../../kernel/disk";
@@ -37,7 +37,7 @@ const byNode = (list: string): unknown =>
     .split(";")
     .map((one) => ({ numaNode: Number.parseInt(one, 10), limits: pairs("=")(one.replace(/^\d+:/, "")) }));
 
-/** Flags that say what fields of the file say, and how each is read. */
+/** Maps each flag to its configuration field and parser. */
 const FLAGS = new Map<string, readonly [field: string, read: (text: string) => unknown]>([
   ["kube-reserved", ["kubeReserved", pairs("=")]],
   ["system-reserved", ["systemReserved", pairs("=")]],

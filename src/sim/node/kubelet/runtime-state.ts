@@ -69,8 +69,8 @@ export class RuntimeState {
   }
 
   /**
-   * Called every 10 s. Upstream asks for the runtime's status all the time. Here only the question is put that will
-   * find no answer, so that a healthy node costs nothing.
+   * Called every 10 s. Upstream always polls the runtime's status. This sends the request only when it will hang, so
+   * that a healthy node costs nothing.
    */
   check(kubelet: KubeletControl, onAnswer: () => void): void {
     const { process } = kubelet;
@@ -91,7 +91,7 @@ export class RuntimeState {
       klogS(process, "E", "kubelet.go:2460", "Skipping pod synchronization", { err: aggregated(errors) });
   }
 
-  /** The runtime's socket has closed: that is logged now, and told to the API when its grace is over. */
+  /** Logs that the runtime's socket closed, and reports it to the API after the grace period. */
   reportLoss(kubelet: KubeletControl): void {
     const { process } = kubelet;
     klogS(process, "E", "log.go:32", "Status from runtime service failed", { err: noRuntimeAt() });

@@ -1,5 +1,5 @@
 import { Late } from "../../../shared/late";
 import type { MetricsApi } from "./metrics-api";
 
-/** What people and autoscalers ask for; a cluster by itself only measures. */
+/** Loaded on demand, because only users and autoscalers query metrics. */
 export const metricsApi = new Late<typeof MetricsApi>("the API of metrics");

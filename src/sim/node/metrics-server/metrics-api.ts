@@ -1,6 +1,6 @@
 /**
- * The API group `metrics.k8s.io/v1beta1` (metrics-server `pkg/api/{node,pod,table}.go`). Unlike upstream it keeps no
- * list of pods: it asks for them when it is asked.
+ * The `metrics.k8s.io/v1beta1` API (metrics-server `pkg/api/{node,pod,table}.go`). Unlike upstream, it fetches pods
+ * per request instead of caching them.
  */
 import { compareText } from "../../../shared/compare";
 import type { ApiRequest, ApiResponse } from "../../api/requests/http";

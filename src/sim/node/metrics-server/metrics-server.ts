@@ -18,7 +18,7 @@ import { METRICS_SERVER_VERSION } from "./version";
 /** `--metric-resolution`, and the limit of one scrape. */
 const RESOLUTION: Micros = 15 * SECOND;
 const SCRAPE_TIMEOUT: Micros = 10 * SECOND;
-/** `--secure-port` of a metrics-server in its node's network, where the kubelet has the usual one. */
+/** `--secure-port` on the host network, where the kubelet occupies the default port. */
 const { port: PORT } = PORTS.metricsServer;
 
 const ACCOUNT: ClientCertificate = {
@@ -41,7 +41,7 @@ export interface MetricsServerOptions {
   readonly port?: number | undefined;
 }
 
-/** metrics-server: asks every kubelet what is used, and serves `metrics.k8s.io` from that. */
+/** metrics-server: scrapes resource usage from every kubelet and serves `metrics.k8s.io`. */
 export function metricsServerProgram(options: MetricsServerOptions = {}): Program {
   return function* main(process) {
     process.cpuMilli = 3;
@@ -103,7 +103,7 @@ class MetricsServer {
     );
   }
 
-  /** Asks all kubelets at once; those that do not answer in time are left out. */
+  /** Scrapes all kubelets concurrently, omitting those that time out. */
   *#scrapeAll(): Task<ReadonlyMap<string, ResourceMetrics>> {
     const asked = [...this.#nodes.list()].map((node) => ({ node, ...this.#scrape(node) }));
     const round = new Map<string, ResourceMetrics>();

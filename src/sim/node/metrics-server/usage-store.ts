@@ -11,7 +11,7 @@ export interface Usage {
   readonly memoryBytes: number;
 }
 
-/** A container that started within the last stretch is told about when it has run for so long. */
+/** Minimum age at which a container started during the last scrape interval is reported. */
 const FRESH_MINIMUM = 10_000_000;
 const RESOLUTION = 15_000_000;
 
@@ -36,7 +36,7 @@ export class UsageStore {
   /** By `namespace/pod`, then by container. */
   #pods = new Map<string, Map<string, Pair>>();
 
-  /** Whether there is anything to tell. */
+  /** True once any node has two samples. */
   get ready(): boolean {
     return [...this.#nodes.values()].some((pair) => pair.before !== undefined);
   }
@@ -81,7 +81,7 @@ function pointOf({ startedAt, cpuTime, memoryBytes }: ContainerUsage, at: number
   return { at, startedAt, cpuTime, memoryBytes };
 }
 
-/** The pair after a new measurement; one of an earlier life does not count. */
+/** Adds a sample, discarding the previous one if it predates a restart. */
 function follow(pair: Pair | undefined, last: Point): Pair {
   const before = pair?.last;
   const usable = before !== undefined && before.startedAt === last.startedAt && before.at < last.at;

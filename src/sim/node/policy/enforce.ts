@@ -71,7 +71,7 @@ export function* enforce({ process, client, policies, ofPlugin, changes }: Enfor
 const sameObjects = (a: readonly unknown[], b: readonly unknown[]): boolean =>
   a.length === b.length && a.every((one, i) => one === b[i]);
 
-/** Has any pod here to be told from others by what these are? */
+/** True if a policy on a local pod selects peers by their metadata. */
 const speakOfOthers = (all: readonly NetworkPolicy[], own: readonly Pod[]): boolean =>
   all.some((policy) =>
     WAYS.some((way) => needsOthers(policy, way) && own.some((pod) => isolates(policy, way, pod))),

@@ -15,7 +15,7 @@ export interface Rules {
   readonly ofPlugin: readonly PluginPolicy[];
 }
 
-/** The first of these policies that says something of a connection, and whether it allows it. */
+/** The name of the first policy that matches a connection, and whether it allows it. */
 function verdictOf(
   policies: readonly PluginPolicy[],
   attempt: Attempt,
@@ -66,7 +66,7 @@ export class Firewall {
     if (pod.spec.hostNetwork !== true) this.#anywhere.set(podIP, pod);
   }
 
-  /** What stops a packet; undefined: it passes, as does all that a pod says to itself or its node, and hears of it. */
+  /** Returns why a packet is blocked, or undefined. Traffic between a pod and itself or its node always passes. */
   judge({ protocol, source, ip, port }: Packet, incoming: boolean): Stopped | undefined {
     const [own, other] = incoming ? [ip, source] : [source, ip];
     const pod = this.#podHere(own);
@@ -82,7 +82,9 @@ export class Firewall {
     return names && { way, pod: objectKey(pod), other, protocol, port, policies: names.sort(compareText) };
   }
 
-  /** Who stops a connection once a plugin's policies are asked, too. `by`: the NetworkPolicies that would. */
+  /**
+   * The policies that block a connection, taking the plugin's into account. `by` lists the blocking NetworkPolicies.
+   */
   #withPlugin(pod: Pod, way: Way, attempt: Attempt, by: string[] | undefined): string[] | undefined {
     const own = this.#ofPlugin.filter((one) => one.way === way && one.pod === objectKey(pod));
     if (own.length === 0) return by;

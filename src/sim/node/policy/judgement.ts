@@ -1,4 +1,4 @@
-/** What NetworkPolicies say of one connection: pure, and the same for whoever enforces them and whoever explains. */
+/** Pure evaluation of NetworkPolicies for one connection, shared by enforcement and explanation. */
 import { addressBits, isWithin, parseCidr, type Block } from "../../api/notation/cidr";
 import { selectsPod } from "../../api/objects/policy-selection";
 import { compileLabelSelector } from "../../api/requests/selector";
@@ -28,7 +28,7 @@ export interface Rule {
   readonly ports: readonly NetworkPolicyPort[];
 }
 
-/** Does a policy say anything about a pod's connections that way? */
+/** True if the policy applies to the pod in this direction. */
 export const isolates = (policy: NetworkPolicy, way: Way, pod: Pod): boolean =>
   policy.spec.policyTypes?.includes(way) === true && selectsPod(policy, pod);
 
@@ -38,8 +38,8 @@ export const rulesOf = ({ spec }: NetworkPolicy, way: Way): readonly Rule[] =>
     : (spec.egress ?? []).map(({ to = [], ports = [] }) => ({ peers: to, ports }));
 
 /**
- * The policies that stop a connection: all that isolate the pod, when none of them allows it. undefined: it passes. Of
- * what a pod says to itself nobody is asked.
+ * Returns all policies that isolate the pod if none allows the connection, else undefined. A pod's traffic to itself
+ * is not evaluated.
  */
 export function stoppedBy(
   policies: Iterable<NetworkPolicy>,
@@ -69,7 +69,7 @@ function allows(
   );
 }
 
-/** A port's name is looked up in the pod that is asked. */
+/** Named ports are resolved in the target pod. */
 function fitsPort(
   { protocol = "TCP", port: first, endPort: last = Number(first) }: NetworkPolicyPort,
   contact: Contact,

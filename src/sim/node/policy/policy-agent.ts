@@ -13,7 +13,7 @@ export interface PolicyAgentOptions {
   readonly apiServer: { readonly ip: string; readonly port: number };
 }
 
-/** Who the agents are to the API server, and the group that the operator has given its rights. */
+/** The agents' API identity, and the group to which the operator granted permissions. */
 export const POLICY_AGENTS = "policy-agents";
 
 /** Counts what has changed, so that nobody misses what happens while they are at work. */
@@ -47,10 +47,13 @@ export class Changes {
 export const tellRules = (process: Process, policies: readonly string[]): void =>
   process.fact("firewall", `nodes/${process.host.name}`, { policies });
 
-/** What a plugin's pod has not said again for so long is forgotten. */
+/** A plugin's policies expire unless its pod resends them within this time. */
 const MEMORY = 30 * SECOND;
 
-/** Hears what the pod of a network plugin on this node makes of its own kinds. @returns what that is by now */
+/**
+ * Receives the policies that the node's network plugin derives from its own kinds.
+ * @returns a getter for the current policies
+ */
 function hearPlugin(process: Process, changes: Changes): () => readonly PluginPolicy[] {
   let heard: readonly PluginPolicy[] = [];
   const take = (policies: readonly PluginPolicy[]): void => {

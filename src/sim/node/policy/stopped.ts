@@ -1,6 +1,6 @@
 import type { Protocol } from "../../kernel/host";
 
-/** What stopped a packet: the payload of the message that says so. */
+/** Payload of the message that reports a blocked packet. */
 export interface Stopped {
   /** Which way the pod was isolated that it did not reach, or leave. */
   readonly way: "Ingress" | "Egress";

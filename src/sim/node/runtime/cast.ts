@@ -5,7 +5,7 @@ import type { ContainerConfig, SandboxConfig } from "./cri/types";
 export interface Cast {
   /** What a container runs, whatever its image; undefined: what that has. */
   entrypointOf(container: ContainerConfig, pod: SandboxConfig): Entrypoint | undefined;
-  /** Has some registry this image for everybody? By its whole reference; undefined: as registries say. */
+  /** Overrides whether a full image reference is publicly available. Undefined defers to the registries. */
   hasImage(reference: string): boolean | undefined;
   /** Did this pod not get it, whatever others do? */
   isDenied(reference: string, podUid: string): boolean;

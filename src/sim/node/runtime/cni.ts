@@ -17,8 +17,8 @@ export class Cni {
   readonly #taken = new Set<string>();
 
   /**
-   * @param announces tells the network's routers that the node's block is here (BGP), where no cloud sets routes
-   * @param needsFile in `CNI_FOLDER`
+   * @param announces advertise the node's pod CIDR to routers (BGP), for clusters without cloud routes
+   * @param needsFile require a configuration file in `CNI_FOLDER`
    */
   constructor(host: Host, announces: boolean, needsFile: boolean) {
     this.#needsFile = needsFile;
@@ -31,7 +31,7 @@ export class Cni {
     return this.#host.disk.read(CNI_CONFIG) as string | undefined;
   }
 
-  /** Whether pods can be given addresses. */
+  /** True if pod addresses can be allocated. */
   get isReady(): boolean {
     return this.prefix !== undefined && (!this.#needsFile || this.#file !== undefined);
   }
@@ -46,7 +46,7 @@ export class Cni {
       .find((path) => IS_CONFIGURATION.test(path.slice(CNI_FOLDER.length)));
   }
 
-  /** Why a pod gets no address now; undefined: it can ask for one. */
+  /** The error that currently prevents address allocation, if any. */
   get obstacle(): string | undefined {
     if (!this.isReady) return "cni plugin not initialized";
     const daemon = traitOf("cniDaemons", this.#file?.slice(CNI_FOLDER.length));
@@ -66,7 +66,7 @@ export class Cni {
     this.#taken.add(ip);
   }
 
-  /** The next free address after the last one given, for a pod; undefined when there is none. .1 is the bridge. */
+  /** Allocates the next free address after the last one, or returns undefined if none is left. .1 is the bridge. */
   add(pod: string): string | undefined {
     const { prefix } = this;
     if (prefix === undefined) return undefined;

@@ -22,7 +22,7 @@ export interface ContainerContext {
   /** Its files, as the user sees them whom it runs as. */
   readonly files: Folders;
   readonly user: RunAs;
-  /** Settles when the container is asked to stop (SIGTERM, or the image's own stop signal). */
+  /** Settles when the container receives SIGTERM or the image's stop signal. */
   readonly term: Future<void>;
   /** The standard input of its main program. */
   readonly input: Pipe;

@@ -63,7 +63,7 @@ export function missingEntrypoint(config: ContainerConfig, files: Folders): stri
   return name !== undefined && misfit(place) === undefined && isMissing(place, name) ? name : undefined;
 }
 
-/** The main program of a container: whatever its image can run. PID 1 without a handler hears no SIGTERM. */
+/** Runs any of the image's programs as the container's main process. PID 1 ignores SIGTERM unless it has a handler. */
 function mainProgram(argv: readonly string[], context: ContainerContext): Program {
   return function* main(process) {
     process.cpuMilli = 1;

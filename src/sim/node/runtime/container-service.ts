@@ -98,7 +98,7 @@ export class ContainerService {
     return found;
   }
 
-  /** @param isWaitedFor false: whoever asked has died, and the next one begins again with a container of its own */
+  /** @param isWaitedFor returns false if the caller has died; its successor creates a new container */
   *create(
     sandboxId: string,
     config: ContainerConfig,
@@ -305,7 +305,7 @@ export class ContainerService {
     }
   }
 
-  /** A shim tells that its container has ended. */
+  /** Called by a shim when its container exits. */
   exited(shim: ContainerShim): void {
     const record = this.#store.containers.get(shim.id);
     const { exit } = shim;

@@ -33,7 +33,7 @@ export interface ContainerdOptions {
   readonly preloadedImages?: readonly string[];
   /** Programs of component images by repository. */
   readonly programs?: ImagePrograms;
-  /** Its network plugin tells routers where the node's pods are; default: somebody else sets their routes. */
+  /** Whether the network plugin advertises pod routes. By default they are configured externally. */
   readonly announcesRoutes?: boolean;
   /** Its network plugin needs a file in /etc/cni/net.d; default: it is built in. */
   readonly needsNetworkFile?: boolean;
@@ -104,7 +104,7 @@ class Containerd implements ContainerdView {
     return this.#images.pulls;
   }
 
-  /** Answers one request: at once where it only looks something up, else when its task is done. */
+  /** Handles one request: lookups synchronously, all others in a task. */
   serve(exchange: Exchange): void {
     const request = exchange.request as
       | CriRequest

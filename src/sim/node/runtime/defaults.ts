@@ -8,14 +8,14 @@ export const TIMES = {
   stopSandbox: [400 * MS, 800 * MS],
   createContainer: [30 * MS, 80 * MS],
   startContainer: [70 * MS, 220 * MS],
-  /** Clearing away after a container that was told to stop, once its process has ended. */
+  /** Cleanup after a stopped container's process has exited. */
   stopContainer: [150 * MS, 350 * MS],
   /** Writing to the control group. */
   updateContainer: [5 * MS, 20 * MS],
   /** Joining a container's namespaces and starting a process there. */
   exec: [30 * MS, 70 * MS],
   remove: [5 * MS, 20 * MS],
-  /** Asking the registry for a manifest. */
+  /** Fetching a manifest from the registry. */
   resolveImage: [150 * MS, 500 * MS],
 } as const satisfies Record<string, readonly [Micros, Micros]>;
 

@@ -1,4 +1,4 @@
-/** Counts what lies on a machine's one disk: files, emptyDirs, images, and what containers have written. */
+/** Computes a machine's disk usage: files, emptyDirs, images and container writes. */
 import type { Host } from "../../kernel/host";
 import { FILE_LIMIT } from "../../userland/disk-files";
 import { BLOCK, DISK_BYTES, diskSpaces, usedBy, type DiskSpace } from "../../kernel/disk-space";
@@ -10,7 +10,7 @@ const LOW = DISK_BYTES * 0.15;
 
 const inBlocks = (bytes: number): number => Math.ceil(bytes / BLOCK) * BLOCK;
 
-/** A log that takes all the room that becomes free, until somebody removes or empties it. */
+/** A log that consumes all free disk space until it is removed or truncated. */
 export class RunawayLog {
   size = 0;
 

@@ -1,6 +1,6 @@
 /**
- * Commands that somebody runs inside a container, and what is said meanwhile (containerd
- * `internal/cri/streamingserver`, `internal/cri/server/container_exec.go`).
+ * Exec and attach sessions and their streams (containerd `internal/cri/streamingserver`,
+ * `internal/cri/server/container_exec.go`).
  */
 import { CHANNEL, type StreamInput, type StreamOutput } from "../../api/requests/http";
 import { internalError } from "../../api/requests/status";
@@ -121,7 +121,7 @@ function* readInput(exchange: Exchange, wiring: Wiring): Task {
   }
 }
 
-/** Tells how a command ended (client-go `tools/remotecommand/v4.go` reads it). */
+/** Sends the command's exit status (read by client-go `tools/remotecommand/v4.go`). */
 function finish(exchange: Exchange, code: number): void {
   if (code === 0) {
     endWith(exchange, { kind: "Status", apiVersion: "v1", metadata: {}, status: "Success" } as Status);

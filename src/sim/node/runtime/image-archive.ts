@@ -1,4 +1,4 @@
-/** Reads what `docker save` has written. */
+/** Reads `docker save` archives. */
 import { readJson } from "../../../shared/read-json";
 import { isRecord, listIn } from "../../../shared/record";
 import { readTar } from "../../../shared/tar";

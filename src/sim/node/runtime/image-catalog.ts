@@ -1,7 +1,6 @@
 /**
- * The images that the simulated registries hold, as data. Here are those that a cluster needs to live, and the
- * teaching images; all others (`src/world`) come late. Sizes are those of the compressed layers of the real images,
- * rounded; a layer that two images share is pulled and stored once.
+ * Images in the simulated registries. This file has the system and teaching images; all others (`src/world`) load
+ * lazily. Sizes are the rounded compressed layer sizes of the real images. Shared layers are pulled and stored once.
  */
 import { MS, SECOND } from "../../kernel/time";
 import { Late } from "../../../shared/late";
@@ -54,17 +53,17 @@ export interface Image {
   readonly anything?: Executable;
   /** Tools beside these that all its tags have but the slim ones. */
   readonly unlessSlim?: readonly string[];
-  /** Its program asks the API also where nobody has made an account for it. */
+  /** The program calls the API even without a dedicated service account. */
   readonly asksApi?: boolean;
   readonly labels?: Readonly<Record<string, string>>;
-  /** Ports that it says it listens on. */
+  /** Declared ports (`EXPOSE`). */
   readonly exposes?: readonly number[];
   /** What it has of files, by path; texts alone. */
   readonly files?: Readonly<Record<string, string>>;
   /** Those of them that can be run. */
   readonly scripts?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
-  /** The variable that says its version, the newest one, and the last patch of older releases. */
+  /** The version's environment variable, the latest version, and the last patch of older releases. */
   readonly version?: {
     readonly variable: string;
     readonly newest: string;
@@ -74,7 +73,7 @@ export interface Image {
   readonly gatewayLabel?: string;
   /** What `ps` shows of its own program; default: how it is called. */
   readonly title?: string;
-  /** What that starts beside itself, and anew when it hears HUP: `nginx: worker process` of the user `101`. */
+  /** A child process, restarted on SIGHUP: e.g. `nginx: worker process` as user `101`. */
   readonly worker?: { readonly title: string; readonly user: string };
   /** Who its programs run as, and where; default: root, and `/`. */
   readonly user?: string;
@@ -90,7 +89,7 @@ const distroless: Layer = { id: "distroless:static", size: 820 * KIB };
 
 const app: Serving = { ports: [8080], onlyTcp: true, latency: [2 * MS, 8 * MS], cpuPerRequest: 2 * MS };
 
-/** Most programs: quiet, small, and gone as soon as they are asked to. */
+/** Typical program behavior: no logs, low usage, and a prompt exit on SIGTERM. */
 export const ORDINARY: Behaviour = {
   startup: 0,
   memoryBytes: 8 * MIB,
@@ -107,10 +106,10 @@ function component(size: number, programs?: Image["programs"]): Image {
   return program === undefined ? image : { ...image, entrypoint: [`/${program}`], programs: programs ?? {} };
 }
 
-/** What a component says of its flags; undefined: nothing, here. */
+/** A component's flag help, or undefined if it is not modeled. */
 export const componentHelp = new Late<(name: string) => string | undefined>("the help of components");
 
-/** A component that somebody calls beside the one that runs: it says its version, or its flags. */
+/** A component image whose binary prints its version or flags when run manually. */
 const asked = (name: string, size: number): Image => ({
   ...component(size),
   programs: {
@@ -151,7 +150,7 @@ const DEBIAN_ACCOUNTS = {
   "/etc/group": "root:x:0:\nwww-data:x:33:\nnogroup:x:65534:\n",
 };
 
-/** What an image has of files: its own, and what says what it was built on. */
+/** An image's files: its own, and those that identify its base system. */
 export function textsOf(image: Image | undefined): Readonly<Record<string, string>> {
   const base = image?.base
     .map(({ id }) => own(SYSTEMS, id.replace(/:.*/, "")))
@@ -202,7 +201,7 @@ export type Registries = (reference: ImageReference) => Image | Absent;
 
 export const namesOfCluster = Object.keys(IMAGES);
 
-/** The image of a repository that a cluster or a lesson needs to live. */
+/** Looks up a system or teaching image by repository. */
 export function imageOfCluster(repository: string): Image | undefined {
   return own(IMAGES, repository);
 }
@@ -220,9 +219,9 @@ export function buildScopeOf(kernel: Kernel): object {
 }
 
 /**
- * @param made all that it is made of
- * @param version the tag of the image that it was made from: what its programs say of themselves
- * @returns the name under which it can be run
+ * @param made all build inputs
+ * @param version the base image's tag, which its programs report as their version
+ * @returns the name under which the image can be run
  */
 export function keepBuilt(kernel: Kernel, image: Image, made: string, version: string): string {
   const repository = BUILT + longHash(made, 4);
@@ -234,7 +233,6 @@ export function keepBuilt(kernel: Kernel, image: Image, made: string, version: s
 /** Kubernetes' own images have nothing behind their version but the number of a release to come. */
 const UNRELEASED = /^registry\.k8s\.io\/kube-[\w-]+:v[\d.]+-(?!alpha|beta|rc)/;
 
-/** What the registries say of a reference. */
 export function askRegistry(reference: ImageReference): Image | Absent {
   const { repository, tag } = reference;
   const image = own(IMAGES, repository);

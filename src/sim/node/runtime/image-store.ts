@@ -21,12 +21,12 @@ const IMAGES = "containerd/images";
 export interface Pull {
   readonly image: string;
   readonly start: Micros;
-  /** Known once the registry has answered; 0 before. */
+  /** 0 until the registry has responded. */
   readonly end: Micros;
   readonly podUids: readonly string[];
 }
 
-/** An image that was there when a dump was taken, and of which no registry tells here. */
+/** Placeholder for an image from a dump that no simulated registry has. */
 const STRANGE: Image = { base: [], size: 50 * MIB, tools: "teaching", anything: nothing };
 
 function* nothing(): Task<number> {
@@ -85,7 +85,7 @@ export class ImageStore {
     return reference && this.list().find((r) => r.reference === reference.full);
   }
 
-  /** An image as the kubelet asks for it; null: it is not here. */
+  /** Handles `ImageStatus`. The value is null if the image is not present. */
   status(image: string): CriResult<"ImageStatus"> {
     if (parseImageReference(image) !== undefined) return ok(this.find(image) ?? null);
     return err({ code: "InvalidArgument", message: "invalid reference format" });
@@ -136,7 +136,7 @@ export class ImageStore {
     return pushed.get(this.#process.kernel)?.get(reference.full);
   }
 
-  /** What registries say; a dump may know better. */
+  /** Looks up an image in the registries, unless a dump overrides them. */
   #ask(reference: ImageReference): Image | Absent {
     const runs = this.#pushed(reference)?.runs;
     if (runs !== undefined)
@@ -206,7 +206,7 @@ function opens({ registry, username, password }: RegistryLogin, { repository }: 
   return username !== "" && password !== "" && `${repository}/`.startsWith(`${registry}/`);
 }
 
-/** In containerd's words. Docker Hub does not say whether a repository is not there or somebody else's. */
+/** containerd's error text. Docker Hub does not distinguish missing repositories from private ones. */
 function refused({ full, repository, tag }: ImageReference, why: Absent | "no login" | "outage"): CriError {
   const begin = `failed to pull and unpack image "${full}": failed to resolve reference "${full}": `;
   const slash = repository.indexOf("/");

@@ -1,6 +1,6 @@
 import type { ContainerContext } from "./container-context";
 
-/** The version that a container's program says it has: its tag's, or the newest where that names none. */
+/** The version that a container's program reports: the one in its tag, or else `newest`. */
 export function versionOf({ container }: Pick<ContainerContext, "container">, newest: string): string {
   const tag = /:v?(\d+(?:\.\d+)*)[^/:@]*(?:@.*)?$/.exec(container.runs ?? container.image)?.[1];
   if (tag === undefined) return newest;

@@ -1,4 +1,4 @@
-/** The process `pause` of each sandbox, for who lists those of a machine. It does nothing, so nothing runs for it. */
+/** Each sandbox's `pause` process. Appears in process listings, but is not simulated. */
 import type { Host } from "../../kernel/host";
 import { Child } from "../../userland/signals";
 import { CriClient } from "./cri/client";

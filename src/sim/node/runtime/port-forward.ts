@@ -1,6 +1,6 @@
 /**
- * Connections from outside to ports of a pod (containerd `internal/cri/server/sandbox_portforward_linux.go`): they
- * begin inside the pod's network namespace, at its own `localhost`.
+ * Port forwarding (containerd `internal/cri/server/sandbox_portforward_linux.go`). Connections originate from
+ * `localhost` in the pod's network namespace.
  */
 import { CHANNEL, type StreamInput, type StreamOutput } from "../../api/requests/http";
 import { readForwardInput, type ForwardInput, type ForwardOutput } from "../../api/objects/forwarding";
@@ -17,7 +17,7 @@ interface Forwarded {
   readonly calls: Map<number, Exchange>;
 }
 
-/** Forwards what the client asks for, until it leaves. */
+/** Forwards connections until the client disconnects. */
 export function* forwardPorts(runtime: Process, exchange: Exchange, sandboxId: string): Task {
   exchange.begin({ ok: true, value: null });
   const ports = new PodPorts(runtime, exchange, sandboxId);

@@ -63,7 +63,7 @@ function container(extra: Partial<ContainerConfig> = {}): ContainerConfig {
   };
 }
 
-/** Runs a task as a process of the host and hands its result out. */
+/** Runs a task in a host process and returns its result. */
 function run<T>(
   kernel: Kernel,
   host: Host,

@@ -1,7 +1,7 @@
 /**
- * What stands between the runtime and a container's process: the shim (containerd-shim-runc-v2). It is a part of the
- * host, not of containerd: containers go on when containerd dies, and a new containerd finds them again, with the
- * exit codes of those that ended meanwhile. Everything here is gone with the host's power.
+ * Shims sit between the runtime and container processes (containerd-shim-runc-v2). They belong to the host, so
+ * containers survive a containerd crash, and a new containerd recovers them along with the exit codes of any that
+ * ended. All shim state is lost on power-off.
  */
 import { byLines } from "../../../shared/by-lines";
 import { Future } from "../../kernel/future";
@@ -87,7 +87,7 @@ export class ContainerShim {
     return this.#files?.written ?? 0;
   }
 
-  /** What it left in the file for its last words; else, where that is asked for and it failed, the end of its log. */
+  /** The termination message file's content or, with `FallbackToLogsOnError`, a failed container's log tail. */
   get message(): string {
     const { terminationMessage } = this.config;
     if (terminationMessage === undefined) return "";
@@ -211,7 +211,7 @@ export class Shims {
   readonly boot: number;
   readonly sandboxes = new Map<string, SandboxShim>();
   readonly containers = new Map<string, ContainerShim>();
-  /** The runtime that is connected; told when a container ends. */
+  /** The connected runtime's callback for container exits. */
   onExit: ((shim: ContainerShim) => void) | undefined;
 
   constructor(host: Host) {

@@ -1,11 +1,11 @@
-/** A stand-in runs for a program that nobody here knows. What it has to do is read from its pod's spec, here alone. */
+/** A stand-in replaces a program that has no model. Only this file infers its behavior from the pod spec. */
 import type { Container, Probe } from "../../api/types";
 import type { ContainerConfig, ImageRecord } from "./cri/types";
 
 /** Whom it runs as where it must not be root: the first user that somebody makes. */
 export const STAND_IN_USER = 1000;
 
-/** What the record of its image says. Who reads of the image should know when what runs is not what is in it. */
+/** Image record fields for a stand-in, with a note to users that the real program is not running. */
 export const standInRecord = (hasModel: boolean): Partial<ImageRecord> => ({
   nonRootUser: String(STAND_IN_USER),
   ...(!hasModel && { note: " The simulation does not know its program: something stands in for it." }),
@@ -14,7 +14,7 @@ export const standInRecord = (hasModel: boolean): Partial<ImageRecord> => ({
 export const mustNotBeRoot = ({ spec }: ContainerConfig): boolean =>
   (spec?.container.securityContext?.runAsNonRoot ?? spec?.pod.securityContext?.runAsNonRoot) === true;
 
-/** Those that it is said to have or is probed on. Undefined: any, for none is named and it is alone in its pod. */
+/** Declared or probed ports. Undefined means any port: none is named and the pod has no other container. */
 export function expectedPorts({ spec, name }: ContainerConfig): readonly number[] | undefined {
   if (spec === undefined) return undefined;
   const ports = namedPorts(spec.container);
@@ -29,7 +29,7 @@ export const expectedFiles = ({ spec }: ContainerConfig): readonly string[] =>
     .flatMap(({ exec }) => [...(exec?.command ?? []).join(" ").matchAll(FILE_TEST)])
     .map(([, path = ""]) => path);
 
-/** Is a container to come to an end: one that prepares its pod, does a Job, or is told to do something once? */
+/** True for init containers, Job containers and one-off commands. */
 export function isExpectedToEnd({ spec, name, command, args }: ContainerConfig): boolean {
   if (spec === undefined) return false;
   const { pod, container, owners = [] } = spec;

@@ -60,7 +60,7 @@ export class Store {
     this.#publish({ podUid: status.config.podUid, containerId: id, type: "DELETED" });
   }
 
-  /** Stores a container's record; `event` says what happened, if others need to know. */
+  /** Stores a container's record and emits `event`, if set. */
   putContainer(record: ContainerRecord, event?: ContainerEvent["type"]): void {
     const { id, podUid } = record.status;
     const known = this.containers.has(id);
@@ -146,7 +146,7 @@ export class Store {
     if (this.#process.alive) this.#host.disk.fsync();
   }
 
-  /** Reads the disk and asks the shims what became of what was running. */
+  /** Restores state from disk and reconciles it with the shims. */
   #recover(): void {
     const { disk } = this.#host;
     const shims = shimsOf(this.#host);

@@ -11,11 +11,11 @@ const IDLE_CHECK: Micros = 1 * SECOND;
 /** Outcomes that are remembered. */
 const REMEMBERED = 20_000;
 
-/** Where people ask for a site. */
+/** The target of simulated user requests. */
 export interface Site {
   readonly ip: string;
   readonly port: number;
-  /** The name by which they call it, and what they ask for; default: the address, and `/`. */
+  /** Host header and path. Default to the address and `/`. */
   readonly host?: string;
   readonly path?: string;
 }
@@ -34,7 +34,7 @@ export interface Outcome {
   /** When it ended. */
   readonly at: Micros;
   readonly took: Micros;
-  /** `""`: answered; else `connection refused`, `timed out`, `HTTP 503`, … */
+  /** Empty on success, else `connection refused`, `timed out`, `HTTP 503`, … */
   readonly error: string;
 }
 

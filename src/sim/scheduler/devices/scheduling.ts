@@ -1,4 +1,4 @@
-/** What it takes to schedule pods that claim devices (`plugins/dynamicresources`); handed in late. */
+/** Schedules pods that claim devices (`plugins/dynamicresources`). Loaded lazily. */
 import { deviceClasses, resourceClaims, resourceSlices } from "../../api/kinds/device";
 import {
   DELETE_PROTECTION,

@@ -15,7 +15,7 @@ export const POD_DELETED = 128;
 export const SELF_LABELS = 256;
 export const SELF_TOLERATIONS = 512;
 export const SELF_GATES = 1024;
-/** A bound pod was resized and asks for less; the waiting pod was. */
+/** Requests decreased: of a bound pod, and of the pending pod itself. */
 export const POD_SCALED_DOWN = 2048;
 export const SELF_SCALED_DOWN = 4096;
 /** A claim, a volume or a class appeared or changed. */

@@ -25,7 +25,7 @@ export class FilterSet {
     return undefined;
   }
 
-  /** A copy on which pods may be added and removed without a trace. */
+  /** Pods can be added to and removed from the clone without affecting the original. */
   clone(): FilterSet {
     return new FilterSet(this.filters.map((filter) => filter.clone?.() ?? filter));
   }
@@ -48,7 +48,7 @@ export type Prepared =
   | {
       readonly rejection: undefined;
       readonly filters: FilterSet;
-      /** The only nodes worth looking at, and who said so; undefined: all. */
+      /** The only candidate nodes (undefined for all), and the plugins that selected them. */
       readonly only: ReadonlySet<string> | undefined;
       readonly onlyBy: readonly string[];
     };

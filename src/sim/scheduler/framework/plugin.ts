@@ -31,10 +31,10 @@ export class Rejection {
 export interface NodeFilter {
   /** undefined when the pod fits as far as this plugin is concerned. */
   check(node: NodeInfo): Rejection | undefined;
-  /** What-if: a pod more or less on a node. Filters whose answer depends on `node` alone need neither. */
+  /** Simulate adding or removing a pod. Not needed by filters that depend only on `node`. */
   addPod?(pod: PodInfo, node: NodeInfo): void;
   removePod?(pod: PodInfo, node: NodeInfo): void;
-  /** A copy for a what-if; needed where `addPod` is there. */
+  /** Clones the filter for a dry run. Required with `addPod`. */
   clone?(): NodeFilter;
 }
 
@@ -67,8 +67,8 @@ export interface Plugin {
 }
 
 /**
- * The usual normalization: the highest raw score becomes 100, the others in proportion; `reverse` turns high into
- * low (upstream `plugins/helper/normalize_score.go`).
+ * Default normalization: scales scores so that the highest is 100. `reverse` inverts them (upstream
+ * `plugins/helper/normalize_score.go`).
  */
 export function normalizeByMaximum(scores: number[], reverse: boolean): void {
   let highest = 0;

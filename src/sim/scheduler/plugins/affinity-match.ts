@@ -18,8 +18,8 @@ export function allTermsMatch(terms: readonly AffinityTerm[], pod: PodInfo, snap
 }
 
 /**
- * Answers whether terms of existing pods are about one incoming pod. Pods of one workload share their terms, so
- * the answer for each term is remembered for the length of a cycle.
+ * Matches existing pods' terms against one incoming pod. A workload's pods share their terms, so results are cached
+ * per term for the cycle.
  */
 export class IncomingMatch {
   readonly #pod: PodInfo;

@@ -55,7 +55,7 @@ function requiredTerms(pod: Pod): readonly NodeSelectorTerm[] | undefined {
   return pod.spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms;
 }
 
-/** Whether the pod asks anything of its node's labels or name. */
+/** True if the pod has a node selector or required node affinity. */
 export function hasNodeRequirements(pod: Pod): boolean {
   const selector = pod.spec.nodeSelector;
   if (selector !== undefined) for (const _ in selector) return true;

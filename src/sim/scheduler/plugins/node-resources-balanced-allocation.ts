@@ -39,7 +39,7 @@ export const nodeResourcesBalancedAllocation: Plugin = {
   name: "NodeResourcesBalancedAllocation",
   prepareScore(pod) {
     const { cpuMilli, memoryBytes } = pod.requests;
-    // A pod that asks for nothing changes no balance.
+    // A pod without requests does not affect the balance.
     return cpuMilli === 0 && memoryBytes === 0 ? undefined : new BalancedScorer(pod);
   },
   events: [],

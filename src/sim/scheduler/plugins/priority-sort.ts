@@ -1,4 +1,4 @@
-/** What the order of the active queue depends on. */
+/** Sort keys of the active queue. */
 export interface Sortable {
   readonly priority: number;
   /** When it entered the queue this time, in virtual microseconds. */

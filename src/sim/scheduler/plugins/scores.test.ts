@@ -55,7 +55,7 @@ describe("resources", () => {
     expect(scores("NodeResourcesFit", makePod("p"), nodes)).toEqual({ empty: 97, half: 97 });
   });
 
-  // CPU in millicores and memory in bytes: what a node has, what is used of it, what the pod asks for.
+  // Node capacity, usage and pod requests, each as [millicores, bytes].
   it.each([
     { has: [4000, 10000], used: [0, 0], asks: [3000, 5000], score: 68 },
     { has: [6000, 10000], used: [0, 0], asks: [3000, 5000], score: 75 },

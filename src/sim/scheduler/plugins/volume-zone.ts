@@ -10,7 +10,7 @@ const ELSEWHERE = new Rejection(
   "node(s) had no available volume zone",
 );
 
-/** Volumes that say by label in which zone they are want a node of that zone (upstream `plugins/volumezone`). */
+/** Requires a node in the zone that each volume's labels name (upstream `plugins/volumezone`). */
 export function volumeZone({ pod }: PodInfo, stores: Stores): NodeFilter | undefined {
   const wanted: { readonly key: string; readonly values: readonly string[] }[] = [];
   for (const key of claimKeysOf(pod)) {

@@ -13,7 +13,7 @@ function prioritySum({ victims }: Candidate): number {
   return sum;
 }
 
-/** The earliest start among the most important victims. */
+/** The earliest start time among the highest-priority victims. */
 function earliestStart(candidate: Candidate): number {
   const highest = highestPriority(candidate);
   let earliest = Infinity;
@@ -32,7 +32,7 @@ const CRITERIA: readonly ((candidate: Candidate) => number)[] = [
   (candidate) => -earliestStart(candidate),
 ];
 
-/** The candidate whose victims are missed least; the first among equals (upstream `pickOneNodeForPreemption`). */
+/** Picks the least disruptive candidate, or the first on a tie (upstream `pickOneNodeForPreemption`). */
 export function pickCandidate(candidates: readonly Candidate[]): Candidate | undefined {
   let left = candidates;
   for (const criterion of CRITERIA) {

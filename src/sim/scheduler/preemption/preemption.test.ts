@@ -173,7 +173,7 @@ describe("choice among nodes", () => {
   });
 });
 
-/** The rules, said in the plainest way. */
+/** A naive reference implementation. */
 function dumbPick(candidates: readonly Candidate[]): string {
   const keyOf = ({ violations, victims }: Candidate): number[] => {
     const highest = Math.max(...victims.map((v) => v.priority));

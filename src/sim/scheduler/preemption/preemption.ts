@@ -19,13 +19,13 @@ const NOT_HELPFUL = new Rejection(
   "Preemption is not helpful for scheduling",
 );
 
-/** What preemption came to: room to be made, or a message for the event. */
+/** The result of preemption: a candidate, or a message for the Event. */
 export type Verdict =
   | { readonly candidate: Candidate }
   | {
       readonly candidate: undefined;
       readonly message: string;
-      /** Room that was made before is of no use: the nomination goes. */
+      /** True if the existing nomination is no longer useful. */
       readonly clearsNomination: boolean;
     };
 
@@ -48,7 +48,7 @@ export class Preemption {
     this.#rng = rng;
   }
 
-  /** Chooses a node and its victims. `nominated`: the node that room was made on before, or "". */
+  /** Chooses a node and its victims. `nominated` is the previously nominated node, or "". */
   evaluate(pod: PodInfo, attempt: Attempt, nominated: string): Verdict {
     const why = this.#notEligible(pod, attempt, nominated);
     if (why !== "") return none(why, false);
@@ -68,7 +68,7 @@ export class Preemption {
     if (pod.pod.spec.preemptionPolicy === "Never") return "not eligible due to preemptionPolicy=Never.";
     if (nominated === "") return "";
     const before = attempt.diagnosis.rejected.find(({ node }) => node.name === nominated);
-    // The room that was made there is of no use any more.
+    // The nominated node can no longer take the pod.
     if (before !== undefined && !before.rejection.resolvable) return "";
     const node = this.#snapshot.node(nominated);
     for (const other of node?.pods.values() ?? []) {

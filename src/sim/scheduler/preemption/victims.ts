@@ -35,7 +35,7 @@ export function byImportance(a: PodInfo, b: PodInfo): number {
   return compareText(a.key, b.key);
 }
 
-/** Pods whose removal would break a budget, and the others, both in the order given. */
+/** Partitions pods by whether removing them would violate a PodDisruptionBudget, preserving order. */
 export function splitByBudget(
   pods: readonly PodInfo[],
   budgets: readonly PodDisruptionBudget[],
@@ -66,9 +66,9 @@ function covers(budget: PodDisruptionBudget, pod: PodInfo): boolean {
 }
 
 /**
- * Finds the fewest and least important pods of a node without which `pod` fits: removes all that are less
- * important, then lets as many as possible stay, the most important and those under a budget first
- * (upstream `SelectVictimsOnNode`). `fits` judges a trial.
+ * Finds a minimal set of victims so that `pod` fits. Removes all lower-priority pods, then reprieves as many as
+ * possible, preferring budget-protected and important ones (upstream `SelectVictimsOnNode`). `fits` evaluates each
+ * trial.
  */
 export function selectVictims(
   pod: PodInfo,

@@ -1,8 +1,8 @@
 import type { PodInfo } from "../pod-info";
 
 /**
- * Pods that preemption has made room for, by node: they hold that room without being there
- * (upstream `backend/queue/nominator.go`).
+ * Tracks nominated pods by node. They reserve the capacity freed by preemption before they are bound (upstream
+ * `backend/queue/nominator.go`).
  */
 export class Nominator {
   readonly #byNode = new Map<string, Map<string, PodInfo>>();

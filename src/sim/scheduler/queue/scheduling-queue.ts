@@ -11,7 +11,7 @@ import { comesFirst } from "../plugins/priority-sort";
 import { Heap } from "./heap";
 import type { QueuedPod } from "./queued-pod";
 
-/** What the queue asks of the plugins. */
+/** Plugin hooks used by the queue. */
 export interface QueueRules {
   gate(pod: Pod): { readonly plugin: string; readonly reason: string } | undefined;
   interests(plugin: string): readonly EventInterest[] | undefined;

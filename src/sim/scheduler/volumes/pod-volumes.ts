@@ -1,6 +1,6 @@
 /**
- * Pods that use claims. Ordinary clusters have none, so what it takes to schedule them is made for the first such pod:
- * copies of claims, volumes and classes, and plugins whose code is handed in late. The same goes for claims of devices.
+ * Scheduling for pods with volume or device claims. Typical clusters have none, so the informers (claims, volumes,
+ * classes) and lazily loaded plugins are created for the first such pod.
  */
 import { Late } from "../../../shared/late";
 import { claimsDevices, deviceClaimsOf } from "../../api/objects/device-claims";
@@ -26,7 +26,7 @@ import type { Snapshot } from "../snapshot";
 export interface Reservation {
   /** Gives why it could not be done. */
   bind(): Task<string | undefined>;
-  /** Ends the wait for volumes: the pod's room is for another one. */
+  /** Stops waiting for volumes because the pod was preempted. */
   cancel(): void;
   release(): void;
 }

@@ -1,4 +1,4 @@
-/** Gives a pod its volumes once it has a node, and waits for them (upstream `plugins/volumebinding/binder.go`). */
+/** Binds a pod's volumes once its node is chosen, and waits for them (upstream `plugins/volumebinding/binder.go`). */
 import { persistentVolumeClaims } from "../../api/kinds/persistent-volume-claim";
 import { persistentVolumes } from "../../api/kinds/persistent-volume";
 import { objectKey } from "../../api/objects/meta";
@@ -64,7 +64,7 @@ export class VolumeReservation implements Reservation {
     return "binding volumes: context deadline exceeded";
   }
 
-  /** Says whose the volumes are, and where those are needed that are yet to be made; others do the rest. */
+  /** Pre-binds existing volumes and sets the selected node for those to provision. Controllers do the rest. */
   *#write(): Task<Status | undefined> {
     const { client } = this.#tools;
     for (const [i, volume] of this.#volumes.entries()) {

@@ -1,4 +1,4 @@
-/** What it takes to schedule pods with claims; handed in late. */
+/** Schedules pods with volume claims. Loaded lazily. */
 import { persistentVolumeClaims } from "../../api/kinds/persistent-volume-claim";
 import { persistentVolumes } from "../../api/kinds/persistent-volume";
 import { storageClasses } from "../../api/kinds/storage-class";

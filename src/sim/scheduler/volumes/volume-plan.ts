@@ -1,4 +1,7 @@
-/** What it takes to give a pod its volumes on a node (upstream `plugins/volumebinding/binder.go`, `FindPodVolumes`). */
+/**
+ * Plans the binding and provisioning of a pod's volumes on a node (upstream `plugins/volumebinding/binder.go`,
+ * `FindPodVolumes`).
+ */
 import { storageClassOf } from "../../api/kinds/volume-parts";
 import { own } from "../../../shared/own";
 import { claimNameOf, notMadeFor } from "../../api/objects/pod-claims";

@@ -216,7 +216,7 @@ describe("a pod with a claim", () => {
     pod("app", "data", { containers });
     world.run(3);
     expect(failures("app")).toEqual([]);
-    // Its room is kept for it.
+    // The waiting pod's resources stay reserved.
     const nodeSelector = { [ZONE]: node.replace("node-", "") };
     api.create(pods, makePod("other", { spec: { containers, nodeSelector } }));
     world.run(3);

@@ -1,4 +1,4 @@
-/** Who has an account on a machine: `useradd -m will`, `usermod -aG docker will`. */
+/** User account tools: `useradd -m will`, `usermod -aG docker will`. */
 import type { Task } from "../../kernel/task";
 import { secretOf } from "../../userland/accounts";
 import type { ShellIo, ShellProgram } from "../../userland/shell-io";
@@ -80,7 +80,7 @@ function addUser(io: ShellIo, name: string, given: Options): number {
   return missing === undefined ? 0 : misused(io, `group '${missing}' does not exist`, 6);
 }
 
-/** On a machine `adduser` asks for a password, and who the new one is. */
+/** On a machine, `adduser` prompts for a password and user details. */
 function* interview(io: ShellIo, name: string, given: Options): Task<number> {
   if (io.name !== "adduser" || io.known("sudo") === undefined || given.has("r")) return 0;
   if (!given.has("D")) yield* io.run(["passwd", name]);
@@ -220,7 +220,7 @@ function* chpasswd(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** `passwd will`: asks twice. */
+/** `passwd will`: prompts twice. */
 function* passwd(io: ShellIo): Task<number> {
   const name = io.args.find((arg) => !arg.startsWith("-")) ?? io.place.system.user.name;
   if (find(rowsOf(io, USERS), name) === undefined) return misused(io, `user '${name}' does not exist`);

@@ -1,4 +1,4 @@
-/** apparmor_parser and aa-status: which profiles the kernel of this machine has. */
+/** apparmor_parser and aa-status: manage and list the kernel's profiles. */
 import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../../userland/shell-io";
 import { notSimulated, opened } from "../../userland/tools/inputs";

@@ -1,4 +1,4 @@
-/** `kubectl convert`, a plugin of its own: manifests of versions that are no longer served, in today's. */
+/** The `kubectl convert` plugin: upgrades manifests from API versions that are no longer served. */
 import { tryGoFlags } from "../../../shared/go-flags";
 import { modern } from "../../api/renewal/renew";
 import type { Task } from "../../kernel/task";
@@ -12,7 +12,7 @@ type Fields = Readonly<Record<string, unknown>>;
 
 const FLAGS = "filename,f= kustomize,k= recursive,R output-version= output,o= local validate= v,v= help,h";
 
-/** Each kind is written in the one version that it has here, whichever is asked for. */
+/** Always outputs a kind's single supported version, regardless of the requested one. */
 export function* convert(io: ShellIo): Task<number> {
   const given = tryGoFlags(io.args, FLAGS);
   const [filenames, kustomize = ""] = [given.all("filename"), given.value("kustomize")];

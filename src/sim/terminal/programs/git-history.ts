@@ -1,4 +1,4 @@
-/** What git does in a folder: `.git` keeps all files of each commit. Nobody can write to repositories elsewhere. */
+/** Local git commands. `.git` stores a full snapshot per commit. Remotes are read-only. */
 import { compareText } from "../../../shared/compare";
 import { longHash } from "../../../shared/hash";
 import { isRecord } from "../../../shared/record";

@@ -1,4 +1,4 @@
-/** `git clone` of what the simulated GitHub has; all else is done in the folder (`git-history`). */
+/** `git clone` from the simulated GitHub. Other commands are in `git-history`. */
 import { baseName, resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../../userland/shell-io";

@@ -1,4 +1,4 @@
-/** gzip, gunzip, zcat and zgrep: files that real ones read, too. */
+/** gzip, gunzip, zcat and zgrep, compatible with the real file format. */
 import { bytesOfText, textOfBytes } from "../../../shared/bytes-text";
 import { gunzip } from "../../../shared/gunzip";
 import { gzip as packed } from "../../../shared/gzip";
@@ -9,7 +9,7 @@ import { grepped } from "../../userland/tools/grep";
 import { misused } from "../../userland/tools/inputs";
 import { options, type OptionRules, type Options } from "../../userland/tools/options";
 
-/** Most bytes that come out of one file. */
+/** Limit on the decompressed size of one file. */
 const MOST = 16_000_000;
 const RULES: OptionRules = {
   flags: "cdfknqrtv123456789",

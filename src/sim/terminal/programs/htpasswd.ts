@@ -1,4 +1,4 @@
-/** htpasswd: writes the file of passwords that a web server asks by. */
+/** htpasswd: writes password files for HTTP basic authentication. */
 import { resolvePath } from "../../../shared/path";
 import { apr1, bySha, SALT_LETTERS } from "../../api/pki/passwords";
 import type { Task } from "../../kernel/task";

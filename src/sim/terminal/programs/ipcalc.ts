@@ -1,4 +1,4 @@
-/** `ipcalc 10.0.0.11/24`: the range that an address lies in. */
+/** `ipcalc 10.0.0.11/24`: shows an address's subnet. */
 import { ipNumber, ipText } from "../../../shared/ipv4";
 import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../../userland/shell-io";

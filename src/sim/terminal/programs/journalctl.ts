@@ -1,4 +1,4 @@
-/** journalctl: what the services of the machine have written. */
+/** journalctl: shows the logs of a machine's services. */
 import type { Host } from "../../kernel/host";
 import { parseTimespan } from "./timespan";
 import type { JournalEntry } from "../../kernel/journal";
@@ -42,7 +42,7 @@ export function unitNamed(typed: string): string {
   return name === "ssh" ? "sshd" : (installedUnit(name)?.name ?? name);
 }
 
-/** What services print is `info`, whatever it says. That one has ended systemd tells as a `notice`. */
+/** Service output is always `info`. systemd logs a service's exit as `notice`. */
 const priorityOf = ({ pid, text }: JournalEntry): number =>
   PRIORITIES.indexOf(pid === 1 && String(text).includes("exited") ? "notice" : "info");
 
@@ -63,7 +63,7 @@ function sinceOf(text: string, now: number): number | undefined {
   return span === undefined ? readDate(text, now) : now - span / SECOND;
 }
 
-/** Which entries are asked for; a text: what is wrong with the question. */
+/** Builds the entry filter from the options, or returns an error message. */
 function filterOf(host: Host, given: Options, now: number): ((entry: JournalEntry) => boolean) | string {
   const units = [...given.all("u"), ...given.all("t")].map(unitNamed);
   const [from, to, level = "debug"] = [given.value("S"), given.value("U"), given.value("p")];

@@ -1,4 +1,4 @@
-/** What somebody does to a machine before Kubernetes comes onto it: modules of the kernel, swap, its name. */
+/** Tools that prepare a machine for Kubernetes: kernel modules, swap and hostname. */
 import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../../userland/shell-io";
 import { misused, notSimulated } from "../../userland/tools/inputs";

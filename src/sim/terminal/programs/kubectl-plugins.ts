@@ -18,7 +18,7 @@ const folders = ({ env }: ShellIo): readonly string[] => (env.get("PATH") ?? "")
 const NOT_FOUND =
   /(?:nodes "|pods "(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler)-)([^"]+)" not found/g;
 
-/** Says which machine is meant, where kubectl finds none of a name that courses have. */
+/** Suggests the equivalent machine when kubectl cannot find a node name used in courses. */
 function* withLabHints(io: ShellIo): Task<number> {
   const missed = new Set<string>();
   const err = (text: string): void => {

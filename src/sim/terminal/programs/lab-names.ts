@@ -1,4 +1,4 @@
-/** What courses call the machines of their labs, and which of ours is meant. */
+/** Maps machine names from course labs to this cluster's machines. */
 import type { ShellIo } from "../../userland/shell-io";
 
 /** `controlplane`, `kube-control-plane`, `cluster1-node01`, `minikube-m02`, `kind-worker2` */

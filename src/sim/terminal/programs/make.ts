@@ -1,6 +1,6 @@
 /**
- * make: runs the recipes of a makefile. Disks keep no times here: what is there is up to date, unless something that it
- * is made of is new.
+ * make: runs makefile recipes. Disks have no timestamps, so an existing target is up to date unless a prerequisite
+ * was rebuilt.
  */
 import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";

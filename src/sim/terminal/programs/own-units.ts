@@ -1,4 +1,4 @@
-/** Services whose units somebody has written: their commands run on the machine, and write to its journal. */
+/** User-defined systemd services. Their commands run on the machine and log to its journal. */
 import { parseTimespan } from "./timespan";
 import { byLines } from "../../../shared/by-lines";
 import { baseName } from "../../../shared/path";
@@ -22,7 +22,7 @@ import { endsOn, OWN_UNITS, settingsOf, writtenOn, type Settings } from "./units
 const ROOT = { name: "root", uid: 0, gid: 0, groups: [] };
 const BEGINS: Micros = 50 * MS;
 const PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-/** So many characters are kept of what a program tells a service. */
+/** Limit on the program output retained for a service. */
 const MOST = 65_536;
 
 /** No shell reads it: `$NAME` counts as a word of its own, `${NAME}` anywhere, and `>` is a word like others. */
@@ -147,7 +147,7 @@ const programOf = (system: System, name: string): Program =>
     const ends = endsOn(host);
     ends.delete(name);
     const restart = said("Restart").at(-1) ?? "no";
-    // The machine starts again whatever was killed, unless it is told not to.
+    // The host restarts a killed process unless its unit is stopped.
     const settled = (): void => void (host.processes.has(name) || host.stopUnit(name));
     if (restart === "no") process.exited.addWaiter({ settled });
     // Else one that starts itself again would do so for ever at one instant.

@@ -8,12 +8,12 @@ import { options, type Options } from "../../userland/tools/options";
 import type { SshFile } from "../sshd";
 import { unreachable, wayTo, type Way } from "./ssh-way";
 
-/** The options of a call, and where it has logged in: it asks for no password twice. */
+/** Options and open logins, which are reused to avoid a second password prompt. */
 interface Given extends Options {
   readonly ways: Map<string, Way | number>;
 }
 
-/** One end of a copy: a file here, or on a machine. */
+/** A local or remote source or destination. */
 interface Place {
   readonly host: string | undefined;
   readonly path: string;
@@ -44,7 +44,7 @@ export function* scp(io: ShellIo): Task<number> {
   return code;
 }
 
-/** Copies a folder into one that is there, or under a new name; true when anything failed. */
+/** Copies a folder into an existing one or to a new name. Returns true on any failure. */
 function* copiedFolder(
   io: ShellIo,
   given: Given,
@@ -66,7 +66,7 @@ function* copiedFolder(
   return failed;
 }
 
-/** Copies one file; true when that failed. */
+/** Copies one file. Returns true on failure. */
 function* copied(io: ShellIo, given: Given, from: Place, to: Place): Task<boolean> {
   let content: unknown;
   const name = baseName(from.path);
@@ -111,7 +111,7 @@ function* copied(io: ShellIo, given: Given, from: Place, to: Place): Task<boolea
 const isSshFile = (answer: unknown): answer is SshFile =>
   isRecord(answer) && Object.keys(answer).every((key) => /^(?:content|names|problem)$/.test(key));
 
-/** What sshd answers; undefined when nothing does, which is said. */
+/** Sends a file request to sshd. Without a response, prints an error and returns undefined. */
 function* asked(
   io: ShellIo,
   given: Given,

@@ -28,7 +28,7 @@ function delayOf(when: string, seconds: number): Micros | undefined {
   return ((Number(hour) * 3600 + Number(minute) * 60 - (seconds % DAY) + DAY) % DAY) * SECOND;
 }
 
-/** `-f`: nothing is asked to end. */
+/** `-f`: powers off without stopping processes first. */
 function* force(host: Host, reboots: boolean): Task {
   yield* host.disk.fsync();
   const cut = (): void => {

@@ -1,4 +1,4 @@
-/** ssh-keygen makes a pair of keys, ssh-copy-id brings one to a machine. Their numbers are noise, as all keys' here. */
+/** ssh-keygen and ssh-copy-id. Like all simulated keys, these contain only random bytes. */
 import { sha256Bytes } from "../../../shared/digests";
 import { decodeBytes, encodeBytes, utf8 } from "../../api/notation/base64";
 import { pemText } from "../../api/pki/pem";

@@ -1,4 +1,4 @@
-/** Whom sshd lets in: by `sshd_config` as it was when the service started, by keys and by passwords. */
+/** sshd authentication by key or password, using `sshd_config` as read at service start. */
 import { compareText } from "../../../shared/compare";
 import { resolvePath } from "../../../shared/path";
 import type { Connection } from "../../kernel/connection";
@@ -15,7 +15,7 @@ function settingsOf({ host }: Process): Settings {
   const files = sshdFiles.get(host) ?? new Map<string, unknown>();
   const linesAt = (path: string): readonly (readonly string[])[] => {
     const text = files.get(path);
-    // A file that nobody has written says nothing that would matter, but for what it takes in.
+    // In the unedited file, only the `Include` matters.
     const said = typeof text === "string" ? text : "Include sshd_config.d/*.conf";
     // What follows `Match` is for some clients alone.
     const [common = ""] = said.split(/^\s*Match\s/im);
@@ -59,7 +59,7 @@ function isProven(files: Files, { name, home }: Account, { password, keys, isOpe
   return (isOperator && name === "root") || keys.some((key) => known.includes(key));
 }
 
-/** A client never hears why it is refused: the journal does. */
+/** The reason for a rejection goes to the journal, never to the client. */
 export function verdictOn(
   login: SshLogin,
   sshd: Process,

@@ -1,4 +1,4 @@
-/** What sshd does for its clients: sessions, files and tunnels. */
+/** sshd request handlers: sessions, file transfers and tunnels. */
 import { FILE_LIMIT } from "../../userland/disk-files";
 import { diskSpaceOf, usedBy } from "../../kernel/disk-space";
 import { FileError } from "../../userland/files";
@@ -44,7 +44,7 @@ export function serveSsh(machine: Machine, sshd: Process, exchange: Exchange): v
       exchange.respond(transferred(machine, request));
       break;
     default:
-      // Somebody who does not speak SSH, curl say.
+      // Not an SSH client (e.g. curl).
       exchange.connection.abort();
   }
 }
@@ -52,7 +52,7 @@ export function serveSsh(machine: Machine, sshd: Process, exchange: Exchange): v
 function transferred(machine: Machine, request: Extract<SshRequest, { path: string }>): SshFile {
   const { files } = machineSystem(machine);
   const { home = HOME, shell = "" } = accountOf(files, request.user) ?? {};
-  // It is the user's shell that starts what copies.
+  // File transfers run through the user's login shell.
   if (refusalOf(shell) !== undefined) return { problem: "Connection closed" };
   const path = resolvePath(home, request.path.replace(/^~(?=\/|$)/, ".") || ".");
   if (request.method === "get") {
@@ -86,7 +86,6 @@ class Session {
   readonly #keyboard: Pipe;
   readonly #group: Group;
   #editor: Future<string | undefined> | undefined;
-  /** A line was asked for and has not come yet. */
   #asked = false;
 
   constructor(

@@ -1,4 +1,4 @@
-/** How ssh and scp find a machine, and log into it. */
+/** Host resolution and login for ssh and scp. */
 import { resolvePath } from "../../../shared/path";
 import { isRecord } from "../../../shared/record";
 import { PORTS } from "../../api/ports";
@@ -15,7 +15,7 @@ import { publicHalfOf, usualKeys } from "./ssh-keygen";
 
 /** Exit code of ssh itself, as against that of what ran there. */
 export const FAILED = 255;
-/** A machine that is silent for so long is given up (ServerAliveInterval 15, ServerAliveCountMax 3). */
+/** ServerAliveInterval 15 × ServerAliveCountMax 3. */
 const SILENCE: Micros = 45 * SECOND;
 const TRIES = 3;
 
@@ -36,7 +36,7 @@ function machinesOf({ process: { host } }: ShellIo): readonly string[] {
   return names.length > 8 ? [...names.slice(0, 8), "…"] : names;
 }
 
-/** Connects and logs in; a number: that cannot be, and it is said. */
+/** Connects and logs in. On failure, prints an error and returns the exit code. */
 export function* wayTo(
   io: ShellIo,
   destination: string,
@@ -82,7 +82,7 @@ const optionOf = (given: Options, name: string): string | undefined =>
 
 const isVerdict = (answer: unknown): answer is SshVerdict => isRecord(answer) && "isIn" in answer;
 
-/** Offers keys, then asks at the terminal for a password. @returns a number: in vain, and that is said */
+/** Tries keys, then prompts for a password. On failure, prints an error and returns the exit code. */
 function* logIn(io: ShellIo, given: Options, way: Way): Task<Way | number> {
   const { user, host, connection } = way;
   const { screen, system } = io.place;

@@ -59,7 +59,7 @@ function* ssh(io: ShellIo): Task<number> {
   return FAILED;
 }
 
-/** Opens the ports of tunnels. @returns false: one is taken, and ssh was told to end then */
+/** Opens the tunnels' ports. @returns false if one is in use and ssh is configured to exit on that */
 function areOpen(
   io: ShellIo,
   process: Process,
@@ -120,7 +120,7 @@ function* session(
   const request: SshRequest = { method: "session", user, command, tty, width: io.width };
   const exchange = connection.start(request, { timeout: 0, quiet: false });
   const begun = yield* exchange.response;
-  // Whoever answers without a stream is no sshd.
+  // A server that responds without a stream is not sshd.
   if (!begun.ok || !exchange.streaming) return { begun: begun.ok ? "reset" : begun.error };
   const say = (input: SshInput): void => exchange.send(input, false);
   const code = yield* follow(io, exchange, say, tty);
@@ -196,7 +196,7 @@ function* nsenter(io: ShellIo): Task<number> {
   return yield* enter(io, machine, given.rest);
 }
 
-/** Shows what the session says, and gives it what it asks for; its exit code, undefined when it broke. */
+/** Relays a session's output and input. Returns its exit code, or undefined if the connection broke. */
 function* follow(
   io: ShellIo,
   exchange: Exchange,
@@ -206,7 +206,7 @@ function* follow(
   let reader: Thread<void> | undefined;
   if (tty)
     io.onInterrupt(() => {
-      // It asks anew for what is typed from now on.
+      // The session will request input again.
       reader?.kill();
       say({ t: "interrupt" });
     });

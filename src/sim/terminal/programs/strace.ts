@@ -1,4 +1,4 @@
-/** strace: the system calls of a command, or of a container that runs. Those for files, programs and signals. */
+/** strace: traces the file, process and signal calls of a command or running container. */
 import { compareText } from "../../../shared/compare";
 import { baseName, resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";

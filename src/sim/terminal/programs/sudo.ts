@@ -1,4 +1,4 @@
-/** sudo, visudo and su. Root may be anybody who has an account; others need a password, or a line of `sudoers`. */
+/** sudo, visudo and su. Root can become any user; others need a password or a `sudoers` entry. */
 import { resolvePath } from "../../../shared/path";
 import { shellLine } from "../../../shared/shell-word";
 import type { Task } from "../../kernel/task";
@@ -13,7 +13,7 @@ import { allowing, faultIn, filesOfSudo, grantsOf, grantText, SUDOERS } from "./
 
 const SHELL = ["bash", "-l"];
 const TRIES = 3;
-/** For so long sudo asks nobody again at the same terminal. */
+/** sudo does not prompt again on the same terminal within this time. */
 const TRUST: Micros = 15 * 60 * SECOND;
 const trusted = new WeakMap<Screen, { readonly user: string; readonly until: Micros }>();
 
@@ -27,7 +27,7 @@ function* as(io: ShellIo, account: Account, args: readonly string[], fresh: bool
   return yield* sh({ ...io, name: "bash", args, env, cwd, place: { ...io.place, system } });
 }
 
-/** Asks for the password of who calls sudo. @returns false: it was not given, and that is said */
+/** Prompts for the caller's password. On failure, prints an error and returns false. */
 function* isProven(io: ShellIo, given: Options): Task<boolean> {
   const { screen, system } = io.place;
   const user = system.user.name;
@@ -83,7 +83,7 @@ function* list(io: ShellIo, given: Options): Task<number> {
 const withPath = ({ cwd }: ShellIo, [name = "", ...args]: readonly string[]): string =>
   [resolvePath(name.includes("/") ? cwd : "/usr/bin", name), ...args].join(" ");
 
-/** @returns false: who calls sudo may not run this as that one, and that is said */
+/** Prints an error and returns false if the caller may not run the command as `target`. */
 function* isAllowed(io: ShellIo, given: Options, target: Account, words: readonly string[]): Task<boolean> {
   const { system } = io.place;
   const { name, uid } = system.user;

@@ -1,4 +1,4 @@
-/** `/etc/sudoers`: who may run what as whom. Programs count by their names, wherever they lie. */
+/** Parses and evaluates `/etc/sudoers`. Programs match by name, ignoring their path. */
 import { baseName } from "../../../shared/path";
 import { groupNamesOf } from "../../userland/accounts";
 import type { Files } from "../../userland/files";
@@ -68,7 +68,7 @@ export const filesOfSudo = (files: Files): readonly string[] => [
   ...linesOf(files.read(SUDOERS) ?? "").flatMap((line) => includedBy(files, line)),
 ];
 
-/** Of a list the last item counts that fits; `!` before it says no. */
+/** The last matching item wins. A leading `!` denies. */
 const isListed = (items: readonly string[], fits: (item: string) => boolean): boolean =>
   items.findLast((item) => item === "ALL" || fits(item.replace(/^!\s*/, "")))?.startsWith("!") === false;
 

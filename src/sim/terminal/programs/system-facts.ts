@@ -1,11 +1,11 @@
-/** What a machine says of itself and of its programs. */
+/** Commands that print information about a machine and its programs. */
 import type { Task } from "../../kernel/task";
 import type { ShellIo, ShellProgram } from "../../userland/shell-io";
 import { misused, notSimulated } from "../../userland/tools/inputs";
 
 const CONFIG = "/etc/containerd/config.toml";
 
-/** Programs that run as services, and only say their version to who calls them by hand. */
+/** Daemons that only print their version when run manually. */
 const SERVICES: Readonly<Record<string, (io: ShellIo) => string>> = {
   kubelet: ({ process }) => `Kubernetes ${process.host.installed.get("kubelet") ?? ""}`,
   containerd: () => "containerd github.com/containerd/containerd/v2 v2.2.0",

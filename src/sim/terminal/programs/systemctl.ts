@@ -137,7 +137,7 @@ function unmask({ io, unit }: Call): number {
   return 0;
 }
 
-/** Questions that have an answer for a service that is not there, too. */
+/** Queries that also work for a nonexistent service. */
 const QUESTIONS: Readonly<Record<string, (call: Call) => number>> = {
   "is-active": (call) => answer(call, call.unit.ActiveState, call.unit.MainPID === 0 ? INACTIVE : 0),
   "is-failed": (call) => answer(call, call.unit.ActiveState, Number(call.unit.ActiveState !== "failed")),

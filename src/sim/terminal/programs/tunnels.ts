@@ -1,4 +1,4 @@
-/** `ssh -L` and `-D`: connections to a port here go on from the other machine. Both ends of that. */
+/** Client and server sides of `ssh -L` and `-D` port forwarding. */
 import { err, ok, type Result } from "../../../shared/result";
 import { isSocksRequest, type Destination, type SocksAnswer } from "../../api/requests/socks";
 import type { Connection, Exchange } from "../../kernel/connection";
@@ -13,7 +13,7 @@ export interface Tunnel {
   readonly port: number;
   /** Is it there for this machine's own programs alone? */
   readonly local: boolean;
-  /** undefined: each client says it, by SOCKS. */
+  /** Undefined if each client chooses it through SOCKS. */
   readonly to: Destination | undefined;
 }
 
@@ -38,7 +38,7 @@ export function* forward(
   exchange.respond({ problem: found.ok ? how : "Name or service not known" } satisfies SocksAnswer);
 }
 
-/** The tunnels that are asked for: `[ADDRESS:]PORT:HOST:PORT` behind -L, `[ADDRESS:]PORT` behind -D. */
+/** Parses `-L [ADDRESS:]PORT:HOST:PORT` and `-D [ADDRESS:]PORT`. */
 export function tunnelsIn(given: Options): Result<readonly Tunnel[], string> {
   const tunnels: Tunnel[] = [];
   const isPort = (text: string | undefined): boolean => Number(text) >= 1 && Number(text) <= 65_535;
@@ -73,7 +73,7 @@ export function openTunnel(
   function* open(near: Connection, destination: Destination, then: (opened: SocksAnswer) => void): Task {
     const far = process.connect(way.ip, way.port, { identity: near.identity });
     const answer = yield* far.call({ method: "forward", destination } satisfies SshRequest, { timeout: 0 });
-    // sshd answers so.
+    // sshd responds with this type.
     const opened = answer.ok ? (answer.value as SocksAnswer) : { problem: "Connection reset by peer" };
     if (opened.problem === undefined) join(near, far);
     else {

@@ -1,4 +1,4 @@
-/** What systemd knows of a service of a machine, and how `systemctl status` shows it. */
+/** systemd unit state and `systemctl status` output. */
 import { dateText, unixTime } from "../../userland/dates";
 import type { ShellIo } from "../../userland/shell-io";
 import { isRemoved, UNITS } from "../../userland/tools/servers";
@@ -7,7 +7,7 @@ import { SECOND, type Micros } from "../../kernel/time";
 import { lineOf } from "./journalctl";
 import { installedUnit } from "../../world";
 
-/** Where administrators put what they have to say of services. */
+/** Directory for administrators' units and overrides. */
 export const OWN_UNITS = "/etc/systemd/system";
 
 const ABOUT: ReadonlyMap<string, string> = new Map([["sshd", "OpenBSD Secure Shell server"]]);
@@ -61,7 +61,7 @@ export function writtenOn(host: Host): Set<string> {
   return names;
 }
 
-/** How the commands of a service have ended that is not started again, and in which life of its machine. */
+/** Exit code and boot number of each service that is not restarted. */
 type Ends = Map<string, { readonly code: number; readonly boot: number }>;
 const ends = new WeakMap<Host, Ends>();
 

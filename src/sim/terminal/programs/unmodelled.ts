@@ -1,4 +1,4 @@
-/** Programs that exercises call and that do nothing here: each says so, and what does the same. */
+/** Stubs for unsupported programs that exercises use. Each prints a notice and an alternative. */
 import type { ShellProgram } from "../../userland/shell-io";
 import { misused } from "../../userland/tools/inputs";
 

@@ -1,4 +1,4 @@
-/** `xdg-open`, and what else people call to see a page: the browser of whoever sits at the workstation. */
+/** `xdg-open` and its equivalents: open a URL in the workstation's browser. */
 import type { Task } from "../../kernel/task";
 import { parseUrl } from "../../userland/http";
 import type { ShellIo, ShellProgram } from "../../userland/shell-io";

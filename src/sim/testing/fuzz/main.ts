@@ -1,4 +1,4 @@
-/** `npm run fuzz`: lives runs that nobody has lived before, and makes those short that break a promise. */
+/** `npm run fuzz`: runs new random seeds and shrinks the runs that violate an invariant. */
 import { randomInt } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
@@ -25,7 +25,7 @@ const TELL_EVERY = 15_000;
 
 const say = (text: string): unknown => process.stdout.write(`${text}\n`);
 
-/** A whole number that was given for an option, if one was. */
+/** Parses an optional integer option within bounds. */
 function number(name: string, text: string | undefined, least: number, most: number): number | undefined {
   if (text === undefined) return undefined;
   const value = /^\d+$/.test(text) ? Number(text) : NaN;
@@ -38,7 +38,7 @@ class Fuzz {
   /** Undefined: that was all. */
   readonly #next: () => number | undefined;
   readonly #known = new Set<string>();
-  /** Deeds that are left of runs that are being made short, by seed. */
+  /** Remaining action count of each run being shrunk, by seed. */
   readonly #shrinking = new Map<number, number>();
   #lived = 0;
   #failed = 0;

@@ -1,4 +1,4 @@
-/** A thread that lives the runs it is told to. */
+/** A worker thread that executes fuzz runs. */
 import { parentPort } from "node:worker_threads";
 import type { HistoryEntry } from "../../cluster/commands";
 import { sessionOf, writeSession } from "../../cluster/saved";
@@ -21,7 +21,7 @@ export type Answer = { readonly seed: number } & (
       /** It is being made short. */
       readonly goesOn: boolean;
     }
-  /** So many deeds are left of it. */
+  /** Shrinking progress: the number of actions left. */
   | { readonly kind: "shorter"; readonly deeds: number }
   | { readonly kind: "short"; readonly session: string; readonly story: readonly string[] }
 );

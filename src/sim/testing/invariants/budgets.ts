@@ -9,10 +9,10 @@ import { SECOND } from "../../kernel/time";
 import type { Ledger } from "./ledger";
 import type { Change, Report, Watcher } from "./watcher";
 
-/** By then a controller has heard of a loss, whatever the network and the disks are like. */
+/** Upper bound for a controller to observe a loss, under any network and disk conditions. */
 const NEWS = 60 * SECOND;
 
-/** The controller counts the pods that it has heard of: those that come just then are missing, upstream as well. */
+/** The controller counts cached pods, so it misses those just created, as upstream does. */
 const RECOUNT = 2 * SECOND;
 
 /** Evictions leave what disruption budgets need, and no namespace has more pods than its quota. */
@@ -21,7 +21,7 @@ export class Budgets implements Watcher {
   readonly #ledger: Ledger;
   /** When a pod was last lost that nobody evicted, by namespace. */
   readonly #lost = new Map<string, number>();
-  /** How many pods each quota has let in, and since when: who creates pods may not have heard of a new limit. */
+  /** Each quota's pod limit and when it was set. Pod creation may not yet reflect a new limit. */
   readonly #limits = new Map<string, { readonly most: string | undefined; readonly since: number }>();
 
   /** When each quota was last counted anew. */

@@ -40,7 +40,7 @@ describe("Invariants", () => {
     const { kernel } = world.cluster;
     for (const host of kernel.network.hosts.values()) {
       if (host.kind !== "master") continue;
-      // The planted bug: an fsync that answers, and does nothing.
+      // Injected bug: fsync succeeds without persisting anything.
       host.disk.fsync = () => {
         const done = new Future<void>(kernel);
         kernel.schedule(1000, (f: Future<void>) => f.resolve(), done);

@@ -5,7 +5,7 @@ import { SECOND } from "../../kernel/time";
 import type { Ledger } from "./ledger";
 import type { Change, Report, Watcher } from "./watcher";
 
-/** By then the controller has heard of what became of a pod, whatever the network and the disks are like. */
+/** Upper bound for the controller to observe a pod change, under any network and disk conditions. */
 const NEWS = 60 * SECOND;
 
 /** A StatefulSet makes its pods one after the other, each when those before it are ready. */

@@ -5,7 +5,7 @@ import type { Pod } from "../../api/types";
 import type { Cluster } from "../../cluster/cluster";
 import type { Report, Watcher } from "./watcher";
 
-/** A pod has one node for all its life, and no node has more than fits. */
+/** Checks that a pod never changes nodes and that no node is overcommitted. */
 export class Places implements Watcher {
   readonly #cluster: Cluster;
   readonly #report: Report;
@@ -62,8 +62,8 @@ export class Places implements Watcher {
 }
 
 /**
- * What its node has surely promised to a pod: while it is resized, of what it is to have and what its status says
- * the less. What it is to have may be more than there is, and statuses come later than what they tell of.
+ * A lower bound on a pod's allocation. During a resize this is the minimum of spec and status, because the spec may
+ * be infeasible and the status lags.
  */
 function promised(pod: Pod): { readonly cpu: number; readonly memory: number } {
   const { spec, status, metadata } = pod;

@@ -37,7 +37,7 @@ export class Rollouts implements Watcher {
     const sets = this.#ledger.all<ReplicaSet>("replicasets").filter((s) => this.#ownerOf(s) === d);
     const others = sets.filter((s) => s.metadata.uid !== after.metadata.uid);
     const more = others.reduce((n, s) => n + this.#seenAvailable(s, at), 0);
-    // Pods that are told to go count for it until their set's status says that they are gone, as upstream.
+    // As upstream, pods being scaled down count until their ReplicaSet's status drops them.
     const left = available + more - (from - to);
     // Scaling the Deployment itself down is the user's doing.
     const desired = Number(

@@ -1,7 +1,7 @@
 import type { ObjectFact } from "../../apiserver/storage/stored-value";
 import type { Fact } from "../../kernel/trace";
 
-/** Tells of a promise that was broken, with the evidence. */
+/** Reports a violated invariant with its evidence. */
 export type Report = (invariant: string, evidence: string) => void;
 
 /** What one write did to an object. */

@@ -1,4 +1,4 @@
-/** Anything that a user can do to a cluster, drawn at random. */
+/** Generates random user actions of every type. */
 import type { Cluster } from "../../cluster/cluster";
 import type { Command } from "../../cluster/commands";
 import type { Host } from "../../kernel/host";

@@ -1,4 +1,4 @@
-/** What leaves a machine half alive, drawn at random. */
+/** Injects random partial failures into machines. */
 import type { FaultCommand, FaultName } from "../../../shared/faults";
 import { FAULT_NAMES, FAULT_TARGETS, VERY_SLOW_DISK } from "../../../shared/faults";
 import type { Cluster } from "../../cluster/cluster";

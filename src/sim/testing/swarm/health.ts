@@ -1,4 +1,4 @@
-/** What must be so once every fault has ended and all that was declared can be had. */
+/** Conditions that must hold once all faults have ended and the desired state is achievable. */
 import { compareText } from "../../../shared/compare";
 import {
   conditionStatus,
@@ -42,7 +42,7 @@ import { machinesOf } from "./deeds";
 /** What is not so, in words. */
 type Look = (cluster: Cluster) => string[];
 
-/** Kinds that are written although nothing happens: notes for people, signs of life, and what was measured. */
+/** Kinds written even in an idle cluster: events, heartbeats and metrics. */
 const CHATTER = new Set(["events", "leases", "horizontalpodautoscalers"]);
 
 const stored = resources.filter(({ virtual, conversion }) => !virtual && conversion === undefined);
@@ -52,7 +52,7 @@ const CONTROL_PLANE_TAINT = "node-role.kubernetes.io/control-plane";
 const nodes: Look = (cluster) => {
   const hosts = machinesOf(cluster);
   const machines = new Set(hosts.map(({ name }) => name));
-  // The cluster believes in such a node for most of a minute.
+  // A node without a kubelet stays Ready for nearly a minute.
   const silent = hosts.filter(({ processes }) => !processes.has("kubelet"));
   const known = [...cluster.recorded.nodes.values()];
   const missing = [...machines].filter((name) => !known.some(({ metadata }) => metadata.name === name));
@@ -134,7 +134,7 @@ const workloads: Look = ({ recorded }) => [
     .map((job) => `Job ${objectKey(job)} has not ended`),
 ];
 
-/** Owners have as many pods as they say. */
+/** Each owner has its declared number of pods. */
 const owned: Look = ({ recorded }) => {
   const count = new Map<string, number>();
   for (const pod of recorded.pods.values()) {
@@ -360,7 +360,7 @@ const counts: Look = (cluster) => {
         (pod) => isPodReady(pod) && selector.matches(pod.metadata.labels),
       );
       const { currentHealthy, desiredHealthy, disruptionsAllowed, expectedPods, conditions } = budget.status;
-      // Nobody can say how many pods a DaemonSet should have: then none may go.
+      // A DaemonSet's expected pod count is unknown, so the budget allows no disruption.
       if (findCondition(conditions, "DisruptionAllowed")?.reason === "SyncFailed") return [];
       // Pods that nobody leads are not expected: none of them may go either.
       const allowed = expectedPods > 0 ? Math.max(0, well.length - desiredHealthy) : 0;

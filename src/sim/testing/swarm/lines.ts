@@ -1,4 +1,4 @@
-/** Lines that an operator types. */
+/** Generates random command lines. */
 import type { ApiObject } from "../../api/types";
 import type { Cluster } from "../../cluster/cluster";
 import type { Rng } from "../../kernel/rng";

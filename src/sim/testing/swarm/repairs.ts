@@ -1,4 +1,4 @@
-/** What has to be put right so that a cluster can be well again. All of it follows from the state of the cluster. */
+/** Repairs that let a cluster recover, derived only from its current state. */
 import { cronJobs } from "../../api/kinds/cron-job";
 import { resourceQuotas } from "../../api/kinds/resource-quota";
 import { formatTime } from "../../api/notation/time";
@@ -171,8 +171,8 @@ function workloadRepairs(cluster: Cluster): string[] {
 }
 
 /**
- * A pod that may not restart, and whose machine did before the pod ran: upstream as well, the kubelet neither begins it
- * again nor says that it has failed.
+ * A `restartPolicy: Never` pod whose machine rebooted before it ran. As upstream, the kubelet neither restarts it
+ * nor marks it failed.
  */
 const isLeftBehind = (pod: Pod): boolean =>
   pod.spec.restartPolicy === "Never" &&

@@ -1,4 +1,4 @@
-/** These are lived without `faults.ts`: with it they would be other runs, and miss what they guard. */
+/** Seeds run without `faults.ts`, which would change their runs and hide the regressions that they cover. */
 export const PLAIN_SEEDS: readonly number[] = [
   1, 2, 3, 4, 5, 7, 8, 9, 10, 11, 12, 13, 129, 139, 148, 155, 160, 161, 169, 173, 180, 198, 212, 225,
   328341663, 1222480477, 1696897339, 2217779193, 2448853673, 161099837, 1708423393, 2643004340, 2675250788,
@@ -6,5 +6,5 @@ export const PLAIN_SEEDS: readonly number[] = [
   4175586483, 4181271661, 1902122568, 3837323034, 872964179, 1795484418, 507466860, 3772800287,
 ];
 
-/** Seeds that are lived in every run of the tests. Whoever mends what a new one has found adds it here. */
+/** Regression seeds, included in every test run. Add a seed after fixing a bug that it found. */
 export const KNOWN_SEEDS: readonly number[] = [...PLAIN_SEEDS, 1018, 1026, 1044, 2031, 3068, 3887871075];

@@ -1,4 +1,4 @@
-/** Makes a run that fails short: fewer deeds, a smaller cluster, and the same promise broken. */
+/** Shrinks a failing run to fewer actions and a smaller cluster that violate the same invariant. */
 import type { ClusterConfig, HistoryEntry } from "../../cluster/commands";
 import type { Micros } from "../../kernel/time";
 import { live, type Life } from "./swarm";
@@ -27,8 +27,8 @@ function again({ config, deeds }: Script, end: Micros, until: string): Life {
 }
 
 /**
- * @param tell hears how many deeds are left
- * @returns the shortest run found in which the first promise that `life` broke is broken, too
+ * @param onProgress called with the number of actions left
+ * @returns the shortest run found that violates the first invariant that `failedRun` violated
  */
 export function shrink(life: Life, tell: (deeds: number) => void = () => undefined): Life {
   const { end } = life;

@@ -1,4 +1,4 @@
-/** Half of the known seeds: a file runs on one core. */
+/** The seeds are split across two files, because each file runs on one core. */
 import { expect, it } from "vitest";
 import { problemsOf } from "../fuzz/worker";
 import { KNOWN_SEEDS } from "./seeds";

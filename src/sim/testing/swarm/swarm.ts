@@ -31,7 +31,7 @@ export interface Problem {
   readonly at: Micros;
 }
 
-/** A run that was lived to its end, or to its first problem of some kind. */
+/** A run that completed, or stopped at the first problem of a chosen kind. */
 export interface Life {
   readonly cluster: Cluster;
   readonly problems: readonly Problem[];
@@ -41,10 +41,10 @@ export interface Life {
   readonly end: Micros;
 }
 
-/** Somebody who does things to a cluster. Asked again and again; false: that was all. */
+/** Acts on a cluster. Called repeatedly until it returns false. */
 export type Doer = (cluster: Cluster) => boolean;
 
-/** Lives through a run of random faults and wishes, to the byte the same for each seed. */
+/** Runs random faults and user actions, deterministically for each seed. */
 export function swarm(seed: number): Life {
   const rng = new Rng(seed, "swarm");
   const config: ClusterConfig = {
@@ -69,7 +69,7 @@ export function swarm(seed: number): Life {
   });
 }
 
-/** Lives a run and puts everything right in the end. `until`: the promise whose breaking ends it. */
+/** Executes a run and then repairs the cluster. Stops early if the invariant `until` is violated. */
 export function live(config: ClusterConfig, act: Doer, until?: string): Life {
   const cluster = new Cluster(config);
   const problems: Problem[] = [];

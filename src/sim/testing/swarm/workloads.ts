@@ -1,4 +1,4 @@
-/** Manifests as people write them, drawn at random: of each kind a few names, so that many change what is there. */
+/** Generates random realistic manifests. Each kind uses few names, so that many of them update existing objects. */
 import type { Container, PodSpec } from "../../api/types";
 import type { Rng } from "../../kernel/rng";
 

@@ -59,7 +59,7 @@ function newer(io: ShellIo, name: string): string | undefined {
 const packageAt = (io: ShellIo, path: string): string | undefined =>
   path.endsWith(".deb") ? programOfText(io.files.read(resolvePath(io.cwd, path)) ?? "") : undefined;
 
-/** Files of packages that people are told to read or to source. */
+/** Package files that tutorials read or source. */
 const FILES: Readonly<Record<string, readonly [path: string, text: string]>> = {
   "bash-completion": [
     "/usr/share/bash-completion/bash_completion",
@@ -170,7 +170,7 @@ const CHANGES: Readonly<Record<string, (io: ShellIo, names: readonly string[]) =
 
 type Question = (io: ShellIo, name: string, now: string, all: readonly string[]) => void;
 
-/** What is said of a package that is installed, given the versions that there are. */
+/** Queries on an installed package, which receive its available versions. */
 const QUESTIONS: Readonly<Record<string, Question>> = {
   list(io, name, now, all) {
     const isOld = all[0] !== now;

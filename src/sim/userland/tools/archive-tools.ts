@@ -1,4 +1,4 @@
-/** tar, checksums, and what gpg does to the key of a package archive. */
+/** tar, checksums, and gpg for package repository keys. */
 import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import type { ShellIo, ShellProgram } from "../shell-io";

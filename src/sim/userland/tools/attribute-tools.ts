@@ -1,4 +1,4 @@
-/** Programs about files as things: their rights and owners, links, names, sizes. */
+/** Tools for file attributes: permissions, owners, links, names and sizes. */
 import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import { MINUTE } from "../../kernel/time";
@@ -17,7 +17,7 @@ import { below } from "./folders";
 import { missingFile, misused, unsupported } from "./inputs";
 import { options } from "./options";
 
-/** The paths that a program is to change, with what is in them when it was told so. */
+/** Yields the paths to change, recursively if `deep`. */
 function* chosen(io: ShellIo, names: readonly string[], deep: boolean): Generator<string, number> {
   let code = 0;
   for (const name of names) {

@@ -1,4 +1,4 @@
-/** Functions that engines do not compute alike: here by additions and multiplications alone, which they do. */
+/** Math functions whose native results differ between engines, rebuilt from basic arithmetic for determinism. */
 
 const HALF_PI = Math.PI / 2;
 

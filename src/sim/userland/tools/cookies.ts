@@ -1,4 +1,4 @@
-/** Cookies as curl keeps them in a file: one a line, in Netscape's columns. */
+/** curl's cookie jar, in Netscape format. */
 
 const HEAD = "# Netscape HTTP Cookie File\n\n";
 
@@ -15,7 +15,7 @@ export const cookiesFor = (jar: string, host: string): string =>
     .map((row) => row.slice(5).join("="))
     .join("; ");
 
-/** The file after an answer, which may have had a header `Set-Cookie`. */
+/** Applies a response's `Set-Cookie` header, if any, to the jar. */
 export function withCookie(jar: string, host: string, header = ""): string {
   const [, name, value = ""] = /^([^=;]+)=([^;]*)/.exec(header) ?? [];
   const rows = rowsOf(jar).filter((row) => row[0] !== host || row[5] !== name);

@@ -152,7 +152,7 @@ function globbed(pattern: string): readonly { readonly url: string; readonly par
   return all;
 }
 
-/** As often as `--retry` says. */
+/** Implements `--retry`. */
 function* tried(io: ShellIo, given: Options, text: string): Task<number> {
   for (let left = Math.min(Number(given.value("r") ?? 0) || 0, 100); ; left--) {
     const code = yield* fetched(io, given, text);
@@ -200,7 +200,7 @@ function* fetched(io: ShellIo, given: Options, text: string): Task<number> {
   }
 }
 
-/** The lines that an answer begins with. */
+/** A response's status line and headers. */
 export const headOf = (status: number, headers: Readonly<Record<string, string>>): readonly string[] => [
   `HTTP/1.1 ${statusLine(status)}`,
   ...Object.entries(headers).map(([name, value]) => `${headerName(name)}: ${value}`),
@@ -224,11 +224,11 @@ function write(io: ShellIo, file: string, text: string): void {
   else if (!file.startsWith("/dev/")) io.files.write(resolvePath(io.cwd, file), text);
 }
 
-/** Whose cookies count: those of the name that is asked for. */
+/** The host used for cookies. A `Host` header overrides the URL. */
 const hostOf = (given: Options, url: Url): string =>
   given.all("H").flatMap((header) => /^host:\s*([^:\s]+)/i.exec(header)?.[1] ?? [])[0] ?? url.host;
 
-/** `-w`: what it says of itself. */
+/** Implements `-w` (`--write-out`). */
 function writeFacts(
   io: ShellIo,
   given: Options,
@@ -254,7 +254,7 @@ function writeFacts(
   if (text !== "") io.out(text);
 }
 
-/** @param sends does it send the data that it was given? */
+/** @param sends whether to include the request body */
 function* asked(io: ShellIo, given: Options, url: Url, sends: boolean): Task<HttpOutcome> {
   const json = sends ? given.value("J") : undefined;
   const encoded = given.all("Z").map((data) => {

@@ -1,4 +1,4 @@
-/** What asks name servers and shows their answers: nslookup, dig, host. */
+/** DNS lookup tools: nslookup, dig, host. */
 import { formatTime } from "../../api/notation/time";
 import type { Task } from "../../kernel/task";
 import { MS, SECOND } from "../../kernel/time";
@@ -23,7 +23,7 @@ interface Asked {
   readonly name: string;
   readonly type: DnsType;
   readonly server: string;
-  /** undefined: no server says anything. */
+  /** Undefined if no server responded. */
   readonly answer: DnsAnswer | undefined;
 }
 
@@ -36,7 +36,7 @@ interface Question {
   readonly searches: boolean;
 }
 
-/** Asks for a name, or for whose an address is. */
+/** Performs a forward or reverse lookup. */
 function* ask(io: ShellIo, { name, type, server, searches }: Question): Task<Asked> {
   const { names } = io.place.system;
   const given = isAddress(name);
@@ -58,13 +58,13 @@ function* ask(io: ShellIo, { name, type, server, searches }: Question): Task<Ask
   return last;
 }
 
-/** `-type=srv`, `-q=a`: what nslookup is to ask for. */
+/** Parses nslookup's record type: `-type=srv`, `-q=a`. */
 function typeIn(args: readonly string[]): DnsType | undefined {
   const text = args.map((arg) => /^-(?:type|querytype|query|q)=(.+)$/.exec(arg)?.[1]).find(Boolean);
   return text !== undefined && TYPES.has(text.toUpperCase()) ? (text.toUpperCase() as DnsType) : undefined;
 }
 
-/** BusyBox's and that of BIND's tools differ in a few signs; of a server that says nothing neither has the name. */
+/** BusyBox and BIND output differ slightly. Neither names an unresponsive server. */
 function* nslookup(io: ShellIo): Task<number> {
   const { names, dialect } = io.place.system;
   const [name = "", server] = io.args.filter((arg) => !arg.startsWith("-"));
@@ -105,7 +105,7 @@ function said({ name, type, data }: DnsRecord, dot: string): string {
   }
 }
 
-/** Asks as all programs do, and shows what that finds. */
+/** Uses the system resolver. */
 function* oldNslookup(io: ShellIo, name: string, asked: string | undefined): Task<number> {
   const own = io.place.system.names;
   const other = asked === undefined ? undefined : yield* resolve(io.process, asked, own);

@@ -1,4 +1,4 @@
-/** du: what files and folders take of the disk. */
+/** du: disk usage of files and folders. */
 import { isBelow, resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import { BLOCK, diskSpaceOf, RUNTIME_FOLDER, usedBy } from "../../kernel/disk-space";

@@ -1,4 +1,4 @@
-/** hexdump, od, xxd, strings and file: what a file holds, byte by byte. */
+/** Byte-level inspection tools: hexdump, od, xxd, strings and file. */
 import { own } from "../../../shared/own";
 import { resolvePath } from "../../../shared/path";
 import { isProgramText } from "../../../shared/program-text";
@@ -38,7 +38,7 @@ function pairs(at: number, bytes: readonly number[]): string {
   return `${hex(at, 8)}: ${text.padEnd(40)} ${plain(bytes)}`;
 }
 
-/** @param most it stops reading then: some files have no end */
+/** @param maxChars read limit, because some files are endless */
 function* textOf(io: ShellIo, name = "-", most = Infinity): Task<string | undefined> {
   const input = opened(io, name);
   if (input === undefined || most === Infinity) return yield* input?.rest() ?? [];

@@ -1,4 +1,4 @@
-/** Programs that show files, or the ends of them: cat, head, tail, tac. Lines keep what they are about. */
+/** cat, head, tail and tac. Lines keep their object references. */
 import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
@@ -63,7 +63,7 @@ const SUFFIXES: Readonly<Record<string, number>> = {
   G: 1_073_741_824,
 };
 
-/** How many lines or bytes are asked for; a text: what is wrong with that. */
+/** Parses the line or byte count, or returns an error message. */
 function countOf(
   given: Options,
 ): { readonly count: number; readonly sign: string; readonly bytes: boolean } | string {
@@ -105,7 +105,7 @@ function* head(io: ShellIo): Task<number> {
   return failed ? 1 : 0;
 }
 
-/** Ends as soon as it has enough: whoever writes on is told. */
+/** Exits once it has enough lines, which breaks the writer's pipe. */
 function* firstLines(io: ShellIo, input: Pipe, { count, sign }: { count: number; sign: string }): Task {
   const held: Row[] = [];
   for (let n = 0; sign === "-" || n < count; n++) {

@@ -1,4 +1,4 @@
-/** Programs that look after files: cat, ls, cp, mv, rm, mkdir, touch, tee. */
+/** File management tools: cat, ls, cp, mv, rm, mkdir, touch, tee. */
 import { baseName, resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import { dateText, timeOfFile } from "../dates";
@@ -167,7 +167,7 @@ const transfer = (program: "cp" | "mv"): ShellProgram =>
     let code = 0;
     for (const name of names) {
       const from = resolvePath(io.cwd, name);
-      // `cp -a folder/. other` copies what is in it.
+      // `cp -a folder/. other` copies the folder's contents.
       const isContents = given.has("T") || (program === "cp" && /(?:^|\/)\.\/?$/.test(name));
       const end = intoFolder && !isContents ? resolvePath(to, baseName(from)) : to;
       if (io.files.stat(from) === undefined && supposed(io, from, folders)) continue;
@@ -182,7 +182,9 @@ const transfer = (program: "cp" | "mv"): ShellProgram =>
     return code;
   };
 
-/** Sees to it that what is to be copied is there; true: it may be anything, and there is nothing to copy. */
+/**
+ * Assumes that a missing source exists, where supported. Returns true for a wildcard, which leaves nothing to copy.
+ */
 function supposed({ files }: ShellIo, path: string, folders: boolean): boolean {
   const kind = folders && !/\.\w+$/.test(path) ? "folder" : "file";
   return files.suppose?.(path, kind) === true && path.includes("*");
@@ -252,7 +254,7 @@ function* rmdir(io: ShellIo): Task<number> {
   return code;
 }
 
-/** `install -m 0755 kubectl /usr/local/bin/kubectl`: copies, and sets rights and owners at once. */
+/** `install -m 0755 kubectl /usr/local/bin/kubectl`: copies a file and sets its mode and owner. */
 function* install(io: ShellIo): Task<number> {
   const given = options(io.args, {
     flags: "Ddv",

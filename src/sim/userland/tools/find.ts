@@ -15,7 +15,7 @@ interface Found {
   readonly stat: FileStat;
 }
 
-/** Tells whether a file is meant, and may do something with it. */
+/** A predicate or action on a file. */
 type Test = (found: Found) => Task<boolean>;
 
 class Wrong extends Error {}
@@ -43,7 +43,7 @@ class Expression {
   readonly #io: ShellIo;
   readonly #args: readonly string[];
   #at = 0;
-  /** Does it say what is to be done? Else names are shown. */
+  /** True if the expression has an action. Otherwise names are printed. */
   acts = false;
   deepest = Number.POSITIVE_INFINITY;
   least = 0;

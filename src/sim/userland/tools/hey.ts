@@ -6,7 +6,7 @@ import type { ShellIo, ShellProgram } from "../shell-io";
 import { unsupported } from "./inputs";
 import { options } from "./options";
 
-/** Each worker waits this long after an answer: enough to load a program, and little to reckon. */
+/** Each worker's pause between requests: short enough to create load, long enough to simulate cheaply. */
 const PAUSE: Micros = 50 * MS;
 
 /** A bare number is seconds, as ab and wrk take it. */

@@ -1,4 +1,4 @@
-/** HTTP as a text, for tools that know nothing of it: on the network here, requests and answers are records. */
+/** Converts between HTTP text, for raw TCP tools, and the records that the simulated network carries. */
 import { isRecord, textIn } from "../../../shared/record";
 import { fromUtf8, utf8 } from "../../api/notation/base64";
 import { headerName, headOf } from "./curl";
@@ -35,7 +35,7 @@ export function requestIn(text: string): Request | undefined {
   return { method, path, headers, ...(body !== "" && { body }) };
 }
 
-/** An answer that somebody has written by hand; undefined: the text is none. */
+/** Parses a raw HTTP response. Returns undefined if invalid. */
 export function responseIn(text: string): Response | undefined {
   const { first, headers, body } = partsOf(text);
   const status = /^HTTP\/1\.[01] +([1-5]\d\d)\b/.exec(first)?.[1];

@@ -1,4 +1,4 @@
-/** httping: how long a web server takes, once a second. */
+/** httping: measures a web server's latency every second. */
 import type { Task } from "../../kernel/task";
 import { MS, SECOND } from "../../kernel/time";
 import { fetchUrl, parseUrl } from "../http";

@@ -1,4 +1,4 @@
-/** `inotifywait -e modify /etc/config`: waits until a file changes, as containers do that have others reload. */
+/** `inotifywait -e modify /etc/config`: waits for a file change, as used by reloader sidecars. */
 import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
@@ -9,7 +9,7 @@ import { options } from "./options";
 
 const LONG = { monitor: "m", quiet: "q", recursive: "r", event: "e", timeout: "t" };
 
-/** What a file holds, or each file of a folder, by how it is told: `/etc/config/ ` and `a.conf`. */
+/** The content of a file or of a folder's files, keyed by reported name: `/etc/config/ ` and `a.conf`. */
 function contentsOf(
   files: Folders,
   cwd: string,
@@ -21,7 +21,7 @@ function contentsOf(
   return (files.list(path) ?? []).map((file) => [`${folder}\n${file}`, files.read(resolvePath(path, file))]);
 }
 
-/** Nothing tells it of changes here: it looks each second, and tells each change, whatever events it is asked for. */
+/** Polls every second and reports every change, ignoring the event filter. */
 export function* inotifywait(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "mqr", values: "et", long: LONG });
   if (given.problem !== undefined) return unsupported(io, given.problem);

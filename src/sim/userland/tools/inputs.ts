@@ -5,7 +5,7 @@ import { filled, type Pipe, type Row } from "../pipe";
 import type { ShellIo } from "../shell-io";
 import { absence } from "../streams";
 
-/** Most characters that a program keeps of what it reads. */
+/** Limit on the input that a program retains. */
 const MOST = 16_000_000;
 
 /** How some of GNU's tools put it that they cannot read a file; all others only name it. */
@@ -16,7 +16,7 @@ const CANNOT: Readonly<Record<string, (name: string) => string>> = {
   sed: (name) => `can't read ${name}`,
 };
 
-/** Text of a file that was named by a user; says what is wrong with the name otherwise. */
+/** Reads a file argument, or prints an error. */
 export function readNamed(io: ShellIo, name: string): string | undefined {
   const path = resolvePath(io.cwd, name);
   const text = path === "/dev/null" ? "" : io.files.read(path);
@@ -25,7 +25,7 @@ export function readNamed(io: ShellIo, name: string): string | undefined {
   return text;
 }
 
-/** What a name stands for, to be read: `-` is standard input. Says what is wrong with the name otherwise. */
+/** Opens a file argument (`-` is stdin), or prints an error. */
 export function opened(io: ShellIo, name: string): Pipe | undefined {
   const path = resolvePath(io.cwd, name);
   if (name === "-" || path === "/dev/stdin") return io.input;
@@ -81,7 +81,7 @@ export class Lines {
     }
   }
 
-  /** All that are left, as far as there is room for them. */
+  /** Reads all remaining lines, up to the buffer limit. */
   *all(): Task<Row[]> {
     const rows: Row[] = [];
     let size = 0;
@@ -103,7 +103,7 @@ export function rowsIn(text: string, end = "\n"): Row[] {
   return last === "" ? rows : [...rows, { text: last, ref: undefined, whole: false }];
 }
 
-/** Says what a program finds wrong; its exit code then. */
+/** Prints an error prefixed with the program's name, and returns the exit code. */
 export const misused = (io: ShellIo, problem: string, code = 1): number =>
   io.complain(`${io.name}: ${problem}`, code);
 

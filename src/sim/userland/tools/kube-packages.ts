@@ -1,4 +1,4 @@
-/** The packages of Kubernetes on a machine: which versions its repositories have. Each minor one has its own. */
+/** Kubernetes package versions available to a machine. Each minor version has its own repository. */
 import { KUBERNETES_VERSION, minorOf } from "../../api/version";
 import type { ShellIo } from "../shell-io";
 

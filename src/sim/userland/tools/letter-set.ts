@@ -17,7 +17,7 @@ const CLASSES: Readonly<Record<string, string>> = {
 
 const PIECE = /\[:(\w+):\]|\\(?:[0-7]{1,3}|[^])|[^]/gu;
 
-/** The characters that `tr` is given: `a-z`, `[:digit:]`, `\n`, in their order; undefined: a range goes backwards. */
+/** Expands a `tr` set (`a-z`, `[:digit:]`, `\n`) in order. Returns undefined for a reversed range. */
 export function letterSet(text: string): readonly string[] | undefined {
   const found: string[] = [];
   const add = (from: string, to: string): boolean => {

@@ -1,4 +1,4 @@
-/** What speaks to addresses on the simulated network, beside curl: wget, nc, getent, ping. */
+/** Network tools other than curl: wget, nc, getent, ping. */
 import { quotedForShell } from "../printing";
 import { resolvePath } from "../../../shared/path";
 import type { Connection, Exchange } from "../../kernel/connection";
@@ -135,9 +135,9 @@ function* getent(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** `nc HOST PORT` says what it reads and shows what comes back; `-z`: is anybody there? `-l`: answers one. */
+/** `nc HOST PORT` sends stdin and prints the response. `-z` only probes the port; `-l` serves one connection. */
 export function* nc(io: ShellIo): Task<number> {
-  // All behind `-e` is a program that answers, unless the port is still to come.
+  // The arguments after `-e` are the handler program, unless the port has not appeared yet.
   const at = io.args.indexOf("-e");
   const end = at > 0 && /\d/.test(io.args.slice(0, at).join()) ? at : io.args.length;
   const given = options(io.args.slice(0, end), { flags: "zvnlkuNq", values: "wpe" });
@@ -153,7 +153,7 @@ export function* nc(io: ShellIo): Task<number> {
   const limit = limitOf(given.value("w"));
   const patience = limit || CONNECT_TIMEOUT;
   const [problem, connection] = yield* dialled(io.process, address, port, patience);
-  // Of the world outside only web servers say anything.
+  // The only external hosts that respond are web servers.
   const isSilent = problem === undefined && connection === undefined && port !== 80 && !given.has("z");
   if (isSilent) yield patience;
   const error = isSilent ? "timeout" : problem;
@@ -172,7 +172,7 @@ export function* nc(io: ShellIo): Task<number> {
   }
 }
 
-/** What a server says to a text; without a connection it is one of the world outside. */
+/** Sends text and returns the response. Without a connection, the server is external. */
 export function* exchanged(
   { process, place }: Pick<ShellIo, "process" | "place">,
   connection: Pick<Connection, "ip" | "port" | "server"> | undefined,
@@ -194,7 +194,7 @@ export function* exchanged(
   return written === undefined ? "" : responseText(outcome.status, outcome.headers, outcome.body);
 }
 
-/** `telnet HOST PORT`: says whether somebody is there, and hands over what it reads up to an empty line. */
+/** `telnet HOST PORT`: reports whether it connected, then sends stdin up to an empty line. */
 function* telnet(io: ShellIo): Task<number> {
   const [name, port = "23"] = io.args;
   if (name === undefined || !/^\d+$/.test(port)) return misused(io, "usage: telnet HOST [PORT]");
@@ -221,7 +221,6 @@ function* telnet(io: ShellIo): Task<number> {
   return 1;
 }
 
-/** What a web server of the world outside answers to a text. */
 function siteSays(name: string, text: string): string {
   const request = requestIn(text);
   if (request?.method !== "GET") return responseText(400, {}, "");
@@ -230,17 +229,17 @@ function siteSays(name: string, text: string): string {
   return responseText(status, headers, body);
 }
 
-/** Answers with a text, as it would go over the wire. */
+/** Responds with raw wire text. */
 export function answerWith(exchange: Exchange, text: string): void {
   const isRaw = rawTextOf(exchange.request) !== undefined;
   const answer = isRaw ? { status: 0, headers: {}, body: text } : responseIn(text);
-  // Who has asked in HTTP takes nothing else for an answer.
+  // An HTTP client accepts only an HTTP response.
   if (answer === undefined) exchange.connection.abort();
   else exchange.respond(answer);
 }
 
 type Answering = (exchange: Exchange) => void;
-/** Who answers on a port that some `nc -l` has opened; a process keeps its ports. */
+/** Handlers for the ports opened by `nc -l`. A process never releases its ports. */
 const answering = new WeakMap<Process, Map<number, Answering | undefined>>();
 
 function* served(io: ShellIo, port: number, again: boolean, program: readonly string[]): Task<number> {
@@ -278,7 +277,7 @@ const MTU = 1500;
 /** Of IP and ICMP, in bytes. */
 const HEADERS = 28;
 
-/** A machine that is there refuses a connection to a port where nobody listens; one that is not says nothing. */
+/** Pings by connecting to a closed port: a reachable host refuses, an unreachable one stays silent. */
 function* ping(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "q46n", values: "cWiwsM" });
   if (given.problem !== undefined) return unsupported(io, given.problem);

@@ -1,4 +1,4 @@
-/** Programs that reckon: seq, expr. */
+/** Numeric tools: seq, expr. */
 import type { Task } from "../../kernel/task";
 import { filledFormat, shownFloat } from "../format";
 import { readPattern } from "../pattern";

@@ -1,4 +1,4 @@
-/** What a program's arguments say, as getopt reads them. */
+/** Arguments parsed getopt-style. */
 export interface Options {
   has(flag: string): boolean;
   /** The last value given for an option. */
@@ -6,7 +6,7 @@ export interface Options {
   /** Every value given for it, in order. */
   all(option: string): readonly string[];
   readonly rest: readonly string[];
-  /** As GNU programs say it, without the program's name; undefined when all is well. */
+  /** The GNU-style error without the program name, if parsing failed. */
   readonly problem: string | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** What `sort` makes of a text: numbers of several kinds, months, versions. */
+/** Sort keys for `sort`: numeric variants, months and versions. */
 
 export const plainNumber = (text: string): number =>
   Number(/^[ \t]*(-?(?:\d+(?:\.\d*)?|\.\d+))/.exec(text)?.[1] ?? 0);

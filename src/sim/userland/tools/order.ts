@@ -1,4 +1,4 @@
-/** Programs about the order of lines: sort, uniq, comm, join, shuf. */
+/** Line ordering tools: sort, uniq, comm, join, shuf. */
 import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import type { Row } from "../pipe";
@@ -83,7 +83,7 @@ interface Item {
   readonly values: readonly (string | number)[];
 }
 
-/** Compares lines as a program's options say. */
+/** Compares lines according to the program's options. */
 class Order {
   readonly #keys: readonly Key[];
   readonly #separator: string | undefined;

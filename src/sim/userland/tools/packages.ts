@@ -1,4 +1,4 @@
-/** Packages bring the tools that are modelled into a system that lacks them; Alpine's manager of them. */
+/** Packages that install modeled tools, and Alpine's `apk`. */
 import { own } from "../../../shared/own";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
@@ -134,7 +134,7 @@ const unknown = (names: readonly string[]): readonly string[] => names.filter((n
 
 /** `apk add --no-cache curl` */
 export function* apk(io: ShellIo): Task<number> {
-  // A name for all of them together, and the versions that are asked for, change nothing here.
+  // Virtual package names and version constraints are ignored.
   const [verb, ...names] = io.args
     .filter((arg, i) => !arg.startsWith("-") && !/^(?:-t|--virtual)$/.test(io.args[i - 1] ?? ""))
     .map((arg) => arg.replace(/[=~<>].*/, ""));

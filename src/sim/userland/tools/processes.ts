@@ -1,4 +1,4 @@
-/** pgrep, pkill, killall and pidof: processes by what they are called. */
+/** pgrep, pkill, killall and pidof: select processes by name. */
 import { baseName } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import { readPattern } from "../pattern";
@@ -30,7 +30,7 @@ const RULES: OptionRules = {
 
 const nameOf = ({ command }: Child): string => baseName(command.split(" ")[0] ?? "").replace(/:$/, "");
 
-/** All but who asks, the oldest first. */
+/** All processes except the caller, oldest first. */
 const othersOf = ({ place, child }: ShellIo): readonly Child[] =>
   place.system.processes.filter(({ pid }) => pid !== child?.pid).toSorted((a, b) => a.pid - b.pid);
 
@@ -108,7 +108,7 @@ function* byName(io: ShellIo): Task<number> {
   return Number(found.length === 0);
 }
 
-/** To all but the first process, and who asks. */
+/** Signals all processes except PID 1 and the caller. */
 function* killall5(io: ShellIo): Task<number> {
   const signal = signalOf(optionsOf(io));
   for (const one of othersOf(io)) if (one.pid !== 1 && one.pid !== io.place.pid) sendSignal(io, one, signal);

@@ -1,4 +1,4 @@
-/** `ps`, `ps aux`, `ps -ef`, `ps -eo pid,cmd`: what runs here, in procps' columns. */
+/** `ps`, `ps aux`, `ps -ef`, `ps -eo pid,cmd`, with procps columns. */
 import { compareText } from "../../../shared/compare";
 import { baseName } from "../../../shared/path";
 import type { Process } from "../../kernel/process";
@@ -87,11 +87,11 @@ const FULL = "uid pid ppid c stime tty time cmd";
 const BSD = "pid tty stat bsdtime command";
 const AUX = "user pid pcpu pmem vsz rss tty stat start bsdtime command";
 
-/** Names of the columns, and the processes that are asked for: all, if undefined. */
+/** Returns the columns and the selected processes (undefined for all). */
 function asked(args: readonly string[]): {
   readonly columns: readonly string[];
   readonly pids?: ReadonlySet<string>;
-  /** Names of the programs that are asked for. */
+  /** The selected program names. */
   readonly programs: readonly string[] | undefined;
   /** The column to go by; from the largest with `-`. */
   readonly order: string | undefined;

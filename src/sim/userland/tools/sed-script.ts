@@ -1,4 +1,4 @@
-/** Reads scripts of sed. */
+/** Parser for sed scripts. */
 import { readPattern, type Search, type Spans } from "../pattern";
 
 /** `$` is the last line; `again`: the pattern that was looked for last. */

@@ -1,4 +1,4 @@
-/** sed: GNU's commands but for `e`, with its addresses and replacements. */
+/** GNU sed, with all commands except `e`. */
 import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import { TooMuch } from "../effort";
@@ -292,7 +292,7 @@ const LONG = {
 };
 const USAGE = "Usage: sed [OPTION]... {script-only-if-no-other-script} [input-file]...\n";
 
-/** The scripts that it is given, and the files; a number: they cannot be read. */
+/** Returns the scripts and file names, or an exit code if a script is unreadable. */
 function scriptsOf(
   io: ShellIo,
   given: Options,

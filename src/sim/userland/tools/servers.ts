@@ -1,4 +1,6 @@
-/** Packages that bring a machine a service. It holds its ports and greets; of a configuration it reads no more. */
+/**
+ * Packages that install a service. It only listens on its ports and sends a greeting, ignoring other configuration.
+ */
 import { own } from "../../../shared/own";
 import type { ApiResponse } from "../../api/requests/http";
 import { Future } from "../../kernel/future";

@@ -1,4 +1,4 @@
-/** socat, between TCP and one of: TCP, its own streams, a command. It serves as with `fork`, whether told so or not. */
+/** socat between TCP and one of TCP, stdio or a command. Always behaves as with `fork`. */
 import type { Exchange } from "../../kernel/connection";
 import { Future } from "../../kernel/future";
 import type { Task } from "../../kernel/task";

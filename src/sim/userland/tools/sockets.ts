@@ -1,4 +1,4 @@
-/** `ss -tlnp`, `netstat -plnt`: where somebody listens, and with `-a` who is connected. */
+/** `ss -tlnp`, `netstat -plnt`: list listening sockets and, with `-a`, connections. */
 import { baseName } from "../../../shared/path";
 import type { Host } from "../../kernel/host";
 import { ANY_PORT } from "../../kernel/listener";
@@ -30,7 +30,7 @@ function listening(host: Host, address: string): readonly Socket[] {
   return found;
 }
 
-/** Both ends of what is open, as far as they are here. Nothing here needs the port that a client has: it is made up. */
+/** The local ends of open connections. Client ports are not simulated, so they are synthetic. */
 function connected(host: Host, address: string): readonly Socket[] {
   let next = FIRST;
   return [...host.kernel.network.connections].flatMap((connection) => {

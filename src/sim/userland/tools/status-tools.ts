@@ -1,4 +1,4 @@
-/** What a system says of itself: df, free, top. */
+/** System status tools: df, free, top. */
 import { isBelow, resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
@@ -78,7 +78,7 @@ function* df(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** Of a machine, also when it is asked from inside a container: in KiB. */
+/** The machine's memory in KiB, even from inside a container. */
 function memory({ process: { host } }: ShellIo): { readonly total: number; readonly used: number } {
   const used = [...host.processes.values()].reduce((sum, { memoryBytes }) => sum + memoryBytes, 0);
   return { total: Math.floor(host.memoryBytes / KIB), used: Math.floor(used / KIB) };

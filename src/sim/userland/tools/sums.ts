@@ -1,4 +1,4 @@
-/** `sha256sum FILE`, `sha512sum --check`: checksums, and whether they are right. */
+/** `sha256sum FILE`, `sha512sum --check`: compute and verify checksums. */
 import { bytesOfText } from "../../../shared/bytes-text";
 import { md5, sha1, sha256, sha512 } from "../../../shared/digests";
 import type { Task } from "../../kernel/task";

@@ -1,4 +1,4 @@
-/** Small programs about the machine and the terminal itself. */
+/** Small machine and terminal utilities. */
 import { resolvePath } from "../../../shared/path";
 import { isCapableOf } from "../capabilities";
 import { dateText, readDate, timeOfFile, unixTime } from "../dates";
@@ -17,7 +17,7 @@ import { sysctl } from "./sysctl";
 /** What sends the cursor home and wipes the screen and what scrolled off it. */
 const CLEAR = "\u001B[H\u001B[2J\u001B[3J";
 
-/** How `-I` writes a time, by what is asked for. */
+/** `date -I` formats, by precision. */
 const ISO: Readonly<Record<string, string>> = {
   "": "%F",
   date: "%F",

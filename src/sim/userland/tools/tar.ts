@@ -1,7 +1,4 @@
-/**
- * `tar`: archives that real ones read, too, though `-z` compresses nothing. Those of GNU and of busybox differ in what
- * they say.
- */
+/** `tar`, with GNU or BusyBox messages. Real tar can read its archives, but `-z` does not reduce their size. */
 import { resolvePath } from "../../../shared/path";
 import { readTar, writeTar, type TarEntry } from "../../../shared/tar";
 import { formatTime } from "../../api/notation/time";

@@ -1,4 +1,4 @@
-/** Programs that count, cut and change what stands in lines: wc, cut, tr, paste, rev, nl, fold, column, base64. */
+/** Text tools: wc, cut, tr, paste, rev, nl, fold, column, base64. */
 import { textOfBytes } from "../../../shared/bytes-text";
 import { decodeBytes, encodeBase64, utf8 } from "../../api/notation/base64";
 import { unescaped } from "../../shell/escapes";
@@ -153,7 +153,7 @@ function* base64(io: ShellIo): Task<number> {
   yield* io.work(text.length);
   if (given.has("d") || given.has("D")) {
     const digits = text.replace(given.has("i") ? /[^A-Za-z0-9+/=]/g : /\s/g, "");
-    // As far as it goes: tokens have no padding, and people read what comes before the complaint.
+    // Decode the valid prefix: tokens lack padding, and users read the output that precedes the error.
     const [begun = ""] = /^[A-Za-z0-9+/=]*/.exec(digits) ?? [];
     const bytes = (begun.match(/[^=]+/g) ?? []).flatMap((run) => {
       const whole = run.length % 4 === 1 ? run.slice(0, -1) : run;

@@ -1,4 +1,4 @@
-/** What any Unix system can have: each machine and each image has some of these. */
+/** All Unix tools. Each machine and image has a subset. */
 import { printing } from "../printing";
 import { sh } from "../sh";
 import type { ShellProgram } from "../shell-io";

@@ -6,7 +6,7 @@ import type { ShellIo } from "../shell-io";
 import { misused, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 
-/** The time that it is told to give, in seconds since 1970; undefined: that cannot be read. */
+/** The requested timestamp in Unix seconds, or undefined if invalid. */
 function timeIn(io: ShellIo, given: Options): number | undefined {
   const now = unixTime(io.process.wallTime);
   const other = given.value("r");

@@ -1,4 +1,4 @@
-/** `tree`: folders, drawn with all that is in them. */
+/** `tree`: lists folders recursively. */
 import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../shell-io";

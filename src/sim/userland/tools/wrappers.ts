@@ -28,7 +28,7 @@ function* flock(io: ShellIo): Task<number> {
     long: { nonblock: "n", timeout: "w" },
   });
   const [name = "", ...command] = given.rest;
-  // It cannot tell which file is behind a descriptor: that is taken as free.
+  // A descriptor's file is unknown, so treat its lock as free.
   if (given.problem === undefined && command.length === 0 && /^\d+$/.test(name)) return 0;
   if (given.problem !== undefined || command.length === 0)
     return unsupported(

@@ -1,4 +1,4 @@
-/** Validation of where a pod wants to be: beside which nodes and pods, and how spread. */
+/** Validation of node affinity, pod affinity and topology spread constraints. */
 import { duplicate, forbiddenField, invalid, notSupported, required } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import type { Affinity, Labels, PodSpec } from "../../types";
@@ -68,7 +68,7 @@ function validatePodTerm(term: Partial<PodAffinityTerm>, field: string, errors: 
   }
 }
 
-/** What says by keys of labels which pods are meant. */
+/** A term that selects pods by label keys. */
 type Keyed = Pick<PodAffinityTerm, "labelSelector" | "matchLabelKeys" | "mismatchLabelKeys">;
 
 /** Keys whose values the pods are to share, or not to. */
@@ -79,7 +79,8 @@ function validateLabelKeys(term: Keyed, field: string, errors: FieldError[]): vo
     if (labelSelector === undefined) errors.push(forbiddenField(`${field}.${name}`, NO_SELECTOR));
     else validateKeys(keys, `${field}.${name}`, errors);
   }
-  // What the keys stand for is in the selector already (`withLabelKeys`): a key that is there twice was given twice.
+  // `withLabelKeys` has already merged the keys into the selector, so a duplicate means the user set the key in
+  // both.
   const seen = new Set(Object.keys(labelSelector?.matchLabels ?? {}));
   for (const { key } of labelSelector?.matchExpressions ?? []) {
     const at = matchLabelKeys.lastIndexOf(key);

@@ -1,4 +1,4 @@
-/** Annotations of pods that mean something to the server (`ValidatePodSpecificAnnotations`). */
+/** Validation of the pod annotations that the server interprets (`ValidatePodSpecificAnnotations`). */
 import { APPARMOR_CONTAINER, SECCOMP_CONTAINER, SECCOMP_POD } from "../../../../shared/profile-annotations";
 import { forbiddenField, invalid } from "../../field-error";
 import type { FieldError } from "../../field-error";
@@ -54,7 +54,7 @@ function validateSeccompName(name: string, field: string, errors: FieldError[]):
   else errors.push(invalid(field, name, "must be a valid seccomp profile"));
 }
 
-/** Those that say what a pod is or may do stay as they are. */
+/** Annotations that define a pod's identity or privileges are immutable. */
 export function validateAnnotationsUpdate(next: Labels, prev: Labels, errors: FieldError[]): void {
   for (const key of new Set([...Object.keys(prev), ...Object.keys(next)])) {
     if (next[key] === prev[key]) continue;

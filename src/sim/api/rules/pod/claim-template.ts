@@ -1,4 +1,4 @@
-/** Validation of the claim that is made for one pod and goes with it. */
+/** Validation of an ephemeral volume's claim template. */
 import { forbiddenField } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import type { Volume } from "../../types";

@@ -1,4 +1,4 @@
-/** What may be said of the claims made for a pod: those it asks for, and one for the devices it names like memory. */
+/** Validation of a pod's ResourceClaim statuses, including the claim for extended resources. */
 import { complain, duplicate, invalid, required } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import type { PodSpec, PodStatus } from "../../types";

@@ -101,7 +101,7 @@ describe("containers", () => {
       `${C}.resources.requests: Invalid value: "1": must be equal to example.com/a limit of 2`,
       `${C}.resources.requests[requests.example.com/b]: Invalid value: "requests.example.com/b": doesn't follow`,
       `${C}.resources.limits: Required value: Limit must be set for non overcommitable resources`,
-      // A limit is the request, too, where none is given.
+      // A request defaults to the limit.
       `${C}.resources.requests[hugepages-2Mi]: Invalid value: "3Mi": 3Mi is not positive integer multiple of`,
       `${C}.resources.requests[storage]: Invalid value: "storage": must be a standard resource for containers`,
       `${C}.resources: Forbidden: HugePages require cpu or memory`,

@@ -1,4 +1,4 @@
-/** Containers that are put into a running pod to look at it. */
+/** Validation of ephemeral containers. */
 import { deepEqual } from "../../deep-equal";
 import { forbiddenField, notFoundField } from "../../field-error";
 import type { FieldError } from "../../field-error";

@@ -1,7 +1,4 @@
-/**
- * What a node may say of the health of devices that a container has
- * (`validateContainerStatusAllocatedResourcesStatus`).
- */
+/** Validation of the reported health of a container's devices (`validateContainerStatusAllocatedResourcesStatus`). */
 import { duplicate, invalid, notSupported, required, tooLong } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import type { Container, ContainerStatus, PodSpec } from "../../types";

@@ -1,4 +1,4 @@
-/** Validation of what a container has of the pod's volumes: folders and block devices. */
+/** Validation of a container's volume mounts and block devices. */
 import { forbiddenField, invalid, notFoundField, notSupported, required } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import type { Container, Volume } from "../../types";

@@ -1,4 +1,4 @@
-/** Validation of how a pod finds names, and of what it is called itself. */
+/** Validation of a pod's DNS settings and hostname. */
 import { forbiddenField, invalid, required, tooLong } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import type { PodSpec } from "../../types";
@@ -24,7 +24,7 @@ function validateIp(ip: string, field: string, errors: FieldError[]): void {
   for (const text of ipComplaints(ip)) errors.push(invalid(field, ip, text));
 }
 
-/** A pod that wants no part of the cluster's DNS says whom it asks instead. */
+/** `dnsPolicy: None` requires explicit nameservers. */
 export function validateDns({ dnsPolicy, dnsConfig }: PodSpec, of: string, errors: FieldError[]): void {
   const field = `${of}.dnsConfig`;
   const { nameservers = [], searches = [], options = [] } = dnsConfig ?? {};

@@ -1,4 +1,4 @@
-/** Rules for paths that pods name, and for the rights of files. */
+/** Validation of paths and file modes in pods. */
 import { invalid } from "../../field-error";
 import type { FieldError } from "../../field-error";
 

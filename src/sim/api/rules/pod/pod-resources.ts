@@ -1,4 +1,4 @@
-/** What a pod asks for as a whole, and the claims of devices that it gives to its containers. */
+/** Defaults and validation of pod-level resources and `resourceClaims`. */
 import { duplicate, forbiddenField, invalid, notSupported, required } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import { compareQuantities } from "../../notation/quantity";
@@ -42,8 +42,8 @@ export function validateClaims(spec: PodSpec, of: string, errors: FieldError[]):
 }
 
 /**
- * A pod with limits as a whole asks for what its containers ask for together, and where they ask for nothing, for as
- * much as its limits are (`defaultPodRequests`).
+ * With pod-level limits, requests default to the sum of the containers' requests, or else to the limits
+ * (`defaultPodRequests`).
  */
 export function withWholeRequests(spec: PodSpec): PodSpec {
   const { limits = {}, requests } = spec.resources ?? {};

@@ -48,7 +48,7 @@ export function validateProbe(
 type Way = keyof Handler;
 const WAYS: readonly Way[] = ["exec", "httpGet", "tcpSocket", "grpc", "sleep"];
 
-/** Exactly one way to ask. */
+/** Exactly one handler type must be set. */
 function validateHandler(handler: Handler, grace: number, field: string, errors: FieldError[]): void {
   const [first, ...others] = WAYS.filter((way) => handler[way] !== undefined);
   if (first === undefined) {

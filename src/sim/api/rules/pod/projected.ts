@@ -1,4 +1,4 @@
-/** Validation of volumes that are put together from several sources. */
+/** Validation of projected volumes. */
 import { forbiddenField, invalid, required } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import type { Volume } from "../../types";

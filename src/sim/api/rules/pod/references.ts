@@ -1,4 +1,4 @@
-/** What the downward API can be asked for, by variables and by files. */
+/** Validation of downward API references in environment variables and volume files. */
 import { invalid, notSupported, required } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import { parseQuantity, quantityProblem } from "../../notation/quantity";

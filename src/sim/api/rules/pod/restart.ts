@@ -1,4 +1,4 @@
-/** When a container begins anew, if that is not as its pod says. */
+/** Validation of container-level restart policies and rules. */
 import { notSupported, required, tooMany } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import type { Container } from "../../types";

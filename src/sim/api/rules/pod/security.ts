@@ -1,4 +1,4 @@
-/** What pods and containers may ask of the system under them (`ValidateSecurityContext` and its neighbours). */
+/** Validation of pod and container security contexts (`ValidateSecurityContext` and related functions). */
 import { duplicate, invalid, notSupported, required, tooLong } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import type { Container, PodSpec } from "../../types";
@@ -12,7 +12,7 @@ const PROFILE_TYPES = ["Localhost", "RuntimeDefault", "Unconfined"];
 const PROFILE_MAX = 4095;
 const SYSCTL_MAX = 253;
 const SYSCTL = String.raw`^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$`;
-/** Settings that each network, and each room for messages between processes, has of its own. */
+/** Sysctls scoped to the network namespace and to the IPC namespace. */
 const OF_NETWORK = /^net[./]/;
 const OF_IPC = /^(kernel[./](shm|msg|sem)|fs[./]mqueue[./])/;
 

@@ -1,4 +1,4 @@
-/** What each kind of volume needs to be one. */
+/** Validation of each type of volume source. */
 import { forbiddenField, invalid, notSupported, required } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import { parseQuantity, quantityProblem } from "../../notation/quantity";

@@ -56,7 +56,7 @@ export function validatePodSpec(spec: PodSpec, field: string, pod?: string): Fie
   if (spec.tolerations !== undefined) validateTolerations(spec.tolerations, `${field}.tolerations`, errors);
   validateHostAliases(spec, field, errors);
   validateReference(spec.priorityClassName, `${field}.priorityClassName`, errors);
-  // An empty one is none, where it is given.
+  // An absent name is valid, an empty one is not.
   for (const text of isDns1123Subdomain(spec.runtimeClassName ?? "x", false)) {
     errors.push(invalid(`${field}.runtimeClassName`, spec.runtimeClassName, text));
   }
@@ -142,7 +142,7 @@ function validateHostProcess(spec: PodSpec, field: string, errors: FieldError[])
     errors.push(invalid(`${field}.hostNetwork`, false, `hostNetwork must be true if ${when}`));
 }
 
-/** Users of its own go with no other room that belongs to the machine. */
+/** `hostUsers: false` cannot be combined with any other host namespace. */
 function validateHostUsers(spec: PodSpec, field: string, errors: FieldError[]): void {
   if (spec.hostUsers !== false) return;
   const { hostNetwork, hostPID: HostPID, hostIPC: HostIPC } = spec;
@@ -155,7 +155,7 @@ function validateHostUsers(spec: PodSpec, field: string, errors: FieldError[]): 
   }
 }
 
-/** Whether there is such an object is for others to say; here only its name is checked. */
+/** Checks only the syntax of the name, not that the object exists. */
 function validateReference(name: string | undefined, field: string, errors: FieldError[]): void {
   if (name === undefined || name === "") return;
   for (const text of isDns1123Subdomain(name, false)) errors.push(invalid(field, name, text));

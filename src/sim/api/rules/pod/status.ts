@@ -1,4 +1,4 @@
-/** What may be said of how a pod fares (`ValidatePodStatusUpdate`). */
+/** Validation of pod status updates (`ValidatePodStatusUpdate`). */
 import { complain, forbiddenField, invalid } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import { couldRestartAll, restartsAfter } from "../../objects/restarts";
@@ -86,7 +86,7 @@ function validateEnded(
   }
 }
 
-/** One address for each family at the most. */
+/** At most one address per IP family. */
 function validateIps(list: readonly { readonly ip?: string }[], field: string, errors: FieldError[]): void {
   for (const [i, { ip = "" }] of list.entries()) {
     for (const text of ipComplaints(ip)) errors.push(invalid(`${field}[${i}]`, ip, text));

@@ -1,4 +1,4 @@
-/** What may change in a pod: nearly all of its spec is fixed. */
+/** Validation of pod updates: nearly all of the spec is immutable. */
 import { deepEqual } from "../../deep-equal";
 import { forbiddenField, invalid } from "../../field-error";
 import type { FieldError } from "../../field-error";
@@ -64,7 +64,7 @@ function termsOf({ affinity }: PodSpec): readonly NodeSelectorTerm[] {
   return affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
 }
 
-/** A term that asks for nothing matches no node, and goes on doing so. */
+/** An empty term matches no node, and must stay empty. */
 function onlyAdds(next: NodeSelectorTerm, prev: NodeSelectorTerm): boolean {
   const lists = ["matchExpressions", "matchFields"] as const;
   if (lists.every((list) => (prev[list] ?? []).length === 0)) {

@@ -1,4 +1,4 @@
-/** What the LimitRanges of a namespace make of a pod or a claim. */
+/** Applies a namespace's LimitRanges to a pod or claim. */
 import { compareText } from "../../../../shared/compare";
 import { pods } from "../../../api/kinds/pod";
 import { compareQuantities, milliValue } from "../../../api/notation/quantity";
@@ -9,7 +9,7 @@ import { refuse, type AdmissionAttributes, type Verdict } from "../plugin";
 
 const ANNOTATION = "kubernetes.io/limit-ranger";
 
-/** Fills in what a pod does not say. */
+/** Fills in the resources that a pod omits. */
 export function fill(attributes: AdmissionAttributes, items: readonly LimitRangeItem[]): Verdict {
   if (attributes.def === pods) attributes.object = withDefaults(attributes.object as Pod, items);
   return undefined;
@@ -87,7 +87,7 @@ function withDefaults(pod: Pod, items: readonly LimitRangeItem[]): Pod {
   return { ...pod, metadata: { ...pod.metadata, annotations }, spec };
 }
 
-/** Defaults that are not given. */
+/** The defaults for resources that are not set. */
 function missing(defaults: Amounts, given: Amounts | undefined): Amounts {
   const made: Record<string, string> = {};
   for (const [name, amount] of Object.entries(defaults)) if (given?.[name] === undefined) made[name] = amount;

@@ -1,6 +1,6 @@
 /**
- * The checks of the Pod Security Standards (`k8s.io/pod-security-admission/policy/check_*.go`), with the words that
- * people search for.
+ * The checks of the Pod Security Standards, with upstream's messages
+ * (`k8s.io/pod-security-admission/policy/check_*.go`).
  */
 import { APPARMOR_CONTAINER } from "../../../../shared/profile-annotations";
 import { SAFE_SYSCTLS } from "../../../api/objects/sysctls";

@@ -1,4 +1,4 @@
-/** What the labels of a namespace ask for (`k8s.io/pod-security-admission/api/helpers.go`). */
+/** Parses a namespace's Pod Security labels (`k8s.io/pod-security-admission/api/helpers.go`). */
 import { own } from "../../../../shared/own";
 import { invalid, type FieldError } from "../../../api/field-error";
 import type { Labels } from "../../../api/types";
@@ -44,7 +44,7 @@ export function standardsOf(labels: Labels): Asked {
   standard("audit", "privileged");
   const warn = standard("warn", "privileged");
   const says = (label: string): boolean => own(labels, PREFIX + label) !== undefined;
-  // Who says nothing of warnings is warned of what is enforced.
+  // The warn level defaults to the enforce level.
   if (says("warn") || own(labels, `${PREFIX}enforce`) !== enforce.level) return { enforce, warn, errors };
   return { enforce, warn: says("warn-version") ? { ...warn, level: enforce.level } : enforce, errors };
 }

@@ -1,5 +1,5 @@
 /**
- * Judges writes by the Pod Security Standards
+ * Evaluates writes against the Pod Security Standards
  * (`k8s.io/pod-security-admission/{admission/admission,policy/registry}.go`).
  */
 import { compareText } from "../../../../shared/compare";
@@ -137,7 +137,7 @@ function judgeNamespace(
   return undefined;
 }
 
-/** What is said of pods that would not be let in any more: one line for all with the same faults. */
+/** Warnings about existing pods that would now be rejected: one line per set of violations. */
 function warningsOfPods(caches: Caches, namespace: string, standard: Standard): string[] {
   const byReasons = new Map<string, string[]>();
   for (const object of caches.of(pods).inNamespace(namespace)) {

@@ -1,6 +1,6 @@
 /**
- * What every API server does for a CustomResourceDefinition: says whether its names are free, begins to serve it, and
- * empties it when it is deleted (apiextensions-apiserver `pkg/controller/{status,establish,finalizer}`).
+ * The CRD controllers in every API server: check for name conflicts, establish the kind, and remove its objects on
+ * deletion (apiextensions-apiserver `pkg/controller/{status,establish,finalizer}`).
  */
 import { ok } from "../../../../shared/result";
 import { CLEANUP_FINALIZER, customResourceDefinitions } from "../../../api/kinds/custom-resource-definition";

@@ -104,7 +104,7 @@ function exceeded(
   return refuse(scope, why);
 }
 
-/** Where a quota counts what containers ask for, they have to say it (`pkg/quota/v1/evaluator/core/pods.go`). */
+/** Containers must specify the resources that a quota tracks (`pkg/quota/v1/evaluator/core/pods.go`). */
 function whatIsMissing(scope: Scope, quota: ResourceQuota, object: ApiObject): Status | undefined {
   if (scope.hub !== pods) return undefined;
   const { spec } = object as Pod;

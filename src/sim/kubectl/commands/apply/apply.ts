@@ -110,7 +110,7 @@ function optionsOf(context: Context): ApplyOptions {
   const dryRun = dryRunOf(context);
   const manager = flags.string("field-manager");
   const output = flags.string("output");
-  // Says at once when --validate makes no sense.
+  // Fails early on an invalid --validate.
   writeQuery(context, dryRun);
   return {
     dryRun,

@@ -1,4 +1,4 @@
-/** `kubectl apply view-last-applied` and `set-last-applied`: what apply remembers of objects. */
+/** `kubectl apply view-last-applied` and `set-last-applied`. */
 import type { JsonObject } from "../../../api/patch/patch-error";
 import type { Task } from "../../../kernel/task";
 import type { Command } from "../../cli/command";

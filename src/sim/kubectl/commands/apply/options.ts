@@ -1,4 +1,4 @@
-/** What `kubectl apply` was told. */
+/** The options of `kubectl apply`. */
 import type { DryRun } from "../../cli/dry-run";
 import { writeQuery } from "../../cli/dry-run";
 import type { Context } from "../../context";
@@ -22,7 +22,7 @@ export interface ApplyOptions {
 
 export interface DeletionOptions {
   readonly propagationPolicy: string;
-  /** Seconds; negative: as the object says. */
+  /** In seconds; a negative value uses the object's own. */
   readonly gracePeriod: number;
 }
 

@@ -1,4 +1,4 @@
-/** Patches an object to what a file says (kubectl `pkg/cmd/apply/patcher.go`). */
+/** Patches an object to match its manifest (kubectl `pkg/cmd/apply/patcher.go`). */
 import { mergeSchemaOf } from "../../../api/patch/merge-keys";
 import { applyMergePatch } from "../../../../shared/merge-patch";
 import type { JsonObject } from "../../../api/patch/patch-error";
@@ -40,7 +40,7 @@ export function infoText({ mapping, namespace, name }: Info): string {
   );
 }
 
-/** Brings the live object to what the file of `info` says. @throws Failure that tells what was sent */
+/** Patches the live object to match `info`. @throws Failure that includes the patch sent */
 export function* applyPatch(
   context: Context,
   options: ApplyOptions,
@@ -108,7 +108,7 @@ function* patchOnce(
   return { patch: sent.patch, object };
 }
 
-/** What a server would make of it, as far as a client can tell. */
+/** Approximates the server's result on the client. */
 function patchedHere({ object }: Info, current: AnyObject, patch: JsonObject): AnyObject {
   const schema = mergeSchemaOf(object?.apiVersion ?? "", object?.kind ?? "");
   return schema === undefined
@@ -116,7 +116,7 @@ function patchedHere({ object }: Info, current: AnyObject, patch: JsonObject): A
     : applyStrategicMergePatch(current as JsonObject, patch, schema);
 }
 
-/** The patch that brings `current` to what the file says. @throws Failure when there is none */
+/** The patch from `current` to the manifest. @throws Failure if it cannot be computed */
 export function patchFor(
   context: Pick<Context, "err">,
   info: Info,

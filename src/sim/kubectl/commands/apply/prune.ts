@@ -1,4 +1,7 @@
-/** `kubectl apply --prune`: deletes what was applied once and is in no file (kubectl `pkg/cmd/apply/prune.go`). */
+/**
+ * `kubectl apply --prune`: deletes previously applied objects that are no longer in the files (kubectl
+ * `pkg/cmd/apply/prune.go`).
+ */
 import type { Task } from "../../../kernel/task";
 import { operation } from "../../cli/dry-run";
 import { fail, Failure } from "../../cli/failure";
@@ -91,9 +94,9 @@ function warnOfClusterScoped(context: Context): void {
 }
 
 /**
- * Visits all objects that were applied once, have the labels that are asked for, and are none of `applied`.
+ * Visits previously applied objects that match the selector and are not in `applied`.
  *
- * @throws Failure that names the kind with which it ended
+ * @throws Failure that names the kind that failed
  */
 export function* visitPrunable(
   context: Context,

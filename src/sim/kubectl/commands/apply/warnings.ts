@@ -1,4 +1,4 @@
-/** What `apply` and `diff` warn of. */
+/** Warnings shared by `apply` and `diff`. */
 import type { Context } from "../../context";
 import type { AnyObject, Info } from "../../resource/info";
 import { LAST_APPLIED } from "../../resource/last-applied";

@@ -1,4 +1,4 @@
-/** `kubectl auth`: what one may do, and who one is (kubectl `pkg/cmd/auth`). */
+/** `kubectl auth` (kubectl `pkg/cmd/auth`). */
 import type { Command } from "../../cli/command";
 import { canI } from "./can-i";
 import { reconcile } from "./reconcile";

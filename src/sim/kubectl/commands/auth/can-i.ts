@@ -59,7 +59,6 @@ export const canI: Command = {
   run,
 };
 
-/** What is asked about. */
 interface Question {
   readonly verb: string;
   readonly url: string;

@@ -1,4 +1,7 @@
-/** `kubectl auth reconcile` (kubectl `pkg/cmd/auth/reconcile.go`): roles and bindings give at least what files say. */
+/**
+ * `kubectl auth reconcile` (kubectl `pkg/cmd/auth/reconcile.go`): makes roles and bindings grant at least what the
+ * files define.
+ */
 import { isRecord, recordsIn, textIn, textsIn } from "../../../../shared/record";
 import { breakDown, uncovered } from "../../../api/objects/policy-rules";
 import type { PolicyRule } from "../../../api/types";
@@ -38,7 +41,7 @@ export const reconcile: Command = {
   run,
 };
 
-/** What becomes of an object, and what is to be said of it. */
+/** The reconciled object, the operation needed, and the lines to print. */
 interface Outcome {
   readonly object: AnyObject;
   readonly what: "create" | "update" | "recreate" | undefined;

@@ -1,4 +1,4 @@
-/** What the subcommands of `kubectl create` share (kubectl `pkg/cmd/create/create.go`). */
+/** Helpers shared by the subcommands of `kubectl create` (kubectl `pkg/cmd/create/create.go`). */
 import { isTask, type Task } from "../../../kernel/task";
 import type { Command, Flag } from "../../cli/command";
 import {

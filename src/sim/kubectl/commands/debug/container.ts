@@ -1,4 +1,4 @@
-/** The container that is added. */
+/** Builds the debug container. */
 import { isRecord, recordsIn } from "../../../../shared/record";
 import { mergeSchemaOf } from "../../../api/patch/merge-keys";
 import type { JsonObject } from "../../../api/patch/patch-error";
@@ -54,7 +54,7 @@ export function customOf({ flags, io }: Context): JsonObject | undefined {
   return custom;
 }
 
-/** A container with what its profile allows it, and what was asked for beside that. `node`: it is to look at a node. */
+/** Applies the debug profile and the custom spec to a container. `node`: the target is a node. */
 export function furnished(
   { profile, custom }: DebugOptions,
   container: JsonObject,

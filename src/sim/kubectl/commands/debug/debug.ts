@@ -1,4 +1,4 @@
-/** `kubectl debug`: a container to look at a pod or a node with (kubectl `pkg/cmd/debug/debug.go`). */
+/** `kubectl debug`: runs a debug container for a pod or node (kubectl `pkg/cmd/debug/debug.go`). */
 import { mergeSchemaOf } from "../../../api/patch/merge-keys";
 import type { Task } from "../../../kernel/task";
 import type { Command } from "../../cli/command";
@@ -184,7 +184,7 @@ interface Made {
   readonly container: string;
 }
 
-/** The name that was asked for, or one that the pod does not have yet. */
+/** The requested container name, or a generated one. */
 function nameFor(context: Context, { container, quiet }: DebugOptions): string {
   if (container !== "") return container;
   const name = `debugger-${suffixAfter(context.io.process, "debugger-")}`;

@@ -1,4 +1,4 @@
-/** Pods that are made to look at something: a copy of a pod, a pod on a node. */
+/** Builds debug pods: a `--copy-to` copy of a pod, or a pod on a node. */
 import { fail } from "../../cli/failure";
 import type { Context } from "../../context";
 import type { AnyObject } from "../../resource/info";
@@ -54,7 +54,7 @@ export function podCopy(
   return { pod: bare(context, options, copy(containers)), container: name };
 }
 
-/** Without what would have others take the copy for the pod. */
+/** Strips the metadata that would make other components treat the copy as the original. */
 function bare({ flags }: Context, { profile }: DebugOptions, pod: AnyObject): AnyObject {
   const { labels, annotations, ...metadata } = pod.metadata ?? {};
   // The oldest profile knows none of the flags.

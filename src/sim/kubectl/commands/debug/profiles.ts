@@ -1,4 +1,4 @@
-/** What containers for looking may do (kubectl `pkg/cmd/debug/profiles.go`). */
+/** Security profiles of debug containers (kubectl `pkg/cmd/debug/profiles.go`). */
 
 export const PROFILES: readonly string[] = [
   "legacy",

@@ -41,7 +41,7 @@ export const diff: Command = {
     { name: "show-managed-fields", type: "bool", help: "Show who manages which field." },
     { name: "show-secrets", type: "bool", help: "Show the values of secrets." },
   ],
-  // One says that there are differences: failures are two.
+  // Exit code 1 means that there are differences, so failures use 2.
   failureCode: 2,
   run,
 };

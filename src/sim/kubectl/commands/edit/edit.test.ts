@@ -1,4 +1,4 @@
-/** `kubectl edit` as it is used: what the editor is given, and what becomes of what comes back. */
+/** `kubectl edit`: the text passed to the editor, and the handling of its result. */
 import { beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { KubectlStation, type KubectlRun } from "../../../testing/kubectl";
 import { World } from "../../../testing/world";

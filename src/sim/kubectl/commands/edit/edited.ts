@@ -1,4 +1,4 @@
-/** The text that comes back from the editor: comments, what is in it, whether it is an object at all. */
+/** Strips comments from the editor's result, then validates and parses it. */
 import { readYaml } from "../../../api/text/yaml";
 import type { Task } from "../../../kernel/task";
 import { aggregate, Failure } from "../../cli/failure";

@@ -1,6 +1,6 @@
 /**
- * Opens objects in the editor until what comes back is accepted or given up (kubectl
- * `pkg/cmd/util/editor/editoptions.go`). What was written is kept in a file when it could not be used.
+ * Reopens the editor until the edit is accepted or abandoned (kubectl `pkg/cmd/util/editor/editoptions.go`). An edit
+ * that cannot be applied is saved to a file.
  */
 import { resourceName } from "../../../api/requests/status";
 import type { Status } from "../../../api/types";
@@ -39,7 +39,7 @@ export class Outcome {
   /** Objects that the server did not take: they are edited again. */
   invalid = 0;
 
-  /** Takes a refusal. @returns what is said of it at once */
+  /** Records a rejection. @returns the message to print now */
   refuse(failure: Failure, info: Info): string {
     const name = `${resourceName(info.mapping)} ${goQuote(info.name)}`;
     const { status } = failure;
@@ -147,7 +147,7 @@ function notValid(problem: string): Failure {
   return new Failure({ type: "status", status, prefix: "" });
 }
 
-/** The objects of a text; undefined when it has something else, which the next head says. */
+/** Parses the edited text. On failure returns undefined and records the reason for the next header. */
 function* parsed(context: Context, text: string, outcome: Outcome): Task<readonly Info[] | undefined> {
   try {
     return yield* parseEdited(context, text);
@@ -250,7 +250,7 @@ function forget(context: Context, session: Session): void {
   session.file = "";
 }
 
-/** Says where the text is kept. */
+/** Prints where the edit was saved. */
 function kept(context: Context, { file }: Session, failure: Failure): Failure {
   if (file !== "") context.err(`A copy of your changes has been stored to ${goQuote(file)}\n`);
   return failure;

@@ -1,4 +1,4 @@
-/** What the subcommands of `kubectl rollout` share. */
+/** Helpers shared by the subcommands of `kubectl rollout`. */
 import type { Command, Flag } from "../../cli/command";
 import { fail } from "../../cli/failure";
 import { completeObjects } from "../../complete/objects";

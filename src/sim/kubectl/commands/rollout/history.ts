@@ -70,7 +70,7 @@ function revisionsText(revisions: readonly Revision[]): string {
   const writer = new Tabwriter({ minWidth: 0, padding: 2 });
   writer.write("REVISION\tCHANGE-CAUSE\n");
   for (const { number, changeCause, template, patch } of revisions) {
-    // Of a Deployment, its template may say it, too.
+    // A Deployment's change cause may also be on its pod template.
     const inner = patch === undefined ? template.metadata?.annotations?.[CHANGE_CAUSE] : undefined;
     writer.write(`${number}\t${changeCause || inner || "<none>"}\n`);
   }

@@ -1,4 +1,4 @@
-/** How far a rollout is, in words (kubectl `pkg/polymorphichelpers/rollout_status.go`). */
+/** Progress messages for a rollout (kubectl `pkg/polymorphichelpers/rollout_status.go`). */
 import { fail } from "../../cli/failure";
 import type { AnyMeta, AnyObject } from "../../resource/info";
 import type { RolledOut } from "./common";

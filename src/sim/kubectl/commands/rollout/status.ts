@@ -12,7 +12,7 @@ import { requireType, SELECTOR_FLAG } from "../changes";
 import { completeRollout, groupKind, ROLLED_OUT, rolledOut, rolledOutKind, ROLLOUT_FLAGS } from "./common";
 import { rolloutState, type Rolling } from "./states";
 
-/** Before it asks again after a watch has ended. */
+/** The delay before relisting after a watch ends. */
 const RELIST_AFTER = 1_000_000;
 
 export const status: Command = {

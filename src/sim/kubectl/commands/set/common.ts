@@ -28,7 +28,7 @@ export function checkLocal(context: Context): void {
   }
 }
 
-/** @throws Failure when objects are named that no server is asked for */
+/** @throws Failure if resource arguments are combined with --local */
 export function checkLocalArguments(context: Context, resources: readonly string[]): void {
   if (!context.flags.bool("local") || resources.length === 0) return;
   throw fail(

@@ -1,4 +1,4 @@
-/** Where the value of a variable comes from, in words, and looked up (kubectl `pkg/cmd/set/env/env_resolve.go`). */
+/** Describes and resolves the sources of environment variables (kubectl `pkg/cmd/set/env/env_resolve.go`). */
 import { compareText } from "../../../../shared/compare";
 import { decodeBase64 } from "../../../api/notation/base64";
 import type { EnvVarSource } from "kubernetes-types/core/v1";

@@ -89,7 +89,7 @@ function* variablesFrom(context: Context, from: string): Task<EnvVar[]> {
   });
 }
 
-/** The containers that `--containers` means; says when there are none. */
+/** The containers that match `--containers`; warns if there are none. */
 function chosenContainers(context: Context, object: AnyObject, info: Info): readonly Container[] {
   const pattern = context.flags.string("containers");
   const spec = podSpecOf(object, info);

@@ -1,4 +1,4 @@
-/** Amounts of what is used, and how they are printed (kubectl `pkg/metricsutil/metrics_printer.go`). */
+/** Formats resource usage (kubectl `pkg/metricsutil/metrics_printer.go`). */
 import { milliValue, sumQuantities, value } from "../../../api/notation/quantity";
 import type { Task } from "../../../kernel/task";
 import type { Flag } from "../../cli/command";
@@ -55,7 +55,7 @@ export function sumOf(list: readonly Amounts[], resources: readonly string[]): A
   return Object.fromEntries(sums) as Amounts;
 }
 
-/** By what is used most, otherwise by key. */
+/** Sorts by descending usage, otherwise by key. */
 export function sortedBy<T>(
   items: readonly T[],
   by: string,

@@ -99,7 +99,7 @@ function refOf(name: string): { group: string; resource: string; namespace: stri
   return { group: "", resource: "nodes", namespace: "", name };
 }
 
-/** What a node has; undefined for what it does not tell. */
+/** A node's allocatable resources or capacity; unreported resources are undefined. */
 function limitsOf(context: Context, node: Node | undefined): Amounts {
   const { allocatable = {}, capacity = {}, nodeInfo } = node?.status ?? {};
   const swap = nodeInfo?.swap?.capacity;

@@ -1,4 +1,4 @@
-/** Carries out JSONPath templates on objects (client-go `util/jsonpath/jsonpath.go`). */
+/** Evaluates JSONPath templates (client-go `util/jsonpath/jsonpath.go`). */
 import { isRecord } from "../../../../shared/record";
 import { compactJson, indentedJson, sortedKeys } from "../json";
 import { goText } from "../../../api/notation/go-text";

@@ -1,4 +1,4 @@
-/** Carries out Go templates on objects (Go `text/template/exec.go`). */
+/** Executes Go templates (Go `text/template/exec.go`). */
 import { lengthOf, spend, withBudget, WorkBudget } from "../../../../shared/work-budget";
 import { assertNever } from "../../../../shared/assert";
 import { isGoMap } from "../../../api/notation/go-float";
@@ -25,7 +25,7 @@ const NAMES: ReadonlySet<string> = new Set(Object.keys(FUNCTIONS));
 export interface Surroundings {
   readonly functions: Readonly<Record<string, Fn>>;
   readonly templates: ReadonlyMap<string, Template>;
-  /** What a key is that a map lacks: `<no value>` whatever is asked of it, Go's nil, or an error. */
+  /** The result of a missing map key: `<no value>` (also for its fields), Go's nil, or an error. */
   readonly missing: "default" | "zero" | "error";
   /** What has been done so far, by all templates of one run. */
   readonly spent: { steps: number; depth: number; readonly budget: WorkBudget };

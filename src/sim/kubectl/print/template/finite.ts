@@ -1,4 +1,7 @@
-/** With `set` a template can make a map that holds itself. Charts keep such maps; only going through one has no end. */
+/**
+ * Guards against cyclic maps, which templates can build with `set`. Charts do hold such maps; only traversing one
+ * would not terminate.
+ */
 import { lengthOf, spend } from "../../../../shared/work-budget";
 import { isGoMap } from "../../../api/notation/go-float";
 import { goText } from "../../../api/notation/go-text";

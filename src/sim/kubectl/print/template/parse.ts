@@ -16,7 +16,7 @@ export type Expression =
   | { readonly type: "function"; readonly name: string; readonly at: number }
   | { readonly type: "chain"; readonly of: Pipeline; readonly names: readonly string[]; readonly at: number };
 
-/** A function or value, and what it is given. */
+/** A function or value, followed by its arguments. */
 export type Call = readonly Expression[];
 
 export interface Pipeline {
@@ -307,7 +307,7 @@ class TemplateParser {
     }
   }
 
-  /** Where Go says that a chain of fields is: at its second part. */
+  /** Go reports a field chain's position as that of its second part. */
   #chainAt(at: number, first: Token): number {
     const second = this.#tokens[this.#tokens.indexOf(first, 0) + 1];
     return second?.type === "field" ? second.at : at;

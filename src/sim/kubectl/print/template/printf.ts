@@ -1,4 +1,4 @@
-/** Go's Sprintf for what templates hand it: texts, numbers, booleans, lists and maps. */
+/** Go's Sprintf for template values: strings, numbers, booleans, lists and maps. */
 import { spend } from "../../../../shared/work-budget";
 import { goQuote } from "../../cli/quote";
 import { GoFloat } from "../../../api/notation/go-float";

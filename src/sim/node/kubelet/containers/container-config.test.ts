@@ -10,7 +10,7 @@ import { variablesOf } from "./service-variables";
 
 type Container = PodSpec["containers"][0];
 
-/** A node that is up, and how a container's program fares on it. */
+/** A booted node, with a helper that reports how a container's program ran. */
 function node() {
   const n = testNode();
   n.boot();

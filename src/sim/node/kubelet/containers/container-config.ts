@@ -1,4 +1,4 @@
-/** What the runtime is asked to make of a pod and of its containers. */
+/** Builds the CRI sandbox and container configs for a pod. */
 import { APPARMOR_CONTAINER } from "../../../../shared/profile-annotations";
 import type { Container, Pod } from "../../../api/types";
 import { err, ok, type Result } from "../../../../shared/result";
@@ -11,9 +11,8 @@ import { runAs } from "./run-as";
 import type { LastingVolumes } from "../volumes/lasting-volumes";
 import { containerMounts } from "../volumes/volume-paths";
 
-/** The most that a name of a machine may have. */
 const HOSTNAME_LENGTH = 63;
-/** The most that a kernel takes for one. */
+/** The kernel's limit for a hostname. */
 const FULL_NAME_LENGTH = 64;
 
 /** What nearly all containers have. */

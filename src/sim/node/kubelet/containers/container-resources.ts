@@ -7,7 +7,7 @@ export type Requirements = NonNullable<Container["resources"]>;
 
 const NONE: Requirements = Object.freeze({});
 
-/** What a container is to be given, or a pod as a whole. */
+/** The desired resources of a container or of a whole pod. */
 export function wantedResources({ resources }: Pick<Container, "resources">): ContainerResources {
   const { requests, limits } = resources ?? NONE;
   const cpu = (text: string | undefined): number => (text === undefined ? 0 : milliValue(text));
@@ -26,7 +26,7 @@ interface Comparison {
   readonly shown: Requirements;
 }
 
-/** The last comparison with what a container's spec says: it is asked for at every sync, and seldom another. */
+/** Caches the last comparison with the spec, which every sync needs and which rarely changes. */
 const compared = new WeakMap<CriContainer, Comparison>();
 
 function compare(container: Container, record: CriContainer): Comparison {
@@ -45,14 +45,14 @@ function compare(container: Container, record: CriContainer): Comparison {
   return made;
 }
 
-/** Has a running container what its spec says? */
+/** True if a running container's resources match its spec. */
 export function hasWanted(container: Container, record: CriContainer): boolean {
   return compare(container, record).equal;
 }
 
 /**
- * The resources in a container's status: what it is given if it runs, else what it was promised
- * (`pkg/kubelet/kubelet_pods.go` convertContainerStatusResources).
+ * Resources for a container's status: actual if it is running, else allocated (`pkg/kubelet/kubelet_pods.go`
+ * convertContainerStatusResources).
  */
 export function statusResources(container: Container, record: CriContainer): Requirements {
   return record.state === "RUNNING" ? compare(container, record).shown : (container.resources ?? NONE);

@@ -1,4 +1,4 @@
-/** Programs on a node that a kubelet asks for logins to registries (`pkg/credentialprovider/plugin`). */
+/** Kubelet plugins that provide registry credentials (`pkg/credentialprovider/plugin`). */
 import { parseImageReference } from "../../../../shared/image-reference";
 import { own } from "../../../../shared/own";
 import { firstPart } from "../../../../shared/path";
@@ -17,7 +17,7 @@ type Provider = Readonly<Record<string, unknown>>;
 /** The machine, as a kubelet needs it for plugins. */
 export interface PluginPlace {
   readonly stat: (path: string) => { readonly kind: string; readonly mode: number } | undefined;
-  /** What a file of YAML says. */
+  /** Reads and parses a YAML file. */
   readonly read: (path: string) => Result<unknown, string>;
   /** Runs a program; what it has written, or how it has failed. */
   readonly run: (
@@ -113,7 +113,7 @@ function* ask(
   );
 }
 
-/** Asks those that an image matches, and keeps their answers for as long as they say. */
+/** Runs the providers that match an image, and caches each response for the duration that it specifies. */
 export function loginsFrom(
   process: Process,
   place: PluginPlace,

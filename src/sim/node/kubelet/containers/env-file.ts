@@ -1,11 +1,11 @@
-/** Variables out of files in volumes that other containers of the pod have filled. */
+/** Reads environment variables from volume files written by other containers of the pod. */
 import { err, ok, type Result } from "../../../../shared/result";
 import type { FileKeySelector, Pod } from "../../../api/types";
 import type { Host } from "../../../kernel/host";
 import { nodeAt, volumeAt } from "../../runtime/cri/file-tree";
 import { volumePath } from "../volumes/volume-paths";
 
-/** All that upstream says of a file that cannot be read: it may hold secrets. */
+/** Upstream gives no details, because the file may contain secrets. */
 const UNREADABLE = "couldn't parse env file";
 
 /** The value of a `fileKeyRef`; undefined: there is none, and there need not be (`pkg/kubelet/kubelet_pods.go`). */

@@ -11,7 +11,7 @@ export function expand(text: string, value: (name: string) => string | undefined
   });
 }
 
-/** Variables by name; made when somebody asks. */
+/** Lazily indexes variables by name. */
 export function valuesOf(variables: readonly EnvVar[]): () => ReadonlyMap<string, string> {
   let made: ReadonlyMap<string, string> | undefined;
   return () => (made ??= new Map(variables.map(({ name, value }) => [name, value])));

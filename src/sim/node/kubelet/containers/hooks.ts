@@ -30,7 +30,7 @@ export function portNumber(container: Container, port: number | string): Result<
 
 type HttpGet = NonNullable<Handler["httpGet"]>;
 
-/** What a kubelet sends to a container: its own headers, and others or none if the pod says so. */
+/** Request headers: the kubelet's defaults, which the pod can override or remove. */
 export function headersOf(
   { httpHeaders = [] }: HttpGet,
   own: Record<string, string>,

@@ -1,4 +1,4 @@
-/** What a pod's programs can be told of it: the downward API, in variables and in files. */
+/** Downward API values, for environment variables and volume files. */
 import { metadataField } from "../../../api/field-path";
 import { milliValue, value } from "../../../api/notation/quantity";
 import type { Container, Pod } from "../../../api/types";

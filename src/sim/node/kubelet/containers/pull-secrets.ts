@@ -6,7 +6,7 @@ import type { RestClient } from "../../../client/rest-client";
 import type { Task } from "../../../kernel/task";
 import type { RegistryLogin } from "../../runtime/cri/types";
 
-/** What a pod's secrets say of registries, and which of them are not there. */
+/** Registry credentials from a pod's pull secrets, and the names of missing secrets. */
 export interface PullSecrets {
   readonly logins: readonly RegistryLogin[];
   readonly missing: readonly string[];

@@ -1,10 +1,10 @@
-/** Whom a container runs as, as far as its pod says so. */
+/** Resolves a container's user and groups from the pod spec. */
 import type { Container, Pod } from "../../../api/types";
 import type { Task } from "../../../kernel/task";
 import type { CriClient } from "../../runtime/cri/client";
 import type { RunAs } from "../../runtime/cri/types";
 
-/** A container's own word counts before its pod's; undefined: all is as the image says. */
+/** Container settings override the pod's. Undefined if the image's defaults apply. */
 export function runAs({ spec }: Pod, { securityContext: own }: Container): Partial<RunAs> | undefined {
   const { securityContext: common } = spec;
   const uid = own?.runAsUser ?? common?.runAsUser;

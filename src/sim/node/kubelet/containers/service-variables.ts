@@ -9,13 +9,13 @@ import type { Task } from "../../../kernel/task";
 import type { EnvVar } from "../../runtime/cri/types";
 import { isStatic } from "../pods/pod-kind";
 
-/** The API's own Service: pods of all namespaces hear of it. */
+/** The API server's Service, exposed to pods in all namespaces. */
 const MASTER = "default/kubernetes";
 const NONE: readonly EnvVar[] = [];
 
 /**
- * Variables that tell containers where the Services of their namespace were when they were started
- * (`pkg/kubelet/kubelet_pods.go` getServiceEnvVarMap). The kubelet follows Services from its first pod of the API on.
+ * Environment variables with the addresses of the namespace's Services at container start
+ * (`pkg/kubelet/kubelet_pods.go` getServiceEnvVarMap). The Service informer starts with the first non-static pod.
  */
 export class ServiceVariables {
   readonly #process: Process;
@@ -31,7 +31,7 @@ export class ServiceVariables {
     this.#services.addHandler({ onAdd: forget, onUpdate: forget, onDelete: forget });
   }
 
-  /** The same list for all pods that hear of the same Services. */
+  /** Pods that see the same Services share one list. */
   *of(pod: Pod): Task<readonly EnvVar[]> {
     if (isStatic(pod)) {
       if (!this.#services.started || !this.#services.synced.settled) return NONE;

@@ -1,4 +1,4 @@
-/** Has drivers make the devices of a pod's claims ready, and take them back (`pkg/kubelet/cm/dra/manager.go`). */
+/** Calls DRA drivers to prepare and release a pod's claimed devices (`pkg/kubelet/cm/dra/manager.go`). */
 import { readJson } from "../../../../shared/read-json";
 import { isRecord, recordsIn, textIn, textsIn } from "../../../../shared/record";
 import { err, ok, type Result } from "../../../../shared/result";

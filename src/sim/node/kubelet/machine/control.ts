@@ -1,4 +1,4 @@
-/** What the parts that look after the machine have of their kubelet. Those for disks and shutdowns come late. */
+/** The kubelet interface used by its node managers. The disk and shutdown managers load lazily. */
 import { Late } from "../../../../shared/late";
 import type { Pod } from "../../../api/types";
 import type { EventRecorder } from "../../../client/event-recorder";

@@ -1,6 +1,6 @@
 /**
- * While the disk is short of room: DiskPressure; ended containers and unused images go, and if that is not enough,
- * one pod after the other (`pkg/kubelet/eviction/eviction_manager.go` synchronize).
+ * Handles low disk space: reports DiskPressure, removes exited containers and unused images, then evicts pods one by
+ * one if needed (`pkg/kubelet/eviction/eviction_manager.go` synchronize).
  */
 import { klogS } from "../../../api/klog";
 import { formatBytes, value } from "../../../api/notation/quantity";
@@ -40,7 +40,7 @@ export function* monitorDisk(kubelet: KubeletControl): Task {
 /** Its writable layer, and a block for its log. */
 const usageOf = ({ diskBytes }: ContainerStats): number => (Math.ceil(diskBytes / BLOCK) + 1) * BLOCK;
 
-/** What is said of the containers that use more than they asked for. */
+/** Messages for the containers whose usage exceeds their request. */
 function offenders({ spec }: Pod, stats: readonly ContainerStats[]): string[] {
   return [...spec.containers, ...(spec.initContainers ?? [])].flatMap(({ name, resources }) => {
     const [used = 0] = stats.filter((one) => one.name === name).map(usageOf);

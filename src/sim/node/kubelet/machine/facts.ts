@@ -1,4 +1,4 @@
-/** What a kubelet knows of its node when it starts. */
+/** Collects node information at kubelet startup. */
 import { versionOf } from "../../../api/version";
 import type { Process } from "../../../kernel/process";
 import { MAX_PODS } from "../defaults";

@@ -1,4 +1,4 @@
-/** Memory that somebody has set aside in large pages. A kubelet looks when it starts. */
+/** Reserved huge pages, read once at kubelet startup. */
 import { formatBytes } from "../../../api/notation/quantity";
 import type { Host } from "../../../kernel/host";
 

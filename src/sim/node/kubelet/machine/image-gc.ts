@@ -1,4 +1,4 @@
-/** Removes images that no container uses, the longest unused first (`pkg/kubelet/images/image_gc_manager.go`). */
+/** Removes unused images, least recently used first (`pkg/kubelet/images/image_gc_manager.go`). */
 import { klogS } from "../../../api/klog";
 import type { Task } from "../../../kernel/task";
 import { MINUTE, type Micros } from "../../../kernel/time";

@@ -1,4 +1,4 @@
-/** What pods may write: limits of emptyDirs and of `ephemeral-storage` (`eviction_manager.go` localStorageEviction). */
+/** Enforces emptyDir and `ephemeral-storage` limits (`eviction_manager.go` localStorageEviction). */
 import { canonicalQuantity, formatBytes, value } from "../../../api/notation/quantity";
 import type { Container, Pod } from "../../../api/types";
 import type { Host } from "../../../kernel/host";
@@ -12,7 +12,7 @@ export const hasStorageLimit = ({ spec }: Pod): boolean =>
   spec.containers.some((one) => limitOf(one) !== undefined) ||
   spec.volumes?.some(({ emptyDir }) => emptyDir?.sizeLimit !== undefined) === true;
 
-/** What is said of a pod that has written more than it may; undefined: it has not. */
+/** The eviction message for a pod that exceeds a storage limit, if it does. */
 export function storageProblem(host: Host, pod: Pod, stats: readonly ContainerStats[]): string | undefined {
   const { metadata, spec } = pod;
   const own = stats.filter(({ podUid }) => podUid === metadata.uid);

@@ -123,7 +123,7 @@ export class NodeAgent {
     }
   }
 
-  /** The Node object is there from an earlier life: its labels are brought up to date. */
+  /** Updates the labels of a Node that was already registered. */
   *#adopt(): Task<boolean> {
     const { nodeName, labels, host } = this.#facts;
     const found = yield* this.#client.get<Node>(nodes, undefined, nodeName);
@@ -169,7 +169,7 @@ export class NodeAgent {
       !deepEqual(before?.volumesInUse, status.volumesInUse) ||
       Object.keys(status.allocatable ?? {}).some((name) => before?.allocatable?.[name] === undefined) ||
       extendedIn(before).some((name) => before?.allocatable?.[name] !== status.allocatable?.[name]) ||
-      // Others may have written since: the node controller, when it had not heard of this node.
+      // The node controller may have changed the conditions after missed heartbeats.
       !sameConditions(before?.conditions ?? [], status.conditions ?? []);
     if (!changed && !due) return;
     const body = { status: statusBody(before ?? {}, status) };
@@ -179,9 +179,9 @@ export class NodeAgent {
       klogS(this.#process, "E", "kubelet_node_status.go:549", "Error updating node status, will retry", {
         err: result.error.message ?? "",
       });
-      // Nobody has heard of it yet: the next look makes it again.
+      // The status was not stored, so the next check rebuilds it.
       this.#last = undefined;
-      // A kubelet registers once in its life: if somebody deletes its Node, it stays deleted until a restart.
+      // A kubelet registers only once: a deleted Node stays deleted until the kubelet restarts.
       if (result.error.code === 404) this.observe(undefined);
       return;
     }
@@ -244,7 +244,7 @@ const EVENTS = [
 const extendedIn = (status: NodeStatus | undefined): readonly string[] =>
   Object.keys(status?.allocatable ?? {}).filter((name) => name.includes("/"));
 
-/** What somebody else says that the node has can be given to pods, too. */
+/** Makes capacity advertised by other clients allocatable too. */
 function withOthers(status: NodeStatus, before: NodeStatus | undefined): NodeStatus {
   const others = Object.entries(before?.capacity ?? {}).filter(
     ([name]) => status.capacity?.[name] === undefined,

@@ -13,7 +13,7 @@ import { hugePagesOf } from "./huge-pages";
 
 type NodeStatus = Node["status"];
 
-/** What a node says of itself. */
+/** Builds the Node object and status that a kubelet reports. */
 export interface NodeFacts {
   readonly nodeName: string;
   readonly host: Host;
@@ -118,10 +118,7 @@ export function bootId(host: Host): string {
   return `${host.index.toString(16).padStart(8, "0")}-0000-4000-8000-${tail}`;
 }
 
-/**
- * The status of a node at an instant. Times of heartbeat are always fresh: `sameStatus` tells whether there is
- * anything else that is new.
- */
+/** The node's status at `now`. Heartbeat times are always fresh; `sameStatus` detects any other change. */
 export function nodeStatus(
   facts: NodeFacts,
   health: NodeHealth,
@@ -142,7 +139,7 @@ const known = new WeakMap<NodeFacts, NodeStatus>();
 export const allocatableOf = (facts: NodeFacts): NonNullable<NodeStatus["allocatable"]> =>
   unchanging(facts).allocatable ?? {};
 
-/** What a kubelet says of its node all its life long. */
+/** Status fields that are constant while the kubelet runs. */
 function unchanging(facts: NodeFacts): NodeStatus {
   const found = known.get(facts);
   if (found !== undefined) return found;

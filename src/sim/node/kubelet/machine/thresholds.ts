@@ -1,4 +1,4 @@
-/** How much of its disk a kubelet wants free (`pkg/kubelet/eviction/defaults_linux.go`, `helpers.go`). */
+/** Disk eviction thresholds (`pkg/kubelet/eviction/defaults_linux.go`, `helpers.go`). */
 import { isRecord } from "../../../../shared/record";
 import { parseGoDuration } from "../../../api/notation/go-duration";
 import { quantityProblem, value } from "../../../api/notation/quantity";

@@ -25,9 +25,9 @@ export interface NodeRoom {
 }
 
 /**
- * Would a node run a pod beside others that it runs already? (`pkg/kubelet/lifecycle/predicate.go`,
- * `pkg/kubelet/eviction/eviction_manager.go` Admit). Static and critical pods are never refused for lack of room.
- * All pods come with what they were promised.
+ * Returns the reason, if any, that a node cannot admit a pod alongside `others`
+ * (`pkg/kubelet/lifecycle/predicate.go`, `pkg/kubelet/eviction/eviction_manager.go` Admit). Static and critical pods
+ * are never rejected for lack of resources. Pass all pods with their allocated resources.
  */
 export function refuse(pod: Pod, others: Iterable<Pod>, room: NodeRoom): Refusal | undefined {
   if (room.isShuttingDown === true)
@@ -64,7 +64,7 @@ export function refuse(pod: Pod, others: Iterable<Pod>, room: NodeRoom): Refusal
 
 const AFFINITY = "Predicate NodeAffinity failed: node(s) didn't match Pod's node affinity/selector";
 
-/** Is there room for what a pod asks for beside others? */
+/** Rejects a pod whose requests do not fit alongside `others`. */
 export function refuseForRoom(pod: Pod, others: Iterable<Pod>, room: NodeRoom): Refusal | undefined {
   let count = 0;
   let cpu = 0;

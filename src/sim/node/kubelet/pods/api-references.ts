@@ -1,4 +1,7 @@
-/** What of the API a pod needs: a static pod may need nothing (`pkg/api/pod/util.go` HasAPIObjectReference). */
+/**
+ * Finds a pod's references to API objects, which static pods must not have (`pkg/api/pod/util.go`
+ * HasAPIObjectReference).
+ */
 import { at } from "../../../../shared/record";
 import type { Pod } from "../../../api/types";
 

@@ -13,7 +13,7 @@ export class MirrorPods {
   readonly #client: RestClient;
   readonly #pods: PodManager;
   readonly #nodeName: string;
-  /** Names of those that are being written; true: what ought to be was asked again meanwhile. */
+  /** Mirror pods with a write in flight, by name. True if another sync was requested meanwhile. */
   readonly #busy = new Map<string, boolean>();
   #nodeUid: string | undefined;
   #listed = false;

@@ -10,7 +10,7 @@ import { newest, shouldRestart } from "../status/container-statuses";
 import { isSidecar } from "./pod-kind";
 import { toReset } from "./restart-all";
 
-/** A running container that has to go, and why, as the Event says it. */
+/** A running container to kill, with the Event message. */
 export interface Kill {
   readonly container: CriContainer;
   readonly name: string;
@@ -23,7 +23,7 @@ export interface Resize {
   readonly record: CriContainer;
 }
 
-/** What has to be done to make a pod's containers what its spec says. */
+/** The actions that reconcile a pod's containers with its spec. */
 export interface PodActions {
   /** All that runs of it has to be ended first. */
   readonly killPod: boolean;
@@ -40,7 +40,7 @@ export interface PodActions {
   readonly toReset?: readonly CriContainer[];
 }
 
-/** What probes say of running containers. */
+/** Probe results for running containers. */
 export interface ProbeVerdicts {
   livenessFailed(id: string): boolean;
   startupFailed(id: string): boolean;
@@ -58,7 +58,7 @@ const NOTHING: PodActions = {
   toResize: [],
 };
 
-/** Tells whether a container's part of the spec is still what it was made from: only its image can change. */
+/** Detects changes to a container's spec. Only the image can change. */
 export function containerHash(container: Container): string {
   return container.image ?? "";
 }

@@ -1,4 +1,4 @@
-/** A pod's status when the pod has been ended for good (`pkg/kubelet/status/status_manager.go` TerminatePod). */
+/** The final status of a terminated pod (`pkg/kubelet/status/status_manager.go` TerminatePod). */
 import { setCondition } from "../../../api/objects/meta";
 import type { ContainerStatus, Pod, PodCondition, PodStatus } from "../../../api/types";
 import { LOST } from "../status/container-statuses";

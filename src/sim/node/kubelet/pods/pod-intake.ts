@@ -32,8 +32,8 @@ export interface PodIntakeParts {
 }
 
 /**
- * Takes in what the sources say, the API and the manifests on the disk, and puts the workers to work
- * (`pkg/kubelet/kubelet.go` HandlePodAdditions, HandlePodUpdates, HandlePodRemoves).
+ * Dispatches pod updates from the API and static manifests to the pod workers (`pkg/kubelet/kubelet.go`
+ * HandlePodAdditions, HandlePodUpdates, HandlePodRemoves).
  */
 export class PodIntake {
   readonly #parts: PodIntakeParts;
@@ -174,7 +174,7 @@ export class PodIntake {
     return false;
   }
 
-  /** Refuses a pod that the node cannot run: its status says so, and nothing is started. */
+  /** Runs admission. A rejected pod is never started, and its status gives the reason. */
   #admit(pod: Pod): boolean {
     const { allocations } = this.#parts;
     const refusal = refuse(allocations.apply(pod), this.#promised(), this.#parts.room());
@@ -198,7 +198,7 @@ export class PodIntake {
     for (const pod of this.active()) yield this.#parts.allocations.apply(pod);
   }
 
-  /** Pods that use room on the node. */
+  /** Pods that consume node resources. */
   *active(): Generator<Pod> {
     for (const pod of this.#parts.pods.pods.values()) {
       const { uid } = pod.metadata;

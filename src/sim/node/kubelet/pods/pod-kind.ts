@@ -23,7 +23,7 @@ export function fullName(pod: Pod): string {
 
 export const CRITICAL_PRIORITY = 2_000_000_000;
 
-/** Critical pods are not refused for lack of room (`pkg/kubelet/types/pod_update.go` IsCriticalPod). */
+/** Critical pods are never rejected for lack of resources (`pkg/kubelet/types/pod_update.go` IsCriticalPod). */
 export function isCritical(pod: Pod): boolean {
   return isStatic(pod) || isMirror(pod) || (pod.spec.priority ?? 0) >= CRITICAL_PRIORITY;
 }

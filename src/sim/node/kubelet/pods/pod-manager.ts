@@ -1,7 +1,7 @@
 import type { Pod } from "../../../api/types";
 import { CONFIG_MIRROR, fullName } from "./pod-kind";
 
-/** The pods that this kubelet has been told to run, by source (`pkg/kubelet/pod/pod_manager.go`). */
+/** The kubelet's desired pods, by source (`pkg/kubelet/pod/pod_manager.go`). */
 export class PodManager {
   /** Pods from the API and static pods, by uid. */
   readonly pods = new Map<string, Pod>();

@@ -73,7 +73,7 @@ export interface PodRuntimeParts {
   readonly look: (uid: string) => Task;
 }
 
-/** Makes a pod's containers what its spec says (`pkg/kubelet/kuberuntime/kuberuntime_manager.go` SyncPod). */
+/** Reconciles a pod's containers with its spec (`pkg/kubelet/kuberuntime/kuberuntime_manager.go` SyncPod). */
 export class PodRuntime {
   readonly backoff = new ItemBackoff(BACKOFF_INITIAL, BACKOFF_MAX);
   readonly #parts: PodRuntimeParts;
@@ -83,8 +83,8 @@ export class PodRuntime {
   }
 
   /**
-   * `cancel` settles when the pod is to end: nothing more is started then. `onSandbox` is told as soon as a new sandbox
-   * has its network.
+   * Starts nothing more once `cancel` settles, on pod termination. Calls `onSandbox` as soon as a new sandbox has
+   * its network.
    */
   *sync(
     pod: Pod,

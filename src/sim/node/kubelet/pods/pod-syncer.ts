@@ -149,7 +149,7 @@ export class KubeletPodSyncer implements PodSyncer {
     this.#parts.onFinished();
   }
 
-  /** Makes a pod's status from what is known and hands it to the status manager. */
+  /** Generates a pod's status and passes it to the status manager. */
   report(wanted: Pod, runtimePod: CriPod | undefined, terminal: boolean): PodStatus {
     const { statuses, process, allocations, resizes } = this.#parts;
     const pod = allocations.apply(wanted);

@@ -31,7 +31,7 @@ export interface PodWorker {
   state: WorkerState;
   /** Settles when the pod is to end. */
   readonly ending: Future<void>;
-  /** Seconds of grace, if the one who ends it says. */
+  /** Grace period in seconds, if the caller specified one. */
   graceOverride: number | undefined;
   /** When its containers are killed at last; 0 while it is not being ended. */
   deadline: Micros;
@@ -107,7 +107,7 @@ export class PodWorkers {
     if (entry !== undefined) this.#wake(entry);
   }
 
-  /** Ends a pod: its object is gone, its manifest is, or the node needs the room. */
+  /** Terminates a pod after its object or manifest is deleted, or on eviction. */
   end(uid: string, pod: Pod | undefined, graceSeconds: number | undefined): void {
     const entry = this.#entry(uid, pod);
     if (pod !== undefined) entry.pod = pod;

@@ -1,4 +1,4 @@
-/** When one container ends in a certain way, its whole pod begins anew (`pkg/kubelet/container/helpers.go`). */
+/** Restarts all of a pod's containers when one's exit matches a restart rule (`pkg/kubelet/container/helpers.go`). */
 import { findCondition } from "../../../api/objects/meta";
 import { couldRestartAll, ownContainers, RESTART_ALL, restartAction } from "../../../api/objects/restarts";
 import type { ContainerStatus, Pod, PodStatus } from "../../../api/types";
@@ -19,7 +19,7 @@ export function restartsAll({ spec }: Pod, runtime: CriPod | undefined, previous
   });
 }
 
-/** What the runtime has of the containers that are to be taken away; those that asked for it go last. */
+/** The runtime containers to remove, ending with those that triggered the restart. */
 export function toReset({ spec }: Pod, runtime: CriPod | undefined): readonly CriContainer[] {
   const own = new Map(ownContainers(spec).map((container) => [container.name, container]));
   const found = (runtime?.containers ?? []).filter(({ name }) => own.has(name));

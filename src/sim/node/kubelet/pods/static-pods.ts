@@ -13,7 +13,7 @@ import { TIMED_OUT, within, type Task } from "../../../kernel/task";
 import { FILE_CHECK_PERIOD } from "../defaults";
 import { CONFIG_HASH, CONFIG_SOURCE, fullName } from "./pod-kind";
 
-/** Told of the pods of all manifests, whenever the directory has changed. */
+/** Called with all static pods whenever the manifest directory changes. */
 export type StaticPodsChanged = (pods: readonly Pod[]) => void;
 
 /** Only manifests that somebody has written can name anything of the API. */
@@ -37,7 +37,7 @@ export class StaticPods {
   readonly #nodeName: string;
   readonly #changed: StaticPodsChanged;
   readonly #readYaml: (text: string) => Result<unknown, string>;
-  /** What `staticPodURL` has given last. */
+  /** The last content fetched from `staticPodURL`. */
   readonly #fetched = new Map<string, string>();
   readonly #parsed = new Map<string, { readonly content: unknown; readonly pod: Pod | string }>();
 
@@ -64,7 +64,7 @@ export class StaticPods {
     }
   }
 
-  /** Asks an address for one more manifest, as often as it looks at the files (`pkg/kubelet/config/http.go`). */
+  /** Polls a URL for an additional manifest, at the file check period (`pkg/kubelet/config/http.go`). */
   *follow(url: string): Task {
     for (; ; yield FILE_CHECK_PERIOD) {
       const text = yield* manifestAt.get()(this.#process, url);

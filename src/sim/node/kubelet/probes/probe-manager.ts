@@ -18,7 +18,7 @@ export type ProbeType = "startup" | "liveness" | "readiness";
 const TYPES: readonly ProbeType[] = ["startup", "readiness", "liveness"];
 const TITLES = { startup: "Startup", liveness: "Liveness", readiness: "Readiness" } as const;
 
-/** Told when the settled result of a probe is another than before. */
+/** Called when a probe's settled result changes. */
 export type ProbeChanged = (pod: Pod, container: Container, type: ProbeType, success: boolean) => void;
 
 /** One probe of one container, over all its restarts. */
@@ -50,7 +50,7 @@ export interface ProbeView {
   readonly type: ProbeType;
   readonly result: boolean | undefined;
   readonly streak: number;
-  /** What the newest attempt says, as its event does; "" after a success. */
+  /** The Event message of the latest attempt, or "" after a success. */
   readonly complaint: string;
 }
 
@@ -143,7 +143,7 @@ export class ProbeManager {
     return this.#find(pod.metadata.uid, type, id)?.result ?? this.#reported(pod, type, id);
   }
 
-  /** What was said of this very container holds until a probe says otherwise, over a kubelet's restart (KEP-4781). */
+  /** A container's reported result survives a kubelet restart until a probe changes it (KEP-4781). */
   #reported(pod: Pod, type: ProbeType, id: string): boolean {
     const { conditions, containerStatuses = [], initContainerStatuses = [] } = this.#statuses.previous(pod);
     const status = [...containerStatuses, ...initContainerStatuses].find(

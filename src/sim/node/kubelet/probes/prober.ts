@@ -12,7 +12,7 @@ import { headersOf, portNumber } from "../containers/hooks";
 
 const NO_HEADERS = { port: 0 };
 
-/** What came of one attempt. `output` is what the Event says. */
+/** The result of one attempt. `output` goes into the Event. */
 export interface ProbeOutcome {
   /** Undefined if the probe could not be run. */
   readonly success: boolean | undefined;
@@ -26,9 +26,8 @@ export interface ProbeTarget {
 }
 
 /**
- * Carries out one kind of probe of one container (`pkg/kubelet/prober/prober.go`). HTTP and TCP probes go from the
- * node to the pod's address over the network. A connection is kept from probe to probe while it lives, where
- * upstream makes a new one each time: what can be learned is the same.
+ * Runs one type of probe for one container (`pkg/kubelet/prober/prober.go`). HTTP and TCP probes cross the network
+ * from the node to the pod. Unlike upstream, it reuses an open connection between probes; the results are the same.
  */
 export class Prober {
   readonly #process: Process;
@@ -91,7 +90,7 @@ export class Prober {
 
   *#tcp(ip: string, port: number): Task<ProbeOutcome> {
     const answer = yield* this.#call(ip, port, "/");
-    // Whatever is said over it: that there is a connection is all that counts.
+    // Only the connection matters, not the response.
     if (answer.ok || (answer.error === "timeout" && answer.connected)) return { success: true, output: "" };
     return { success: false, output: describe(ip, port, answer.error) };
   }

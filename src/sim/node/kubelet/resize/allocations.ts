@@ -17,8 +17,8 @@ interface Allocation {
 }
 
 /**
- * What the node has promised to its pods' containers; what their specs say is but a wish. Kept on the disk, so that
- * it outlives the kubelet (`pkg/kubelet/allocation/state`; one file a pod here, as writes are whole files).
+ * Resources allocated to containers, as opposed to those desired in their specs. Stored on disk to survive kubelet
+ * restarts (`pkg/kubelet/allocation/state`), one file per pod because writes replace whole files.
  */
 export class Allocations {
   readonly #disk: Disk;
@@ -28,7 +28,7 @@ export class Allocations {
     this.#disk = disk;
   }
 
-  /** Reads what an earlier life of this kubelet has promised to a pod. */
+  /** Loads a pod's allocation from before a kubelet restart. */
   restore({ metadata, spec }: Pod): void {
     if (this.#known.has(metadata.uid)) return;
     const promised = this.#disk.read(DIRECTORY + metadata.uid) as Promised | undefined;
@@ -40,7 +40,7 @@ export class Allocations {
     return this.#known.has(uid);
   }
 
-  /** Promises a pod what its spec says. Not durable before an fsync. */
+  /** Allocates the resources in the pod's spec. Not durable until an fsync. */
   set({ metadata, spec }: Pod): void {
     const promised: Record<string, Requirements> = {};
     for (const { name, resources } of spec.containers) promised[name] = resources ?? {};

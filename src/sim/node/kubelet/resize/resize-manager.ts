@@ -15,7 +15,7 @@ import { RESIZE_RETRY } from "../defaults";
 import { isSidecar } from "../pods/pod-kind";
 import { resizing } from "./late";
 
-/** How a pod's resize fares, as conditions of its status; both undefined: it is over. */
+/** The status conditions of a pod's resize. Both are undefined once it is complete. */
 export interface ResizeConditions {
   readonly pending: PodCondition | undefined;
   readonly inProgress: PodCondition | undefined;
@@ -27,7 +27,7 @@ export interface ResizeManagerParts {
   readonly allocations: Allocations;
   /** A pod as the API has it. */
   readonly pod: (uid: string) => Pod | undefined;
-  /** Pods that use room on the node. */
+  /** Pods that consume node resources. */
   readonly active: () => Iterable<Pod>;
   readonly room: () => NodeRoom;
   /** Have all pods been listed? */
@@ -53,12 +53,12 @@ export class ResizeManager {
     this.#parts = parts;
   }
 
-  /** How a pod's resize fares; undefined: it was never resized. */
+  /** Undefined if the pod was never resized. */
   conditions(uid: string): ResizeConditions | undefined {
     return this.#conditions.get(uid);
   }
 
-  /** A pod was admitted, now or by an earlier life of this kubelet. */
+  /** Handles a pod that was admitted now or before a kubelet restart. */
   admitted(pod: Pod): void {
     const { allocations } = this.#parts;
     if (!allocations.has(pod.metadata.uid)) {
@@ -81,7 +81,7 @@ export class ResizeManager {
     this.#waiting.add(uid);
   }
 
-  /** There may be room now for what could not be granted before. */
+  /** Retries deferred resizes, which may fit now. */
   retry(): void {
     if (this.#waiting.size === 0 || !this.#parts.sourcesReady()) return;
     const { kernel } = this.#parts.process;
@@ -106,8 +106,8 @@ export class ResizeManager {
   }
 
   /**
-   * Those that ask for no more than they have come first, then by priority and by class, then those that have
-   * waited longest. Pods that are gone are forgotten.
+   * Orders pending resizes: those that increase no request first, then by priority, QoS class and longest wait.
+   * Drops deleted pods.
    */
   #inOrder(): Pod[] {
     const found: Pod[] = [];

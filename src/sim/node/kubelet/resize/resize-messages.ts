@@ -3,7 +3,7 @@ import type { Container, Pod } from "../../../api/types";
 import type { Requirements } from "../containers/container-resources";
 
 /**
- * What Events say of a resize: `Pod resize started: {"containers":[…],"generation":2}`
+ * Formats a resize Event: `Pod resize started: {"containers":[…],"generation":2}`
  * (`pkg/kubelet/events/pod_resize.go`).
  */
 export function resizeMessage(what: string, pod: Pod, generation: number, error = ""): string {

@@ -8,7 +8,7 @@ import { shell, testNode, web } from "../../../testing/kubelet-world";
 type Node = ReturnType<typeof testNode>;
 type Amounts = Record<string, string>;
 
-/** A node that runs a pod with these requests of CPU and, if given, with more. */
+/** Boots a node that runs pods with these requests and optional container settings. */
 function nodeWith(pods: Readonly<Record<string, Amounts>>, container: Partial<Container> = {}): Node {
   const n = testNode();
   n.boot();
@@ -104,7 +104,7 @@ describe("a resize", () => {
     const message = "Node didn't have enough resource: cpu, requested: 1500, used: 3000, capacity: 4000";
     expect(n.condition("a", "PodResizePending")?.message).toBe(message);
     expect(podRequests(n.pod("a")).cpuMilli).toBe(1500);
-    // A pod that shrinks makes room: enough for one of them, and it goes to the more important one.
+    // Shrinking frees enough CPU for one deferred resize. The higher-priority pod gets it.
     resize(n, "big", cpu("1"));
     n.run(4);
     expect(n.status("b")?.resources).toEqual(cpu("2"));

@@ -1,4 +1,4 @@
-/** Who comes to a kubelet with a token: the API server says it (authentication by Webhook). */
+/** Authenticates a bearer token through the API server (webhook authentication). */
 import { tokenReviews } from "../../../api/kinds/virtual";
 import type { ClientCertificate } from "../../../api/requests/http";
 import type { TokenReview } from "../../../api/types";

@@ -1,4 +1,4 @@
-/** `/metrics/cadvisor`: the processors and the memory that containers use. */
+/** `/metrics/cadvisor`: CPU and memory usage of containers. */
 import type { ApiResponse } from "../../../api/requests/http";
 import { SECOND } from "../../../kernel/time";
 import { EXPOSITION, family, type Row } from "../../../wire/exposition";

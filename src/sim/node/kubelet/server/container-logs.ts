@@ -14,7 +14,7 @@ import { logPath, LogFile } from "../../runtime/cri/log-file";
 import { LogText, readLog, type LogOptions } from "./log-text";
 import { TEXT, text, type ServerParts } from "./parts";
 
-/** Which container is asked about. */
+/** The container that a request targets. */
 export interface ContainerTarget {
   readonly namespace: string;
   readonly pod: string;
@@ -23,7 +23,7 @@ export interface ContainerTarget {
 
 type Query = Readonly<Record<string, string>>;
 
-/** Answers with what a container has written; undefined: a stream has begun, and ended with the container. */
+/** Serves a container's log. Returns undefined if it was streamed until the container exited. */
 export function* containerLogs(
   parts: ServerParts,
   exchange: Exchange,
@@ -77,7 +77,7 @@ export function hasContainer({ spec }: Pod, name: string): boolean {
   );
 }
 
-/** The instance whose log is meant, by id (validateContainerLogStatus); the error is why there is none. */
+/** Resolves the id of the container instance to read (validateContainerLogStatus). */
 function instanceOf(
   status: PodStatus,
   { container, pod }: ContainerTarget,

@@ -1,6 +1,4 @@
-/**
- * `exec`, `attach` and `portForward` (`pkg/kubelet/server/server.go`): a session with the runtime, passed through.
- */
+/** Proxies `exec`, `attach` and `portForward` sessions to the runtime (`pkg/kubelet/server/server.go`). */
 import { valuesOf, type ApiRequest, type ApiResponse } from "../../../api/requests/http";
 import { STREAM_END, type Exchange } from "../../../kernel/connection";
 import type { Task } from "../../../kernel/task";

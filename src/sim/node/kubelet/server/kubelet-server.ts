@@ -1,6 +1,6 @@
 /**
- * The kubelet's own server on port 10250 (`pkg/kubelet/server/server.go`): logs of its containers,
- * conversations with them, and what they use.
+ * The kubelet's server on port 10250 (`pkg/kubelet/server/server.go`): container logs, streaming sessions and
+ * metrics.
  */
 import { Late } from "../../../../shared/late";
 import { PORTS } from "../../../api/ports";
@@ -17,7 +17,7 @@ const METRICS = "/metrics/resource";
 /** The header of requests that people send by way of the API server (`nodes/NAME/proxy`). */
 const FORWARDED = "x-forwarded-uri";
 
-/** What only people ask for. */
+/** Endpoints that only users request. */
 export const lateAnswers = new Late<typeof answerPeople>("what people ask a kubelet for");
 export const lateBearers = new Late<typeof bearerOf>("tokens at a kubelet");
 
@@ -28,7 +28,7 @@ export function serveKubelet(parts: ServerParts): void {
     parts.options.port ?? PORTS.kubelet.port,
     httpOnly((exchange) => {
       const { path, headers } = exchange.request as ApiRequest;
-      // What is asked all the time is answered at once.
+      // Fast path for the frequent metrics scrape.
       if (
         path === METRICS &&
         headers[FORWARDED] === undefined &&
@@ -50,7 +50,7 @@ export function serveKubelet(parts: ServerParts): void {
     );
 }
 
-/** The read-only port asks nobody who they are. */
+/** The read-only port does not authenticate. */
 function* show(parts: ServerParts, exchange: Exchange): Task {
   const request = exchange.request as ApiRequest;
   const isOpen = /^\/(?:pods|metrics|stats|healthz)\b/.test(request.path);
@@ -70,7 +70,7 @@ function* serve(parts: ServerParts, doorman: Doorman, exchange: Exchange): Task 
   if (response !== undefined) exchange.respond(response);
 }
 
-/** undefined: the answer is a stream that has begun. */
+/** Returns undefined if the response is streamed. */
 function* route(parts: ServerParts, exchange: Exchange, request: ApiRequest): Task<ApiResponse | undefined> {
   const wantsText = (request.headers[FORWARDED] ?? request.headers["authorization"]) !== undefined;
   if (request.path === METRICS && !wantsText) return resourceMetrics(parts);

@@ -1,4 +1,4 @@
-/** What people read of a kubelet, by way of `nodes/NAME/proxy`. */
+/** Kubelet endpoints that users read through `nodes/NAME/proxy`. */
 import { formatTime } from "../../../api/notation/time";
 import type { ApiResponse } from "../../../api/requests/http";
 import { SECOND, type Micros } from "../../../kernel/time";

@@ -20,7 +20,7 @@ export interface ServerParts {
 
 export const TEXT = { "content-type": "text/plain; charset=utf-8" } as const;
 
-/** An answer in text; refusals of the kubelet are such, and no Status. */
+/** A plain-text response. The kubelet sends errors as text, not as a Status. */
 export function text(status: number, body: string): ApiResponse {
   return { status, headers: TEXT, body };
 }

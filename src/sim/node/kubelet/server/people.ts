@@ -1,4 +1,4 @@
-/** What people ask a kubelet for, by way of the API server: logs of containers, conversations with them, its pages. */
+/** Handles user requests proxied by the API server: container logs, streaming sessions and status pages. */
 import type { ApiRequest, ApiResponse } from "../../../api/requests/http";
 import type { Exchange } from "../../../kernel/connection";
 import type { Task } from "../../../kernel/task";
@@ -8,7 +8,7 @@ import { containerSession, portSession } from "./container-session";
 import { configPage, metricsPage, ownMetricsPage, podsPage, summaryPage } from "./pages";
 import { text, type ServerParts } from "./parts";
 
-/** undefined: the answer is a stream that has begun. */
+/** Returns undefined if the response is streamed. */
 export function* answerPeople(
   parts: ServerParts,
   exchange: Exchange,

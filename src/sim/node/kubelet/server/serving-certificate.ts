@@ -1,4 +1,4 @@
-/** `serverTLSBootstrap`: a kubelet asks the cluster for the certificate of its server. */
+/** `serverTLSBootstrap`: requests the kubelet's serving certificate from the cluster. */
 import type { RestClient } from "../../../client/rest-client";
 import type { Process } from "../../../kernel/process";
 import type { Task } from "../../../kernel/task";

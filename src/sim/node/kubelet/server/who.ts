@@ -8,7 +8,7 @@ import { MINUTE, SECOND, type Micros } from "../../../kernel/time";
 import type { KubeletOptions } from "../options";
 import { text } from "./parts";
 
-/** Groups whose certificates open every door: that of kubeadm's `apiserver-kubelet-client`, and the masters. */
+/** Groups that are always authorized: that of kubeadm's `apiserver-kubelet-client`, and `system:masters`. */
 const TRUSTED = new Set(["kubeadm:cluster-admins", "system:masters"]);
 /** pkg/kubelet/apis/config/v1beta1/defaults.go: webhook cacheAuthorizedTTL, cacheUnauthorizedTTL. */
 const ALLOWED_FOR: Micros = 5 * MINUTE;
@@ -22,8 +22,8 @@ interface Answer {
 }
 
 /**
- * Lets in who may ask this kubelet: asks the API server about those that it does not know, and remembers the answer
- * (`pkg/kubelet/server/auth.go`, authorization mode Webhook).
+ * Authorizes kubelet requests through the API server and caches the decisions (`pkg/kubelet/server/auth.go`, Webhook
+ * mode).
  */
 export class Doorman {
   readonly #process: Process;
@@ -37,14 +37,13 @@ export class Doorman {
     this.#client = client;
   }
 
-  /** Is it remembered that a client may ask this? */
   knows(identity: unknown, path: string): boolean {
     if (identity === undefined) return false;
     const known = this.#answers.get(keyOf(identity as ClientCertificate, path));
     return known?.allowed === true && known.until > this.#process.now;
   }
 
-  /** Why a client may not ask; undefined: it may. */
+  /** Returns an error response, or undefined if the request is allowed. */
   *ask(given: unknown, path: string): Task<ApiResponse | undefined> {
     const identity = given ?? (this.#answersTo?.anonymous === true ? ANONYMOUS : undefined);
     if (identity === undefined) return text(401, "Unauthorized");
@@ -63,7 +62,7 @@ export class Doorman {
     return refusalOf(asked, user, subresource);
   }
 
-  /** undefined: the API server did not answer. */
+  /** Returns undefined if the API server did not respond. */
   *#review({ commonName, organizations }: ClientCertificate, subresource: string): Task<boolean | undefined> {
     const resourceAttributes = { verb: "get", version: "v1", resource: "nodes", subresource };
     const review = {

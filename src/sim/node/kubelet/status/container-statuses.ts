@@ -8,15 +8,14 @@ import { statusResources } from "../containers/container-resources";
 import { isSidecar } from "../pods/pod-kind";
 import { RESTARTING_ALL, wasReset } from "../pods/restart-all";
 
-/** Why a container waits, and what more there is to say. */
 export interface WaitingReason {
   readonly reason: string;
   readonly message: string;
 }
 
-/** What the kubelet knows of a pod's containers beside what the runtime tells. */
+/** Container state that the kubelet tracks in addition to the runtime's. */
 export interface ContainerFacts {
-  /** What the machine's clock said at an instant. */
+  /** Converts virtual time to the machine's clock time. */
   readonly dateOf: (at: number) => number;
   /** Why the last attempt to start it came to nothing. */
   waitingReason(container: string): WaitingReason | undefined;
@@ -173,7 +172,7 @@ function makeState(container: CriContainer, { dateOf }: ContainerFacts): State {
   return { terminated };
 }
 
-/** A container that has been taken away with all others; undefined: that was told already. */
+/** The status of a container removed by a restart of all containers. Undefined if already reported. */
 function reset(old: ContainerStatus | undefined): ContainerStatus | undefined {
   if (old === undefined || old.state?.waiting !== undefined) return undefined;
   return { ...old, ...RESET, restartCount: old.restartCount + 1, ready: false, started: false };

@@ -12,7 +12,7 @@ export interface ConditionInput {
   readonly phase: Phase;
   readonly containers: readonly ContainerStatus[];
   readonly initContainers: readonly ContainerStatus[];
-  /** How its resize fares; undefined: it was never resized. */
+  /** Undefined if the pod was never resized. */
   readonly resize: ResizeConditions | undefined;
   /** It has a sandbox with a network. */
   readonly sandboxReady: boolean;
@@ -39,8 +39,8 @@ export const OWN_CONDITIONS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * A pod's conditions: first those that others have set, then the kubelet's own, in upstream's order
- * (`pkg/kubelet/status/generate.go`). The same list is given back if nothing changed.
+ * A pod's conditions: those of other writers, then the kubelet's in upstream order
+ * (`pkg/kubelet/status/generate.go`). Returns the same array if nothing changed.
  */
 export function podConditions(before: readonly PodCondition[], input: ConditionInput): PodCondition[] {
   const { pod, phase, resize, sandboxReady } = input;
@@ -62,14 +62,14 @@ export function podConditions(before: readonly PodCondition[], input: ConditionI
   return same ? (before as PodCondition[]) : list;
 }
 
-/** The status once the pod has its sandbox and its network: that is told at once, before images are pulled. */
+/** The status once the sandbox and network are ready. Reported immediately, before images are pulled. */
 export function withSandbox(pod: Pod, status: PodStatus, now: string): PodStatus {
   const before = status.conditions ?? [];
   const ready = conditionOf("PodReadyToStartContainers", TRUE, before, { pod, now });
   return { ...status, conditions: [...before.filter(({ type }) => type !== ready.type), ready] };
 }
 
-/** The condition as it was if it says the same; the time is that of the last change of its status. */
+/** Reuses the old condition if unchanged. The transition time changes only with the status. */
 function conditionOf(
   type: string,
   made: Made,

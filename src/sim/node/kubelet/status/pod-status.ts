@@ -17,7 +17,7 @@ export interface StatusInput {
   /** The status reported so far. */
   readonly previous: PodStatus;
   readonly facts: ContainerFacts;
-  /** How its resize fares; undefined: it was never resized. */
+  /** Undefined if the pod was never resized. */
   readonly resize: ResizeConditions | undefined;
   readonly hostIp: string;
   readonly now: Micros;

@@ -42,7 +42,7 @@ export class StatusManager {
   readonly #final = new Set<string>();
   #running = false;
   #retryArmed = false;
-  /** Told when a pod's status has changed: probes begin and end with it. */
+  /** Called when a pod's status changes, to start and stop its probes. */
   onChange: ((uid: string) => void) | undefined;
   /** Could anything of a pod still run? */
   couldRun: (uid: string) => boolean = () => false;
@@ -66,7 +66,7 @@ export class StatusManager {
     return pod.status ?? {};
   }
 
-  /** Takes a new status; nothing happens if it says what the last one said. */
+  /** Stores a new status, unless it equals the previous one. */
   set(pod: Pod, status: PodStatus): void {
     const { uid } = pod.metadata;
     const entry = this.#entries.get(uid);
@@ -215,12 +215,12 @@ export class StatusManager {
     return yield* this.#deleteFinished(entry);
   }
 
-  /** Does an object say something else than the kubelet would? */
+  /** True if the API object's status differs from the kubelet's. */
   #differs(uid: string, object: Pod, entry: Entry): boolean {
     return statusPatch(object.metadata.uid, object.status, this.#told(uid, object, entry)) !== undefined;
   }
 
-  /** What may be said of a pod now: that it has ended only when nothing of it runs. */
+  /** Withholds a terminal phase while any of the pod's containers could still be running. */
   #told(uid: string, { status: recorded }: Pod, { status }: Entry): PodStatus {
     return isOver(status) && !isOver(recorded) && this.couldRun(uid) ? notYetOver(recorded, status) : status;
   }

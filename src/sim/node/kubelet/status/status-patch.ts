@@ -1,4 +1,4 @@
-/** What the kubelet writes into a pod's status (`pkg/kubelet/status/status_manager.go` mergePodStatus, syncPod). */
+/** Builds the kubelet's pod status patch (`pkg/kubelet/status/status_manager.go` mergePodStatus, syncPod). */
 import { deepEqual } from "../../../api/deep-equal";
 import type { PodCondition, PodStatus } from "../../../api/types";
 import { OWN_CONDITIONS } from "./pod-conditions";
@@ -53,7 +53,7 @@ function withoutOld(base: readonly Address[], next: readonly Address[]): object[
 /** Conditions that are taken away again. */
 const PASSING: ReadonlySet<string> = new Set(["PodResizePending", "PodResizeInProgress"]);
 
-/** Does a condition say that this kubelet put an end to the pod? */
+/** True if the condition records termination by the kubelet. */
 function isOwnDisruption({ type, reason }: PodCondition): boolean {
   return type === "DisruptionTarget" && reason === "TerminationByKubelet";
 }

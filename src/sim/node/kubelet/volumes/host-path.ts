@@ -21,8 +21,9 @@ const FOLDERS = (
 const SHOWN = /^\/(?:proc|sys)\//;
 
 /**
- * Is that on the disk which a `hostPath` volume says (`pkg/volume/hostpath/host_path.go` checkType)? Makes what may be
- * made. @returns what is wrong
+ * Checks a `hostPath` against its declared type, creating it if allowed (`pkg/volume/hostpath/host_path.go`
+ * checkType).
+ * @returns an error message, if any
  */
 export function hostPathProblem(disk: Disk, path: string, type: string): string | undefined {
   const plain = machinePath(path.replace(/\/+$/, ""));

@@ -1,6 +1,6 @@
 /**
- * Volumes that outlive their pods: a claim's, a server's folder, or what no machine here can mount. Few clusters have
- * any, so what deals with them is handed in later, and made when the first pod comes that has one.
+ * Volumes that outlive their pods: claims, NFS exports and unsupported types. Few clusters use them, so the
+ * implementation loads lazily and is instantiated for the first pod that has one.
  */
 import { Late } from "../../../../shared/late";
 import type { Pod, Volume } from "../../../api/types";
@@ -14,19 +14,19 @@ export type MountProblem =
   | { readonly kind: "failed"; readonly text: string }
   /** What it is cannot even be looked up: its pod is tried again later. */
   | { readonly kind: "unknown"; readonly text: string }
-  /** It has to be attached first; `asked`: those who do that have been told. */
+  /** The volume must be attached first. `asked` is true once attachment has been requested. */
   | { readonly kind: "unattached"; readonly asked: boolean };
 
 /** Where a volume lies on its node. */
 export interface MountPlace {
   readonly path: string;
   readonly readOnly: boolean;
-  /** The group that may write there, where the files themselves do not say so. */
+  /** The group with write access, in addition to the files' own permissions. */
   readonly group?: number;
 }
 
 export interface LastingVolumes {
-  /** What `node.status.volumesInUse` says: attached volumes that pods use or wait for. Another list when changed. */
+  /** Value of `node.status.volumesInUse`: attachable volumes that pods use or await. Replaced on change. */
   readonly inUse: readonly string[];
   /** Mounts a volume for a pod; undefined: it is there. */
   mount(pod: Pod, volume: Volume): Task<MountProblem | undefined>;
@@ -45,5 +45,5 @@ export const lastingVolumes = new Late<(parts: VolumeParts) => LastingVolumes>(
   "the code of volumes that outlive their pods",
 );
 
-/** All but those that a kubelet makes out of nothing, or out of what the API says. */
+/** True unless the kubelet creates the volume itself, empty or from API objects. */
 export const isLasting = (volume: Volume): boolean => volumePath("", volume) === undefined;

@@ -1,4 +1,4 @@
-/** What is in the files of volumes whose content comes from the API: ConfigMaps, Secrets, tokens, the pod itself. */
+/** File contents of API-backed volumes: ConfigMaps, Secrets, tokens and the downward API. */
 import { deepEqual } from "../../../api/deep-equal";
 import { serviceAccounts } from "../../../api/kinds/service-account";
 import type { Pod, TokenRequest, Volume } from "../../../api/types";
@@ -149,7 +149,7 @@ const MISSING_KEY: Readonly<Record<ConfigKind, string>> = {
   secret: "references non-existent secret key",
 };
 
-/** The user that all containers of a pod run as, if its spec says so (`pkg/volume/util/util.go` FsUserFrom). */
+/** The `runAsUser` shared by all of a pod's containers, if any (`pkg/volume/util/util.go` FsUserFrom). */
 function soleUser({ spec }: Pod): number | undefined {
   const all = [...(spec.initContainers ?? []), ...spec.containers];
   const users = new Set(all.map((c) => c.securityContext?.runAsUser ?? spec.securityContext?.runAsUser));

@@ -22,7 +22,7 @@ const RETRY_INITIAL: Micros = 500 * MS;
 const RETRY_MAX: Micros = 2 * MINUTE + 2 * SECOND;
 /** pkg/kubelet/kubelet.go: a pod is synced again after SyncFrequency, and up to half as much again. */
 const RESYNC: Micros = 1 * MINUTE;
-/** pkg/kubelet/token/token_manager.go: a token is replaced when so much of its life is over. */
+/** A token is refreshed after this fraction of its TTL (`pkg/kubelet/token/token_manager.go`). */
 const TOKEN_RENEWAL = 0.8;
 const TOKEN_SECONDS = 3600;
 
@@ -44,9 +44,9 @@ interface Held {
 }
 
 /**
- * Sees to it that a pod's volumes are there before its containers are, and that they follow what they show
- * (`pkg/kubelet/volumemanager`). Upstream watches each ConfigMap and Secret that is used here and copies what is new at
- * the next sync of a pod; here they are read at that instant, to the same effect.
+ * Mounts a pod's volumes before its containers start, and keeps their content current (`pkg/kubelet/volumemanager`).
+ * Upstream watches each ConfigMap and Secret in use and applies changes at the next pod sync. This reads them during
+ * that sync, with the same effect.
  */
 export class VolumeManager {
   readonly #parts: VolumeParts;
@@ -114,7 +114,7 @@ export class VolumeManager {
       if (cancel.settled) return false;
       const unknown = [...problems.values()].filter(({ kind }) => kind === "unknown");
       if (unknown.length > 0) return this.#gaveUp(held, problems, unknown.map(textOf).join("; "));
-      // Until the node has said that it wants a disk, nobody has tried anything.
+      // No attempt counts until the node has requested the disk.
       const tried = [...problems.values()].some((problem) => problem.kind !== "unattached" || problem.asked);
       if (held.backoff === 0 || !tried) held.backoff = RETRY_INITIAL;
       else held.backoff = Math.min(RETRY_MAX, held.backoff * 2);
@@ -124,7 +124,7 @@ export class VolumeManager {
     return true;
   }
 
-  /** Tells why a pod cannot start (`pkg/kubelet/volumemanager/volume_manager.go` WaitForAttachAndMount). */
+  /** Reports why a pod cannot start (`pkg/kubelet/volumemanager/volume_manager.go` WaitForAttachAndMount). */
   #gaveUp(held: Held, problems: Problems, why: string): false {
     const names = (kind?: MountProblem["kind"]): string =>
       held.missing
@@ -189,7 +189,7 @@ export class VolumeManager {
     }
     const made = yield* volumeFiles(volume, { client, config, pod, place });
     if (!made.ok) return made.error;
-    // The pod may have gone while the API answered.
+    // The pod may have been removed during the API request.
     if (this.#pods.get(pod.metadata.uid) !== held || sameFiles(held.shown?.get(path), made.value))
       return undefined;
     (held.shown ??= new Map()).set(path, made.value);
@@ -269,12 +269,12 @@ function failed({ name }: Volume, why: string | undefined): MountProblem | undef
   return why === undefined ? undefined : { kind: "failed", text };
 }
 
-/** The volumes of a pod whose files come from the API and have been asked for. */
+/** A pod's API-backed volumes whose content has been requested. */
 function shown({ pod, unseen }: Held): readonly Volume[] {
   return (pod.spec.volumes ?? []).filter((volume) => isContent(volume) && volume.name !== unseen?.name);
 }
 
-/** The volume that every pod is given, with a token for the API. */
+/** True for the service account token volume that is added to every pod. */
 function isApiAccess({ name, projected }: Volume): boolean {
   return projected !== undefined && name.startsWith("kube-api-access-");
 }
@@ -287,8 +287,8 @@ function tokenLives({ projected }: Volume): readonly number[] {
 }
 
 /**
- * Runs a pod anything that could look for its token? The programs that images run by themselves do not, unless somebody
- * has made an account for them; the image of one that does says so when it has been pulled.
+ * True if the pod might read its token. An image's default program does so only with a dedicated service account, or
+ * if its image record declares it, which is known after the pull.
  */
 function readsItsToken({ spec }: Pod): boolean {
   const hasAccount = (spec.serviceAccountName ?? "default") !== "default";

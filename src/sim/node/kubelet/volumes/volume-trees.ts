@@ -1,4 +1,4 @@
-/** Volumes as files on a node: what they belong to, and how content gets into them. */
+/** Creates the file trees of volumes on a node, with their ownership and content. */
 import { twoHashes } from "../../../../shared/hash";
 import { formatTime } from "../../../api/notation/time";
 import { value } from "../../../api/notation/quantity";

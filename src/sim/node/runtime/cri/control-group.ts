@@ -10,7 +10,9 @@ interface GroupedContainer {
   readonly container: string;
 }
 
-/** The container behind such a name; undefined: the name of something else. Asked of each process at each scrape. */
+/**
+ * Parses a container's cgroup name; undefined for other names. Memoized, as each scrape calls it for every process.
+ */
 export const containerOfGroup = remembered(
   4096,
   (group: string | undefined): GroupedContainer | undefined => {

@@ -1,4 +1,4 @@
-/** Which processors of a machine each container may use. The kubelet writes that into a file, and containers obey. */
+/** The CPU manager's state file: written by the kubelet, it assigns CPUs to containers. */
 import { readJson } from "../../../../shared/read-json";
 import { at, isRecord, textIn } from "../../../../shared/record";
 import type { Host } from "../../../kernel/host";
@@ -26,7 +26,7 @@ export const cpuList = (cpus: readonly number[]): string =>
     .join("")
     .slice(1);
 
-/** What the file says; undefined: there is none. One that nobody has written to is of the policy `none`. */
+/** Parses the state file, if it exists. An untouched file has the policy `none`. */
 export function cpuState({
   disk,
 }: Host): { readonly policy: string; readonly shared: string; readonly entries: CpuEntries } | undefined {

@@ -1,4 +1,4 @@
-/** Devices of characters, by their paths below /dev. */
+/** Character devices, by path under /dev. */
 
 /** What the runtime gives every container. */
 export const USUAL_DEVICES: readonly string[] = ["full", "null", "ptmx", "random", "tty", "urandom", "zero"];

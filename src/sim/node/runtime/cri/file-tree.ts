@@ -1,6 +1,6 @@
 /**
- * Files in memory as a kernel has them: folders and files with an owner and a mode. The kubelet fills volumes with
- * them, the runtime mounts these into containers. Who holds a node goes on seeing it when another takes its name.
+ * An in-memory file system with owners and modes. The kubelet fills volumes with these trees, and the runtime mounts
+ * them into containers. Like an inode, a held node stays valid when another replaces its name.
  */
 import type { Disk } from "../../../kernel/disk";
 import type { Host } from "../../../kernel/host";
@@ -51,11 +51,11 @@ export interface FileTree {
   used: number;
   /** How much of that is text, which a page has to keep: see `TEXTS`. */
   texts: number;
-  /** The machine's disk, if it takes its room from that. */
+  /** The machine's disk, if the tree uses space on it. */
   disk?: Disk;
   /** The disk from outside that it lies on; once that is gone, nothing of it can be reached any more. */
   readonly device?: { readonly gone: boolean };
-  /** What `mount` says of it, e.g. `/dev/vdb ext4`; default: the machine's own disk, or its memory. */
+  /** The source shown by `mount`, e.g. `/dev/vdb ext4`. Defaults to the machine's disk or memory. */
   readonly origin?: string;
 }
 

@@ -24,7 +24,7 @@ export class LogFile implements GrowingFile {
   #base = 0;
   #open = true;
   #readers: (() => void)[] = [];
-  /** What the machine's clock said when a line was written. */
+  /** Converts a line's virtual time to the machine's clock time. */
   readonly dateOf: (at: Micros) => Micros;
 
   constructor(dateOf = (at: Micros): Micros => at) {

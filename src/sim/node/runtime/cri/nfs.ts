@@ -1,6 +1,6 @@
 import type { FileTree } from "./file-tree";
 
-/** How a node asks a server for a folder, and is shown it. */
+/** The simulated NFS mount protocol. */
 export const NFS_PORT = 2049;
 
 export interface NfsRequest {

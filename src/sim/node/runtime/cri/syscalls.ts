@@ -1,9 +1,9 @@
-/** The system calls of programs in containers, for who traces them on their machine. */
+/** Publishes the system calls of containers to tracers on the same machine. */
 import type { Host } from "../../../kernel/host";
 import type { ContainerConfig, SandboxConfig } from "./types";
 
 export interface Syscall {
-  /** A program is started; a file is opened; the kernel is asked for something else. */
+  /** Program start, file open, or any other call. */
   readonly kind: "start" | "read" | "write" | "call";
   /** Of a call: its name, and its arguments if it is not about a file. */
   readonly call?: string | undefined;
@@ -25,7 +25,7 @@ type Watcher = (syscall: Syscall) => void;
 
 const watchers = new WeakMap<Host, Set<Watcher>>();
 
-/** Tells who watches; nobody does on most machines. */
+/** Notifies watchers. Most machines have none, so the event is built lazily. */
 export function reportSyscall(host: Host, syscall: () => Syscall): void {
   const all = watchers.get(host);
   if (all === undefined || all.size === 0) return;

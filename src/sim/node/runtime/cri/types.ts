@@ -1,7 +1,6 @@
 /**
- * The Container Runtime Interface as data: what the kubelet asks of the runtime over its socket, and what it gets
- * (cri-api `pkg/apis/runtime/v1/api.proto`, as far as anything here needs it). Records are never changed in place:
- * a status that looks the same is the same object.
+ * Requests and responses of the Container Runtime Interface (a subset of cri-api `pkg/apis/runtime/v1/api.proto`).
+ * Records are immutable, and an unchanged status keeps its identity.
  */
 import type { Result } from "../../../../shared/result";
 import type { Micros } from "../../../kernel/time";
@@ -40,7 +39,7 @@ export interface SandboxConfig {
   readonly hosts?: readonly string[];
   /** Who root of its containers is on the machine, where they have users of their own (`hostUsers: false`). */
   readonly firstUser?: number;
-  /** Which of the runtimes that the machine's containerd is configured with runs it; undefined: the usual one. */
+  /** One of containerd's configured runtimes. Undefined selects the default. */
   readonly runtimeHandler?: string;
   /** Its containers see each other's processes: none of theirs is the first one. */
   readonly sharedProcesses?: boolean;
@@ -66,8 +65,8 @@ export interface EnvVar {
 }
 
 /**
- * What a container is given: millicores and bytes; 0: none. Real runtimes have no place for the request of memory,
- * and kubelets keep a second record of it; here it comes along.
+ * Container resources in millicores and bytes; 0 means unset. Includes the memory request, which real runtimes lack
+ * and real kubelets record separately.
  */
 export interface ContainerResources {
   readonly cpuRequest: number;
@@ -86,7 +85,7 @@ export interface Mount {
   readonly readOnly?: boolean;
   /** The image whose files are mounted instead of the host's. */
   readonly image?: string;
-  /** The group that may write there; default: as the files say. */
+  /** The group with write access. Defaults to the files' own permissions. */
   readonly group?: number;
 }
 
@@ -105,9 +104,9 @@ export interface ContainerConfig {
   readonly env: readonly EnvVar[];
   readonly resources: ContainerResources;
   readonly mounts: readonly Mount[];
-  /** Where it begins; default: as its image says. */
+  /** Defaults to the image's working directory. */
   readonly workingDir?: string;
-  /** As whom; what is left out is as its image says. */
+  /** Omitted fields default to the image's. */
   readonly user?: Partial<RunAs>;
   /** The container of its pod whose processes it sees. */
   readonly target?: string;
@@ -115,7 +114,7 @@ export interface ContainerConfig {
   readonly privileged?: boolean;
   /** None of its programs may get more rights than it has itself. */
   readonly noNewPrivileges?: boolean;
-  /** What it may do beside the usual, and what of that it may not. */
+  /** Changes to the default capabilities. */
   readonly capabilities?: { readonly add?: readonly string[]; readonly drop?: readonly string[] };
   /** Nothing can be written but in its mounts. */
   readonly readOnlyRoot?: boolean;
@@ -126,7 +125,7 @@ export interface ContainerConfig {
   readonly seccompDefault?: boolean;
   /** The file with its last words; default: none is read. */
   readonly terminationMessage?: { readonly path: string; readonly orLogs: boolean };
-  /** It has no groups but those that are said here: what its image says of its user does not count. */
+  /** Use only the groups listed here, ignoring the user's groups in the image. */
   readonly strictGroups?: boolean;
   /** What it was made from; none: it is in no pod. */
   readonly spec?: {
@@ -134,7 +133,7 @@ export interface ContainerConfig {
     readonly pod: Pick<PodSpec, "containers" | "initContainers" | "restartPolicy" | "securityContext">;
     readonly owners?: readonly OwnerReference[] | undefined;
   };
-  /** Tells whether the container's part of the spec has changed (annotation io.kubernetes.container.hash). */
+  /** Detects changes to the container's spec (annotation io.kubernetes.container.hash). */
   readonly hash: string;
   /** Does it keep its standard input open, for whoever attaches? */
   readonly stdin: boolean;
@@ -169,7 +168,7 @@ export interface ContainerStatus {
   readonly imageId: string;
   readonly hash: string;
   readonly gracePeriod: number;
-  /** What it is given now. */
+  /** The currently applied resources. */
   readonly resources: ContainerResources;
   /** Whom its first process runs as. */
   readonly user: RunAs;
@@ -201,11 +200,11 @@ export interface ImageRecord {
   readonly user?: string;
   /** Whom they run as instead where root is forbidden. */
   readonly nonRootUser?: string;
-  /** What events add when they tell of it. */
+  /** Text appended to Events about the image. */
   readonly note?: string;
-  /** Its program looks for its token, whatever its pod says. */
+  /** The image's program reads its service account token, regardless of the pod spec. */
   readonly asksApi?: boolean;
-  /** Of one that was built here: the name that says what is in it. */
+  /** For a locally built image, the name that identifies its content. */
   readonly runs?: string;
 }
 
@@ -238,7 +237,7 @@ export interface ContainerStats {
   readonly diskBytes: number;
 }
 
-/** What a runtime tells to who asks for more than the status (`verbose`). */
+/** Additional information in a `verbose` status response. */
 export interface ContainerDetails {
   readonly id: string;
   /** Of its first process, on the machine; 0: it does not run. */
@@ -255,7 +254,7 @@ export interface ExecResult {
 export interface ContainerEvent {
   readonly podUid: string;
   readonly containerId: string;
-  /** `UPDATED`: its resources. Real runtimes do not tell; the kubelet looks with each relist until it sees them. */
+  /** `UPDATED`: resources changed. Real runtimes emit no such event; the kubelet sees the change in a relist. */
   readonly type: "CREATED" | "STARTED" | "STOPPED" | "DELETED" | "SANDBOX" | "UPDATED";
 }
 
@@ -276,7 +275,7 @@ export interface CriCalls {
   RunPodSandbox: { in: { config: SandboxConfig }; out: string };
   StopPodSandbox: { in: { sandboxId: string }; out: null };
   RemovePodSandbox: { in: { sandboxId: string }; out: null };
-  /** Statuses of the pods asked for, or of all; pods that are unknown are left out. */
+  /** Statuses of the requested pods, or of all. Unknown pods are omitted. */
   ListPodSandbox: { in: { podUids: readonly string[] | undefined }; out: readonly PodStatus[] };
   CreateContainer: { in: { sandboxId: string; config: ContainerConfig }; out: string };
   StartContainer: { in: { containerId: string }; out: null };
@@ -307,7 +306,7 @@ export type CriRequest = {
   [M in CriMethod]: { readonly method: M } & Readonly<CriCalls[M]["in"]>;
 }[CriMethod];
 
-/** Asks for the stream of `ContainerEvent`s. */
+/** Subscribes to `ContainerEvent`s. */
 export interface CriEventsRequest {
   readonly method: "GetContainerEvents";
 }

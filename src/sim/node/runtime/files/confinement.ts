@@ -1,4 +1,4 @@
-/** What profiles on its node hold a container to: nearly none has any, so what reads them comes later. */
+/** AppArmor and seccomp confinement. Few containers have a profile, so the parsers load lazily. */
 import { Late } from "../../../../shared/late";
 import type { Host } from "../../../kernel/host";
 import type { ContainerConfig } from "../cri/types";
@@ -8,13 +8,13 @@ import { argvOf } from "../programs/shell/environment";
 /** Where the kernel keeps the profiles of AppArmor that somebody has loaded, by their names. */
 export const POLICIES = "/sys/kernel/security/apparmor/policy/profiles/";
 
-/** What programs here ask of the kernel, as far as profiles are asked about it. */
+/** The system calls that are checked against profiles. */
 export type SystemCall = "execve" | "accept" | "mkdir" | "rmdir" | "unlink" | "rename" | "chmod" | "chown";
 
 export interface Confinement {
   /** Does a profile forbid to read or to write there? */
   denies(profile: string, right: "r" | "w", path: string): boolean;
-  /** Does a container's profile of seccomp let a call through? What it asks to be logged, the kernel logs. */
+  /** True if the container's seccomp profile allows a call. Writes to the kernel log if the profile requests it. */
   allows(host: Host, config: ContainerConfig, call: SystemCall, program: string | undefined): boolean;
 }
 
@@ -46,7 +46,7 @@ export const seccompOf = (host: Host, { seccomp = "" }: ContainerConfig): string
 export const mayCall = (host: Host, config: ContainerConfig, call: SystemCall, program?: string): boolean =>
   config.seccomp === undefined || confinement.get().allows(host, config, call, program);
 
-/** Why its program does not start: it may not ask the kernel for that. */
+/** The start error of a container whose seccomp profile denies `execve`. */
 export function startProblem(host: Host, config: ContainerConfig): string | undefined {
   if (config.seccomp === undefined || mayCall(host, config, "execve", argvOf(config, imageOf(config))[0]))
     return undefined;

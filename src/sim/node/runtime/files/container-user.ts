@@ -2,7 +2,7 @@ import type { ContainerConfig, RunAs } from "../cri/types";
 import { imageOf } from "../image-catalog";
 import { mustNotBeRoot, STAND_IN_USER } from "../stand-in";
 
-/** Whom a container runs as: its pod says so, or its image does. */
+/** Resolves a container's user from its config, falling back to the image. */
 export function userOf(config: ContainerConfig): RunAs {
   const { uid = imageUser(config), gid = groupOf(config, uid), groups = [] } = config.user ?? {};
   return config.strictGroups === true

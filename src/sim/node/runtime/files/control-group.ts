@@ -1,4 +1,4 @@
-/** `/sys/fs/cgroup` of a container: its requests and limits as the kernel has them, and what it uses. */
+/** A container's `/sys/fs/cgroup`: requests, limits and usage. */
 import type { Process } from "../../../kernel/process";
 import type { Folders } from "../../../userland/files";
 import type { ContainerContext } from "../container-context";
@@ -13,7 +13,7 @@ const PERIOD = 100_000;
 const weightOf = (milli: number): number =>
   1 + Math.floor(((Math.max(2, Math.floor(milli * 1.024)) - 2) * 9999) / 262_142);
 
-/** Each file says what is so when it is read. */
+/** File contents are computed on each read. */
 export function controlGroup(process: Process, context: ContainerContext): Folders {
   const of = () => context.container.resources;
   const texts: Readonly<Record<string, () => string | number>> = {

@@ -1,6 +1,6 @@
 import type { Host } from "../../../kernel/host";
 
-/** What `/proc` says of a machine's memory and processors, by path. Its containers read the same. */
+/** The `/proc` files for a machine's memory and CPUs, by path. Containers see the same content. */
 export function hardwareOf(host: Host): Readonly<Record<string, string>> {
   const free = [...host.processes.values()].reduce(
     (rest, { memoryBytes }) => rest - memoryBytes,

@@ -1,4 +1,4 @@
-/** The settings of a machine's kernel, as files below `/proc/sys`: gone with its power. */
+/** A machine's sysctls, as files under `/proc/sys`. Reset on power loss. */
 import type { Host } from "../../../kernel/host";
 import { fileTree, makeFolders, mountsOf, type FileTree, type FolderNode } from "../cri/file-tree";
 
@@ -6,7 +6,7 @@ export const SETTINGS = "/proc/sys";
 
 const ROOT = { mode: 0o755, uid: 0, gid: 0 };
 
-/** Those that people ask for, as a machine begins with them. */
+/** Boot values of commonly used sysctls. */
 export const KERNEL_SETTINGS: Readonly<Record<string, string>> = {
   "fs.aio-max-nr": "65536",
   "fs.file-max": "9223372036854775807",

@@ -1,4 +1,4 @@
-/** Where the mounts of a container lie, and whether they fit there. */
+/** Locates and validates a container's mount points. */
 import { resolvePath } from "../../../../shared/path";
 import type { Folders } from "../../../userland/files";
 import type { ContainerConfig } from "../cri/types";

@@ -1,11 +1,11 @@
-/** `/proc/1` of a container: how its program was called, whom it runs as, and what the kernel lets it do. */
+/** A container's `/proc/1`: command line, user and privileges. */
 import { CAPABILITIES } from "../../../userland/capabilities";
 import type { ContainerContext } from "../container-context";
 import type { ContainerConfig } from "../cri/types";
 import { imageOf } from "../image-catalog";
 import { firstProcessOf, environmentOf } from "../programs/shell/environment";
 
-/** What containerd leaves to containers of which nobody says anything. */
+/** containerd's defaults. */
 const USUAL = new Set(
   (
     "CHOWN DAC_OVERRIDE FOWNER FSETID KILL SETGID SETUID SETPCAP NET_BIND_SERVICE NET_RAW SYS_CHROOT MKNOD " +

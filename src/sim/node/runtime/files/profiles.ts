@@ -1,4 +1,4 @@
-/** Profiles of AppArmor, as far as they forbid to read and write files; and those of seccomp. */
+/** Evaluates seccomp profiles, and AppArmor rules that deny file reads and writes. */
 import type { Confinement } from "./confinement";
 import { allows } from "./seccomp";
 

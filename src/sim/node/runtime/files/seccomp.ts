@@ -1,4 +1,4 @@
-/** What a profile of seccomp says of the few system calls that programs here make. */
+/** Evaluates a seccomp profile for the few simulated system calls. */
 import { baseName } from "../../../../shared/path";
 import { readJson } from "../../../../shared/read-json";
 import { at, recordsIn, textIn, textsIn } from "../../../../shared/record";
@@ -30,7 +30,7 @@ interface Held {
 
 const held = new WeakMap<ContainerConfig, Held>();
 
-/** The first of these calls that the profile names, and what it says of it; else what it says of all others. */
+/** The number and action of the first variant of `call` that the profile names, else the default action. */
 function actionFor(profile: unknown, call: SystemCall): readonly [number: number, action: string] {
   const calls = Object.entries(NUMBERS[call]);
   for (const [name, number] of calls) {

@@ -187,7 +187,7 @@ export class TreeFiles implements Folders {
     return { folder, name };
   }
 
-  /** Whose a new file is: its maker's, and its folder's group where the folder says so. */
+  /** A new file belongs to its creator, and inherits the group of a setgid folder. */
   #made(folder: FolderNode, mode: number): { mode: number; uid: number; gid: number } {
     const { uid, gid } = this.#user;
     if ((folder.mode & SET_GROUP) === 0) return { mode, uid, gid };
@@ -204,7 +204,7 @@ function sizeOf(node: TreeNode, measure: (content: string | object) => number = 
 
 const textIn = (content: string | object): number => (typeof content === "string" ? content.length : 0);
 
-/** Copies a file, or a folder with all that is in it. */
+/** Copies a file or folder recursively. */
 export function copyBetween(source: Folders, from: string, target: Folders, to: string): void {
   const names = source.list(from);
   if (names !== undefined) {
@@ -219,7 +219,7 @@ export function copyBetween(source: Folders, from: string, target: Folders, to: 
   const isNew = target.stat(to) === undefined;
   if (typeof content === "object" && content !== null) target.put(to, content);
   else if (typeof content === "string") target.write(to, content);
-  // What could be run can be run as a copy, too.
+  // Preserve the executable bits.
   const mode = source.stat(from)?.mode ?? 0;
   if (isNew && (mode & 0o111) !== 0 && target.isFile(to)) target.chmod?.(to, mode & 0o755);
 }

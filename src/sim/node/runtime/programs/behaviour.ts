@@ -9,7 +9,7 @@ export type OnTerm =
   | { readonly kind: "exit"; readonly code: number }
   | { readonly kind: "ignore" };
 
-/** What a program is asked over one of its ports. */
+/** A request received on one of a program's ports. */
 export interface Asked {
   readonly port: number;
   readonly method: string;
@@ -19,13 +19,12 @@ export interface Asked {
   readonly path: string;
   readonly query: Readonly<Record<string, string>>;
   readonly headers: Readonly<Record<string, string>>;
-  /** Who asks. */
+  /** The client's address. */
   readonly ip: string;
   /** All of it, for protocols other than HTTP. */
   readonly request: unknown;
 }
 
-/** What it answers. */
 export interface Answer {
   /** 0: it does not speak HTTP. */
   readonly status: number;
@@ -34,37 +33,37 @@ export interface Answer {
   /** CPU time beyond that of any request, and time that passes without work. */
   readonly cpu?: Micros;
   readonly wait?: Micros;
-  /** URLs that it asks first, one after the other: without their answers it has none either. */
+  /** URLs to call in sequence first. If one fails, so does this request. */
   readonly asks?: readonly string[];
-  /** What it does first, however long that takes: what comes of it is the answer. */
+  /** Produces the response asynchronously. */
   readonly later?: () => Task<Answer>;
-  /** Another server: what that says is the answer. */
+  /** Proxies the request to another server. */
   readonly passes?: Passed;
-  /** What it says when those whom it asks say nothing useful; default: who it was, and why. */
+  /** The response if an upstream call fails. By default it names the upstream and the error. */
   readonly otherwise?: (status: number) => Answer;
 }
 
-/** A request that is sent on; what is not said is as in the one that came. */
+/** A proxied request. Omitted fields are taken from the incoming one. */
 export interface Passed {
   readonly url: string;
-  /** Who is asked instead, one after the other, when a connection to the one before fails. */
+  /** Fallback URLs, tried in order when a connection fails. */
   readonly others?: readonly string[];
-  /** How long it waits for an answer, and for a connection. */
+  /** Response and connection timeouts. */
   readonly timeout?: Micros;
   readonly connectTimeout?: Micros;
   readonly method?: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
-  /** Makes an answer of what the other one said; default: that itself. */
+  /** Transforms the upstream response. By default it passes through. */
   readonly read?: (body: string, answer: Answer) => Answer;
 }
 
-/** How a program answers requests. */
+/** Describes how a program serves requests. */
 export interface Serving {
   readonly ports: readonly number[];
-  /** Is it known that the real program takes nothing but TCP? Of most, nobody has looked. */
+  /** True if the real program is known to accept only TCP. Unverified for most programs. */
   readonly onlyTcp?: boolean;
-  /** Time from a request's arrival to its answer, CPU aside: at least and at most. */
+  /** Minimum and maximum response latency, excluding CPU time. */
   readonly latency: readonly [Micros, Micros];
   /** CPU time that a request takes. */
   readonly cpuPerRequest: Micros;
@@ -72,7 +71,7 @@ export interface Serving {
   readonly answer?: (asked: Asked, call: Call) => Answer;
   /** What it proves to be on a port that speaks TLS. */
   readonly certificate?: (port: number) => unknown;
-  /** Is given what opens further ports, once the program serves. */
+  /** Called once the program is serving, with a function that opens more ports. */
   readonly opens?: (open: (port: number) => void) => void;
   /** Writes a line about a request; default: into the container's log. */
   readonly log?: (asked: Asked, line: () => string) => void;

@@ -7,13 +7,13 @@ import type { Call } from "./call";
 export interface Voice {
   /** When it is ready. */
   readonly start?: (call: Call, ports: readonly number[]) => readonly string[];
-  /** When it was asked to stop. */
+  /** Lines logged on the stop signal. */
   readonly stop?: (at: Micros) => readonly string[];
   /** When it ends by itself. */
   readonly end?: (code: number) => string;
   /** When somebody else has its port. */
   readonly taken?: (port: number, at: Micros) => string;
-  /** About a request that was answered; undefined: nothing. Put into words when somebody reads it. */
+  /** A request's access log line, if any. Formatted lazily when read. */
   readonly access?: (asked: Asked, answer: Answered) => (() => string) | undefined;
 }
 
@@ -27,7 +27,7 @@ export interface Answered {
   readonly tries: readonly Try[];
 }
 
-/** Somebody else who was asked, and what that said; status 0: nothing. */
+/** One upstream call and its result. Status 0 means no response. */
 export interface Try {
   readonly url: string;
   readonly status: number;

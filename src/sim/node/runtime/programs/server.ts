@@ -23,8 +23,8 @@ const NEGLIGIBLE: Micros = 5 * MS;
 const TEXT: Readonly<Record<string, string>> = { "content-type": "text/plain" };
 
 /**
- * The requests of one server process. CPU is a queue of its own: a container under a CPU limit answers later and
- * later when more comes in than it can work off.
+ * Serves the requests of one process. CPU is modeled as a queue, so latency grows when load exceeds the container's
+ * CPU limit.
  */
 export class RequestServer {
   readonly #call: Call;
@@ -38,9 +38,8 @@ export class RequestServer {
   #windowStart: Micros = 0;
   #windowCpu = 0;
   #watching = false;
-  /** Requests that have no answer yet. */
   inFlight = 0;
-  /** Requests that were answered. */
+  /** Number of completed requests. */
   served = 0;
   /** Is it there for a program that the simulation does not know? */
   readonly standsIn: boolean;
@@ -130,7 +129,7 @@ export class RequestServer {
       return;
     }
     let last = answer.later === undefined ? pending : { ...pending, answer: yield* answer.later() };
-    // What one has said may lead to another.
+    // An upstream response may lead to another proxied request.
     while (last.answer.passes !== undefined) last = yield* this.#pass(last, last.answer.passes);
     this.finish(last);
   }
@@ -161,7 +160,7 @@ export class RequestServer {
     return answer.otherwise?.(status) ?? { status, body: "" };
   }
 
-  /** What each request of a teaching image calls, but for those that ask how it is. */
+  /** URLs that a teaching image calls for every request except health checks. */
   #asksFirst({ path }: Asked): readonly string[] {
     return path === "/healthz" || path === "/readyz" || path === "/livez" ? [] : this.#calls;
   }
@@ -188,7 +187,7 @@ export class RequestServer {
     });
   }
 
-  /** Sends the answer. */
+  /** Sends the response. */
   finish({ exchange, asked, answer, from, tries }: Pending): void {
     this.inFlight--;
     this.served++;
@@ -236,7 +235,7 @@ export class RequestServer {
   }
 }
 
-/** What a gateway says whose backend has no good answer. */
+/** The gateway status code for a failed backend call. */
 function statusOf(outcome: HttpOutcome | undefined): number {
   const failure = outcome?.ok === false ? outcome.failure : undefined;
   return failure === "timeout" || failure === "unreachable" ? 504 : 502;

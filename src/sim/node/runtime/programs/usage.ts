@@ -1,4 +1,4 @@
-/** What a container's program takes of its host. */
+/** CPU and memory usage of a container's program. */
 import type { Process } from "../../../kernel/process";
 import type { ContainerContext } from "../container-context";
 import { containersOn } from "../shims";

@@ -1,4 +1,4 @@
-/** What the commands of crictl share: the way to the runtime, and finding what is named. */
+/** Shared by crictl commands: runtime calls and lookup of pods and containers. */
 import type { GoFlags } from "../../../../shared/go-flags";
 import type { Task } from "../../../kernel/task";
 import type { CriClient } from "../../../node/runtime/cri/client";
@@ -13,7 +13,7 @@ export interface Call {
   readonly io: ShellIo;
   readonly cri: CriClient;
   readonly given: GoFlags;
-  /** Asks the runtime. @throws Fatal with its words */
+  /** Calls the runtime. @throws Fatal with the runtime's message */
   ask<M extends CriMethod>(method: M, params: CriCalls[M]["in"]): Task<CriCalls[M]["out"]>;
 }
 

@@ -1,4 +1,4 @@
-/** crictl: what the container runtime of a node has, for when no API server answers. */
+/** crictl: inspects a node's container runtime without the API server. */
 import { goFlags, tryGoFlags } from "../../../../shared/go-flags";
 import { own } from "../../../../shared/own";
 import { formatMicroTime } from "../../../api/notation/time";
@@ -107,7 +107,7 @@ export function* crictl(io: ShellIo): Task<number> {
   }
 }
 
-/** crictl asks before anything else whether the runtime answers. Here it does so where that makes a difference. */
+/** Real crictl always validates the connection first. This does so only if the runtime is frozen. */
 function* validateConnection(io: ShellIo, cri: CriClient, flag = ""): Task {
   if (io.process.host.processes.get("containerd")?.frozen !== true) return;
   const written = /^timeout: *(\d+)/m.exec(io.files.read("/etc/crictl.yaml") ?? "")?.[1];
@@ -127,7 +127,7 @@ class Ended extends Error {
   }
 }
 
-/** As JSON, YAML or by a template, when that is asked for. @returns whether it was */
+/** Prints JSON, YAML or template output if requested. @returns whether it printed */
 function written({ io, given }: Call, value: () => object, usual = "table"): boolean {
   const format = given.value("output") ?? usual;
   if (format === "table") return false;
@@ -143,7 +143,7 @@ function written({ io, given }: Call, value: () => object, usual = "table"): boo
 const isLike = (text: string, wanted: string | undefined): boolean =>
   text.toLowerCase().includes((wanted ?? "").replace(/^\^|\$$/g, "").toLowerCase());
 
-/** How many of the newest are asked for; 0 stands for all. */
+/** The number of most recent items requested, or 0 for all. */
 function limitOf({ given }: Call): number {
   const last = given.value("last") ?? "0";
   if (!/^[-+]?\d+$/.test(last)) throw new Fatal(`invalid value "${last}" for flag -n: parse error`);

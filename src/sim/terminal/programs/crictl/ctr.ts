@@ -1,4 +1,4 @@
-/** ctr: containerd's own client. What Kubernetes runs lies in its namespace `k8s.io`. */
+/** ctr: containerd's client. Kubernetes containers are in the `k8s.io` namespace. */
 import { bytesOfText, textOfBytes } from "../../../../shared/bytes-text";
 import { tryGoFlags } from "../../../../shared/go-flags";
 import { resolvePath } from "../../../../shared/path";

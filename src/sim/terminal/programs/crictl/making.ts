@@ -1,4 +1,4 @@
-/** `crictl runp`, `create` and `start`: what no kubelet has asked for. One that runs removes it. */
+/** `crictl runp`, `create` and `start`. A running kubelet removes the pods and containers that they create. */
 import { resolvePath } from "../../../../shared/path";
 import { at, isRecord, listIn, recordsIn, textIn } from "../../../../shared/record";
 import type { Task } from "../../../kernel/task";

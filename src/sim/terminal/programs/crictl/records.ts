@@ -1,4 +1,4 @@
-/** What crictl writes as JSON: the messages of the CRI (cri-api `pkg/apis/runtime/v1/api.proto`). */
+/** crictl's JSON output: CRI messages (cri-api `pkg/apis/runtime/v1/api.proto`). */
 import { readJson } from "../../../../shared/read-json";
 import { formatMicroTime } from "../../../api/notation/time";
 import type { ContainerDetails, ImageRecord, RunAs, SandboxStatus } from "../../../node/runtime/cri/types";
@@ -44,7 +44,7 @@ const USUAL_PROFILE = {
   syscalls: [{ names: ["..."], action: "SCMP_ACT_ALLOW" }],
 };
 
-/** What the runtime was told to start. */
+/** The container's OCI runtime spec. */
 function runtimeSpec({ config, pid }: ContainerDetails, user: RunAs, read: Read): object {
   const told = (file: string): readonly string[] | undefined =>
     read(`/proc/${pid}/${file}`)?.split("\0").slice(0, -1);

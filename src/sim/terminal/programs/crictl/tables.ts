@@ -1,4 +1,4 @@
-/** How crictl shows what a runtime has (cri-tools `cmd/crictl/display.go`). */
+/** crictl's table output (cri-tools `cmd/crictl/display.go`). */
 import type { ContainerStatus, ImageRecord, PodStatus, SandboxStatus } from "../../../node/runtime/cri/types";
 import { SECOND, type Micros } from "../../../kernel/time";
 import type { ShellIo } from "../../../userland/shell-io";

@@ -1,4 +1,4 @@
-/** What `iptables` does to the rules of a machine's own: -A, -I, -D, -C, -N, -X, -P, -F. */
+/** `iptables` commands on user-defined rules: -A, -I, -D, -C, -N, -X, -P, -F. */
 import { deepEqual } from "../../../api/deep-equal";
 import type { Host } from "../../../kernel/host";
 import { tablesOn } from "../../../node/kube-proxy/chains";
@@ -86,7 +86,7 @@ function removeChains({ chains, name }: Wish): Refusal | undefined {
   return undefined;
 }
 
-/** By the letters that ask for them. */
+/** Keyed by option letter. */
 export const CHANGES: Readonly<Record<string, Change>> = {
   A: withRule((chain, rule, _, wish) => insert(chain, rule, chain.rules.length + ofProxy(wish) + 1, wish)),
   I: withRule((chain, rule, number, wish) => insert(chain, rule, number ?? 1, wish)),

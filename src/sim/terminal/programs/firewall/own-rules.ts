@@ -1,4 +1,4 @@
-/** The rules that people have put into a machine's table `filter`. They go with the power. */
+/** User-defined rules in a machine's `filter` table. Lost on power-off. */
 import type { Host, OwnFilter, Packet } from "../../../kernel/host";
 import { ECHO_PORT } from "../../../userland/dial";
 import { isAbout, type Asked, type Rule } from "./rule";
@@ -71,7 +71,7 @@ function stop(host: Host, chains: Chains, packet: Omit<Asked, "in" | "out">): Ve
     .find((verdict) => verdict !== "ACCEPT");
 }
 
-/** @param passed chains that have said nothing of this packet, or are about to say it */
+/** @param passed chains already visited for this packet, including those in progress */
 function through(chains: Chains, name: string, packet: Asked, passed: Set<string>): Verdict {
   if (passed.has(name)) return undefined;
   passed.add(name);

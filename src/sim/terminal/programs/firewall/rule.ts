@@ -1,10 +1,10 @@
-/** A rule of iptables that somebody has typed: how it is read, which packets it is about, and how it is written. */
+/** Parses, matches and formats user-defined iptables rules. */
 import { own } from "../../../../shared/own";
 import { err, ok, type Result } from "../../../../shared/result";
 import { addressBits, isWithin, parseCidr } from "../../../api/notation/cidr";
 import type { ChainRule } from "../../../node/kube-proxy/chains";
 
-/** A packet, by the names of what rules can ask of it. */
+/** The packet fields that rules can match. */
 export interface Asked {
   readonly source: string;
   readonly destination: string;
@@ -28,7 +28,7 @@ interface Condition {
 export interface Rule {
   readonly conditions: readonly Condition[];
   readonly comment: string | undefined;
-  /** The target, and what it is told. */
+  /** The target and its options. */
   readonly jump: readonly string[];
 }
 

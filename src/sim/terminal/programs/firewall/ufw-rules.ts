@@ -1,4 +1,4 @@
-/** The rules of ufw: as people type them, as its file keeps them, and as `ufw status` shows them. */
+/** ufw rules in their command line, file and `ufw status` formats. */
 import { err, ok, type Result } from "../../../../shared/result";
 import { blockIn, portsIn } from "./rule";
 
@@ -92,7 +92,7 @@ export function conditionsOf([
   return (protocol === ANY ? ["tcp", "udp"] : [protocol]).map((one) => [...ends, "-p", one, ...ports]);
 }
 
-/** To, Action and From. `hasWay`: also where it is the usual one. */
+/** The To, Action and From cells. `showDirection` includes the direction even if it is the default. */
 export function cellsOf(rule: UfwRule, hasWay: boolean): readonly string[] {
   const [action, protocol, port, to, sourcePort, from, way] = rule;
   const end = (block: string, ports: string): string =>

@@ -1,4 +1,4 @@
-/** ufw: keeps rules in its files, and makes chains of iptables of them, also at each boot. */
+/** ufw: stores rules in files and compiles them to iptables chains, on change and at boot. */
 import { own } from "../../../../shared/own";
 import { Future } from "../../../kernel/future";
 import type { Host } from "../../../kernel/host";
@@ -31,7 +31,7 @@ const policyOf = (host: Host, { chain, usual }: Way): string =>
 const chainOf = ({ chain }: Way): string => `ufw-user-${chain.toLowerCase()}`;
 const isActive = (host: Host): boolean => chainsOn(host).has(chainOf(WAYS[0]));
 
-/** Makes the machine's rules what the files say, or takes ufw's away. Rules of others keep their places. */
+/** Installs ufw's rules from its files, or removes them. Other rules keep their positions. */
 function apply(host: Host, isOn = isActive(host)): void {
   if (!isOn && !isActive(host)) return;
   const chains = chainsOn(host);
@@ -64,7 +64,7 @@ function fail(io: ShellIo, why: string): number {
   return 1;
 }
 
-/** Changes a file, does what it says from then on, and tells that. */
+/** Writes a file, applies it and prints `message`. */
 function keep(io: ShellIo, path: string, text: string, told: string): number {
   io.files.write(path, text);
   const { host } = io.process;

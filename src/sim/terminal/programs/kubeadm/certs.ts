@@ -1,4 +1,4 @@
-/** `kubeadm certs`: how long the certificates on a master are good, and new ones in their place. */
+/** `kubeadm certs`: checks expiration of control plane certificates and renews them. */
 import { KLOG_FLAGS, tryGoFlags } from "../../../../shared/go-flags";
 import { resolvePath } from "../../../../shared/path";
 import { textIn } from "../../../../shared/record";
@@ -80,7 +80,7 @@ function residualTime(seconds: number): string {
   return `${Math.max(0, Math.floor(seconds / size))}${unit}`;
 }
 
-/** Where a file lies, by `--cert-dir` or the configuration that is given. */
+/** Resolves a path against `--cert-dir` or the `--config` file. */
 function located(io: ShellIo, path: string): string {
   const folder =
     /--cert-dir[= ](\S+)/.exec(io.args.join(" "))?.[1] ?? textIn(givenConfiguration(io), "certificatesDir");

@@ -1,4 +1,4 @@
-/** The configurations that a command of kubeadm is given. */
+/** Reads the configuration passed to kubeadm with `--config`. */
 import { resolvePath } from "../../../../shared/path";
 import { isRecord, textIn } from "../../../../shared/record";
 import { readYaml, splitDocuments } from "../../../api/text/yaml";

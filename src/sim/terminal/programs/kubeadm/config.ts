@@ -1,4 +1,4 @@
-/** `kubeadm config`: the images of a version, and what kubeadm does when it is told nothing. */
+/** `kubeadm config`: lists a version's images and prints the defaults. */
 import { minorOf, versionOf } from "../../../api/version";
 import type { Task } from "../../../kernel/task";
 import { CriClient } from "../../../node/runtime/cri/client";

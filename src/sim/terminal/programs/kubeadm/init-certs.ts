@@ -1,4 +1,4 @@
-/** `kubeadm init phase certs apiserver`: certificates that somebody has lost. */
+/** `kubeadm init phase certs apiserver`: regenerates missing certificates. */
 import { at, textsIn } from "../../../../shared/record";
 import { ETCD, issue, KUBERNETES, makeAuthority, type Authority } from "../../../api/pki/authorities";
 import { NO_NAMES, type AltNames } from "../../../api/pki/names";

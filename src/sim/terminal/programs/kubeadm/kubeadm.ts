@@ -1,4 +1,4 @@
-/** kubeadm on a machine of a cluster that is there: tokens, certificates, upgrades. */
+/** kubeadm for an existing cluster: tokens, certificates and upgrades. */
 import { sha256 } from "../../../../shared/digests";
 import { goFlags, KLOG_FLAGS, tryGoFlags } from "../../../../shared/go-flags";
 import { tokenProblem } from "../../../api/pki/bootstrap-token";
@@ -30,7 +30,7 @@ const checked =
     return command(io);
   };
 
-/** By their words; what follows these is given. */
+/** Keyed by subcommand. Each receives the remaining arguments. */
 const COMMANDS: Readonly<Record<string, ShellProgram>> = {
   version,
   *completion(io) {
@@ -74,7 +74,7 @@ export const kubeadmWith =
   (io) =>
     run(io, { ...COMMANDS, ...more });
 
-/** kubeadm asks the cluster as its administrator, whatever kubectl is set to. */
+/** kubeadm uses `admin.conf`, regardless of kubectl's configuration. */
 function asAdmin(io: ShellIo): ShellIo {
   const path = "/etc/kubernetes/admin.conf";
   if (!io.files.isFile(path)) return io;
@@ -138,7 +138,7 @@ function newToken({ process }: ShellIo): string {
   return `${word(6)}.${word(16)}`;
 }
 
-/** The token is a Secret, as upstream's; `--print-join-command` says what to type on a new machine. */
+/** Stores the token as a Secret, like upstream. `--print-join-command` prints the command for a new machine. */
 function* createToken(io: ShellIo): Task<number> {
   const given = tryGoFlags(io.args, "print-join-command ttl= description= dry-run");
   if (given.problem !== undefined) return io.complain(given.problem);
@@ -168,7 +168,7 @@ function* createToken(io: ShellIo): Task<number> {
     stringData,
   };
   const stdin = JSON.stringify(made);
-  // What kubectl says of it is no part of what kubeadm says.
+  // Hide kubectl's output.
   const dry = given.has("dry-run") ? "client" : "none";
   const code = yield* io.run(["sh", "-c", `kubectl create --dry-run=${dry} -f - > /dev/null`], { stdin });
   if (code !== 0) return code;
@@ -197,7 +197,7 @@ function inOneUnit(us: number): string {
 
 const UNITS = { d: 24 * 60 * MINUTE, h: 60 * MINUTE, m: MINUTE };
 
-/** What a row says, by the heading above it. */
+/** Column widths by heading. */
 const COLUMNS = { TOKEN: 23, TTL: 9, EXPIRES: 20, USAGES: 22, DESCRIPTION: 11, "EXTRA GROUPS": 0 } as const;
 
 function* listTokens(io: ShellIo): Task<number> {

@@ -1,4 +1,4 @@
-/** `kubeadm upgrade`: the static pods of a machine get the images of another version, one after the other. */
+/** `kubeadm upgrade`: updates the images of a machine's static pods one at a time. */
 import { goFlags, KLOG_FLAGS, tryGoFlags } from "../../../../shared/go-flags";
 import { minorOf, versionOf } from "../../../api/version";
 import type { Task } from "../../../kernel/task";
@@ -200,7 +200,7 @@ function* upgrade(io: ShellIo, target: string, isDry: boolean): Task<number> {
     const path = `${MANIFESTS}/${name}.yaml`;
     io.files.write(path, (io.files.read(path) ?? "").replace(`${name}:${version}`, `${name}:${target}`));
     const end = io.process.now + PATIENCE;
-    // On workers nobody may ask for pods: their kubelet restarts the pod all the same.
+    // Workers have no credentials to poll the pod. Their kubelet restarts it regardless.
     while (io.files.isFile("/etc/kubernetes/admin.conf")) {
       const state = yield* io.output(
         `kubectl get pod -n kube-system ${name}-${hostname} 2> /dev/null ` +

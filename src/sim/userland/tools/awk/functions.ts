@@ -1,4 +1,4 @@
-/** Functions of awk that need nothing but their arguments and the program's memory. */
+/** awk functions that depend only on their arguments and the program's variables. */
 import { filledFormat, shownFloat, shownInteger, shownText } from "../../format";
 import * as calculus from "../calculus";
 import type { Expression, Place } from "./ast";
@@ -24,7 +24,7 @@ export function formatted([format = "", ...values]: readonly Value[]): string {
   );
 }
 
-/** Arguments are given as they stand where a place or a pattern is meant, and by their value. */
+/** Exposes arguments both as expressions (for lvalues and patterns) and as values. */
 export interface Call {
   readonly args: readonly Expression[];
   readonly value: (i: number) => Value;

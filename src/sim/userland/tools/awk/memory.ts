@@ -2,7 +2,6 @@ import { TooMuch } from "../../effort";
 import { readPattern, type Search } from "../../pattern";
 import { Cell, numberOf, Read, textOf, type List, type Value } from "./values";
 
-/** Longest text, and most fields of a line. */
 export const LONGEST = 10_000_000;
 const MOST_FIELDS = 10_000;
 
@@ -108,7 +107,7 @@ export class Memory {
   }
 }
 
-/** A text that is not longer than there is room for. */
+/** Returns `text`, or throws if it is too long. */
 export function bounded(text: string): string {
   if (text.length > LONGEST) throw new TooMuch("a text is too long");
   return text;

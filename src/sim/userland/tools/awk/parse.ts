@@ -1,4 +1,4 @@
-/** Reads awk's programs, as POSIX has them. */
+/** Parser for POSIX awk. */
 import { unescaped } from "../../../shell/escapes";
 import type { AwkFunction, Expression, Place, Program, Rule, Statement, Target } from "./ast";
 
@@ -449,7 +449,7 @@ export class Parser {
     return only;
   }
 
-  /** What `getline` fills, if that is said. */
+  /** The optional target of `getline`. */
   #maybePlace(): Place | undefined {
     const { t, text } = this.#next;
     return text === "$" || (t === "name" && !WORDS.has(text)) ? this.#place(this.#term()) : undefined;

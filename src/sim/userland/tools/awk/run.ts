@@ -1,4 +1,4 @@
-/** Runs awk's programs. */
+/** The awk interpreter. */
 import type { Task } from "../../../kernel/task";
 import type { ObjectRef } from "../../io";
 import type { ShellIo } from "../../shell-io";

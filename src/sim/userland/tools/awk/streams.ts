@@ -13,7 +13,7 @@ export class Streams {
   /** Files and commands that are read, by their names. */
   readonly #inputs = new Map<string, Pipe | undefined>();
   readonly #files = new Map<string, string>();
-  /** What commands are to be given, once they are closed. */
+  /** Buffered input for each piped command, sent when it is closed. */
   readonly #commands = new Map<string, string>();
   /** The argument that is read next. */
   #next = 1;

@@ -1,4 +1,4 @@
-/** Values of awk: numbers, texts, and texts from outside, which may count as numbers. */
+/** awk values: numbers, strings, and input strings that may compare as numbers. */
 import { filledFormat, shownFloat } from "../../format";
 
 /** A text that came in from outside: it counts as a number if it looks like one. */

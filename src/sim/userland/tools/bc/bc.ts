@@ -1,4 +1,4 @@
-/** `echo "scale=2; 10/3" | bc`: expressions and variables. It has no loops, no functions of one's own, and one base. */
+/** `echo "scale=2; 10/3" | bc`: expressions and variables only. No loops, user functions or other bases. */
 import { own } from "../../../../shared/own";
 import type { Task } from "../../../kernel/task";
 import type { ShellIo } from "../../shell-io";

@@ -1,4 +1,4 @@
-/** Numbers of any length with a fixed number of decimal places, as bc has them. Results are cut, never rounded. */
+/** Arbitrary-precision fixed-point numbers for bc. Results are truncated, not rounded. */
 import type { Task } from "../../../kernel/task";
 
 export interface Decimal {
@@ -10,9 +10,8 @@ export interface Decimal {
 /** What cannot be reckoned, in bc's words. */
 export class Unreckonable extends Error {}
 
-/** Most digits of a number. */
 export const MOST_DIGITS = 100_000;
-/** Places that functions reckon with beyond those that are asked for. */
+/** Extra decimal places for intermediate results. */
 const GUARD = 12;
 
 const ten = (places: number): bigint => BigInt(`1${"0".repeat(places)}`);
@@ -87,7 +86,7 @@ export function root(a: Decimal, least: number): Decimal {
   return { digits: wholeRoot(atScale(a, 2 * scale).digits), scale };
 }
 
-/** Of numbers that have `places` decimals each. `work` is told of each step. */
+/** Fixed-point context with `places` decimals. `work` is called for each step. */
 interface Fixed {
   readonly one: bigint;
   readonly work: () => Task;

@@ -1,4 +1,4 @@
-/** What a filter of jq is made of. */
+/** The syntax tree of jq filters. */
 export type Filter =
   | { readonly t: "identity" }
   | { readonly t: "literal"; readonly value: unknown }

@@ -1,4 +1,4 @@
-/** Functions of jq that need more than its language has; the others are in `prelude`. */
+/** Native jq functions. Those written in jq are in `prelude`. */
 import { parseJson } from "../../../../shared/read-json";
 import { lengthOf, spend } from "../../../../shared/work-budget";
 import { isRecord } from "../../../../shared/record";

@@ -1,4 +1,4 @@
-/** Runs filters. Each gives any number of values, and says where in its input they lie, for `|=` and `del`. */
+/** Evaluates filters. Each yields any number of values with their input paths, for `|=` and `del`. */
 import { lengthOf, spend } from "../../../../shared/work-budget";
 import { isRecord } from "../../../../shared/record";
 import type { Definition, Filter, Pattern } from "./ast";
@@ -6,7 +6,7 @@ import { formatted } from "./formats";
 import { deletePaths, get, getPath, setPath, withKey, type Path, type Step } from "./paths";
 import { calculate, isTrue, JqError, JqStopped, shown, toJson, tooLong, typeOf, type Dict } from "./values";
 
-/** A value; `path`: where it lies in the input, as far as somebody asks and it does. */
+/** A value and, if paths are tracked and it has one, its path in the input. */
 export interface At {
   readonly value: unknown;
   readonly path?: Path | undefined;

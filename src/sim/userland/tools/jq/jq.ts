@@ -46,7 +46,7 @@ Common options: -r (texts without quotes), -c (one line each), -s (all input as 
 --arg NAME VALUE
 `;
 
-/** undefined: the arguments make no sense, and that has been said. */
+/** Prints an error and returns undefined if the arguments are invalid. */
 function settingsOf(io: ShellIo): Settings | undefined {
   const flags = new Set<string>();
   const variables = new Map<string, unknown>([["ENV", Object.fromEntries(io.env)]]);

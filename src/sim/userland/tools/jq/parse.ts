@@ -1,4 +1,4 @@
-/** Reads filters of jq 1.7 (its manual; precedence as in `parser.y`). */
+/** Parser for jq 1.7 filters (per its manual; precedence as in `parser.y`). */
 import type { Definition, Filter, Pattern } from "./ast";
 
 export class JqSyntaxError extends Error {}

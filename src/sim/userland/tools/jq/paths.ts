@@ -1,4 +1,4 @@
-/** Reaching into values, and putting others in the place of what is there. */
+/** Gets, sets and deletes values by path. */
 import { lengthOf, spend } from "../../../../shared/work-budget";
 import { isRecord } from "../../../../shared/record";
 import { compare, JqError, payForFields, shown, typeOf, visit, type Dict } from "./values";

@@ -1,4 +1,4 @@
-/** Functions of jq that it can say itself. */
+/** Built-in functions written in jq. */
 export const PRELUDE = `
 def map(f): [.[] | f];
 def select(f): if f then . else empty end;

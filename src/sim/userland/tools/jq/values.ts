@@ -1,4 +1,4 @@
-/** Values as jq compares, adds and names them. */
+/** Comparison, arithmetic and type names of jq values. */
 import { lengthOf, spend } from "../../../../shared/work-budget";
 import { compareCodePoints } from "../../../../shared/compare";
 import { isRecord } from "../../../../shared/record";
@@ -39,7 +39,7 @@ function payForText(value: unknown, depth: number): void {
     }
 }
 
-/** Pays for a copy of an object. */
+/** Charges the work budget for cloning an object. */
 export const payForFields = (value: object): void => spend(8 * Object.keys(value).length);
 
 export function typeOf(value: unknown): string {

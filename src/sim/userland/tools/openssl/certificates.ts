@@ -24,7 +24,7 @@ const REQ_FLAGS =
 const REQ_VALUES =
   "key keyout newkey subj out in config days addext extensions reqexts passout passin pkeyopt set_serial";
 
-/** What is asked for when no subject was given. */
+/** Used when no subject is specified. */
 const QUESTIONS: readonly (readonly [string, string, string])[] = [
   ["C", "Country Name (2 letter code)", "AU"],
   ["ST", "State or Province Name (full name)", "Some-State"],
@@ -60,7 +60,7 @@ export function* req(io: ShellIo): Task<number> {
     desk.write(writeRequest({ subject, names: extensions.names }, key));
     return 0;
   }
-  // As the section v3_ca of the system's configuration says.
+  // Matches the `v3_ca` section of the system configuration.
   const usual = { isAuthority: true, critical: [...extensions.critical, EXTENSIONS.constraints] };
   desk.write(
     made(desk, { subject, publicKey: key.publicKey, names: extensions.names }, subject, key.publicKey, {
@@ -131,7 +131,7 @@ function blockOf(text: string, ...labels: readonly string[]): string {
   return found === undefined ? "" : pemText(labels[0] ?? "", found.bytes);
 }
 
-/** A certificate for whoever asked, signed by the holder of a public key. */
+/** Issues a certificate for a request. `signer` is the issuer's public key. */
 export function made(
   desk: Desk,
   { subject, publicKey }: CertificateRequest,

@@ -1,4 +1,4 @@
-/** `openssl s_client -connect HOST:PORT`: what a server proves to be. */
+/** `openssl s_client -connect HOST:PORT`: shows a server's certificate. */
 import { readCertificate } from "../../../api/pki/read-certificate";
 import { subjectText } from "../../../api/pki/read-names";
 import { certificateFor } from "../../../api/requests/http";

@@ -1,4 +1,4 @@
-/** What openssl's configuration files say of names and uses (`-config`, `-extfile`), and `-addext`. */
+/** Parses names and key usages from `-config`, `-extfile` and `-addext`. */
 import { EXTENDED_USAGES, EXTENSIONS, KEY_USAGES } from "../../../api/pki/certificate";
 import { NO_NAMES, type AltNames, type Subject } from "../../../api/pki/names";
 

@@ -1,4 +1,4 @@
-/** What the commands of openssl share: options, files in and out, time and chance. */
+/** Shared by openssl commands: options, file I/O, time and randomness. */
 import { resolvePath } from "../../../../shared/path";
 import { EPOCH_SECONDS } from "../../../api/pki/authorities";
 import { newKey, type KeyKind, type PrivateKey } from "../../../api/pki/keys";

@@ -1,4 +1,4 @@
-/** easyrsa 3.0: an authority in the folder `pki`, and what it issues. */
+/** easyrsa 3.0: manages a CA and its certificates in the `pki` folder. */
 import { own } from "../../../../shared/own";
 import { resolvePath } from "../../../../shared/path";
 import { keyText } from "../../../api/pki/keys";

@@ -1,4 +1,4 @@
-/** `openssl` 3: keys, requests and certificates of this world, which name their holders. */
+/** `openssl` 3 for simulated keys, requests and certificates, which name their holders. */
 import { decodeBytes, encodeBytes, fromUtf8, utf8 } from "../../../api/notation/base64";
 import type { Bytes } from "../../../api/pki/der";
 import { keyText, type KeyKind } from "../../../api/pki/keys";

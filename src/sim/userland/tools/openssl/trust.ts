@@ -1,4 +1,4 @@
-/** `update-ca-certificates`: gathers the authorities that a machine's administrator has put there into one file. */
+/** `update-ca-certificates`: bundles locally installed CA certificates into one file. */
 import type { Task } from "../../../kernel/task";
 import type { Folders } from "../../files";
 import type { ShellIo } from "../../shell-io";

@@ -1,4 +1,4 @@
-/** Volumes that no machine here can mount, and what its kubelet says of them. */
+/** Mount errors for volume types that simulated machines do not support. */
 import type { MountProblem } from "../lasting-volumes";
 
 const failed = (step: string, name: string, why: string): MountProblem => ({
@@ -13,9 +13,9 @@ const ATTACHED = [
 ];
 
 /**
- * @param source what the pod or the PersistentVolume says of it
- * @param name what its Events call it
- * @param driver the one driver of this machine
+ * @param source the volume source from the pod or PersistentVolume
+ * @param name the volume's name in Events
+ * @param driver the machine's only CSI driver
  */
 export function foreignProblem(
   source: { readonly csi?: { readonly driver: string } },

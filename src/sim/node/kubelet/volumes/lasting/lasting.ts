@@ -109,7 +109,10 @@ export class Lasting implements LastingVolumes {
     return undefined;
   }
 
-  /** A disk is there once the attach-detach controller says so, and it waits for the node to want it. */
+  /**
+   * A disk is available once the attach-detach controller reports it attached, which requires the node to request
+   * it.
+   */
   *#mountDisk(pod: Pod, used: Used, attached: string): Task<MountProblem | undefined> {
     const { name, spec, readOnly, block } = used.source;
     const { host } = this.#parts.process;
@@ -177,7 +180,7 @@ export class Lasting implements LastingVolumes {
     }
   }
 
-  /** Lets the file system fill its disk, if that has grown, and says so in the claim. */
+  /** Expands the file system if its disk has grown, and updates the claim's status. */
   *#grown(pod: Pod, { source }: Used): Task {
     const { client, process, recorder } = this.#parts;
     const { claim, spec, name } = source;

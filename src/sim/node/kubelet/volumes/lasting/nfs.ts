@@ -32,7 +32,7 @@ export function* mountNfs(
   );
 }
 
-/** Nodes do not ask the cluster's DNS. */
+/** Nodes do not use cluster DNS. */
 function addressIn(hosts: unknown, name: string): string | undefined {
   for (const line of typeof hosts === "string" ? hosts.split("\n") : []) {
     const [ip, ...names] = line.trim().split(/\s+/);

@@ -22,8 +22,8 @@ export interface Source {
 }
 
 /**
- * Finds out what is behind a volume (`pkg/kubelet/volumemanager/populator` createVolumeSpec).
- * @returns or why nobody can tell, as upstream says it
+ * Resolves a volume's source, or returns upstream's error message (`pkg/kubelet/volumemanager/populator`
+ * createVolumeSpec).
  */
 export function* sourceOf(client: RestClient, pod: Pod, volume: Volume): Task<Result<Source, string>> {
   const { nfs } = volume;

@@ -1,4 +1,4 @@
-/** What can be run in a container: the tools of its image's family, and what the image has of its own. */
+/** The commands available in a container: its image family's tools and the image's own programs. */
 import { own } from "../../../../../shared/own";
 import { baseName } from "../../../../../shared/path";
 import { INSTALLED } from "../../../../userland/files";

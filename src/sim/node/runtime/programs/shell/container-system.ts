@@ -105,7 +105,7 @@ function othersOn({ host, user }: ContainerContext, { all }: Processes): readonl
     .concat(pausesOn(host, user.uid === 0));
 }
 
-/** Its main program hears of the stop signal by `term`, whoever sends it. */
+/** The main program receives the stop signal through `term`, regardless of the sender. */
 function addMain(
   process: Process,
   { container, term }: Pick<ContainerContext, "container" | "term">,

@@ -55,7 +55,7 @@ export function workerOf(config: ContainerConfig): Image["worker"] {
 /** Where a container's programs are looked for. */
 export const PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-/** The variable in which an image says its version: that of its tag. */
+/** The image's version variable, derived from its tag. */
 function versionIn(context: Pick<ContainerContext, "container">): (readonly [string, string])[] {
   const { variable, newest, patched = (tag: string) => tag } = imageOf(context.container)?.version ?? {};
   return variable === undefined || newest === undefined

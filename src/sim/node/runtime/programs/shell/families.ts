@@ -1,4 +1,4 @@
-/** The families of images: which tools each has, and how these speak. */
+/** Image families, with their tools and tool dialects. */
 import { BUSYBOX_WORDS, GNU, OLD_BUSYBOX_WORDS, type Dialect } from "../../../../userland/dialect";
 import type { ContainerContext } from "../../container-context";
 import { imageOf, type Tools } from "../../image-catalog";

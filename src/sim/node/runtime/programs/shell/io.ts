@@ -1,2 +1,2 @@
-/** Where text goes. */
+/** A text sink. */
 export type Output = (text: string) => void;

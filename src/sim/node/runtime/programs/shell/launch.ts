@@ -1,4 +1,4 @@
-/** Whether a container can start something: a program of its image, or a file that somebody has put there. */
+/** Checks whether a container can execute an image program or a user-supplied file. */
 import { resolvePath } from "../../../../../shared/path";
 import { programOfText } from "../../../../../shared/program-text";
 import { interpreterOf, mayDo, type Folders } from "../../../../userland/files";

@@ -25,9 +25,9 @@ export interface Streams {
   readonly terminal?: Terminal | undefined;
 }
 
-/** runc's exit code when the system refuses to run what it was given. */
+/** runc's exit code when the command cannot be executed. */
 const NOT_STARTED = 255;
-/** Columns of a terminal whose size nobody has told. */
+/** Default terminal width in columns. */
 const WIDTH = 80;
 
 /** Runs a command inside a container, and what it starts: its main program, a probe, a hook, or what people exec. */
@@ -54,7 +54,7 @@ export function* runCommand(
     process,
     context,
     words,
-    // Most programs never look at a file: then none is made.
+    // Lazy, because most programs never access a file.
     get files() {
       return context.files;
     },
