@@ -1,10 +1,10 @@
-/** Is it a whole cluster that somebody chose, or something to apply to one? */
+/** Decides whether the user's files are a cluster dump or manifests to apply. */
 import { isRecord } from "../shared/record";
 import type { DumpObject } from "./reading/objects";
 
 export type Verdict = "cluster" | "manifests" | "in doubt";
 
-/** A cluster has Nodes, and pods on them. What has only one of these may be either: people are asked. */
+/** A dump has Nodes and pods bound to them. Input with only one of the two is ambiguous, and the user must choose. */
 export function judged(objects: readonly DumpObject[]): Verdict {
   const nodes = new Set(objects.flatMap(({ def, name }) => (def.kind === "Node" ? [name] : [])));
   const placed = objects.filter(({ def, object: { spec } }) => {

@@ -1,11 +1,11 @@
-/** Makes up clusters of any size, as kubectl would print them: for tests and measurements. */
+/** Generates cluster dumps of any size in kubectl's format, for tests and benchmarks. */
 
 type Fields = Record<string, unknown>;
 
 export interface Size {
   readonly masters: number;
   readonly workers: number;
-  /** Of Deployments, four each. Each worker has two more, of DaemonSets; one StatefulSet has three. */
+  /** Deployment pods, four per Deployment. Each worker also has two DaemonSet pods, and one StatefulSet has three. */
   readonly pods: number;
 }
 
@@ -44,7 +44,7 @@ class Maker {
   #count = 0;
   #placed = 0;
 
-  /** Puts an object into the dump, with what the server adds to its metadata. */
+  /** Adds an object with server-set metadata. */
   add(apiVersion: string, kind: string, metadata: Fields & { name: string }, rest: Fields): Owner {
     const n = ++this.#count;
     const uid = `00000000-0000-4000-8000-${n.toString(16).padStart(12, "0")}`;
@@ -132,7 +132,7 @@ class Maker {
   }
 }
 
-/** The objects of a cluster in which all is well. */
+/** The objects of a healthy cluster. */
 export function madeUpCluster({ masters, workers, pods }: Size): Fields[] {
   const make = new Maker();
   for (const name of ["default", "kube-system", "shop"])

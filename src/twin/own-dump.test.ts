@@ -68,7 +68,7 @@ function screenOf(cluster: Cluster, line: string): string {
   return typed.screen;
 }
 
-/** Names, readiness and status; what takes turns in a back-off counts as one. */
+/** Pod names, readiness and status. States that alternate during a backoff count as one. */
 const statesIn = (cluster: Cluster): readonly string[] =>
   screenOf(cluster, "kubectl get pods -A --no-headers")
     .replaceAll("ErrImagePull", "ImagePullBackOff")
@@ -76,7 +76,7 @@ const statesIn = (cluster: Cluster): readonly string[] =>
     .split("\n")
     .map((line) => line.split(/\s+/).slice(0, 4).join(" "));
 
-/** Ten minutes after it has begun. */
+/** Builds a twin of the cluster and runs it for ten minutes. */
 async function twinOf(first: Cluster): Promise<Cluster> {
   const dump = screenOf(first, `kubectl ${DUMP_REQUEST.join(" ")}`);
   const twin = await readTwin([{ path: "cluster.json", bytes: () => strToU8(dump) }], "own");
@@ -88,7 +88,7 @@ async function twinOf(first: Cluster): Promise<Cluster> {
   return second;
 }
 
-it("has each pod of a dump of our own cluster as it was, ten minutes later", async () => {
+it("a twin of a simulated cluster has the same pod states ten minutes later", async () => {
   const first = new Cluster({ ...DEFAULT_CLUSTER, traffic: 0 });
   first.boot();
   for (const line of LINES) screenOf(first, line);
@@ -96,7 +96,7 @@ it("has each pod of a dump of our own cluster as it was, ten minutes later", asy
   expect(statesIn(await twinOf(first))).toEqual(statesIn(first));
 });
 
-it("denies a pod the image that it did not get, though another has it", async () => {
+it("keeps one pod's image pull failing although another pod has the image", async () => {
   const first = new Cluster({ ...DEFAULT_CLUSTER, masters: 1, workload: "none", traffic: 0 });
   first.boot();
   for (const name of ["with", "without"]) screenOf(first, pod(name, only({ imagePullPolicy: "Always" })));

@@ -131,7 +131,7 @@ function objectsWith(secret: string): object[] {
 }
 
 it.each(["zqx", "Zqx9+/=", "a zqx@b:c", "--zqx", "$zqx", "/zqx", "731942"])(
-  "keeps the secret %j nowhere",
+  "removes the secret %j everywhere",
   async (secret) => {
     const twin = await read(objectsWith(secret));
     expect(twin.guesses.map(({ key }) => key)).not.toContain("unreadable");
@@ -149,7 +149,7 @@ it("hides a password that is a common word, with the same placeholder everywhere
     expect(JSON.stringify(twin)).toContain(kept);
 });
 
-it("has decided on each field of text in the kinds that it takes", () => {
+it("classifies every string field of the imported kinds", () => {
   const seen = new Set<Shape>();
   const found = new Set<string>();
   /** Other kinds of volumes are replaced. */
@@ -221,11 +221,11 @@ describe("modelled programs", async () => {
     }),
   ]);
 
-  it("are played by a stand-in only if they lose what they need", () => {
+  it("are stubbed only if redaction removes something they need", () => {
     expect(twin.deeds.map(({ container }) => container)).toEqual(["own", "proxy", "script", "report"]);
   });
 
-  it("run, and let in who had the password", () => {
+  it("run, and accept clients that had the password", () => {
     const session = readSession(JSON.stringify(twin));
     if (!session.ok) throw new Error(session.error);
     const cluster = new Cluster(session.value.config);

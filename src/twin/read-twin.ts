@@ -1,4 +1,4 @@
-/** From the files of a dump to a twin. */
+/** Builds a twin from the files of a dump. */
 import { UserError } from "../shared/user-error";
 import { GUESS_KEYS, type Guess, type Twin } from "../shared/twin";
 import { formatTime } from "../sim/api/notation/time";
@@ -30,7 +30,7 @@ import { moveTimes, newestTime } from "./repair/times";
 import { rebindClaims, rebindVolumes, replaceUnattachableDisks } from "./repair/used-volumes";
 import { emptyVolumes, makeClaims, renewClasses, rentDisks } from "./repair/volumes";
 
-/** Each sees what those before it left. What containers did is asked between the two lists. */
+/** Repairs run in order. Container behaviour is derived between the two lists. */
 const BEFORE: readonly Repair[] = [makeNodes, renewTokens, renameRedactedImages, unblockControlPlane];
 const AFTER: readonly Repair[] = [
   rebuildOwners,
@@ -71,12 +71,12 @@ class Guesses {
   }
 }
 
-/** Reads files in whatever form and makes a twin of them. @throws if there is nothing in them. */
+/** Reads dump files in any supported format into a twin. @throws if they contain no objects. */
 export async function readTwin(files: readonly DumpFile[], name: string, progress?: Progress): Promise<Twin> {
   return twinOf(await readDump(files, progress), name);
 }
 
-/** Makes a twin of what was read. */
+/** Builds a twin from a parsed dump. */
 export function twinOf(dump: Dump, name: string): Twin {
   const { problems, leftOut } = dump;
   const { objects, renamed } = freeTakenNames(dump.objects);

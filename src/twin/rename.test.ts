@@ -4,7 +4,7 @@ import { madeUpCluster } from "./made-up";
 import { readTwin } from "./read-twin";
 import { rename } from "./rename";
 
-/** Only the API reads it; its words are those of other names by chance. */
+/** An API annotation whose value happens to share words with other names. */
 const OF_API = '"annotations":{"seccomp.security.alpha.kubernetes.io/pod":"5b1000/default"}';
 const text = JSON.stringify({ kind: "List", items: madeUpCluster({ masters: 1, workers: 2, pods: 8 }) })
   .replace('"name":"db-0"', `"name":"db-0",${OF_API}`)
@@ -13,7 +13,7 @@ const text = JSON.stringify({ kind: "List", items: madeUpCluster({ masters: 1, w
 const twin = await readTwin([{ path: "a.json", bytes: () => strToU8(text) }], "acme");
 const renamed = rename(twin);
 
-it("tells nobody whose cluster it was", () => {
+it("removes identifying names, addresses and uids", () => {
   const made = JSON.stringify(renamed);
   expect(made).not.toMatch(/acme|payroll|shop|172-31/);
   const uids = new Set(renamed.objects.map(({ metadata }) => metadata.uid));
@@ -21,7 +21,7 @@ it("tells nobody whose cluster it was", () => {
   expect(twin.objects.filter(({ metadata }) => uids.has(metadata.uid))).toEqual([]);
 });
 
-it("leaves all as it hung together", () => {
+it("preserves the references between objects", () => {
   const shape = ({ objects }: typeof twin): unknown[] => {
     const places = new Map(objects.map((object, i) => [object.metadata.uid, i]));
     return objects.map(({ kind, metadata }) => {
@@ -36,7 +36,7 @@ it("leaves all as it hung together", () => {
     if (kind === "Pod") expect(names).toContain((spec as { nodeName: string }).nodeName);
 });
 
-it("leaves what programs look for: namespaces of the system, images that are modelled here", () => {
+it("keeps system namespaces and modelled images", () => {
   const namespaces = renamed.objects.flatMap(({ kind, metadata }) =>
     kind === "Namespace" ? [metadata.name] : [],
   );
@@ -45,7 +45,7 @@ it("leaves what programs look for: namespaces of the system, images that are mod
   expect(JSON.stringify(renamed).includes(OF_API)).toBe(true);
 });
 
-describe("nothing private stays", () => {
+describe("private data is removed", () => {
   const DIGEST = "0a".repeat(32);
   const pod = {
     apiVersion: "v1",
@@ -99,12 +99,12 @@ describe("nothing private stays", () => {
     return rename(await readTwin([{ path: "a.json", bytes: () => strToU8(json) }], "acme"));
   };
 
-  it("wherever people write it", async () => {
+  it("from every user-written field", async () => {
     const told = JSON.stringify(await made()).match(/.{0,40}(?:acme|payteam|81\.2\.69|0a0a0a0a).{0,20}/gi);
     expect(told).toBeNull();
   });
 
-  it("while what the API says means the same", async () => {
+  it("while API values keep their meaning", async () => {
     const { objects } = await made();
     const found = JSON.stringify(objects.find((one) => JSON.stringify(one).includes('"cookie"')));
     for (const kept of ['"dnsPolicy":"ClusterFirst"', '"controller-revision-hash"', "@sha256:7e7e", '"Pod"'])

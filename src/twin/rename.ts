@@ -1,13 +1,13 @@
 /**
- * A copy of a twin in which nobody can tell whose it is. Names are made of words, and each word becomes another one of
- * the same length, wherever it stands: so a pod's name still begins with that of its set, and Services find their pods.
+ * Anonymizes a twin. Each word of a name is replaced everywhere by the same word of equal length, so pod names still
+ * start with their owner's name and Services still select their pods.
  */
 import type { Twin } from "../shared/twin";
 import { isRecord } from "../shared/record";
 import { resources } from "../sim/api/registry";
 import { imageOf } from "../sim/node/runtime/image-catalog";
 
-/** What is said everywhere, and what programs look for. */
+/** Generic words, and words that programs depend on. */
 const COMMON =
   "admin amd64 apiserver arm64 beta cloud cluster com control controller coredns corefile critical crt csi " +
   "default dev " +
@@ -15,9 +15,9 @@ const COMMON =
   "left lease library linux local machine manager master metadata metrics namespace net node openshift org " +
   "out plane proxy public registry replicas root runc runs scheduler secret server sha256 spec status storage " +
   "svc system tcp token true udp uid unknown unready view windows worker zone cpu memory latest stable etcd k8s " +
-  // Clouds: by these, machines are known to be rented.
+  // Provider names, which identify machines as cloud instances.
   "aws gce azure digitalocean linode openstack vsphere hcloud";
-/** Digests and uids, addresses, names that machines have after theirs, and words. */
+/** Digests, uids, IPs, IP-based host names and words. */
 const PARTS = new RegExp(
   [
     /\b[\da-f]{64}\b/,
@@ -32,15 +32,14 @@ const PARTS = new RegExp(
 );
 const DIGEST = /^[\da-f]{64}$/;
 const ADDRESS = /^\d+\.[\d.]+$/;
-/** This machine, or any. */
 const NOWHERE = /^(?:0|127)\./;
 /** Keys and values of the API itself. */
 const OF_API = /(?:^|\.)(?:kubernetes|k8s)\.io\//;
-/** Members that name files: programs that are modelled here look for theirs. */
+/** Fields that name files, which modelled programs depend on. */
 const PLACES: ReadonlySet<string> = new Set(["mountPath", "subPath", "workingDir", "path", "key"]);
 const FILES: ReadonlySet<string> = new Set(["data", "binaryData"]);
 
-/** Members that hold what people or their programs named. */
+/** Fields that hold names chosen by users or their programs. */
 const NAMED: ReadonlySet<string> = new Set([
   "apiVersion",
   "name",
@@ -57,7 +56,7 @@ const NAMED: ReadonlySet<string> = new Set([
   "providerID",
   "server",
 ]);
-/** Addresses inside of the cluster: what is reached by them is found nowhere else. */
+/** Cluster-internal addresses, which are meaningless outside the cluster. */
 const INSIDE: ReadonlySet<string> = new Set([
   "clusterIP",
   "clusterIPs",
@@ -66,13 +65,12 @@ const INSIDE: ReadonlySet<string> = new Set([
   "cidr",
   "except",
 ]);
-/** What somebody said of it at the time, and marks of a single machine. */
+/** Free-text messages and unique machine ids. */
 const DROPPED: ReadonlySet<string> = new Set(["message", "machineID", "systemUUID"]);
-/** Sites, paths and whole objects in annotations, unlike `true`, `3` or `round_robin`. */
+/** Annotation values with hosts, paths or objects are identifying, unlike timestamps, `true`, `3` or `round_robin`. */
 const TIME = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/;
 const isTelling = (note: string): boolean => TELLING.test(note) && !TIME.test(note);
 const TELLING = /^\/|[.:{]/;
-/** Members whose keys are people's own. */
 const OWN_KEYS: ReadonlySet<string> = new Set([
   "labels",
   "annotations",
@@ -80,7 +78,7 @@ const OWN_KEYS: ReadonlySet<string> = new Set([
   "selector",
   "nodeSelector",
 ]);
-/** Labels of Kubernetes that have no site before their names. */
+/** Kubernetes labels without a domain prefix. */
 const LABELS: ReadonlySet<string> = new Set([
   "controller-revision-hash",
   "controller-uid",
@@ -109,14 +107,14 @@ const CONSONANTS = "bdfgklmnprstvz";
 const VOWELS = "aeiou";
 
 interface Found {
-  /** What stays: addresses inside of the cluster, images that many have. */
+  /** Words to keep, from cluster-internal addresses and common images. */
   readonly common: Set<string>;
-  /** Where programs that are modelled here look for their files. */
+  /** Words in the file paths of modelled programs. */
   readonly places: Set<string>;
   readonly named: Set<string>;
 }
 
-/** The words of a twin, by what they are there for. */
+/** Groups a twin's words by their use. */
 function wordsOf({ objects, machines }: Twin): Found {
   const found: Found = { common: new Set(), places: new Set(), named: new Set() };
   const note = (words: Set<string>, text: string): void => {
@@ -155,9 +153,9 @@ const hasCommon = (containers: unknown): boolean =>
   containers.some((one) => isRecord(one) && typeof one["image"] === "string" && isCommon(one["image"]));
 
 class MadeUpNames {
-  /** Words that stay: those of the API, and names of programs that are modelled here. */
+  /** Words to keep: API terms and names of modelled programs. */
   readonly #public = new Set(COMMON.split(" "));
-  /** What stands for each part that names have. */
+  /** The replacement for each token. */
   readonly #made = new Map<string, string>();
   readonly #used = new Set<string>();
   readonly #texts = new Map<string, string>();
@@ -180,7 +178,7 @@ class MadeUpNames {
     this.#made.set(word, this.#another(word.length));
   }
 
-  /** The next word of that length; long ones go on with the letters of short ones. */
+  /** Generates an unused word of the given length. */
   #another(length: number): string {
     for (let number = this.#used.size; ; number++) {
       let word = "";
@@ -195,7 +193,7 @@ class MadeUpNames {
     }
   }
 
-  /** The same value with other names in it. */
+  /** Returns a deep copy with the names replaced. */
   copy<T>(value: T): T;
   copy(value: unknown): unknown {
     return this.#copy(value, "");
@@ -223,7 +221,7 @@ class MadeUpNames {
     );
   }
 
-  /** Programs that are known here look for theirs by name. */
+  /** Keeps variable names, which modelled programs depend on. */
   #variables(env: unknown): unknown {
     if (!Array.isArray(env)) return env;
     return env.map((one: unknown) => (isRecord(one) ? { ...this.copy(one), name: one["name"] } : one));
@@ -233,7 +231,7 @@ class MadeUpNames {
     return typeof value === "string" && isTelling(value) ? this.#text(value, "whole") : this.#told(value);
   }
 
-  /** What programs that are known here are told: only whole names of objects are others. */
+  /** Replaces only whole object names, for the arguments of modelled programs. */
   #told(value: unknown): unknown {
     if (Array.isArray(value)) return value.map((item: unknown) => this.#told(item));
     if (typeof value !== "string") return value;
@@ -242,7 +240,7 @@ class MadeUpNames {
     );
   }
 
-  /** Words with capitals are the API's own, but for where people name things. */
+  /** Capitalized words are API values, except in user-named fields. */
   #text(text: string, what?: "named" | "whole"): string {
     if (what !== "whole" && OF_API.test(text)) return text;
     const key = `${what} ${text}`;
@@ -287,7 +285,7 @@ class MadeUpNames {
 
 const told = new Map<string, boolean>();
 
-/** Images that tell nothing of who runs them: Docker's official ones, and those whose programs are modelled here. */
+/** True for images that do not identify their user: Docker's official images, and modelled ones. */
 function isCommon(image: string): boolean {
   let known = told.get(image);
   if (known === undefined) {

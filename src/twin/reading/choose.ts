@@ -7,7 +7,7 @@ const FOLDERS =
 const LOGS = /(?:^|[-_.])logs?(?:$|[-_.])/i;
 const NAMES = /^[^.]*$|\.(?:json|ya?ml|txt|tar|tgz|gz|zip|xz|txz|bz2|zst|7z)$/i;
 
-/** Whether a file may hold objects that a twin takes, by its path within what somebody chose. */
+/** True if the file may hold objects that a twin imports. `path` is relative to the selected folder. */
 export function isUseful(path: string): boolean {
   const plain = path.replaceAll("\\", "/");
   const parts = plain.split("/");
@@ -17,7 +17,7 @@ export function isUseful(path: string): boolean {
   return def === undefined || isTaken(def);
 }
 
-/** The kind of objects that do not tell theirs: the file or its folder does. */
+/** Infers a kind from the file or folder name, for objects without `kind`. */
 export function kindOfPath(path: string): string | undefined {
   const [name = "", folder = ""] = path.split(/[/\\]/).reverse();
   return (kindNamed(name) ?? kindNamed(folder))?.kind;

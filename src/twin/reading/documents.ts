@@ -1,4 +1,4 @@
-/** From the text of a file to the values in it: JSON or YAML, one or many, with whatever else was written between. */
+/** Extracts JSON or YAML documents from a file's text, skipping other output between them. */
 import { MAX_DEPTH } from "../../shared/max-depth";
 import { endOfString, readJson } from "../../shared/read-json";
 import { inspectJson } from "../../sim/api/text/json";
@@ -6,18 +6,18 @@ import { readYaml } from "../../sim/api/text/yaml";
 import { readPlainYaml, Unusual } from "./plain-yaml";
 import { Unreadable } from "./problem";
 
-/** Each managed field names its fields once more: half of a dump, which a twin has no use for. */
+/** `managedFields` make up half of a dump, and a twin does not need them. */
 const SKIPPED: ReadonlySet<string> = new Set(["managedFields"]);
-/** What some tools put in the place of what they hide, without quotes. */
+/** The unquoted redaction markers that some tools write. */
 const HIDDEN_IN_JSON = /([:[,]\s*)(\*{3}[^*"\n]*\*{3})(?=\s*[,\]}])/g;
 const HIDDEN_IN_YAML = /^([^"'\n]*?[:-] +)(\*{3}[^"\n]*)$/gm;
-/** What kubectl and its plugins say on the way, where people saved that as well. */
+/** Warnings and errors of kubectl and its plugins that were saved with the output. */
 const SAID = /^(?:(?:Warning|Unable to connect|Error from server|[WEI]\d{4} )\S*[: ]|```).*$/gm;
 
-/** Is told what could not be read; the rest is read all the same. */
+/** Receives each parse error. Parsing continues with the rest. */
 type Lost = (error: Unreadable) => void;
 
-/** The values in a text. `isWanted` looks at the kind that a document states before it is read. */
+/** Yields the documents in a text. `isWanted` filters by declared kind before parsing. */
 export function* documentsOf(
   given: string,
   isWanted: (kind: string) => boolean,
@@ -35,7 +35,7 @@ export function* documentsOf(
   else yield* yamlIn(text.includes("***") ? text.replace(HIDDEN_IN_YAML, '$1"$2"') : text, isWanted, lost);
 }
 
-/** Lines of a pod's log may look like anything: `cluster-info dump` says where they begin and end. */
+/** Removes pod logs, which may look like anything. `cluster-info dump` marks their start and end. */
 function withoutLogs(text: string): string {
   const START = "==== START logs ";
   const END = "==== END logs ";
@@ -46,7 +46,7 @@ function withoutLogs(text: string): string {
     const end = text.indexOf(END, from);
     const line = end < 0 ? -1 : text.indexOf("\n", end);
     if (line < 0) return parts.join("");
-    // The lines stay, empty: mistakes are told by their number.
+    // Keep blank lines so that errors have the right line numbers.
     parts.push("\n".repeat(count(text, from, line)));
     kept = line;
   }
@@ -79,7 +79,7 @@ function* jsonIn(text: string, first: number, lost: Lost): Generator<unknown> {
   }
 }
 
-/** Where an object or a list ends that begins at `from`: the end of the text, if it does not. */
+/** The end of the object or array that starts at `from`, or the text's end if it is unterminated. */
 function endOfValue(text: string, from: number): number {
   const marks = /["{}[\]]/g;
   marks.lastIndex = from;
@@ -95,7 +95,7 @@ function endOfValue(text: string, from: number): number {
   return text.length;
 }
 
-/** The items that are whole in a list whose end is missing. */
+/** Closes a truncated list after its last complete item. */
 function upToLastItem(text: string): string {
   const marks = /["{}[\]]/g;
   const open: string[] = [];
@@ -119,7 +119,7 @@ function upToLastItem(text: string): string {
   return text.slice(0, end) + around.toReversed().join("");
 }
 
-/** Documents begin at `---`, and where a top key comes again: lists that were saved one behind the other. */
+/** A document starts at `---`, or where a top-level key repeats, as in concatenated lists. */
 function* yamlIn(text: string, isWanted: (kind: string) => boolean, lost: Lost): Generator<unknown> {
   const marks = /^(?:---(?=\s|$).*|([A-Za-z]\w*):.*)/gm;
   let keys = new Set<string>();
@@ -142,7 +142,7 @@ function* yamlIn(text: string, isWanted: (kind: string) => boolean, lost: Lost):
   }
 }
 
-/** So many items that are broken are left out of a document; with more of them it is no list of objects. */
+/** Broken items to skip per document. With more, it is not a list of objects. */
 const MOST_BROKEN = 8;
 
 function yamlParts(text: string, linesBefore: () => number, lost: Lost): unknown {
@@ -160,7 +160,7 @@ function yamlParts(text: string, linesBefore: () => number, lost: Lost): unknown
   }
 }
 
-/** The lines of a list without those of the item that has this line: they stay, empty. */
+/** Blanks the lines of the list item that contains `line`. */
 function withoutItem(text: string, line: number): string | undefined {
   const lines = text.split("\n");
   const mark = /^ {0,2}- /.exec(lines.find((one) => /^ {0,2}- /.test(one)) ?? "")?.[0];
@@ -193,7 +193,7 @@ function judgedYaml(text: string, linesBefore: () => number): unknown {
   const read = readYaml(text);
   if (read.ok) return read.value;
   const line = Number(/\bline (\d+):/.exec(read.error)?.[1] ?? 1);
-  // The twin keeps this sentence, so it quotes no value.
+  // The twin stores this message, so it must not quote a value.
   const what = read.error
     .replace(/^yaml: (?:line \d+: )?/, "")
     .replace(/^(invalid map key|unknown anchor).*/s, "$1");

@@ -1,4 +1,4 @@
-/** From the values in a dump to the objects of the kinds that a twin takes, each once. */
+/** Collects and deduplicates the objects of imported kinds from a dump's documents. */
 import { isRecord } from "../../shared/record";
 import type { ResourceDefinition } from "../../sim/api/resource";
 import { takenKind } from "../../sim/api/renewal/kinds";
@@ -10,30 +10,30 @@ export interface DumpObject {
   readonly def: ResourceDefinition;
   readonly namespace: string | undefined;
   readonly name: string;
-  /** As it was written, of whatever version. */
+  /** The raw object, in its original API version. */
   readonly object: Fields;
-  /** The file that it was in. */
+  /** The source file. */
   readonly path: string;
 }
 
-/** Lists in lists: deeper than any tool writes them. */
+/** Deeper than any tool nests lists. */
 const DEEPEST = 8;
 
 export class ObjectsFound {
   readonly #byKey = new Map<string, DumpObject>();
-  /** When the newest list was made in which an object is, and in which any of its kind and namespace are. */
+  /** The newest list resourceVersion, per object and per kind and namespace. */
   readonly #seen = new Map<string, number>();
-  /** Kinds that were there and are not taken, with how many of each. */
+  /** Counts of skipped objects, by kind. */
   readonly leftOut = new Map<string, number>();
 
   get all(): readonly DumpObject[] {
-    // Of two dumps of one cluster, the newer one knows what is gone.
+    // An object that is missing from a newer list of the same cluster was deleted.
     const isGone = ([key, { def, namespace }]: [string, DumpObject]): boolean =>
       (this.#seen.get(key) ?? 0) < (this.#seen.get(`${def.kind}/${namespace ?? ""}`) ?? 0);
     return [...this.#byKey].filter((entry) => !isGone(entry)).map(([, found]) => found);
   }
 
-  /** Takes what is in a value: an object, a list of them, or an export with a list for each kind. */
+  /** Adds an object, a list of objects, or an export with one list per kind. */
   add(value: unknown, path: string, hint: string | undefined, depth = 0, madeAt = 0): void {
     if (depth > DEEPEST) return;
     if (Array.isArray(value)) {
@@ -88,13 +88,13 @@ export class ObjectsFound {
 
 const versionOf = ({ resourceVersion }: Fields): number => Number(resourceVersion) || 0;
 
-/** Old lists say where they are from: `/api/v1/nodes`. */
+/** Infers the kind from an old list's `selfLink`, such as `/api/v1/nodes`. */
 function linkedKind({ selfLink, metadata }: Fields): string | undefined {
   const link = selfLink ?? (isRecord(metadata) ? metadata["selfLink"] : undefined);
   return typeof link === "string" ? kindNamed(link.split("/").at(-1) ?? "")?.kind : undefined;
 }
 
-/** Members whose keys are people's own, not Go's. */
+/** Maps whose keys are user data, not Go field names. */
 const OWN_KEYS: ReadonlySet<string> = new Set([
   "labels",
   "annotations",
@@ -110,7 +110,7 @@ const OWN_KEYS: ReadonlySet<string> = new Set([
   "Data",
 ]);
 
-/** `kubectl cluster-info dump` once wrote Go's own names: `Spec`, `NodeName`, and the metadata beside them. */
+/** Old versions of `kubectl cluster-info dump` wrote Go field names (`Spec`, `NodeName`) and inlined the metadata. */
 function withUsualNames(value: Fields, depth = 0): Fields {
   const made: Record<string, unknown> = {};
   for (const [key, member] of Object.entries(value))

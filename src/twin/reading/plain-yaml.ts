@@ -1,17 +1,17 @@
 /**
- * A quick reader of the plain YAML that kubectl and its like write: blocks, texts and numbers. Whatever else YAML has
- * (anchors, tags, flows, comments behind values) is `Unusual`, and left to the reader that knows it all.
+ * A fast parser for the YAML subset that kubectl and similar tools write: blocks, strings and numbers. Anchors,
+ * tags, flow style and trailing comments throw `UnsupportedYaml`, and are left to the full parser.
  */
 import { MAX_DEPTH } from "../../shared/max-depth";
 import { resolvePlain } from "../../sim/api/text/yaml-scalar";
 
-/** What is there takes another reader. */
+/** The input needs the full parser. */
 export class Unusual extends Error {}
 
-/** Reads an item of the document's own `items` that is unusual: the lines `from` to before `to`. */
+/** Parses one unsupported entry of the top-level `items`, in lines [from, to). */
 export type Judge = (from: number, to: number) => unknown;
 
-/** What a document in `lines` means. Members that `skips` names are passed over. */
+/** Parses one document, omitting the keys in `skips`. */
 export function readPlainYaml(lines: readonly string[], skips: ReadonlySet<string>, judge: Judge): unknown {
   return new PlainReader(lines, skips, judge).document();
 }
@@ -19,10 +19,10 @@ export function readPlainYaml(lines: readonly string[], skips: ReadonlySet<strin
 const SPACE = 32;
 const HASH = 35;
 const DASH = 45;
-/** A column can hold a map and a list. Further right, the other reader counts the depth. */
+/** One column can hold both a map and a list. Deeper input goes to the full parser, which checks the depth. */
 const LAST_COLUMN = MAX_DEPTH / 2 - 2;
 
-/** What no plain text begins with. */
+/** Indicators that cannot start a plain scalar. */
 const INDICATORS = /^(?:[&*!%@`#{}[\],|>"'\t]|[-?:](?:[ \t]|$))/;
 const LITERAL = /^\|(?:([1-9])?([+-])?|([+-])([1-9]))$/;
 
@@ -47,7 +47,7 @@ class PlainReader {
     return value;
   }
 
-  /** The column in which the next line begins that says something; -1: there is none. The reader then stands there. */
+  /** Skips blank and comment lines, and returns the next line's indentation; -1 at the end. */
   #next(): number {
     for (; this.#at < this.#lines.length; this.#at++) {
       const line = this.#lines[this.#at] ?? "";
@@ -103,7 +103,7 @@ class PlainReader {
     return key;
   }
 
-  /** Passes over a member: its line, and all that belongs to it. */
+  /** Skips a key and its value. */
   #skip(column: number): void {
     do this.#at++;
     while (this.#next() > column || this.#isItem(column));
@@ -142,7 +142,7 @@ class PlainReader {
     return keyEnd(line, inner) < 0 ? this.#value(line.slice(inner).trim(), column) : this.#record(inner);
   }
 
-  /** A value that begins in the line of its key or dash, which stands in `column`. */
+  /** Parses a value that starts on the line of its key or dash, which is at `column`. */
   #value(rest: string, column: number): unknown {
     if (rest.startsWith('"') || rest.startsWith("'")) return this.#quoted(rest);
     if (rest.startsWith("|")) return this.#literal(rest, column);
@@ -160,7 +160,7 @@ class PlainReader {
       const here = this.#at++;
       if (this.#next() <= column) break;
       breaks = this.#at - here;
-      // A comment in between ends the text.
+      // A comment line ends the scalar.
       if (this.#lines.slice(here + 1, this.#at).some((line) => line.includes("#"))) throw new Unusual();
       part = (this.#lines[this.#at] ?? "").trim();
     }
@@ -169,7 +169,7 @@ class PlainReader {
     return value;
   }
 
-  /** A text in quotes, which may go on in the lines below. */
+  /** Parses a quoted scalar, which may span lines. */
   #quoted(first: string): string {
     const isDouble = first.startsWith('"');
     let text = first;
@@ -225,10 +225,10 @@ function indentOf(line: string): number {
   return column;
 }
 
-/** What so many ends of lines are in a text that goes on. */
+/** Folds consecutive line breaks in a multi-line scalar. */
 const folded = (breaks: number): string => (breaks === 1 ? " " : "\n".repeat(Math.max(0, breaks - 1)));
 
-/** Where the colon stands that ends the key which begins in `column`; -1: there is no key. */
+/** The index of the colon after the key that starts at `column`; -1 if there is no key. */
 function keyEnd(line: string, column: number): number {
   const first = line[column];
   if (first === '"' || first === "'") {
@@ -240,7 +240,7 @@ function keyEnd(line: string, column: number): number {
   return found < 0 && line.endsWith(":") ? line.length - 1 : found;
 }
 
-/** Where a text in quotes ends, looked for from `from` on; -1: not here. */
+/** The index of the closing quote at or after `from`; -1 if there is none. */
 function quoteEnd(text: string, from: number, quote = text[0] ?? ""): number {
   for (let at = text.indexOf(quote, from); at >= 0; at = text.indexOf(quote, at + 1)) {
     if (quote === "'") {

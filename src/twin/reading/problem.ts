@@ -1,7 +1,7 @@
-/** What cannot be read, and why: a sentence for people who chose the file. */
+/** A file that could not be read, with a message for the user. */
 export interface Problem {
   readonly path: string;
-  /** From 1; undefined where lines mean nothing. */
+  /** 1-based; undefined if lines do not apply. */
   readonly line?: number;
   readonly what: string;
 }
@@ -19,7 +19,7 @@ export class Unreadable extends Error {
 export const told = ({ path, line, what }: Problem): string =>
   `${path}${line === undefined ? "" : `, line ${line}`}: ${what}`;
 
-/** Whatever is wrong with a file: its disk, its owner's rights or its size can be, too. */
+/** Converts any error, including disk, permission and size errors. */
 export function problemOf(path: string, error: unknown): Problem {
   const what = error instanceof Error ? error.message : String(error);
   if (!(error instanceof Unreadable)) return { path, what: `this file cannot be read: ${what}` };

@@ -1,4 +1,4 @@
-/** Reads files in whatever form a cluster was saved in. */
+/** Reads a cluster dump in any supported format. */
 import { isUseful, kindOfPath } from "./choose";
 import { documentsOf } from "./documents";
 import { ObjectsFound, type DumpObject } from "./objects";
@@ -7,21 +7,21 @@ import { textOf } from "./text";
 import { unpacked, type Unpacked } from "./unpack";
 import { takenKind } from "../../sim/api/renewal/kinds";
 
-/** A file that somebody chose. Its bytes are asked for only if its name says that there may be objects in it. */
+/** A file that the user selected. Its bytes are read only if its name suggests that it holds objects. */
 export interface DumpFile {
-  /** Within the folder that was chosen; the name alone of a single file. */
+  /** Relative to the selected folder, or just the name of a single file. */
   readonly path: string;
   readonly bytes: () => Uint8Array | Promise<Uint8Array>;
 }
 
 export interface Dump {
   readonly objects: readonly DumpObject[];
-  /** Kinds that a twin has no use for, with how many of each there were. */
+  /** Counts of skipped objects, by kind. */
   readonly leftOut: ReadonlyMap<string, number>;
   readonly problems: readonly Problem[];
 }
 
-/** Is told after each file; may take its time, so that a page can draw. */
+/** Called after each file. May be async so that the page can render. */
 export type Progress = (done: number, of: number, path: string) => void | Promise<void>;
 
 export async function readDump(files: readonly DumpFile[], progress?: Progress): Promise<Dump> {
@@ -53,7 +53,7 @@ function takeFile(file: Unpacked, found: ObjectsFound, problems: Problem[]): voi
   }
 }
 
-/** Logs in a dump may have bytes that no text has. */
+/** Logs in a dump may contain invalid bytes. */
 const dumped = (bytes: Uint8Array): string => textOf(bytes) ?? new TextDecoder().decode(bytes);
 
 const isWanted = (kind: string): boolean =>

@@ -106,7 +106,7 @@ describe("a dump", () => {
     expect(judged(dump.objects)).toBe("cluster");
   });
 
-  it("from before 1.10 has Go's own names", async () => {
+  it("from before 1.10 has its Go field names converted", async () => {
     const pod = {
       name: "web-1",
       namespace: "default",
@@ -130,7 +130,7 @@ describe("a dump", () => {
     });
   });
 
-  it("has each object once: the newest", async () => {
+  it("keeps only the newest version of each object", async () => {
     const pod = (version: string): unknown => ({
       apiVersion: "v1",
       kind: "Pod",
@@ -140,7 +140,7 @@ describe("a dump", () => {
     expect(objects.map(({ object }) => object["metadata"])).toEqual([{ name: "a", resourceVersion: "100" }]);
   });
 
-  it("knows of two moments what is gone in the newer one", async () => {
+  it("drops objects that are missing from a newer list", async () => {
     const at = (resourceVersion: string, ...pods: string[]): string =>
       JSON.stringify({
         kind: "PodList",
@@ -151,13 +151,13 @@ describe("a dump", () => {
     expect(names(dump)).toEqual(["Pod/default/b", "Pod/default/c"]);
   });
 
-  it("has kinds of others, which are counted alone", async () => {
+  it("counts and skips third-party kinds", async () => {
     const longhorn = { apiVersion: "longhorn.io/v1beta1", kind: "Node", metadata: { name: "n" } };
     const { objects, leftOut } = await readDump([file("a.json", list([longhorn, longhorn]))]);
     expect([objects.length, leftOut.get("Node")]).toEqual([0, 2]);
   });
 
-  it("may hide things, with quotes or without", async () => {
+  it("accepts unquoted redaction markers", async () => {
     const hidden =
       "kind: Pod\nmetadata:\n  name: a\nstatus:\n  podIP: ***HIDDEN***\n  hostIP: ***HIDDEN***:80\n";
     const { objects, problems } = await readDump([
@@ -172,7 +172,7 @@ describe("a dump", () => {
   });
 });
 
-it("opens only what its name does not rule out", async () => {
+it("opens only files whose names suggest objects", async () => {
   const paths = [
     [
       "cluster.json",
@@ -205,7 +205,7 @@ it("opens only what its name does not rule out", async () => {
   expect(seen.at(-1)).toBe("5/5 all.yml");
 });
 
-describe("what cannot be read is told", () => {
+describe("unreadable input is reported", () => {
   const whole = list(CLUSTER);
   it.each<[string, string | Uint8Array, RegExp]>([
     ["a.json", whole.slice(0, 5000), /^a\.json, line \d+: this is no JSON: unexpected end/],
@@ -232,12 +232,12 @@ describe("what cannot be read is told", () => {
     expect(problems.map(told).join("\n")).toMatch(sentence);
   });
 
-  it("and the rest is read all the same", async () => {
+  it("and the other files are still read", async () => {
     const dump = await readDump([file("a.json", "{"), file("b.json", whole)]);
     expect([dump.problems.length, names(dump)]).toEqual([1, ALL]);
   });
 
-  it("also of a list whose end is missing, or of which one item is broken", async () => {
+  it("and the intact items of a truncated or partly broken list are kept", async () => {
     const pods = ["a", "b", "c"].map((name) => ({
       apiVersion: "v1",
       kind: "Pod",
@@ -262,7 +262,7 @@ describe("what cannot be read is told", () => {
     }
   });
 
-  it("also where nobody may open a file, or its disk is gone", async () => {
+  it("including a file that cannot be opened", async () => {
     const locked = {
       path: "locked.json",
       bytes: (): Promise<Uint8Array> => Promise.reject(new Error("permission denied")),
@@ -273,7 +273,7 @@ describe("what cannot be read is told", () => {
   });
 });
 
-it("takes what is no cluster for manifests, and is in doubt about half of one", async () => {
+it("classifies input as manifests, a cluster, or in doubt with only Nodes or only pods", async () => {
   const verdict = async (...kinds: string[]): Promise<string> =>
     judged((await readDump([file("a.json", list(kinds.flatMap(ofKind)))])).objects);
   expect(await verdict("Deployment")).toBe("manifests");
@@ -282,7 +282,7 @@ it("takes what is no cluster for manifests, and is in doubt about half of one", 
   expect(await verdict("Node", "Pod")).toBe("cluster");
 });
 
-describe("the quick reader of YAML", () => {
+describe("the fast YAML parser", () => {
   const quick = (text: string): unknown =>
     readPlainYaml(text.replace(/\n$/, "").split("\n"), new Set(), () => {
       throw new Unusual();
@@ -300,7 +300,7 @@ describe("the quick reader of YAML", () => {
     "# said before\na: 1\n# and between\nb: 2\n",
     'f:metadata:\n  f:labels:\n    .: {}\n    k:{"a":"b"}: {}\n',
     "a: -1\nb: --flag=x\nc: a#b\nd: 12:30\ne: 2025-01-01T00:00:00Z\nf: 1_000\n",
-  ])("agrees with the whole one on %j", (text) => {
+  ])("agrees with the full parser on %j", (text) => {
     expect({ ok: true, value: quick(text), duplicates: [] }).toEqual(readYaml(text));
   });
 
@@ -314,11 +314,11 @@ describe("the quick reader of YAML", () => {
     "? a\n: b\n",
     "a: !!str 1\n",
     "a: b: c\n",
-  ])("leaves %j to the whole one", (text) => {
+  ])("leaves %j to the full parser", (text) => {
     expect(() => quick(text)).toThrow(Unusual);
   });
 
-  it("does so for the one item of a list that is unusual", async () => {
+  it("falls back for a single unsupported list item", async () => {
     const items = ["- kind: Pod\n  metadata: {name: a}\n", "- kind: Pod\n  metadata:\n    name: b\n"];
     const dump = await readDump([file("a.yaml", `items:\n${items.join("")}kind: List\n`)]);
     expect(names(dump)).toEqual(["Pod/default/a", "Pod/default/b"]);
@@ -329,7 +329,7 @@ describe("an archive", () => {
   const parts = { "nodes.json": strToU8(list(ofKind("Node"))), "pods.json": strToU8(list(ofKind("Pod"))) };
   const PODS = ALL.filter((name) => name.startsWith("Pod/"));
 
-  it("has one budget with all archives in it", () => {
+  it("shares one size budget with its nested archives", () => {
     const blank = new Uint8Array(40_000).fill(32);
     for (const inner of [gzipSync(blank), zipSync({ "pods.json": blank })]) {
       const open = (entries: Record<string, Uint8Array>): number =>
@@ -345,14 +345,14 @@ describe("an archive", () => {
     expect(names(dump)).toEqual(PODS);
   });
 
-  it("loses only the archive in it that is cut off", async () => {
+  it("loses only a truncated nested archive", async () => {
     const bytes = zipSync({ "b.zip": zipSync(parts).subarray(0, 99), "pods.json": parts["pods.json"] });
     const dump = await readDump([file("a.zip", bytes)]);
     expect(dump.problems.map(told)).toEqual(["b.zip: the end of this archive is missing"]);
     expect(names(dump)).toEqual(PODS);
   });
 
-  it("is called encrypted when it is, once", async () => {
+  it("is reported once if encrypted", async () => {
     const bytes = Buffer.from(zipSync(parts));
     const ENTRY = "PK\u0001\u0002";
     for (const at of [bytes.indexOf(ENTRY), bytes.lastIndexOf(ENTRY)]) bytes[at + 8] = 1;
@@ -367,7 +367,7 @@ it.each([
   ["JSON", `{"items":${"[".repeat(50_000)}${"]".repeat(50_000)}}`],
   ["brackets in YAML", `items: ${"[".repeat(50_000)}`],
   ["plain YAML", Array.from({ length: 201 }, (_, i) => `${" ".repeat(i)}a:\n`).join("")],
-])("refuses what is nested too deeply: %s", async (_form, text) => {
+])("rejects excessive nesting: %s", async (_form, text) => {
   const { problems } = await readDump([file("a", text)]);
   expect(problems.map(told)).toEqual([expect.stringContaining("exceeded max depth")]);
 });

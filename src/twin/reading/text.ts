@@ -1,4 +1,4 @@
-/** What the bytes of a file are: which kind of file, and which text, as people and their programs save one. */
+/** Detects a file's format and text encoding. */
 import { trimEnd } from "../../shared/trim";
 
 export type Form =
@@ -13,7 +13,6 @@ export type Form =
   | "picture"
   | undefined;
 
-/** What files of these kinds begin with. */
 const BEGINNINGS: readonly (readonly [string, Form])[] = [
   ["1f8b", "gzip"],
   ["504b0304", "zip"],
@@ -27,33 +26,31 @@ const BEGINNINGS: readonly (readonly [string, Form])[] = [
     (start) => [start, "picture"] as const,
   ),
 ];
-/** Where the name of the format stands in a tar archive. */
 const TAR = 257;
 
 const hex = (bytes: Uint8Array): string =>
   [...bytes].map((byte) => byte.toString(16).padStart(2, "0")).join("");
 
-/** Undefined: it may be a text. */
+/** Returns undefined if the file may be text. */
 export function formOf(bytes: Uint8Array): Form {
   const start = hex(bytes.subarray(0, 4));
   const found = BEGINNINGS.find(([mark]) => start.startsWith(mark));
   return found?.[1] ?? (hex(bytes.subarray(TAR, TAR + 5)) === "7573746172" ? "tar" : undefined);
 }
 
-/** Bytes that stand for no letter there. */
+/** Bytes that Windows-1252 does not assign. */
 const NO_LETTERS: ReadonlySet<number> = new Set([0x81, 0x8d, 0x8f, 0x90, 0x9d]);
 const isLetter = (byte: number): boolean =>
   !NO_LETTERS.has(byte) && (byte >= 32 || (byte >= 9 && byte <= 13));
 
-/** Old programs of Windows write a byte a letter. */
+/** Older Windows programs write this single-byte encoding. */
 const decodeOld = (bytes: Uint8Array): string | undefined =>
   formOf(bytes) === undefined && bytes.every(isLetter)
     ? new TextDecoder("windows-1252").decode(bytes)
     : undefined;
 
 /**
- * Text as people save it: UTF-8 or UTF-16, with a mark at its beginning or not; else the Latin letters of Windows.
- * Undefined: it is no text.
+ * Decodes UTF-8 or UTF-16, with or without a BOM, and falls back to Windows-1252. Returns undefined for binary data.
  */
 export function textOf(bytes: Uint8Array): string | undefined {
   const [first, second] = bytes;
@@ -62,11 +59,11 @@ export function textOf(bytes: Uint8Array): string | undefined {
   const encoding = isLittle ? "utf-16le" : isBig ? "utf-16be" : "utf-8";
   try {
     const found = new TextDecoder(encoding, { fatal: true }).decode(bytes);
-    // Some programs fill up the end of a file with what no text has inside.
+    // Some programs pad files with NUL bytes.
     const plain = trimEnd(found, "\0");
     if (!plain.includes("\0")) return plain;
   } catch {
-    // It may still be an old one.
+    // May still be Windows-1252.
   }
   return encoding === "utf-8" ? decodeOld(bytes) : undefined;
 }

@@ -1,13 +1,13 @@
-/** Files in archives, in archives in archives. */
+/** Extracts files from archives, including nested ones. */
 import { gunzip, inflate, type Gunzipped } from "../../shared/gunzip";
 import { unpackTar } from "../../shared/tar";
 import { Unreadable, type Problem } from "./problem";
 import { formOf } from "./text";
 import { crc32, readZip, type ZipEntry } from "./zip";
 
-/** No more is unpacked of an archive and all archives in it: it has to fit into a page. */
+/** Limit for an archive and all archives in it, which must fit in a page's memory. */
 const BUDGET = 1024 * 1024 * 1024;
-/** What an entry costs beside its bytes: millions of empty ones are too many as well. */
+/** Charged per entry, so that millions of empty entries also exceed the limit. */
 const PER_ENTRY = 1024;
 const DEEPEST = 4;
 
@@ -21,15 +21,15 @@ export interface Unpacked {
 
 export interface Contents {
   readonly files: readonly Unpacked[];
-  /** What could not be unpacked; it costs no other file. */
+  /** Entries that could not be unpacked. Other files are unaffected. */
   readonly problems: readonly Problem[];
 }
 
 type IsUseful = (path: string) => boolean;
 
 /**
- * The files in a file, or itself. `isUseful` chooses by name.
- * @throws Unreadable when they take more bytes than `budget`
+ * Returns an archive's files, or the file itself if it is no archive. `isUseful` filters by name.
+ * @throws `Unreadable` if they exceed `budget` bytes
  */
 export function unpacked(file: Unpacked, isUseful: IsUseful, budget = BUDGET): Contents {
   const unpacker = new Unpacker(isUseful, budget);
@@ -59,7 +59,7 @@ class Unpacker implements Contents {
       this.#lose(file.path, "the end of this archive is missing");
   }
 
-  /** @returns whether the archive is whole */
+  /** @returns false if the archive is truncated */
   #each({ path, bytes }: Unpacked, form: "gzip" | "tar" | "zip", take: (file: Unpacked) => void): boolean {
     if (form === "gzip") {
       const content = this.#paid(gunzip(bytes, this.#left));

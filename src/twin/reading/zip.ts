@@ -5,14 +5,14 @@ export interface ZipEntry {
   readonly isEncrypted: boolean;
   readonly method: "stored" | "deflate" | undefined;
   readonly crc: number;
-  /** Undefined: it is not where the directory says. */
+  /** Undefined if the entry is not at the offset given in the directory. */
   readonly packed: Uint8Array | undefined;
 }
 
 const SIGNATURES = { file: 0x04034b50, entry: 0x02014b50, end: 0x06054b50, zip64: 0x07064b50 } as const;
 const END_SIZE = 22;
 const LONGEST_COMMENT = 0xffff;
-/** In place of a number that stands in the extra field of Zip64. */
+/** The real value is in the Zip64 extra field. */
 const ELSEWHERE = 0xffffffff;
 
 /** Little-endian; zero beyond the ends. */
@@ -22,7 +22,7 @@ function numberAt(bytes: Uint8Array, at: number, size: number): number {
   return value;
 }
 
-/** Hands over each entry. @returns whether the directory was whole */
+/** Calls `onEntry` for each entry. @returns false if the directory is truncated */
 export function readZip(bytes: Uint8Array, take: (entry: ZipEntry) => void): boolean {
   const read = (at: number, size: number): number => numberAt(bytes, at, size);
   let end = bytes.length - END_SIZE;
@@ -51,7 +51,7 @@ export function readZip(bytes: Uint8Array, take: (entry: ZipEntry) => void): boo
   return left <= 0;
 }
 
-/** Both sizes and the place of an entry, with those that Zip64 keeps in the extra field number 1. */
+/** Resolves an entry's two sizes and offset from the Zip64 extra field (id 1). */
 function widened(numbers: readonly number[], extra: Uint8Array): readonly number[] {
   let at = 0;
   while (at < extra.length && numberAt(extra, at, 2) !== 1) at += 4 + numberAt(extra, at + 2, 2);

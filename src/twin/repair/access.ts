@@ -1,4 +1,4 @@
-/** What accounts may do, where the dump does not have it: lists of a cluster mostly leave roles out. */
+/** Grants permissions to service accounts when the dump has no RBAC bindings, as is common. */
 import { clusterRoleBindings } from "../../sim/api/kinds/cluster-role-binding";
 import { pods } from "../../sim/api/kinds/pod";
 import { roleBindings } from "../../sim/api/kinds/role-binding";
@@ -8,7 +8,7 @@ import { stored } from "./served";
 
 const NAME = "accounts-of-the-dump";
 
-/** Programs that are modelled here ask the API as the real ones do: they could do their work, so they may all. */
+/** Modelled programs call the API like the real ones. They worked in the real cluster, so they get cluster-admin. */
 export const grantAccess: Repair = (cluster) => {
   if (cluster.of(clusterRoleBindings).length + cluster.of(roleBindings).length > 0) return {};
   const accounts = new Map(

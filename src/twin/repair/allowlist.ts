@@ -1,8 +1,8 @@
-/** The texts that a twin may keep. All others are left out. */
+/** The strings that a twin may keep. All others are redacted. */
 
 const setOf = (words: string): ReadonlySet<string> => new Set(words.trim().split(/\s+/));
 
-/** Fields that hold names, addresses, paths of files, or one of the API's own words. */
+/** Fields that hold names, addresses, file paths or API enum values. */
 export const KEPT_FIELDS = setOf(`
   accessModes action add address allocatedResourceStatuses apiGroup apiGroups apiVersion appProtocol architecture
   audience certificateChainPath cidr claimName clusterIP clusterIPs completedIndexes completionMode concurrencyPolicy
@@ -95,18 +95,18 @@ const FORMS = new Map(ANNOTATIONS.flatMap(([form, keys]) => keys.map((key) => [k
 export const isKeptAnnotation = (key: string, value: string): boolean =>
   (FORMS.get(key) ?? FORMS.get(key.slice(0, key.indexOf("/") + 1)))?.test(value) === true;
 
-/** Last words in the names of variables and flags that say where or who somebody is. */
+/** Final words of variable and flag names that hold an address or identity. */
 export const ADDRESS_NAMES = setOf(`
   addr address calls database db dbname domain endpoint host hostname hosts name namespace pgdatabase pghost pguser
   seeds server servers service uri url urls user username`);
 
-/** The same for those that say how a program runs: it cannot do with a placeholder for them. */
+/** Final words of the names of settings, for which a placeholder would break the program. */
 export const SETTING_NAMES = setOf(`
   app bind class conf config count delay dir directory enabled exit file from interval leak level listen location
   maxmemory method mode ms opts path pgdata pgport policy port replicas replication resolution retention seconds size
   sleep startup timeout type workers`);
 
-/** Words of programs that are modelled here, of their settings and of their usual paths. */
+/** Words from the commands, settings and default paths of modelled programs. */
 export const COMMON_WORDS = setOf(`
   true false yes no on off none all any auto default unknown debug info warn error dns env trust md5 scram-sha-256
   single-node standalone regional dev production infinity tcp udp http https localhost svc cluster local kubarium

@@ -1,28 +1,28 @@
-/** A twin on its way: the objects of one cluster, and what repairs say of them. */
+/** A twin under construction: a cluster's objects, and the types of the repairs applied to them. */
 import { longHash } from "../../shared/hash";
 import type { Guess } from "../../shared/twin";
 import type { ResourceDefinition } from "../../sim/api/resource";
 import type { ApiObject, StoredObject } from "../../sim/api/types";
 
-/** What objects have beside their metadata, whatever their kind. */
+/** Fields besides metadata that objects of any kind may have. */
 interface Parts {
   readonly spec?: unknown;
   readonly status?: unknown;
   readonly data?: unknown;
 }
 export type Whole = StoredObject & Parts;
-/** An object that is made up: the rest comes from its kind. */
+/** A synthetic object. Its kind supplies the defaults. */
 export type Body = ApiObject & Parts & { readonly [part: string]: unknown };
 
-/** What a repair does: objects that are new or other than before, and what was guessed for it. */
+/** The objects that a repair adds, changes or drops, and the guesses that it made. */
 export interface Repaired {
   readonly put?: readonly Whole[];
   readonly drop?: readonly StoredObject[];
-  /** Keys of the page's words, with what each was about. */
+  /** The subjects of each guess, by message key. */
   readonly guesses?: Readonly<Partial<Record<Guess["key"], readonly string[]>>>;
 }
 
-/** Each repair sees the cluster as those before it left it. */
+/** Each repair sees the results of the earlier ones. */
 export type Repair = (cluster: Cluster) => Repaired;
 
 const keyOf = (kind: string, namespace: string | undefined, name: string | undefined): string =>
@@ -45,7 +45,7 @@ export class Cluster {
 
   /** All objects of a kind. */
   of<T extends StoredObject>({ kind }: ResourceDefinition<T>): readonly T[] {
-    // Each object was decoded as its kind says.
+    // Each object was decoded by its kind's schema.
     const isOne = (object: StoredObject): object is T => object.kind === kind;
     return [...(this.#byKind.get(kind)?.values() ?? [])].filter(isOne);
   }
@@ -80,7 +80,7 @@ export class Cluster {
 const keyOfObject = ({ kind, metadata }: StoredObject): string =>
   keyOf(kind, metadata.namespace, metadata.name);
 
-/** The uid of an object that had none: the same whenever the same dump is read. */
+/** A deterministic uid for an object that had none. */
 export function madeUid(kind: string, namespace: string | undefined, name: string): string {
   const hash = longHash(keyOf(kind, namespace, name), 4);
   return [

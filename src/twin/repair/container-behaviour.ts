@@ -1,4 +1,4 @@
-/** What containers did in the dump, for images of which nobody knows here what is in them. */
+/** Derives stub behaviour from the dump's container statuses, for images without a model. */
 import type { TwinDeed } from "../../shared/twin";
 import { horizontalPodAutoscalers } from "../../sim/api/kinds/horizontal-pod-autoscaler";
 import { pods } from "../../sim/api/kinds/pod";
@@ -12,12 +12,15 @@ import { imageOf } from "../../sim/node/runtime/image-catalog";
 
 const NO_IMAGE = new Set(["ImagePullBackOff", "ErrImagePull", "ErrImageNeverPull", "InvalidImageName"]);
 
-/** What programs use of what they asked for, where nothing tells. */
+/** The assumed share of requested resources in use, when the dump has no figure. */
 const HALF = 0.5;
 
 type Deed = Pick<TwinDeed, "does" | "exitCode">;
 
-/** Deeds of all pods that are to run. What most pods of a kind do is said once, and holds for those that come later. */
+/**
+ * Stubs for all pods that should run. Each group of like containers gets one default stub, which also covers later
+ * pods.
+ */
 export function behavioursOf(cluster: Cluster): readonly TwinDeed[] {
   const shares = sharesOfProcessor(cluster);
   const alike = new Map<string, Done[]>();
@@ -61,10 +64,13 @@ function behavioursOfGroup(
   ];
 }
 
-/** A twin has no Gateways: their proxies have such a label. */
+/** Marks the proxy pods of Gateways, which a twin does not import. */
 const OF_GATEWAY = /^gateway\..*gateway-name$/;
 
-/** Has a modelled program all that it had? Without its settings or its data it might fail where it did not. */
+/**
+ * True if the program is modelled and has all its configuration and data. Without them it might fail where the real
+ * one did not.
+ */
 function canRun(cluster: Cluster, { pod, container }: Done): boolean {
   const hasData = pod.spec.volumes?.some(
     ({ name, persistentVolumeClaim: claim }) =>
@@ -106,7 +112,7 @@ function mainDeed(pod: Pod, container: Container): Deed {
   return { does: isReady ? "runs" : "unready" };
 }
 
-/** Containers that come first end well, but for the one at which the pod still was. */
+/** Init containers succeed, except the one that the pod was stuck at. */
 function firstDeed(pod: Pod, container: Container): Deed {
   const status = statusOf(pod.status.initContainerStatuses, container);
   const { waiting, running } = status?.state ?? {};
@@ -116,7 +122,7 @@ function firstDeed(pod: Pod, container: Container): Deed {
   return { does: "ends", exitCode: failed?.exitCode ?? 0 };
 }
 
-/** The Deployment or the set that a pod is of, by name: what autoscalers name. */
+/** The pod's workload as `namespace/name`, as autoscalers refer to it. */
 function workloadOf({ metadata }: Pod): string {
   const owner = controllerOf({ apiVersion: "v1", kind: "Pod", metadata });
   const hash = metadata.labels?.["pod-template-hash"];
@@ -125,7 +131,7 @@ function workloadOf({ metadata }: Pod): string {
   return `${metadata.namespace}/${isHashed ? name.slice(0, -hash.length - 1) : name}`;
 }
 
-/** How much of the processor that they asked for pods use, where an autoscaler says it. */
+/** CPU usage as a share of requests, for workloads whose autoscaler reports it. */
 function sharesOfProcessor(cluster: Cluster): ReadonlyMap<string, number> {
   const shares = new Map<string, number>();
   for (const { metadata, spec, status } of cluster.of(horizontalPodAutoscalers)) {

@@ -1,4 +1,4 @@
-/** A twin's control plane is newer than the dump's, and starts from nothing. What would keep it from starting goes. */
+/** Removes obstacles to starting the twin's control plane, which is newer than the dump's and starts from scratch. */
 import { clusterRoles, RBAC_AUTO_UPDATE } from "../../sim/api/kinds/cluster-role";
 import { clusterRoleBindings } from "../../sim/api/kinds/cluster-role-binding";
 import { namespaces } from "../../sim/api/kinds/namespace";
@@ -7,7 +7,7 @@ import type { ResourceDefinition } from "../../sim/api/resource";
 import type { StoredObject } from "../../sim/api/types";
 import { titleOf, type Cluster, type Repair, type Whole } from "./cluster";
 
-/** The built-in roles and bindings by which components work. */
+/** The built-in roles and bindings that components need. */
 const OF_COMPONENTS =
   /^system:(?:kube-scheduler|(?:kube|cloud)-controller-manager|node-proxier|controller:.+)$/;
 const SYSTEM_NAMESPACE = /^(?:default|kube-(?:system|public|node-lease))$/;
@@ -19,7 +19,7 @@ export const unblockControlPlane: Repair = (cluster) => {
   return { drop, put, guesses: { controlPlaneUnblocked: [...drop, ...put].map(titleOf) } };
 };
 
-/** The API server could not add to these what they lack. It makes them anew. */
+/** RBAC objects that the API server could not reconcile. It recreates them once they are dropped. */
 function unreconcilable<T extends StoredObject>(cluster: Cluster, def: ResourceDefinition<T>): readonly T[] {
   return cluster.of(def).filter((one) => {
     const { name, annotations, finalizers = [] } = one.metadata;
@@ -32,7 +32,7 @@ function unreconcilable<T extends StoredObject>(cluster: Cluster, def: ResourceD
   });
 }
 
-/** Nothing can be made in a namespace that is being deleted. */
+/** Nothing can be created in a terminating namespace. */
 const activeNamespaces = (cluster: Cluster): readonly Whole[] =>
   cluster.of(namespaces).flatMap(({ metadata: { deletionTimestamp, ...metadata }, ...namespace }) => {
     const isEnding = deletionTimestamp !== undefined || namespace.status.phase === "Terminating";
@@ -41,7 +41,10 @@ const activeNamespaces = (cluster: Cluster): readonly Whole[] =>
       : [];
   });
 
-/** They count the dump's Leases, which a twin does not have; the controller that would count again needs one first. */
+/**
+ * These quotas count the dump's Leases, which a twin lacks. The controller that would recount them needs a Lease
+ * first.
+ */
 const quotasWithoutLeases = (cluster: Cluster): readonly Whole[] =>
   cluster.of(resourceQuotas).flatMap((quota) => {
     const { metadata, spec, status } = quota;

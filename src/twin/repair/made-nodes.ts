@@ -1,4 +1,4 @@
-/** Machines that a dump lacks: what their pods tell of them. */
+/** Infers Nodes that are missing from a dump from their pods. */
 import { nodes } from "../../sim/api/kinds/node";
 import { persistentVolumeClaims } from "../../sim/api/kinds/persistent-volume-claim";
 import { persistentVolumes } from "../../sim/api/kinds/persistent-volume";
@@ -11,12 +11,12 @@ import { stored } from "./served";
 
 const CONTROL_PLANE = "node-role.kubernetes.io/control-plane";
 
-/** Who has an API server among its pods is a master, whatever its labels say. */
+/** A node that runs an API server is a master, regardless of its labels. */
 export const isMasters = ({ metadata, spec }: Pod): boolean =>
   spec.containers.some(({ name }) => name === "kube-apiserver") &&
   metadata.ownerReferences?.every(({ kind }) => kind === "Node") !== false;
 
-/** Large enough for what is there, and labelled so that it could come there. */
+/** Each Node is sized and labelled so that its pods could have been scheduled on it. */
 export const makeNodes: Repair = (cluster) => {
   const there = new Map<string, Pod[]>();
   for (const pod of cluster.of(pods)) {
@@ -53,7 +53,7 @@ export const makeNodes: Repair = (cluster) => {
 const osOf = (own: readonly Pod[]): string =>
   own.some(({ spec }) => spec.nodeSelector?.["kubernetes.io/os"] === "windows") ? "windows" : "linux";
 
-/** What a machine must have had for a pod and its disks to be there. */
+/** The labels that a node must have had to host the pod and its volumes. */
 function labelsWanted(cluster: Cluster, pod: Pod): Labels {
   const { affinity, nodeSelector, volumes = [] } = pod.spec;
   const placed = volumes.flatMap((volume) => {
@@ -71,7 +71,7 @@ function labelsWanted(cluster: Cluster, pod: Pod): Labels {
   ]);
 }
 
-/** Of several terms or values nobody knows which was true. */
+/** With several terms or values, it is unknown which one matched. */
 function labelsOf(terms: readonly NodeSelectorTerm[] = []): readonly (readonly [string, string])[] {
   const [only, ...others] = terms;
   if (only === undefined || others.length > 0) return [];

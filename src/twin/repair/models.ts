@@ -1,12 +1,12 @@
-/** Which containers run as their image does here, and which only do what the dump says they did. */
+/** Decides which containers run their image's model, and which run as stubs. */
 import { imageOf } from "../../sim/node/runtime/image-catalog";
 import type { Container, PodSpec } from "../../sim/api/types";
 
 const SHELL = /(?:^|\/)(?:ba|da|a|z)?sh$/;
 
 /**
- * A program that somebody knows here, and that has all it needs: what its pod made for it beforehand, what a Secret
- * says and what a script does, nobody can know.
+ * True if the image has a model and the container has no unknown inputs: init containers, mounted Secrets or a shell
+ * script.
  */
 export function isModelled(container: Container, spec: PodSpec): boolean {
   const image = imageOf({ image: container.image ?? "" });

@@ -1,4 +1,4 @@
-/** What pods and templates name and the dump does not have: without it, pods would not start again. */
+/** Creates objects that pods and templates reference but the dump lacks. Without them, pods could not start again. */
 import { configMaps } from "../../sim/api/kinds/config-map";
 import { namespaces } from "../../sim/api/kinds/namespace";
 import { pods } from "../../sim/api/kinds/pod";
@@ -14,12 +14,12 @@ import { titleOf, type Cluster, type Repair, type Whole } from "./cluster";
 import { stored } from "./served";
 import { containersOf, templateOf } from "./templates";
 
-/** What stands where nobody knows what stood there. */
+/** Placeholder for unknown values. */
 export const UNKNOWN = "unknown";
-/** Each namespace gets it from the cluster itself. */
+/** The cluster creates this ConfigMap in each namespace. */
 const ROOT_CA = "kube-root-ca.crt";
 
-/** Kinds by name, as objects of any version of them are made. */
+/** A referenced object, and the keys that it must have. */
 interface Wanted {
   readonly def: ResourceDefinition;
   readonly namespace: string | undefined;
@@ -66,13 +66,13 @@ export const makeNamed: Repair = (cluster) => {
   return { put: made, guesses: { made: made.map(titleOf) } };
 };
 
-/** What a kubelet says of a text that is not there, or of a key of it; after the namespace of its pod. */
+/** The kubelet's message for a missing ConfigMap, Secret or key, prefixed with the pod's namespace. */
 const complaintOf = ({ kind }: ResourceDefinition, namespace: string, name = "", key?: string): string =>
   key === undefined
     ? `${namespace}: ${kind.toLowerCase()} "${name}" not found`
     : `${namespace}: couldn't find key ${key} in ${kind} ${namespace}/${name}`;
 
-/** What the cluster itself lacked, as complaints; but for what pods that work have read while it was there. */
+/** Messages for references that were missing in the real cluster too, except those that ready pods have read. */
 function missedIn(cluster: Cluster): ReadonlySet<string> {
   const all = cluster.of(pods);
   const missed = new Set(
@@ -89,7 +89,7 @@ function missedIn(cluster: Cluster): ReadonlySet<string> {
   return missed;
 }
 
-/** Does a container read a ConfigMap or a Secret that the dump does not have? */
+/** True if the container reads a ConfigMap or Secret that is not in the dump. */
 export function readsUnknown(cluster: Cluster, { metadata, spec }: Pod, container: Container): boolean {
   const volumes = (spec.volumes ?? []).filter((one) =>
     container.volumeMounts?.some(({ name }) => name === one.name),
@@ -101,7 +101,7 @@ export function readsUnknown(cluster: Cluster, { metadata, spec }: Pod, containe
   return isUnknown;
 }
 
-/** Texts that pods read: each by name, with the keys that they look for. */
+/** Visits each ConfigMap and Secret that a pod requires, with the required keys. */
 function wantContents(
   spec: PodSpec,
   want: (def: ResourceDefinition, name: string | undefined, keys: readonly string[]) => void,

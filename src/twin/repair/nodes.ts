@@ -1,4 +1,4 @@
-/** The machines of a twin, and what their Nodes say before they are switched on. */
+/** Derives a twin's machines, and the state of their Nodes before power-on. */
 import type { TwinMachine } from "../../shared/twin";
 import { nodes } from "../../sim/api/kinds/node";
 import { pods } from "../../sim/api/kinds/pod";
@@ -7,20 +7,19 @@ import type { Labels, Node } from "../../sim/api/types";
 import type { Cluster, Repair } from "./cluster";
 import { isMasters } from "./made-nodes";
 
-/** As a configuration takes: simulators of clusters say a million. */
+/** The configuration's limit. Cluster simulators report a million. */
 const MOST_PODS = 1000;
 
-/** As many as a cluster can have here; the others are workers. */
+/** The simulation's limit. Further masters become workers. */
 const MOST_MASTERS = 7;
 
 const ZONES = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
 const MASTER = /^node-role\.kubernetes\.io\/(?:control-plane|master|controlplane|etcd)$/;
-/** What machines say of themselves. */
 const OWN_LABELS =
   /^(?:beta\.)?kubernetes\.io\/(?:hostname|os|arch)$|^(?:topology|failure-domain\.beta)\.kubernetes\.io\//;
 const PLAIN: ReadonlySet<string> = new Set(["cpu", "memory", "pods", "ephemeral-storage"]);
 
-/** A Node before its machine is on: its size, its conditions, and the addresses of its pods. */
+/** Reduces each Node to its state before power-on: capacity, conditions and pod CIDR. */
 export const cleanNodes: Repair = (cluster) => {
   const taken = new Set(cluster.of(nodes).map(({ spec }) => spec.podCIDR));
   let next = 0;
@@ -40,7 +39,7 @@ export const cleanNodes: Repair = (cluster) => {
       ...(capacity === undefined ? {} : { capacity }),
       ...(allocatable === undefined ? {} : { allocatable }),
       ...(conditions === undefined ? {} : { conditions }),
-      // Another one would mean that the machine was started anew.
+      // A different boot ID would look like a reboot.
       ...(nodeInfo === undefined ? {} : { nodeInfo: { ...nodeInfo, bootID: "" } }),
     };
     const labels = { ...node.metadata.labels, ...(zone === undefined ? {} : { [ZONES[0] ?? ""]: zone }) };
@@ -57,7 +56,7 @@ export const cleanNodes: Repair = (cluster) => {
 export const zoneOf = ({ metadata: { labels } }: Node): string | undefined =>
   ZONES.map((key) => labels?.[key]).find((zone) => zone !== undefined && zone !== "");
 
-/** Masters say so by their labels, or by what they run; clouds hide theirs. */
+/** Masters are recognized by their labels or their pods. Managed clouds hide theirs. */
 export function machinesOf(cluster: Cluster): readonly TwinMachine[] {
   const serving = new Set(cluster.of(pods).flatMap((pod) => (isMasters(pod) ? [pod.spec.nodeName] : [])));
   let masters = 0;
@@ -66,7 +65,7 @@ export function machinesOf(cluster: Cluster): readonly TwinMachine[] {
     return machineOf(node, isOne && ++masters <= MOST_MASTERS ? "master" : "worker");
   });
   const own = all.filter(({ role }) => role === "master");
-  // Somebody answered when the dump was taken: etcd had its majority.
+  // The API responded when the dump was taken, so etcd had a quorum.
   if (own.length > 0 && 2 * own.filter(({ off }) => off === true).length >= own.length)
     return all.map(({ off, ...one }) => (off === true && one.role === "worker" ? { ...one, off } : one));
   if (own.length > 0) return all;
@@ -104,6 +103,6 @@ function machineOf(node: Node, role: TwinMachine["role"]): TwinMachine {
   };
 }
 
-/** Of whom nothing is told nobody knows that it is lost. */
+/** A Node without a Ready condition counts as up. */
 const isLost = ({ status: { conditions } }: Node): boolean =>
   conditions?.some(({ type, status }) => type === "Ready" && status !== "True") === true;

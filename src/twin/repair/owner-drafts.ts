@@ -1,4 +1,4 @@
-/** What an owner must have said, by the pods that came of it. */
+/** Infers the spec of a missing owner from its pods. */
 import type {
   Labels,
   OwnerReference,
@@ -25,7 +25,7 @@ const OF_PODS = new Set([
   "apps.kubernetes.io/pod-index",
 ]);
 
-/** Undefined: such an owner cannot be made of its pods. */
+/** Returns undefined if this kind of owner cannot be inferred. */
 export function draftOf(
   { kind, name }: Pick<OwnerReference, "kind" | "name">,
   pods: readonly Pod[],
@@ -55,7 +55,7 @@ export function draftOf(
   }
 }
 
-/** What all of them have, and not because of who they are. */
+/** The labels that all pods share, except controller-set ones. */
 function commonLabels(pods: readonly Pod[]): Labels {
   const all = pods.map(({ metadata }) => metadata.labels ?? {});
   const entries = Object.entries(all[0] ?? {});
@@ -64,7 +64,7 @@ function commonLabels(pods: readonly Pod[]): Labels {
   );
 }
 
-/** A pod's spec as its template had it: without what was added on its way. */
+/** Strips the fields that admission and scheduling added to a pod's spec. */
 function withoutPlace({
   nodeName: _node,
   priority: _priority,
@@ -92,7 +92,7 @@ function withoutPlace({
   };
 }
 
-/** A DaemonSet puts each pod on its node by affinity, and lets it stay there whatever happens. */
+/** Strips the node affinity and tolerations that the DaemonSet controller adds. */
 function anywhere({ affinity: _affinity, ...spec }: PodSpec): PodSpec {
   const tolerations = (spec.tolerations ?? []).filter(
     ({ key }) => key?.startsWith("node.kubernetes.io/") !== true,

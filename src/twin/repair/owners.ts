@@ -1,6 +1,6 @@
 /**
- * Who owns what. An owner that is missing takes all that it owns with it within seconds, so it is rebuilt from its
- * pods, with the uid that they name. Owners of kinds that nobody serves here hurt nobody.
+ * Repairs owner references. Dependents of a missing owner would be garbage collected within seconds, so it is
+ * rebuilt from its pods, with the uid that they reference. Owners of unserved kinds are harmless.
  */
 import { cronJobs } from "../../sim/api/kinds/cron-job";
 import { deployments } from "../../sim/api/kinds/deployment";
@@ -16,7 +16,7 @@ import { madeUid, titleOf, type Repair } from "./cluster";
 import { draftOf } from "./owner-drafts";
 import { stored } from "./served";
 
-/** Rebuilds what owns pods: ReplicaSets, StatefulSets, DaemonSets, Jobs. */
+/** Rebuilds the direct owners of pods: ReplicaSets, StatefulSets, DaemonSets and Jobs. */
 export const rebuildOwners: Repair = (cluster) => {
   const known = new Set(cluster.all.map(({ metadata }) => metadata.uid));
   const missing = new Map<string, { readonly ref: OwnerReference; readonly pods: Pod[] }>();
@@ -43,7 +43,7 @@ export const rebuildOwners: Repair = (cluster) => {
   return { put, guesses: { ownersMade: put.map(titleOf) } };
 };
 
-/** Rebuilds Deployments: their ReplicaSets have their names, with a hash behind them. */
+/** Rebuilds Deployments from their ReplicaSets, which are named `<deployment>-<hash>`. */
 export const rebuildDeployments: Repair = (cluster) => {
   const known = new Set(cluster.of(deployments).map(({ metadata }) => metadata.uid));
   const bare = new Map<string, ReplicaSet[]>();
@@ -61,7 +61,7 @@ export const rebuildDeployments: Repair = (cluster) => {
   const put: StoredObject[] = [];
   for (const [key, sets] of bare) {
     const [namespace = "", name = ""] = key.split("/");
-    // The youngest that has pods has the template of today. While it replaces another, there are pods of both.
+    // The newest ReplicaSet with pods has the current template. During a rollout, several have pods.
     const active = sets.filter(({ spec }) => (spec.replicas ?? 0) > 0);
     const newest = youngest(active) ?? youngest(sets);
     if (newest === undefined) continue;
@@ -88,7 +88,7 @@ export const rebuildDeployments: Repair = (cluster) => {
   return { put: [...put, ...made], guesses: { ownersMade: made.map(titleOf) } };
 };
 
-/** Owners that are missing and cannot be rebuilt are forgotten: a CronJob's time, nobody knows. */
+/** Drops references to missing owners that cannot be rebuilt, such as a CronJob, whose schedule is unknown. */
 export const forgetOwners: Repair = (cluster) => {
   const known = new Set(cluster.all.map(({ metadata }) => metadata.uid));
   const put = cluster.all.flatMap((object) => {
@@ -103,7 +103,7 @@ export const forgetOwners: Repair = (cluster) => {
   return { put, guesses: { ownersForgotten: put.map(titleOf) } };
 };
 
-/** Pods whose owner is of a kind that no controller here knows: nobody makes their successors. */
+/** Reports pods whose owner has no simulated controller, and so will not be replaced. */
 export const tellOfStrangers: Repair = (cluster) => {
   const strangers = cluster.of(pods).filter((pod) => {
     const ref = controllerOf(pod);

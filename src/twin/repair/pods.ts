@@ -1,4 +1,4 @@
-/** Repairs of pods alone: what their kubelets will find out again, and what admission would have done. */
+/** Pod repairs: drops state that kubelets recompute, and applies what admission would have done. */
 import { APPARMOR_CONTAINER } from "../../shared/profile-annotations";
 import { isPodTerminal } from "../../sim/api/objects/meta";
 import { TOKEN_PATH, tokenVolume } from "../../sim/api/objects/token-volume";
@@ -9,8 +9,8 @@ import { containersOf, templateOf, withTemplate } from "./templates";
 import type { Repair } from "./cluster";
 
 /**
- * Of running containers nothing is told: none is there yet when the machines are switched on, and pods that may not
- * start again would count as failed. The phase stays, as pods that run are not asked again whether they fit.
+ * No container exists at power-on, so pods that may not restart would count as failed. The phase is kept, because
+ * running pods are not checked for fit again.
  */
 export const forgetContainers: Repair = (cluster) => ({
   put: cluster
@@ -20,7 +20,7 @@ export const forgetContainers: Repair = (cluster) => ({
 
 function beforePowerOn({ spec, status }: Pod): Pod["status"] {
   const { phase, startTime, conditions, reason, message } = status;
-  // The API server takes no report of a pod whose class is another than its spec makes.
+  // The API server rejects status updates for a pod whose QoS class does not match its spec.
   const told = { phase, qosClass: qosClass(spec), startTime, conditions, reason, message };
   return Object.fromEntries(Object.entries(told).filter(([, value]) => value !== undefined));
 }
@@ -46,7 +46,7 @@ export const renewTokens: Repair = (cluster) => ({
   }),
 });
 
-/** A twin has no drivers of devices: its pods do without these, where they would wait for ever. */
+/** A twin has no device drivers, so pods with resource claims would wait forever. */
 export const forgetDevices: Repair = (cluster) => ({
   put: cluster.all.flatMap((object) => {
     const template = templateOf(object);
@@ -65,7 +65,7 @@ export const forgetDevices: Repair = (cluster) => ({
   }),
 });
 
-/** Profiles of seccomp and AppArmor that lay on the machines are not there: the runtime's own take their place. */
+/** The machines lack their local seccomp and AppArmor profiles, so use the runtime's defaults. */
 export const forgetProfiles: Repair = (cluster) => ({
   put: cluster.all.flatMap((object) => {
     const template = templateOf(object);
@@ -90,7 +90,7 @@ export const forgetProfiles: Repair = (cluster) => ({
   }),
 });
 
-/** As older manifests do. */
+/** Older manifests set the profile in an annotation. */
 const namesProfile = ([key, value]: readonly [string, string]): boolean =>
   key.startsWith(APPARMOR_CONTAINER) && value.startsWith("localhost/");
 

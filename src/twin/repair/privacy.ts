@@ -1,6 +1,6 @@
 /**
- * What people wrote into their cluster stays with them. Each object is walked by its schema, and a text stays only
- * if `allowlist.ts` says so. What was equal stays equal: clients still get in, and controllers see no new versions.
+ * Redacts user data. Each object is walked by its schema, and a string is kept only if `allowlist.ts` allows it.
+ * Equal values stay equal, so clients still authenticate and controllers see no new revisions.
  */
 import { isRecord } from "../../shared/record";
 import { configMaps } from "../../sim/api/kinds/config-map";
@@ -20,9 +20,9 @@ import { containersOf, templateOf, withTemplate } from "./templates";
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** It repeats the whole object. */
+/** This annotation repeats the whole object. */
 const LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
-/** Containers of `kubectl debug` have ended. The data of ConfigMaps and revisions is put in again. */
+/** `kubectl debug` containers have ended. The data of ConfigMaps and revisions is added back later. */
 const DROPPED: ReadonlySet<string> = new Set([
   "ephemeralContainers",
   "managedFields",
@@ -30,9 +30,9 @@ const DROPPED: ReadonlySet<string> = new Set([
   "data",
   "binaryData",
 ]);
-/** Secrets of a dump are never read: those of a twin are made up. */
+/** Kinds that are handled separately. A dump's Secrets are never read: a twin's are synthetic. */
 const APART: ReadonlySet<string> = new Set(["ConfigMap", "ControllerRevision", "Secret"]);
-/** As the API asks of a reason. */
+/** The API's format for a `reason`. */
 const ONE_WORD = /^(?:[A-Z][a-z\d]*)+$/;
 
 export const leaveOutValues: Repair = (cluster) => {
@@ -55,7 +55,7 @@ export const leaveOutValues: Repair = (cluster) => {
   };
 };
 
-/** What stays of the keys that modelled programs read. */
+/** The redacted values of the ConfigMap keys that modelled programs read. */
 function textsRead(
   cluster: Cluster,
   redactor: Redactor,
@@ -68,7 +68,7 @@ function textsRead(
       for (const reading of readingsOf(cluster, object.metadata.namespace, spec, container)) {
         const { config, key } = reading;
         const texts = read.get(config) ?? new Map<string, string>();
-        // What is a password to one reader is gone for all.
+        // A value that is a password for one reader is redacted for all.
         if (!texts.has(key) || texts.get(key) === config.data?.[key])
           read.set(config, texts.set(key, redactReading(reading, redactor).kept));
       }
@@ -77,7 +77,7 @@ function textsRead(
   return read;
 }
 
-/** Its data may be anything, and has no schema: it is read as the template of a set. */
+/** A revision's data has no schema, so it is decoded as a DaemonSet's template. */
 function redactRevision(revision: ControllerRevision, redactor: Redactor): Whole {
   const { apiVersion, kind } = daemonSets;
   const set = reread(daemonSets, {
@@ -90,13 +90,13 @@ function redactRevision(revision: ControllerRevision, redactor: Redactor): Whole
   return { ...redact(revision, redactor), data: dataOf(template ?? {}) };
 }
 
-/** Only texts are changed, and fields taken out that an object need not have: so it keeps its type. */
+/** Only changes strings and removes optional fields, so the object keeps its type. */
 function redact(object: StoredObject, redactor: Redactor): StoredObject;
 function redact(object: StoredObject, redactor: Redactor): unknown {
   return redactValue(withoutUnknownHooks(object), shapeOf(object.apiVersion, object.kind), "", redactor);
 }
 
-/** Nobody knows what a hook does in a container that is not modelled. */
+/** Drops the lifecycle hooks of unmodelled containers, whose effects are unknown. */
 function withoutUnknownHooks(object: StoredObject): StoredObject {
   const template = templateOf(object);
   const spec = template?.spec;
@@ -112,7 +112,7 @@ function withoutUnknownHooks(object: StoredObject): StoredObject {
   });
 }
 
-/** Undefined: nothing of it stays. */
+/** Returns undefined to drop the value. */
 function redactValue(value: unknown, shape: Shape | undefined, field: string, redactor: Redactor): unknown {
   if (shape === undefined || shape === "object" || shape === "any" || shape === "bytes") return undefined;
   if (typeof shape === "string") {
@@ -146,7 +146,7 @@ function redactStruct(value: Fields, { struct, fields, omitted }: StructShape, r
   return made;
 }
 
-/** Controllers say why they cannot make pods only when the condition is new. */
+/** Controllers write the message of a ReplicaFailure condition only when it is new. */
 function lasting(conditions: unknown): unknown {
   if (!Array.isArray(conditions)) return conditions;
   const kept = conditions.filter((one) => !isRecord(one) || one["type"] !== "ReplicaFailure");
@@ -156,10 +156,10 @@ function lasting(conditions: unknown): unknown {
 function redactAnnotations(annotations: Fields, redactor: Redactor): Fields | undefined {
   const kept = Object.entries(annotations).flatMap(([key, value]) => {
     if (isKeptAnnotation(key, String(value))) return [[key, value]];
-    // ingress-nginx would obey a placeholder. That of a header's value only has to be equal.
+    // ingress-nginx would act on a placeholder. A header value only needs to compare equal.
     const isObeyed = key.startsWith(NGINX) && !key.endsWith("-header-value");
     return key === LAST_APPLIED || isObeyed ? [] : [[key, redactor.hide(String(value))]];
   });
-  // The API server keeps no empty ones, and templates are compared.
+  // The API server drops empty maps, and templates must compare equal.
   return kept.length === 0 ? undefined : Object.fromEntries(kept);
 }

@@ -1,4 +1,4 @@
-/** What a twin keeps of all that a container is told: its command line, variables, probes, hooks and ConfigMaps. */
+/** Redacts a container's inputs: command line, environment, probes, hooks and ConfigMaps. */
 import { configMaps } from "../../sim/api/kinds/config-map";
 import { ingressClasses } from "../../sim/api/kinds/ingress-class";
 import { services } from "../../sim/api/kinds/service";
@@ -7,13 +7,13 @@ import type { Cluster } from "./cluster";
 import { isSetting, Redactor, wordsIn, type Redacted } from "./redactor";
 import { containersOf, templateOf } from "./templates";
 
-/** The cluster's own, made anew by the twin. */
+/** System ConfigMaps that the twin recreates. */
 export const RENEWED: ReadonlySet<string> = new Set([
   "kube-root-ca.crt",
   "extension-apiserver-authentication",
 ]);
 
-/** Kinds whose names programs are told. */
+/** Kinds whose names are passed to programs. */
 const NAMED: ReadonlySet<string> = new Set([
   "Namespace",
   "Node",
@@ -23,7 +23,7 @@ const NAMED: ReadonlySet<string> = new Set([
   "IngressClass",
 ]);
 
-/** One that knows the names which stay in this cluster's twin. */
+/** Creates a redactor that allows the names that the twin keeps anyway. */
 export function redactorOf(cluster: Cluster): Redactor {
   const { all } = cluster;
   const keys = cluster.of(configMaps).flatMap(({ data }) => Object.keys(data ?? {}));
@@ -72,7 +72,7 @@ export function redactContainer(container: Told, redactor: Redactor): Redacted<T
   }
   for (const kind of HOOKS) {
     const hook = lifecycle?.[kind] && redactHandler(lifecycle[kind], redactor);
-    // What is left of it would fail. No program needs its last hook to run well.
+    // Drop a hook that redaction breaks. A program runs fine without `preStop`.
     if (hook?.isLost === false) kept.lifecycle = { ...kept.lifecycle, [kind]: hook.kept };
     isLost ||= hook?.isLost === true && kind === "postStart";
   }
@@ -104,7 +104,7 @@ function redactHandler<T extends Pick<Probe, "exec" | "httpGet">>(
 export interface Reading {
   readonly config: ConfigMap;
   readonly key: string;
-  /** Undefined: as a file. */
+  /** The environment variable; undefined if the key is mounted as a file. */
   readonly variable?: string;
 }
 

@@ -1,4 +1,4 @@
-/** Tools that hide addresses in a dump leave names of images that no kubelet takes: `***HIDDEN***:5000/shop`. */
+/** Tools that redact addresses leave image names that the kubelet rejects, such as `***HIDDEN***:5000/shop`. */
 import { parseImageReference } from "../../shared/image-reference";
 import { pods } from "../../sim/api/kinds/pod";
 import { isPodReady } from "../../sim/api/objects/meta";
@@ -6,7 +6,7 @@ import type { Container } from "../../sim/api/types";
 import { titleOf, type Repair } from "./cluster";
 import { containersOf, templateOf, withTemplate } from "./templates";
 
-/** An image that ran had a valid name: it gets one again, made of what is left. */
+/** An image that was running had a valid name, so build one from the remaining words. */
 export const renameRedactedImages: Repair = (cluster) => {
   const ran = cluster.of(pods).flatMap((pod) => (isPodReady(pod) ? containersOf(pod.spec) : []));
   const invalid = new Set(

@@ -1,17 +1,17 @@
-/** Puts numbered placeholders in the place of values: the same one wherever the same value stood. */
+/** Replaces values with numbered placeholders. Equal values get the same placeholder. */
 import { decoded } from "../../shared/decoded";
 import { ADDRESS_NAMES, COMMON_WORDS, SETTING_NAMES } from "./allowlist";
 
 export interface Redacted<T = string> {
   readonly kept: T;
-  /** Something is gone that a program may need by its value. A password is not: it only has to be equal. */
+  /** True if a value that the program may need was removed. Passwords do not count: they only need to match. */
   readonly isLost: boolean;
 }
 
-/** Values of such names never stay, though they be a common word or a small number. */
+/** Values with these names are always redacted, even common words and small numbers. */
 const SECRET =
   /(?:pass(?:w(?:or)?d|phrase|code)?|pwd?|secret|token(?:.id)?|key|auth|credentials?|salt|pin)$/i;
-/** Switches that speak of a password and are none. */
+/** Boolean options that mention a password but do not hold one. */
 const SWITCH = /(?:^|[-_.])(?:allow|random|enabled?|disabled?|skip)(?:[-_.]|$)/i;
 const BOOLEAN = /^(?:true|false|yes|no|on|off|[01])$/i;
 const NUMBER = /^\d{1,6}(?:ms|[smhd]|[kmg][bi]?)?$/i;
@@ -28,7 +28,7 @@ const CLIENT_FLAGS: Readonly<Record<string, string>> = {
   "-d": "database",
   "-h": "host",
 };
-/** Behind these, any program may be told a password. */
+/** In any program, these flags may be followed by a password. */
 const RISKY_FLAG = /^-[pPawuk]$/;
 
 const isSecret = (name: string): boolean => SECRET.test(name) && !/^(?:proxy|fastcgi)_pass$/.test(name);
@@ -48,7 +48,7 @@ export const isSetting = (name: string): boolean => SETTING_NAMES.has(lastWord(n
 const isListed = (name: string): boolean => isSetting(name) || ADDRESS_NAMES.has(lastWord(name));
 const whole = <T>(kept: T): Redacted<T> => ({ kept, isLost: false });
 
-/** The words of a text, without what parts addresses, paths and lists. */
+/** Splits a text at the separators of addresses, paths and lists. */
 export const wordsIn = (text: string): readonly string[] =>
   text.split(/[\s/:.,;=[\]]+/).filter((word) => word !== "");
 
@@ -56,7 +56,10 @@ export class Redactor {
   readonly #numbers = new Map<string, number>();
   readonly #names: ReadonlySet<string>;
 
-  /** @param names words that the twin has anyway: of Services, ports and mounts; of variables, behind a `$` */
+  /**
+   * @param names words that the twin keeps anyway: from Services, ports and mounts, and variable names prefixed with
+   * `$`
+   */
   constructor(names: ReadonlySet<string>) {
     this.#names = names;
   }
@@ -68,17 +71,17 @@ export class Redactor {
     return `left-out-${number}`;
   }
 
-  /** The value of a variable, or of anything else that has a name. */
+  /** Redacts a named value, such as an environment variable. */
   value(name: string, text: string): string {
     if (BOOLEAN.test(text) && (!isSecret(name) || SWITCH.test(name))) return text;
     if (namesSecret(name)) return this.hide(text);
-    // A number behind a user's name may be a password.
+    // A number after a user name may be a password.
     const isUser = /user(?:name)?$/i.test(name);
     if (isListed(name) && !(isUser && text.includes(":")) && this.#isPlain(text, !isUser)) return text;
     return this.#url(text) ?? this.hide(text);
   }
 
-  /** The path of a request: each part for itself, and the query as one. */
+  /** Redacts a request path segment by segment, and its query as a whole. */
   path(text: string): Redacted {
     const [path = "", ...query] = text.split("?");
     const kept = path.replaceAll(/[^/]+/g, (part) => (this.#isPlain(part) ? part : this.hide(part)));
@@ -88,7 +91,7 @@ export class Redactor {
     };
   }
 
-  /** A program and its arguments. */
+  /** Redacts a command line. */
   command(words: readonly string[]): Redacted<string[]> {
     const isClient = words.slice(0, 2).some((word) => CLIENT.test(word));
     const made = words.map((word, i) => {
@@ -98,7 +101,7 @@ export class Redactor {
     return { kept: made.map(({ kept }) => kept), isLost: made.some(({ isLost }) => isLost) };
   }
 
-  /** A key of a ConfigMap. A file stays, without comments and passwords, if all its other words may. */
+  /** Redacts a ConfigMap entry. A file is kept, minus comments and passwords, if all its other words are allowed. */
   file(name: string, text: string): Redacted {
     if (isSecret(name) || /\.html?$/.test(name)) return whole(this.value(name, text));
     if (!/\s/.test(text)) return this.#needed(text, this.value(name, text));
@@ -119,7 +122,7 @@ export class Redactor {
   #argument(word: string, before: string, isClient: boolean): Redacted {
     const name = (isClient && before.startsWith("-") ? CLIENT_FLAGS[before] : undefined) ?? before;
     if (isSecret(name) && !name.includes("=") && !SWITCH.test(name) && !this.#isReference(name)) {
-      // It may have been the next flag, or a port.
+      // The word may really have been the next flag or a port.
       const isOther =
         word.startsWith("-") || !before.startsWith("-") || (before === "-p" && NUMBER.test(word));
       return { kept: this.hide(word), isLost: isOther };
@@ -153,7 +156,7 @@ export class Redactor {
     return this.#needed(text, isPlain ? text : this.value(name, text));
   }
 
-  /** One simple command stays, as probes have them. */
+  /** Keeps a script only if it is one simple command, as is typical of probes. */
   #script(text: string): Redacted {
     const bare = text.trim().replaceAll(/"([\w${}.-]+)"/g, "$1");
     if (/["'`\\\n;&|<>]/.test(bare)) return this.#lost(text);
@@ -161,7 +164,7 @@ export class Redactor {
     return isLost ? this.#lost(text) : whole(kept.join(" "));
   }
 
-  /** An address within the cluster still leads there, with the placeholder of its password. */
+  /** Keeps an in-cluster URL usable, with a placeholder for its password. */
   #url(text: string): string | undefined {
     const [, scheme = "", user, password, host = "", port = "", path = ""] = URL_PARTS.exec(text) ?? [];
     if (!COMMON_WORDS.has(scheme) || !this.#isPlain(host, true)) return undefined;

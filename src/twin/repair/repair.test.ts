@@ -18,7 +18,7 @@ const find = ({ objects }: Twin, kind: string, name: string): TwinObject | undef
 const without = (...kinds: string[]): Fields[] => CLUSTER.filter(({ kind }) => !kinds.includes(String(kind)));
 const guessed = ({ guesses }: Twin, key: string): readonly string[] =>
   guesses.find((guess) => guess.key === key)?.subjects ?? [];
-/** Some of an object's fields, however deep. */
+/** Reads a nested field by dotted path. */
 const at = (value: unknown, path: string): unknown =>
   path
     .split(".")
@@ -29,7 +29,7 @@ const at = (value: unknown, path: string): unknown =>
 
 const whole = await twinOf(CLUSTER);
 
-describe("a twin of a dump in which nothing is missing", () => {
+describe("a twin of a complete dump", () => {
   it("has its machines", () => {
     expect(whole.takenAt).toBe("2025-05-17T09:30:00Z");
     expect(whole.machines.map(({ name, role }) => `${name} ${role}`)).toEqual([
@@ -42,7 +42,7 @@ describe("a twin of a dump in which nothing is missing", () => {
     expect(find(whole, "Node", "node-0")?.["status"]).toMatchObject({ allocatable: { cpu: "7800m" } });
   });
 
-  it("has each pod with its uid, on its node, as one whose machine is off", () => {
+  it("keeps each pod's uid and node, with its status as before power-on", () => {
     const pods = whole.objects.filter(({ kind }) => kind === "Pod");
     const given = CLUSTER.filter(({ kind }) => kind === "Pod");
     expect(pods.map((pod) => [pod.metadata.uid, at(pod, "spec.nodeName")])).toEqual(
@@ -52,11 +52,11 @@ describe("a twin of a dump in which nothing is missing", () => {
     expect(status).toBe("phase,qosClass,startTime,conditions");
   });
 
-  it("is as old when it begins as the dump was", () => {
+  it("shifts timestamps so that objects keep their age", () => {
     expect(at(find(whole, "Pod", "db-0"), "metadata.creationTimestamp")).toBe("2025-12-31T00:00:00Z");
   });
 
-  it("says what its containers do, once for all that are alike", () => {
+  it("has one stub per group of like containers", () => {
     expect(whole.deeds.map(({ container, does, cpuMilli }) => `${container} ${does} ${cpuMilli}`)).toEqual([
       "app-0 runs 25",
       "app-1 runs 25",
@@ -65,7 +65,7 @@ describe("a twin of a dump in which nothing is missing", () => {
     ]);
   });
 
-  it("has no values that people wrote into it, but equal ones stay equal", () => {
+  it("redacts user values, and keeps equal values equal", () => {
     expect(JSON.stringify(whole)).not.toContain("hunter2");
     const env = ["Deployment app-0", "Deployment app-1", "Pod logs-0"].map((title) => {
       const [kind = "", name = ""] = title.split(" ");
@@ -75,8 +75,8 @@ describe("a twin of a dump in which nothing is missing", () => {
   });
 });
 
-describe("what is missing is made", () => {
-  it("owners, with the uid that their pods name", async () => {
+describe("missing objects are created", () => {
+  it("owners, with the uid that their pods reference", async () => {
     const twin = await twinOf(without("Deployment", "ReplicaSet", "DaemonSet", "StatefulSet"));
     for (const kind of ["ReplicaSet", "DaemonSet", "StatefulSet"]) {
       const uids = ({ objects }: Twin): string[] =>
@@ -102,7 +102,7 @@ describe("what is missing is made", () => {
     },
   );
 
-  it("revisions, named as the pods' labels say, with the template of today", () => {
+  it("revisions, named after the pods' labels, with the current template", () => {
     for (const [name, kind, owner] of [
       ["logs-6c7d8e", "DaemonSet", "logs"],
       ["db-77f", "StatefulSet", "db"],
@@ -113,7 +113,7 @@ describe("what is missing is made", () => {
     }
   });
 
-  it("namespaces, accounts, texts, secrets and claims that a pod names", async () => {
+  it("namespaces, service accounts, ConfigMaps, Secrets and claims that a pod references", async () => {
     const pod = {
       apiVersion: "v1",
       kind: "Pod",
@@ -163,7 +163,7 @@ describe("what is missing is made", () => {
   });
 });
 
-it("has running pods of Jobs counted, though their cluster was too old for that", async () => {
+it("adds the tracking finalizer to running Job pods from old clusters", async () => {
   const owner = { apiVersion: "batch/v1", kind: "Job", name: "once", uid: "once", controller: true };
   const pod = (name: string, phase: string): Fields => ({
     apiVersion: "v1",
@@ -179,7 +179,7 @@ it("has running pods of Jobs counted, though their cluster was too old for that"
   expect(find(twin, "Pod", "done")?.metadata).not.toHaveProperty("finalizers");
 });
 
-it("reads what old versions wrote", async () => {
+it("converts old API versions", async () => {
   const metadata = { name: "a", namespace: "n" };
   const backend = { serviceName: "web", servicePort: 80 };
   const { objects } = await twinOf([
@@ -212,7 +212,7 @@ it("reads what old versions wrote", async () => {
   expect(at(of("CronJob"), "status.lastScheduleTime")).toBe("2026-01-01T00:00:00Z");
 });
 
-it("reads times in the notation of other programs", async () => {
+it("parses timestamps in other formats", async () => {
   const creationTimestamp = "2025-05-17 11:30:00+02:00";
   const pod = { apiVersion: "v1", kind: "Pod" };
   const twin = await twinOf([
@@ -223,7 +223,7 @@ it("reads times in the notation of other programs", async () => {
   expect(guessed(twin, "unreadable")).toEqual(["Pod without containers"]);
 });
 
-it("keeps what containers did: crashed, not ready, without an image", async () => {
+it("preserves container states: crashed, not ready, image missing", async () => {
   const state = (name: string, ready: boolean, of: Fields): Fields => ({
     name,
     ready,
@@ -260,14 +260,14 @@ it("keeps what containers did: crashed, not ready, without an image", async () =
   ]);
 });
 
-it("says so when there is nothing to make a twin of", async () => {
+it("throws if the dump has no usable objects", async () => {
   await expect(twinOf([])).rejects.toThrow("there are no objects of a cluster in it");
   const files = [{ path: "a.json", bytes: () => strToU8("{") }];
   await expect(readTwin(files, "x")).rejects.toThrow(/^a\.json, line 1: /);
 });
 
 describe("a dump without Nodes", () => {
-  /** Names that our own machines have as well. */
+  /** Use names that the simulation's default machines also have. */
   const renamed = (items: readonly Fields[]): Fields[] =>
     JSON.parse(JSON.stringify(items).replaceAll("control-0", "master-1").replaceAll("node-", "worker-"));
   const apiServer = {
@@ -289,7 +289,7 @@ describe("a dump without Nodes", () => {
   it.each([
     ["none", ["Node"]],
     ["only some", []],
-  ])("%s: has the machines that its pods name, with the roles that they tell", async (_some, left) => {
+  ])("%s: infers machines and their roles from the pods", async (_some, left) => {
     const items = renamed(without(...left)).filter(({ metadata }) => at(metadata, "name") !== "master-1");
     const twin = await twinOf([...items, apiServer]);
     expect(twin.machines.map(({ name, role }) => `${name} ${role}`).sort()).toEqual([
@@ -303,7 +303,7 @@ describe("a dump without Nodes", () => {
     expect(read.ok ? read.value.config.masters : read.error).toBe(1);
   });
 
-  it("labels them as its pods asked for", async () => {
+  it("labels inferred Nodes to match their pods' selectors", async () => {
     const items = without("Node").map((item) =>
       item["kind"] === "Pod"
         ? { ...item, spec: { ...Object(item["spec"]), nodeSelector: { pool: "a" } } }
@@ -313,10 +313,10 @@ describe("a dump without Nodes", () => {
   });
 });
 
-describe("what other programs wrote", () => {
+describe("irregular dumps", () => {
   const nodes = CLUSTER.filter(({ kind }) => kind === "Node");
 
-  it("costs only the fields that do not fit", async () => {
+  it("lose only the fields that do not match the schema", async () => {
     const odd = nodes.map((node) => ({
       ...node,
       status: { ...Object(node["status"]), nodeInfo: { systemUUID: true, bootID: 5 }, addresses: "***" },
@@ -326,7 +326,7 @@ describe("what other programs wrote", () => {
     expect(at(find(twin, "Node", "node-0"), "status.nodeInfo.systemUUID")).toBe("true");
   });
 
-  it("may say that all masters are lost: somebody answered all the same", async () => {
+  it("keep masters powered on even if none is reported Ready", async () => {
     const lost = nodes.map((node) => ({
       ...node,
       status: { ...Object(node["status"]), conditions: [{ type: "Ready", status: "Unknown" }] },
@@ -335,7 +335,7 @@ describe("what other programs wrote", () => {
     expect(twin.machines.map(({ off }) => off)).toEqual([undefined, true, true, true]);
   });
 
-  it("may have names that something here has", async () => {
+  it("have Nodes renamed whose names are reserved", async () => {
     const items: Fields[] = JSON.parse(JSON.stringify(CLUSTER).replaceAll('"node-0"', '"workstation"'));
     const twin = await twinOf(items);
     expect(guessed(twin, "nodesRenamed")).toEqual(["workstation"]);
@@ -344,7 +344,7 @@ describe("what other programs wrote", () => {
     expect(readSession(JSON.stringify(twin)).ok).toBe(true);
   });
 
-  it("may name owners by versions of old", async () => {
+  it("have the apiVersion of old owner references updated", async () => {
     const items: Fields[] = JSON.parse(
       JSON.stringify(CLUSTER).replaceAll('"apps/v1"', '"extensions/v1beta1"'),
     );
@@ -355,12 +355,12 @@ describe("what other programs wrote", () => {
   });
 });
 
-it("lets programs that are modelled here ask the API, where a dump has no roles", async () => {
+it("grants API access to modelled programs when the dump has no roles", async () => {
   const made = find(whole, "ClusterRoleBinding", "accounts-of-the-dump");
   expect(made?.["subjects"]).toContainEqual(expect.objectContaining({ kind: "ServiceAccount" }));
 });
 
-it("lets pods do without the devices that they had claimed", async () => {
+it("drops the resource claims of pods", async () => {
   const containers = [{ name: "train", image: "acme/train", resources: { claims: [{ name: "gpu" }] } }];
   const spec = {
     nodeName: "node-0",
@@ -373,7 +373,7 @@ it("lets pods do without the devices that they had claimed", async () => {
   expect(JSON.stringify(made)).not.toContain("gpu");
 });
 
-it("gives pods the runtime's own profile in place of one that an annotation names", async () => {
+it("replaces a localhost AppArmor annotation with the runtime default", async () => {
   const key = "container.apparmor.security.beta.kubernetes.io/app";
   const metadata = { name: "old", namespace: "default", annotations: { [key]: "localhost/deny-write" } };
   const spec = { nodeName: "node-0", containers: [{ name: "app", image: "acme/app" }] };
@@ -385,7 +385,7 @@ it("gives pods the runtime's own profile in place of one that an annotation name
   expect(at(made, "metadata.annotations")).toEqual({ [key]: "runtime/default" });
 });
 
-it("lets a gateway of Istio do what it did: no istiod tells it anything", async () => {
+it("stubs an Istio gateway, since no istiod configures it", async () => {
   const metadata = { name: "door", namespace: "default", labels: { istio: "ingressgateway" } };
   const spec = { nodeName: "node-0", containers: [{ name: "istio-proxy", image: "istio/proxyv2:1.28.1" }] };
   const status = { phase: "Running", conditions: [{ type: "Ready", status: "True" }] };

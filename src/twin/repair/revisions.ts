@@ -1,6 +1,6 @@
 /**
- * The history of DaemonSets and StatefulSets. Their controllers tell old pods from new ones by it: without the revision
- * that a pod's label names, and with the template as it is read here, they replace every pod.
+ * Restores the ControllerRevisions of DaemonSets and StatefulSets. Their controllers replace every pod unless the
+ * revision in its label exists and has the template as decoded here.
  */
 import { compareText } from "../../shared/compare";
 import { controllerRevisions } from "../../sim/api/kinds/controller-revision";
@@ -80,11 +80,11 @@ function madeRevision(
 
 interface Missing {
   readonly name: string;
-  /** One of those that are of it. */
+  /** One pod of this revision. */
   readonly pod: Pod;
 }
 
-/** The revisions that pods are of and that the dump does not have: that whose pods began last is the last. */
+/** Revisions that pods reference but the dump lacks. The one with the newest pods comes last. */
 function missingOf(set: Revised, own: readonly Pod[], names: ReadonlySet<string>): readonly Missing[] {
   const found = new Map<string, Pod>();
   const byAge = [...own].sort((a, b) =>
@@ -102,7 +102,7 @@ function missingOf(set: Revised, own: readonly Pod[], names: ReadonlySet<string>
   return missing.sort((a, b) => Number(a.name === today) - Number(b.name === today));
 }
 
-/** StatefulSets say which revision is that of their template. */
+/** Only StatefulSets record the revision of their current template. */
 function currentOf({ status }: Revised): string | undefined {
   return "updateRevision" in status ? status.updateRevision : undefined;
 }

@@ -1,4 +1,4 @@
-/** From an object as it was written to one as it lies in etcd here: of today's version, with its defaults. */
+/** Converts a dumped object to its stored form: current API version, with defaults. */
 import { assert } from "../../shared/assert";
 import { isRecord, recordsIn } from "../../shared/record";
 import { formatTime } from "../../sim/api/notation/time";
@@ -13,7 +13,7 @@ import type { DumpObject, Fields } from "../reading/objects";
 import { templateOf } from "./templates";
 import { madeUid, type Body, type Whole } from "./cluster";
 
-/** Undefined: nothing can be made of it. */
+/** Returns undefined if the object cannot be decoded. */
 export function served({ def, namespace, name, object }: DumpObject): StoredObject | undefined {
   const body: Fields = { ...object, ...renewed(def, object), metadata: metadataOf(object) };
   const made = decoded(def, body);
@@ -34,7 +34,7 @@ function decoded(def: ResourceDefinition, body: Fields): ApiObject | undefined {
   return whole && about && old.conversion.toHub({ ...whole, metadata: about.metadata });
 }
 
-/** What was hidden or changed by hand does not fit: then the rest is read alone. */
+/** Redacted or hand-edited fields may not match the schema. They are dropped, and the rest is decoded. */
 function read(apiVersion: string, kind: string, given: Fields): ApiObject | undefined {
   const body = { ...given, apiVersion, kind, metadata: given["metadata"] ?? {} };
   const { object, problem } = decodeObject(apiVersion, kind, body);
@@ -51,7 +51,7 @@ function read(apiVersion: string, kind: string, given: Fields): ApiObject | unde
   return again.problem === undefined ? again.object : undefined;
 }
 
-/** An object that was changed, as the API server reads it. */
+/** Decodes and defaults a modified object, as the API server would. */
 export function reread<T extends StoredObject>(def: ResourceDefinition<T>, changed: Whole): T | undefined {
   const made = decoded(def, { ...changed });
   return made === undefined
@@ -62,20 +62,20 @@ export function reread<T extends StoredObject>(def: ResourceDefinition<T>, chang
 const isOf = <T extends ApiObject>({ kind }: ResourceDefinition<T>, object: ApiObject): object is T =>
   object.kind === kind;
 
-/** An object that was made up, as the API server would have stored it. */
+/** Completes a synthetic object as the API server would store it. */
 export function stored<T extends ApiObject>(
   def: ResourceDefinition<T>,
   body: Body,
   namespace: string | undefined,
   name: string,
 ): T & StoredObject {
-  // What nobody knows the age of is new.
+  // An object of unknown age is new.
   const metadata = { ...body.metadata, creationTimestamp: body.metadata.creationTimestamp || formatTime(0) };
   const given = { ...body, metadata };
   return complete(def, decoded(def, given) ?? given, namespace, name);
 }
 
-/** Adds defaults, the status that new objects have, and what the server says of each. */
+/** Adds defaults, the initial status and server-set metadata. */
 function complete<T extends ApiObject>(
   def: ResourceDefinition<T>,
   object: ApiObject,
@@ -102,7 +102,7 @@ function complete<T extends ApiObject>(
 const statusOf = (object: Whole | ApiObject): object =>
   "status" in object && isRecord(object.status) ? object.status : {};
 
-/** Who wrote which field, and what the server makes anew. */
+/** Field ownership, and metadata that the server regenerates. */
 const DROPPED: ReadonlySet<string> = new Set(["managedFields", "resourceVersion", "selfLink", "clusterName"]);
 
 function metadataOf({ metadata }: Fields): Fields {

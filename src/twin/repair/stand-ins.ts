@@ -1,4 +1,4 @@
-/** A program that is known here would fail for what a twin leaves out of its settings: a stand-in plays it instead. */
+/** Stubs modelled programs that would fail because the twin omits some of their settings. */
 import type { TwinDeed } from "../../shared/twin";
 import { pods } from "../../sim/api/kinds/pod";
 import { replicaSets } from "../../sim/api/kinds/replica-set";
@@ -9,13 +9,13 @@ import type { Cluster } from "./cluster";
 import { readingsOf, redactContainer, redactorOf, redactReading } from "./redact-container";
 import { containersOf, templateOf } from "./templates";
 
-/** Containers that run by the twin's own settings, whatever the dump's were. */
+/** Containers that use the twin's own settings instead of the dump's. */
 const SYSTEM =
   /^(?:etcd|kube-(?:apiserver|scheduler|proxy)|(?:kube|cloud)-controller-manager|coredns|metrics-server)$/;
 
 const SETTINGS_PATH = /\/etc\/(?!localtime|timezone|machine-id|ssl|pki)|conf|\.(?:cfg|ini|json|toml|ya?ml)$/;
 
-/** No dump has the files of its machines. */
+/** Dumps do not include host files. */
 const readsMachine = ({ volumeMounts = [] }: Container, { volumes = [] }: PodSpec): boolean =>
   volumeMounts.some(
     ({ name, mountPath }) =>
@@ -24,7 +24,7 @@ const readsMachine = ({ volumeMounts = [] }: Container, { volumes = [] }: PodSpe
 
 const keyOf = ({ namespace, container, image }: TwinDeed): string => `${namespace} ${container} ${image}`;
 
-/** The deeds, and one more for each such container that has none: also where no pod runs yet, as of a CronJob. */
+/** Adds a stub for each such container that has none, also in templates without pods, such as a CronJob's. */
 export function withStandIns(cluster: Cluster, deeds: readonly TwinDeed[]): readonly TwinDeed[] {
   const redactor = redactorOf(cluster);
   const cast = new Set(deeds.filter(({ pod }) => pod === undefined).map(keyOf));

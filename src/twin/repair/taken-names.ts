@@ -1,15 +1,15 @@
-/** Machines with names that something outside of the cluster has here get longer ones, wherever they are named. */
+/** Renames Nodes whose names collide with the simulation's external hosts, and all references to them. */
 import { isRecord } from "../../shared/record";
 import type { DumpObject } from "../reading/objects";
 
 const TAKEN: ReadonlySet<string> = new Set(["load-balancer", "cloud", "workstation", "users"]);
 const HOSTNAME = "kubernetes.io/hostname";
-/** Members that name a machine; those of a list of values do if its `key` says so. */
+/** Fields that hold a node name. A `values` list does too, depending on its `key`. */
 const NAMING: ReadonlySet<string> = new Set(["nodeName", HOSTNAME]);
 
 const longer = (name: string): string => (TAKEN.has(name) ? `${name}-node` : name);
 
-/** @returns the same objects, and which machines have other names there */
+/** @returns the updated objects, and the original names of the renamed Nodes */
 export function freeTakenNames(objects: readonly DumpObject[]): {
   readonly objects: readonly DumpObject[];
   readonly renamed: readonly string[];

@@ -1,4 +1,4 @@
-/** Where objects describe pods: all repairs of pods are made there as well. */
+/** Accessors for pod templates, so that pod repairs also apply to workloads. */
 import type { Container, PodSpec, PodTemplateSpec, StoredObject } from "../../sim/api/types";
 import type { Whole } from "./cluster";
 
@@ -8,14 +8,14 @@ interface Templated {
 }
 type Described = StoredObject & { readonly spec?: PodSpec & Templated };
 
-/** What an object says of the pods that are made of it, or of itself if it is one. */
+/** An object's pod template. For a pod, its own metadata and spec. */
 export function templateOf(object: StoredObject): PodTemplateSpec | undefined {
   const { kind, metadata, spec }: Described = object;
   if (kind === "Pod") return { metadata, ...(spec === undefined ? {} : { spec }) };
   return spec?.template ?? spec?.jobTemplate?.spec?.template;
 }
 
-/** The object with another description of its pods. A pod's own metadata stays. */
+/** Replaces an object's pod template. A pod keeps its own metadata. */
 export function withTemplate(object: StoredObject, template: PodTemplateSpec): Whole {
   const { kind, spec }: Described = object;
   if (kind === "Pod") return { ...object, spec: template.spec };

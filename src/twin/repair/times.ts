@@ -1,4 +1,4 @@
-/** A dump is of some day in the past. What was an hour old then is an hour old when the twin begins. */
+/** Shifts a dump's timestamps, so that objects have the same age when the twin starts. */
 import { isRecord } from "../../shared/record";
 import { nodes } from "../../sim/api/kinds/node";
 import { pods } from "../../sim/api/kinds/pod";
@@ -8,9 +8,9 @@ import type { Cluster, Repair } from "./cluster";
 
 const TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)$/;
 
-/** Where the server and its controllers write times. */
+/** The fields under which the server and controllers write timestamps. */
 const PLACES: ReadonlySet<string> = new Set(["metadata", "status", "spec"]);
-/** People's own, in which a time is a text. */
+/** User-written fields, in which timestamps are left alone. */
 const OWN: ReadonlySet<string> = new Set([
   "labels",
   "annotations",
@@ -37,8 +37,8 @@ function withTimes<T extends StoredObject>(object: T, change: Change): T {
 }
 
 /**
- * When the dump was taken, in virtual µs: the newest thing that machines and pods tell of. Other objects may come from
- * elsewhere. Undefined: nothing says when.
+ * The time of the dump in virtual µs: the newest timestamp on a Node or pod, since other objects may come from
+ * elsewhere. Undefined if there are no timestamps.
  */
 export function newestTime(cluster: Cluster): number | undefined {
   let newest = -Infinity;

@@ -1,4 +1,4 @@
-/** Disks of other clouds and drivers become this cloud's, in their zones. */
+/** Converts volumes of other clouds and drivers to the simulated cloud's disks, in the same zones. */
 import { persistentVolumeClaims } from "../../sim/api/kinds/persistent-volume-claim";
 import { persistentVolumes } from "../../sim/api/kinds/persistent-volume";
 import { pods } from "../../sim/api/kinds/pod";
@@ -13,7 +13,7 @@ import { containersOf, templateOf, withTemplate } from "./templates";
 
 const ZONE = "topology.kubernetes.io/zone";
 
-/** Kinds of volumes that are mounted here as they are: in pods, and outside of them. */
+/** Volume sources that the simulation mounts unchanged, in pods and in PersistentVolumes. */
 const OWN =
   "emptyDir configMap secret projected downwardAPI image hostPath persistentVolumeClaim ephemeral nfs".split(
     " ",
@@ -50,7 +50,7 @@ export const rentDisks: Repair = (cluster) => {
   return { put, guesses: { disksRented: put.map(titleOf) } };
 };
 
-/** Only the zone matters of where a volume can be reached; each driver has a label of its own for it. */
+/** Only the zones of a volume's node affinity matter. Each driver uses its own zone label. */
 export function zonesOf({ spec }: PersistentVolume): readonly string[] | undefined {
   const terms = spec.nodeAffinity?.required?.nodeSelectorTerms ?? [];
   const zones = terms.flatMap(({ matchExpressions = [] }) =>
@@ -70,7 +70,7 @@ export function diskOf(name: string, zones: readonly string[] | undefined): Pers
   return { ...disk, nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions }] } } };
 }
 
-/** New claims get such disks, too; but for classes that had stopped making any. */
+/** Points StorageClasses at the simulated driver, except those that had stopped provisioning. */
 export const renewClasses: Repair = (cluster) => {
   const stuck = new Set(
     cluster
@@ -86,7 +86,7 @@ export const renewClasses: Repair = (cluster) => {
   return { put };
 };
 
-/** Claims that running pods have, and their volumes, where the dump lacks one or both. */
+/** Creates the claims and volumes of scheduled pods where the dump lacks them. */
 export const makeClaims: Repair = (cluster) => {
   const made: StoredObject[] = [];
   const make = (claim: PersistentVolumeClaim): void => {
@@ -140,7 +140,7 @@ export const makeClaims: Repair = (cluster) => {
   return { put: made, guesses: { made: made.map(titleOf) } };
 };
 
-/** Volumes of kinds that nobody mounts here are empty folders. */
+/** Replaces volumes of unsupported types with emptyDirs. */
 export const emptyVolumes: Repair = (cluster) => {
   const isStrange = (volume: Volume): boolean => !OWN.some((kind) => kind in volume);
   const put = cluster.all.flatMap((object) => {
