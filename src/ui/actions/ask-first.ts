@@ -1,4 +1,4 @@
-/** Keys that would do harm ask first. What asks is drawn by `app/harm-question.tsx`. */
+/** Destructive keyboard shortcuts need confirmation. `HarmQuestion` renders the dialog. */
 import { create } from "zustand";
 import { contextOf, isEnabled, perform } from "./registry";
 import type { Action, ActionContext } from "./types";
@@ -6,13 +6,13 @@ import type { Action, ActionContext } from "./types";
 interface Asked {
   readonly action: Action;
   readonly context: ActionContext;
-  /** What would lose something. */
+  /** The name of the affected entity. */
   readonly name: string;
 }
 
 export const useAsked = create<{ readonly asked: Asked | null }>()(() => ({ asked: null }));
 
-/** Does it, or asks whether it is meant. */
+/** Performs the action, or requests confirmation if it is destructive. */
 export function performByKey(action: Action, context: ActionContext): void {
   const name = isEnabled(action, context) ? action.harms?.(context) : undefined;
   if (name === undefined) perform(action, context);
@@ -23,7 +23,7 @@ export function answerAsked(isMeant: boolean): void {
   const { asked } = useAsked.getState();
   useAsked.setState({ asked: null });
   if (!asked || !isMeant) return;
-  // What was asked may have happened by itself meanwhile, and the same key would then take it back.
+  // The change may have happened meanwhile, and a toggle would then revert it.
   const now = contextOf(asked.context.entity);
   if (asked.action.harms?.(now) === asked.name) perform(asked.action, now);
 }

@@ -1,4 +1,4 @@
-/** To be the scheduler: a pod that waits is bound to a machine by hand. */
+/** Manual scheduling: binds a pending pod to a node. */
 import type { PodView } from "../../worker/protocol/protocol";
 import { text } from "../i18n/text";
 import { currentLists } from "../store/cluster-store";
@@ -6,12 +6,12 @@ import { prompt } from "./prompt";
 import { ask } from "./requests";
 import type { Action, ActionContext } from "./types";
 
-/** What a drag carries of a pod: its uid. */
+/** Drag data type for a pod's uid. */
 export const POD_DRAG_TYPE = "application/x-kubarium-pod";
-/** The names of more machines are typed. */
+/** Further node names must be typed. */
 const MOST_CHOICES = 8;
 
-/** The same request as the scheduler's. Nobody checks whether the pod fits, until its kubelet does. */
+/** Sends the same request as the scheduler. Only the kubelet checks whether the pod fits. */
 export function bindPod({ namespace, name }: PodView, node: string): void {
   void ask(text.menu.bind, {
     method: "POST",

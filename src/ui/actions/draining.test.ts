@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { complaintOf } from "./draining";
 
-describe("what kubectl drain complains of", () => {
+describe("error messages of kubectl drain", () => {
   it.each([
     ["Warning: ignoring DaemonSet-managed Pods: kube-system/agent", undefined],
     ["", undefined],

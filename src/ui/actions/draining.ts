@@ -1,4 +1,4 @@
-/** Emptying a node: the workstation runs kubectl's own line, and what is refused on the way is told here. */
+/** Drains a node by running kubectl on the workstation, and shows its errors as toasts. */
 import { create } from "zustand";
 import { complaintIn, drainLine } from "../../shared/kubectl-drain";
 import { text } from "../i18n/text";
@@ -9,19 +9,19 @@ import { toast } from "../store/ui-store";
 import { attempt } from "./requests";
 import { without } from "./without";
 
-/** Nodes that are being drained, each with the line that does it; "" before it runs. */
+/** The id of the running drain command, by node; "" until it starts. */
 export const useDrains = create<Readonly<Record<string, string>>>()(() => ({}));
 
 const WIDTH = 200;
 
-/** What a line of kubectl's complaints comes to; undefined for mere remarks. */
+/** The message for a line of kubectl's stderr; undefined for warnings. */
 export function complaintOf(line: string): string | undefined {
   const complaint = complaintIn(line);
   if (complaint?.retry === undefined) return complaint?.text;
   return text.drain.retried(complaint.text, complaint.retry);
 }
 
-/** Tells each complaint once, however many pods and tries it is about. */
+/** Shows each distinct error once, across pods and retries. */
 function listen(node: string, session: string): () => void {
   const told = new Set<string>();
   return onTerminalNews((news) => {
@@ -50,7 +50,7 @@ export function drain(node: string): void {
   attempt(text.menu.drain, done);
 }
 
-/** As Ctrl+C: pods that were evicted are gone, and the node stays cordoned. */
+/** Like Ctrl+C: evicted pods stay gone, and the node stays cordoned. */
 export function stopDraining(node: string): void {
   const id = useDrains.getState()[node];
   if (id) attempt(text.menu.stopDraining, send({ t: "shell-input", id, input: { kind: "interrupt" } }));

@@ -1,4 +1,4 @@
-/** The rows of "Break…": each fault, or its way back while it is there. They are loaded when they are asked for. */
+/** The lazily loaded items of the "Break…" menu: each fault, or its recovery while it is active. */
 import {
   FAULT_NAMES,
   FAULT_TARGETS,
@@ -21,9 +21,9 @@ import type { Action, ActionContext } from "./types";
 interface Row {
   readonly name: keyof FaultWords;
   readonly target: string;
-  /** False: it is the way back. */
+  /** True to inject the fault, false to clear it. */
   readonly on: boolean;
-  /** What is off or has ended cannot be broken. */
+  /** False if the target is powered off or has exited. */
   readonly isPossible?: boolean;
 }
 
@@ -72,7 +72,7 @@ const rowOf = ({ health }: LiveScene, name: FaultName, target: string, isPossibl
 const processRows = (scene: LiveScene, { processes }: HostView): readonly Row[] =>
   processes.map(({ id, alive, frozen }) => rowOf(scene, "process-frozen", id, alive && !frozen));
 
-/** A worker has no etcd: nothing there waits for its disk. */
+/** Slow disks are offered only on masters: workers have no etcd, so nothing waits for their disks. */
 function slowRows({ id: target, kind, diskSlowdown = 1, faults = [] }: HostView): readonly Row[] {
   const disks: readonly Row[] = [
     { name: "slow-disk", target, on: diskSlowdown === 1 || diskSlowdown >= VERY_SLOW_DISK },
@@ -100,7 +100,7 @@ function machineRows(scene: LiveScene, host: HostView): readonly Row[] {
   ];
 }
 
-/** Of a machine or of one of its processes. The ways back come first. */
+/** Fault actions for a machine or process, recoveries first. */
 export function faultActions({ scene, entity }: ActionContext): readonly Action[] {
   const host = entity && scene?.hosts[firstPart(entity.id)];
   if (!scene || !host) return [];
@@ -111,7 +111,7 @@ export function faultActions({ scene, entity }: ActionContext): readonly Action[
   return rows.toSorted((a, b) => Number(a.on) - Number(b.on)).map(actionOf);
 }
 
-/** The way back of all that is broken; of the faults of `fault` the newest is first. */
+/** Recovery actions for all active faults. Those of `fault` commands are ordered newest first. */
 export const mendActions = (scene: LiveScene): readonly Action[] =>
   [
     ...(scene.health.faults ?? []).map(({ fault, target }) => rowOf(scene, fault, target)).toReversed(),
@@ -122,10 +122,10 @@ export const mendActions = (scene: LiveScene): readonly Action[] =>
     .filter(({ on }) => !on)
     .map(actionOf);
 
-/** Of more machines than this, one is selected first. */
+/** Further machines are offered only when selected. */
 const MOST_MACHINES = 12;
 
-/** For the palette, by their labels. */
+/** All fault actions by label, for the command palette. */
 export function allFaultActions(context: ActionContext): ReadonlyMap<string, Action> {
   const { scene, entity } = context;
   if (!scene) return new Map();

@@ -1,4 +1,4 @@
-/** What can be done to time and to the view, whatever is selected. */
+/** Playback and view actions, which do not depend on the selection. */
 import type { Pace, StepKind } from "../../worker/protocol/protocol";
 import { spanText, text } from "../i18n/text";
 import { deedText } from "../i18n/views";
@@ -44,14 +44,14 @@ const toggle = (
 const toggleDock = (tab: DockTab): void =>
   useUi.setState((state) => ({ dock: state.dock === tab ? null : tab }));
 
-/** A second window for whoever speaks. It controls this stage, also where another one hears of it first. */
+/** Opens the presenter console. It controls this stage even if another stage detects it first. */
 function openConsole(): void {
   const { lang } = document.documentElement;
   const opened = window.open(`?console&lang=${lang}`, "kubarium.console", "popup,width=1280,height=800");
   if (opened) useClasses.setState({ console: true, ours: true });
 }
 
-/** What would be undone, and how far back that is. */
+/** Names the action that would be undone, and its age. */
 export function undoLabel({ clock }: ClusterState): string {
   const action = clock.marks.at(-1);
   return action
@@ -103,7 +103,7 @@ export const nextAction: Action = {
   perform: () => step("decision"),
 };
 
-/** Finer than what can be seen. */
+/** Steps one kernel event, which may have no visible effect. */
 const eventAction: Action = {
   id: "step-event",
   group: "time",
@@ -120,7 +120,7 @@ const view = (id: string, key: string, label: () => string, perform: () => void)
   perform,
 });
 
-/** The one key that an open terminal leaves to the page: it closes it. */
+/** Its key is the only one that an open terminal passes to the page. It closes the terminal. */
 export const terminalAction: Action = {
   ...view(
     "terminal",
@@ -128,7 +128,7 @@ export const terminalAction: Action = {
     () => text.transport.terminal,
     () => toggleDock("kubectl"),
   ),
-  // The laptop at the edge of the stage is where people type.
+  // Offered on the workstation, drawn as a laptop at the edge of the stage.
   shown: ({ entity }) => entity?.kind === "host" && entity.id === "workstation",
   main: () => text.transport.terminal,
 };

@@ -1,4 +1,4 @@
-/** What can be done to machines and to the network between them. */
+/** Actions on machines and their network links. */
 import type { Command, HostView } from "../../worker/protocol/protocol";
 import { SLOW_DISK } from "../../shared/faults";
 import { drainLine } from "../../shared/kubectl-drain";
@@ -11,7 +11,7 @@ import { drain, stopDraining, useDrains } from "./draining";
 import { ask, attempt, cordonRequest } from "./requests";
 import type { Action, ActionContext } from "./types";
 
-/** More hosts than this are chosen from the inspector's check list. */
+/** With more hosts, the inspector's checklist is used instead. */
 const MOST_IN_MENU = 12;
 
 export function hostOf({ scene, entity }: ActionContext): HostView | undefined {
@@ -25,7 +25,7 @@ const isDraining = (node: string | undefined): boolean =>
 
 const commandOn = (label: string, command: Command): void => attempt(label, run(command));
 
-/** Is anything of this host's network cut? */
+/** True if any link of the host is cut. */
 export const hasCuts = ({ scene }: ActionContext, host: string): boolean =>
   scene !== null &&
   Object.values(scene.links).some(({ a, b, cutAB, cutBA }) => (cutAB || cutBA) && (a === host || b === host));
@@ -90,10 +90,10 @@ export const powerAction: Action = {
   },
 };
 
-/** Menus that have other rows than those of their thing. */
+/** Custom items for menus that do not show their entity's default actions. */
 export const menuRows = new WeakMap<MenuRequest, readonly Action[]>();
 
-/** Its menu takes the place of the open one, or opens at its button. */
+/** Opens the fault menu in place of the open menu, or at its button. */
 async function openBreakMenu(context: ActionContext): Promise<void> {
   const { entity } = context;
   const button = document.querySelector("[data-main=break]")?.getBoundingClientRect();

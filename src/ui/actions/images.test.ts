@@ -10,9 +10,9 @@ const exists = (image: string): boolean => {
   return reference !== undefined && findImage(reference) !== undefined;
 };
 
-describe("images to choose from", () => {
+describe("image suggestions", () => {
   it.each(["kubarium/web:1.0", "nginx:1.27", "registry.k8s.io/coredns/coredns:v1.13.1"])(
-    "instead of %s exist, but for the one that says so",
+    "for %s all exist, except the one labelled as missing",
     (current) => {
       const choices = imageChoices(current);
       expect(choices).toHaveLength(4);
@@ -20,7 +20,7 @@ describe("images to choose from", () => {
     },
   );
 
-  it("begin with the next version, where there is a number to count on", () => {
+  it("start with the next version if the tag is numeric", () => {
     expect(imageChoices("kubarium/web:1.0")[0]?.value).toBe("kubarium/web:2.0");
     expect(imageChoices("localhost:5000/web")).toHaveLength(3);
   });

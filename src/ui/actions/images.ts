@@ -1,4 +1,4 @@
-/** Images to choose from when a workload gets another: each leads to something else that is worth seeing. */
+/** Suggested images for "set image". Each demonstrates a different rollout outcome. */
 import { text } from "../i18n/text";
 import type { Choice } from "./prompt";
 
@@ -12,7 +12,7 @@ function nextVersion(image: string): string | undefined {
   return minor === undefined ? `${name}${Number(major) + 1}` : `${name}${major}.${Number(minor) + 1}`;
 }
 
-/** `earlier`: what it ran before, which mends a bad update. */
+/** `earlier`: the workload's previous images, for reverting a bad update. */
 export function imageChoices(current: string, earlier: readonly string[] = []): readonly Choice[] {
   const next = current.startsWith(`${TEACHING}nothing`) ? undefined : nextVersion(current);
   const before = [...new Set(earlier)].filter((image) => image !== "" && image !== current);

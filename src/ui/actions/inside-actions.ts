@@ -1,4 +1,4 @@
-/** The ways into a component. */
+/** Actions that open a component's inside view. */
 import { placeOfPath, type InsidePlace } from "../../shared/components";
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { text } from "../i18n/text";
@@ -13,7 +13,7 @@ import type { Action } from "./types";
 export const placeOfEntity = (entity: Entity | null): InsidePlace | null =>
   entity?.kind === "process" ? placeOfPath(entity.id) : null;
 
-/** What would lie over the view, or stand in its place, goes. */
+/** Closes everything that would cover or replace the view. */
 const makeWay = (): void =>
   useUi.setState({
     selected: null,
@@ -32,7 +32,7 @@ export function openInside(place: InsidePlace): void {
   lookInside(place, card?.getBoundingClientRect());
 }
 
-/** Where to look for the round behind a sentence. The worker knows better, if that round is still kept. */
+/** Guesses which component's round caused a caption. The worker corrects this if it still has the round. */
 export function placeBehind({ id, key, at, until, path = [], about }: CaptionView): InsidePlace {
   const { hosts = {} } = currentScene() ?? {};
   const machines = about.filter((one) => hosts[one]?.node).map((host) => `${host}/kubelet`);

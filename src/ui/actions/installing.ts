@@ -1,4 +1,4 @@
-/** Installing what a cluster does not have from the start: the workstation runs kubectl's own line. */
+/** Installs add-ons by running kubectl on the workstation. */
 import type { Scene } from "../../worker/protocol/protocol";
 import { text } from "../i18n/text";
 import { noteKubectl } from "../store/kubectl-log";
@@ -18,7 +18,7 @@ const words = (scene: Pick<Scene, "cloud"> | null): string =>
 
 const isMissing = ({ scene }: ActionContext): boolean => scene?.workloads[CONTROLLER] === undefined;
 
-/** An Ingress that nobody acts on. */
+/** True if an Ingress is selected and no ingress controller is installed. */
 function isWaiting(context: ActionContext): boolean {
   const { scene, entity } = context;
   const way = entity?.kind === "service" ? scene?.services[entity.id] : undefined;

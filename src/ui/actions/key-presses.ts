@@ -1,4 +1,4 @@
-/** For tests: keys as somebody presses them. */
+/** Test helpers that build key presses. */
 import type { KeyPress } from "./keys";
 
 export const press = (key: string, more: Partial<KeyPress> = {}): KeyPress => ({
@@ -10,7 +10,7 @@ export const press = (key: string, more: Partial<KeyPress> = {}): KeyPress => ({
   ...more,
 });
 
-/** What the browser says of a key as help writes it. */
+/** Maps key names in the help to `KeyboardEvent.key`. */
 const PRESSED: Readonly<Record<string, string>> = {
   Space: " ",
   "←": "ArrowLeft",
@@ -18,7 +18,7 @@ const PRESSED: Readonly<Record<string, string>> = {
   Esc: "Escape",
 };
 
-/** A press of keys as help writes them: "K", "Shift+→". */
+/** Parses a shortcut as the help shows it: "K", "Shift+→". */
 export function pressOf(shown: string): KeyPress {
   const [key = "", modifier] = shown === "+" ? ["+"] : shown.split("+").toReversed();
   return press(PRESSED[key] ?? key, { ctrlKey: modifier === "Ctrl", shiftKey: modifier === "Shift" });

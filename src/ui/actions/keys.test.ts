@@ -35,7 +35,7 @@ describe("keys", () => {
     expect(useUi.getState().palette).toBe(false);
   });
 
-  it("do nothing to the stage while the palette is on its way", () => {
+  it("are ignored by the stage while the palette loads", () => {
     useUi.setState({ palette: true });
     pressKey(press("l"));
     expect(useUi.getState().legend).toBe(false);
@@ -61,7 +61,7 @@ describe("an open menu", () => {
     ["host", host.id],
     ["pod", pod.id],
     ["workload", workload.id],
-  ] as const)("heeds each key that it shows: %s", (kind, id) => {
+  ] as const)("handles each shortcut that it shows: %s", (kind, id) => {
     const context = { scene, entity: { kind, id } };
     const rows = actionsFor(context);
     const shown = rows.filter((row) => keyOf(row) !== "" && isEnabled(row, context));
@@ -72,7 +72,7 @@ describe("an open menu", () => {
 });
 
 describe("help", () => {
-  /** Those of what is selected mean nothing here. */
+  /** Shortcuts that need a selection resolve to nothing here. */
   const meant = (rows: ReturnType<typeof generalKeys>): (readonly [string, string, string | undefined])[] =>
     rows.flatMap(({ id, keys }) => keys.map((key) => [id, key, meaningOf(pressOf(key))?.id] as const));
 
@@ -84,7 +84,7 @@ describe("help", () => {
     expect([...silent].toSorted()).toEqual(["1–9", "I", "K", "W", "X"]);
   });
 
-  it("says what the keys of a presenter do", () => {
+  it("lists the presenter's shortcuts", () => {
     useUi.setState({ present: true });
     const keys = Object.fromEntries(
       [...presentingKeys(), ...generalKeys(true)].map((row) => [row.id, row.keys]),
@@ -96,7 +96,7 @@ describe("help", () => {
 });
 
 describe("registry", () => {
-  it("names every action once", () => {
+  it("has unique action ids", () => {
     const ids = allActions.map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
   });

@@ -1,6 +1,6 @@
 /**
- * Keys: a press means the action that names its key, and help lists the same names. Off while typing; buttons keep
- * Space and Enter for themselves. What a line has in it belongs to an open terminal, whatever has the focus.
+ * Maps key presses to actions, and lists them for the help. Shortcuts are off while typing, and buttons keep Space
+ * and Enter. An open terminal gets all typing keys regardless of focus.
  */
 import { text } from "../i18n/text";
 import { keyText } from "../i18n/views";
@@ -23,7 +23,7 @@ export interface KeyPress {
   readonly shiftKey: boolean;
 }
 
-/** Keys that the browser calls otherwise than the actions do; + is mostly typed without Shift. */
+/** Maps `KeyboardEvent.key` to the names that actions use. + is usually typed without Shift. */
 const NAMES: Readonly<Record<string, string | undefined>> = {
   " ": "Space",
   "=": "+",
@@ -34,31 +34,31 @@ const NAMES: Readonly<Record<string, string | undefined>> = {
 
 const nameOf = (key: string): string => NAMES[key] ?? (key.length === 1 ? key.toUpperCase() : key);
 
-/** + and − mean something with nothing selected, too. */
+/** + and − also work without a selection. */
 const anywhere: readonly Action[] = [...globalActions, scaleUpAction, scaleDownAction];
 
 const withKey = (actions: readonly Action[], key: string): Action | undefined =>
   actions.find(({ keys }) => keys?.includes(key));
 
-/** Keys of one sign, as help writes them. Whoever dictates, or presses keys by mistake, can switch them off. */
+/** Single-character shortcuts. They can be disabled, for dictation or to avoid accidental presses. */
 const SINGLE = /^(?:Shift\+)?[^←→]$|^1–9$/;
 
 export const isOff = (key: string): boolean => !useUi.getState().singleKeys && SINGLE.test(key);
 
-/** What a line is typed with, beside its signs. Input methods begin with a key that has no sign yet. */
+/** Characters and line-editing keys. Input methods start with `Dead` or `Process`. */
 const TYPED = /^(?:.|Enter|Backspace|Delete|Home|End|Arrow\w+|Dead|Process)$/su;
 
-/** Does a press go into the open terminal, though something else has the focus? */
+/** True if the press goes to the open terminal although something else has focus. */
 export function isForTerminal({ key, ctrlKey, metaKey, altKey }: KeyPress): boolean {
   const { dock, present, demonstrating } = useUi.getState();
   if (dock !== "kubectl" || terminalAction.keys?.includes(key)) return false;
   if (demonstrating && (key === " " || (present && withKey(presentActions, nameOf(key))))) return false;
-  // AltGr is both, and writes signs. To stop what runs and to paste are the terminal's, too.
+  // AltGr sets both Ctrl and Alt, and types characters. Ctrl+C and Ctrl+V also go to the terminal.
   const command = metaKey || ctrlKey !== altKey;
   return command ? /^[cv]$/i.test(key) && !altKey : TYPED.test(key);
 }
 
-/** In an open menu a key does what the row says that shows it. */
+/** The enabled item of an open menu that has this shortcut. */
 export function rowOf(press: KeyPress, rows: readonly Action[], context: ActionContext): Action | undefined {
   const key = nameOf(press.key);
   if (press.altKey || press.ctrlKey || press.metaKey || isOff(key)) return undefined;
@@ -66,7 +66,7 @@ export function rowOf(press: KeyPress, rows: readonly Action[], context: ActionC
   return row && isEnabled(row, context) ? row : undefined;
 }
 
-/** The action that a press means at this moment. */
+/** The action that a key press triggers in the current state. */
 export function meaningOf(press: KeyPress): Action | undefined {
   const key = nameOf(press.key);
   if (press.ctrlKey || press.metaKey) return withKey(globalActions, `Ctrl+${key}`);
@@ -87,10 +87,10 @@ function selectNode(position: number): void {
   focusEntity(entity);
 }
 
-/** @returns whether the press meant something */
+/** @returns whether the press was handled */
 export function pressKey(press: KeyPress): boolean {
   const { key, ctrlKey, metaKey, altKey } = press;
-  // Typed for the palette, which is still on its way.
+  // Swallow text typed for the palette while it loads.
   if (useUi.getState().palette && key.length === 1 && !ctrlKey && !metaKey) return true;
   if (isForTerminal(press)) return false;
   if (/^[1-9]$/.test(key) && !ctrlKey && !metaKey && !altKey && !isOff(key)) {
@@ -102,7 +102,7 @@ export function pressKey(press: KeyPress): boolean {
   return action !== undefined;
 }
 
-/** A line of help. */
+/** One row of the shortcut help. */
 export interface KeyRow {
   readonly id: string;
   readonly keys: readonly string[];
@@ -118,7 +118,7 @@ const rowsOf = (
     return shown.length === 0 ? [] : [{ id, keys: shown, label: label(contextOf(null)) }];
   });
 
-/** A key that presenting takes away: letters and arrows go on meaning the same with Shift, unless that is taken. */
+/** A letter or arrow that presenter mode overrides stays available with Shift, unless that is taken. */
 function besidesPresenting(key: string): readonly string[] {
   if (!withKey(presentActions, key)) return [key];
   const shifted = `Shift+${key}`;
@@ -127,16 +127,16 @@ function besidesPresenting(key: string): readonly string[] {
 
 export const presentingKeys = (): readonly KeyRow[] => rowsOf(presentActions);
 
-/** What the keys do that mean nothing else while presenting, or all of them. */
+/** Help rows for the general shortcuts. While presenting, overridden keys are shifted or omitted. */
 export const generalKeys = (presenting: boolean): readonly KeyRow[] => [
   ...rowsOf(allActions, presenting ? besidesPresenting : undefined),
   ...(isOff("1–9") ? [] : [{ id: "select-node", keys: ["1–9"], label: text.help.selectNode }]),
 ];
 
-/** The key by which an action can be done, as it is written on keyboards; "" for none. */
+/** The display text of an action's shortcut; "" for none. */
 export const keyOf = ({ keys = [] }: Action): string => keyText(keys.find((key) => !isOff(key)) ?? "");
 
-/** What a button is called that does what a key does, too. */
+/** Appends an action's shortcut to a button label. */
 export function labelWithKey(label: string, id: string): string {
   const key = [...globalActions, ...presentActions]
     .filter((action) => action.id === id)

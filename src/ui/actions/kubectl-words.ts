@@ -1,4 +1,4 @@
-/** Pieces of the kubectl lines that stand beside what the stage offers. */
+/** Fragments of the kubectl commands shown next to stage actions. */
 
 export const namespaceFlag = (namespace: string): string =>
   namespace === "default" ? "" : ` -n ${namespace}`;

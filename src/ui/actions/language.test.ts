@@ -36,20 +36,20 @@ describe("the language of the page", () => {
     ["/?lang=en", "de", "en"],
     ["/?lang=xx", "de", "de"],
     ["/?lang=toString", "constructor", "en"],
-  ])("of %s after %s is %s", async (address, stored, language) => {
+  ])("for URL %s with stored choice %s is %s", async (address, stored, language) => {
     open(address, stored);
     await beginLanguage();
     expect([useLanguage.getState().language, page.lang]).toEqual([language, language]);
   });
 
-  it("is kept when it was chosen, and the address does not speak against it", async () => {
+  it("is stored when chosen, and removed from the URL", async () => {
     open("/?lang=en&theme=dark");
     chooseLanguage("de");
     await expect.poll(() => kept).toEqual({ "kubarium.language": "de" });
     expect([text.help.title, location.search]).toEqual(["Hilfe", "?theme=dark"]);
   });
 
-  it("can be chosen where nothing may be stored", async () => {
+  it("can be chosen when storage is blocked", async () => {
     open("/");
     const forbidden = (): never => {
       throw new Error("forbidden");

@@ -1,4 +1,4 @@
-/** Which language the page speaks: the address says it, else it was chosen here before, else it is English. */
+/** Selects the page's language: from the URL, else the stored choice, else English. */
 import { create } from "zustand";
 import { speak, text } from "../i18n/text";
 import type { Language } from "../i18n/text";
@@ -6,10 +6,10 @@ import { setAddress } from "../store/address";
 import { recall, remember } from "../store/remembered";
 import { attempt } from "./requests";
 
-/** Each by its own name. */
+/** Native language names. */
 export const LANGUAGES: Readonly<Record<Language, string>> = { en: "English", de: "Deutsch" };
 
-/** The language whose words are there; the page is drawn anew when it changes. */
+/** The language whose translations are loaded. The page re-renders when it changes. */
 export const useLanguage = create<{ readonly language: Language }>()(() => ({ language: "en" }));
 
 const isLanguage = (word: string | null): word is Language => word !== null && Object.hasOwn(LANGUAGES, word);
@@ -22,14 +22,14 @@ async function show(language: Language): Promise<boolean> {
   return true;
 }
 
-/** Before the page is drawn for the first time. Without the words of another language it is drawn in English. */
+/** Call before the first render. Falls back to English if the translations fail to load. */
 export async function beginLanguage(): Promise<void> {
   const asked = new URLSearchParams(location.search).get("lang");
   const language = [asked, recall("language")].find(isLanguage);
   if (language !== undefined) await show(language).catch(() => false);
 }
 
-/** Changes it for now and for the next time. The cluster knows nothing of that. */
+/** Switches the language and stores the choice. Does not affect the cluster. */
 export function chooseLanguage(language: Language): void {
   const chosen = show(language).then((shown) => {
     if (!shown) return;

@@ -3,7 +3,7 @@ import { text } from "../i18n/text";
 import { currentScene } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 
-/** What a thing is called. */
+/** An entity's display name. */
 export function nameOf(entity: Entity): string {
   const scene = currentScene();
   switch (entity.kind) {

@@ -1,4 +1,4 @@
-/** What can be done to pods and to what keeps them. */
+/** Actions on pods and workloads. */
 import type { PodView, WorkloadView } from "../../worker/protocol/protocol";
 import { text } from "../i18n/text";
 import { noteKubectl } from "../store/kubectl-log";
@@ -24,7 +24,7 @@ const scalable = (context: ActionContext): WorkloadView | undefined => {
   return workload && isScalable(workload.kind) ? workload : undefined;
 };
 
-/** The one workload that + and − mean when none is selected: the first that users made. */
+/** The workload that + and − scale: the selected one, the selected pod's, or the first non-system one. */
 export function meantWorkload(context: ActionContext): WorkloadView | undefined {
   const chosen = scalable(context);
   if (chosen || !context.scene) return chosen;
@@ -78,7 +78,7 @@ const scaleToAction: Action = {
   },
 };
 
-/** Asks for an image and sets it. */
+/** Prompts for an image and sets it. */
 export function changeImage(workload: WorkloadView): void {
   const [current = ""] = workload.images;
   const earlier = workload.replicaSets.flatMap(({ images }) => images.slice(0, 1));

@@ -1,4 +1,4 @@
-/** What keys mean while presenting: those of a clicker, and what a teacher needs while talking. */
+/** Shortcuts of presenter mode, including the keys of presentation clickers. */
 import { text } from "../i18n/text";
 import { doInLesson } from "../store/board";
 import { stepInside, useInside } from "../store/inside";
@@ -25,26 +25,26 @@ const nextAction = presenting(
   "next-beat",
   ["→", "PageDown"],
   () => text.help.nextBeat,
-  // A clicker leads through a lesson, too: its answers, what is to be done, the sentences, why, and the next one.
+  // A clicker also advances a lesson: answers, task, captions, explanation and next step.
   () => {
     if (!stepInside(1) && !(useUi.getState().present && doInLesson("click"))) nextBeat();
   },
 );
 
-/** The station or row before, or on the stage the sentence before. */
+/** Goes to the previous station or row, or on the stage to the previous caption. */
 export function stepBack(): void {
   if (!stepInside(-1) && !useInside.getState().place) previousBeat();
 }
 
 const previousAction = presenting("previous-beat", ["←", "PageUp"], () => text.help.previousBeat, stepBack);
 
-/** In a view that has steps these go first, whether somebody presents or not. */
+/** These take precedence in views with steps, also outside presenter mode. */
 export const stepKeyActions: readonly Action[] = [nextAction, previousAction];
 
-/** And these inside a component. */
+/** These take precedence in a component's inside view. */
 export const insideKeyActions: readonly Action[] = [...stepKeyActions, closeAction];
 
-/** They go before what the same keys mean elsewhere. */
+/** These override the keys' normal actions while presenting. */
 export const presentActions: readonly Action[] = [
   nextAction,
   previousAction,
@@ -55,7 +55,7 @@ export const presentActions: readonly Action[] = [
     () => text.help.dark,
     () => useUi.setState(({ blackout }) => ({ blackout: !blackout })),
   ),
-  // As long as it is held: the layer that shows it sees the key go up.
+  // Active while the key is held. The overlay handles keyup.
   presenting(
     "spotlight",
     ["S"],

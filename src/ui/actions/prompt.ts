@@ -1,7 +1,7 @@
-/** Asking the user for one value: a small store that a component of the app shows as a field. */
+/** Prompts the user for one value. `QuestionField` renders this store. */
 import { create } from "zustand";
 
-/** A value that can be taken as it is, and what comes of it. */
+/** A suggested value, with a note on its effect. */
 export interface Choice {
   readonly value: string;
   readonly note: string;
@@ -20,7 +20,7 @@ export interface Question extends Asked {
 
 export const useQuestion = create<{ readonly question: Question | null }>()(() => ({ question: null }));
 
-/** Resolves to what was typed or chosen, or null when it was called off. */
+/** Resolves to the typed or chosen value, or null if cancelled. */
 export function prompt(asked: Asked): Promise<string | null> {
   useQuestion.getState().question?.answer(null);
   return new Promise((resolve) => {

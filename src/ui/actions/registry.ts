@@ -19,25 +19,25 @@ const entityActions: readonly Action[] = [
   whatIfRestartAction,
   installIngressAction,
 ];
-/** Those that the palette offers whatever is selected. */
+/** Actions that the palette offers regardless of the selection. */
 const always: readonly Action[] = [addWorkerAction, installIngressAction, whatIfRestartAction];
 
 export const allActions: readonly Action[] = [...globalActions, ...entityActions];
 
-/** What an action would act on right now; `entity` defaults to what is selected. */
+/** The current action context. `entity` defaults to the selection. */
 export const contextOf = (entity: Entity | null = useUi.getState().selected): ActionContext => ({
   scene: currentScene(),
   entity,
 });
 
-/** Those that the open view brings along. */
+/** Actions registered by the open view. */
 export const lazyActions = new Set<Action>();
 
-/** The rows of the menu of one thing. */
+/** The items of an entity's context menu. */
 export const actionsFor = (context: ActionContext): readonly Action[] =>
   [terminalAction, ...entityActions, ...lazyActions].filter((action) => action.shown?.(context) ?? false);
 
-/** An action together with what it would act on. */
+/** An action bound to its target. */
 export interface Offer {
   readonly id: string;
   readonly label: string;
@@ -45,7 +45,7 @@ export interface Offer {
   readonly context: ActionContext;
 }
 
-/** Of more machines than this one is looked for by its name, and then acted on. */
+/** Further machines must be found by name first. */
 const MOST_MACHINES = 100;
 
 function everyone(): readonly Entity[] {
@@ -64,7 +64,7 @@ const offer = (action: Action, context: ActionContext, label = action.label(cont
   context,
 });
 
-/** What can be done to everything there is, each with the name of what it is done to. */
+/** The actions of all machines and workloads, labelled with the target's name. */
 const byName = (): readonly Offer[] =>
   everyone().flatMap((entity) => {
     const context = contextOf(entity);
@@ -73,7 +73,7 @@ const byName = (): readonly Offer[] =>
     );
   });
 
-/** What the palette offers: everything that works now. */
+/** All entries that the palette currently offers. */
 export function paletteOffers(context: ActionContext): readonly Offer[] {
   const own = actionsFor(context).filter(
     (action) => ![...always, terminalAction].includes(action) && !action.children && !action.of,
@@ -86,10 +86,10 @@ export function paletteOffers(context: ActionContext): readonly Offer[] {
   ];
 }
 
-/** Beside a thing to which nothing is mostly done stand so many rows of its menu. */
+/** An entity without main actions shows this many of its menu items instead. */
 const FIRST_ROWS = 2;
 
-/** The few that stand beside what is selected. */
+/** The actions shown next to the selection. */
 export function mainActions(context: ActionContext): readonly Action[] {
   const all = actionsFor(context);
   const main = all.filter((action) => action.main);
@@ -99,7 +99,7 @@ export function mainActions(context: ActionContext): readonly Action[] {
 export const isEnabled = (action: Action, context: ActionContext): boolean =>
   action.enabled?.(context) ?? true;
 
-/** Does it, when it can be done. */
+/** Performs the action if it is enabled. */
 export function perform(action: Action, context: ActionContext = contextOf()): void {
   if (isEnabled(action, context)) action.perform(context);
 }

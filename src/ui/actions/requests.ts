@@ -1,4 +1,4 @@
-/** The requests that kubectl would send for what the stage offers, and how their failures are told. */
+/** Builds the API requests for stage actions as kubectl would, and reports their failures. */
 import { Rewound } from "../../worker/client/client";
 import type { ApiAnswer, HttpRequestSpec } from "../../worker/protocol/protocol";
 import { text } from "../i18n/text";
@@ -51,7 +51,7 @@ interface StatusBody {
   readonly reason?: string;
 }
 
-/** What went wrong, in the API's own words; undefined when nothing did. */
+/** The API's error message; undefined on success. */
 export function failureOf(answer: ApiAnswer): string | undefined {
   if (answer.status >= 200 && answer.status < 300) return undefined;
   if (answer.status === 0) return answer.error || text.toast.noAnswer;
@@ -61,12 +61,12 @@ export function failureOf(answer: ApiAnswer): string | undefined {
 
 const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
-/** Whoever turned time back knows why nothing came of what was asked before. */
+/** Requests cancelled by a rewind are expected to fail, and get no toast. */
 function tellFailure(what: string, error: unknown): void {
   if (!(error instanceof Rewound)) toast("bad", text.toast.failed(what), reasonOf(error));
 }
 
-/** Sends a request and tells of its failure; resolves to the answer, or undefined when there was none. */
+/** Sends a request and shows a toast on failure. Resolves to the response, or undefined if there was none. */
 export async function ask(what: string, request: HttpRequestSpec): Promise<ApiAnswer | undefined> {
   try {
     const answer = await requestApi(request);
@@ -80,7 +80,7 @@ export async function ask(what: string, request: HttpRequestSpec): Promise<ApiAn
   }
 }
 
-/** Waits for something that may be refused, and tells why it was. */
+/** Shows a toast if the promise rejects. */
 export function attempt(what: string, work: Promise<unknown>): void {
   work.catch((error: unknown) => tellFailure(what, error));
 }

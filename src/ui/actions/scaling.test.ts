@@ -40,7 +40,7 @@ describe("scaling from the stage", () => {
     [120, 1, 121],
     [3, 1, 4],
     [MOST_REPLICAS + 500, -1, MOST_REPLICAS + 499],
-  ])("%i replicas and %i: asks for %i", (want, by, replicas) => {
+  ])("scaling %i replicas by %i requests %i", (want, by, replicas) => {
     scaleBy(web(want), by);
     expect(asked).toEqual([replicas]);
   });
@@ -49,17 +49,17 @@ describe("scaling from the stage", () => {
     [0, -1],
     [MOST_REPLICAS, 1],
     [MOST_REPLICAS + 500, 1],
-  ])("%i replicas and %i: asks for nothing", (want, by) => {
+  ])("scaling %i replicas by %i sends no request", (want, by) => {
     scaleBy(web(want), by);
     expect(asked).toEqual([]);
   });
 
-  it.each([0, 99, 120, MOST_REPLICAS])("takes %i as it was typed", (typed) => {
+  it.each([0, 99, 120, MOST_REPLICAS])("accepts a typed value of %i", (typed) => {
     scaleTo(web(3), typed);
     expect(asked).toEqual([typed]);
   });
 
-  it("says that it takes no more, and leaves all as it is", () => {
+  it("shows one toast and sends nothing above the limit", () => {
     scaleTo(web(3), MOST_REPLICAS + 1);
     scaleTo(web(3), MOST_REPLICAS + 1);
     expect(asked).toEqual([]);
@@ -68,7 +68,7 @@ describe("scaling from the stage", () => {
     ]);
   });
 
-  it("adds up quick clicks, shows the wish at once, and sends one request at a time", async () => {
+  it("adds up quick clicks, shows the target at once, and sends one request at a time", async () => {
     for (let click = 0; click < 3; click++) scaleBy(web(3), 1);
     expect(wantedOf(web(3))).toBe(6);
     expect(asked).toEqual([4]);
@@ -78,7 +78,7 @@ describe("scaling from the stage", () => {
     expect(useWishes.getState()).toEqual({});
   });
 
-  it("forgets the wish when the API refuses", async () => {
+  it("drops the pending target when the API rejects it", async () => {
     scaleBy(web(3), 1);
     scaleBy(web(3), 1);
     await answer(403);

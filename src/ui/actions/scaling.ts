@@ -1,4 +1,4 @@
-/** Asking for another number of replicas: quick clicks add up, and what was asked for shows until it is so. */
+/** Scales workloads. Quick clicks add up, and the target is shown optimistically. */
 import { create } from "zustand";
 import type { WorkloadView } from "../../worker/protocol/protocol";
 import { text } from "../i18n/text";
@@ -8,21 +8,21 @@ import { namespaceFlag } from "./kubectl-words";
 import { ask, scaleRequest } from "./requests";
 import { without } from "./without";
 
-/** The stage asks for no more than this; kubectl goes further. */
+/** Applies only to the stage. kubectl can scale higher. */
 export const MOST_REPLICAS = 1000;
 
 /**
- * Scalings under way: how many the user wants by now, by workload. The next request leaves when the last was
- * answered: requests that travel at the same time may arrive in any order, and the last to arrive would win.
+ * Pending replica targets, by workload. Requests are sent one at a time, because concurrent ones may be reordered
+ * and the last to arrive would win.
  */
 export const useWishes = create<Readonly<Record<string, number>>>()(() => ({}));
 
 const wishFor = ({ id }: WorkloadView): number | undefined => useWishes.getState()[id];
 
-/** What the user wants by now, asked for or recorded. */
+/** The pending target, or else the recorded replica count. */
 export const wantedOf = (workload: WorkloadView): number => wishFor(workload) ?? workload.want;
 
-/** May the stage ask for this many? Its limit holds on the way up only: kubectl may have gone beyond. */
+/** The limit applies only to scaling up, since kubectl may have exceeded it. */
 export const isOffered = (workload: WorkloadView, replicas: number): boolean =>
   replicas >= 0 && replicas <= Math.max(MOST_REPLICAS, wantedOf(workload));
 
@@ -39,7 +39,7 @@ async function keepScaling(workload: WorkloadView): Promise<void> {
   useWishes.setState((wishes) => without(wishes, workload.id), true);
 }
 
-/** Asks the API for another number of replicas, or says why not. */
+/** Requests a replica count, or shows a toast if it is out of range. */
 export function scaleTo(workload: WorkloadView, replicas: number): void {
   if (!isOffered(workload, replicas)) {
     toast("info", text.ledger.tooMany(replicas), text.ledger.mostOffered(MOST_REPLICAS));
@@ -50,7 +50,6 @@ export function scaleTo(workload: WorkloadView, replicas: number): void {
   if (!underWay) void keepScaling(workload);
 }
 
-/** One more or fewer. */
 export function scaleBy(workload: WorkloadView, by: number): void {
   const replicas = wantedOf(workload) + by;
   if (isOffered(workload, replicas)) scaleTo(workload, replicas);

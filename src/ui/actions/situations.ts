@@ -1,4 +1,4 @@
-/** Something has just gone wrong in a fresh cluster: what a class can watch, explain and mend. */
+/** Preset failures in a fresh cluster, for a class to watch, explain and fix. */
 import type { Command, HttpRequestSpec, Scene } from "../../worker/protocol/protocol";
 import { text } from "../i18n/text";
 import { currentScene, useCluster } from "../store/cluster-store";
@@ -23,7 +23,7 @@ const mastersOf = ({ hosts }: Scene): string[] =>
 const request = (id: SituationId, spec: HttpRequestSpec): Promise<unknown> =>
   ask(text.situations[id].label, spec);
 
-/** As a user would do it, so that it can be undone. */
+/** Applied as user actions, so that they can be undone. */
 const SITUATIONS: Readonly<Record<SituationId, Step>> = {
   worker: () => off("worker-2"),
   leader: (scene) => off(mastersOf(scene)[0]),
@@ -58,7 +58,7 @@ const SITUATIONS: Readonly<Record<SituationId, Step>> = {
 
 async function begin(id: SituationId): Promise<void> {
   const { machines: _, twin: _twin, ...config } = useCluster.getState().config;
-  // Enough of each that the rest can carry on, or cannot.
+  // Three masters survive one loss but not two, and the other workers can take over.
   await startSession({ ...config, masters: 3, workers: 3, workload: "web" });
   const scene = currentScene();
   if (scene) await SITUATIONS[id](scene);

@@ -1,4 +1,4 @@
-/** Somebody types a line, and the terminal does not have the focus, or is not even open. */
+/** Tests typing a command while the terminal is unfocused or closed. */
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import type { Scene } from "../../worker/protocol/protocol";
 import { useCluster } from "../store/cluster-store";
@@ -12,7 +12,7 @@ import { pressOf } from "./key-presses";
 import { presentActions } from "./present";
 import { actionsFor, allActions, contextOf } from "./registry";
 
-/** What was done to the cluster. */
+/** The commands sent to the cluster. */
 const done: string[] = [];
 vi.mock("../store/session", () => {
   const note = (what: string): Promise<void> => {
@@ -35,7 +35,7 @@ vi.mock("../store/time-travel", () => {
 });
 vi.mock("../store/entity-mark", () => ({ focusEntity: () => undefined }));
 
-/** What can be done without taking anything from anybody. Going back keeps the future that was. */
+/** Non-destructive commands. Going back keeps the old branch. */
 const HARMLESS = [
   ...["power-on", "heal", "pause", "play", "step", "back", "next", "previous"],
   'PATCH {"spec":{"replicas":4}}',
@@ -102,7 +102,7 @@ beforeEach(() => {
 describe.each(ENTITIES.map((entity) => [entity?.id ?? "nothing", entity] as const))(
   "with %s selected",
   (_, entity) => {
-    it("no key takes anything from anybody, and those that would ask first", () => {
+    it("no key is destructive without confirmation", () => {
       for (const key of KEYS) {
         useUi.setState({ selected: entity, present: false, palette: false, dock: null });
         done.length = 0;
@@ -111,7 +111,7 @@ describe.each(ENTITIES.map((entity) => [entity?.id ?? "nothing", entity] as cons
       }
     });
 
-    it("the first row of its menu, which Enter chooses, does no harm", () => {
+    it("the first menu item, which Enter selects, is not destructive", () => {
       const [first] = actionsFor(contextOf(entity));
       expect(first?.harms?.(contextOf(entity))).toBeUndefined();
     });
@@ -121,7 +121,7 @@ describe.each(ENTITIES.map((entity) => [entity?.id ?? "nothing", entity] as cons
 it.each([
   ["K", "worker-1", "power-off"],
   ["X", "worker-1", "cut"],
-])("%s does it to %s when that is meant", (key, id, deed) => {
+])("%s acts on %s only after confirmation", (key, id, deed) => {
   useUi.setState({ selected: { kind: "host", id } });
   pressKey(pressOf(key));
   expect(useAsked.getState().asked?.name).toBe(id);
@@ -132,7 +132,7 @@ it.each([
   expect(done).toEqual([deed]);
 });
 
-it("does nothing when what was asked has happened meanwhile", () => {
+it("does nothing if the change happened before it was confirmed", () => {
   useUi.setState({ selected: { kind: "host", id: "worker-1" } });
   pressKey(pressOf("K"));
   const hosts = { ...SCENE.hosts, "worker-1": SCENE.hosts["worker-2"] } as Scene["hosts"];
@@ -142,10 +142,10 @@ it("does nothing when what was asked has happened meanwhile", () => {
 });
 
 describe.each([false, true])("while the terminal is open, presenting: %s", (present) => {
-  /** No line has these in it; the last is the terminal's own, and closes it. */
+  /** Keys that are not part of typing. The last one closes the terminal. */
   const LEFT = new Set(["Ctrl+K", "Esc", "PageDown", "PageUp", ...(terminalAction.keys ?? [])]);
 
-  it.each(KEYS.filter((key) => !LEFT.has(key)))("%s means nothing on the stage", (key) => {
+  it.each(KEYS.filter((key) => !LEFT.has(key)))("%s has no effect on the stage", (key) => {
     useUi.setState({ dock: "kubectl", present, selected: { kind: "host", id: "worker-1" } });
     const before = useUi.getState();
     expect(pressKey(pressOf(key))).toBe(false);
@@ -154,7 +154,7 @@ describe.each([false, true])("while the terminal is open, presenting: %s", (pres
   });
 });
 
-it("single keys can be switched off; those that no word has in it stay", () => {
+it("disabling single-character shortcuts keeps the others", () => {
   useUi.setState({ singleKeys: false, selected: { kind: "host", id: "worker-1" } });
   const meant = KEYS.filter((key) => {
     useUi.setState({ palette: false });

@@ -2,39 +2,39 @@
 import type { Entity } from "../store/entity-mark";
 import type { LiveScene } from "../store/fold";
 
-/** What an action may look at when it is offered or done. */
+/** The state available to an action. */
 export interface ActionContext {
   readonly scene: LiveScene | null;
-  /** What it acts on: what the menu was opened on, else what is selected. */
+  /** The target: the entity whose menu is open, or else the selection. */
   readonly entity: Entity | null;
 }
 
 export interface Action {
   readonly id: string;
-  /** Where help and palette list it. */
+  /** The section in the help and the palette. */
   readonly group: "time" | "view" | "cluster" | "selected";
   readonly label: (context: ActionContext) => string;
-  /** Keys as help shows them; `keys.ts` finds the action of a press by them. */
+  /** Shortcuts as the help shows them. `keys.ts` matches presses against these. */
   readonly keys?: readonly string[];
-  /** Its label where the thing itself is not in sight, by the thing's name: then it is offered for all of them. */
+  /** Builds a label with the entity's name. If set, the palette offers the action for every entity. */
   readonly of?: (label: string, name: string) => string;
-  /** Its short word beside what is selected; only the two or three that are mostly done have one. */
+  /** Short label next to the selection. Only the two or three most common actions have one. */
   readonly main?: (context: ActionContext) => string;
-  /** Instead of `main` where there is room for plainer words. */
+  /** Replaces `main` where there is space for plainer wording. */
   readonly plain?: (context: ActionContext) => string;
-  /** The same with kubectl, where there is such a command. */
+  /** The equivalent kubectl command, if any. */
   readonly kubectl?: (context: ActionContext) => string;
-  /** One line on what it is. */
+  /** A one-line description. */
   readonly note?: string;
-  /** Shown for this entity at all? Absent = for none in particular. */
+  /** Whether the action appears in this entity's menu. If absent, it appears in none. */
   readonly shown?: (context: ActionContext) => boolean;
   readonly enabled?: (context: ActionContext) => boolean;
   /**
-   * What loses something by it, by name; undefined: nothing does, as things stand. Nobody may do that by typing a
-   * line that was meant for a terminal: its key asks first, and menus do not find it by its letter.
+   * The name of the entity that the action would currently damage, if any. Text intended for a terminal must not
+   * trigger such an action, so its shortcut needs confirmation and menu typeahead skips it.
    */
   readonly harms?: (context: ActionContext) => string | undefined;
   readonly perform: (context: ActionContext) => void;
-  /** More rows, opened from this one. */
+  /** Submenu items. */
   readonly children?: (context: ActionContext) => readonly Action[];
 }

@@ -1,4 +1,4 @@
-/** Ways between Machines, Objects and Sequence. */
+/** Actions that switch between the Machines, Objects and Sequence views. */
 import { VIEWS, type ViewName } from "../../shared/views";
 import { text } from "../i18n/text";
 import { leaveInside } from "../store/inside";
@@ -9,7 +9,7 @@ import { endWondering } from "./what-if";
 
 const KEYS: Readonly<Record<ViewName, string>> = { machines: "M", objects: "O", sequence: "E" };
 
-/** Whatever else stands in the place of the stage makes room. */
+/** Also closes anything that is shown in place of the stage. */
 export function showView(view: ViewName): void {
   if (useUi.getState().wondering) endWondering();
   leaveInside();

@@ -1,4 +1,4 @@
-/** Asks what may happen next. What answers is loaded when somebody asks. */
+/** The "What if" actions. The scenario store is loaded lazily. */
 import type { Knob, Variation } from "../../futures/experiment";
 import type { Question } from "../../futures/questions";
 import { ROLLED_OUT } from "../../shared/kubectl-rollout";
@@ -19,8 +19,8 @@ export const askWhatIf = (subject: Question | Knob, workload?: string): void =>
   );
 
 /**
- * Shows what comes of each answer to the question what to break.
- * @param isWanted whoever has gone on meanwhile is not called back
+ * Shows the result of each answer to a question about what to break.
+ * @param isWanted checked after loading, in case the user has moved on
  */
 export const askToBreak = (
   breaking: Breaking,
@@ -47,10 +47,10 @@ export const whatIfAction: Action = {
   perform: () => (useUi.getState().wondering ? endWondering() : askWhatIf("lose worker")),
 };
 
-/** Its number of copies can be asked. */
+/** Kinds that have replica count scenarios. */
 const COUNTED = new Set(["Deployment", "StatefulSet"]);
 
-/** What is asked of a thing like this; undefined for nothing. */
+/** Returns a function that opens the entity's scenarios; undefined if it has none. */
 function askOf(context: ActionContext): (() => void) | undefined {
   const host = hostOf(context);
   if (host?.node !== undefined)
@@ -60,7 +60,7 @@ function askOf(context: ActionContext): (() => void) | undefined {
   return workload && COUNTED.has(workload.kind) ? () => askWhatIf("replicas", workload.id) : undefined;
 }
 
-/** The same in the menu of a thing. */
+/** "What if" in an entity's context menu. */
 export const whatIfOfAction: Action = {
   id: "what-if-of",
   group: "selected",
@@ -73,7 +73,7 @@ export const whatIfOfAction: Action = {
 const kindOf = ({ entity, scene }: ActionContext): string =>
   (entity?.kind === "workload" && scene?.workloads[entity.id]?.kind) || "";
 
-/** Rollouts hang where nobody has died. */
+/** A rollout can stall even without any failure. */
 export const whatIfRestartAction: Action = {
   id: "what-if-restart",
   group: "selected",

@@ -1,4 +1,4 @@
-/** The page: bars above and below, the stage between, and what floats over it. */
+/** The page layout: top and bottom bars, the stage, and overlays. */
 import { lazy, useEffect } from "react";
 import type { ReactNode } from "react";
 import { InTurn } from "../components/in-turn";
@@ -36,10 +36,10 @@ import { TopBar } from "./top-bar";
 import { useKeys } from "./use-keys";
 import { ExportMenu, ViewBar } from "./view-bar";
 
-/** A phone, either way up. */
+/** A phone in either orientation. */
 const SMALL = "(width < 640px), (height < 480px) and (width < 1000px)";
 
-/** Phones have a stage of their own: what draws the large one is fetched where it is shown, and there at once. */
+/** Phones have their own stage, so the large one is preloaded only on larger screens. */
 const loadStage = () => import("../stage/stage");
 if (typeof matchMedia === "function" && !matchMedia(SMALL).matches) void loadStage().catch(() => undefined);
 const Stage = lazy(() => loadStage().then((m) => ({ default: m.Stage })));
@@ -57,7 +57,7 @@ const Diagram = lazy(() => import("./diagram").then((m) => ({ default: m.Diagram
 const WhatIf = lazy(() => import("../futures/what-if").then((m) => ({ default: m.WhatIf })));
 const TwinRow = lazy(() => import("./twin-mark").then((m) => ({ default: m.TwinRow })));
 const LessonPanel = lazy(() => import("../lessons/lesson-panel").then((m) => ({ default: m.LessonPanel })));
-/** The stage begins to lead when it is there. */
+/** The stage starts leading the class once this module has loaded. */
 const ClassButtons = lazy(async () => {
   const { beginLeading, ClassButtons } = await import("../classroom/class-buttons");
   beginLeading();
@@ -73,7 +73,7 @@ const CommandPalette = lazy(() =>
   import("../help/command-palette").then((m) => ({ default: m.CommandPalette })),
 );
 
-/** Who opens a session that another build had lived should know where it is not what it was. */
+/** Warns when a session saved by another build replays differently. */
 function useDifference(): void {
   const time = useCluster(({ differsFrom, folded }) =>
     differsFrom === null ? null : Math.max(0, differsFrom - (folded?.scene.openedAt ?? 0)),
@@ -81,7 +81,7 @@ function useDifference(): void {
   useEffect(() => {
     if (time !== null) toast("info", text.story.differs(clockText(time)), "");
   }, [time]);
-  // Each time that such a run arrives.
+  // Keyed by epoch, so that the toast appears for each such run.
   const unsure = useCluster(({ mayDiffer, differsFrom, epoch }) =>
     mayDiffer && differsFrom === null ? epoch : null,
   );
@@ -90,11 +90,11 @@ function useDifference(): void {
   }, [unsure]);
 }
 
-/** Each for itself: one that cannot be loaded takes no other with it. */
+/** One error boundary per child, so that a failed load does not affect the others. */
 const part = (child: ReactNode): ReactNode => <Part failed={partMissing}>{child}</Part>;
 
 function Floating(): ReactNode {
-  // Futures have the whole place of the stage.
+  // "What if" takes up the whole stage area.
   const inspecting = useUi((state) => state.inspecting && !state.wondering);
   const selected = useUi((state) => state.selected);
   const legend = useUi((state) => state.legend);
@@ -124,14 +124,14 @@ function Overlays(): ReactNode {
   );
 }
 
-/** A frame has no room for two columns until it is a page. */
+/** An embedded frame needs page width for two columns. */
 const FRAMED = "(width < 1000px)";
-/** A window of an ordinary screen that was enlarged four times: no phone is so small. */
+/** An ordinary window at 400% zoom. No phone is this small. */
 const ENLARGED = "(width < 340px) and (height < 400px)";
 
 interface ClusterProps {
   readonly small: boolean;
-  /** A lesson stands beside it. */
+  /** True if a lesson is shown beside the stage. */
   readonly taught: boolean;
 }
 
@@ -178,7 +178,7 @@ function Cluster({ small, taught }: ClusterProps): ReactNode {
   }
   const told = (
     <>
-      {/* Its place is kept from the first moment: nothing below it moves. */}
+      {/* Reserve the caption's space to avoid a layout shift. */}
       {running ? <Caption /> : <div className="caption" />}
       <Health />
     </>
@@ -190,14 +190,14 @@ function Cluster({ small, taught }: ClusterProps): ReactNode {
   );
 }
 
-/** What stands there while the cluster is in this state. The rest of the page is not drawn anew when it changes. */
+/** Renders its children in one cluster status. A status change does not re-render the rest of the page. */
 function While(props: { readonly status: ClusterState["status"]; readonly children: ReactNode }): ReactNode {
   const isSo = useCluster((state) => state.status === props.status);
   return isSo && props.children;
 }
 
 interface AppProps {
-  /** For those who follow a class: what stands above, beside the stage, and beside the clock. */
+  /** Slots for the student page: above the stage, beside it, and beside the clock. */
   readonly top?: ReactNode;
   readonly beside?: ReactNode;
   readonly aside?: ReactNode;
@@ -218,7 +218,7 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
   const stageHidden = useUi((state) => state.stageHidden);
   const hasStage = !list && !stageHidden;
   const taught = learning || Boolean(beside);
-  // Where there is no room beside the stage, the browser covers it, and the terminal stays.
+  // In narrow windows the browser panel covers the stage, and the terminal stays visible.
   const isTight = useMedia(`(width < ${taught ? 1500 : 900}px)`);
   const watched = useClasses(({ offer, console }) => offer !== null || console);
   return (

@@ -1,6 +1,6 @@
 /**
- * `window.kubarium`: the page's handle for browser tests, embedders and teachers. Everything it does, a user
- * could do; it only does it without a mouse. All times are virtual microseconds since boot.
+ * `window.kubarium`: the scripting API for browser tests, embedders and teachers. It can do only what a user can.
+ * All times are virtual microseconds since boot.
  */
 import type {
   ApiAnswer,
@@ -19,20 +19,20 @@ import { speakBranches, speakScene } from "./spoken";
 import type { SpokenBranches, SpokenScene } from "./spoken";
 
 export interface RunUntilOptions {
-  /** Virtual microseconds after which to give up; one hour unless told. */
+  /** Timeout in virtual microseconds; default one hour. */
   readonly limit?: number;
 }
 
 export interface Kubarium {
-  /** Resolves once a cluster is on the stage: that of the link in the address, if there is one. */
+  /** Resolves once a cluster is on the stage: the linked session's, if the URL has one. */
   readonly ready: Promise<void>;
   /** The scene as the page shows it now; a copy whose views must not be changed. */
   scene(): SpokenScene;
-  /** Does something to the cluster, as the menus do. */
+  /** Applies a command to the cluster, as the menus do. */
   run(command: Command): Promise<unknown>;
   /**
-   * Runs as fast as it goes until a virtual time, or until `predicate` holds for the scene, and pauses there.
-   * Rejects when the predicate did not hold within the limit.
+   * Runs at full speed until a virtual time or until a predicate holds, then pauses. Rejects if the predicate does
+   * not hold within the limit.
    */
   runUntil(
     until: number | ((scene: SpokenScene) => boolean),
@@ -43,7 +43,10 @@ export interface Kubarium {
   setPace(pace: Pace): Promise<unknown>;
   /** One kernel event, the next message that matters, or the next decision. */
   step(kind?: StepKind): Promise<unknown>;
-  /** A request to the simulated API server as cluster admin; answered in simulated time (so time must run). */
+  /**
+   * Sends a request to the simulated API server as cluster admin. Simulated time must run for the response to
+   * arrive.
+   */
   request(request: HttpRequestSpec): Promise<ApiAnswer>;
   /** Back to just before the last command. */
   undo(): Promise<unknown>;
@@ -51,21 +54,21 @@ export interface Kubarium {
   restart(): Promise<unknown>;
   /** Seed, configuration and commands, with the hash of everything that happened. */
   history(): Promise<HistoryAnswer>;
-  /** The whole session as a text, to be kept: all its futures. */
+  /** Serializes the whole session, with all branches. */
   save(): Promise<string>;
   /**
-   * Another session from such a text, or from a link; the cluster then waits where that was left. Rejects with a
-   * sentence when it is none, and nothing has changed.
+   * Opens a saved session or a link, paused where it was left. On invalid input, rejects with a message and changes
+   * nothing.
    */
   open(text: string): Promise<unknown>;
-  /** An address that opens this session as it is shown now: moment, branch, selection and camera. */
+  /** A URL that opens this session as shown now: time, branch, selection and camera. */
   link(): Promise<string>;
   /**
-   * Shows an earlier instant of the run. Nothing changes by that; but what is done then is done there, and another
-   * future begins. The time of now, or a later one, shows the cluster as it stands.
+   * Shows an earlier instant without changing the run. A command issued there starts a new branch. The current time,
+   * or a later one, shows the present.
    */
   goTo(time: number): Promise<SpokenScene>;
-  /** The futures that the session had; `current` is the one that the cluster is in. */
+  /** The session's branches. `current` is the active one. */
   branches(): Promise<SpokenBranches>;
 }
 
@@ -86,7 +89,7 @@ function scene(): SpokenScene {
   return speakScene(live);
 }
 
-/** The store follows by frames: waits until it shows this time. */
+/** Waits until the store, which updates per frame, has reached this time. */
 function shown(time: number): Promise<void> {
   const there = (): boolean => (currentScene()?.time ?? -1) >= time;
   if (there()) return Promise.resolve();
@@ -132,7 +135,7 @@ function goTo(time: number): Promise<SpokenScene> {
   return Promise.resolve(scene());
 }
 
-/** Few need it, and nobody at once. */
+/** Lazy: rarely needed, and never at startup. */
 const share = () => import("../keep/share");
 
 const running = new Promise<void>((resolve) => {
@@ -147,13 +150,13 @@ const running = new Promise<void>((resolve) => {
   });
 });
 
-/** Some cluster is on the stage, with all that belongs to it. */
+/** Resolves once a cluster is on the stage and fully rendered. */
 export const begun = running.then(allCame);
 
 async function linkOpened(): Promise<void> {
   await begun;
   if (!hasSession(location.hash)) return;
-  // What goes wrong with a link is told on the page, and the first cluster stays.
+  // The page reports a bad link itself, and keeps the initial cluster.
   await import("../keep/begin").then(({ openFirstAddress }) => openFirstAddress()).catch(() => undefined);
 }
 
@@ -167,7 +170,7 @@ export const automation: Kubarium = {
   pause: () => send({ t: "pause" }),
   resume: () => send({ t: "play" }),
   setPace: (pace) => send({ t: "pace", pace }),
-  // A script waits for its message, however quiet the cluster is.
+  // Scripts wait for the next message, however long the cluster is idle.
   step: (kind = "message") => send({ t: "step", kind, patient: true }),
   request: requestApi,
   undo: () => goBack("undo"),

@@ -10,7 +10,7 @@ interface Entry {
   readonly href: string;
 }
 
-/** The history of a browser, and its buttons. */
+/** A fake browser history with Back and Forward. */
 class Browser {
   entries: Entry[] = [{ state: null, href: "http://here/" }];
   at = 0;
@@ -84,7 +84,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-it("closes one thing after the other, and then leaves the page", () => {
+it("closes one layer per Back, then leaves the page", () => {
   useUi.setState({ dock: "kubectl" });
   useUi.setState({ help: true });
   expect(open()).toEqual({ help: true, dock: "kubectl", at: 2 });
@@ -94,7 +94,7 @@ it("closes one thing after the other, and then leaves the page", () => {
   expect(open()).toEqual({ help: false, dock: null, at: 0 });
 });
 
-it("leaves no entry behind for what was closed by its own button, and Forward opens nothing", () => {
+it("removes the history entry of a layer closed by its button, and Forward opens nothing", () => {
   useUi.setState({ dock: "kubectl", help: true });
   useUi.setState({ help: false });
   expect(browser.at).toBe(1);
@@ -104,14 +104,14 @@ it("leaves no entry behind for what was closed by its own button, and Forward op
   expect(open()).toEqual({ help: false, dock: null, at: 0 });
 });
 
-it("keeps what the address says", () => {
+it("preserves the URL", () => {
   useUi.setState({ help: true });
   setAddress("http://here/?lesson=1");
   browser.go(-1);
   expect(browser.now.href).toBe("http://here/?lesson=1");
 });
 
-it("waits until somebody has touched the page", () => {
+it("adds no history entry before user activation", () => {
   browser.userActivation.hasBeenActive = false;
   useUi.setState({ help: true });
   expect(browser.at).toBe(0);
@@ -119,7 +119,7 @@ it("waits until somebody has touched the page", () => {
   expect(browser.at).toBe(1);
 });
 
-it("goes on after an address with a session has come meanwhile", () => {
+it("keeps working after a session hash appeared in the URL", () => {
   useUi.setState({ help: true });
   browser.hash = "#s=1";
   useUi.setState({ help: false });
@@ -129,7 +129,7 @@ it("goes on after an address with a session has come meanwhile", () => {
   expect(open()).toEqual({ help: false, dock: null, at: 0 });
 });
 
-it("leaves the history of a page around it alone", () => {
+it("leaves an embedding page's history alone", () => {
   end();
   browser.open(true);
   end = backCloses();

@@ -1,6 +1,6 @@
 /**
- * The browser's Back, and a phone's gesture, close what is open before they leave the page. While anything is open, the
- * browser's history has an entry more for it, which goes when that is closed in another way.
+ * Makes the Back button or gesture close open layers before it leaves the page. Each open layer has one history
+ * entry, which is removed if the layer closes another way.
  */
 import { answerAsked, useAsked } from "../actions/ask-first";
 import { useQuestion } from "../actions/prompt";
@@ -12,13 +12,13 @@ import { embedded, useUi, type UiState } from "../store/ui-store";
 
 const { setState: set, getState: get } = useUi;
 
-/** Something that can be open. */
+/** A closable panel, menu or dialog. */
 interface Layer {
   readonly isOpen: (ui: UiState) => boolean;
   readonly close: () => void;
 }
 
-/** What lies over the others comes first. */
+/** Topmost first. */
 const LAYERS: readonly Layer[] = [
   { isOpen: () => useAsked.getState().asked !== null, close: () => answerAsked(false) },
   {
@@ -42,14 +42,14 @@ const LAYERS: readonly Layer[] = [
   { isOpen: ({ dock }) => dock !== null, close: () => set({ dock: null }) },
   {
     isOpen: ({ learning }) => learning,
-    // Until the lessons are loaded there is nothing to put away but their place.
+    // Until the lessons have loaded, there is only their placeholder to close.
     close: () => void (doInLesson("close") || set({ learning: false })),
   },
 ];
 
 const open = (): readonly Layer[] => LAYERS.filter(({ isOpen }) => isOpen(get()));
 
-/** Says at an entry how many things are open there. */
+/** The `history.state` key for an entry's number of open layers. */
 const DEPTH = "kubariumOpen";
 
 function depth(): number {
@@ -57,10 +57,10 @@ function depth(): number {
   return Number(state?.[DEPTH] ?? 0);
 }
 
-/** On the way to an earlier entry, by ourselves. */
+/** True while this module itself navigates back. */
 let leaves = false;
 
-/** One entry more for each thing that is open, and none else. */
+/** Keeps exactly one extra history entry per open layer. */
 function settle(): void {
   const count = open().length;
   const more = count - depth();
@@ -70,29 +70,29 @@ function settle(): void {
     history.go(more);
     return;
   }
-  // Browsers pass over entries that came before anybody touched the page; and what stands behind # is taken once.
+  // Browsers skip entries added before user activation, and the URL hash must be consumed only once.
   if (!(navigator.userActivation?.hasBeenActive ?? true) || location.hash !== "") return;
   for (let at = depth() + 1; at <= count; at++) history.pushState({ [DEPTH]: at }, "");
 }
 
-/** Somebody went through the history, or entered another address; or we did. */
+/** Handles navigation by the user or by this module. */
 function arrive(): void {
   const isOurs = leaves;
   leaves = false;
   if (location.hash !== "") return;
   keepAddress();
   const closing = isOurs ? [] : open().slice(0, Math.max(0, open().length - depth()));
-  // All of it is closed before anything is settled.
+  // Close all layers before syncing the history.
   leaves = true;
   for (const { close } of closing) close();
   leaves = false;
   settle();
 }
 
-/** In a frame, the history is that of the page around it. */
+/** A frame shares the history of its embedding page. */
 const isFramed = (): boolean => embedded || window.parent !== window;
 
-/** @returns a function that ends it */
+/** @returns a cleanup function */
 export function backCloses(): () => void {
   if (isFramed()) return () => undefined;
   const stops = [useUi, useAsked, useQuestion, useInside].map((store) => store.subscribe(settle));

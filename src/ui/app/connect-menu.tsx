@@ -1,4 +1,4 @@
-/** How kubectl and other real clients reach the cluster in this tab. */
+/** Shows how to connect kubectl and other real clients to this tab's cluster. */
 import { Check, Copy, Plug } from "lucide-react";
 import { Popover } from "radix-ui";
 import { useEffect, useState } from "react";
@@ -11,7 +11,7 @@ import { text } from "../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import { useUi } from "../store/ui-store";
 
-/** How long a copied line is said to be copied, in milliseconds. */
+/** How long the "copied" confirmation is shown. */
 const COPIED_MS = 2000;
 
 const LINE =
@@ -70,7 +70,7 @@ function Connection({ bridge }: { readonly bridge: BridgeState }): ReactNode {
   );
 }
 
-/** It is marked when the page came from a server with a bridge, and has no key to it: so nothing follows the page. */
+/** True if the server has a bridge but the page lacks its key, so clients cannot reach this tab. */
 const useShutOut = (): boolean => useCluster(({ bridge }) => bridge.status === "locked");
 
 function PlugButton(props: ComponentProps<typeof Button>): ReactNode {
@@ -83,12 +83,12 @@ function PlugButton(props: ComponentProps<typeof Button>): ReactNode {
   );
 }
 
-/** For the bar below where there is none above: only for those who have to know. */
+/** For the bottom bar when there is no top bar. Shown only if the bridge is locked. */
 export function ConnectMark(): ReactNode {
   return useShutOut() && <PlugButton onClick={() => useUi.setState({ connect: true })} />;
 }
 
-/** Where no bar has the menu, what it would say stands over the stage until somebody has read it. */
+/** Shows the menu's content over the stage until dismissed, in layouts without the menu. */
 export function ConnectNote(): ReactNode {
   const open = useUi((state) => state.connect);
   const bridge = useCluster((state) => state.bridge);

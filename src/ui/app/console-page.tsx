@@ -1,4 +1,4 @@
-/** The teacher's console as a page of its own: the cluster in it follows that on the stage. */
+/** The teacher's console page. Its cluster mirrors the stage's. */
 import type { ReactNode } from "react";
 import { Console } from "../console/console";
 import { sitDown } from "../console/desk";

@@ -1,4 +1,4 @@
-/** The one menu: right click, long press or Enter on anything. Each row says what kubectl would be typed for it. */
+/** The context menu, opened by right click, long press or Enter. Items show their kubectl equivalent. */
 import { DropdownMenu } from "radix-ui";
 import { Fragment } from "react";
 import type { KeyboardEvent, ReactNode } from "react";
@@ -25,7 +25,7 @@ interface RowProps {
 
 function Row({ action, context }: RowProps): ReactNode {
   const children = action.children?.(context);
-  // Whoever types a line at an open menu goes to the rows that begin with its letters.
+  // Exclude destructive items from typeahead, which stray typing would trigger.
   const found = action.harms?.(context) === undefined ? {} : { textValue: "" };
   if (children && children.length > 0) {
     return (
@@ -92,7 +92,7 @@ function Opened({ menu }: { readonly menu: MenuRequest }): ReactNode {
           onKeyDown={onKeyDown}
           onCloseAutoFocus={(event) => {
             event.preventDefault();
-            // What has opened meanwhile keeps the focus: without it, another menu would close.
+            // Do not take focus from something opened meanwhile: another menu would close.
             const isFree = document.activeElement === document.body;
             if (isFree && useUi.getState().menu === null) focusEntity(entity);
           }}
@@ -110,7 +110,7 @@ function Opened({ menu }: { readonly menu: MenuRequest }): ReactNode {
   );
 }
 
-/** Its root is there before it opens: so it knows whether a key opens it, and then begins at its first row. */
+/** The root is always mounted, so that it detects opening by keyboard and focuses the first item. */
 export function ContextMenu(): ReactNode {
   const menu = useUi((state) => state.menu);
   return (

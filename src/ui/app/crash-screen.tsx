@@ -1,4 +1,4 @@
-/** Shown when the simulation itself broke: what happened, and the ways back. */
+/** Shows the error and recovery options when the simulation itself crashes. */
 import type { ReactNode } from "react";
 import { text } from "../i18n/text";
 import { useCluster } from "../store/cluster-store";

@@ -1,4 +1,4 @@
-/** Objects or Sequence in the place of the machines, with the same sentence and the same actions. */
+/** Shows the Objects or Sequence view instead of the machines, with the same caption and actions. */
 import { lazy, useEffect } from "react";
 import type { ReactNode } from "react";
 import { pathOfView } from "../../shared/views";
@@ -22,7 +22,7 @@ export function Diagram({ small }: { readonly small: boolean }): ReactNode {
   const view = useViewState((state) => state.view);
   const inspecting = useUi((state) => state.inspecting);
   const captioned = useUi(({ present, dock }) => !small && (present || dock === null));
-  // What a sequence begins with belongs to one run, so only links have it.
+  // A sequence's root is specific to one run, so only shared links include it.
   const path = useViewState((state) => pathOfView({ ...state, root: null }));
   useEffect(() => setQueryPart("view", path), [path]);
   useEffect(() => () => setQueryPart("view", null), []);

@@ -1,26 +1,26 @@
-/** The dock's upper edge: drag it, or move it with the arrow keys, and the stage gets the rest. */
+/** The dock's resize handle, operated by dragging or with the arrow keys. */
 import { useEffect, useState } from "react";
 import type { KeyboardEvent, PointerEvent, ReactNode, RefObject } from "react";
 import { text } from "../i18n/text";
 import { useUi } from "../store/ui-store";
 
-/** Of the dock: its head and a few lines. In pixels. */
+/** The dock's header and a few lines, in pixels. */
 const LEAST = 120;
-/** What the stage and the two bars keep, in pixels. */
+/** Height reserved for the stage and both bars, in pixels. */
 export const KEPT = 260;
-/** By one press of an arrow key: about one line of text. */
+/** Pixels per arrow key press: about one line of text. */
 const STEP = 20;
 
 const mostHeight = (): number => Math.max(LEAST, window.innerHeight - KEPT);
 
-/** `null` gives the height back that suits the window. */
+/** `null` restores the default height for the window. */
 export function setDockHeight(height: number | null): void {
   useUi.setState({
     dockHeight: height === null ? null : Math.round(Math.max(LEAST, Math.min(height, mostHeight()))),
   });
 }
 
-/** How tall the dock is, as it is drawn. */
+/** The dock's rendered height. */
 function useDrawnHeight(dock: RefObject<HTMLElement | null>): number {
   const [drawn, setDrawn] = useState(LEAST);
   useEffect(() => {

@@ -21,7 +21,7 @@ const TerminalPanel = lazy(() =>
 
 const TABS = ["story", "kubectl", "gap"] as const satisfies readonly DockTab[];
 
-/** Of the window: with this much there is room for long output, and the stage is a strip. */
+/** The expanded dock's share of the window height. It fits long output and leaves a strip of stage. */
 const TALL = 0.58;
 
 const show = (dock: DockTab): void => useUi.setState({ dock });
@@ -41,7 +41,7 @@ function onTabKey(event: KeyboardEvent, dock: DockTab): void {
   document.getElementById(`dock-tab-${next}`)?.focus();
 }
 
-/** Whoever left the terminal by a key is told where the next ones go. */
+/** Includes a hint on where keys go after leaving the terminal by keyboard. */
 function Tabs({ dock }: { readonly dock: DockTab }): ReactNode {
   return (
     <>
@@ -74,7 +74,7 @@ function Tabs({ dock }: { readonly dock: DockTab }): ReactNode {
   );
 }
 
-/** Stands in for the terminal while it is loaded: what is typed is for it, not for the stage. */
+/** Captures typing while the terminal loads, so that it does not reach the stage. */
 function EarlyTyping(): ReactNode {
   const field = useRef<HTMLTextAreaElement>(null);
   useLayoutEffect(() => {
@@ -96,16 +96,16 @@ function EarlyTyping(): ReactNode {
   );
 }
 
-/** The caption comes down here, so that the stage has the whole height that is left. */
+/** Shows the caption in the dock's header, to leave more height for the stage. */
 function DockCaption(): ReactNode {
   const running = useCluster((state) => state.status === "running");
   return <div className="dock-caption">{running && <Caption />}</div>;
 }
 
-/** Head and margins, in pixels. */
+/** Header and margins, in pixels. */
 const AROUND = 44;
 
-/** As somebody has made it; else for an audience what the terminal needs; else what suits the window. */
+/** The user's chosen height; else, when presenting, the height of the terminal's output; else the default. */
 function useHeight(): CSSProperties | undefined {
   const height = useUi(({ dockHeight, answerHeight, present, dock, editing }) => {
     if (dockHeight !== null) return dockHeight;
@@ -141,7 +141,7 @@ export function Dock({ captioned }: { readonly captioned: boolean }): ReactNode 
   const editing = useUi((state) => state.editing);
   const style = useHeight();
   const [reader, setReader] = useState(false);
-  // Once opened, the terminal stays in the page: what it shows must not be lost.
+  // Once opened, the terminal stays mounted so that its content is kept.
   const [opened, setOpened] = useState(false);
   if (dock === "kubectl" && !opened) setOpened(true);
   if (dock === null && !opened) return null;

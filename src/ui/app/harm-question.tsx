@@ -1,6 +1,6 @@
 /**
- * What a key asks before it does harm. Whoever types a line beside the terminal comes here with its first letters: no
- * sign, and no Enter alone, answers.
+ * Confirms a destructive shortcut. Typing outside the terminal may open it by accident, so neither a character nor
+ * Enter alone confirms.
  */
 import { useEffect, useRef } from "react";
 import type { ReactNode } from "react";
@@ -10,7 +10,7 @@ import { useFocusBack } from "../hooks/focus";
 import { text } from "../i18n/text";
 import { keyText } from "../i18n/views";
 
-/** Tab goes round the buttons, until a sign is typed: from then on it is meant to complete a command. */
+/** Tab cycles the buttons until a character is typed. After that, Tab is assumed to be shell completion. */
 function keyHandler(panel: HTMLElement | null): (event: KeyboardEvent) => void {
   let isTyping = false;
   return (event) => {
@@ -19,7 +19,7 @@ function keyHandler(panel: HTMLElement | null): (event: KeyboardEvent) => void {
     const buttons = [...(panel?.querySelectorAll("button") ?? [])];
     const at = buttons.findIndex((button) => button === document.activeElement);
     event.stopPropagation();
-    // The browser keeps its own, and presses a button that has the focus.
+    // Let the browser handle its own shortcuts, and activate a focused button.
     if (command ? key !== "Enter" : at >= 0 && (key === "Enter" || key === " ")) return;
     event.preventDefault();
     if (key === "Escape") answerAsked(false);

@@ -1,4 +1,4 @@
-/** The health sentence: always true, and the first thing that a screen reader reads. */
+/** The cluster health summary. It is always current, and screen readers read it first. */
 import type { ReactNode } from "react";
 import { text as english } from "../i18n/en/text";
 import { foreign, text } from "../i18n/text";
@@ -20,7 +20,7 @@ export function Health(): ReactNode {
           {healthSentence(standing, truth)}
         </p>
       )}
-      {/* Scripts find it in English, whatever language people hear. */}
+      {/* Scripts read the English text, whatever the page's language. */}
       <p
         className="sr-only"
         role={foreign ? undefined : "status"}
@@ -42,7 +42,7 @@ export function Health(): ReactNode {
   );
 }
 
-/** For the bar above the stage, which has room for it in a wide window only. `listed`: no stage is there to say it. */
+/** The top bar shows the summary only in wide windows, or if `listed`, when there is no stage to show it. */
 export function HealthInBar({ listed = false }: { readonly listed?: boolean }): ReactNode {
   const above = useStateAbove();
   return above && !listed ? <div className="flex-1" /> : <Health />;

@@ -14,9 +14,9 @@ vi.mock("../i18n/en/text", () => ({
   ),
 }));
 
-it("reads no words while modules load: another language would come too late for them", async () => {
+it("reads no messages at import time, before translations have loaded", async () => {
   vi.stubGlobal("self", globalThis);
-  // The service worker is no part of the page.
+  // The service worker is not part of the page.
   const modules = import.meta.glob([
     "../**/*.{ts,tsx}",
     "!../**/*.test.ts",

@@ -1,4 +1,4 @@
-/** The size and seed of a new cluster. */
+/** The form for a new cluster's size and seed. */
 import { Plus } from "lucide-react";
 import { useState } from "react";
 import type { FormEvent, ReactNode } from "react";
@@ -67,11 +67,11 @@ function NumberField(props: {
   );
 }
 
-/** As they can be changed and read again: a line each. */
+/** The machines as editable YAML, one per line. */
 const linesOf = ({ machines = [] }: ClusterConfig): string =>
   machines.map((machine) => `- ${JSON.stringify(machine)}`).join("\n");
 
-/** Rejects with what is wrong with the machines. Where they name a role, they are all that it has. */
+/** Rejects if the machine list is invalid. Listed machines replace all others of their role. */
 async function withMachines(usual: ClusterConfig, lines: string): Promise<ClusterConfig> {
   if (lines.trim() === "") return usual;
   const { readConfigText } = await import("../../sim/cluster/config-text");

@@ -1,12 +1,12 @@
 import { offersBridge } from "../store/bridge";
 
-/** Lets browsers keep the built page, so that it opens without a network from then on. */
+/** Registers the service worker that caches the build for offline use. */
 export async function keepForOffline(): Promise<void> {
-  // Undefined where the page may not have one: over plain HTTP, for example.
+  // Undefined where service workers are not allowed, such as over plain HTTP.
   const workers = navigator.serviceWorker as ServiceWorkerContainer | undefined;
   if (!import.meta.env.PROD || workers === undefined) return;
   const address = new URL("service-worker.js", document.baseURI);
-  // A server of our own is on this machine, and always has the page.
+  // Kubarium's own server is local, so it needs no offline cache.
   if (offersBridge()) await (await workers.getRegistration(address))?.unregister();
   else await workers.register(address, { updateViaCache: "none" });
 }

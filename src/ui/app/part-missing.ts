@@ -1,7 +1,7 @@
 import { text } from "../i18n/text";
 import { toast, useUi } from "../store/ui-store";
 
-/** A part of the page could not be fetched, or failed: what asked for it is closed. */
+/** Closes the open panels and shows a toast when a lazy component fails to load or render. */
 export function partMissing(error: unknown): void {
   useUi.setState({
     help: false,

@@ -1,4 +1,4 @@
-/** Over the page while presenting: darkness, or all of it but where the pointer is. */
+/** Presenter overlays: blackout, and a spotlight at the pointer. */
 import { useEffect, useRef, useState } from "react";
 import type { PointerEvent as Move, ReactNode } from "react";
 import { useFocusBack } from "../hooks/focus";
@@ -30,10 +30,10 @@ function Spotlight(): ReactNode {
 
 const lighten = (): void => useUi.setState({ blackout: false });
 
-/** By themselves these mean nothing: they are held for another key, or set how loud it is. */
+/** Modifier and volume keys do not end a blackout. */
 const IDLE_KEY = /^(?:Shift|Control|Alt|AltGraph|Meta|Fn|CapsLock|Audio\w+|Unidentified)$/;
 
-/** Who moves the mouse looks for a way out: so long it is said (ms). */
+/** How long the exit hint is shown after the mouse moves. */
 const SOUGHT_MS = 2500;
 
 function onKeyInTheDark(event: KeyboardEvent): void {
@@ -41,18 +41,18 @@ function onKeyInTheDark(event: KeyboardEvent): void {
   if (ctrlKey || metaKey || altKey || IDLE_KEY.test(key)) return;
   event.preventDefault();
   event.stopPropagation();
-  // The key that made it dark may still be held.
+  // The key that started the blackout may still be held.
   if (!repeat) lighten();
 }
 
-/** Any click and any key bring the picture back, and do nothing else. */
+/** Any click or key ends the blackout, and has no other effect. */
 function Darkness(): ReactNode {
   const screen = useRef<HTMLButtonElement>(null);
   const [sought, setSought] = useState(0);
   useFocusBack();
   useEffect(() => {
     screen.current?.focus();
-    // Keys that are pressed in the dark are for nothing that nobody sees, whatever has the focus meanwhile.
+    // Capture keys regardless of focus, so that they do not act on the hidden page.
     window.addEventListener("keydown", onKeyInTheDark, { capture: true });
     return () => window.removeEventListener("keydown", onKeyInTheDark, { capture: true });
   }, []);
@@ -68,7 +68,7 @@ function Darkness(): ReactNode {
     <button
       ref={screen}
       type="button"
-      // An open dialog lets no click through to the page, and closes at one.
+      // An open dialog would block the click, and close on it.
       className="blackout pointer-events-auto"
       onPointerDown={(event) => event.stopPropagation()}
       data-sought={sought > 0}

@@ -1,4 +1,4 @@
-/** For whoever shows it to others: the stage for the projector, and the window that only they see. */
+/** The presenter's menu: projector mode and the private console window. */
 import { Presentation } from "lucide-react";
 import { DropdownMenu } from "radix-ui";
 import type { KeyboardEvent, ReactNode } from "react";

@@ -1,4 +1,4 @@
-/** One field that asks for one value, in the middle below the top bar; the cluster goes on meanwhile. */
+/** A single-value prompt below the top bar. The cluster keeps running. */
 import { useEffect, useRef } from "react";
 import type { FormEvent, ReactNode } from "react";
 import { useQuestion } from "../actions/prompt";

@@ -1,4 +1,4 @@
-/** Which cluster: its size, where it stands, a new one, or the same from the start. */
+/** The cluster menu: preset failures, a new cluster's size and location, and restart. */
 import { ChevronDown, Server } from "lucide-react";
 import { Popover } from "radix-ui";
 import { lazy, useState } from "react";
@@ -42,7 +42,7 @@ export function ScenarioMenu(): ReactNode {
   const [open, setOpen] = useState(false);
   const label = useCluster((state) => {
     const { masters, workers } = listsOf(state);
-    // While it is being built there is only what was asked for.
+    // During boot, only the configured counts are known.
     return masters.length === 0
       ? text.scenario.label(state.config.masters, state.config.workers)
       : text.scenario.label(masters.length, workers.length);

@@ -1,24 +1,21 @@
-/**
- * Lets the page open without a network, from the files of the build that was there last. What is not a file of the
- * build (the bridge, above all) goes past it.
- */
+/** Serves the last cached build when offline. Other requests, notably the bridge's, bypass it. */
 const worker = self as unknown as ServiceWorkerGlobalScope;
 
-/** Which build this is, and its files as seen from the page's folder; the page itself is "". The build puts it in. */
+/** Injected by the build. File paths are relative to the page's folder, and "" is the page itself. */
 declare const BUILD: {
   readonly id: string;
   readonly files: readonly string[];
-  /** The page of this very build speaks of it. */
+  /** The entry script, which only this build's page references. */
   readonly entry: string;
 };
 
 const { scope } = worker.registration;
-/** An origin may have other pages of this kind in other folders, and they have caches of their own. */
+/** Other deployments on the same origin have their own caches. */
 const PREFIX = `kubarium ${scope} `;
 const OWN = PREFIX + BUILD.id;
-/** Files in there have a hash of their content in their name: whatever build asks, it gets what it means. */
+/** These files have content hashes in their names, so any build's cache can serve them. */
 const HASHED = "assets/";
-/** How long the network may take to bring the page before the one that is here is shown. */
+/** After this long, the cached page is shown. */
 const PATIENCE_MS = 4000;
 
 async function fetchFile(file: string): Promise<Response> {
@@ -26,13 +23,13 @@ async function fetchFile(file: string): Promise<Response> {
     cache: file.startsWith(HASHED) ? "default" : "no-cache",
   });
   const isPage = response.headers.get("content-type")?.startsWith("text/html") === true;
-  // Some hosts answer with a page to whatever they do not have, and in the middle of an update with another build's.
+  // Some hosts return HTML for missing files, or another build's page during a deployment.
   const right = file === "" ? (await response.clone().text()).includes(BUILD.entry) : !isPage;
   if (!response.ok || !right) throw new Error(`${file || "the page"} is not there`);
   return response;
 }
 
-/** All of a build or nothing: half of it would not open. */
+/** Caches all files or none, since a partial build would not open. */
 async function keepBuild(): Promise<void> {
   const cache = await caches.open(OWN);
   try {
@@ -46,7 +43,7 @@ async function keepBuild(): Promise<void> {
   await worker.skipWaiting();
 }
 
-/** The build before this one stays, for tabs that still show it and have not fetched everything. */
+/** Keeps the previous build for open tabs that have not loaded all of it. */
 async function dropOldBuilds(): Promise<void> {
   const others = (await caches.keys()).filter((name) => name.startsWith(PREFIX) && name !== OWN);
   await Promise.all(others.slice(0, -1).map((name) => caches.delete(name)));
@@ -57,7 +54,7 @@ async function kept(file: string): Promise<Response | undefined> {
   return (await caches.open(OWN)).match(new URL(file, scope));
 }
 
-/** The network's, so that a new build is there at once; else the one that is kept. */
+/** Network first, so that a new build appears at once. Falls back to the cache. */
 async function page(request: Request): Promise<Response> {
   const late = new Promise<undefined>((resolve) => setTimeout(resolve, PATIENCE_MS));
   const coming = fetch(request);

@@ -1,4 +1,4 @@
-/** Shown while the worker gives no sign of life: it may come back, or be stopped. The stage stays in view. */
+/** Shown while the worker is unresponsive. The user can wait or stop it, and the stage stays visible. */
 import type { ReactNode } from "react";
 import { text } from "../i18n/text";
 import { useCluster } from "../store/cluster-store";

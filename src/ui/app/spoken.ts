@@ -1,4 +1,4 @@
-/** What scripts are told: the worker's views with English words, whatever language the page speaks. */
+/** The worker's views as scripts see them: with English text, whatever the page's language. */
 import { text } from "../i18n/en/text";
 import { story } from "../i18n/en/story";
 import { views } from "../i18n/en/views";
@@ -31,11 +31,11 @@ export interface SpokenScene extends Omit<Scene, "health" | "captions" | "pods" 
 }
 
 export interface SpokenBranches extends Pick<BranchesView, "current"> {
-  /** `label`: what was done first where it parts from the others; "" for nothing. */
+  /** `label`: the first action after the branch point; "" if there is none. */
   readonly branches: readonly (BranchView & { readonly label: string })[];
 }
 
-/** Views are replaced, never changed: each is put into words once. */
+/** Views are immutable, so each is converted once. */
 function once<View extends object, Spoken>(speak: (view: View) => Spoken): (view: View) => Spoken {
   const known = new WeakMap<View, Spoken>();
   return (view) => {

@@ -1,4 +1,4 @@
-/** Over the stage until there is a cluster on it. */
+/** The loading overlay, shown until a cluster is on the stage. */
 import type { ReactNode } from "react";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
@@ -6,12 +6,12 @@ import { clockText, text } from "../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import { recoverSession } from "../store/session";
 
-/** Every cluster is built within this time (µs): one that is older lives through what was done. */
+/** Every cluster boots within this time (µs). Beyond it, history is being replayed. */
 const BUILT = 60e6;
 
 export function Starting(): ReactNode {
   const isStarting = useCluster((state) => state.status === "starting");
-  // Who follows has no say in it.
+  // Followers of a class cannot cancel.
   const maySay = useCluster(({ folded, clock }) => folded !== null && clock.led === undefined);
   const reached = useCluster((state) => state.reached);
   if (!isStarting) return null;

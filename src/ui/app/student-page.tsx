@@ -1,4 +1,4 @@
-/** The page of somebody in a class: the teacher's cluster, live, and what the lesson says beside it. */
+/** The student's page: the teacher's cluster in real time, with the lesson beside it. */
 import { lazy, type ReactNode } from "react";
 import { ClassBar, Trouble } from "../classroom/class-bar";
 import { ClassBoard } from "../classroom/class-board";
@@ -19,7 +19,7 @@ const Goals = lazy(() => import("../lessons/class-goals").then((m) => ({ default
 
 const tellMet = (met: Joining["met"]): void => useJoining.setState({ met });
 
-/** Who follows sees what the teacher reaches. */
+/** Shown only when working alone. Followers see the teacher's progress. */
 function OwnGoals(): ReactNode {
   const goals = useJoining(({ alone, board }) => (alone ? board?.goals : undefined));
   const running = useCluster(({ status }) => status === "running");
@@ -36,7 +36,7 @@ export const beginFollowing = (): void => void join();
 export function Page(): ReactNode {
   const { begun, alone, board } = useJoining();
   const { otherEngine, keptBack } = useLockstep();
-  // When the teacher takes another cluster, what the lesson says stays there.
+  // The lesson stays visible when the teacher switches clusters.
   const comes = useCluster(({ status, clock }) => status === "starting" && clock.led === undefined);
   if (!begun) return <Waiting />;
   if (keptBack && !alone) return <KeptBack />;
@@ -47,7 +47,7 @@ export function Page(): ReactNode {
         <Trouble />
         <div className="work">
           <CatchingUp />
-          {/* Who is still on the way there can answer already. */}
+          {/* Students can answer while still catching up. */}
           {board?.question && (
             <section className="taught">
               <ClassBoard board={board} alone />

@@ -1,4 +1,4 @@
-/** The last buttons of every bar above a stage. */
+/** The theme and help buttons at the end of every top bar. */
 import { CircleHelp, Moon, Sun } from "lucide-react";
 import type { ReactNode } from "react";
 import { labelWithKey } from "../actions/keys";

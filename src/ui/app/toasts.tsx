@@ -1,4 +1,4 @@
-/** Notes that need no answer: failures in the cluster's own words, and hints. */
+/** Toasts for hints and for the cluster's error messages. */
 import { useEffect } from "react";
 import type { ReactNode } from "react";
 import { Button } from "../components/button";

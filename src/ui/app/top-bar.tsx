@@ -1,4 +1,4 @@
-/** The top bar: who we are, which cluster, how it is, and the view's switches. */
+/** The top bar: logo, cluster menu, health and view toggles. */
 import { clsx } from "clsx";
 import { GraduationCap, List, Mail, Network, Scissors, Search, Shapes, Share2, Split } from "lucide-react";
 import { lazy } from "react";
@@ -95,11 +95,11 @@ function ListButton(): ReactNode {
 
 interface TopBarProps {
   readonly forcedList: boolean;
-  /** For a phone: with what it has no room for left out. */
+  /** Phone layout, which omits controls that do not fit. */
   readonly small: boolean;
 }
 
-/** On the narrowest phones its buttons stand closer. */
+/** Gaps shrink on the narrowest phones. */
 const BAR = clsx(
   "relative z-30 flex h-[44px] flex-none items-center gap-2.5 border-b border-line bg-bg2 px-3.5",
   "max-[1500px]:gap-1 max-sm:px-1.5 max-[410px]:gap-0",

@@ -1,4 +1,4 @@
-/** Whose cluster this is a twin of, from when, and what is not as it was there. */
+/** The twin badge: the source cluster, the dump's time, and differences from the original. */
 import { ChevronDown, TriangleAlert } from "lucide-react";
 import { Popover } from "radix-ui";
 import type { ReactNode } from "react";
@@ -14,7 +14,7 @@ import { momentText } from "../i18n/units";
 import { useCluster } from "../store/cluster-store";
 import type { TwinView } from "../../worker/protocol/protocol";
 
-/** So many things are named; more are counted. */
+/** Further subjects are only counted. */
 const SHOWN = 12;
 
 function Mark({ twin }: { readonly twin: TwinView }): ReactNode {
@@ -75,7 +75,7 @@ function Mark({ twin }: { readonly twin: TwinView }): ReactNode {
 
 export function TwinMark(): ReactNode {
   const twin = useCluster((state) => state.twin);
-  // To write a date for the first time takes long: not in the task in which all machines come.
+  // The first date formatting is slow, so keep it out of the task that renders the machines.
   return (
     twin && (
       <InTurn>
@@ -85,7 +85,7 @@ export function TwinMark(): ReactNode {
   );
 }
 
-/** The bar of a phone has no room for the mark, nor for what a twin is there for: they stand above its machines. */
+/** A phone's top bar is too narrow, so the badge and "What if" go above the machines. */
 export function TwinRow(): ReactNode {
   return (
     <div className="flex gap-2">

@@ -1,11 +1,11 @@
-/** The keys of the page: to whom a press belongs that nobody has taken. */
+/** Routes unhandled key presses to the terminal or to shortcuts. */
 import { useEffect } from "react";
 import { isForTerminal, pressKey } from "../actions/keys";
 import { isTyping } from "../hooks/focus";
 import { onEntity } from "../stage/entity";
 import { useCluster } from "../store/cluster-store";
 
-/** Space and Enter belong to a focused button, unless it stands for a thing on the stage. */
+/** A focused button handles Space and Enter, unless it represents an entity on the stage. */
 function ownsKey(target: EventTarget | null, key: string): boolean {
   if (!(target instanceof Element)) return false;
   if (key === "Escape") return target.closest("[role=menu], [role=dialog]") !== null;
@@ -16,29 +16,29 @@ function ownsKey(target: EventTarget | null, key: string): boolean {
   return arrows || (button && !onEntity());
 }
 
-/** Where the terminal takes text; while a file is open, the editor, which then stands for it. */
+/** The terminal's input element, or the editor while a file is open. */
 const field = (): HTMLElement | null =>
   document.querySelector(".editor:not([hidden]) [contenteditable]") ??
   document.querySelector("#dock-kubectl textarea");
 
-/** The focus goes there, so that the browser writes the sign there, and all that is typed next. */
+/** Moves focus to the terminal, so that the browser inserts this and later characters there. */
 function passToTerminal(event: KeyboardEvent): void {
   const to = field();
   to?.focus();
-  // Keys without a sign are only heard by whoever sees them go down.
+  // Non-character keys have an effect only through keydown, so dispatch it again.
   if (to?.dispatchEvent(new KeyboardEvent(event.type, event)) !== true) event.preventDefault();
 }
 
 function onKey(event: KeyboardEvent): void {
   const palette = (event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "k";
   if (event.defaultPrevented || (!palette && ownsKey(event.target, event.key))) return;
-  // Whoever has marked a text in the page copies that.
+  // With text selected, Ctrl+C copies.
   const copies = event.ctrlKey && getSelection()?.isCollapsed === false;
   if (isForTerminal(event) && !copies) {
     passToTerminal(event);
     return;
   }
-  // What is on its way takes no orders yet.
+  // Ignore shortcuts while the cluster starts.
   if (useCluster.getState().status === "starting" && !event.ctrlKey) return;
   if (event.repeat && event.key === " ") return;
   if (pressKey(event)) event.preventDefault();

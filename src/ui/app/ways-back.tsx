@@ -1,4 +1,4 @@
-/** The ways on when the simulation broke or does not answer: each ends its worker and starts another. */
+/** Recovery options for a crashed or unresponsive simulation. Each replaces the worker. */
 import type { ReactNode } from "react";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";

@@ -1,4 +1,4 @@
-/** The workstation's browser, at the right of the stage and the dock; where there is no room, over the stage. */
+/** The workstation's browser: to the right of the stage and dock, or over the stage in narrow windows. */
 import { useEffect, useRef, useState } from "react";
 import type { KeyboardEvent, ReactNode, SyntheticEvent } from "react";
 import { ArrowLeft, RotateCw, X } from "lucide-react";
@@ -26,14 +26,14 @@ function open(typed: string): void {
     });
 }
 
-/** Keys in a page are for that page, not for the stage. */
+/** Keeps key presses in the panel from reaching the stage. */
 function onKey(event: KeyboardEvent): void {
   if (event.key === "Escape") close();
   const isPalette = (event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "k";
   if (!isPalette) event.stopPropagation();
 }
 
-/** What a form of ours holds, by the names of its fields. */
+/** Returns a getter for a submitted form's fields. */
 function sent(event: SyntheticEvent<HTMLFormElement>): (name: string) => string {
   event.preventDefault();
   const fields = new FormData(event.currentTarget);
@@ -65,7 +65,7 @@ function Login({ url }: { readonly url: string }): ReactNode {
   );
 }
 
-/** It comes before anything is typed: a class gets each visit as it is made. */
+/** Shown before anything is typed, because each visit is sent to the class at once. */
 function PasswordWarning(): ReactNode {
   const hasClass = useClasses(({ offer }) => offer !== null);
   return (
@@ -140,7 +140,7 @@ function Bar({ url }: { readonly url: string }): ReactNode {
   );
 }
 
-/** What was asked for last: a panel that is drawn anew does not ask again. */
+/** Keeps a remounted panel from repeating the last request. */
 let followed: unknown;
 
 export function BrowserPanel(): ReactNode {
@@ -153,7 +153,7 @@ export function BrowserPanel(): ReactNode {
     followed = asked;
   }, [asked]);
   const view = useRef<HTMLDivElement>(null);
-  // What had the focus has gone with the page before: the next key must not be for the stage.
+  // Navigation removes the focused element. Refocus so that the next key does not go to the stage.
   useEffect(() => {
     if (page !== null) view.current?.scrollTo(0, 0);
     if (document.activeElement === document.body) view.current?.focus();

@@ -1,19 +1,19 @@
-/** What the browser shows, and where it has been. */
+/** The simulated browser's current page and history. */
 import { create } from "zustand";
 import { useCluster } from "../store/cluster-store";
 import { send } from "../store/session";
 import { onTerminalNews } from "../store/terminal-news";
 import { lineOf, pageOf, type Page, type Site, type Visit } from "./visit";
 
-/** The browser has a terminal of its own, which nobody sees. */
+/** The browser uses its own hidden terminal session. */
 const SESSION = "browser";
 
 interface Browsing {
   /** null: the start page. */
   readonly page: Page | null;
-  /** What is being fetched. */
+  /** The visit in progress. */
   readonly loading: Visit | null;
-  /** Addresses that were shown before, the last one last. */
+  /** Previous URLs, oldest first. */
   readonly before: readonly string[];
   /** By origin. */
   readonly sites: ReadonlyMap<string, Site>;
@@ -24,7 +24,7 @@ const BLANK: Browsing = { page: null, loading: null, before: [], sites: new Map(
 export const useBrowsing = create<Browsing>()(() => BLANK);
 const { getState: get, setState: set } = useBrowsing;
 
-// As in any browser, a page stays as it was fetched, also when time goes back. Another cluster begins anew.
+// A fetched page stays when time is rewound. A new session resets the browser.
 useCluster.subscribe((state, was) => {
   if (state.session !== was.session) set(BLANK);
 });
@@ -38,7 +38,7 @@ async function fetched(visit: Visit): Promise<Page> {
   const said = { id: "", out: "", err: "" };
   const stop = onTerminalNews((news) => {
     if (news.session !== SESSION) return;
-    // What an earlier visit still says is not of this one.
+    // Ignore remaining output of an earlier visit.
     if (news.t === "started") Object.assign(said, { id: news.id, out: "", err: "" });
     if (news.t === "output" && news.id === said.id) said[news.stream] += news.text;
   });
@@ -67,7 +67,7 @@ export function goBack(): void {
   else void go({ url }, before.slice(0, -1));
 }
 
-/** Remembers something of the site of this page, and asks for the page again. */
+/** Stores settings for the page's origin, and reloads the page. */
 export function retryWith(url: string, said: Site): void {
   const { sites } = get();
   const { origin } = new URL(url);

@@ -1,6 +1,6 @@
 /**
- * A page of a pod, drawn. It is somebody's text: no script of it runs, its styles stay in a shadow tree, and its links
- * and forms lead into the simulation alone. It fetches nothing.
+ * Renders a pod's untrusted HTML. No script runs, styles stay in a shadow tree, links and forms lead only into the
+ * simulation, and nothing is fetched.
  */
 import DOMPurify from "dompurify";
 import { useLayoutEffect, useRef } from "react";
@@ -11,20 +11,20 @@ const RULES = {
   WHOLE_DOCUMENT: true,
   USE_PROFILES: { html: true },
   ALLOW_DATA_ATTR: false,
-  // It would drop fields that are called `name` or `action`. A shadow tree gives the page's document no names.
+  // This option would drop fields called `name` or `action`. Names in a shadow tree cannot clobber the document.
   SANITIZE_DOM: false,
   FORBID_TAGS: ["picture", "audio", "video", "source", "track", "area", "dialog"],
   FORBID_ATTR: ["src", "srcset", "background", "download", "popover", "autofocus"],
 };
 
-/** As a browser draws what has no style, whatever the theme. */
+/** Browser default styles, independent of the theme. */
 const PLAIN =
-  // A list of one's own making would open above the whole app. In the first layer, nothing overrules this.
+  // A custom select picker would open above the whole app. Nothing overrides `!important` in the first layer.
   "@layer{select,::picker(select){appearance:auto!important}}" +
   "html{all:initial;display:block;min-height:100%;background:#fff;color:#000;font:16px/1.35 sans-serif}" +
   "body{display:flow-root;margin:0;padding:8px;box-sizing:border-box;min-height:inherit}html{color-scheme:light}";
 
-/** Styles that name no file. Without backslashes no word can be spelled in another way. */
+/** Removes resource references from CSS. Backslashes go first, so that escapes cannot hide a keyword. */
 const tamed = (css: string): string =>
   css
     .replaceAll("\\", "")
@@ -39,7 +39,7 @@ function tame(page: Element): void {
   for (const picture of page.querySelectorAll("img")) picture.replaceWith(picture.alt);
 }
 
-/** A field of a form may hide what the form has of that name. */
+/** A form field can shadow the form's property of the same name. */
 const attributeOf = (element: Element, name: string): string =>
   Element.prototype.getAttribute.call(element, name) ?? "";
 
@@ -57,12 +57,12 @@ function draw(root: ShadowRoot, html: string, url: string, onVisit: (visit: Visi
   const drawn = document.importNode(page, true);
   const typedIn = root.activeElement?.getAttribute("name");
   root.replaceChildren(style, drawn);
-  // Who has sent a form goes on in the same field.
+  // Restore focus to the same field after a form submission.
   [...root.querySelectorAll("input")].find(({ name }) => name === typedIn)?.focus();
   for (const link of root.querySelectorAll("a[href]")) {
     const written = attributeOf(link, "href");
     const to = addressOf(written, url);
-    // The real browser must not know where it leads: it would go there in a new tab.
+    // Hide the target from the real browser, which could open it in a new tab.
     link.setAttribute("href", "#");
     link.setAttribute("title", to ?? "");
     link.addEventListener("click", (event) => {

@@ -1,4 +1,4 @@
-/** What the browser shows first: all that can be reached from outside the cluster. */
+/** The browser's start page: all URLs that are reachable from outside the cluster. */
 import type { ReactNode } from "react";
 import type { ServiceView } from "../../scene/types";
 import { browserWords as words } from "../i18n/browser";
@@ -6,7 +6,7 @@ import { currentScene, listsOf, sceneOf, useCluster, type ClusterState } from ".
 import { go } from "./browsing";
 import { addressOf } from "./visit";
 
-/** `node`: the address of a machine that runs. */
+/** `node`: the IP of a running machine. */
 export function addressesOf(
   { type, external, ports, selector }: ServiceView,
   node: string | undefined,
@@ -22,17 +22,16 @@ export function addressesOf(
       if (port === undefined) return [];
       if (outside === undefined)
         return nodePort === undefined || node === undefined ? [] : [`${scheme}://${node}:${nodePort}/`];
-      // Ingresses and Gateways answer by the name that they are asked for.
+      // Ingresses and Gateways route by host name.
       const hosts = type === "LoadBalancer" ? ["*"] : selector.split(",");
       const named = hosts.map((host) => (host.includes("*") || host === "" ? outside : host));
       return [...new Set(named)].flatMap((host) => addressOf(`${scheme}://${host}:${port}`) ?? []);
     });
 }
 
-/** Of a large cluster the first ones are enough. */
 const MOST = 40;
 
-/** One line for each way in, as one text: the page is drawn again only when that changes. */
+/** One line per URL, joined so that the page re-renders only when the text changes. */
 function waysIn(state: ClusterState): string {
   const { hosts = {}, services = {} } = sceneOf(state) ?? {};
   const lists = listsOf(state);
@@ -45,7 +44,7 @@ function waysIn(state: ClusterState): string {
   return rows.slice(0, MOST).join("\n");
 }
 
-/** The line that makes a name known: with the address of an Ingress or a Gateway that answers to it. */
+/** The command that adds a name to /etc/hosts, with the address of the Ingress or Gateway that serves it. */
 export function hostsLine(name: string): string {
   const way = Object.values(currentScene()?.services ?? {}).find(({ selector }) =>
     selector.split(",").includes(name),

@@ -8,21 +8,21 @@ it.each([
   [" https://shop.example/a b#top ", "https://shop.example/a%20b"],
   ["file:///etc/passwd", undefined],
   ["two words", undefined],
-])("takes %s for %s", (typed, url) => expect(typedAddress(typed)).toBe(url));
+])("resolves the typed address %s to %s", (typed, url) => expect(typedAddress(typed)).toBe(url));
 
-it("follows links from where the page is, and only to pages", () => {
+it("resolves relative links, and rejects non-HTTP schemes", () => {
   expect(addressOf("../b?c", "http://a:81/x/y/z")).toBe("http://a:81/x/b?c");
   expect(addressOf("javascript:alert(1)", "http://a/")).toBeUndefined();
 });
 
-it("keeps what a page or a person says in one word of the line", () => {
+it("shell-quotes page and user input", () => {
   const visit = visitOfForm("http://a/$(reboot)'", "POST", new URLSearchParams({ "@x": "; b" }));
   const line = lineOf(visit, { login: "u:`p`" });
   expect(line).toContain(`curl ${shellWord("http://a/$(reboot)'")} `);
   expect(line).toMatch(/ -d %40x=%3B\+b .* -u 'u:`p`'$/);
 });
 
-it("reads a page, a text, a long one, and a failure", () => {
+it("parses HTML, plain text, an oversized page and a failure", () => {
   const read = (out: string, code = 0) => pageOf({ url: "http://a/" }, code, out, "curl: (7) Refused\n");
   expect(read("<p>\n\n404 http://a/b text/html; charset=utf-8")).toEqual({
     kind: "html",
@@ -50,7 +50,7 @@ it.each([
     ["http://203.0.113.1/", "http://203.0.113.1:15021/"],
   ],
   ["Ingress", ["203.0.113.1"], "80", "shop.example,*", ["http://shop.example/", "http://203.0.113.1/"]],
-])("finds the ways into %s %j", (type, external, ports, selector, urls) => {
+])("lists the external URLs of %s %j", (type, external, ports, selector, urls) => {
   const view = { id: "", namespace: "", name: "", clusterIP: "", readyEndpoints: 0 };
   expect(addressesOf({ ...view, type, external, ports, selector }, "10.0.0.2")).toEqual(urls);
 });

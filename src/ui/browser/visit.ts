@@ -1,18 +1,18 @@
-/** A visit of a page is a line with curl on the workstation: it takes the same way, and stands in the history. */
+/** A page visit runs curl on the workstation, so it takes the same network path and is recorded in the history. */
 import { shellLine } from "../../shared/shell-word";
 import { PASSWORD_MARK } from "../store/password-mark";
 
 export interface Visit {
   readonly url: string;
-  /** The fields of a form that is posted. */
+  /** The encoded body of a form POST. */
   readonly sends?: string;
-  /** Something was typed into a password field of its form. */
+  /** The form had a non-empty password field. */
   readonly hasPassword?: boolean;
 }
 
-/** What somebody has told the browser about a site. */
+/** The user's settings for one origin. */
 export interface Site {
-  /** Its certificate is taken, whoever has signed it. */
+  /** Accept the certificate regardless of its issuer. */
   readonly isTrusted?: boolean;
   /** `USER:PASSWORD` */
   readonly login?: string;
@@ -21,7 +21,7 @@ export interface Site {
 export type Page =
   | {
       readonly kind: "html" | "text";
-      /** Behind all redirections. */
+      /** The URL after redirects. */
       readonly url: string;
       readonly status: number;
       readonly body: string;
@@ -29,7 +29,7 @@ export type Page =
     }
   | { readonly kind: "untrusted" | "failed"; readonly url: string; readonly why: string };
 
-/** So much of a page is shown: more would hold up the stage. */
+/** Longer pages are truncated, because rendering them would block the stage. */
 const LONGEST = 50_000;
 const MOST: Readonly<Record<"html" | "text", readonly (readonly [what: RegExp, count: number])[]>> = {
   html: [
@@ -48,10 +48,10 @@ function shortened(body: string, kind: "html" | "text"): string {
 
 const COOKIES = "/tmp/browser-cookies";
 const AGENT = "Mozilla/5.0 (X11; Linux x86_64)";
-/** What curl ends with when it does not trust a certificate. */
+/** curl's exit code for an untrusted certificate. */
 const UNTRUSTED = 60;
 
-/** Where a link on the page `from` leads. undefined: to no page of the web. */
+/** Resolves a link against the page `from`; undefined unless it is HTTP or HTTPS. */
 export function addressOf(link: string, from?: string): string | undefined {
   try {
     const url = new URL(link, from);
@@ -62,16 +62,16 @@ export function addressOf(link: string, from?: string): string | undefined {
   }
 }
 
-/** What somebody means who types this into the bar. */
+/** Resolves address bar input, defaulting to http://. */
 export const typedAddress = (typed: string): string | undefined =>
   addressOf(/^\s*\w+:\/\//.test(typed) ? typed : `http://${typed.trim()}`);
 
-/** Does it ask for a password, by a field of its own or by the browser's? */
+/** True for a 401 response, or a page with a password field. */
 export const asksForPassword = (page: Page): boolean =>
   "status" in page &&
   (page.status === 401 || (page.kind === "html" && /\btype\s*=\s*["']?password/i.test(page.body)));
 
-/** What sending a form asks for. */
+/** The visit that submitting a form makes. */
 export function visitOfForm(url: string, method: string, fields: URLSearchParams): Visit {
   if (method.toLowerCase() === "post") return { url, sends: fields.toString() };
   return { url: `${url.replace(/\?.*/, "")}?${fields.toString()}` };
@@ -88,7 +88,7 @@ export function lineOf({ url, sends, hasPassword }: Visit, { isTrusted, login }:
   return shellLine(words.flat()) + (hasPassword === true ? ` ${PASSWORD_MARK}` : "");
 }
 
-/** The page that came of that line. */
+/** Parses curl's output into a page. */
 export function pageOf(visit: Visit, code: number, out: string, err: string): Page {
   const end = out.lastIndexOf("\n");
   const [status, effective = "", type = ""] = out.slice(end + 1).split(" ");

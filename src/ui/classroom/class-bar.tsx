@@ -1,4 +1,4 @@
-/** Above the stage of a student: how this device stands with the class, and the way back to it. */
+/** The student's top bar: whether this device follows the class, and a button to rejoin. */
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { Logo } from "../components/glyphs";
@@ -7,7 +7,7 @@ import { useLockstep } from "../store/lockstep";
 import { comeBack, useJoining } from "./joining";
 import { words } from "./words";
 
-/** What is the matter, if something is: one sentence at a time, the gravest. */
+/** Shows the most severe current problem, if any. */
 export function Trouble(): ReactNode {
   const { connected, quiet, alone, plays } = useJoining();
   const held = useCluster(({ clock, status }) => status === "running" && !clock.playing);
@@ -38,7 +38,7 @@ export function Trouble(): ReactNode {
 
 interface ClassBarProps {
   readonly health: ReactNode;
-  /** As in every bar above a stage. */
+  /** The buttons common to all top bars. */
   readonly buttons: ReactNode;
 }
 

@@ -1,4 +1,4 @@
-/** What the teacher's lesson says at this moment: the question to answer, what is to be done, and why. */
+/** The current step of the teacher's lesson: question, task and explanation. */
 import { Check, ChevronDown } from "lucide-react";
 import { useState } from "react";
 import type { ReactNode } from "react";
@@ -43,7 +43,7 @@ function Answers({
             {!mayChoose && chosen === i && <small>{yours}</small>}
           </span>
           {question.right === i && <Check size={17} aria-label={right} />}
-          {/* Bars can be compared only if they have the same room. */}
+          {/* Spacer that keeps all vote bars on the same scale. */}
           {question.right !== null && question.right !== i && <span className="w-[17px] flex-none" />}
         </label>
       ))}
@@ -53,7 +53,7 @@ function Answers({
   );
 }
 
-/** What is new, in a few words, for those who hear the page. */
+/** Announces changes to screen readers. */
 function News({ board }: { readonly board: Board }): ReactNode {
   const shown = useJoining(({ tally }) => tally !== null && tally.question === board.question?.id);
   const { asked, answeredNews, task, why } = words();
@@ -87,7 +87,7 @@ function Steps({ board: { step, steps } }: { readonly board: Board }): ReactNode
 
 interface BoardProps {
   readonly board: Board;
-  /** What somebody alone has reached. */
+  /** The goal progress of a student who works alone. */
   readonly goals?: ReactNode;
   /** There is no stage yet. */
   readonly alone?: boolean;
@@ -100,7 +100,7 @@ function Said({ board, goals }: BoardProps): ReactNode {
   if (phase === "prepare") return <p>{prepare}</p>;
   return (
     <>
-      {/* On a phone it scrolls by itself, and the answers stay under the thumb. */}
+      {/* On a phone this scrolls separately, so that the answers stay within reach. */}
       <div className="class-see" tabIndex={0} role="group" aria-label={about}>
         {board.title !== "" && board.steps > 1 && <h3>{board.title}</h3>}
         <Markdown text={board.see} />
@@ -127,7 +127,7 @@ function Said({ board, goals }: BoardProps): ReactNode {
 export function ClassBoard({ board, goals, alone = false }: BoardProps): ReactNode {
   const moment = `${board.question?.id} ${board.phase}`;
   const [put, putAway] = useState({ moment: "", hidden: false });
-  // Where there is no room for both, the stage has it while something happens there.
+  // On small screens the board collapses during the work phase, to show the stage.
   const hidden = put.moment === moment ? put.hidden : board.phase === "work" && !alone;
   const { lesson, hide, unhide } = words();
   return (

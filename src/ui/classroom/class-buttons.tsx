@@ -1,4 +1,4 @@
-/** Beside the clock of a stage that has a class: how many follow, and what they chose. */
+/** The teacher's class controls beside the clock: follower count and answers. */
 import { Unplug, Users } from "lucide-react";
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
@@ -13,7 +13,7 @@ import "./classroom.css";
 
 export { beginLeading } from "./ways";
 
-/** Another stage leads: this one can take its place. */
+/** Offers to take over when another stage leads. */
 function Elsewhere({ taking }: { readonly taking: boolean }): ReactNode {
   const { elsewhere, lead, leading } = words();
   return (
@@ -26,7 +26,7 @@ function Elsewhere({ taking }: { readonly taking: boolean }): ReactNode {
   );
 }
 
-/** The class is told nothing more: the teacher reads why. */
+/** Shows the teacher why publishing to the class has stopped. */
 function Stuck({ why }: { readonly why: string }): ReactNode {
   const { stuck, stuckHint, goOn: again } = words();
   return (

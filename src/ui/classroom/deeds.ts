@@ -1,4 +1,4 @@
-/** Does on the stage what the teacher's console asks for, as a key or a click there would. */
+/** Performs the teacher console's actions on the stage, as a key or click there would. */
 import type { DeskDeed } from "../../class/entry";
 import { togglePlay, undoAction } from "../actions/global-actions";
 import { stepBack } from "../actions/present";
@@ -10,7 +10,7 @@ import { nextBeat } from "../store/time-travel";
 import { useUi } from "../store/ui-store";
 import { bringBack, invite, showAnswers, useTeaching } from "./teaching";
 
-/** Pressed twice it still means what it says. */
+/** Idempotent, unlike the toggle. */
 function letPlay(playing: boolean): void {
   if (flowOf(useCluster.getState()).playing !== playing) togglePlay();
 }
@@ -23,7 +23,7 @@ const DEEDS: Readonly<Record<StageDeed, () => void>> = {
   "next-beat": () => stepInside(1) || nextBeat(),
   "previous-beat": stepBack,
   undo: () => perform(undoAction),
-  // Only who presents can be in the dark, and has the keys to end it.
+  // Blackout needs presenter mode, which has the keys to end it.
   blackout: () =>
     useUi.setState(({ present, blackout }) => ({ present: true, blackout: !(present && blackout) })),
   invite: () => invite(!useTeaching.getState().inviting),
@@ -33,7 +33,7 @@ const DEEDS: Readonly<Record<StageDeed, () => void>> = {
   "show-me": () => doInLesson("show-me"),
 };
 
-/** What comes from another version of the console may be unknown here. */
+/** Ignores unknown actions, which another version of the console may send. */
 export const carryOut = (deed: StageDeed): void => {
   if (Object.hasOwn(DEEDS, deed)) DEEDS[deed]();
 };

@@ -1,4 +1,4 @@
-/** How the class joins, for the projector: the address in letters that the last row reads, and as a QR code. */
+/** The invitation for the projector: the class's URL in large type and as a QR code. */
 import { Dialog } from "radix-ui";
 import { useMemo } from "react";
 import type { ReactNode } from "react";
@@ -9,7 +9,7 @@ import { Cross } from "../components/glyphs";
 import { bringBack, invite, useTeaching } from "./teaching";
 import { words } from "./words";
 
-/** Dark on white in any theme: cameras want that, and a margin. */
+/** Dark on white with a margin in every theme, as scanners need. */
 function QrCode({ text }: { readonly text: string }): ReactNode {
   const { size, path } = useMemo(() => {
     const { data, size } = encode(text, { ecc: "M", border: 3 });
@@ -24,7 +24,7 @@ function QrCode({ text }: { readonly text: string }): ReactNode {
   );
 }
 
-/** Nobody types what a browser adds by itself. */
+/** Omits the parts of a URL that browsers add themselves. */
 const spoken = (address: string): string => address.replace(/^http:\/\//, "").replace(/\/$/, "");
 
 export function Invitation({ address }: { readonly address: string }): ReactNode {
@@ -38,7 +38,7 @@ export function Invitation({ address }: { readonly address: string }): ReactNode
           className="invitation-sheet"
           aria-describedby={undefined}
           onOpenAutoFocus={(event) => {
-            // No button is meant more than the others.
+            // Focus the dialog itself, since no button is the default.
             event.preventDefault();
             (event.currentTarget as HTMLElement | null)?.focus();
           }}

@@ -32,7 +32,7 @@ function anotherSession(): void {
   useCluster.setState(({ session }) => ({ session: session + 1 }));
 }
 
-it("shows what the teacher has open, though the cluster starts after that was heard", async () => {
+it("restores the teacher's view when the cluster starts after the view was received", async () => {
   vi.useFakeTimers().stubGlobal("document", new EventTarget());
   await join();
   anotherSession();

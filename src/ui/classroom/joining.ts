@@ -1,4 +1,4 @@
-/** A student's device: it lives the teacher's cluster, says what was chosen, and can go its own way for a while. */
+/** A student's device: replays the teacher's cluster, reports answers, and can detach to work alone. */
 import { create } from "zustand";
 import type { Board } from "../../class/board";
 import { REPLACED, type ClassEntry, type ClusterEntry, type StudentEntry } from "../../class/entry";
@@ -18,9 +18,11 @@ import { Newest } from "./newest";
 import { keepSeat } from "./seat";
 import { words } from "./words";
 
-/** The teacher's page counts who was heard within 25 s (ms). */
+/** The teacher's page counts devices that reported within the last 25 s. */
 const REPORT_MS = 10_000;
-/** While time passes there, something comes every second. Seconds that a sleeping device missed do not count. */
+/**
+ * While the teacher's clock runs, an entry arrives every second. Seconds that a sleeping device missed do not count.
+ */
 const SECOND_MS = 1000;
 const QUIET_SECONDS = 5;
 
@@ -28,16 +30,16 @@ export interface Joining {
   readonly connected: boolean;
   /** There is a cluster to follow. */
   readonly begun: boolean;
-  /** The cluster of this device goes its own way. */
+  /** This device's cluster is detached from the class. */
   readonly alone: boolean;
-  /** Time passes on the teacher's stage, as far as is known here. */
+  /** The teacher's clock is running, as last reported. */
   readonly plays: boolean;
-  /** Nothing comes from there, though it should. */
+  /** No entries arrive, although they are expected. */
   readonly quiet: boolean;
   readonly board: Board | null;
   readonly tally: Extract<ClassEntry, { t: "tally" }> | null;
   readonly answer: NonNullable<StudentEntry["answer"]> | null;
-  /** Which goals it has reached alone. */
+  /** The goals reached while working alone. */
   readonly met: NonNullable<StudentEntry["met"]> | null;
 }
 
@@ -55,13 +57,13 @@ export const useJoining = create<Joining>()(() => ({
 
 const set = useJoining.setState;
 
-/** So far the teacher's cluster has come (µs), as far as is known here. It changes every second: few want to know. */
+/** The teacher's last reported time (µs). A separate store, because it changes every second and has few readers. */
 export const useClassTime = create<{ readonly time: number }>()(() => ({ time: 0 }));
 
-/** What the class was told, to come back to it from here. */
+/** A local copy of the class log, for rejoining. */
 const told = new KeptLog<ClassEntry>(REPLACED.class);
 let silentSeconds = 0;
-/** The calls to come back that this device has heard. */
+/** Ids of the `come-back` entries already handled. */
 const calls = new Set<string>();
 
 const isOfCluster = (entry: ClassEntry): entry is ClusterEntry =>
@@ -77,7 +79,7 @@ function followStage(entry: ClassEntry): void {
   else if (isOfCluster(entry)) follow(entry);
 }
 
-/** A cluster that starts closes what was open, and the class has told of that before it starts. */
+/** Starting a cluster resets the view, so reapply the view entries that arrived earlier. */
 function reopenAfterStart(): void {
   useCluster.subscribe(({ session }, before) => {
     if (session === before.session || useJoining.getState().alone) return;
@@ -85,10 +87,9 @@ function reopenAfterStart(): void {
   });
 }
 
-/** The note that says that this device has left the class. */
 let noteOfLeaving = 0;
 
-/** Back to where the teacher is now. What was selected may be nothing that is there. */
+/** Rejoins at the teacher's current state. Clears the selection, which may not exist there. */
 export function comeBack(): void {
   select(null);
   dismiss(noteOfLeaving);
@@ -118,13 +119,13 @@ function hear(entry: ClassEntry): void {
   }
 }
 
-/** Goes on from here without the class. */
+/** Detaches from the class at the current state. */
 export function goAlone(): void {
   set({ alone: true });
   void stopFollowing().catch(() => undefined);
 }
 
-/** One device may have been left behind by an update: once, loading the page again can help. */
+/** Reloads once on a build mismatch, since this device may have missed an update. */
 function noticeOtherBuild(): void {
   useLockstep.subscribe(({ otherEngine }, before) => {
     if (otherEngine === null || otherEngine === before.otherEngine || kept("build") === otherEngine) return;
@@ -132,7 +133,7 @@ function noticeOtherBuild(): void {
   });
 }
 
-/** With a cluster of its own from the beginning: this build cannot live that of the class. */
+/** Starts a fresh cluster, for a build that cannot replay the class's. */
 export function beginAlone(): void {
   set({ alone: true });
   void startSession(useCluster.getState().config).catch(() => undefined);
@@ -148,7 +149,7 @@ export function choose(question: string, choice: number): void {
   set({ answer: { question, choice } });
 }
 
-/** Whoever does something to the cluster has left the class by that, and may not have meant to. */
+/** Any action on the cluster detaches from the class. Show a toast, since that may be unintended. */
 function noticeLeaving(): void {
   useCluster.subscribe((now, before) => {
     const followed = before.clock.led !== undefined && before.session === now.session;
@@ -159,12 +160,12 @@ function noticeLeaving(): void {
   });
 }
 
-/** A name for this device: nobody is asked for theirs. */
+/** A random id: students are anonymous. */
 const newName = (): string =>
   Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(36)).join("");
 
 let who = "";
-/** Where this device tells of itself. */
+/** Publishes this device's status. */
 let students: Newest<StudentEntry> | undefined;
 
 function say(): void {
@@ -199,7 +200,7 @@ function enter(offer: ClassOffer): ClassLogs {
   return logs;
 }
 
-/** Takes part in the class of the server that the page came from, from the moment when there is one. */
+/** Joins the class on the page's server as soon as there is one. */
 export async function join(): Promise<void> {
   set({ answer: keptAnswer() });
   noticeLeaving();

@@ -9,7 +9,7 @@ afterEach(() => void vi.useRealTimers());
 
 const begin = { t: "begin", format: 1, engine: "e", config: {} } as ClassEntry;
 
-/** A class's log that takes all but long histories: as the server's, once there is no room in it. */
+/** A class log that rejects long histories, like the server's when it is full. */
 function fullLog(): { readonly log: Log<ClassEntry>; readonly begins: () => number } {
   const log = new KeptLog<ClassEntry>(REPLACED.class);
   let begins = 0;
@@ -21,7 +21,7 @@ function fullLog(): { readonly log: Log<ClassEntry>; readonly begins: () => numb
   return { log: { append, read: (from, heard) => log.read(from, heard) }, begins: () => begins };
 }
 
-it("does not begin the class anew for ever when something in it is never taken", async () => {
+it("does not restart the class forever when an entry is always rejected", async () => {
   const told = new KeptLog<ClassEntry>(REPLACED.class);
   void told.append(begin);
   void told.append({ t: "history", kept: 0, entries: [] });
@@ -29,11 +29,11 @@ it("does not begin the class anew for ever when something in it is never taken",
   const line = new Line(told, log, () => undefined);
   await vi.advanceTimersByTimeAsync(60_000);
   line.close();
-  // Each time all devices of the class start their cluster from its beginning.
+  // Each `begin` restarts the cluster on every device.
   expect(begins()).toBeLessThan(10);
 });
 
-it("says why an entry is not taken, and goes on when that is wanted or another cluster begins", async () => {
+it("reports why an entry was rejected, and resumes on retry or with a new cluster", async () => {
   const told = new KeptLog<ClassEntry>(REPLACED.class);
   void told.append(begin);
   void told.append({ t: "history", kept: 0, entries: [] });

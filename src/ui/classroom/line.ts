@@ -1,15 +1,15 @@
-/** Tells a class what the stage tells, entry by entry. Of all stages only one can. */
+/** Publishes the stage's log to a class, entry by entry. Only one stage can publish at a time. */
 import type { ClassEntry } from "../../class/entry";
 import { Refused, type Kept, type KeptLog } from "../../class/kept-log";
 import type { Log } from "../../class/log";
 
-/** A page that was reloaded is sometimes known for so long as the one that leads: it tries again (ms). */
+/** After a reload, the old page may still count as the leader for a while, so retry. */
 const AGAIN_MS = 1000;
 const TRIES = 6;
 
 /**
- * `refused`: somebody else leads now, and it tries again, until that is so for good (`elsewhere`). `stuck`: this stage
- * leads, but the class does not take what comes next, for the reason `why`.
+ * `refused`: another stage leads, and this one retries until it gives up (`elsewhere`). `stuck`: this stage leads,
+ * but the class log rejects the next entry, for the reason `why`.
  */
 export type Standing =
   | { readonly t: "leads" | "refused" | "elsewhere" }
@@ -20,23 +20,23 @@ export class Line {
   readonly #to: Log<ClassEntry>;
   readonly #tell: (standing: Standing) => void;
   readonly #stop: () => void;
-  /** So far it has been told: the number here, and the one there. */
+  /** The last published entry's number in the source log, and in the target log. */
   #copied = 0;
   #last = 0;
   #tries = TRIES;
-  /** The entry that was not taken last, by its number here, until it or a later one is; 0: there is none. */
+  /** Source number of the last rejected entry, until it or a later one is accepted; 0 for none. */
   #missed = 0;
   #stuck = false;
   #busy = false;
   #open = true;
 
-  /** `told` is what a late joiner needs, beginning with `begin`. `tell` hears how this stage stands with the class. */
+  /** `source` holds all that a late joiner needs, starting with `begin`. */
   constructor(told: KeptLog<ClassEntry>, to: Log<ClassEntry>, tell: (standing: Standing) => void) {
     this.#told = told;
     this.#to = to;
     this.#tell = tell;
     this.#stop = told.read(told.last, (entry) => {
-      // Another cluster leaves behind what was not taken.
+      // A new cluster supersedes the rejected entry.
       if (entry.t === "begin") this.goOn();
       else void this.#copy();
     });
@@ -48,7 +48,7 @@ export class Line {
     this.#stop();
   }
 
-  /** Tries again what was not taken. */
+  /** Retries the rejected entry. */
   goOn(): void {
     this.#missed = 0;
     if (this.#stuck) this.#tell({ t: "leads" });
@@ -56,7 +56,7 @@ export class Line {
     void this.#copy();
   }
 
-  /** What comes next; of entries that replace each other the log has only the last. */
+  /** The next unpublished entry. The log keeps only the last of entries that supersede each other. */
   #next(): Kept<ClassEntry> | undefined {
     let next: Kept<ClassEntry> | undefined;
     this.#told.read(this.#copied, (entry, number) => (next ??= { entry, number }))();
@@ -76,7 +76,7 @@ export class Line {
         if (begins) this.#tell({ t: "leads" });
       } catch (error) {
         if (begins ? this.#isElsewhere(error) : this.#isStuck(error, next.number)) break;
-        // The log began anew, or somebody else leads: to begin again shows which.
+        // Either the log was reset or another stage leads. Publishing from `begin` again shows which.
         if (error instanceof Refused) this.#copied = 0;
         await new Promise((resolve) => setTimeout(resolve, AGAIN_MS));
       }
@@ -92,7 +92,7 @@ export class Line {
     return this.#tries === 0;
   }
 
-  /** Each new beginning starts the cluster of every device anew: one that got no further is the last. */
+  /** Each `begin` restarts the cluster on every device, so stop after an attempt that made no progress. */
   #isStuck(error: unknown, number: number): boolean {
     if (!this.#open) return true;
     this.#stuck = this.#missed !== 0;

@@ -1,6 +1,6 @@
 /**
- * Phones close pages that nobody looks at, and load them again: this they still know then. A device stays the same
- * student also in another tab; that it was loaded anew for another build is a matter of the tab.
+ * State that survives when a phone discards and reloads the page. A student's identity is shared between tabs. The
+ * reload for another build is recorded per tab.
  */
 const storeOf = (what: "who" | "answer" | "build"): Storage =>
   what === "build" ? sessionStorage : localStorage;
@@ -13,7 +13,7 @@ export function kept(what: "who" | "answer" | "build"): string | null {
   }
 }
 
-/** @returns whether it can be remembered */
+/** @returns whether the value was stored */
 export function keep(what: Parameters<typeof kept>[0], value: string): boolean {
   try {
     storeOf(what).setItem(`kubarium.class.${what}`, value);

@@ -1,4 +1,4 @@
-/** Says in a log how things stand. Of what changes while an entry is on its way, the last counts. */
+/** Appends status entries to a log. While an append is in flight, only the newest pending entry is kept. */
 import type { Log } from "../../class/log";
 
 export class Newest<Entry> {
@@ -17,7 +17,7 @@ export class Newest<Entry> {
     while (this.#waiting !== undefined) {
       const next = this.#waiting;
       this.#waiting = undefined;
-      // Who is refused or not heard says it again before long.
+      // Ignore failures: callers resend periodically.
       await this.#log.append(next).catch(() => undefined);
     }
     this.#busy = false;

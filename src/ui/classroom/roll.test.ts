@@ -4,7 +4,7 @@ import { Roll } from "./roll";
 const answered = (choice: unknown, question = "q") => ({ answer: { question, choice } });
 const device = (name: string, alone = false) => ({ who: `device-${name}`, alone });
 
-it("counts those who are there, and keeps the answers of those who leave", () => {
+it("counts present devices, and keeps the answers of those that leave", () => {
   const roll = new Roll();
   roll.ask("q", 3);
   roll.hear({ ...device("a"), ...answered(2) }, 0);
@@ -18,7 +18,7 @@ it("counts those who are there, and keeps the answers of those who leave", () =>
   expect(roll.count(27_000)).toMatchObject({ follow: 1, alone: 1, answered: 0, counts: [0, 0] });
 });
 
-it("counts who has reached what of those who try it alone", () => {
+it("counts the goals reached by students who work alone", () => {
   const roll = new Roll();
   const reached = (name: string, goals: unknown, alone = true, at = "step") =>
     roll.hear({ ...device(name, alone), met: { at, goals } }, 0);
@@ -32,7 +32,7 @@ it("counts who has reached what of those who try it alone", () => {
   expect(roll.count(0)).toMatchObject({ alone: 4, met: [2, 1], solved: 1 });
 });
 
-it("leaves out nonsense, and answers to what was not asked", () => {
+it("ignores malformed entries and answers to other questions", () => {
   const roll = new Roll();
   roll.ask("q", 2);
   for (const entry of [null, 7, "a", {}, { who: "" }, { who: "x".repeat(100), alone: false }])
@@ -44,7 +44,7 @@ it("leaves out nonsense, and answers to what was not asked", () => {
   expect(roll.count(0)).toMatchObject({ answered: 0, counts: [0, 0] });
 });
 
-it("goes on counting the class while somebody floods it", () => {
+it("keeps counting the class during a flood of fake devices", () => {
   const roll = new Roll();
   roll.ask("q", 2);
   roll.hear(device("a"), 0);

@@ -1,12 +1,12 @@
-/** Counts a class: who is there, who tries it alone, and what was chosen. Nobody has a name. */
+/** Anonymously counts a class: followers, students who work alone, and answers. */
 import type { Desk, StudentEntry } from "../../class/entry";
 import { studentEntry } from "../../class/student-entry";
 
-/** Devices tell of themselves every ten seconds: one that was not heard for so long has left (ms). */
+/** Devices report every ten seconds. One that is silent this long has left. */
 const GONE_MS = 25_000;
-/** No hall has more: what comes from others is noise. */
+/** Larger than any real class. Further devices are ignored. */
 const MOST_DEVICES = 20_000;
-/** Where there is no room for another, it is looked for at most so often (ms). */
+/** Minimum time between prunes while the device table is full. */
 const TIDY_MS = 1000;
 
 export type Count = Pick<Desk, "follow" | "alone" | "answered" | "counts"> & {
@@ -27,23 +27,23 @@ export class Roll {
   #at = "";
   #goals = 0;
   #tidied = -Infinity;
-  /** Of the question that is asked; whoever leaves has answered all the same. */
+  /** Each device's answer to the current question, kept after it leaves. */
   readonly #chosen = new Map<string, number>();
 
-  /** Another question, with so many answers to choose from; "" for none. */
+  /** Sets the current question ("" for none) and its number of choices. */
   ask(question: string, answers: number): void {
     if (question !== this.#question) this.#chosen.clear();
     this.#question = question;
     this.#answers = answers;
   }
 
-  /** The goals of a step, so many; "" for none. */
+  /** Sets the current step ("" for none) and its number of goals. */
   seek(at: string, goals: number): void {
     this.#at = at;
     this.#goals = goals;
   }
 
-  /** What a device says of itself; nonsense is left out. `now` (ms) is this page's own time, which never goes back. */
+  /** Records a device's report, unless it is malformed. `now` is this page's monotonic time in ms. */
   hear(said: unknown, now: number): void {
     const entry = studentEntry(said);
     if (entry === undefined) return;

@@ -4,7 +4,7 @@ import type { ClassLogs } from "../../class/log";
 import type { ClassOffer } from "../../class/offer";
 import { keepSeat } from "./seat";
 
-it("opens other logs when the server has another class after a connection was lost", async () => {
+it("opens new logs if the server has another class after a reconnect", async () => {
   const said: string[] = [];
   let room = "one";
   let tell = (_connected: boolean): void => {};

@@ -1,8 +1,7 @@
-/** Keeps a device in the class of its server, also when that is started anew and then has another one. */
+/** Keeps a device in its server's class, also when the server restarts with a new class. */
 import type { ClassLogs } from "../../class/log";
 import type { ClassOffer } from "../../class/offer";
 
-/** The server is asked again after so long (ms). */
 const AGAIN_MS = 3000;
 
 async function answer(ask: () => Promise<ClassOffer>): Promise<ClassOffer> {
@@ -15,7 +14,7 @@ async function answer(ask: () => Promise<ClassOffer>): Promise<ClassOffer> {
   }
 }
 
-/** Resolves as soon as there is a connection after there was none. */
+/** Resolves when the connection is restored after a loss. */
 async function connectedAnew(logs: ClassLogs): Promise<void> {
   let stop = (): void => {};
   await new Promise<void>((resolve) => {
@@ -28,7 +27,7 @@ async function connectedAnew(logs: ClassLogs): Promise<void> {
   stop();
 }
 
-/** `enter` opens the logs of an offer; those of the one before are closed. */
+/** `enter` opens the logs of an offer. The previous offer's logs are closed first. */
 export async function keepSeat(
   ask: () => Promise<ClassOffer>,
   enter: (offer: ClassOffer) => ClassLogs,

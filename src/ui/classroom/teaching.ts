@@ -1,4 +1,4 @@
-/** What the stage knows of its class, and what a teacher does with it. */
+/** The teacher's state and actions for a class. */
 import { create } from "zustand";
 import type { Desk } from "../../class/entry";
 import { useBoard } from "../store/board";
@@ -7,11 +7,10 @@ import { useUi } from "../store/ui-store";
 import { Roll, type Count } from "./roll";
 import { callBack } from "./telling";
 
-/** So often the class is counted (ms). */
 const COUNT_MS = 500;
 
 export interface Teaching extends Count {
-  /** The address that the class opens stands on the stage. */
+  /** The invitation is shown on the stage. */
   readonly inviting: boolean;
 }
 
@@ -44,7 +43,7 @@ function count(): void {
   if (isSame(now, useTeaching.getState())) return;
   useTeaching.setState(now);
   useBoard.setState({ devices: now.follow + now.alone });
-  // Who answers late is counted, too.
+  // Late answers are counted too.
   if (useBoard.getState().tally !== null) useBoard.setState({ tally: now.counts });
 }
 
@@ -62,13 +61,13 @@ export function beginCounting(): void {
     if (board?.question?.id !== before.board?.question?.id) {
       useBoard.setState({ tally: null });
       ask();
-      // What each has chosen to break is seen next.
+      // The next phase shows what the students chose to break.
     } else if (board?.question?.breaks && board.phase !== before.board?.phase) showAnswers();
   });
   setInterval(count, COUNT_MS);
 }
 
-/** What was chosen stands on the stage, and on all devices. */
+/** Shows the vote counts on the stage and on all devices. */
 export function showAnswers(): void {
   if (useBoard.getState().board?.question) useBoard.setState({ tally: useTeaching.getState().counts });
 }
@@ -78,7 +77,7 @@ export const bringBack = callBack;
 export const invite = (inviting: boolean): void =>
   useTeaching.setState({ inviting: inviting && useClasses.getState().offer !== null });
 
-/** What the teacher's console shows. */
+/** The state that the teacher's console shows. */
 export function deskNow(): Desk {
   const { follow, alone, answered, counts, met, solved, inviting } = useTeaching.getState();
   const { say, right, tally } = useBoard.getState();

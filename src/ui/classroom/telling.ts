@@ -1,4 +1,4 @@
-/** All that this stage tells its class, as a late joiner needs it: kept here, so that it can be told again. */
+/** The stage's outgoing log: all that a late joiner needs, kept so that it can be republished. */
 import { REPLACED, type ClassEntry } from "../../class/entry";
 import { KeptLog } from "../../class/kept-log";
 import { piecesOf } from "../../class/pieces";
@@ -11,7 +11,7 @@ import { useViewState } from "../store/view";
 export const told = new KeptLog<ClassEntry>(REPLACED.class);
 
 function tell(entry: ClassEntry): void {
-  // Before the cluster has begun there is nothing that a lesson could be about.
+  // Entries before the cluster's `begin` have nothing to refer to.
   if (entry.t === "begin" || told.size > 0) for (const piece of piecesOf(entry)) void told.append(piece);
 }
 
@@ -30,7 +30,7 @@ const showsGap = ({ dock }: UiState = useUi.getState()): boolean => dock === "ga
 
 const tellView = (): void => tell({ t: "view", view: useViewState.getState(), gap: showsGap() });
 
-/** After so long nobody is called back any more, also where everything is told anew (ms). */
+/** A recall expires after this long, so that republishing the log does not repeat it. */
 const CALL_MS = 10_000;
 
 export function callBack(): void {
@@ -39,7 +39,7 @@ export function callBack(): void {
   setTimeout(() => told.forget(call), CALL_MS);
 }
 
-/** Begins to tell what happens on this page, for as long as it is open. */
+/** Broadcasts this page's changes for as long as it is open. */
 export function beginTelling(): void {
   lead((entry) => {
     tell(entry);

@@ -4,7 +4,7 @@ import { useCluster } from "../store/cluster-store";
 import { goAlone, useJoining } from "./joining";
 import { words } from "./words";
 
-/** Takes the cluster of this device into one's own hands. */
+/** Detaches this device from the class, so that the student controls its cluster. */
 export function TryButton(): ReactNode {
   const alone = useJoining((state) => state.alone);
   const running = useCluster((state) => state.status === "running");

@@ -1,4 +1,4 @@
-/** What a student sees as long as there is no cluster to follow. */
+/** Screens that a student sees while there is no cluster to follow. */
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { Logo } from "../components/glyphs";
@@ -33,14 +33,14 @@ export function Waiting(): ReactNode {
   );
 }
 
-/** The share of the class's time that this device has lived through, in percent. */
+/** The percentage of the class's time that this device has replayed. */
 function useShare(): number {
   const reached = useCluster((state) => state.reached);
   const time = useClassTime((state) => state.time);
   return time === 0 ? 0 : Math.min(100, Math.round((reached / time) * 100));
 }
 
-/** A device that comes late lives through all that happened before. Who hears the page can ask how far it is. */
+/** Shown while a late joiner replays the history. Screen readers can query the progress. */
 export function CatchingUp(): ReactNode {
   const share = useShare();
   const { catchingUp, catchingUpHint } = words();
@@ -60,13 +60,13 @@ export function CatchingUp(): ReactNode {
   );
 }
 
-/** The teacher shows a cluster of their own: nobody else gets it. */
+/** Shown when the teacher opens a private cluster, which is not shared. */
 export function KeptBack(): ReactNode {
   const { keptBack, keptBackHint } = words();
   return <Sheet title={keptBack} hint={keptBackHint} />;
 }
 
-/** This device cannot live the class's cluster. */
+/** Shown when this build cannot replay the class's cluster. */
 export function OtherBuild(): ReactNode {
   const { otherBuild, otherBuildHint, goAlone } = words();
   return (

@@ -4,7 +4,7 @@ import { KeptLog, Refused } from "../../class/kept-log";
 import type { ClassLogs } from "../../class/log";
 import { Way } from "./way";
 
-/** The server of a class: the first page that begins leads, until it is gone. */
+/** A class server. The first page to send `begin` leads until it disconnects. */
 class Room {
   log = new KeptLog<ClassEntry>(REPLACED.class);
   readonly students = new KeptLog<StudentEntry>(REPLACED.students);
@@ -70,7 +70,7 @@ const pass = (ms: number): Promise<unknown> => vi.advanceTimersByTimeAsync(ms);
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-it("tells all in order, also after the server has started anew", async () => {
+it("publishes all entries in order, also after a server restart", async () => {
   const room = new Room();
   const { told, way } = stage(room, begin, history(0), board);
   way.lead(false);
@@ -87,7 +87,7 @@ it("tells all in order, also after the server has started anew", async () => {
   expect(room.said).toHaveLength(4);
 });
 
-it("waits for a stage that is just leaving", async () => {
+it("waits for a stage that is about to leave", async () => {
   const room = new Room();
   const [old, next] = [stage(room, begin), stage(room, begin)];
   old.way.lead(false);
@@ -99,7 +99,7 @@ it("waits for a stage that is just leaving", async () => {
   expect(next.way.state).toBe("leads");
 });
 
-it("leads where it is wanted, whoever was faster, and also if nobody was", async () => {
+it("leads after a takeover request, whether or not another stage was first", async () => {
   const alone = stage(new Room(), begin);
   alone.way.lead(true);
   const room = new Room();
@@ -110,7 +110,7 @@ it("leads where it is wanted, whoever was faster, and also if nobody was", async
   expect([alone, first, second].map(({ way }) => way.state)).toEqual(["leads", "elsewhere", "leads"]);
 });
 
-it("leads where it is wanted also when that is said while it still tries", async () => {
+it("honours a takeover request made while it is still retrying", async () => {
   const room = new Room();
   const [first, second] = [stage(room, begin), stage(room, begin)];
   first.way.lead(false);
@@ -137,7 +137,7 @@ it.each([
   expect([wanted, other].map(({ way }) => way.state)).toEqual(states);
 });
 
-it("leads instead of another stage only when that is wanted, and hears the class then", async () => {
+it("replaces another leader only on request, and then receives the class's entries", async () => {
   const room = new Room();
   const [first, second] = [stage(room, begin), stage(room, begin, history(7))];
   first.way.lead(false);

@@ -1,4 +1,4 @@
-/** One way from this stage to those who watch elsewhere. Of all stages that have it, one leads. */
+/** One channel from this stage to remote viewers. Only one of the stages on a channel leads. */
 import type { ClassEntry, Desk, DeskDeed, DeskEntry } from "../../class/entry";
 import type { KeptLog } from "../../class/kept-log";
 import type { ClassLogs } from "../../class/log";
@@ -6,20 +6,20 @@ import { Line } from "./line";
 import { Newest } from "./newest";
 
 /**
- * Who is to lead instead of another stage asks for it so long (ms), also where both began at once. Later, after it was
- * away, it takes the class from nobody.
+ * A takeover is retried for this long, which covers two stages starting at once. A stage that reconnects later does
+ * not displace the leader.
  */
 const WANTED_MS = 30_000;
 
-/** The stage, as its ways need it. */
+/** The stage's interface to its channels. */
 export interface Teller {
-  /** What is told, as a late joiner needs it. */
+  /** The outgoing log, with all that a late joiner needs. */
   readonly told: KeptLog<ClassEntry>;
   readonly desk: () => Desk;
   readonly hearStudent: (entry: unknown) => void;
   readonly carryOut: (deed: Exclude<DeskDeed, "hand-over">) => void;
   readonly connected: (connected: boolean) => void;
-  /** It leads now, or does no more, or the class does not take what it is told. */
+  /** Called when leadership changes, or the class log rejects an entry. */
   readonly changed: () => void;
 }
 
@@ -30,9 +30,9 @@ export class Way {
   #line: Line | undefined;
   #desk: Newest<DeskEntry> | undefined;
   #stuck = "";
-  /** Until then it is to lead instead of the stage that does (wall time, which goes on while a device sleeps). */
+  /** End of the takeover window, in wall time, which advances while a device sleeps. */
   #insteadUntil = 0;
-  /** Another stage was faster, or came while this one was away: what is asked of the stage is for that one. */
+  /** Another stage leads, so console actions are not for this one. */
   #refused = false;
 
   constructor(open: () => ClassLogs, teller: Teller) {
@@ -44,17 +44,17 @@ export class Way {
     return this.#logs === undefined ? "elsewhere" : this.#desk === undefined ? "tries" : "leads";
   }
 
-  /** Why the class does not take what comes next; "" while it does. */
+  /** The reason the class log rejects the next entry; "" if it does not. */
   get stuck(): string {
     return this.#stuck;
   }
 
-  /** Tells the class again what it did not take. */
+  /** Retries the rejected entry. */
   goOn(): void {
     this.#line?.goOn();
   }
 
-  /** `instead`: of the stage that leads now. */
+  /** `takeOver`: replace the current leader. */
   lead(instead: boolean): void {
     if (instead) this.#insteadUntil = Date.now() + WANTED_MS;
     if (this.#logs !== undefined) return;
@@ -78,7 +78,7 @@ export class Way {
     });
   }
 
-  /** It leads: now it hears the others, too. */
+  /** Subscribes to student reports and console actions once this stage leads. */
   #sitDown(logs: ClassLogs): void {
     if (this.#desk !== undefined) return;
     const { hearStudent, carryOut } = this.#teller;
@@ -92,12 +92,12 @@ export class Way {
     this.tellDesk();
   }
 
-  /** How things stand, for the teacher's console. */
+  /** Sends the current state to the teacher's console. */
   tellDesk(): void {
     void this.#desk?.say({ t: "desk", desk: this.#teller.desk() });
   }
 
-  /** Another stage leads from now on. */
+  /** Gives up the lead and closes the channel. */
   leave(): void {
     this.#line?.close();
     this.#logs?.close();

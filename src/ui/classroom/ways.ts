@@ -1,6 +1,6 @@
 /**
- * The ways from this stage to those who watch elsewhere: the server of the class, and the windows of this browser. On
- * each of them only one stage leads.
+ * This stage's channels to viewers: the class server, and other windows of this browser. Only one stage leads on
+ * each.
  */
 import { create } from "zustand";
 import { turnAway } from "../../class/bell";
@@ -15,19 +15,19 @@ import { beginTelling, told } from "./telling";
 import { Way, type Teller } from "./way";
 import { words } from "./words";
 
-/** The console hears of the class at least so often (ms). */
+/** The longest interval between console updates. */
 const DESK_MS = 10_000;
-/** To connect takes a moment: only a server that is away for longer is spoken of (ms). */
+/** Connecting takes a moment, so only longer outages are reported. */
 const PATIENCE_MS = 4000;
 
 interface Ways {
-  /** Another stage leads; this one may ask it to hand the class over. */
+  /** Another stage leads. This one may request a handover. */
   readonly elsewhere: boolean;
-  /** That is under way. */
+  /** A handover is in progress. */
   readonly taking: boolean;
-  /** Does the server of the class answer? */
+  /** The class server is reachable. */
   readonly connected: boolean;
-  /** Why the class does not take what comes next; "" while it does. */
+  /** The reason the class log rejects the next entry; "" if it does not. */
   readonly stuck: string;
 }
 
@@ -53,7 +53,7 @@ function noticeConnection(connected: boolean): void {
 
 const ways = new Map<"class" | "console", Way>();
 
-/** The console is to control the stage that leads the class, if there is one that can be reached. */
+/** The console must control the stage that leads the class, if a class is reachable. */
 function mayAnswerConsole(): boolean {
   const state = ways.get("class")?.state ?? "leads";
   return state === "leads" || (state === "tries" && !useWays.getState().connected);
@@ -61,7 +61,7 @@ function mayAnswerConsole(): boolean {
 
 let stopTurningAway: (() => void) | undefined;
 
-/** A console of this browser would wait for this stage in vain. */
+/** While another stage leads, a console in this browser would wait for this one forever. */
 function answerWhoWaits(): void {
   const inVain = useClasses.getState().console && ways.get("class")?.state === "elsewhere";
   if (inVain) stopTurningAway ??= turnAway();
@@ -85,12 +85,12 @@ function lookAround(): void {
   }));
 }
 
-/** Tells the class again what it did not take. */
+/** Retries the entries that were rejected. */
 export function goOn(): void {
   for (const way of ways.values()) if (way.stuck !== "") way.goOn();
 }
 
-/** Leads the class from here, instead of from the stage that does now. */
+/** Takes over the class from the current leader. */
 export function leadFromHere(): void {
   useWays.setState({ taking: true });
   for (const way of ways.values()) way.lead(true);
@@ -123,7 +123,7 @@ function take(name: "class" | "console", open: () => ClassLogs, instead = false)
 
 let joined = "";
 
-/** Somebody to tell has come. A server that was started anew makes another offer. */
+/** Opens channels for a new class offer or console. A restarted server makes a new offer. */
 function find(): void {
   const { offer, console, ours } = useClasses.getState();
   const now = offer === null ? "" : JSON.stringify(offer);
@@ -140,7 +140,7 @@ function find(): void {
   else if (ours) desk.lead(true);
 }
 
-/** From now on all that happens on this page is told to those who watch it elsewhere. */
+/** Starts broadcasting this page to remote viewers. */
 export function beginLeading(): void {
   beginTelling();
   beginCounting();
@@ -153,7 +153,7 @@ export function beginLeading(): void {
   setInterval(tellDesks, DESK_MS);
   window.addEventListener("beforeunload", (event) => {
     const { follow, alone } = useTeaching.getState();
-    // By mistake, all would begin the lesson again: the browser asks first.
+    // Confirm first: an accidental unload would restart the lesson for all students.
     if (follow + alone > 0) event.preventDefault();
   });
 }

@@ -1,5 +1,5 @@
 import { classroom as english, type ClassroomWords } from "../i18n/en/classroom";
 import { foreign } from "../i18n/text";
 
-/** What is said of the class, in the language of the page. */
+/** The classroom messages in the page's language. */
 export const words = (): ClassroomWords => foreign?.classroom ?? english;

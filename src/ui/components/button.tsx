@@ -1,10 +1,10 @@
-/** The page's button. A click with the mouse leaves the keyboard's focus where it was, so Space still means play. */
+/** The page's button. Mouse clicks do not move focus, so Space still toggles playback. */
 import { clsx } from "clsx";
 import type { ComponentProps, MouseEvent, ReactNode } from "react";
 
 interface ButtonProps extends ComponentProps<"button"> {
   readonly tone?: "normal" | "primary" | "plain";
-  /** A square with one icon; `label` is what it is called. */
+  /** A square icon button, with `label` as its accessible name. */
   readonly icon?: boolean;
   readonly label?: string;
 }
@@ -21,7 +21,7 @@ export function Button({ tone = "normal", icon, label, className, ...rest }: But
   );
 }
 
-/** For a button that means something else once it was pressed: a double click means what the first click did. */
+/** For buttons whose action changes after a click: ignores the second click of a double click. */
 export const once =
   (work: () => void) =>
   ({ detail }: MouseEvent): void => {

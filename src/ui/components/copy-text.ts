@@ -1,6 +1,6 @@
 /**
- * Puts a text on the clipboard. A page that came from another machine over plain HTTP has no `navigator.clipboard`:
- * there it goes the old way, for which some browsers want what is copied to be selected.
+ * Copies text to the clipboard. Remote pages over plain HTTP lack `navigator.clipboard` and use `execCommand`, for
+ * which some browsers need the text to be selected.
  */
 export async function copyText(text: string): Promise<void> {
   // oxlint-disable-next-line no-restricted-properties

@@ -1,4 +1,4 @@
-/** Files for whoever uses the page. */
+/** File download helpers. */
 
 /** Hands a file to the browser, which saves it. */
 export function download(name: string, content: Blob | string): void {
@@ -10,6 +10,6 @@ export function download(name: string, content: Blob | string): void {
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }
 
-/** A name that any system takes as that of a file. */
+/** A file name that is valid on every system. */
 export const fileName = (name: string, ending: string): string =>
   `${name.replaceAll(/[^\p{L}\p{N}]+/gu, "-").replaceAll(/^-+|-+$/g, "") || "kubarium"}.${ending}`;

@@ -1,4 +1,4 @@
-/** The signs of what is wrong with a machine. They are loaded with the first fault. */
+/** Icons for a machine's faults, loaded with the first fault. */
 import {
   ClockAlert,
   DatabaseZap,
@@ -14,7 +14,7 @@ import {
 import type { ReactNode } from "react";
 import { faultWords } from "../i18n/faults";
 
-/** The registry is no machine: the line of health says that it is down. */
+/** A registry outage belongs to no machine, and appears in the health summary instead. */
 export const FAULT_SIGNS = [
   ["machine-frozen", Snowflake],
   ["process-frozen", Pause],
@@ -30,7 +30,7 @@ export const FAULT_SIGNS = [
 
 export interface FaultSignsProps {
   readonly faults: readonly string[];
-  /** Each has its words beside it. */
+  /** Show each icon's label beside it. */
   readonly said?: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Small signs drawn as SVG, so that they look the same on every machine and need no fonts. */
+/** Small SVG icons, which look the same everywhere and need no fonts. */
 import type { ReactNode } from "react";
 import type { Words } from "../i18n/text";
 
@@ -47,7 +47,7 @@ const PARTS: Readonly<Record<string, string>> = {
   containerd: "M2 4h12v8H2zM6 4v8M10 4v8",
 };
 
-/** Stands for a part of a machine where its name has no room. */
+/** A component's icon, for places where its name does not fit. */
 export const PartSign = ({ part }: { readonly part: string }): ReactNode =>
   sign(14, <path d={PARTS[part]} />);
 
@@ -93,7 +93,7 @@ export function Logo(): ReactNode {
   );
 }
 
-/** How a pod can look: what it is called, but for the words that only say more about a look. */
+/** Pod states that have their own icon. The excluded ones only refine another state. */
 export type LookName = Exclude<keyof Words["text"]["pod"]["words"], "orphan" | "no-image" | "failed">;
 
 const LOOKS: Readonly<Record<LookName, ReactNode>> = {
@@ -113,7 +113,7 @@ const LOOKS: Readonly<Record<LookName, ReactNode>> = {
   believed: <circle cx="8" cy="8" r="4.6" />,
 };
 
-/** The sign of a pod's state: shape first, colour second. */
+/** The icon of a pod's state. Shape carries the meaning, and colour supports it. */
 export function LookSign({ look, size = 10 }: SignProps & { readonly look: LookName }): ReactNode {
   return sign(size, LOOKS[look]);
 }

@@ -1,16 +1,16 @@
-/** What comes piece by piece, each in a task of its own: so a slow device answers while the page opens. */
+/** Mounts components one per task, so that slow devices stay responsive while the page opens. */
 import { useEffect, useState } from "react";
 import type { ReactNode } from "react";
 import { flushSync } from "react-dom";
 import { create } from "zustand";
 
-/** Who still waits, in the order of the page. */
+/** Pending mounts, in document order. */
 const waiting = new Set<() => void>();
-/** Who lets all others go first. */
+/** Pending mounts that run after all others. */
 const patient = new Set<() => void>();
 let timer: ReturnType<typeof setTimeout> | undefined;
 
-/** Has everything come that is on the page? Whoever looks for an element looks again then. */
+/** True when no mount is pending. Code that looks for an element should retry then. */
 export const useAllThere = create(() => true);
 
 function next(): void {
@@ -20,7 +20,7 @@ function next(): void {
   if (come) {
     queue.clear();
     flushSync(come);
-    // What it brought along comes before what stands below it.
+    // Nested mounts that were just queued go before later siblings.
     for (const other of others) queue.add(other);
   }
   goOn();
@@ -33,7 +33,7 @@ function goOn(): void {
   if (isAnyLeft()) timer ??= setTimeout(next);
 }
 
-/** Resolves when nobody waits any more. */
+/** Resolves when no mount is pending. */
 export async function allCame(): Promise<void> {
   do await new Promise((resolve) => setTimeout(resolve));
   while (isAnyLeft());
@@ -41,11 +41,11 @@ export async function allCame(): Promise<void> {
 
 interface InTurnProps {
   readonly children: ReactNode;
-  /** They come when all others are there, wherever they stand. */
+  /** Mount after all others, regardless of position. */
   readonly last?: boolean;
 }
 
-/** Its children come when those that stood before them in the page have come. */
+/** Mounts its children after those that come earlier in the page. */
 export function InTurn({ children, last = false }: InTurnProps): ReactNode {
   const [isThere, setThere] = useState(false);
   useEffect(() => {

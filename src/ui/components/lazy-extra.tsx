@@ -1,6 +1,6 @@
 import { lazy, Suspense, type ReactNode } from "react";
 
-/** A component that is fetched when it is first drawn. The page does without it until then, or if it never comes. */
+/** An optional component, loaded on first render. Renders nothing while loading or if loading fails. */
 export function lazyExtra<Props extends object>(
   load: () => Promise<(props: Props) => ReactNode>,
 ): (props: Props) => ReactNode {

@@ -1,30 +1,30 @@
 /**
- * Markdown drawn by React: whatever is in it stays text, and no HTML of its own is run. It brings a parser, so only
- * parts of the page that load later may import it.
+ * Renders Markdown with React. Embedded HTML is shown as text. It pulls in a parser, so only lazy modules may import
+ * it.
  */
 import { lexer, type Token, type Tokens } from "marked";
 import { Fragment, memo, type ReactNode } from "react";
 
-/** Draws plain words, piece by piece in their order. Code and links are none. */
+/** Renders runs of plain text in document order. Not called for code or links. */
 export interface Pen {
   (text: string): ReactNode;
-  /** What stands below a line of code. */
+  /** Renders extra content below a code block. */
   readonly below?: (code: string) => ReactNode;
 }
 
-/** Code breaks between words: who types it must see each whole. */
+/** Code wraps only between words, so that readers can retype it. */
 const whole = (code: string): ReactNode =>
   code.split(/(\s+)/).map((word, i) => (i % 2 === 0 ? <span key={i}>{word}</span> : word));
 
 const plainly: Pen = (text) => text;
 
-/** The buttons that scale a workload are called by their signs: where a text names one, it has to be at hand. */
+/** Texts refer to the scale buttons by their symbols. A button that is mentioned must be available. */
 const SCALES = /^[+−]$/;
 
 const within = ({ tokens = [], text = "" }: { tokens?: Token[]; text?: string }, pen: Pen): ReactNode =>
   tokens.length > 0 ? drawn(tokens, pen) : pen(text);
 
-/** Only addresses that a browser opens as a page. */
+/** Allows only HTTP and HTTPS links. */
 const isSafe = (address: string): boolean => /^https?:\/\//i.test(address);
 
 function part(token: Token, pen: Pen): ReactNode {
@@ -114,7 +114,7 @@ function table({ header, rows }: Tokens.Table, pen: Pen): ReactNode {
 const drawn = (tokens: readonly Token[], pen: Pen): ReactNode =>
   tokens.map((token, i) => <Fragment key={i}>{part(token, pen)}</Fragment>);
 
-/** Whatever is too strange for the parser is shown as it stands. */
+/** Falls back to the raw text if parsing fails. */
 function parsed(text: string, pen: Pen): ReactNode {
   try {
     return drawn(lexer(text), pen);
@@ -125,9 +125,9 @@ function parsed(text: string, pen: Pen): ReactNode {
 
 interface Props {
   readonly text: string;
-  /** Makes the pen for it. */
+  /** Creates the text renderer. */
   readonly pens?: (() => Pen) | undefined;
-  /** Was read before it: the same pen has drawn that. */
+  /** Preceding text, which is passed through the same renderer first. */
   readonly above?: string | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** Menus with the house's looks, on Radix's behaviour. */
+/** Radix menus with the app's styles. */
 import { DropdownMenu } from "radix-ui";
 import { useRef, useState } from "react";
 import type { KeyboardEvent, ReactNode } from "react";
@@ -8,7 +8,7 @@ interface DropProps {
   readonly children: ReactNode;
   readonly side?: "top" | "bottom";
   readonly align?: "start" | "center" | "end";
-  /** Does what a row says that shows the key, and says whether there is one: then the menu closes. */
+  /** Handles an item's shortcut. Returning true closes the menu. */
   readonly onKey?: (event: KeyboardEvent) => boolean;
 }
 
@@ -16,7 +16,7 @@ interface DropProps {
 export function Drop(props: DropProps): ReactNode {
   const { trigger, children, side = "bottom", align = "start", onKey } = props;
   const [isOpen, setOpen] = useState(false);
-  // After a choice by mouse the focus leaves the button, so that Space means play again.
+  // After a mouse selection the button is not refocused, so that Space toggles playback again.
   const byMouse = useRef(false);
   return (
     <DropdownMenu.Root modal={false} open={isOpen} onOpenChange={setOpen}>
@@ -57,7 +57,7 @@ interface ChoiceProps<T extends string> {
   readonly onChoose: (value: T) => void;
 }
 
-/** Rows of which one is chosen. */
+/** A radio group of menu items. */
 export function Choice<T extends string>({ value, options, onChoose }: ChoiceProps<T>): ReactNode {
   return (
     <DropdownMenu.RadioGroup value={value} onValueChange={(next) => onChoose(next as T)}>

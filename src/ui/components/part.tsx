@@ -1,10 +1,10 @@
-/** A part of the page that is fetched when it is needed. When that fails, the rest goes on. */
+/** Suspense and error boundary for a lazy component, so that a failed load does not break the page. */
 import { Component, Suspense } from "react";
 import type { ReactNode } from "react";
 
 interface Props {
   readonly children: ReactNode;
-  /** Shown until it is there. */
+  /** Shown while loading. */
   readonly fallback?: ReactNode;
   readonly failed: (error: unknown) => void;
 }

@@ -1,7 +1,7 @@
-/** What a text in Markdown says, for those who hear it. It brings the parser, as `markdown.tsx` does. */
+/** Converts Markdown to plain text for screen readers. Like `markdown.tsx`, it pulls in the parser. */
 import { lexer } from "marked";
 
-/** A part of a text, as far as it holds words: in its lines, its items or its cells, or by itself. */
+/** The fields of a Markdown token that can contain text. */
 interface Spoken {
   readonly type?: string;
   readonly text?: string;
@@ -11,7 +11,7 @@ interface Spoken {
   readonly rows?: readonly (readonly Spoken[])[];
 }
 
-/** What stands within a line: nothing parts it from the words round it. */
+/** Inline token types, which get no separating space. */
 const INLINE: ReadonlySet<string> = new Set(["text", "strong", "em", "del", "link", "codespan", "escape"]);
 
 function said({ type = "", text = "", tokens, items, header = [], rows = [] }: Spoken): string {

@@ -1,5 +1,5 @@
 import type { CSSProperties } from "react";
 
-/** Values that stylesheets read. React passes them on, though its types do not know them. */
+/** Casts CSS custom properties to `CSSProperties`. React supports them, but its types do not. */
 export const styleVars = (vars: Readonly<Record<`--${string}`, string | number>>): CSSProperties =>
   vars as CSSProperties;

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { twinWords } from "../i18n/twin";
 
-/** What a twin's self-check found, a sentence each; nothing where all works. */
+/** Lists the problems found by a twin's self-check. Renders nothing if there are none. */
 export function TwinFaultList({ faults }: { readonly faults: readonly string[] }): ReactNode {
   const { faultTitle } = twinWords();
   if (faults.length === 0) return null;

@@ -1,4 +1,4 @@
-/** What a class chose: a bar for an answer, as long as its share of the answer that most chose. */
+/** Vote bar for one quiz answer, scaled relative to the most popular answer. */
 import type { ReactNode } from "react";
 
 export function Votes({

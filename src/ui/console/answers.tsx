@@ -1,4 +1,4 @@
-/** The lesson's question: what the class chose as bars, and which answer is right, before the class knows it. */
+/** Shows the teacher the quiz votes and the correct answer before they are revealed to the class. */
 import { Check } from "lucide-react";
 import type { ReactNode } from "react";
 import { Button } from "../components/button";

@@ -1,4 +1,4 @@
-/** How long the class has lasted, and what time it is: the two clocks that a teacher looks at. */
+/** The console's clocks: elapsed class time and time of day. */
 import { Clock, Timer } from "lucide-react";
 import { useEffect, useState } from "react";
 import type { ReactNode } from "react";
@@ -7,7 +7,7 @@ import { words } from "./words";
 
 const two = (count: number): string => String(count).padStart(2, "0");
 
-/** Wall time as 8:05, or 1:08:05. */
+/** Formats a duration as 8:05 or 1:08:05. */
 export function lastedText(ms: number): string {
   const seconds = Math.max(0, Math.floor(ms / 1000));
   const [hours, minutes] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60];

@@ -4,7 +4,7 @@ import { lastedText } from "./clocks";
 import { beganAt, hearDesk, useDesk } from "./desk";
 import { untilText } from "./story";
 
-describe("the times of the console", () => {
+describe("console times", () => {
   it.each([
     [-1, "+0.0 s"],
     [2_440_000, "+2.4 s"],
@@ -12,7 +12,7 @@ describe("the times of the console", () => {
     [60_000_000, "+1:00"],
     [354_000_000, "+5:54"],
     [3_600_000_000, "+60:00"],
-  ])("%i µs until something happens are %s", (micros, words) => {
+  ])("formats a countdown of %i µs as %s", (micros, words) => {
     expect(untilText(micros)).toBe(words);
   });
 
@@ -20,21 +20,21 @@ describe("the times of the console", () => {
     [-5, "0:00"],
     [485_900, "8:05"],
     [4_085_000, "1:08:05"],
-  ])("a class of %i ms has lasted %s", (ms, words) => {
+  ])("formats an elapsed time of %i ms as %s", (ms, words) => {
     expect(lastedText(ms)).toBe(words);
   });
 
-  it("count from the earliest beginning that was heard of, until another class begins", () => {
+  it("keeps the earliest start estimate until a new class begins", () => {
     const first = beganAt(1000, 60_000, -Infinity);
     expect(first).toBe(-59_000);
-    // This word was on its way for two seconds.
+    // This message was delayed by two seconds.
     expect(beganAt(12_000, 69_000, first)).toBe(first);
     expect(beganAt(12_000, 72_000, first)).toBe(-60_000);
     expect(beganAt(100_000, 0, first)).toBe(100_000);
   });
 });
 
-describe("a stage that says nothing", () => {
+describe("stage heartbeat", () => {
   beforeEach(() => void vi.useFakeTimers());
   afterEach(() => void vi.useRealTimers());
 
@@ -43,7 +43,7 @@ describe("a stage that says nothing", () => {
     ...{ shown: false, elapsed: 0, dark: false, address: "", inviting: false },
   };
 
-  it("is said to be away, until it speaks again", () => {
+  it("marks the stage silent after a timeout, until its next status message", () => {
     hearDesk({ t: "desk", desk: DESK });
     vi.advanceTimersByTime(20_000);
     expect(useDesk.getState().silent).toBe(false);

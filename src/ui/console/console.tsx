@@ -1,4 +1,4 @@
-/** The teacher's console: what to say, what comes next, what the class thinks, and the controls of the stage. */
+/** The teacher's console: speaker notes, upcoming captions, quiz results and stage controls. */
 import { QrCode } from "lucide-react";
 import { useEffect, useState } from "react";
 import type { ReactNode } from "react";
@@ -26,7 +26,7 @@ function useKeys(): void {
   }, []);
 }
 
-/** Each cluster that comes to the stage has its own future. */
+/** Restarts the lookahead for each cluster that the stage loads. */
 function useForesight(): void {
   const running = useCluster((state) => state.status === "running");
   useEffect(() => {
@@ -34,7 +34,7 @@ function useForesight(): void {
   }, [running]);
 }
 
-/** Who is there, and how others come in. */
+/** Student counts and the invite button. */
 function Room(): ReactNode {
   const desk = useDesk((state) => state.desk);
   if (desk === null || (desk.follow + desk.alone === 0 && desk.address === "")) return null;
@@ -66,7 +66,7 @@ function Header(): ReactNode {
   );
 }
 
-/** What to say: the lesson's own words for the teacher; without these, what the class reads at this moment. */
+/** Shows the lesson's speaker notes, falling back to the text that the class currently sees. */
 function Say(): ReactNode {
   const board = useDesk((state) => state.board);
   const say = useDesk((state) => state.desk?.say ?? "");
@@ -78,7 +78,7 @@ function Say(): ReactNode {
         <p className="desk-later">{untaught}</p>
       </section>
     );
-  // In the end there is the reason to tell.
+  // At the end of a step, the explanation takes precedence.
   const said = board.why || say || board.task || board.see;
   return (
     <section className="desk-card desk-say" aria-labelledby="desk-say">
@@ -89,14 +89,14 @@ function Say(): ReactNode {
   );
 }
 
-/** The cluster of the stage cannot be lived here. */
+/** True if the stage's cluster cannot be replayed in this console. */
 function useStopped(): boolean {
   const failed = useLockstep(({ error }) => error !== null);
   const broken = useCluster((state) => state.status === "broken");
   return broken || failed;
 }
 
-/** Why what is seen here may not be what the stage shows. */
+/** Explains why the console may be out of sync with the stage. */
 function Trouble(): ReactNode {
   const connected = useDesk((state) => state.connected && !state.silent);
   const { otherEngine, keptBack } = useLockstep();
@@ -117,7 +117,7 @@ function Trouble(): ReactNode {
   );
 }
 
-/** A stage that is open has answered within this time (ms). */
+/** An open stage responds within this time. */
 const SEEKING_MS = 4000;
 
 function Waiting(): ReactNode {
@@ -139,7 +139,7 @@ function Waiting(): ReactNode {
   );
 }
 
-/** As wide as the style sheet has two columns, which scroll each for itself. */
+/** Matches the stylesheet's breakpoint for two independently scrolling columns. */
 const WIDE = "(width >= 1000px)";
 
 /** `stage`: the cluster as the class sees it. */
@@ -154,7 +154,7 @@ export function Console({ stage }: { readonly stage: ReactNode }): ReactNode {
   const stopped = useStopped() || isOther || keptBack;
   const wide = useMedia(WIDE);
   if (!met && !stood) return <Waiting />;
-  // What scrolls must be reached by keyboard.
+  // Scroll containers must be focusable.
   const [whole, column] = wide ? [undefined, 0] : [0, undefined];
   return (
     <div className="desk">

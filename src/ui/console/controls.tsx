@@ -1,4 +1,4 @@
-/** What the stage can be asked to do: large enough to be hit without looking. */
+/** Remote controls for the stage, large enough to hit without looking. */
 import {
   ChevronLeft,
   ChevronRight,
@@ -24,7 +24,7 @@ interface ControlProps {
   readonly label: string;
   readonly keys?: string;
   readonly pressed?: boolean;
-  /** Pressed all the time: largest on a phone. */
+  /** Marks a frequently used control, which is largest on phones. */
   readonly main?: boolean;
   readonly disabled?: boolean;
   readonly onClick: () => void;
@@ -38,7 +38,7 @@ function Control({ icon: Icon, label, keys, pressed, main, disabled, onClick }: 
       aria-pressed={pressed}
       data-main={main}
       disabled={disabled}
-      // A click leaves the keyboard's focus where it was.
+      // Keep clicks from moving keyboard focus.
       onMouseDown={(event) => event.preventDefault()}
       onClick={onClick}
     >
@@ -82,7 +82,7 @@ export function Controls(): ReactNode {
           <Control
             icon={WandSparkles}
             label={w.showMe}
-            // While the class guesses, it would give the answer away.
+            // During a quiz this would reveal the answer.
             disabled={!connected || phase !== "work"}
             onClick={asks("show-me")}
           />

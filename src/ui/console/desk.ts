@@ -1,4 +1,4 @@
-/** What the console knows: it hears the logs of the class, and asks the stage to do what is pressed here. */
+/** State of the teacher's console. Subscribes to the class logs and sends commands to the stage. */
 import { create } from "zustand";
 import { ringStage } from "../../class/bell";
 import { askOffer, openLogs } from "../../class/open-logs";
@@ -12,16 +12,16 @@ import { words } from "./words";
 
 export interface DeskState {
   readonly connected: boolean;
-  /** The stage has said nothing for long: its lid may be closed. */
+  /** The stage's heartbeat has timed out, for example because the laptop is asleep. */
   readonly silent: boolean;
-  /** The class's server does not let this console in, for this reason. */
+  /** The reason why the class server rejected this console. */
   readonly refused: string;
   /** There is a stage in this browser, but another one leads the class. */
   readonly elsewhere: boolean;
-  /** Null until the stage has told of itself. */
+  /** Null until the stage sends its first status. */
   readonly desk: Desk | null;
   readonly board: Board | null;
-  /** Does time pass on the stage? */
+  /** Whether the stage is playing. */
   readonly playing: boolean;
   /** When the class began, by this page's own clock (`performance.now()`). */
   readonly began: number;
@@ -40,10 +40,10 @@ export const useDesk = create<DeskState>()(() => ({
 
 let logs: ClassLogs | undefined;
 
-/** What is kept of the desk may have been written so long before it is read here (ms). */
+/** Maximum age of a stored status entry when it is read. */
 const OLDEST = 15_000;
 
-/** Of two estimates of one beginning the earlier is the better one: news only ever comes late. */
+/** Estimates when the class began. Prefers the earlier estimate, because latency only makes it later. */
 export function beganAt(now: number, elapsed: number, before: number): number {
   const began = now - elapsed;
   return began > before && began < before + OLDEST ? before : began;
@@ -58,7 +58,7 @@ function hearClass(entry: ClassEntry): void {
   }
 }
 
-/** A stage that is there says how it stands every ten seconds; a browser that is busy with other windows later (ms). */
+/** The stage sends its status every ten seconds, or less often when its browser is busy with other windows. */
 const SILENT_MS = 25_000;
 let silence: ReturnType<typeof setTimeout> | undefined;
 
@@ -74,10 +74,10 @@ export function hearDesk(entry: DeskEntry): void {
   }));
 }
 
-/** A network that is not there yet is asked again after so long (ms). */
+/** Retry interval while the network is unavailable. */
 const AGAIN_MS = 3000;
 
-/** On another device the address has a key; without one the stage is another window of this browser. */
+/** On another device the URL carries a key. Without one, the stage is another window of this browser. */
 async function findLogs(key: string | undefined): Promise<ClassLogs> {
   if (key === undefined) {
     ringStage((elsewhere) => useDesk.setState({ elsewhere }));
@@ -87,14 +87,13 @@ async function findLogs(key: string | undefined): Promise<ClassLogs> {
     try {
       return openLogs(await askOffer(key));
     } catch (error) {
-      // So `fetch` says that nobody answers.
+      // `fetch` reports network failures as `TypeError`.
       if (!(error instanceof TypeError)) throw error;
       await new Promise((resolve) => setTimeout(resolve, AGAIN_MS));
     }
   }
 }
 
-/** Takes its place beside the stage. */
 export async function sitDown(): Promise<void> {
   try {
     logs = await findLogs(readKey());
@@ -107,7 +106,7 @@ export async function sitDown(): Promise<void> {
   logs.desk.read(0, hearDesk);
 }
 
-/** Asks the stage for something, as if it were pressed there. */
+/** Sends a command that the stage executes as if it were local input. */
 export function ask(deed: DeskDeed, failed: () => void = () => undefined): void {
   const asked = logs?.desk.append({ t: "do", deed }) ?? Promise.reject(new Error("no stage"));
   asked.catch(() => {
@@ -118,7 +117,7 @@ export function ask(deed: DeskDeed, failed: () => void = () => undefined): void 
 
 export function askPlay(): void {
   const { playing } = useDesk.getState();
-  // Pressed again before the stage has answered, it means the other thing.
+  // Update optimistically, so that a second press before the stage responds toggles back.
   useDesk.setState({ playing: !playing });
   ask(playing ? "pause" : "play", () => useDesk.setState({ playing }));
 }

@@ -1,4 +1,4 @@
-/** The keys of the console: those of a presenter on the stage, and of its clicker. */
+/** Console shortcuts: the stage's presenter keys and those sent by a presentation clicker. */
 import type { DeskDeed } from "../../class/entry";
 import { isOff } from "../actions/keys";
 import { ask, askPlay } from "./desk";
@@ -12,7 +12,7 @@ const KEYS: Readonly<Record<string, DeskDeed | undefined>> = {
   z: "undo",
 };
 
-/** Keys that a focused button or what scrolls needs for itself. */
+/** True for Space on a focused control, which handles the key itself. */
 const isTheirs = ({ key, target }: KeyboardEvent): boolean =>
   key === " " && target instanceof Element && target.closest("button, a, summary") !== null;
 

@@ -1,14 +1,14 @@
-/** The stage, small: drawn as for a whole window, then scaled down, so that it looks as it does on the projector. */
+/** Stage preview, rendered at full window size and scaled down so that it matches the projector. */
 import { useEffect, useRef, useState } from "react";
 import type { ReactNode } from "react";
 import { AnotherWindow, useWindowSize } from "../hooks/use-media";
 import { words } from "./words";
 
-/** In smaller windows the stage looks otherwise. */
+/** Narrower windows use a different stage layout. */
 const NARROWEST = 1200;
 const TALLEST = 1.6;
 
-/** Without children: they are on their way. */
+/** Shows a loading message if there are no children. */
 export function Mirror({ children }: { readonly children?: ReactNode }): ReactNode {
   const frame = useRef<HTMLElement>(null);
   const [shown, setShown] = useState({ width: 0, height: 0 });

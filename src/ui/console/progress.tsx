@@ -1,4 +1,4 @@
-/** How far those are who try it alone: where are people stuck? Nobody has a name. */
+/** Anonymous progress per goal of students working alone, to show where they are stuck. */
 import type { ReactNode } from "react";
 import { Markdown } from "../components/markdown";
 import { useDesk } from "./desk";

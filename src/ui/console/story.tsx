@@ -1,4 +1,4 @@
-/** What is told on the stage at this moment, what comes next, and what was before. */
+/** The current, upcoming and past captions of the stage. */
 import { useEffect, useRef } from "react";
 import type { ReactNode } from "react";
 import { tell } from "../i18n/tell";
@@ -14,7 +14,7 @@ import { words } from "./words";
 const SHOWN = 5;
 const MINUTE = 60_000_000;
 
-/** The cluster's time until something happens: tenths of a second, or minutes and seconds. */
+/** Formats virtual time until an event: tenths of a second, or minutes and seconds. */
 export function untilText(micros: number): string {
   const tenths = Math.round(Math.max(0, micros) / 1e5);
   if (tenths < 600) return `+${(tenths / 10).toFixed(1)} s`;
@@ -22,7 +22,7 @@ export function untilText(micros: number): string {
   return `+${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
 }
 
-/** Counts down as the class's time passes. */
+/** Counts down in the class's virtual time. */
 function Until({ at }: { readonly at: number }): ReactNode {
   const shown = useRef<HTMLSpanElement>(null);
   useEffect(
@@ -37,7 +37,7 @@ function Until({ at }: { readonly at: number }): ReactNode {
 
 const isTold = ({ weight }: CaptionView): boolean => weight === 2;
 
-/** While the stage looks back, what follows is known already. */
+/** While the stage shows the past, the next captions come from the recorded story. */
 function useNext(): readonly CaptionView[] {
   const foreseen = useForeseen((state) => state.beats);
   const from = useCluster((state) => state.looking?.time);
@@ -48,7 +48,7 @@ function useNext(): readonly CaptionView[] {
 
 export function Next(): ReactNode {
   const beat = useCluster((state) => sceneOf(state)?.beat ?? null);
-  // To the minute: it is not drawn anew with every frame.
+  // Rounded to the minute to avoid re-rendering on every frame.
   const minute = useCluster((state) => Math.ceil((sceneOf(state)?.time ?? 0) / MINUTE));
   const until = useForeseen((state) => state.until);
   const next = useNext().filter(({ id }) => id !== beat?.id);
@@ -85,7 +85,7 @@ export function Next(): ReactNode {
 
 const openedAt = (state: ClusterState): number => sceneOf(state)?.openedAt ?? 0;
 
-/** What was said, the newest first; a question is more important. */
+/** Past captions, newest first. Hidden while a quiz question is shown. */
 export function Before(): ReactNode {
   const asked = useDesk((state) => Boolean(state.board?.question));
   const opened = useCluster(openedAt);

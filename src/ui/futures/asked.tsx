@@ -1,4 +1,4 @@
-/** The question, in words that can be changed. */
+/** The "What if" question, as a sentence with dropdowns. */
 import { ChevronDown } from "lucide-react";
 import type { ReactNode } from "react";
 import { KNOBS, type Knob } from "../../futures/experiment";
@@ -19,7 +19,7 @@ interface WordProps<T extends string> {
   readonly choose: (value: T) => void;
 }
 
-/** A word of the question, and others that could stand there. */
+/** A dropdown for one phrase of the question. */
 function Word<T extends string>({ value, options, end = "", choose }: WordProps<T>): ReactNode {
   const label = options.find((one) => one.value === value)?.label ?? value;
   const trigger = (
@@ -48,7 +48,7 @@ export function Asked(): ReactNode {
   const isSystem = (knob: Knob): boolean | undefined => scene.workloads[whose(knob)]?.system;
   const subjects: readonly Subject[] = [
     ...QUESTIONS.filter((one) => one === subject || variationsFor(one, scene).length > 0),
-    // Where people have workloads, nobody means those of the cluster itself.
+    // If user workloads exist, omit settings that apply only to system workloads.
     ...KNOBS.filter(
       (knob) => knob === subject || (whose(knob) !== "" && isSystem(knob) === isSystem("replicas")),
     ),

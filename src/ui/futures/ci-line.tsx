@@ -1,4 +1,4 @@
-/** The line that asks the same of manifests. */
+/** Shows the `kubarium try` command that runs the same scenarios against manifests. */
 import type { ReactNode } from "react";
 import type { Question } from "../../futures/questions";
 import { attempt } from "../actions/requests";
@@ -7,7 +7,7 @@ import { Button } from "../components/button";
 import { futureWords } from "../i18n/futures";
 import { toast } from "../store/ui-store";
 
-/** undefined: `try` does not ask it. */
+/** Undefined for questions that `try` does not support. */
 export const TRY_FLAGS: Readonly<Record<Question, string | undefined>> = {
   "lose worker": "--lose each",
   "lose zone": "--lose each-zone",

@@ -1,4 +1,4 @@
-/** The same as the strips, in words alone: to read aloud, and to copy. */
+/** Text alternative to the strips, for screen readers and for copying. */
 import type { ReactNode } from "react";
 import { findingText, futureWords, groundText, lostText } from "../i18n/futures";
 import { nameOf } from "./asked";

@@ -1,4 +1,4 @@
-/** Before all values are lived: when does somebody expect the end? And afterwards: when was it? */
+/** Lets the user predict the recovery time before the scenarios run, then shows the actual time. */
 import type { ReactNode } from "react";
 import { ABOUT_ANSWERS, FARES, LENGTH, type Stretch } from "../../futures/experiment";
 import { attempt } from "../actions/requests";
@@ -13,7 +13,7 @@ import { momentOf, TimeLine } from "./time-line";
 
 const isAboutAnswers = (subject: Subject): boolean => isKnob(subject) && ABOUT_ANSWERS.has(subject);
 
-/** When what was asked for is over (µs); undefined where it is not. */
+/** Time at which the workload recovers (µs), or undefined if it never does. */
 function endOf(strip: readonly Stretch[], subject: Subject): number | undefined {
   const good = isAboutAnswers(subject) ? FARES.indexOf("fewer") : FARES.indexOf("declared");
   const bad = strip.findLastIndex(({ fare }) => FARES.indexOf(fare) > good);
@@ -47,7 +47,7 @@ export function Guess(): ReactNode {
   );
 }
 
-/** What came of the guess, once the strips have stopped growing. */
+/** Compares the guess with the result once the batch has finished. */
 export function Guessed(): ReactNode {
   const { subject, guess, futures, variations, batch } = useFutures();
   const words = futureWords();

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { spanText } from "../i18n/text";
 
-/** Of the length of a strip: there it says above what time it is. */
+/** Tick positions, as fractions of a strip's length. */
 const MARKS = [0, 0.2, 0.4, 0.6, 0.8, 1];
 
 export function Hours({ length }: { readonly length: number }): ReactNode {

@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { FARES } from "../../futures/experiment";
 import { futureWords } from "../i18n/futures";
 
-/** What the colours and patterns of strips mean. */
+/** Legend for the strips' colours and patterns. */
 export const Legend = (): ReactNode => (
   <ul className="future-legend">
     {FARES.map((fare) => (

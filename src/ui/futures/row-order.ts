@@ -4,13 +4,13 @@ import { isKnob, type Wondering } from "../store/futures";
 
 export interface FutureRow {
   readonly variation: Variation;
-  /** undefined until it has been lived. */
+  /** Undefined until the scenario has run. */
   readonly future: Future | undefined;
 }
 
 type Known = Pick<Wondering, "subject" | "variations" | "futures" | "batch">;
 
-/** Values stand in their order, all else with the worst first. But no row moves until its whole batch is lived. */
+/** Keeps a setting's values in order and sorts other scenarios worst first. Rows move only after their batch ends. */
 export function rowsOf({ subject, variations, futures, batch }: Known): readonly FutureRow[] {
   const byId = new Map(futures.map((future) => [future.id, future]));
   const rows = variations.map((variation) => ({ variation, future: byId.get(variation.id) }));

@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { futureWords } from "../i18n/futures";
 import { useFutures } from "../store/futures";
 
-/** Counts the runs while they are lived, and then gives the result. A screen reader is told of no count between. */
+/** Shows progress while scenarios run, then the result. Intermediate counts are not announced to screen readers. */
 export function Status({ result }: { readonly result: string }): ReactNode {
   const { busy, done, wanted } = useFutures();
   const words = futureWords();

@@ -1,4 +1,4 @@
-/** A future as a strip of time: each stretch shows the worst that holds, by colour and by pattern. */
+/** Timeline of a scenario. Each segment shows its worst availability by colour and pattern. */
 import { Flag } from "lucide-react";
 import type { ReactNode } from "react";
 import { LENGTH, type Future, type Variation } from "../../futures/experiment";
@@ -17,7 +17,7 @@ function Stretches({ strip, length }: Pick<Future, "strip" | "length">): ReactNo
   ));
 }
 
-/** A future that is still being lived, as far as it has come. It cannot be entered yet. */
+/** Partial timeline of a running scenario, which cannot be opened yet. */
 export function GrowingStrip({ variation }: { readonly variation: Variation }): ReactNode {
   const { id, length = LENGTH } = variation;
   const progress = useProgress((all) => all[id]);
@@ -34,7 +34,7 @@ export function GrowingStrip({ variation }: { readonly variation: Variation }): 
 interface StripProps {
   readonly future: Future;
   readonly label: string;
-  /** When somebody expected its end (µs). */
+  /** The recovery time that the user predicted (µs). */
   readonly guess?: number | undefined;
   readonly enter: (after: number) => void;
 }

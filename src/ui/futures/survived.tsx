@@ -1,4 +1,4 @@
-/** What a class has chosen to break, and what came of it: a strip for each answer, in the place of the stage. */
+/** Results of the faults that a class voted for, one strip per answer. Replaces the stage. */
 import { X } from "lucide-react";
 import type { ReactNode } from "react";
 import type { Variation } from "../../futures/experiment";
@@ -15,7 +15,7 @@ import "./survived.css";
 
 interface RowProps {
   readonly variation: Variation;
-  /** So many chose it; undefined where nobody was asked. */
+  /** Number of votes, or undefined if there was no poll. */
   readonly count: number | undefined;
 }
 
@@ -42,7 +42,7 @@ function Row({ variation, count }: RowProps): ReactNode {
         <Strip
           future={future}
           label={name}
-          // Before it happens there is nothing to see.
+          // There is nothing to see before the fault is injected.
           enter={(after) => attempt(words.open, enter(future, Math.max(after, begins)))}
         />
       ) : (

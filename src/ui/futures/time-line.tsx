@@ -1,22 +1,22 @@
-/** A stretch of time of which somebody chooses a moment. */
+/** A timeline on which the user picks an instant. */
 import { useState } from "react";
 import type { KeyboardEvent, MouseEvent, ReactNode } from "react";
 
-/** As minutes and seconds: 3:42. */
+/** Formats as 3:42. */
 export function momentOf(micros: number): string {
   const seconds = Math.round(micros / 1e6);
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
 }
 
-/** Of the whole length: so far a press of an arrow goes. */
+/** Step per arrow key press, as a fraction of the length. */
 const STRIDE = 1 / 20;
 
 interface TimeLineProps {
   readonly length: number;
   readonly label: string;
-  /** What is meant by those who press a key, and have not moved with the arrows. */
+  /** Default time for keyboard activation, before any arrow key is pressed. */
   readonly usual: number;
-  /** What stands at the moment that is pointed at. */
+  /** Returns the label for the hovered time. */
   readonly tell: (time: number) => string;
   readonly choose: (time: number) => void;
   readonly children?: ReactNode;
@@ -31,7 +31,7 @@ export function TimeLine({ length, label, usual, tell, choose, children }: TimeL
   const onKey = (event: KeyboardEvent): void => {
     const way = event.key === "ArrowRight" ? 1 : event.key === "ArrowLeft" ? -1 : 0;
     if (way === 0) return;
-    // The page would step through time.
+    // Keep the global arrow shortcuts from stepping through time.
     event.preventDefault();
     event.stopPropagation();
     setPointed(Math.min(length, Math.max(0, (pointed ?? usual) + way * STRIDE * length)));

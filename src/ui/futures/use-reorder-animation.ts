@@ -3,7 +3,7 @@ import { STILL } from "../../shared/stillness";
 
 const TIMING = { duration: 450, easing: "ease-in-out" };
 
-/** When a batch has ended, the items of a list glide from where they stood during it, so that the eye can follow. */
+/** Animates list items to their new positions when a batch ends, so that the reordering is easy to follow. */
 export function useReorderAnimation(batch: ReadonlySet<string>): RefObject<HTMLOListElement | null> {
   const list = useRef<HTMLOListElement>(null);
   const tops = useRef(new WeakMap<Element, number>());

@@ -1,4 +1,4 @@
-/** All futures of one question, in the place of the stage: what happens to people if a machine is lost? */
+/** The "What if" panel: all scenarios of one question and their effect on users. Replaces the stage. */
 import { X } from "lucide-react";
 import { useEffect, useRef, useState } from "react";
 import type { ReactNode } from "react";
@@ -25,7 +25,7 @@ import { Survived } from "./survived";
 import { useReorderAnimation } from "./use-reorder-animation";
 import "./futures.css";
 
-/** How far it is, and what can be done about that. */
+/** Progress, with buttons to stop or to run more scenarios. */
 function Progress(): ReactNode {
   const { busy, futures, others, variations, took, subject } = useFutures();
   const words = futureWords();
@@ -112,11 +112,11 @@ export function WhatIf(): ReactNode {
   const [shown, setShown] = useState<"strips" | "table" | "ci">("strips");
   const section = useRef<HTMLElement>(null);
   useFocusBack();
-  // It has taken the place of the stage: the keyboard goes on here, not at the top of the page.
+  // The panel replaces the stage, so take focus instead of letting it reset to the top of the page.
   useEffect(() => section.current?.focus({ preventScroll: true }), []);
   const words = futureWords();
   const rows = rowsOf({ subject, variations, futures, batch });
-  // What stands above the rows waits for the end of their batch: it would push them down.
+  // Content above the rows waits for the batch to end, to avoid layout shift.
   const faults = futures.find(({ id }) => !batch.has(id))?.faults;
   const isAsked = guess === null;
   const what = variations[0]?.what;

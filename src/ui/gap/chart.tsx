@@ -1,4 +1,4 @@
-/** Lines are SVG that stretches with the dock; words are HTML, and keep their size. */
+/** The gap chart. Lines are SVG that stretches with the dock; labels are HTML and keep their size. */
 import { useCallback, useState } from "react";
 import type { ReactNode } from "react";
 import type { GapView } from "../../scene/gap/types";
@@ -11,7 +11,7 @@ import { goToMark, Scrubber } from "./scrubber";
 import { stretchWords } from "./table";
 import { UsersRow } from "./users-row";
 
-/** Left of the plot, in em (`.gap-chart`). */
+/** Margin left of the plot, in em (see `.gap-chart`). */
 const GUTTER = 4;
 
 interface LayerProps {
@@ -41,7 +41,7 @@ function Lines({
   const believed = stepPath(curve, "believed", scale);
   return (
     <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden>
-      {/* The next area covers all of this one but what is believed and not so. */}
+      {/* The next area covers this one except where believed exceeds actual. */}
       <path className="gap-unnoticed" d={`${believed}V100H0Z`} />
       <path className="gap-answering" d={`${actual}V100H0Z`} />
       <path data-series="actual" d={actual} />
@@ -53,7 +53,7 @@ function Lines({
   );
 }
 
-/** In the gap itself where that is high enough for a line of text, else below it. */
+/** Places each label inside the gap if a line of text fits, otherwise below it. */
 function Stretches({ view, scale, size }: LayerProps & { readonly size: Size }): ReactNode {
   const { x, y, widthOf } = scale;
   const line = 130 / size.height;

@@ -1,4 +1,4 @@
-/** Desired, believed and actual copies of one workload over time, and how the users fared. */
+/** Desired, believed and actual replicas of one workload over time, with its availability to users. */
 import { ChevronDown } from "lucide-react";
 import { memo, useDeferredValue, useState } from "react";
 import type { ReactNode } from "react";
@@ -14,11 +14,11 @@ import { GapTable } from "./table";
 import { useGap } from "./use-gap";
 import "./gap.css";
 
-/** Values of the range beside the numbers of other futures. */
+/** Special values of the range picker. Its other values are branch ids. */
 const RECENT = "recent";
 const WHOLE = "whole";
 
-/** By its name alone where no other has that. */
+/** Returns the short name if it is unique, otherwise the full id. */
 function nameOf(id: string, all: readonly string[]): string {
   const name = id.slice(id.lastIndexOf("/"));
   return all.some((other) => other !== id && other.endsWith(name)) ? id : name.slice(1);
@@ -31,7 +31,7 @@ interface PickerProps {
   readonly onChange: (value: string) => void;
 }
 
-/** The choice stands there as text, so that it is as wide as its words and is part of a picture. */
+/** Renders the selection as text, so that it sizes to its content and appears in exported images. */
 function Picker({ label, value, options, onChange }: PickerProps): ReactNode {
   return (
     <span className="gap-picker">
@@ -81,7 +81,7 @@ function Legend({ view, otherName }: ViewProps): ReactNode {
   );
 }
 
-/** What is picked here holds until something else is chosen on the stage. */
+/** Holds a picked value until the selection on the stage changes. */
 function usePicked(onStage: unknown): readonly [string | undefined, (value: string) => void] {
   const [picked, setPicked] = useState<{ readonly onStage: unknown; readonly value: string }>();
   return [
@@ -101,7 +101,7 @@ export function Gap(): ReactNode {
   const others = branches.filter(({ id }) => id !== current);
   const other = others.find(({ id }) => String(id) === range);
   const view = useGap({ workload, from: range === WHOLE ? 0 : gapFrom, other: other?.id });
-  // The tables are drawn in a task of their own.
+  // Render the tables in a separate task.
   const tabled = useDeferredValue(view instanceof Error ? undefined : view);
   if (view === undefined) return null;
   if (view instanceof Error) return <p className="px-4 py-2 text-mut">{view.message}</p>;

@@ -3,7 +3,7 @@ import { placeMarks } from "./marks";
 import type { Scale } from "./scale";
 
 it.each([0.5, 1, 3])(
-  "labels lie at their marks and never over each other, at %f percent a letter",
+  "places labels at their marks without overlap, at %f percent per character",
   (letter) => {
     const scale: Scale = {
       x: (at) => at,

@@ -1,4 +1,4 @@
-/** What was done and what was told, as marks above the chart. */
+/** Marks above the chart for user actions and captions. */
 import type { Deed } from "../../scene/deeds";
 import type { GapView } from "../../scene/gap/types";
 import { firstPart } from "../../shared/path";
@@ -17,11 +17,10 @@ export interface Mark {
   readonly isUnrelated?: boolean;
 }
 
-/** These concern every workload. */
+/** Caption keys that affect every workload. */
 const OF_CLUSTER = /^(?:quorum|api)-/;
-/** Letters of an action's words that are shown. */
 const LONGEST = 26;
-/** Marks that lie closer are one, in percent of the width. */
+/** Marks closer than this are merged, in percent of the width. */
 const CLOSE = 1.2;
 
 /** The machines that an action breaks. */
@@ -33,13 +32,13 @@ export function faultedHosts({ key, values }: Deed): string[] {
   return sceneOf(useCluster.getState())?.hosts[host] ? [host] : [];
 }
 
-/** The most important first. */
+/** Returns the marks, most important first. */
 export function marksOf(view: GapView): Mark[] {
-  // Read with each answer of the worker: the chart is not drawn again for each frame.
+  // Read once per worker response without subscribing, so that the chart does not re-render on every frame.
   const { clock, story } = useCluster.getState();
   const about = new Set(view.about);
   const isShown = ({ at }: { readonly at: number }): boolean => at >= view.origin && at <= view.to;
-  // A sentence names first what it is about: another pod on the same machine is no mark.
+  // Match only the caption's primary subject, so that other pods on the same machine get no mark.
   const told = story.filter(
     (one) => isShown(one) && one.weight > 0 && (about.has(one.about[0] ?? "") || OF_CLUSTER.test(one.key)),
   );
@@ -59,14 +58,14 @@ export function marksOf(view: GapView): Mark[] {
 export interface PlacedMark {
   readonly mark: Mark;
   readonly x: number;
-  /** undefined where there is no room. */
+  /** Undefined if the label does not fit. */
   label?: { readonly words: string; readonly left: number; readonly width: number } | undefined;
 }
 
 const shorten = (words: string): string =>
   words.length > LONGEST ? `${words.slice(0, LONGEST - 1)}…` : words;
 
-/** From left to right; no label lies over another. `least`: how far to the left a label may begin. */
+/** Lays out marks left to right without overlapping labels. No label starts left of `minLeft`. */
 export function placeMarks(marks: readonly Mark[], scale: Scale, least: number): PlacedMark[] {
   const placed: (PlacedMark & { also?: string })[] = [];
   for (const mark of marks) {

@@ -1,10 +1,10 @@
-/** Where things lie on the chart, in percent of its width and height. */
+/** Chart coordinates, in percent of the width and height. */
 import type { Curve, GapView, Span } from "../../scene/gap/types";
 
 export const NUMBERS = ["desired", "believed", "actual"] as const;
 type NumberName = (typeof NUMBERS)[number];
 
-/** Of the plot, in em. */
+/** Plot size, in em. */
 export interface Size {
   readonly width: number;
   readonly height: number;
@@ -13,9 +13,9 @@ export interface Size {
 export interface Scale {
   readonly x: (time: number) => number;
   readonly y: (copies: number) => number;
-  /** The most copies that are drawn. */
+  /** Highest replica count on the y axis. */
   readonly top: number;
-  /** About how wide some words are. */
+  /** Estimates the width of a text. */
   readonly widthOf: (words: string) => number;
 }
 
@@ -38,7 +38,7 @@ export const placeOf = ({ x }: Scale, { from, to }: Span): { left: string; width
   width: `${x(to) - x(from)}%`,
 });
 
-/** One number as a line of steps. */
+/** SVG step path for one series. */
 export function stepPath({ points, end }: Curve, name: NumberName, { x, y }: Scale): string {
   const steps = points.map((point, i) => {
     if (i === 0) return `M0 ${y(point[name])}`;
@@ -54,7 +54,7 @@ const TIMES = [0.2, 0.5, 1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 360
   (seconds) => seconds * 1e6,
 );
 
-/** Round values from 0 to `most`, with at most `room` steps between them. */
+/** Round values from 0 to `max`, in at most `maxSteps` intervals. */
 function ticks(steps: readonly number[], most: number, room: number): number[] {
   const least = most / Math.max(1, room);
   const largest = steps.at(-1) ?? 1;
@@ -62,7 +62,7 @@ function ticks(steps: readonly number[], most: number, room: number): number[] {
   return Array.from({ length: Math.floor(most / step) + 1 }, (_, i) => i * step);
 }
 
-/** The highest number is always among them. */
+/** Y-axis ticks, always including the maximum. */
 export function countTicks(top: number, { height }: Size): number[] {
   const room = Math.max(1, height / 1.2);
   return [...ticks(COUNTS, top, Math.min(6, room)).filter((tick) => top - tick >= top / room), top];

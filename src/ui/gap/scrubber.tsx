@@ -10,7 +10,7 @@ import { lookAt, lookAtCaption, lookAtTime } from "../store/time-travel";
 import type { Mark } from "./marks";
 import { NUMBERS } from "./scale";
 
-/** Shows the first picture in which it has happened. */
+/** Seeks to the first frame that includes the marked event. */
 export function goToMark({ at, caption }: Mark): void {
   const recording = recorded();
   if (caption) lookAtCaption(caption);
@@ -28,7 +28,7 @@ export function Scrubber({
 }): ReactNode {
   const words = gapWords();
   const { from, to, origin, time, curve } = view;
-  // Several stops may share one picture: the keys go on from the stop, not from the picture.
+  // Several stops can share a frame, so keyboard navigation continues from the last stop.
   const [last, setLast] = useState<{ readonly stop: Mark; readonly shown: number }>();
   const onKeyDown = (event: KeyboardEvent): void => {
     const stops = [...marks, ...curve.rows.slice(1).map(({ at }) => ({ at, words: "" }))].sort(

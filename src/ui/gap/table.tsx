@@ -8,7 +8,7 @@ import { NUMBERS } from "./scale";
 export const stretchWords = ({ key, from, to, seconds }: Stretch): readonly [long: string, short: string] =>
   gapWords().stretches[key](exactSpanText(to - from), seconds);
 
-/** Shorter stretches would begin and end at the same time, as it is said. */
+/** A shorter interval would show the same start and end time after rounding (µs). */
 const SHORTEST = 1e5;
 
 interface GapTableProps {

@@ -1,4 +1,4 @@
-/** Asks the worker for the chart of the workload that is selected or told of. */
+/** Queries the worker for the chart of the selected workload, or of the one that the captions mention. */
 import { useCallback, useRef } from "react";
 import type { GapView } from "../../scene/gap/types";
 import { sceneOf, useCluster } from "../store/cluster-store";
@@ -7,7 +7,7 @@ import { useQuery } from "../store/use-query";
 import { tell } from "../store/wire";
 import { faultedHosts } from "./marks";
 
-/** The workload is looked for in the first so many sentences of a story: the chart stays with it to the end. */
+/** Only the first captions of a story determine the workload, so that the chart does not switch later. */
 const SENTENCES = 40;
 
 export interface Choice {
@@ -17,7 +17,7 @@ export interface Choice {
   readonly other: number | undefined;
 }
 
-/** Of a Service, the pods behind it count. */
+/** A selected Service resolves to its first backend pod. */
 function useSelectedId(): string | undefined {
   const selected = useUi((state) => state.selected);
   return useCluster((state) => {
@@ -36,7 +36,7 @@ export function useGap({ workload, from: given, other }: Choice): GapView | Erro
         const state = useCluster.getState();
         const { clock, story, branches } = state;
         const before = shown.current;
-        // Who looks at an instant of the chart keeps that chart.
+        // Keep the current chart while the viewed instant is within its range.
         const action =
           at !== undefined && before && at >= before.view.from && at <= before.view.to
             ? before.action

@@ -1,10 +1,10 @@
-/** When users asked, and when their requests failed. */
+/** Shows when users sent requests and when those failed. */
 import type { ReactNode } from "react";
 import type { Curve, Outage } from "../../scene/gap/types";
 import { gapWords } from "../i18n/gap";
 import { placeOf, type Scale } from "./scale";
 
-/** 100 only if all did. */
+/** Failure percentage. 100 only if every request failed. */
 const percentOf = ({ failed, total }: Outage): number =>
   failed === total ? 100 : Math.max(1, Math.min(99, Math.round((100 * failed) / total)));
 

@@ -1,4 +1,4 @@
-/** Ctrl/Cmd+K: every thing and every action by name. */
+/** Command palette (Ctrl/Cmd+K): finds entities and actions by name. */
 import { Command, useCommandState } from "cmdk";
 import type { ReactNode } from "react";
 import { allFaultActions } from "../actions/fault-actions";
@@ -47,7 +47,7 @@ function things(): readonly Thing[] {
   return found;
 }
 
-/** How well a row fits: every word must be in it; one that begins with what was typed comes first. */
+/** Scores a row. Every word of the query must occur, and prefix matches rank first. */
 export function matchOf(row: string, typed: string): number {
   const low = row.toLowerCase();
   const wanted = typed.toLowerCase().trim();
@@ -57,7 +57,7 @@ export function matchOf(row: string, typed: string): number {
 
 const close = (): void => useUi.setState({ palette: false });
 
-/** They are many, so they come when something is typed. "Break" finds all of them. */
+/** There are many faults, so they appear only with a query. "Break" matches all of them. */
 function Faults(): ReactNode {
   const isSought = useCommandState(({ search }) => search !== "");
   const context = contextOf();
@@ -77,7 +77,7 @@ function Faults(): ReactNode {
   ));
 }
 
-/** What a word means is read in Help. */
+/** Glossary terms, which open in Help. */
 function Words(): ReactNode {
   const dictionary = useDictionary();
   return Object.entries(dictionary?.glossary ?? {}).map(([word, { name, as = "" }]) => (
@@ -95,7 +95,7 @@ function Words(): ReactNode {
   ));
 }
 
-/** @param props.children more rows, from other parts of the page */
+/** @param props.children extra rows supplied by other components */
 export function CommandPalette({ children }: { readonly children?: ReactNode }): ReactNode {
   const context = contextOf();
   const zoom = usePresentScale();

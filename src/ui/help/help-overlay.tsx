@@ -1,4 +1,4 @@
-/** Help: the keys, as the registry knows them, what words mean, and what is simulated. */
+/** The Help dialog: shortcuts from the action registry, the glossary, and the scope of the simulation. */
 import { Dialog, Tabs } from "radix-ui";
 import type { ReactNode } from "react";
 import { generalKeys, presentingKeys, type KeyRow } from "../actions/keys";
@@ -49,7 +49,7 @@ function SingleKeys({ on }: { readonly on: boolean }): ReactNode {
   );
 }
 
-/** While presenting, what the keys do then comes first. */
+/** In presenter mode, presenter shortcuts come first. */
 function Keys(): ReactNode {
   const { present, singleKeys } = useUi();
   return (
@@ -70,7 +70,7 @@ function Keys(): ReactNode {
   );
 }
 
-/** Whoever has just chosen a language finds the dialog drawn anew, and the focus where it was. */
+/** A language change remounts the dialog. This flag returns focus to the language button. */
 let chosen = false;
 
 function keepPlace(event: Event): void {
@@ -112,7 +112,7 @@ export function HelpOverlay(): ReactNode {
   useFocusBack();
   const chosenTab = useSought((state) => state.tab);
   const present = useUi((state) => state.present);
-  // In front of an audience one looks for a key.
+  // A presenter most likely wants the shortcuts.
   const tab = chosenTab ?? (present ? "keys" : "tries");
   const zoom = usePresentScale();
   return (

@@ -1,4 +1,4 @@
-/** All signs of the stage, each with what it means. */
+/** Every symbol of the stage, with its meaning. */
 import type { ReactNode } from "react";
 import { HardDrive, Scissors, Turtle } from "lucide-react";
 import { FAULT_SIGNS } from "../components/fault-signs";

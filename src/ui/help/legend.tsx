@@ -1,4 +1,4 @@
-/** The panel that explains the signs of the stage. */
+/** The panel that explains the stage's symbols. */
 import { useEffect, useRef } from "react";
 import type { ReactNode } from "react";
 import { Button } from "../components/button";

@@ -1,7 +1,7 @@
 import { sideScale, useWindowSize } from "../hooks/use-media";
 import { useUi } from "../store/ui-store";
 
-/** What opens over the stage is for the back row, too, while somebody presents. */
+/** Zoom factor that keeps overlays legible from the back row in presenter mode. */
 export function usePresentScale(): number {
   const present = useUi((state) => state.present);
   const [width = 0] = useWindowSize();

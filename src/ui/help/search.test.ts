@@ -7,7 +7,7 @@ it.each([
   ["kubebench", "kube-bench"],
   ["redis", "Redis"],
   ["(.*", undefined],
-])("finds for %j first %s", (query, name) => {
+])("query %j ranks %s first", (query, name) => {
   expect(searchProducts(query, "en")[0]?.name).toBe(name);
 });
 
@@ -18,4 +18,4 @@ it.each([
   ["autoscaling", "HorizontalPodAutoscaler", true],
   ["network policy", "NetworkPolicies", true],
   ["redis", "redirects", false],
-])("looks for %j in %j: %s", (query, text, found) => expect(matches(text, query)).toBe(found));
+])("query %j matches %j: %s", (query, text, found) => expect(matches(text, query)).toBe(found));

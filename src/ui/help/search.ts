@@ -7,10 +7,10 @@ const normalize = (text: string): string => text.toLowerCase().replaceAll("-", "
 const initials = (text: string): string[] =>
   (text.match(/(?:[A-Z][a-z]+){2,}/g) ?? []).map((name) => normalize(name.replaceAll(/[a-z]/g, "")));
 
-/** Without an English ending, so that "policy" finds "policies". */
+/** Strips an English suffix, so that "policy" finds "policies". */
 const stem = (word: string): string => word.replace(/(?<=.{5})(?:ies|y|ing|s)$/, "");
 
-/** Has the text each word of the query? Case and hyphens do not count. */
+/** True if the text contains every word of the query, ignoring case and hyphens. */
 export const matches = (text: string, query: string): boolean =>
   query
     .split(/[\s-]+/)
@@ -21,7 +21,7 @@ export const matches = (text: string, query: string): boolean =>
         initials(text).some((short) => word === short || word === `${short}s`),
     );
 
-/** Those whose name matches come first. */
+/** Products whose name matches come first. */
 export function searchProducts(query: string, language: Language): typeof PRODUCTS {
   const found = PRODUCTS.filter((product) => matches(`${product.name} ${product[language]}`, query));
   return found.toSorted((a, b) => Number(matches(b.name, query)) - Number(matches(a.name, query)));

@@ -1,4 +1,4 @@
-/** The shapes of messages as the legend shows them; the canvas draws the same ones. */
+/** Message shapes for the legend. They match those drawn on the canvas. */
 import type { ReactNode } from "react";
 
 export const sign = (children: ReactNode): ReactNode => (

@@ -1,4 +1,4 @@
-/** What is simulated: a short page on Kubernetes, its limits folded by topic, and the other products. */
+/** Help tab on the scope of the simulation: an overview, limits by topic, and other products. */
 import { useState, type ReactNode } from "react";
 import { useLanguage } from "../actions/language";
 import { simulated as inEnglish } from "../i18n/en/simulated";
@@ -31,7 +31,7 @@ export function Simulated(): ReactNode {
   const topics = search(words.topics);
   const products = searchProducts(query, language);
   const count = [...overview, ...topics].flatMap(({ items }) => items).length + products.length;
-  // It keeps its height, so that the field stays in place while one types.
+  // The container keeps its height, so that the search field does not move while typing.
   return (
     <div className="min-h-[80vh] wrap-anywhere">
       <input

@@ -1,10 +1,10 @@
-/** What help shows, and which word is looked for there. It outlasts another language, and help itself does not. */
+/** Help's active tab and glossary query. Kept outside the dialog, which remounts on a language change. */
 import { create } from "zustand";
 import { useUi } from "../store/ui-store";
 
 export type HelpTab = "tries" | "keys" | "words" | "simulated";
 
-/** `tab`: null until somebody chooses one. */
+/** `tab` is null until the user picks one. */
 export const useSought = create<{ readonly tab: HelpTab | null; readonly word: string }>()(() => ({
   tab: null,
   word: "",

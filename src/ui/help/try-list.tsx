@@ -1,4 +1,4 @@
-/** Things to try, each with buttons that do it on the stage; and what else is good to know. */
+/** Suggested experiments, each with buttons that perform it on the stage, followed by tips. */
 import type { ReactNode } from "react";
 import { hasCuts } from "../actions/host-actions";
 import { actionsFor, contextOf, perform } from "../actions/registry";
@@ -11,7 +11,7 @@ import { currentScene, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 import { select, useUi } from "../store/ui-store";
 
-/** Another language changes them: they are read when something is drawn. */
+/** Call at render time, because the language can change. */
 export const tryWords = (): typeof inEnglish => foreign?.tries ?? inEnglish;
 
 const MANY = 20;
@@ -21,7 +21,7 @@ interface Doing {
   readonly perform: () => void;
 }
 
-/** What an action does to something, whose menu has it, too. */
+/** Builds a button that selects an entity and performs one of its menu actions. */
 function to(entity: Entity, action: string, label: string): Doing {
   return {
     label,
@@ -34,7 +34,7 @@ function to(entity: Entity, action: string, label: string): Doing {
   };
 }
 
-/** What each try begins with, in the cluster as it is; nothing where it has no such thing. */
+/** The buttons that start each experiment. Empty where the cluster has no suitable target. */
 function doingsNow(): readonly (readonly [TryId, readonly Doing[]])[] {
   const words = tryWords();
   const { hosts = {}, workloads = {}, pods = {} } = currentScene() ?? {};
@@ -75,12 +75,12 @@ function doingsNow(): readonly (readonly [TryId, readonly Doing[]])[] {
   ];
 }
 
-/** Code stands between backticks. */
+/** Renders text between backticks as code. */
 const withCode = (said: string): ReactNode =>
   said.split("`").map((part, i) => (i % 2 === 1 ? <code key={i}>{part}</code> : part));
 
 export function TryList({ close }: { readonly close: () => void }): ReactNode {
-  // Pods come and go: what the buttons name should be there.
+  // Re-render every virtual second, so that the buttons name pods that still exist.
   useCluster(({ clock }) => Math.floor(clock.time / 1_000_000));
   const { intro, items, more, facts } = tryWords();
   return (

@@ -1,4 +1,4 @@
-/** All words that the page explains, to be read and searched. */
+/** The searchable glossary. */
 import type { ReactNode } from "react";
 import { text } from "../i18n/text";
 import { useDictionary } from "../words/dictionary";

@@ -2,7 +2,7 @@ import type { Entry, Glossary, Word } from "../i18n/en/glossary";
 
 const low = (text: string): string => text.toLowerCase();
 
-/** Those with all that was typed, in the order of the alphabet: first by their name, then by what is said of them. */
+/** Returns the entries that contain the query: name matches, then definition matches, each sorted alphabetically. */
 export function wordsLike(glossary: Glossary, typed: string): readonly (readonly [Word, Entry])[] {
   const sought = low(typed.trim());
   const entries = (Object.entries(glossary) as [Word, Entry][]).toSorted(([, a], [, b]) =>

@@ -1,14 +1,14 @@
-/** Who has the keyboard, and who gets it back. */
+/** Keyboard focus helpers. */
 import { useEffect } from "react";
 
 const TYPING =
   "input:not([type=checkbox], [type=radio]), textarea, select, [contenteditable], [role=menu], [role=dialog]";
 
-/** Do keys that are pressed there write something, or choose? */
+/** True if the target consumes key presses for text entry or selection. */
 export const isTyping = (target: EventTarget | null): boolean =>
   target instanceof Element && target.closest(TYPING) !== null;
 
-/** What had the focus before this was there gets it back after it, unless somebody else has it. */
+/** Restores the previous focus on unmount, unless another element has taken it. */
 export function useFocusBack(): void {
   useEffect(() => {
     const before = document.activeElement;

@@ -1,18 +1,18 @@
-/** Given as a `ref` it is called whenever another element becomes the current one: that is then where it is seen. */
+/** Callback ref that scrolls each newly attached element into view. */
 export const intoView = (element: HTMLElement | null): void => element?.scrollIntoView({ block: "nearest" });
 
-/** Shows the beginning of the column beside the stage that an element is in. */
+/** Scrolls the side column that contains the element to its top. */
 export function toTop(element: HTMLElement | null): void {
   for (const scrolls of [".lesson", ".taught"]) element?.closest(scrolls)?.scrollTo({ top: 0 });
 }
 
-/** Where the column that it is in becomes lower, what was seen whole stays so. */
+/** Keeps a fully visible element in view when its column shrinks. */
 export function keepInView(element: HTMLElement | null): () => void {
   const column = element?.closest(".lesson");
   if (!element || !column) return () => undefined;
   let height = column.clientHeight;
   const watch = new ResizeObserver(() => {
-    // Places have fractions, and a column scrolls by whole pixels.
+    // Allow 1 px: positions are fractional, but scroll offsets are whole pixels.
     const before = column.getBoundingClientRect().top + height + 1;
     height = column.clientHeight;
     if (element.getBoundingClientRect().bottom <= before) intoView(element);
@@ -21,7 +21,6 @@ export function keepInView(element: HTMLElement | null): () => void {
   return () => watch.disconnect();
 }
 
-/** What is new is seen whole, and stays so. */
 export function comeIntoView(element: HTMLElement | null): () => void {
   intoView(element);
   return keepInView(element);

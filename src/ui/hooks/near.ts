@@ -1,16 +1,16 @@
-/** What stands far away in a long list is drawn when it comes into sight. */
+/** Defers rendering the items of a long list until they scroll into view. */
 import { useEffect, useRef, useState, type RefObject } from "react";
 
 const watched = new WeakMap<Element, (isNear: boolean) => void>();
 let observer: IntersectionObserver | undefined;
 
-/** One for all: hundreds of them would cost more than what they save. */
+/** Shared, because hundreds of observers would cost more than they save. */
 const watching = (): IntersectionObserver =>
   (observer ??= new IntersectionObserver((entries) => {
     for (const { target, isIntersecting } of entries) watched.get(target)?.(isIntersecting);
   }));
 
-/** @param isLong there is so much of it that it matters */
+/** @param isLong whether the list is long enough to defer rendering */
 export function useNear<E extends Element>(isLong: boolean): readonly [RefObject<E | null>, boolean] {
   const element = useRef<E>(null);
   const [isNear, setNear] = useState(false);

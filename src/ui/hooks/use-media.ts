@@ -1,7 +1,7 @@
 import { createContext, useContext, useSyncExternalStore } from "react";
 import { STILL } from "../../shared/stillness";
 
-/** Follows a media query. */
+/** Subscribes to a media query. */
 export function useMedia(query: string): boolean {
   return useSyncExternalStore(
     (changed) => {
@@ -21,17 +21,17 @@ const takeSize = (): void => {
   size = `${window.innerWidth} ${window.innerHeight}`;
 };
 
-/** Kept, as each look at it has the browser lay out the page. */
+/** Cached, because reading the window size forces a layout. */
 function sizeNow(): string {
   if (size === "") {
     takeSize();
-    // Before all who follow it.
+    // Registered first, so that subscribers see the new size.
     window.addEventListener("resize", takeSize);
   }
   return size;
 }
 
-/** Within it the page draws as for a window of another size: a picture of it, made smaller. */
+/** Overrides the window size for a subtree, such as a scaled-down preview. */
 export const AnotherWindow = createContext<readonly number[] | null>(null);
 
 /** Width and height of the window. */
@@ -44,5 +44,5 @@ export function useWindowSize(): readonly number[] {
   return another ?? now.split(" ").map(Number);
 }
 
-/** What stands beside the cluster is read from the back row, too: it grows with the screen, as the cluster does. */
+/** Scales side panels with the screen, like the stage, to keep them legible from the back row. */
 export const sideScale = (width: number): number => Math.min(1.5, Math.max(1, width / 1400));

@@ -7,6 +7,6 @@ interface Branch {
   readonly deed: Deed | null;
 }
 
-/** What a future is called: as the user has named it, or by what was done first in it. */
+/** A branch's user-assigned name, falling back to its first action. */
 export const branchName = ({ name, deed }: Branch): string =>
   name || (deed ? deedText(deed) : text.branches.nothing);

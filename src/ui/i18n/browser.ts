@@ -1,4 +1,4 @@
-/** Words of the workstation's browser. */
+/** Messages for the workstation's browser. */
 import { browser as english, type BrowserWords } from "./en/browser";
 import { foreign } from "./text";
 

@@ -1,4 +1,4 @@
-/** Controllers whose names are more than one word; names of components stay English in any language. */
+/** Display names of controllers that are named after a kind. Component names are never translated. */
 const KINDS: Readonly<Record<string, string>> = {
   replicaset: "ReplicaSet",
   replicationcontroller: "ReplicationController",
@@ -7,7 +7,7 @@ const KINDS: Readonly<Record<string, string>> = {
   job: "Job",
 };
 
-/** `replicaset-controller`: "ReplicaSet". */
+/** Maps `replicaset-controller` to "ReplicaSet". */
 export const controllerName = (name: string): string => {
   const bare = name.replace(/-controller\b/, "").replace("/", ": ");
   return KINDS[bare] ?? bare.replaceAll("-", " ");

@@ -1,4 +1,4 @@
-/** What may happen next, in words. */
+/** Formats "What if" scenarios and their results. */
 import type { Finding, Findings, Future, Ground, Grounds, What } from "../../futures/experiment";
 import { byHarm } from "../../futures/rank";
 import { futures as english } from "./en/futures";
@@ -9,7 +9,7 @@ import { reasonText } from "./why";
 export const futureWords = (): FutureWords => foreign?.futures ?? english;
 
 export function findingText({ key, values }: Finding): string {
-  // Each sentence takes the values of its key: the compiler cannot see that the two agree.
+  // The compiler cannot correlate a key with the type of its values.
   const sentence = futureWords().findings[key] as (given: Findings[keyof Findings]) => string;
   return sentence(values);
 }
@@ -21,7 +21,7 @@ export function groundText(ground: Ground): string {
   return sentence(ground.values);
 }
 
-/** In how many runs it went so, and the worst of the others; "" while only one was lived. */
+/** Reports how many runs had this finding, and the worst differing one. Empty if there was only one run. */
 export function chanceText(future: Future, others: readonly Future[]): string {
   const runs = others.filter(({ id }) => id === future.id);
   if (runs.length === 0) return "";
@@ -30,7 +30,7 @@ export function chanceText(future: Future, others: readonly Future[]): string {
   return futureWords().chances(runs.length + 1 - another.length, runs.length + 1, worst ?? "");
 }
 
-/** What is lost, and a word more about it; "" for none. */
+/** Returns a scenario's name and its detail, which may be empty. */
 export function lostText(what: What): readonly [name: string, more: string] {
   switch (what.key) {
     case "lose":

@@ -1,4 +1,4 @@
-/** How the cluster is as a whole, in a few words each. */
+/** Summarizes cluster health as short phrases. */
 import type { HealthView, TrafficView } from "../../scene/types";
 import { afterFirst } from "../../shared/path";
 import { text } from "./text";
@@ -12,10 +12,10 @@ const tone = (have: number, all: number): HealthFact["tone"] => (have >= all ? "
 
 type Standing = Readonly<{ health: HealthView; traffic: TrafficView }>;
 
-/** One lost request in two hundred is no news. */
+/** Ignores failure rates of up to 0.5%. */
 export const usersFail = ({ okShare }: TrafficView): boolean => okShare >= 0 && okShare < 0.995;
 
-/** `truth`: what the cluster does not know counts, too. */
+/** With `truth`, includes actual state that the cluster has not noticed. */
 export function healthFacts(
   { health, traffic }: Standing,
   truth: boolean,
@@ -42,10 +42,10 @@ export function healthFacts(
   ];
 }
 
-/** So many letters are read at a glance. */
+/** Short enough to read at a glance. */
 const GLANCE = 52;
 
-/** All that is wrong, and of what is well as much as there is room for. The order stays. */
+/** Keeps every problem, and as many healthy facts as fit, in their original order. */
 export function atAGlance(facts: readonly HealthFact[]): HealthFact[] {
   const wrong = facts.filter((fact) => fact.tone !== "good");
   let letters = wrong.reduce((sum, { words }) => sum + words.length, 0);
@@ -63,7 +63,7 @@ function usersText({ shutOutBy }: TrafficView, words: typeof text.health): strin
   return names.length === 0 ? words.users : words.shutOut(names.join(", "));
 }
 
-/** The whole sentence, as a screen reader reads it. */
+/** All facts as one string, for screen readers. */
 export const healthSentence = (standing: Standing, truth: boolean, words = text): string =>
   healthFacts(standing, truth, words)
     .map(({ words }) => words)

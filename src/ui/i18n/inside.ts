@@ -1,4 +1,4 @@
-/** Words for the insides of components. */
+/** Messages for the inside views of components. */
 import { inside as english } from "./en/inside/words";
 import type { InsideWords } from "./en/inside/words";
 import { foreign } from "./text";

@@ -1,4 +1,4 @@
-/** Words for saving, opening and sharing sessions. The first load goes without them. */
+/** Messages for saving, opening and sharing sessions. Not part of the initial bundle. */
 import { keeping as english, type KeepWords } from "./en/keeping";
 import { foreign } from "./text";
 

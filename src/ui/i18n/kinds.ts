@@ -1,4 +1,4 @@
-/** The kinds of objects that the API keeps, as Help names them in every language. */
+/** The stored API kinds that Help lists. They are not translated. */
 export const KINDS: readonly string[] = (
   "APIService CSIDriver CSINode CSIStorageCapacity CertificateSigningRequest ClusterRole ClusterRoleBinding " +
   "ConfigMap ControllerRevision CronJob CustomResourceDefinition DaemonSet Deployment DeviceClass " +

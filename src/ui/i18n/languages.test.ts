@@ -29,7 +29,7 @@ import { tell } from "./tell";
 import { speak, text } from "./text";
 import type { Words } from "./text";
 
-/** Everything that any entry of a table needs, in one: a new value without an example does not compile. */
+/** Intersection of the values of all entries in a table, so that a value without an example fails to compile. */
 type Values<Table> = { [K in keyof Table]: (values: Table[K]) => void }[keyof Table] extends (
   values: infer All,
 ) => void
@@ -273,7 +273,7 @@ const PHRASES: Readonly<Phrases> = {
   autoscale: ["cpu"],
 };
 
-/** Every text below, by its place; functions are given as many values as they want. */
+/** Collects every nested message with its path. Functions are called with as many arguments as they declare. */
 function textsIn(words: unknown, place = ""): readonly (readonly [place: string, text: string])[] {
   if (typeof words === "string") return [[place, words]];
   if (typeof words === "function") {
@@ -301,7 +301,7 @@ describe.each(Object.entries(LANGUAGES))("%s", (_, { text, views, phrases, story
   const { reasons, beginnings, ofPod: _ofPod, ...others } = why;
   const { deeds, ...things } = views;
 
-  it("has words for all there is", () => {
+  it("has a translation for every message", () => {
     const probed = { ...REASON, message: "probe failed" };
     const said = [
       ...textsIn(text),
@@ -323,7 +323,7 @@ describe.each(Object.entries(LANGUAGES))("%s", (_, { text, views, phrases, story
     expect(said.filter(isBroken)).toEqual([]);
   });
 
-  it("ends the sentences of the stage as sentences end", () => {
+  it("has no doubled or misplaced punctuation or spaces in captions", () => {
     const said = saidOf<Tellings>(story.tellings, ONE, SEVERAL).map(([, sentence]) => sentence);
     expect(said.filter((sentence) => /\.\.|\s\s| [.,:]/.test(sentence))).toEqual([]);
   });
@@ -333,14 +333,14 @@ describe("German", () => {
   beforeAll(() => speak("de"));
   afterEach(() => speak("en"));
 
-  it("says as much as English of what is simulated", () => {
+  it("lists as many simulation notes as English", () => {
     for (const part of ["overview", "topics"] as const)
       expect(Object.values(german.simulated[part]).map(({ length }) => length)).toEqual(
         Object.values(simulated[part]).map(({ length }) => length),
       );
   });
 
-  it("is spoken from the moment when it was chosen until another is", async () => {
+  it("stays active until another language is selected", async () => {
     const lost = { key: "power-lost", values: { host: "worker-2" } } as const;
     await speak("de");
     expect([text.menu.powerOff, tell(lost).sentence]).toEqual([
@@ -352,7 +352,7 @@ describe("German", () => {
     expect(text.menu.powerOff).toBe("Power off");
   });
 
-  it("is not spoken when English was asked for meanwhile", async () => {
+  it("is not activated if English was selected while it loaded", async () => {
     const late = speak("de");
     await speak("en");
     expect([await late, text.menu.powerOff]).toEqual([false, "Power off"]);

@@ -1,4 +1,4 @@
-/** What somebody is told who typed a name that no pod has there; Markdown. */
+/** Markdown hint for a user who typed a pod name that does not exist in the namespace. */
 import type { Meant } from "../../shared/meant-pod";
 import { text } from "./text";
 

@@ -1,11 +1,11 @@
 /** The declarations of all imitated products, by name. They are loaded with Help. */
 import { parse } from "yaml";
 
-/** A `product.yaml`. `world/products.test.ts` holds each to this form. */
+/** Schema of a `product.yaml`, enforced by `world/products.test.ts`. */
 export interface Product {
   readonly name: string;
   readonly checkedAgainst: "real program" | "documentation" | "memory";
-  /** What is modelled and what is not, in each language. */
+  /** Scope and limits of the model, per language. */
   readonly en: string;
   readonly de: string;
 }

@@ -1,4 +1,4 @@
-/** Why a request was refused. The first pattern that fits `STATUS MESSAGE` counts. */
+/** Classifies a rejected request. The first pattern that matches `STATUS MESSAGE` wins. */
 const REASONS = [
   ["policy", /admission webhook|AdmissionPolicy|violates PodSecurity/],
   ["space", /space exceeded/],
@@ -21,6 +21,6 @@ export type RefusalReason = (typeof REASONS)[number][0] | "other";
 export const refusalReason = (status: number, message: string): RefusalReason =>
   REASONS.find(([, pattern]) => pattern.test(`${status} ${message}`))?.[0] ?? "other";
 
-/** The scheduler's reasons for each node, without what it tried after that. */
+/** Keeps the scheduler's per-node reasons and drops the post-filter details. */
 export const schedulerReasons = (message: string): string =>
   message.replace(/ (?:no new claims|preemption:).*/, "");

@@ -6,19 +6,19 @@ const short = (...names: string[]): string[] => {
   return names.map((name) => found.get(name) ?? name);
 };
 
-describe("names of machines", () => {
-  it("stay as they are while they are short", () => {
+describe("short machine names", () => {
+  it("leaves short names unchanged", () => {
     expect(short("master-1", "worker-10")).toEqual(["master-1", "worker-10"]);
     expect(short("control-plane-1", "ip-pool")).toEqual(["control-plane-1", "ip-pool"]);
   });
 
-  it("lose their domain", () => {
+  it("drops the domain", () => {
     expect(
       short("ip-10-0-1-17.eu-west-1.compute.internal", "ip-10-0-2-8.eu-west-1.compute.internal"),
     ).toEqual(["10-0-1-17", "10-0-2-8"]);
   });
 
-  it("keep the end that tells them apart", () => {
+  it("keeps the distinguishing suffix", () => {
     expect(short("gke-shop-default-pool-4a5b6c7d-x7k2", "gke-shop-default-pool-4a5b6c7d-9fj4")).toEqual([
       "4a5b6c7d-x7k2",
       "4a5b6c7d-9fj4",
@@ -29,14 +29,14 @@ describe("names of machines", () => {
     ]);
   });
 
-  it("are never the same for two machines", () => {
+  it("never gives two machines the same name", () => {
     expect(short("a-very-long-name-of-one.example", "a-very-long-name-of-one.test")).toEqual([
       "a-very-long-name-of-one.example",
       "a-very-long-name-of-one.test",
     ]);
   });
 
-  it("are said in sentences, the longest name first", () => {
+  it("replaces names in text, longest first", () => {
     const machine = (name: string): { name: string; role: "worker" } => ({ name, role: "worker" });
     const machines = [machine("node-1.site.example"), machine("node-10.site.example")];
     const say = withShortNames({ machines });

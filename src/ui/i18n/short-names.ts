@@ -1,20 +1,16 @@
-/**
- * Names of machines as a person reads them out: clouds give long ones, of which little tells one from the other.
- * Whatever asks the cluster goes on with the whole name.
- */
+/** Shortens the long machine names of cloud providers for display. Requests to the cluster use the full name. */
 import type { MachineSpec } from "../../shared/machine-spec";
 
-/** Longer names are cut down to what tells them apart. */
+/** Longer names are reduced to their distinguishing part. */
 const LONG = 16;
-/** Less than this is no name. */
 const LEAST = 3;
 
 type Shorten = (name: string) => string;
 
-/** Without its domain, and without the letters that Amazon puts before an address. */
+/** Drops the domain and the `ip-` prefix that AWS adds. */
 const beforeDot: Shorten = (name) => (name.split(".", 1)[0] ?? name).replace(/^ip-(?=\d+-)/, "");
 
-/** The last parts of a name, so many of them or more, until it is long enough to be one. */
+/** Keeps the last `count` segments, or more if needed to reach `MIN_LENGTH`. */
 function lastParts(count: number): Shorten {
   return (name) => {
     const parts = beforeDot(name).split("-");
@@ -28,7 +24,7 @@ function lastParts(count: number): Shorten {
 
 const WAYS: readonly Shorten[] = [beforeDot, lastParts(4), lastParts(3), lastParts(2), lastParts(1)];
 
-/** The longest names that are short enough, and still tell all machines apart; by the whole name. */
+/** Maps each full name to the longest form that is short enough and still unique. */
 export function shortNames(names: readonly string[]): ReadonlyMap<string, string> {
   const none = new Map<string, string>();
   let best = none;
@@ -47,12 +43,12 @@ interface Named {
 
 const known = new WeakMap<readonly MachineSpec[], (text: string) => string>();
 
-/** Puts short names in the place of whole ones, wherever they occur in a text. */
+/** Returns a function that replaces every full machine name in a text with its short name. */
 export function withShortNames({ machines }: Named): (text: string) => string {
   if (!machines) return (text) => text;
   const before = known.get(machines);
   if (before) return before;
-  // A name can begin with another one: the longest first.
+  // Longest first, because one name can be a prefix of another.
   const names = [...shortNames(machines.map(({ name }) => name))].sort(([a], [b]) => b.length - a.length);
   const say = (text: string): string =>
     names.reduce((said, [name, short]) => said.replaceAll(name, short), text);

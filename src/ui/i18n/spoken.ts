@@ -1,4 +1,4 @@
-/** A sentence for the band below a picture. What stands between stars is its subject, and is marked. */
+/** Builds a caption from a sentence whose subject, to be highlighted, is enclosed in asterisks. */
 export function spoken(marked: string, more = ""): Readonly<Record<"sentence" | "subject" | "more", string>> {
   const [, before = marked, subject = "", after = ""] = /^([^*]*)\*(.*)\*([^*]*)$/s.exec(marked) ?? [];
   return { sentence: before + subject + after, subject, more };

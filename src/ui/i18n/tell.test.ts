@@ -3,8 +3,8 @@ import type { CaptionView } from "../../scene/types";
 import { tell, tellText } from "./tell";
 import { beginningText } from "./why";
 
-describe("what the story tells, in words", () => {
-  it("names one, and counts several", () => {
+describe("caption text", () => {
+  it("names a single pod and counts several", () => {
     const placed = (pods: string[], nodes: string[]): string =>
       tell({ key: "pods-placed", values: { pods, nodes } }).sentence;
     expect(placed(["web-a"], ["worker-1"])).toBe("The scheduler chose worker-1 for web-a.");
@@ -13,13 +13,13 @@ describe("what the story tells, in words", () => {
     );
   });
 
-  it("marks what it is about, when that has a name", () => {
+  it("sets the subject only if it has a name", () => {
     expect(tell({ key: "power-lost", values: { host: "worker-2" } }).subject).toBe("worker-2");
     expect(tell({ key: "pods-ready", values: { pods: ["a", "b"], nodes: ["n"] } }).subject).toBe("");
     expect(tell({ key: "api-gone", values: {} }).subject).toBe("");
   });
 
-  it("does not say that you wanted what an autoscaler did", () => {
+  it("attributes automatic scaling to the autoscaler, not the user", () => {
     const scaled = { key: "deployment-scaled", values: { name: "web", want: 4, before: 1 } } as const;
     expect(tellText(scaled)).toBe("You now want 4 pods of web instead of 1.");
     const automatic = { ...scaled, compared: { by: "horizontal-pod-autoscaler-controller" } };
@@ -29,14 +29,14 @@ describe("what the story tells, in words", () => {
     );
   });
 
-  it("says what OOMKilled means", () => {
+  it("explains OOMKilled", () => {
     const values = { pod: "hog", host: "worker-1", reason: "OOMKilled", code: 137 };
     expect(tell({ key: "container-died", values }).more).toBe(
       "OOMKilled: it took more memory than it could have.",
     );
   });
 
-  it("says who stands in for whom", () => {
+  it("names the pod that substitutes for a missing one", () => {
     const text = tellText({
       key: "you-killed-container",
       values: { pod: "web-b" },
@@ -47,7 +47,7 @@ describe("what the story tells, in words", () => {
     );
   });
 
-  it("says how long a node was away as people do", () => {
+  it("formats the NotReady duration in minutes or seconds", () => {
     const evicted = (seconds: number): string =>
       tell({ key: "pods-evicted", values: { pods: ["a"], host: "n", seconds } }).sentence;
     expect(evicted(300)).toBe("n has been NotReady for 5 minutes: a is evicted.");

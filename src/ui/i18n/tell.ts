@@ -1,4 +1,4 @@
-/** Finds the words for what the story tells. */
+/** Formats story captions in the current language. */
 import type { TellingKey, Told } from "../../scene/tellings";
 import { story as english } from "./en/story";
 import type { Story, Wording, Words } from "./en/story";
@@ -9,19 +9,19 @@ type Tellable = Told & {
   readonly compared?: { readonly by: string };
 };
 
-/** What people mostly do was done by an autoscaler. */
+/** True if an autoscaler made a change that is normally made by the user. */
 export const isByAutoscaler = ({ compared }: Tellable): boolean =>
   compared?.by === "horizontal-pod-autoscaler-controller";
 
 export interface Spoken {
-  /** What the sentence is about, as it occurs in it; "" when that has no name. */
+  /** The subject as it appears in `sentence`, or "" if it has no name. */
   readonly subject: string;
   readonly sentence: string;
-  /** A smaller line for those who want to know more; may be "". */
+  /** Secondary line of detail. May be empty. */
   readonly more: string;
 }
 
-/** Values that name what a sentence is about, the first of them that there is. */
+/** Values that can name the subject, in order of precedence. */
 const NAMING = ["pods", "names", "processes", "host", "name", "pod", "process", "from", "target"] as const;
 type Named = Readonly<Partial<Record<(typeof NAMING)[number], string | readonly string[]>>>;
 
@@ -47,7 +47,7 @@ export function tell(told: Tellable, { tellings, who, standIn }: Story = story()
   };
 }
 
-/** All of it as one text. */
+/** Joins a caption's sentence and detail line. */
 export function tellText(told: Tellable, language: Story = story()): string {
   const { sentence, more } = tell(told, language);
   return more === "" ? sentence : `${sentence} ${more}`;

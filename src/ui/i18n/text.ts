@@ -1,7 +1,7 @@
 /**
- * The words of the language that is shown.
+ * Messages of the current language.
  *
- * Names of components, kinds, reasons and kubectl stay English in every language.
+ * Names of components, kinds, reasons and kubectl are never translated.
  */
 import type { ExportWords } from "./en/exporting";
 import type { FaultWords } from "./en/faults";
@@ -31,7 +31,7 @@ export type Language = "en" | "de";
 
 type Text = typeof english;
 
-/** What another language has; the type is that of the English words, so that none can be missing. */
+/** A complete translation. Typed after the English messages, so that none can be missing. */
 export interface Words {
   readonly text: Text;
   readonly views: typeof views;
@@ -42,7 +42,7 @@ export interface Words {
   readonly tries: typeof tries;
   readonly legend: LegendWords;
   readonly lessons: LessonWords;
-  /** The lessons themselves, by the paths of their files. */
+  /** Translated lesson sources, by file path. */
   readonly lessonFiles: Readonly<Record<string, string>>;
   readonly classroom: ClassroomWords;
   readonly inside: InsideWords;
@@ -62,15 +62,18 @@ const FOREIGN: Readonly<Record<Exclude<Language, "en">, () => Promise<Words>>> =
   de: () => import("./de/words").then(({ german }) => german),
 };
 
-/** Another language changes it: it is read when something is drawn, never while a module loads. */
+/** Reassigned when the language changes. Read it at render time, never at module load. */
 export let text: Text = english;
 
-/** All words of another language; null: English is shown, the parts of which are loaded when they are needed. */
+/** Null for English, whose messages load on demand with each feature. */
 export let foreign: Words | null = null;
 
 let asked: Language = "en";
 
-/** Fetches the words of a language and speaks it from now on. @returns false when another was asked for meanwhile */
+/**
+ * Loads a language and makes it current.
+ * @returns false if another language was requested meanwhile
+ */
 export async function speak(language: Language): Promise<boolean> {
   asked = language;
   const words = language === "en" ? null : await FOREIGN[language]();

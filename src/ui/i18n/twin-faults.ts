@@ -1,13 +1,13 @@
-/** What a twin's self-check found, in words. */
+/** Formats the findings of a twin's self-check. */
 import type { TwinFault } from "../../scene/twin-faults";
 import { twinWords } from "./twin";
 import { reasonText } from "./why";
 
-/** What does not work, and why. */
+/** Describes one problem and its reasons. */
 export const faultText = ({ key, id, pods, reasons }: TwinFault): string =>
   [twinWords().faults[key](id.replace("/", " "), pods.length), ...new Set(reasons.map(reasonText))].join(" ");
 
-/** All of them in a few words. */
+/** Summarizes all problems in one phrase. */
 export function faultSummary(faults: readonly TwinFault[]): string {
   const words = twinWords();
   if (faults.some(({ key }) => key === "no-leader")) return words.planeDown;

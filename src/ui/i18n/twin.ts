@@ -1,4 +1,4 @@
-/** Words about clusters that people bring along. */
+/** Messages for twins of imported clusters. */
 import { twin as english } from "./en/twin";
 import type { TwinWords } from "./en/twin";
 import { foreign } from "./text";

@@ -1,4 +1,4 @@
-/** Figures as they are said in every language. */
+/** Number and time formats shared by all languages. */
 
 /** Virtual microseconds as mm:ss.s (or h:mm:ss.s). */
 export function clockText(micros: number): string {
@@ -12,7 +12,7 @@ export function clockText(micros: number): string {
   return hours > 0 ? `${sign}${hours}:${mm}:${ss}` : `${sign}${mm}:${ss}`;
 }
 
-/** A stretch of time as it is said: 8 s, 3 min, 2 h. */
+/** Formats a rounded duration: 8 s, 3 min, 2 h. */
 export function spanText(micros: number): string {
   const seconds = Math.round(micros / 1e6);
   if (seconds < 90) return `${seconds} s`;
@@ -20,7 +20,7 @@ export function spanText(micros: number): string {
   return minutes < 90 ? `${minutes} min` : `${Math.round(minutes / 60)} h`;
 }
 
-/** As `spanText`, but more exactly: 6 min 22 s; 0.4 s. */
+/** Like `spanText`, but more precise: 6 min 22 s, 0.4 s. */
 export function exactSpanText(micros: number): string {
   if (micros < 9.95e6) return `${(micros / 1e6).toFixed(1).replace(/\.0$/, "")} s`;
   const seconds = Math.round(micros / 1e6);
@@ -37,18 +37,18 @@ export function bytesText(bytes: number): string {
 
 export const coresText = (milli: number): string => (milli >= 1000 ? `${milli / 1000}` : `${milli}m`);
 
-/** What a machine has, as people say it: 4 CPU · 16 GiB. */
+/** Formats a machine's capacity: 4 CPU · 16 GiB. */
 export const sizeText = (cpuMilli: number, memoryBytes: number): string =>
   `${cpuMilli / 1000} CPU · ${Math.round(memoryBytes / 2 ** 30)} GiB`;
 
-/** A speed as it is said: 0.02×, 1×, 40×. */
+/** Formats a playback speed: 0.02×, 1×, 40×. */
 export function speedText(speed: number): string {
   if (speed >= 10) return `${Math.round(speed)}×`;
   if (speed >= 1) return `${speed.toFixed(1).replace(/\.0$/, "")}×`;
   return `${Number(speed.toPrecision(1))}×`;
 }
 
-/** A moment of the calendar, with its year if that is not this one. */
+/** Formats a date and time, omitting the current year. */
 export function momentText(time: string): string {
   const then = new Date(time);
   const isOld = then.getFullYear() !== new Date().getFullYear();

@@ -1,4 +1,4 @@
-/** Words for what the scene says in keys and figures. */
+/** Formats the scene's message keys and values as text. */
 import type { Deed } from "../../scene/deeds";
 import type { Inspection, Row } from "../../scene/inspect-types";
 import type { Phrase } from "../../scene/phrases";
@@ -18,19 +18,19 @@ export function phraseText(
   return (phrases[key] as (...values: unknown[]) => string)(...values);
 }
 
-/** What a controller wants, has and does: "want 3 pods · have 2 pods → create 1 pod". */
+/** Formats a controller's comparison and action: "want 3 pods · have 2 pods → create 1 pod". */
 export function comparedText({ want, have, action }: Pick<Compared, "want" | "have" | "action">): string {
   const words = foreign?.phrases ?? englishPhrases;
   return words.compared(phraseText(want, words), phraseText(have, words), phraseText(action, words));
 }
 
-/** The same without what follows from it. */
+/** Like `comparedText`, without the action. */
 export const wantedText = ({ want, have }: Pick<Compared, "want" | "have">): string => {
   const words = foreign?.phrases ?? englishPhrases;
   return words.wanted(phraseText(want, words), phraseText(have, words));
 };
 
-/** Keys as they are written on keyboards: "Ctrl+K", "Strg+K". */
+/** Localizes key names: "Ctrl+K", "Strg+K". */
 export const keyText = (keys: string): string =>
   keys.replace(/Ctrl|Shift|Space|Home|PageUp|PageDown/g, (key) => text.keys[key as keyof typeof text.keys]);
 
@@ -38,7 +38,7 @@ type Views = typeof english;
 
 export const viewWords = (): Views => foreign?.views ?? english;
 
-/** What was done, in a few words. */
+/** Short description of a user action. */
 export const deedText = (deed: Deed, words: Views = viewWords()): string => deedIn(deed, words);
 
 /** One short line about a component: "41 watches · rev 1841", "queue 3"; "" for none. */
@@ -55,17 +55,17 @@ export function detailText({ detail }: ProcessView, { detail: words }: Views = v
   }
 }
 
-/** Why a pod is not where it should be; "" when all is well. */
+/** Describes a pod's problem, or returns "" if it has none. */
 export const troubleText = ({ recorded, why }: PodView, { pod } = text): string =>
   recorded ? why : pod.orphaned;
 
-/** What holds a roll-out back; "" for nothing. */
+/** Describes the limit that blocks a rollout, or returns "". */
 export const heldText = (
   { blockedBy, maxTotal, minAvailable }: WorkloadView,
   { held }: Views = viewWords(),
 ): string => (blockedBy === "" ? "" : held[blockedBy](maxTotal, minAvailable));
 
-/** What the inspector shows: "kubelet on worker-1". */
+/** The inspector's title: "kubelet on worker-1". */
 export const titleText = ({ title, host }: Inspection): string =>
   host === undefined ? title : viewWords().on(title, host);
 

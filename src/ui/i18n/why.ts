@@ -1,4 +1,4 @@
-/** Why things are as they are, in words. */
+/** Formats the diagnoses of the "Why" view. */
 import type { Activity } from "../../scene/inspect-types";
 import type { Reason, ReasonKey, Reasons, Verdict } from "../../scene/why/reasons";
 import type { TellingKey, Tellings } from "../../scene/tellings";
@@ -18,7 +18,10 @@ export function reasonText({ key, values, pod }: Reason): string {
   return pod === undefined ? sentence : ofPod(sentence, pod);
 }
 
-/** "Because you pulled the plug of worker-2, 6 min ago."; undefined when it is no reason. */
+/**
+ * Formats a root cause: "Because you pulled the plug of worker-2, 6 min ago." Undefined if the caption is not a
+ * cause.
+ */
 export function beginningText(caption: CaptionView, ago: number): string | undefined {
   const { key, values } = caption;
   const { beginnings, because } = whyWords();
@@ -29,7 +32,7 @@ export function beginningText(caption: CaptionView, ago: number): string | undef
   return words && because(words, spanText(ago));
 }
 
-/** Components by their names; "you" is a person. */
+/** The actor for each caption key: a component name, or "you" for the user. */
 const actors: { readonly [K in TellingKey]?: (values: Tellings[K]) => string } = {
   "node-silent": () => "node lifecycle controller",
   "node-tainted": () => "node lifecycle controller",
@@ -43,7 +46,7 @@ const actors: { readonly [K in TellingKey]?: (values: Tellings[K]) => string } =
   refused: () => "API server",
 };
 
-/** Who did it; "" where nobody did. */
+/** Names the actor behind a caption, or returns "" if there is none. */
 export function actorText({ key, values, path }: CaptionView): string {
   const known = (actors[key] as ((values: Tellings[TellingKey]) => string) | undefined)?.(values);
   if (known !== undefined) return known;
@@ -52,7 +55,7 @@ export function actorText({ key, values, path }: CaptionView): string {
   return process === "kubelet" ? whyWords().on(process, host) : process.replace(/^kube-/, "");
 }
 
-/** The nodes that cannot take a pod, by what speaks against them. */
+/** Groups the nodes that cannot take a pod by rejection reason. */
 export function unfit(verdicts: readonly Verdict[]): ReadonlyMap<string, readonly string[]> {
   const found = new Map<string, string[]>();
   for (const { node, reason } of verdicts)
@@ -60,7 +63,7 @@ export function unfit(verdicts: readonly Verdict[]): ReadonlyMap<string, readonl
   return found;
 }
 
-/** Why the scheduler did not choose the others, as a line. */
+/** One line that explains why the scheduler did not choose the other nodes. */
 export function verdictsText(verdicts: readonly Verdict[]): string {
   const best = verdicts.find(({ chosen }) => chosen)?.score ?? 0;
   const lesser = verdicts.filter(({ chosen, reason }) => !chosen && reason === "");

@@ -1,4 +1,4 @@
-/** The sentence of a station, where the stage has that of the story, and the buttons that step. */
+/** Shows the current station's caption in place of the story caption, with step buttons. */
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { styleVars } from "../components/style-vars";
@@ -12,7 +12,7 @@ interface BandProps {
   readonly said: Spoken;
   readonly canGoBack: boolean;
   readonly canGoOn: boolean;
-  /** What else can be done now. */
+  /** Additional buttons. */
   readonly children: ReactNode;
 }
 

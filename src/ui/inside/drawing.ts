@@ -1,25 +1,25 @@
-/** What each component makes of its view: stations with their sentences, and a picture. */
+/** The render result of an inside view: stations with their captions, and a diagram. */
 import type { ReactNode } from "react";
 import type { Spoken } from "../i18n/tell";
 
 export interface Station {
-  /** As `data-station` has it. */
+  /** Value of the `data-station` attribute. */
   readonly id: string;
-  /** In plain words, and below them as upstream calls it. */
+  /** Plain-language title, shown above the upstream `term`. */
   readonly title: string;
   readonly term: string;
-  /** `waiting`: the round is there now. `ahead`: it has not come so far. `skipped`: it never comes there. */
+  /** `waiting`: the round is at this station. `ahead`: not reached yet. `skipped`: never reached. */
   readonly state: "done" | "failed" | "waiting" | "ahead" | "skipped";
-  /** Only stations that have a sentence are stepped through. Those ahead or skipped have none. */
+  /** The caption. Stepping visits only stations that have one; `ahead` and `skipped` stations do not. */
   readonly said?: Spoken | undefined;
 }
 
 export interface Drawing {
-  /** In their order. Without a round all are `ahead`. */
+  /** In order. All are `ahead` if there is no round. */
   readonly stations: readonly Station[];
-  /** What is said while there is no round. */
+  /** Caption shown while there is no round. */
   readonly idle: Spoken;
-  /** What is wrong at this moment: said once the round has been told. */
+  /** Caption for a current problem, shown after the round has been narrated. */
   readonly warning?: Spoken | undefined;
   readonly picture: ReactNode;
 }

@@ -1,4 +1,4 @@
-/** Above the picture: what piles up before a frozen process, and the other faults that the component feels. */
+/** Shows a frozen process's backlog, and other faults that affect the component, above the diagram. */
 import type { ReactNode } from "react";
 import type { Backlog } from "../../scene/inside/fault-types";
 import type { InsideView } from "../../scene/inside/types";

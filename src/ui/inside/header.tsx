@@ -1,4 +1,4 @@
-/** Where one is, the way out, and the way to the same component on other machines. */
+/** Header of an inside view: breadcrumb, back button, and links to the same component on other machines. */
 import type { ReactNode } from "react";
 import type { InsideView } from "../../scene/inside/types";
 import { meantWorkload, scaleDownAction, scaleUpAction } from "../actions/pod-actions";
@@ -13,7 +13,7 @@ import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import { leaveInside, lookInside } from "../store/inside";
 import { useViewState } from "../store/view";
 
-/** Of more machines in a row the map has those around this one. */
+/** Longer rows show only the machines around the current one. */
 const MOST = 7;
 
 function MapCell({
@@ -58,7 +58,7 @@ function MapRow({
   );
 }
 
-/** The worst that there is to say of the cluster. */
+/** Shows the cluster's most severe health problem. */
 function Trouble(): ReactNode {
   const health = useCluster((state) => sceneOf(state)?.health);
   const traffic = useCluster((state) => sceneOf(state)?.traffic);
@@ -76,7 +76,7 @@ function Trouble(): ReactNode {
   );
 }
 
-/** The ledger is out of sight, and every component has work to do when a workload is scaled. */
+/** Offered here because the ledger is hidden, and scaling a workload exercises every component. */
 function Scale(): ReactNode {
   const workload = useCluster((state) => meantWorkload({ scene: sceneOf(state), entity: null }));
   const context = contextOf(null);

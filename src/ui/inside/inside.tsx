@@ -1,4 +1,4 @@
-/** A component, open in the place of the machines. */
+/** The inside view of a component, shown in place of the machines. */
 import { useEffect, useMemo, useRef } from "react";
 import type { ReactNode } from "react";
 import type { InsideView } from "../../scene/inside/types";
@@ -33,7 +33,7 @@ const useCondition = ({ host, component, isFrozen }: InsideView): Condition =>
     return process.role === "standby" ? "standby" : "works";
   });
 
-/** What is wrong with the component as a whole. */
+/** Caption for a problem that affects the whole component. */
 function troubleOf(
   { component, host, leader, stale, time, isPast, backlog }: InsideView,
   condition: Condition,
@@ -47,14 +47,14 @@ function troubleOf(
   return stale && frame.stale(Math.round((time - stale.since) / 1e6), stale.missed);
 }
 
-/** What is said when all stops of an action have been told. */
+/** Caption shown after the last stop of an action's trail. */
 function endingOf({ trailState, trail }: InsideView): Spoken {
   const { frame } = insideWords();
   if (trailState !== "over") return trailState === "cut" ? frame.trailIsCut : frame.trailWaits;
   return trail.length === 0 ? frame.noTrail : frame.trailEnds;
 }
 
-/** It stays when a round has been told. While the story goes on elsewhere, its second line says so. */
+/** The caption that remains after a round. Its detail line notes when the story continues elsewhere. */
 function useLastSentence({ round }: InsideView, steps: readonly Station[]): Spoken | undefined {
   const goesOn = useCluster(
     ({ clock }) => clock.playing && clock.pace.mode === "director" && clock.speed !== 1,
@@ -64,7 +64,7 @@ function useLastSentence({ round }: InsideView, steps: readonly Station[]): Spok
   return said && goesOn && isDone ? { ...said, more: insideWords().frame.meanwhile } : said;
 }
 
-/** Lives the history again up to there. What came after it stays as another future. */
+/** Replays the history up to the place's time. Later events are kept as another branch. */
 function goThere({ behind }: InsidePlace): void {
   if (behind) lookAtTime(behind.at);
   settleHere();
@@ -85,7 +85,7 @@ function Opened({ answer, tools }: { readonly answer: Answer; readonly tools: Re
     if (place.behind && round !== undefined && place === useInside.getState().place)
       lookInside({ component, host, loop, round });
   }, [place, component, host, loop, round]);
-  // On a phone the stations are higher than the screen.
+  // On a phone the stations overflow the screen.
   useEffect(() => {
     document.querySelector(`.opened [data-station="${current?.id}"]`)?.scrollIntoView({ block: "nearest" });
   }, [current?.id]);
@@ -146,7 +146,7 @@ function Opened({ answer, tools }: { readonly answer: Answer; readonly tools: Re
   );
 }
 
-/** After an action, or in another future, the view turns to what happens there. */
+/** Switches to the latest activity after a user action or a branch change. */
 function useNewest(): void {
   useEffect(
     () =>
@@ -156,7 +156,7 @@ function useNewest(): void {
         if (isSame || !place || clock.led) return;
         if (following) followAction();
         else {
-          // Another future numbers its rounds alike.
+          // Round ids are reused across branches.
           if (epoch !== before.epoch) moveInside({ told: null });
           if (place.round !== undefined || place.behind)
             moveInside({ place: { ...place, round: undefined, behind: undefined } });

@@ -1,4 +1,4 @@
-/** Lists that all pictures have. */
+/** List components shared by the inside views. */
 import type { ReactNode } from "react";
 import type { InsideView } from "../../scene/inside/types";
 import { Button } from "../components/button";
@@ -7,13 +7,13 @@ import { clockText } from "../i18n/text";
 import { currentScene } from "../store/cluster-store";
 import { lookInside, useInside } from "../store/inside";
 
-/** A time as the clock below the stage shows it. */
+/** Formats a time like the clock below the stage. */
 export function timeText(at: number): string {
   const since = at - (currentScene()?.openedAt ?? 0);
   return since < 0 ? insideWords().frame.atStart : clockText(since);
 }
 
-/** Shows a round of the open component; without one, that of the last action. */
+/** Shows a round of the open component, by default that of the last action. */
 export const showRound = ({ component, host, loop }: InsideView, round?: number): void =>
   lookInside({ component, host, loop, round, detail: useInside.getState().place?.detail });
 
@@ -39,15 +39,15 @@ export function Few({
 interface RoundChipsProps {
   readonly view: InsideView;
   readonly title: string;
-  /** The oldest first. */
+  /** Oldest first. */
   readonly rounds: readonly { readonly id: number; readonly at: number; readonly label: string }[];
-  /** A button at its end. */
+  /** A trailing button. */
   readonly children?: ReactNode;
 }
 
 const CHIPS = 3;
 
-/** Earlier rounds: the one that is shown and its neighbours as chips, all of them in a list. */
+/** Round picker: chips for the current round and its neighbours, and a dropdown of all rounds. */
 export function RoundChips({ view, title, rounds, children }: RoundChipsProps): ReactNode {
   const shown = view.round?.id;
   const at = rounds.findIndex(({ id }) => id === shown);

@@ -1,18 +1,18 @@
-/** The shape of a loop: the API server on top, the watch down at the left, the write up at the right. */
+/** Layout of a control loop: the API server on top, the watch down on the left, the write up on the right. */
 import type { ReactNode } from "react";
 import type { InsideView } from "../../scene/inside/types";
 import { insideWords } from "../i18n/inside";
 import { useStation } from "./station";
 
 interface Leg {
-  /** The station that lights it. */
+  /** The station that highlights this arrow. */
   readonly station: string;
   readonly label: ReactNode;
-  /** Nothing gets through. */
+  /** The connection is down. */
   readonly isCut?: boolean;
 }
 
-/** Why a copy is out of date. */
+/** Explains why the cache is stale. */
 export const stalledWatch = ({ isFrozen }: InsideView): string =>
   isFrozen ? insideWords().faults.watchWaits : insideWords().controller.watchCut;
 
@@ -33,7 +33,7 @@ function LegArrow({ leg, way }: { readonly leg: Leg; readonly way: "down" | "up"
 interface LoopProps {
   readonly watch: Leg;
   readonly write?: Leg | undefined;
-  /** Who gets the write, if not the API server. */
+  /** Target of the write, if it is not the API server. */
   readonly other?: string | undefined;
   /** Stations, with arrows between them. */
   readonly children: ReactNode;

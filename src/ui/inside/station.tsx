@@ -1,4 +1,4 @@
-/** The stations of a round, as all pictures draw them. */
+/** Station components and context shared by the inside views. */
 import { clsx } from "clsx";
 import { createContext, useContext } from "react";
 import type { ReactNode } from "react";
@@ -6,7 +6,7 @@ import type { Station } from "./drawing";
 
 interface Stations {
   readonly stations: readonly Station[];
-  /** The one that is told; undefined: all have been. */
+  /** The station being narrated. Undefined once narration has ended. */
   readonly current: Station | undefined;
 }
 
@@ -14,13 +14,13 @@ export const StationContext = createContext<Stations>({ stations: [], current: u
 
 export interface ShownStation extends Station {
   readonly isCurrent: boolean;
-  /** The telling has come so far: what came of it may be shown. */
+  /** Narration has reached this station, so its result may be shown. */
   readonly isReached: boolean;
-  /** For its element. */
+  /** Attributes for the station's element. */
   readonly marks: Readonly<Record<string, string | undefined>>;
 }
 
-/** A station as it is shown now: what comes after the one that is told is still ahead. */
+/** A station's display state. Stations after the one being narrated appear as `ahead`. */
 export function useStation(id: string): ShownStation {
   const { stations, current } = useContext(StationContext);
   const at = stations.findIndex((station) => station.id === id);
@@ -32,7 +32,7 @@ export function useStation(id: string): ShownStation {
   return { ...station, state, isCurrent, isReached: state !== "ahead", marks };
 }
 
-/** Plain words, and below them upstream's term. */
+/** A plain-language title above the upstream term. */
 export const Heading = ({ title, term }: Pick<Station, "title" | "term">): ReactNode => (
   <h3 className="heading">
     {title} <small>{term}</small>
@@ -53,7 +53,7 @@ export function StationBox(props: {
   );
 }
 
-/** Leads to a station: to the right, and on a phone down. */
+/** Arrow to a station. Points right, or down on a phone. */
 export function Arrow({ to }: { readonly to: string }): ReactNode {
   return <i className="arrow" data-state={useStation(to).state} aria-hidden />;
 }

@@ -1,4 +1,4 @@
-/** While a component is open: its card has grown into the view, the address names it, and the story is silent. */
+/** Effects of an open inside view: animate its card, put it in the URL, and mute the story. */
 import { useEffect, useLayoutEffect, type RefObject } from "react";
 import { pathOfPlace, type InsidePlace } from "../../shared/components";
 import { setQueryPart } from "../store/address";
@@ -17,7 +17,7 @@ const keyframeOf = ({ x, y, width, height }: DOMRect, opacity: number): Keyframe
   opacity,
 });
 
-/** A card without content goes from one place to the other, over whatever is drawn meanwhile. */
+/** Animates an empty overlay card between two rectangles. */
 function morph(from: DOMRect | undefined, to: DOMRect | undefined): void {
   if (!from || !to || matchMedia("(prefers-reduced-motion: reduce)").matches) return;
   const card = Object.assign(document.createElement("div"), { className: "inside-morph" });
@@ -27,7 +27,7 @@ function morph(from: DOMRect | undefined, to: DOMRect | undefined): void {
     .addEventListener("finish", () => card.remove());
 }
 
-/** The element that had the focus is gone. Who types elsewhere keeps it. */
+/** True if the focused element was removed. Focus that is elsewhere must not be taken. */
 const isFocusLost = (): boolean => document.activeElement === document.body;
 
 export function useGrowing(section: RefObject<HTMLElement | null>): void {
@@ -52,10 +52,10 @@ export function useAddress(place: InsidePlace): void {
   useEffect(() => () => setQueryPart("inside", null), []);
 }
 
-/** Long enough for the view to find a round of that moment, and to hold time for it (ms). */
+/** Long enough for the view to find the round of that instant and hold the clock for it. */
 const GLANCE_MS = 450;
 
-/** Nobody reads the sentences of the story meanwhile, so time does not wait for them. */
+/** Story captions are hidden, so playback does not wait for them to be read. */
 export function useSilentStory(): void {
   const beat = useCluster((state) => (isHeld(state) ? sceneOf(state)?.beat?.id : undefined));
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** What the worker sees inside the open component, asked again while time passes. */
+/** Queries the worker for the open component's state, and refreshes it as time passes. */
 import { useCallback, useEffect } from "react";
 import type { InsideView } from "../../scene/inside/types";
 import type { InsidePlace } from "../../shared/components";
@@ -7,7 +7,7 @@ import { tell } from "../store/wire";
 
 export interface Answer {
   readonly view: InsideView;
-  /** What was asked for. The last answer stays until the next has come. */
+  /** The place that was requested. A response stays visible until the next one arrives. */
   readonly place: InsidePlace;
 }
 

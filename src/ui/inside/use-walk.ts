@@ -1,4 +1,4 @@
-/** Steps through the stations of a round while time stands, and from round to round for who follows an action. */
+/** Steps through a round's stations with the clock held, and from round to round when following an action. */
 import { useEffect } from "react";
 import { readingTime } from "../components/reading-time";
 import { useCluster } from "../store/cluster-store";
@@ -9,18 +9,18 @@ import type { Station } from "./drawing";
 import type { Answer } from "./use-view";
 
 export interface Walk {
-  /** undefined: all are told, or there are none. */
+  /** Undefined if narration has ended or there are no stations. */
   readonly current: Station | undefined;
-  /** Those that have a sentence. */
+  /** The stations that have a caption. */
   readonly steps: readonly Station[];
-  /** Of the action that is followed: the stop that is shown; -1 before the first. */
+  /** Index of the current stop on the followed action's trail, or -1 before the first. */
   readonly stop: number;
 }
 
-/** A round that has waited so long may wait for ever: the next key leaves it (µs). */
+/** A round that has waited this long may never finish, so the next key press leaves it (µs). */
 const PATIENCE = 60e6;
 
-/** Time stands for as long as this is so. */
+/** Holds the clock while `isHeld` is true. */
 function useHold(isHeld: boolean): void {
   useEffect(() => {
     if (!isHeld) return;
@@ -30,7 +30,7 @@ function useHold(isHeld: boolean): void {
   }, [isHeld]);
 }
 
-/** `isLive`: the component works. Of a dead one or a standby, old rounds are told only when they are asked for. */
+/** Unless `isHealthy` (for a stopped or standby component), old rounds are narrated only on request. */
 export function useWalk({ view, place: asked }: Answer, stations: readonly Station[], isLive: boolean): Walk {
   const { place, following, told } = useInside();
   const isLed = useCluster(({ clock }) => clock.led !== undefined);
@@ -40,11 +40,11 @@ export function useWalk({ view, place: asked }: Answer, stations: readonly Stati
   const round = view.round?.id ?? 0;
   const stop = trail.findIndex((one) => one.round === asked.round);
   const steps = following && stop < 0 ? [] : stations.filter(({ said }) => said !== undefined);
-  // Heartbeats come too often to be told, and so does everything at a pace of one's own.
+  // Heartbeats are too frequent to narrate, as is everything when playing at a manual speed.
   const isTold = asked.round !== undefined || (isLive && round > 0 && (isDirected || !plays));
   const at = Math.min(steps.length, told?.round === round ? told.station : isTold ? 0 : Infinity);
   const current = steps[at];
-  // The next station is yet to come, so time must pass.
+  // The next station has not been reached yet, so the clock must run.
   const waits = at === steps.length - 1 && current?.state === "waiting";
   const isStuck = view.time - (view.round?.at ?? 0) > PATIENCE;
   const isCurrent = place === asked && !isLed;
@@ -59,7 +59,7 @@ export function useWalk({ view, place: asked }: Answer, stations: readonly Stati
   }, [ms, round, at]);
 
   useEffect(() => {
-    // Somebody may have left since this was drawn.
+    // The user may have stopped following since this render.
     if (isCurrent && following && !current && next && useInside.getState().following)
       moveInside({ place: next });
   }, [isCurrent, following, current, next]);
@@ -70,7 +70,7 @@ export function useWalk({ view, place: asked }: Answer, stations: readonly Stati
       const station = at + by;
       if (place !== asked) return true;
       if (station < 0 && before) moveInside({ place: before });
-      // Past the last sentence a key is for whoever else wants it.
+      // Past the last caption, leave the key to other handlers.
       else if (station < 0 || (!following && station >= steps.length)) {
         if (station > 0 && !waits) moveInside({ told: { round, station } });
         return false;

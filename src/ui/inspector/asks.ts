@@ -1,4 +1,4 @@
-/** Numbers of an object can be asked where they stand: "what if it were another one?" */
+/** Makes numeric fields of an object clickable, to open "What if" with other values. */
 import { KNOBS } from "../../futures/experiment";
 import { workloadsWith } from "../../futures/knobs";
 import { askWhatIf } from "../actions/what-if";
@@ -6,7 +6,7 @@ import { followsClass } from "../store/classes";
 import { currentScene } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 
-/** What a click on a number does, by its name in the API. */
+/** Click handlers by API field name. */
 export type Asks = Readonly<Record<string, () => void>>;
 
 export function asksOf({ kind, id }: Entity): Asks {

@@ -1,4 +1,4 @@
-/** The words that stand on a thing's card: there it is a button, here they can be asked for. */
+/** Lists the glossary terms on an entity's card. The card is itself a button, so they can be looked up only here. */
 import type { ReactNode } from "react";
 import { text } from "../i18n/text";
 import type { Entity } from "../store/entity-mark";

@@ -7,7 +7,7 @@ import { SECOND } from "../../sim/kernel/time";
 import { World } from "../../sim/testing/world";
 import { chainOf } from "./chain";
 
-/** A world whose story is heard as it happens, and the causes of a thing in it. */
+/** Creates a test cluster whose story is recorded, and a function that returns a target's causal chain. */
 function told(): {
   readonly world: World;
   readonly keys: (target: InspectTarget, truth?: boolean) => readonly string[];
@@ -21,8 +21,8 @@ function told(): {
   return { world, keys };
 }
 
-describe("the chain of causes", () => {
-  it("leads from a new pod back to the plug that was pulled, and no further than is known", () => {
+describe("causal chain", () => {
+  it("traces a new pod back to the power-off, or only as far as the cluster knows", () => {
     const { world, keys } = told();
     const pods = (): readonly string[] =>
       [...world.cluster.recorded.pods.values()]
@@ -48,7 +48,7 @@ describe("the chain of causes", () => {
     ]);
   });
 
-  it("leaves out what the same line did beside it, and other pods of the same kubelet", () => {
+  it("omits other effects of the same command line and other pods of the same kubelet", () => {
     const { world, keys } = told();
     const line =
       "kubectl create deployment shop --image=nginx --replicas=6; kubectl run typo --image=ngnix; " +
@@ -65,14 +65,14 @@ describe("the chain of causes", () => {
     }
   });
 
-  it("leads from a request that was refused back to the request", () => {
+  it("traces a rejection back to its request", () => {
     const { world, keys } = told();
     const body = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "Not A Name" } };
     world.request({ method: "POST", path: "/api/v1/namespaces/default/configmaps", body });
     expect(keys({ kind: "host", host: "workstation" })).toEqual(["you-sent refused"]);
   });
 
-  it("tells of a majority that was lost", () => {
+  it("reports a lost quorum", () => {
     const { world, keys } = told();
     for (const host of ["master-1", "master-2"]) world.do({ type: "power-off", host });
     world.run(5 * SECOND);

@@ -1,9 +1,9 @@
-/** The chain of causes of a thing: from its newest news back to the click or timer that began it. */
+/** Builds an entity's causal chain, from its latest caption back to the action or timer that started it. */
 import type { CaptionView, Why } from "../../worker/protocol/protocol";
 
 export interface Hop {
   readonly caption: CaptionView;
-  /** What a person did to bring it about at once: it has no hop of its own. */
+  /** The user action that directly caused this hop. It gets no hop of its own. */
   readonly deed: CaptionView | undefined;
   /** Time since the hop before, in microseconds; 0 for the first. */
   readonly waited: number;
@@ -11,7 +11,7 @@ export interface Hop {
 
 type Key = CaptionView["key"];
 
-/** What happens to machines, processes and wires without anybody telling the control plane. */
+/** Machine, process and network events that are not reported to the control plane. */
 const UNTOLD: ReadonlySet<Key> = new Set<Key>([
   "you-cut-power",
   "you-gave-power",
@@ -35,10 +35,10 @@ const UNTOLD: ReadonlySet<Key> = new Set<Key>([
   "cloud-back",
 ]);
 
-/** What makes a machine fall silent. Silence has no message that could name its cause. */
+/** Events that can silence a node. Missing heartbeats carry no cause, so it has to be inferred. */
 const SILENCING: ReadonlySet<Key> = new Set<Key>(["power-lost", "cut-off", "processes-died", "link-cut"]);
 
-/** What a kubelet or a controller finds out by its timers, and the faults that can be why. */
+/** Symptoms that a kubelet or controller detects by timer, and the faults that can explain them. */
 const FOUND_OUT: { readonly [K in Key]?: RegExp } = {
   "node-silent": /^machine-frozen|\/kubelet$/,
   "node-unready": /^shutdown|\/containerd$/,
@@ -46,7 +46,7 @@ const FOUND_OUT: { readonly [K in Key]?: RegExp } = {
   "pods-ended": /^(?:disk-full|shutdown)/,
 };
 
-/** The newest such fault of its machine that was still there. */
+/** The latest matching fault on the caption's machine, if it was still active. */
 function faultBehind(
   { id, key, values }: CaptionView,
   story: readonly CaptionView[],
@@ -65,7 +65,7 @@ function faultBehind(
 
 const isAbout = ({ about }: CaptionView, id: string): boolean => about[0] === id;
 
-/** The newest news of a thing; what is only for the story counts where there is nothing else. */
+/** The latest significant caption about the first of `ids` that has one. */
 function newsOf(story: readonly CaptionView[], ids: readonly string[]): CaptionView | undefined {
   for (const id of ids) {
     const found = story.findLast(
@@ -76,7 +76,6 @@ function newsOf(story: readonly CaptionView[], ids: readonly string[]): CaptionV
   return undefined;
 }
 
-/** What a kubelet says of its pods. */
 const isKubelets = ({ key, path = [] }: CaptionView): boolean =>
   key.startsWith("pods-") && path[0]?.endsWith("/kubelet") === true;
 
@@ -97,19 +96,19 @@ function causeOf(
   const [subject = ""] = caption.about;
   const isOther = cause?.key.startsWith("pods-") === true && !isAbout(cause, subject);
   if (!isOther || !isKubelets(caption)) return cause;
-  // A kubelet does one thing after the other: that another pod's turn came first is no reason.
+  // A kubelet works sequentially. That it handled another pod first is not a cause.
   const before = story.filter((one) => one.id < caption.id && one.weight > 0 && isAbout(one, subject));
   return before.findLast((one) => !isKubelets(one)) ?? cause;
 }
 
-/** Of things made in one go each follows from the one before: only the first, or what was typed, tells why. */
+/** Objects created together form a chain in the trace, but only the first one or the command explains them. */
 function isBeside(caption: CaptionView, after: CaptionView): boolean {
   if (isAbout(caption, after.about[0] ?? "")) return false;
   const [hand] = caption.path ?? [];
   return after.key === caption.key || (hand?.startsWith("workstation/") === true && after.path?.[0] === hand);
 }
 
-/** The oldest first. `truth`: with what the control plane cannot know. */
+/** Returns the hops, oldest first. With `truth`, includes events that the control plane cannot know of. */
 export function chainOf(
   all: readonly CaptionView[],
   { from, time, really, reasons }: Pick<Why, "from" | "time" | "really" | "reasons">,
@@ -129,7 +128,7 @@ export function chainOf(
   return hopsOf(truth ? chain : chain.filter(({ key }) => !UNTOLD.has(key)));
 }
 
-/** Nobody else had a hand in it. */
+/** True if no component was involved besides the user. */
 const isYours = ({ path = [] }: CaptionView): boolean =>
   path.length === 0 || path[0]?.startsWith("workstation/") === true;
 

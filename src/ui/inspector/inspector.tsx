@@ -1,4 +1,4 @@
-/** The inspector: one thing in full, at the right; refreshed while it is open and time passes. */
+/** The inspector panel: details of one entity, refreshed as time passes. */
 import { Tabs } from "radix-ui";
 import { MoreHorizontal } from "lucide-react";
 import type { ReactNode } from "react";
@@ -25,7 +25,7 @@ import "./why.css";
 import { YamlView } from "./yaml-view";
 import "./inspector.css";
 
-/** Rows that say little to a beginner: they are folded. */
+/** Rows that mean little to a beginner and are collapsed by default. */
 const RAW = new Set<Row[0]>(["own", "pid", "revision", "qos-class", "boots", "processes"]);
 
 function Facts({ rows }: { readonly rows: readonly (readonly [string, string])[] }): ReactNode {

@@ -1,4 +1,4 @@
-/** A process opens into its control loops: what each compared last, what it did, and what waits for it. */
+/** Lists a process's control loops, each with its last comparison, action and queue length. */
 import type { ReactNode } from "react";
 import type { LoopView } from "../../worker/protocol/protocol";
 import { controllerName } from "../i18n/controllers";
@@ -7,7 +7,7 @@ import { spanText } from "../i18n/units";
 import { comparedText } from "../i18n/views";
 import { whyWords } from "../i18n/why";
 
-/** Those with work first, then by who decided last; the others have had nothing to do yet. */
+/** Sorts by queue length, then by latest decision. Loops that never had work come last. */
 export function inOrder(loops: readonly LoopView[]): readonly LoopView[] {
   return loops.toSorted((a, b) => b.queue - a.queue || (b.last?.at ?? 0) - (a.last?.at ?? 0));
 }

@@ -1,4 +1,4 @@
-/** Whom a machine can reach, as a check list: the keyboard's scissors. */
+/** Checklist of the hosts that a machine can reach. The keyboard alternative for cutting links. */
 import { useState } from "react";
 import type { ReactNode } from "react";
 import { attempt } from "../actions/requests";
@@ -33,7 +33,7 @@ export function NetworkList({ host }: { readonly host: string }): ReactNode {
   const lists = useCluster(listsOf);
   const ids = useCluster((state) => listsOf(state).links);
   const scene = useCluster(sceneOf);
-  // The cuts of this host as one string: the list is drawn again when one of them changes.
+  // Serializes the cuts, so that the list re-renders when one changes.
   const key = useCluster((state) =>
     ids
       .map((id) => {

@@ -1,4 +1,4 @@
-/** Why a thing is as it is: what matters now, then the chain of causes back to what began it. */
+/** The "Why" panel: explains an entity's current state, followed by the causal chain. */
 import { useEffect, useMemo, useState } from "react";
 import type { ReactNode } from "react";
 import { afterFirst } from "../../shared/path";
@@ -13,7 +13,7 @@ import { Explained } from "../words/explained";
 import { chainOf } from "./chain";
 import type { Hop } from "./chain";
 
-/** What began it says more than what is declared, once it is there because of that. */
+/** Prefers the root cause to the declared state if the chain includes the pod's creation. */
 function answerOf({ really, reasons, time }: Why, hops: readonly Hop[], truth: boolean): readonly string[] {
   const all = truth ? [...really, ...reasons] : reasons;
   if (all.length === 0) return [whyWords().nothing];
@@ -39,7 +39,7 @@ function evidenceOf({ caption, deed, waited }: Hop, verdicts: readonly Verdict[]
   return parts.join(" · ");
 }
 
-/** Shows the instant of a hop; the answer stays as it was when it was asked for. */
+/** Seeks to a hop's instant without changing the explanation. */
 function lookAtHop({ caption }: Hop): void {
   lookAtCaption(caption);
   useUi.setState({ explainedAt: useCluster.getState().looking?.time ?? null });
@@ -114,7 +114,7 @@ const hopsOf = (why: Why, truth: boolean): readonly Hop[] => chainOf(useCluster.
 export function WhyPanel({ found }: { readonly found: Inspection }): ReactNode {
   const { why } = found;
   const truth = useUi((state) => state.truth);
-  // What was said changes with every answer of the worker, and with nothing else.
+  // Recompute only on a new worker response, not whenever the story grows.
   const hops = useMemo(() => hopsOf(why, truth), [why, truth]);
   const [pointed, setPointed] = useState<Hop | null>(null);
   const unplaced = why.verdicts.length > 0 && !why.verdicts.some(({ chosen }) => chosen);
@@ -141,7 +141,7 @@ export function WhyPanel({ found }: { readonly found: Inspection }): ReactNode {
   );
 }
 
-/** The way to the NetworkPolicies that have to do with it. */
+/** Links to the relevant NetworkPolicies. */
 function Policies({ ids }: { readonly ids: readonly string[] }): ReactNode {
   if (ids.length === 0) return null;
   return (
@@ -158,12 +158,12 @@ function Policies({ ids }: { readonly ids: readonly string[] }): ReactNode {
 
 const NO_VERDICTS: readonly Verdict[] = [];
 
-/** Lights the way on the stage for as long as it is explained: of one hop while that is pointed at. */
+/** Highlights the chain's path on the stage, or only that of the hovered hop. */
 function useLight(hops: readonly Hop[], pointed: Hop | null, verdicts: readonly Verdict[]): void {
   useEffect(() => {
     const captions = (pointed ? [pointed] : hops).map(({ caption }) => caption);
     const next = { captions, first: 1 + (pointed ? Math.max(0, hops.indexOf(pointed)) : 0), verdicts };
-    // Another answer that says the same changes nothing.
+    // Skip the update if a new response has the same content.
     if (JSON.stringify(useUi.getState().explained) !== JSON.stringify(next))
       useUi.setState({ explained: next });
   }, [hops, pointed, verdicts]);

@@ -1,4 +1,4 @@
-/** An object as YAML with its keys and numbers told apart, line by line: enough to read, no editor. */
+/** Read-only YAML view with line-based highlighting of keys and scalars. */
 import { memo, useMemo } from "react";
 import type { ReactNode } from "react";
 import { stringify } from "yaml";
@@ -11,7 +11,7 @@ const SCALAR = /^\s*(?:-?\d[\d.]*%?|true|false|null)\s*$/;
 
 interface LineProps {
   readonly line: string;
-  /** Asks what other values would do. */
+  /** Opens "What if" for this field. */
   readonly ask?: (() => void) | undefined;
 }
 
@@ -38,7 +38,7 @@ const Line = memo(function Line({ line, ask }: LineProps): ReactNode {
   );
 });
 
-/** As kubectl shows objects: who owns which field is left out. */
+/** Hides `managedFields`, as kubectl does. */
 function withoutManagers(object: unknown): unknown {
   if (typeof object !== "object" || object === null || !("metadata" in object)) return object;
   const { metadata } = object;
@@ -59,7 +59,7 @@ export function YamlView({ object, label, asks }: YamlViewProps): ReactNode {
     [object],
   );
   const lines = yaml.split("\n");
-  // What is recorded of it was not given to it.
+  // Status fields are not settings, so they get no "What if" button.
   const status = lines.indexOf("status:");
   const askOf = (line: string, number: number): (() => void) | undefined =>
     status >= 0 && number > status ? undefined : own(asks, LINE.exec(line)?.[2]?.slice(0, -1) ?? "");

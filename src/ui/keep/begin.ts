@@ -1,4 +1,4 @@
-/** What begins once the first cluster is on the stage: the link that the page was opened with, and keeping. */
+/** Runs once the first cluster is on the stage: opens the page's link and starts autosave. */
 import { keepWords } from "../i18n/keeping";
 import { hasSession, setAddress } from "../store/address";
 import { takeTwin } from "../store/bridge";
@@ -9,7 +9,7 @@ import { openWithConsent } from "./inside";
 import { startKeeping } from "./keeper";
 import { openLink } from "./share";
 
-/** Opens the session in the address, if there is one; the address is then free for the next. */
+/** Opens the session in the URL, if any, then clears the fragment. */
 async function openAddress(): Promise<boolean> {
   const { hash } = location;
   if (hasLesson(hash)) useUi.setState({ learning: true });
@@ -30,14 +30,17 @@ async function openAddress(): Promise<boolean> {
     toast("bad", keepWords().badLink, error instanceof Error ? error.message : String(error));
     return false;
   } finally {
-    // From here on a reload means the session as it has become.
+    // A later reload must not revert to the link's version of the session.
     setAddress(location.pathname + location.search);
   }
 }
 
 let first: Promise<boolean> | undefined;
 
-/** The address that the page was opened with. @returns whether its session stands on the stage now */
+/**
+ * Opens the URL that the page was loaded with, once.
+ * @returns whether it opened a session
+ */
 export const openFirstAddress = (): Promise<boolean> => (first ??= openAddress());
 
 export async function beginKeeping(): Promise<void> {

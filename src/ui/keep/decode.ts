@@ -1,4 +1,4 @@
-/** From the bytes of a file to its text, or to a sentence that says what it is instead. */
+/** Decodes a file as text, or throws a user-facing error that names its actual type. */
 import { formOf, textOf } from "../../twin/reading/text";
 import { keepWords } from "../i18n/keeping";
 

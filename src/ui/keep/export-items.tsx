@@ -1,4 +1,4 @@
-/** The rows of the menu Export. */
+/** Items of the Export menu. */
 import { DropdownMenu } from "radix-ui";
 import type { ReactNode } from "react";
 import { attempt } from "../actions/requests";
@@ -17,7 +17,7 @@ const nameOf = (ending: string): string =>
 
 const sayCopied = (): void => void toast("info", exportWords().copied, "");
 
-/** Safari wants the clipboard to be asked within the click, so the picture follows. */
+/** Safari requires the clipboard call during the click, so the image is passed as a promise. */
 const copyPicture = (): Promise<void> =>
   // oxlint-disable-next-line no-restricted-properties -- offered only where there is a ClipboardItem
   navigator.clipboard.write([new ClipboardItem({ "image/png": pictureOfView(true) })]).then(sayCopied);

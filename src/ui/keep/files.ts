@@ -1,4 +1,4 @@
-/** One door for files that people drop on the page or choose: what a file is, its content says. */
+/** Entry point for dropped or picked files. Detects each file's type from its content. */
 import { keepWords } from "../i18n/keeping";
 import { toast, useUi } from "../store/ui-store";
 import { decode } from "./decode";
@@ -6,10 +6,10 @@ import { openWithConsent } from "./inside";
 import { bringFiles, bringFolders, isManifest, type TextFile } from "./manifests";
 
 const LARGEST = 50 * 1024 * 1024;
-/** Whoever reads more text than this does so beside the page. */
+/** Larger files are treated as possible dumps and read off the main thread. */
 const LONGEST_BY_HAND = 1024 * 1024;
 
-/** A file, and where it lay in the folder that was chosen. */
+/** A file and its path within the picked folder. */
 export interface GivenFile {
   readonly path: string;
   readonly file: File;
@@ -20,10 +20,10 @@ async function read(file: File): Promise<TextFile> {
   return { name: file.name, content: decode(new Uint8Array(await file.arrayBuffer())) };
 }
 
-/** Is it a saved session, rather than a manifest in JSON? */
+/** Distinguishes a saved session from a JSON manifest. */
 const isSession = ({ content }: TextFile): boolean => /^\s*\{/.test(content) && !isManifest(content);
 
-/** A lesson says at its beginning which form it has, after dashes of whatever kind. */
+/** Detects a lesson by its front matter, accepting any kind of dash in the delimiter. */
 const isLesson = ({ content }: TextFile): boolean => {
   const begin = content.slice(0, 2000);
   return (
@@ -31,7 +31,7 @@ const isLesson = ({ content }: TextFile): boolean => {
   );
 };
 
-/** What people keep a whole cluster in: folders, archives, lists of machines, or more text than anybody writes. */
+/** True for possible cluster dumps: folders, archives, Node lists, or files too large to be handwritten. */
 async function mayBeDump({ path, file }: GivenFile): Promise<boolean> {
   if (path.includes("/") || /\.(?:tar|tgz|gz|zip|xz)$/i.test(path)) return true;
   if (/^\s*\{\s*"format"/.test(await file.slice(0, 200).text())) return false;
@@ -39,10 +39,10 @@ async function mayBeDump({ path, file }: GivenFile): Promise<boolean> {
   return /\bkind["']?\s*:\s*["']?Node(?:List)?\b/.test((await read(file)).content);
 }
 
-/** A session or a dump takes the place of this cluster; all other texts are for the workstation. */
+/** A session or dump replaces the cluster. Other text files, except lessons, go to the workstation. */
 async function open(chosen: readonly GivenFile[]): Promise<void> {
   for (const one of chosen) {
-    // What nobody may open does not keep the others from being read.
+    // An unreadable file must not block the others.
     if (!(await mayBeDump(one).catch(() => chosen.length > 1))) continue;
     const { openDump } = await import("../store/dumps");
     if (await openDump(chosen)) return;
@@ -75,7 +75,7 @@ const cannotOpen =
     toast("bad", keepWords().notOpened(names), error instanceof Error ? error.message : String(error));
   };
 
-/** Longer names of files would fill the page. */
+/** Limits the file names listed in an error toast. */
 const MOST_NAMES = 3;
 
 function openChosen(files: readonly GivenFile[]): void {
@@ -88,7 +88,7 @@ function openChosen(files: readonly GivenFile[]): void {
   open(files).catch(cannotOpen(names));
 }
 
-/** Files that are dropped anywhere on the page. */
+/** Accepts files dropped anywhere on the page. */
 export function takeDrops(): void {
   const hasFiles = ({ dataTransfer }: DragEvent): boolean => dataTransfer?.types.includes("Files") ?? false;
   window.addEventListener("dragover", (event) => {

@@ -1,10 +1,10 @@
-/** What lies in folders that were dropped on the page. */
+/** Recursively lists the files of dropped folders. */
 import type { GivenFile } from "./files";
 
 const isFolder = (entry: FileSystemEntry): entry is FileSystemDirectoryEntry => entry.isDirectory;
 const isFile = (entry: FileSystemEntry): entry is FileSystemFileEntry => entry.isFile;
 
-/** A reader gives some at a time, and none when it has given all. */
+/** `readEntries` returns batches, and an empty one at the end. */
 async function entriesIn(folder: FileSystemDirectoryEntry): Promise<readonly FileSystemEntry[]> {
   const reader = folder.createReader();
   const all: FileSystemEntry[] = [];
@@ -17,7 +17,7 @@ async function entriesIn(folder: FileSystemDirectoryEntry): Promise<readonly Fil
   }
 }
 
-/** @param lost is told of each file or folder that nobody may open: the others are found all the same */
+/** @param onError handles each unreadable file or folder; the others are still returned */
 export async function filesIn(
   entries: readonly (FileSystemEntry | null)[],
   lost: (path: string) => (error: unknown) => void,

@@ -1,4 +1,4 @@
-/** A handout as one HTML file that needs nothing else. */
+/** Renders a handout as a self-contained HTML file. */
 
 export interface HandoutStep {
   readonly time: string;
@@ -25,7 +25,7 @@ img { display: block; max-width: 100%; max-height: 90vh; margin-top: .3em; borde
 time, small { color: #555 }
 @media print { img { max-height: 62mm } }`;
 
-/** Strings become text nodes, whatever they hold. */
+/** Strings become text nodes and are never parsed as HTML. */
 function element<Tag extends keyof HTMLElementTagNameMap>(
   page: Document,
   tag: Tag,

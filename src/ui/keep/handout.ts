@@ -1,4 +1,4 @@
-/** The story since the last action, to print. The stage goes through its beats, and a picture is taken of each. */
+/** Builds a printable handout of the story since the last action, with an image of the stage at each beat. */
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { download } from "../components/download";
 import { exportWords } from "../i18n/exporting";
@@ -19,14 +19,14 @@ import { LONGEST_LINK } from "./link";
 import { dataUrl, pictureOfView } from "./picture";
 import { linkNow } from "./share";
 
-/** Eight pages. Of a longer story the beginning and the end are printed. */
+/** Eight pages. A longer story keeps its first beats and its last. */
 const MAX_BEATS = 24;
-/** Until a view has asked the worker, and what moves has arrived. */
+/** Time for views to query the worker and for animations to finish. */
 const SETTLE_MS = 700;
 
 let isBusy = false;
 
-/** For a moment: it is not remembered. */
+/** Applies a theme without persisting it. */
 function applyTheme(theme: Theme): void {
   document.documentElement.dataset["theme"] = theme;
   useUi.setState({ theme });
@@ -42,7 +42,7 @@ async function stepOf(beat: CaptionView, since: number): Promise<HandoutStep> {
   return { ...sentenceOf(beat), time: clockText(beat.at - since), picture };
 }
 
-/** Paper is white. Afterwards the stage is as it was. */
+/** Captures the beats in the light theme for printing, then restores the stage. */
 async function stepsOf(beats: readonly CaptionView[], since: number): Promise<readonly HandoutStep[]> {
   const { looking } = useCluster.getState();
   const { theme } = useUi.getState();
@@ -61,7 +61,7 @@ async function stepsOf(beats: readonly CaptionView[], since: number): Promise<re
   return steps;
 }
 
-/** A link holds all that was typed, so whoever has typed something private is asked. */
+/** A link contains all typed input, so ask for confirmation if that may be sensitive. */
 async function linkToPrint(): Promise<string | undefined> {
   const link = await linkNow();
   if (link.length > LONGEST_LINK) return undefined;

@@ -1,14 +1,17 @@
-/** Who has which kept session open: a tab holds it until it closes or crashes, or goes on with another. */
+/** Web Locks on saved sessions. A tab holds its lock until it closes, crashes or switches sessions. */
 
 const nameOf = (id: string): string => `kubarium ${id}`;
 
-/** How this tab lets go of what it holds. */
+/** Release callbacks for this tab's locks, by session id. */
 const held = new Map<string, () => void>();
 
-/** Old browsers, and pages that were not served securely, have no locks: then nobody can tell. */
+/** Undefined in old browsers and insecure contexts, where ownership cannot be determined. */
 const locksOf = (): LockManager | undefined => (navigator as { readonly locks?: LockManager }).locks;
 
-/** Takes a session for this tab. @returns false when another tab has it, or may have it */
+/**
+ * Locks a session for this tab.
+ * @returns false if another tab holds the lock, or locks are unavailable
+ */
 export function hold(id: string): Promise<boolean> {
   if (held.has(id)) return Promise.resolve(true);
   const locks = locksOf();

@@ -1,17 +1,17 @@
-/** What whoever gets a session can read in it. */
+/** Detects sensitive data that the recipient of a session could read. */
 import { keepWords } from "../i18n/keeping";
 import { useClasses } from "../store/classes";
 import { PASSWORD_MARK } from "../store/password-mark";
 import { openSession } from "../store/session";
 
-/** Visits of older builds have no mark: logins and the names of fields tell. */
+/** Browser visits saved by older builds lack the password mark, so match logins and field names. */
 const SENDS = /"session":"browser".*(?: -u |\/\/[^/ ]*:[^/ ]*@|(?:pass|pw|token)\w{0,9}=)/i;
-/** These ask for a password at the terminal. */
+/** Commands that prompt for a password. */
 const ASKS = /"(?:line|text)":".*\b(?:sudo|su|ssh|scp|login)\b/;
 
 const hasPasswordField = (saved: string): boolean => saved.includes(PASSWORD_MARK) || SENDS.test(saved);
 
-/** Each is asked of the session's text, which has one entry a line, and all branches. */
+/** Each detector tests the serialized session, which has one entry per line and includes all branches. */
 const SIGNS = [
   ["twin", (saved: string) => /"twin":"/.test(saved.split("\n", 1).join(""))],
   [
@@ -30,7 +30,7 @@ export type Inside = (typeof SIGNS)[number][0];
 export const insideOf = (saved: string): readonly Inside[] =>
   SIGNS.filter(([, isThere]) => isThere(saved)).map(([what]) => what);
 
-/** As `openSession`. A class gets the history of what is opened, so its teacher is asked about passwords first. */
+/** Like `openSession`, but asks the teacher first if the history has passwords, because a class receives it. */
 export async function openWithConsent(saved: string): Promise<void> {
   const isShared =
     useClasses.getState().offer !== null && hasPasswordField(saved) && !insideOf(saved).includes("twin");

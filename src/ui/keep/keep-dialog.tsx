@@ -1,4 +1,4 @@
-/** What can be kept of this session and sent to others; and the sessions that this browser keeps. */
+/** Dialog to save or share this session, and to manage the sessions saved in this browser. */
 import { Download, FileText, Image, Trash2 } from "lucide-react";
 import { Dialog } from "radix-ui";
 import { useEffect, useLayoutEffect, useRef, useState } from "react";
@@ -37,7 +37,10 @@ function Warning({ inside }: { readonly inside: readonly Inside[] }): ReactNode 
   );
 }
 
-/** What is shared is the moment at which the dialog opened. @returns what lets time go on */
+/**
+ * Pauses playback, because the dialog shares the instant at which it opened.
+ * @returns a function that resumes
+ */
 function holdTime(): (() => void) | undefined {
   const before = useCluster.getState();
   if (!flowOf(before).playing || followsClass()) return undefined;
@@ -58,7 +61,7 @@ interface Shared {
   readonly inside: readonly Inside[];
 }
 
-/** Asked for when the dialog opens: the session as it is shown then. */
+/** Captures the session when the dialog opens. */
 function useShared(): Shared | undefined {
   const [shared, setShared] = useState<Shared>();
   const session = useCluster((state) => (state.status === "running" ? state.session : undefined));
@@ -107,7 +110,7 @@ function LinkRow({ link }: { readonly link: string }): ReactNode {
   );
 }
 
-/** After the session, or else the day; in Sweden that is written so that files stand in their order. */
+/** Names a file after the session, or else the date. `sv-SE` gives YYYY-MM-DD, which sorts chronologically. */
 const fileOf = (name: string, ending: string): string =>
   fileName(`kubarium ${name || new Date().toLocaleDateString("sv-SE")}`, ending);
 
@@ -119,7 +122,7 @@ function ThisSession(): ReactNode {
     close();
     download(fileOf(name, "png"), await picture);
   };
-  // The file is the very text of which the warning speaks.
+  // Download exactly the text that the warning was computed from.
   return (
     <section className="grid gap-3">
       {shared && <Warning inside={shared.inside} />}
@@ -221,7 +224,7 @@ function Sessions(): ReactNode {
   );
 }
 
-/** How people get a file from which their own cluster opens. */
+/** Explains how to dump a real cluster for import. */
 function OwnCluster(): ReactNode {
   const words = twinWords();
   return (

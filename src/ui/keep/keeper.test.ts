@@ -18,7 +18,7 @@ vi.mock("./storage", () => ({
   },
 }));
 
-/** A session to which something was done. */
+/** Sets the current session to one that has a user action. */
 function stand(session: number, content: string, given = 0): void {
   disk.content = content;
   const { clock } = useCluster.getState();
@@ -40,7 +40,7 @@ beforeEach(() => {
   useKeeping.setState({ own: null, offered: null, all: [] });
 });
 
-it("writes a session over itself, and never over another, even after a save that failed", async () => {
+it("overwrites only the same session, even after a failed save", async () => {
   stand(1, "first");
   await keepNow();
   stand(1, "first, longer");
@@ -55,7 +55,7 @@ it("writes a session over itself, and never over another, even after a save that
   expect(texts()).toEqual(["first, longer", "second"]);
 });
 
-it("knows a session by all that was done, though a future without it is on the stage", async () => {
+it("summarizes the actions of all branches, not just the current one", async () => {
   stand(6, "tried");
   const { clock } = useCluster.getState();
   const branch = { id: 1, name: "", deed: null, from: 0, to: 90_000_000 };
@@ -73,7 +73,7 @@ it("knows a session by all that was done, though a future without it is on the s
   expect(kept && lineOf(kept)).toBe("last: power off worker-1 · 4 things done · 2 min");
 });
 
-it("does not write what came whole from a file or a link, until something is done to it", async () => {
+it("does not save a session from a file or link until it is changed", async () => {
   stand(3, "sent", 1);
   await keepNow();
   expect(texts()).toEqual([]);
@@ -82,7 +82,7 @@ it("does not write what came whole from a file or a link, until something is don
   expect(texts()).toHaveLength(1);
 });
 
-it("drops a text that came when another session had taken the place", async () => {
+it("discards a serialized session that arrives after the session was replaced", async () => {
   stand(4, "old");
   const saving = keepNow();
   stand(5, "new");
@@ -91,7 +91,7 @@ it("drops a text that came when another session had taken the place", async () =
   expect(texts()).toEqual(["new"]);
 });
 
-it("saves right after an action, and hands the next page what the store has not taken", async () => {
+it("saves right after an action, and passes a pending save to the next page load", async () => {
   const local = new Map<string, string>();
   vi.stubGlobal("localStorage", { getItem: local.get.bind(local), setItem: local.set.bind(local) });
   for (const name of ["window", "document"]) vi.stubGlobal(name, new EventTarget());

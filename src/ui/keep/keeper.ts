@@ -1,6 +1,6 @@
 /**
- * Keeps the session of this tab in the browser as it grows. A tab holds what it keeps, so that two with the same
- * session do not write over each other: the second goes on with a copy.
+ * Autosaves this tab's session in the browser. A tab locks the session that it saves, so a second tab that opens it
+ * continues with a copy instead of overwriting it.
  */
 import { create } from "zustand";
 import type { BranchesView, Scene } from "../../worker/protocol/protocol";
@@ -18,19 +18,22 @@ import { forget, keep, keptSessions, rename as renameKept, textOf } from "./stor
 import type { Kept } from "./storage";
 import { keepUnwritten, leaveUnwritten, type Unwritten } from "./unwritten";
 
-/** A change is written at once. But after a long text the worker rests: so long (ms) for so many characters. */
+/**
+ * Changes are saved at once, but to spare the worker each `CHARS_PER_COOLDOWN` characters delay the next save this
+ * long.
+ */
 const REST_MS = 100;
 const LONG_TEXT = 100_000;
-/** How often to look for changes that came during a rest, and to note that time has passed (ms). */
+/** Intervals for picking up changes made during a cooldown, and for saving when only time has passed. */
 const LOOK_MS = 2000;
 const PASSED_MS = 30_000;
-/** So long another session waits for this one to be written down (ms). */
+/** Maximum time that a session switch waits for the save. */
 const PATIENCE_MS = 2000;
 
 interface Keeping {
-  /** What this tab keeps, and of which of its sessions that is the record. */
+  /** This tab's saved record, and the number of the session that it belongs to. */
   readonly own: { readonly session: number; readonly kept: Kept } | null;
-  /** Kept by an earlier tab, and offered. */
+  /** A session saved by an earlier tab, offered for restoring. */
   readonly offered: Kept | null;
   readonly all: readonly Kept[];
 }
@@ -40,13 +43,13 @@ export const useKeeping = create<Keeping>()(() => ({ own: null, offered: null, a
 let last = { session: 0, done: 0, branches: useCluster.getState().branches, at: 0 };
 let restMs = 0;
 let place: { readonly session: number; readonly id: string } | undefined;
-/** The newest text, until the store has it. */
+/** The latest serialized session, until it has been stored. */
 let unwritten: Unwritten | undefined;
-/** A kept session is on its way to the stage: it must not be kept a second time. */
+/** True while a saved session is opening, so that it is not saved as a duplicate. */
 let opening = false;
 let troubled = false;
 
-/** One after the other: a session that is being written does not give way in the middle. */
+/** Serializes writes, so that they never interleave. */
 let turn: Promise<unknown> = Promise.resolve();
 function inTurn<T>(work: () => Promise<T>): Promise<T> {
   const done = turn.then(work);
@@ -54,7 +57,7 @@ function inTurn<T>(work: () => Promise<T>): Promise<T> {
   return done;
 }
 
-/** Storage may be full, forbidden (private windows) or gone: said once, and the page works on. */
+/** Storage may be full, blocked (private windows) or gone. Reports the error once and continues. */
 async function stored<T>(work: Promise<T>): Promise<T | undefined> {
   try {
     const done = await work;
@@ -77,7 +80,7 @@ export async function refreshKept(): Promise<void> {
   if (all) useKeeping.setState({ all });
 }
 
-/** Was anything done that is not in some file or link already? */
+/** True if the session has actions beyond those of the file or link that it came from. */
 function hasNews(): boolean {
   const { clock, branches, given, session } = useCluster.getState();
   if (useKeeping.getState().own?.session === session) return true;
@@ -85,7 +88,7 @@ function hasNews(): boolean {
   return clock.marks.length > 0 || branches.branches.length > 1;
 }
 
-/** What a session is recognized by: all that was done, whichever of its futures is on the stage. */
+/** Summarizes a session across all of its branches. */
 function summary(
   { branches, done, last: deed }: BranchesView,
   now: number,
@@ -95,7 +98,7 @@ function summary(
   return { span, actions: done, ...(deed && { last: deedText(deed) }) };
 }
 
-/** Under which id a session of this tab is kept. */
+/** Returns the storage id for a session of this tab, and releases the locks on earlier ones. */
 function idOf(session: number): string {
   const { own } = useKeeping.getState();
   const known = own?.session === session ? own.kept.id : place?.session === session ? place.id : undefined;
@@ -106,31 +109,30 @@ function idOf(session: number): string {
 }
 
 async function write(session: number, news: Unwritten): Promise<void> {
-  // A newer text of it waits behind this one.
+  // A newer save of this session is queued.
   if (unwritten !== news && unwritten?.about.id === news.about.id) return;
   if (place?.id === news.about.id) await hold(news.about.id);
   const kept = await stored(keep(news.about, news.text));
   if (kept && unwritten === news) unwritten = undefined;
   if (kept && useCluster.getState().session === session)
     useKeeping.setState({ own: { session, kept }, offered: null });
-  // That the list can be read does not end the trouble with writing.
+  // Bypass `tryStorage`: a successful read must not clear the write error.
   useKeeping.setState({ all: await keptSessions().catch(() => useKeeping.getState().all) });
 }
 
-/** What it says of a kept session below its name. */
+/** The line shown below a saved session's name. */
 export const lineOf = ({ last: deed, actions, span }: Kept): string =>
   (deed ? `${keepWords().last(deed)} · ` : "") + keepWords().line(actions, spanText(span));
 
-/** Writes down how the session stands. */
 export async function keepNow(): Promise<void> {
   const { clock, branches, status, session } = useCluster.getState();
   const scene = currentScene();
   if (embedded || status !== "running" || !scene || !hasNews()) return;
   last = { session, done: clock.done, branches, at: performance.now() };
   const summed = summary(branches, clock.time, scene);
-  // Where the worker has gone there is nothing to write down, and that is told elsewhere.
+  // If the worker has died there is nothing to save. That failure is reported elsewhere.
   const saved = await tell({ t: "save" }).catch(() => undefined);
-  // Another session may have taken its place meanwhile.
+  // The session may have been replaced meanwhile.
   if (saved === undefined || useCluster.getState().session !== session) return;
   restMs = Math.floor(saved.length / LONG_TEXT) * REST_MS;
   const news = { about: { id: idOf(session), saved: Date.now(), ...summed }, text: saved };
@@ -146,13 +148,13 @@ function look(): void {
   if (changed || (clock.playing && passed > PASSED_MS)) void keepNow();
 }
 
-/** Begins to keep; offers what an earlier tab has left, unless the page was opened for something else. */
+/** Starts autosave. With `offers`, also offers to restore a session left by an earlier tab. */
 export async function startKeeping(offers: boolean): Promise<void> {
   if (embedded) return;
   const rescued = inTurn(() => stored(keepUnwritten()));
   setInterval(look, LOOK_MS);
   useCluster.subscribe(({ clock, branches }, before) => {
-    // The clock comes last: by then the branches have been told.
+    // The clock is updated last, so the branches are current by then.
     if (clock !== before.clock && (clock.done !== last.done || branches !== last.branches))
       queueMicrotask(look);
   });
@@ -173,7 +175,6 @@ export async function startKeeping(offers: boolean): Promise<void> {
   }
 }
 
-/** Goes on with a kept session. */
 async function goOnWith(kept: Kept): Promise<void> {
   const saved = await stored(textOf(kept.id));
   if (saved === undefined) {

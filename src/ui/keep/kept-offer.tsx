@@ -1,4 +1,4 @@
-/** After a reload, a crash or a closed tab: what was there is offered again. */
+/** Offers to restore the previous session after a reload, a crash or a closed tab. */
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { keepWords } from "../i18n/keeping";
@@ -10,9 +10,9 @@ import { dismissOffer, lineOf, openKept, useKeeping } from "./keeper";
 export function KeptOffer(): ReactNode {
   const offered = useKeeping((state) => state.offered);
   const begun = useCluster(({ clock, looking }) => clock.marks.length > 0 || looking !== null);
-  // Whoever has opened a lesson has chosen already.
+  // Not offered once the user has opened a lesson.
   const learns = useBoard((state) => state.board !== null);
-  // An audience sees the cluster, and nothing over it.
+  // Nothing may cover the cluster in presenter mode.
   const present = useUi((state) => state.present);
   if (!offered || begun || learns || present) return null;
   return (

@@ -14,8 +14,8 @@ const VIEW: View = {
   inside: { component: "kube-controller-manager", host: "master-2", loop: "job-controller" },
 };
 
-describe("a link", () => {
-  it("carries any text, and what is shown of it", async () => {
+describe("session link", () => {
+  it("round-trips arbitrary text and the view", async () => {
     const text = `{"name":"Klasse 7b – Ausfall 🎉","more":"${"x".repeat(50_000)}"}\n`;
     const fragment = await fragmentOf(text, VIEW);
     expect(hasSession(`https://example.org/kubarium/${fragment}`)).toBe(true);
@@ -23,17 +23,17 @@ describe("a link", () => {
     expect(await readLink(`https://example.org/${fragment}`)).toEqual({ text, view: VIEW });
   });
 
-  it("carries the workload that is open among many", async () => {
+  it("round-trips the open workload", async () => {
     const diagram = { ...DEFAULT_VIEW, view: "objects", namespace: "shop", workload: "Job/a&b" } as const;
     expect((await readLink(await fragmentOf("{}", { ...VIEW, diagram }))).view.diagram).toEqual(diagram);
   });
 
-  it("without anything shown is the text alone", async () => {
+  it("round-trips an empty view", async () => {
     const fragment = await fragmentOf("{}", { at: undefined, selected: null, camera: null });
     expect((await readLink(fragment)).view).toEqual({ at: undefined, selected: null, camera: null });
   });
 
-  it("says what is wrong with it", async () => {
+  it("rejects truncated data and unknown formats", async () => {
     const whole = await fragmentOf(`{"a":"${"b".repeat(99)}${Math.PI}"}`, VIEW);
     const data = whole.slice(0, whole.indexOf("&"));
     for (const bad of [data.slice(0, -5), data.replace("s=1.", "s=1.!"), "#s=1.", "#s="])
@@ -41,18 +41,18 @@ describe("a link", () => {
     await expect(readLink(whole.replace("s=1.", "s=7."))).rejects.toThrow(/format 7/);
   });
 
-  it("that unpacks to more than any session is refused", async () => {
+  it("rejects a decompression bomb", async () => {
     const bomb = await fragmentOf("0".repeat(51 * 1024 * 1024), VIEW);
     await expect(readLink(bomb)).rejects.toThrow(/more than 50 MB/);
   });
 
-  it("is told from a session's text", () => {
+  it("does not mistake session JSON or other fragments for a link", () => {
     expect(hasSession('{"format":"kubarium session","x":"#s="}')).toBe(false);
     expect(hasSession("#stage")).toBe(false);
   });
 });
 
-it("reads text in the encodings that editors write", () => {
+it("decodes UTF-8, UTF-16 and Latin-1 text", () => {
   const text = '{"name":"Größe"}';
   const wide = (mark: string): Uint8Array => Buffer.from(mark + text, "utf16le");
   expect(decode(new TextEncoder().encode(text))).toBe(text);

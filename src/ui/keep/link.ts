@@ -1,5 +1,5 @@
 /**
- * A session as a link: its text, deflated, in the part of the address that browsers send to no server.
+ * Encodes a deflated session in the URL fragment, which browsers never send to a server.
  * `#s=1.DATA&at=TIME&on=KIND:ID&eye=X,Y,ZOOM&inside=HOST/COMPONENT&view=VIEW&workload=KIND/NAME&gap=1`
  */
 import { pathOfPlace, placeOfPath, type InsidePlace } from "../../shared/components";
@@ -8,15 +8,15 @@ import { type Entity, ENTITY_KINDS, entityMark, entityOfMark } from "../store/en
 import { pack, unpack } from "../store/packed";
 import type { Camera } from "../store/ui-store";
 
-/** What the stage shows of a session. */
+/** The view state that a link restores. */
 export interface View {
-  /** The instant that is looked at, in virtual microseconds; undefined: the cluster's now. */
+  /** The viewed instant in virtual microseconds. Undefined for the present. */
   readonly at: number | undefined;
   readonly selected: Entity | null;
   readonly camera: Camera | null;
   /** The component that is open. */
   readonly inside?: InsidePlace | undefined;
-  /** Undefined: the machines. */
+  /** Undefined for the machines view. */
   readonly diagram?: ViewState | undefined;
   readonly gap?: boolean | undefined;
 }
@@ -24,12 +24,12 @@ export interface View {
 const VERSION = "1";
 /** Longer links are cut off by mail programs and chats. */
 export const LONGEST_LINK = 8000;
-/** What is packed may be far larger than what it is packed into. */
+/** Guards against decompression bombs. */
 const LARGEST_TEXT = 50 * 1024 * 1024;
 
 const encodePath = (path: string): string => encodeURIComponent(path).replaceAll("%2F", "/");
 
-/** The fragment for a session's text and what is shown of it. */
+/** Builds the URL fragment for a serialized session and its view. */
 export async function fragmentOf(text: string, view: View): Promise<string> {
   const { at, selected, camera, inside, diagram, gap } = view;
   const parts = [`s=${VERSION}.${await pack(text)}`];
@@ -55,7 +55,7 @@ function cameraOf(text: string | null): Camera | null {
   return [x, y, zoom].every(Number.isFinite) && zoom > 0 ? { x, y, zoom } : null;
 }
 
-/** Reads a link. Rejects with a sentence when it is none, or not whole. */
+/** Parses a link. Rejects with a user-facing message if it is invalid or truncated. */
 export async function readLink(link: string): Promise<{ readonly text: string; readonly view: View }> {
   const values = new URLSearchParams(link.slice(link.indexOf("#") + 1).trim());
   const [version = "", data = ""] = (values.get("s") ?? "").split(".");

@@ -13,11 +13,11 @@ it.each([
   ["resources:\n- pod.yaml\n", false],
   ["the kind: of text\n  apiVersion: v1\n", false],
   ["", false],
-])("tells manifests from other texts by what is in them: %j", (content, expected) => {
+])("detects manifests by content: %j", (content, expected) => {
   expect(isManifest(content)).toBe(expected);
 });
 
-it("needs no quotes for any name", () => {
+it("sanitizes file names so that they need no shell quoting", () => {
   expect(["web.yaml", "web (1).yaml.txt", "-rf *", "Prüfung.yaml", "..", "$(x)"].map(plainName)).toEqual([
     "web.yaml",
     "web-1-.yaml.txt",
@@ -28,6 +28,6 @@ it("needs no quotes for any name", () => {
   ]);
 });
 
-it("takes lines as any system ends them", () => {
+it("normalizes line endings", () => {
   expect(plainText("a\r\nb\rc\n\u001A")).toBe("a\nb\nc\n");
 });

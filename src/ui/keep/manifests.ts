@@ -1,4 +1,4 @@
-/** Files for the operator's workstation: they come to lie in its home folder, and manifests are applied there. */
+/** Uploads files to the workstation's home directory and applies the manifests among them. */
 import { trimEnd } from "../../shared/trim";
 import { keepWords } from "../i18n/keeping";
 import { run } from "../store/session";
@@ -6,9 +6,7 @@ import { enterLines } from "../store/typing";
 import { toast, useUi } from "../store/ui-store";
 import type { Packed } from "./repository";
 
-/** As many characters as a file of the workstation can hold. */
 export const LONGEST = 4_000_000;
-/** So many lines of each are shown. */
 const SHOWN = 30;
 
 export interface TextFile {
@@ -16,16 +14,16 @@ export interface TextFile {
   readonly content: string;
 }
 
-/** Is this an object of the API, or a list of some? */
+/** True for an API object or a list of them. */
 export function isManifest(content: string): boolean {
-  // What `kubectl get -o kyaml` writes begins with a line of its own.
+  // Output of `kubectl get -o kyaml` starts with a `---` line.
   const first = content.replace(/^(?:\s|#.*|---.*)+/, "");
   if (!first.startsWith("{")) return /^apiVersion\s*:/m.test(content) && /^kind\s*:/m.test(content);
   try {
     const value: unknown = JSON.parse(first);
     return typeof value === "object" && value !== null && "apiVersion" in value && "kind" in value;
   } catch {
-    // YAML takes what JSON does not: names without quotes, a comma at the end.
+    // Unlike JSON, YAML allows unquoted keys and trailing commas.
     return /^\{\s*["']?(?:apiVersion|kind)["']?\s*:/.test(first);
   }
 }
@@ -34,7 +32,7 @@ export function isManifest(content: string): boolean {
 export const plainName = (name: string): string =>
   name.replaceAll(/[^\p{L}\p{N}._-]+/gu, "-").replace(/^[-.]+/, "") || "file";
 
-/** Lines end in one way here, and what some programs leave at the end of a file is no part of it. */
+/** Converts line endings to LF and strips trailing Ctrl-Z (DOS end-of-file) characters. */
 export const plainText = (content: string): string => trimEnd(content, "\u001A").replaceAll(/\r\n?/g, "\n");
 
 /** Puts files on the workstation and shows them in the terminal; manifests among them are applied. */

@@ -1,11 +1,11 @@
 /**
- * The stage as a PNG: its elements and the page's styles, drawn by the browser as an SVG image. Such an image may
- * fetch nothing, so that fonts and what is on canvases are put into it.
+ * Renders the stage to PNG by drawing its DOM and styles as an SVG image. SVG images cannot fetch resources, so
+ * fonts and canvas contents are inlined.
  */
 import { keepWords } from "../i18n/keeping";
 import { stillCopy } from "./still-copy";
 
-/** Twice as fine as the screen, for slides. */
+/** Twice the screen resolution, for slides. */
 const SCALE = 2;
 
 export const dataUrl = (blob: Blob): Promise<string> =>
@@ -16,7 +16,7 @@ export const dataUrl = (blob: Blob): Promise<string> =>
     reader.readAsDataURL(blob);
   });
 
-/** A style sheet as it was written, with its fonts in it. */
+/** A stylesheet's source, with its fonts inlined. */
 async function sheetText({ href, ownerNode }: CSSStyleSheet): Promise<string> {
   const css = href === null ? (ownerNode?.textContent ?? "") : await (await fetch(href)).text();
   const parts = await Promise.all(
@@ -33,10 +33,10 @@ async function sheetText({ href, ownerNode }: CSSStyleSheet): Promise<string> {
 const styles = async (): Promise<string> =>
   (await Promise.all([...document.styleSheets].map(sheetText))).join("\n");
 
-/** XML has no way to write these, and a log on the stage may hold them. */
+/** Characters that are invalid in XML but can occur in logs on the stage. */
 const NOT_XML = /[^\t\n\r -\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
 
-/** The colour that shines through an element. */
+/** The nearest non-transparent background colour. */
 function groundOf(element: Element): string {
   const { backgroundColor } = getComputedStyle(element);
   const { parentElement: above } = element;
@@ -49,16 +49,16 @@ function stageElement(): HTMLElement {
   return stage;
 }
 
-/** As it is at the instant of the call. */
+/** Captures the stage as it is at the time of the call. */
 export const pictureOfStage = async (): Promise<Blob> =>
   draw(stageElement(), stageElement().getBoundingClientRect(), "");
 
-/** Nobody can press these on a slide. */
+/** Interactive controls, hidden in images for slides. */
 const CONTROLS =
   ".view-bar, .view-tools, .export, .past-note, .how, .reading, .offers, " +
   ":is(.caption, .seq-sentence) .btn, .dock-head > :not(.dock-caption)";
 
-/** For a slide: without bars. With its sentence, it reaches into the dock where that has the sentence or the chart. */
+/** Captures the view without toolbars. With `withCaption`, includes the dock if it shows the caption or the chart. */
 export async function pictureOfView(withSentence: boolean): Promise<Blob> {
   const stage = stageElement();
   const { x, y, width, bottom } = stage.getBoundingClientRect();
@@ -78,7 +78,7 @@ async function draw(stage: HTMLElement, { x, y, width, height }: DOMRect, css: s
   copy.prepend(style);
   const root = document.documentElement;
   const inside = new XMLSerializer().serializeToString(copy).replaceAll(NOT_XML, "");
-  // As large as the window, since styles ask for its size. The stage is cut out of it.
+  // Render at window size, because styles depend on the viewport, then crop to the stage.
   const drawing =
     `<svg xmlns="http://www.w3.org/2000/svg" width="${innerWidth}" height="${innerHeight}" ` +
     `data-theme="${root.dataset["theme"] ?? ""}" ` +

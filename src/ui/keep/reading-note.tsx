@@ -1,4 +1,4 @@
-/** How far the reading of a dump is; and the question what it is, where that cannot be told. */
+/** Shows the progress of a dump import, or asks whether ambiguous input is a cluster or manifests. */
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { twinWords } from "../i18n/twin";

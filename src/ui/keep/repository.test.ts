@@ -11,11 +11,11 @@ it.each([
   [["course/pod.yaml", "course/README.md"], true],
   [["k8s/pod.yaml", "k8s/service.yaml"], false],
   [["README.md", "pod.yaml"], false],
-])("tells a folder to work in from manifests to apply: %j", (paths, expected) => {
+])("distinguishes a project folder from manifests to apply: %j", (paths, expected) => {
   expect(isRepository(paths.map((path) => given(path)))).toBe(expected);
 });
 
-it("keeps each text at its place, lets scripts run, and counts what is no text", async () => {
+it("preserves paths, makes scripts executable, and counts skipped binary files", async () => {
   const { archive, tops, leftOut } = await pack([
     given("my course/ch01/pod.yaml", "a: 1\r\n"),
     given("my course/ch02/pod.yaml", "b: 22\r\n"),
@@ -31,7 +31,7 @@ it("keeps each text at its place, lets scripts run, and counts what is no text",
   expect({ tops, leftOut }).toEqual({ tops: ["my-course"], leftOut: 1 });
 });
 
-it("leaves out the largest files where the workstation has no room for all", async () => {
+it("omits the largest files when the archive would exceed the size limit", async () => {
   const large = [1, 2, 3].map((n) => given(`c/lib/${n}.js`, "x".repeat(LONGEST / 3 + n)));
   const { archive, entries, leftOut } = await pack([...large, given("c/k8s/pod.yaml", "kind: Pod\n")]);
   expect(entries.map(({ name }) => name)).toEqual(["c/k8s/pod.yaml", "c/lib/1.js", "c/lib/2.js"]);

@@ -1,29 +1,28 @@
-/** The folder of a course or a project on its way to the workstation: one archive, so one step of the history. */
+/** Packs a course or project folder for the workstation as one archive, so that it takes one history entry. */
 import { writeTar, type TarEntry } from "../../shared/tar";
 import { textOf } from "../../twin/reading/text";
 import type { GivenFile } from "./files";
 import { LONGEST, plainName, plainText } from "./manifests";
 
-/** What tools keep for themselves. */
 const OF_TOOLS = /(?:^|\/)(?:\.git|node_modules)\//;
-/** Most that an entry takes beside its content: its header, a long name, and what fills its last block. */
+/** Bytes for a tar entry's header, a long name, and the padding of its last block. */
 const AROUND = 5 * 512;
 
 export interface Packed {
   readonly archive: string;
-  /** What it unpacks to, by names that need no quotes. */
+  /** Shell-safe names of the top-level entries. */
   readonly tops: readonly string[];
-  /** The texts in it. */
+  /** The text files in the archive. */
   readonly entries: readonly TarEntry[];
-  /** Files that are no texts, or for which there is no room. */
+  /** Number of files that are binary or did not fit. */
   readonly leftOut: number;
 }
 
-/** Manifests side by side are meant to be applied. Folders in folders, or a README, are there to be worked in. */
+/** Nested folders or a README indicate a project to work in. A flat set of manifests is applied instead. */
 export const isRepository = (files: readonly GivenFile[]): boolean =>
   files.some(({ path }) => /\/.*\/|\/readme[^/]*$/i.test(path));
 
-/** Small files come first: what courses apply is small, and what they only keep is large. */
+/** Packs the smallest files first, since manifests are small and other assets tend to be large. */
 export async function pack(files: readonly GivenFile[]): Promise<Packed> {
   const own = files.filter(({ path }) => !OF_TOOLS.test(path)).sort((a, b) => a.file.size - b.file.size);
   const entries: TarEntry[] = [];
@@ -35,7 +34,7 @@ export async function pack(files: readonly GivenFile[]): Promise<Packed> {
     if (content === undefined) continue;
     const [first = "", ...below] = path.split("/");
     const top = plainName(first);
-    // A browser does not tell what may be run.
+    // Browsers do not expose the executable bit.
     const mode = content.startsWith("#!") ? 0o755 : 0o644;
     const name = [top, ...below].join("/");
     const entry: TarEntry = { name, kind: "file", mode, uid: 0, gid: 0, time: 0, text: plainText(content) };

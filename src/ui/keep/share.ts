@@ -1,4 +1,4 @@
-/** What can be sent of a session: a link, its text as a file, a picture of the stage, and the story as a text. */
+/** Shares a session as a link or a transcript, and opens shared sessions. */
 import { addressWith, hasSession } from "../store/address";
 import { text } from "../i18n/text";
 import { tellText } from "../i18n/tell";
@@ -12,7 +12,7 @@ import { setView, showGap, useViewState } from "../store/view";
 import { tell } from "../store/wire";
 import { fragmentOf, readLink } from "./link";
 
-/** An address that opens this session as it is shown now. */
+/** A URL that opens this session with the current view. */
 export async function linkNow(): Promise<string> {
   const { looking } = useCluster.getState();
   const { selected, camera, dock } = useUi.getState();
@@ -22,7 +22,7 @@ export async function linkNow(): Promise<string> {
   return addressWith(await fragmentOf(saved, { at: looking?.time, selected, camera, ...shown }));
 }
 
-/** Opens a link, and shows what it showed. */
+/** Opens a link and restores its view. */
 export async function openLink(link: string, open: typeof openSession = openSession): Promise<void> {
   const { text: saved, view } = await readLink(link);
   await open(saved);
@@ -33,11 +33,11 @@ export async function openLink(link: string, open: typeof openSession = openSess
   if (view.gap) showGap(true);
 }
 
-/** A session from its text, or from a link to it. */
+/** Opens a session from its serialized text or from a link. */
 export const openAny = (given: string): Promise<void> =>
   hasSession(given) ? openLink(given) : openSession(given);
 
-/** The story so far, a line a sentence. */
+/** The story so far, one caption per line. */
 export function transcript(): string {
   const { story } = useCluster.getState();
   const opened = currentScene()?.openedAt ?? 0;

@@ -1,8 +1,8 @@
-/** A copy of a part of the page that looks as it does at this instant, given the page's styles and window. */
+/** Clones a DOM subtree so that, with the same styles and viewport, it looks as it does at this instant. */
 
 type Styled = HTMLElement | SVGElement;
 
-// A clone is of the class of its original, which the DOM's types do not say.
+// Typed `cloneNode`: the DOM types return a plain `Node`.
 const clone = <T extends Node>(node: T, deep: boolean): T => node.cloneNode(deep) as T;
 
 const elementsOf = (root: HTMLElement): readonly Styled[] => [root, ...root.querySelectorAll<Styled>("*")];
@@ -10,7 +10,7 @@ const elementsOf = (root: HTMLElement): readonly Styled[] => [root, ...root.quer
 const declarations = (style: CSSStyleDeclaration, names: Iterable<string>): string =>
   Array.from(names, (name) => `${name}:${style.getPropertyValue(name)}!important`).join(";");
 
-/** In a copy each animation would stand at its beginning. These rules put it where it is now. */
+/** Animations restart in a clone. These CSS rules freeze each at its current values. */
 function stillRules(root: HTMLElement, copies: ReadonlyMap<Element, Styled | undefined>): string {
   const rules = root.getAnimations({ subtree: true }).map(({ effect }, i) => {
     if (!(effect instanceof KeyframeEffect) || effect.target === null) return "";
@@ -25,7 +25,7 @@ function stillRules(root: HTMLElement, copies: ReadonlyMap<Element, Styled | und
   return `*,::before,::after{animation:none!important;transition:none!important}${rules.join("")}`;
 }
 
-/** What markup does not say: drawings, and what was entered. */
+/** Copies state that is not in the markup: canvas contents and form values. */
 function copyState(from: Element, to: Styled): void {
   if (from instanceof HTMLCanvasElement) {
     const image = new Image();
@@ -40,14 +40,14 @@ function copyState(from: Element, to: Styled): void {
   }
 }
 
-/** A copy cannot be scrolled: what is in it is moved instead. */
+/** A clone has no scroll position, so translate its children instead. */
 function copyScroll({ scrollLeft, scrollTop }: Element, to: Styled): void {
   if (scrollLeft === 0 && scrollTop === 0) return;
   for (const child of to.querySelectorAll<Styled>(":scope > *"))
     child.style.translate = `${-scrollLeft}px ${-scrollTop}px`;
 }
 
-/** It stands at its place in the window, inside empty copies of its ancestors: styles select by these. */
+/** Positions the clone like the original, inside shallow clones of its ancestors so that selectors still match. */
 export function stillCopy(element: HTMLElement): HTMLElement {
   let copy = clone(element, true);
   const copied = elementsOf(copy);
@@ -58,7 +58,7 @@ export function stillCopy(element: HTMLElement): HTMLElement {
     if (to === undefined) continue;
     copyState(from, to);
     copyScroll(from, to);
-    // An image would draw scrollbars also where the screen has none.
+    // The image would otherwise show scrollbars that are hidden on screen.
     if (
       from instanceof HTMLElement &&
       from.scrollHeight + from.scrollWidth > from.offsetHeight + from.offsetWidth

@@ -6,7 +6,7 @@ type Store = Map<string, unknown>;
 const disk = vi.hoisted(() => ({
   about: new Map<string, unknown>(),
   texts: new Map<string, unknown>(),
-  /** Characters of all texts. */
+  /** Limit on the total characters stored. */
   quota: Infinity,
 }));
 
@@ -40,28 +40,28 @@ beforeEach(() => {
   persist.mockClear();
 });
 
-it("writes nothing when a session is renamed that another tab has deleted", async () => {
+it("ignores renaming a session that another tab deleted", async () => {
   await save("a");
   await forget("a");
   await rename("a", "mine");
   expect(disk.about.size).toBe(0);
 });
 
-it.each([undefined, null, "text", { name: "half" }])("goes on with a list that holds %j", async (broken) => {
+it.each([undefined, null, "text", { name: "half" }])("skips the corrupt entry %j", async (broken) => {
   await save("a");
   disk.about.set("broken", broken);
   await save("b");
   expect(await ids()).toEqual(["b", "a"]);
 });
 
-it("asks the browser not to evict what has a name", async () => {
+it("requests persistent storage once a session is named", async () => {
   await save("a");
   expect(persist).not.toHaveBeenCalled();
   await rename("a", "mine");
   expect(persist).toHaveBeenCalled();
 });
 
-it("makes room in a full store: the oldest go that have no name and are not open", async () => {
+it("evicts the oldest unnamed, unopened sessions when the store is full", async () => {
   for (const id of ["named", "open", "a", "b", "c"]) await save(id);
   await rename("named", "mine");
   disk.quota = 50;
@@ -69,7 +69,7 @@ it("makes room in a full store: the oldest go that have no name and are not open
   expect(await ids()).toEqual(["new", "c", "open", "named"]);
 });
 
-it("loses nothing for a session that does not fit anyway", async () => {
+it("restores evicted sessions if the new one still does not fit", async () => {
   for (const id of ["a", "b"]) await save(id);
   disk.quota = 50;
   await expect(save("huge", 51)).rejects.toThrow("full");

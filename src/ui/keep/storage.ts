@@ -1,23 +1,23 @@
-/** Sessions that are kept in this browser: a line about each, and apart from it its text. */
+/** Sessions saved in IndexedDB. Metadata and serialized text are in separate stores. */
 import { createStore, del, entries, get, keys, set, update } from "idb-keyval";
 import type { UseStore } from "idb-keyval";
 import { isHeld } from "./holding";
 
 export interface Kept {
   readonly id: string;
-  /** "" = as it is called by itself. */
+  /** Empty unless the user has named the session. */
   readonly name: string;
   /** Wall time of the newest change, in milliseconds. */
   readonly saved: number;
-  /** Virtual microseconds since the stage opened, in the future that went furthest. */
+  /** Virtual microseconds since the stage opened, in the branch that ran furthest. */
   readonly span: number;
-  /** Things that were done, in all its futures. */
+  /** Number of user actions across all branches. */
   readonly actions: number;
-  /** What was done last, in a few words. */
+  /** Short description of the last action. */
   readonly last?: string;
 }
 
-/** Without a name the oldest make room. */
+/** Beyond this count, the oldest unnamed sessions are evicted. */
 const MOST_UNNAMED = 20;
 
 let stores: { readonly about: UseStore; readonly texts: UseStore } | undefined;
@@ -27,13 +27,13 @@ const open = (): NonNullable<typeof stores> =>
     texts: createStore("kubarium-texts", "texts"),
   });
 
-/** The store may hold anything: an entry that is broken must not take the list with it. */
+/** Stored data is untrusted: a corrupt entry must not break the whole list. */
 const isKept = (entry: Partial<Kept> | null | undefined): entry is Kept =>
   typeof entry?.id === "string" &&
   typeof entry.name === "string" &&
   [entry.saved, entry.span, entry.actions].every(Number.isFinite);
 
-/** The newest first. */
+/** Newest first. */
 export async function keptSessions(): Promise<readonly Kept[]> {
   const all = await entries<string, Partial<Kept> | null | undefined>(open().about);
   return all
@@ -42,7 +42,7 @@ export async function keptSessions(): Promise<readonly Kept[]> {
     .toSorted((a, b) => b.saved - a.saved);
 }
 
-/** Its name is whatever it has been given meanwhile, in this tab or another. */
+/** Preserves the stored name, which any tab may have changed meanwhile. */
 async function put(about: Omit<Kept, "name">, text: string): Promise<Kept> {
   let kept: Kept = { ...about, name: "" };
   await set(about.id, text, open().texts);
@@ -52,7 +52,7 @@ async function put(about: Omit<Kept, "name">, text: string): Promise<Kept> {
 
 const isFull = (error: unknown): boolean => error instanceof Error && error.name === "QuotaExceededError";
 
-/** In a full store the oldest sessions without a name make room. Where that is in vain, they come back. */
+/** If the store is full, evicts the oldest unnamed sessions. Restores them if the save still fails. */
 export async function keep(about: Omit<Kept, "name">, text: string): Promise<Kept> {
   const evicted = new Map<Kept, string | undefined>();
   await dropStrayTexts();
@@ -73,7 +73,7 @@ export async function keep(about: Omit<Kept, "name">, text: string): Promise<Kep
   }
 }
 
-/** Other sessions that have no name and are open in no tab, but for the `spared` newest. */
+/** Other unnamed sessions that no tab has open, except the newest `spared`. */
 async function evictable(own: string, spared: number): Promise<readonly Kept[]> {
   const unnamed = (await keptSessions()).filter(({ id, name }) => name === "" && id !== own);
   const free: Kept[] = [];
@@ -81,26 +81,26 @@ async function evictable(own: string, spared: number): Promise<readonly Kept[]> 
   return free;
 }
 
-/** A tab that was closed in the middle has left a text that nobody knows of. */
+/** A tab that closes during a write can leave a text without metadata. */
 async function dropStrayTexts(): Promise<void> {
   const texts = await keys<string>(open().texts);
   const known = new Set((await keptSessions()).map(({ id }) => id));
   for (const id of texts) if (!known.has(id) && !(await isHeld(id))) await del(id, open().texts);
 }
 
-/** undefined: somebody has thrown it away meanwhile. */
+/** Undefined if the session has been deleted. */
 export const textOf = (id: string): Promise<string | undefined> => get<string>(id, open().texts);
 
-/** Without this a browser may evict all when its disk fills up. Some ask the user, so it waits for a name. */
+/** Prevents eviction under disk pressure. Some browsers prompt, so this is called only when a session is named. */
 async function askToPersist(): Promise<void> {
   try {
     await navigator.storage.persist();
   } catch {
-    // A page that was not served securely cannot ask.
+    // Unavailable in insecure contexts.
   }
 }
 
-/** Does nothing to a session that was thrown away meanwhile. */
+/** Does nothing if the session has been deleted. */
 export async function rename(id: string, name: string): Promise<void> {
   if (!isKept(await get<Kept>(id, open().about))) return;
   await update<Kept | undefined>(id, (known) => known && { ...known, name }, open().about);

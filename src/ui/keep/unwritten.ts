@@ -1,4 +1,6 @@
-/** A page that is left cannot wait for IndexedDB. What is not there yet goes to the next page by localStorage. */
+/**
+ * An unloading page cannot wait for IndexedDB, so a pending save passes to the next page load through localStorage.
+ */
 import { recall, remember } from "../store/remembered";
 import { keep, keptSessions, type Kept } from "./storage";
 
@@ -8,7 +10,7 @@ export interface Unwritten {
 }
 
 const KEY = "unwritten";
-/** Characters: localStorage is small, and the progress in lessons needs it, too. */
+/** localStorage is small, and lesson progress needs space there too. */
 const LONGEST = 2_000_000;
 
 export function leaveUnwritten(unwritten: Unwritten): void {
@@ -19,7 +21,7 @@ export async function keepUnwritten(): Promise<void> {
   const left = recall(KEY);
   if (!left) return;
   try {
-    // Only `leaveUnwritten` writes it.
+    // Only `stashPendingSave` writes this key.
     const { about, text } = JSON.parse(left) as Unwritten;
     const isThere = (await keptSessions()).some(({ id, saved }) => id === about.id && saved > about.saved);
     if (!isThere) await keep(about, text);

@@ -1,15 +1,15 @@
-/** The address says which lesson is played, and where: so a reload goes on there, also before a class. */
+/** Keeps the current lesson and step in the URL, so that a reload resumes there, including during a class. */
 import { LESSON_PARTS, setAddress } from "../store/address";
 import { usePlayer, type PlayerState } from "./player-state";
 import { ALL, type Shelved } from "./shelf";
 
-/** The course that a lesson is taken in when the address names none. */
+/** The course to use when the URL names none. */
 export const homeOf = ({ lesson }: Shelved): string => lesson.courses[0]?.name ?? ALL;
 
 function note({ playing, step, course }: PlayerState): void {
   const address = new URL(location.href);
   for (const name of LESSON_PARTS) address.searchParams.delete(name);
-  // One's own is in no other page: it is among what this browser remembers.
+  // Custom lessons exist only in this browser's storage, so a URL cannot name them.
   if (playing !== null && playing.source === undefined) {
     address.searchParams.set("lesson", playing.id);
     if (step > 0) address.searchParams.set("step", String(step + 1));
@@ -18,11 +18,10 @@ function note({ playing, step, course }: PlayerState): void {
   if (address.href !== location.href) setAddress(address);
 }
 
-/** What the address asks for. */
 export function askedLesson(): {
   readonly id: string;
   readonly step: number;
-  /** "" for that of the lesson itself. */
+  /** Empty for the lesson's default course. */
   readonly course: string;
 } | null {
   const asked = new URLSearchParams(location.search);
@@ -31,9 +30,9 @@ export function askedLesson(): {
   return id === null ? null : { id, step, course: asked.get("course") ?? "" };
 }
 
-/** @returns a function that ends it */
+/** @returns a function that unsubscribes */
 export function noteInAddress(): () => void {
-  // It may have been chosen before there was a panel.
+  // The lesson may have been opened before the panel mounted.
   if (usePlayer.getState().playing !== null) note(usePlayer.getState());
   return usePlayer.subscribe((state, before) => {
     if (state.playing !== before.playing || state.step !== before.step || state.course !== before.course)

@@ -15,7 +15,7 @@ beforeEach(() => {
 });
 afterEach(() => void vi.useRealTimers());
 
-it("waits for the last sentence, and a moment more", () => {
+it("fires once, shortly after the last caption", () => {
   afterStory(told);
   vi.advanceTimersByTime(9000);
   clock({ speed: 1 });
@@ -32,7 +32,7 @@ it("waits for the last sentence, and a moment more", () => {
   expect(told).toHaveBeenCalledOnce();
 });
 
-it("waits for 30 seconds at most, and not at all for a story that nobody tells", () => {
+it("waits at most 30 seconds, and does not wait for captions at a manual speed", () => {
   afterStory(told);
   vi.advanceTimersByTime(30_000);
   expect(told).toHaveBeenCalledOnce();
@@ -42,7 +42,7 @@ it("waits for 30 seconds at most, and not at all for a story that nobody tells",
   expect(told).toHaveBeenCalledTimes(2);
 });
 
-it("can be ended", () => {
+it("can be cancelled", () => {
   afterStory(told)();
   vi.advanceTimersByTime(60_000);
   expect(told).not.toHaveBeenCalled();

@@ -1,11 +1,11 @@
-/** Eyes can be at one place: the lesson says why once the stage has told what came of the deed. */
+/** Delays a lesson's explanation until the stage has finished narrating, so that they do not compete for attention. */
 import { useCluster } from "../store/cluster-store";
 
-/** Wall milliseconds without anything to tell, and those after which nobody waits any more. */
+/** Wall time without narration after which the story counts as finished. */
 const QUIET_MS = 1000;
 const LONGEST_MS = 30_000;
 
-/** Is a sentence read, or does time hurry to the next one? */
+/** True while a caption is shown or playback fast-forwards to the next one. */
 const isTelling = ({ clock, looking }: ReturnType<typeof useCluster.getState>): boolean =>
   looking !== null || (clock.playing && clock.pace.mode === "director" && clock.speed !== 1);
 
@@ -14,10 +14,10 @@ useCluster.subscribe((state) => {
   if (isTelling(state)) toldLast = performance.now();
 });
 
-/** Has nothing been told for a while? */
+/** True if nothing has been narrated for `QUIET_MS`. */
 export const isQuiet = (): boolean => performance.now() - toldLast >= QUIET_MS;
 
-/** @returns a function that ends it before `then` was called */
+/** @returns a function that cancels the call to `then` */
 export function afterStory(then: () => void): () => void {
   let quiet: ReturnType<typeof setTimeout> | undefined;
   const over = (): void => {

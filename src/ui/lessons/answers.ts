@@ -1,4 +1,4 @@
-/** What lines print at the lesson's own terminal: for moves, and for checks that ask `kubectl`. */
+/** Runs commands in the lesson's own shell session, for scripted moves and for checks that call `kubectl`. */
 import { demonstrate } from "../store/demonstration";
 import { send } from "../store/session";
 import { onTerminalNews } from "../store/terminal-news";
@@ -6,13 +6,13 @@ import { onTerminalNews } from "../store/terminal-news";
 const SESSION = "lesson";
 const WIDTH = 160;
 const LONGEST = 4000;
-/** A check asks again after this much of the cluster's time. */
+/** Virtual microseconds after which a check reruns its command. */
 const AGAIN = 3_000_000;
 
-/** What the line that runs has printed so far; and the learner's last one. */
+/** Output so far of the lesson's running command. */
 let printed = "";
 let learned = "";
-/** So much of what was printed stands in the terminal; undefined: this line is not shown. */
+/** Length of the output already echoed to the terminal. Undefined if the command is hidden. */
 let shown: number | undefined;
 
 function showUpTo(end: number): void {
@@ -26,23 +26,23 @@ onTerminalNews((news) => {
     if (news.t === "output") printed += news.text;
     showUpTo(printed.lastIndexOf("\n") + 1);
   } else if (news.t === "started") learned = "";
-  // A mistake is told at once: of a long answer the beginning is enough.
+  // Errors appear early, so the start of a long output is enough.
   else if (news.t === "output" && learned.length < LONGEST) learned += news.text;
 });
 
-/** What the learner's last line has printed. */
+/** Output of the learner's last command. */
 export const printedLast = (): string => learned;
 
-/** One after the other, as at every terminal. */
+/** Commands run one at a time. */
 let turn: Promise<unknown> = Promise.resolve();
 
-/** How a line ended: 0 when it did what it should. */
+/** Exit code and output of a command. */
 interface Typed {
   readonly code: number;
   readonly printed: string;
 }
 
-/** @param isShown the line and its answer appear in the terminal of the page */
+/** @param isShown echo the command and its output in the page's terminal */
 export function typeLine(line: string, isShown = false): Promise<Typed> {
   const typed = turn.then(async () => {
     printed = "";
@@ -63,7 +63,7 @@ export function forgetAnswers(): void {
   learned = "";
 }
 
-/** What a line printed when it was last asked; asks again if that was a while ago. */
+/** Returns a command's cached output, and reruns it in the background if that is stale. */
 export function answerOf(line: string, time: number): string | undefined {
   const known = answers.get(line);
   if (known?.asking || (known !== undefined && time >= known.at && time < known.at + AGAIN))

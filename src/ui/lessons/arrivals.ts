@@ -1,4 +1,4 @@
-/** Lessons that come from outside: named or carried by the address, dropped on the page, or left a while ago. */
+/** Opens lessons from the URL, from dropped files and from saved progress. */
 import { attempt } from "../actions/requests";
 import { setAddress } from "../store/address";
 import { hasLesson, toast, useUi } from "../store/ui-store";
@@ -13,7 +13,7 @@ import { words } from "./words";
 const open = (shelved: Shelved, step?: number): void =>
   attempt(shelved.lesson.title, openLesson(shelved, step));
 
-/** A file's text: it is played, or told what is wrong with it. The same file again goes on where it was. */
+/** Plays a lesson file or reports its errors. Reloading the current file keeps the position. */
 export function bring(name: string, source: string, step = 0): void {
   const found = readOwn(name, source);
   if (!("lesson" in found)) {
@@ -26,14 +26,14 @@ export function bring(name: string, source: string, step = 0): void {
   else open(found, step);
 }
 
-/** Goes on where a lesson was left. */
+/** Resumes a lesson at its saved position. */
 export function resume({ id, step, source }: Place): void {
   const shelved = allLessons().find((one) => one.id === id);
   if (source !== undefined) bring(id, source, step);
   else if (shelved !== undefined) open(shelved, step);
 }
 
-/** What the part of the address behind `#` carries; the address is then free for the next. */
+/** Imports the lesson or progress in the URL fragment, and clears the fragment. */
 async function takeHash(): Promise<void> {
   const { hash } = location;
   setAddress(location.pathname + location.search);
@@ -43,13 +43,13 @@ async function takeHash(): Promise<void> {
     toast("info", words().brought(done.length), "");
   }
   const shelved = allLessons().find(({ id }) => id === at?.id);
-  // Where somebody is on this device stays as it is.
+  // Do not overwrite a position saved on this device.
   if (at && shelved && useProgress.getState().place === null)
     notePlace({ ...at, title: shelved.lesson.title });
   if (lesson !== undefined) bring(lesson.name, lesson.source);
 }
 
-/** @returns a function that ends it */
+/** @returns a function that unsubscribes */
 export function takeArrivals(): () => void {
   const look = (): void => {
     if (hasLesson(location.hash)) attempt(words().badLink, takeHash());

@@ -1,4 +1,4 @@
-/** For whoever writes a lesson: how each of its conditions stands right now, and ways to pass the lesson on. */
+/** Tools for lesson authors: the current state of each condition, and ways to share the lesson. */
 import { Check, Download, Link, X } from "lucide-react";
 import { useState, type ReactNode } from "react";
 import template from "../../lessons/template.md?raw";
@@ -19,7 +19,7 @@ import type { Shelved } from "./shelf";
 import { sayValue } from "./value";
 import { words } from "./words";
 
-/** Something to begin with. */
+/** Downloads a starter lesson. */
 export function Template(): ReactNode {
   return (
     <Button onClick={() => download("lesson.md", template)}>
@@ -28,7 +28,7 @@ export function Template(): ReactNode {
   );
 }
 
-/** What is there now of what the condition asks for. A name that nothing has may be a slip. */
+/** Describes a condition's current value. Points out names that match nothing, since they may be typos. */
 function standing(condition: Condition, sight: Sight): string {
   const { now, nothing, absent } = words();
   const { left, right } = condition;
@@ -56,7 +56,7 @@ function Asked({ condition, sight }: { readonly condition: Condition; readonly s
   );
 }
 
-/** Every condition of every step, asked of the cluster as it is. */
+/** Evaluates the conditions of all steps against the current cluster. */
 function Conditions({ shelved, step }: { readonly shelved: Shelved; readonly step: number }): ReactNode {
   // Twice a second is often enough to watch them change.
   useCluster(({ clock, frame }) => (clock.playing ? Math.floor(performance.now() / 500) : frame));
@@ -78,7 +78,7 @@ function Conditions({ shelved, step }: { readonly shelved: Shelved; readonly ste
             <Asked
               key={condition.text}
               condition={condition}
-              // Lines are typed for the step that is played; for others that would be too many.
+              // Run commands only for the current step. All steps would need too many.
               sight={i === step ? sight : { ...sight, ask: () => begins }}
             />
           ))}
@@ -127,7 +127,7 @@ export function Author({
   );
 }
 
-/** All that is wrong in a file, so that one look at it mends it. */
+/** Lists all errors in a lesson file, so that they can be fixed in one pass. */
 export function Faults({ faulty }: { readonly faulty: NonNullable<PlayerState["faulty"]> }): ReactNode {
   const { strange, problem, dropAgain } = words();
   return (

@@ -1,4 +1,4 @@
-/** What the answers to "What do you break?" come to, in the place of the stage. */
+/** Shows a scenario for each answer to "What do you break?" in place of the stage. */
 import { isToBreak } from "../../lessons/format/lesson";
 import { brokenBy } from "../../lessons/judge/broken";
 import { withNames } from "../../lessons/judge/judge";
@@ -6,7 +6,7 @@ import { askToBreak } from "../actions/what-if";
 import { plainWords } from "../components/plain-words";
 import { stepNow, usePlayer } from "./player-state";
 
-/** @returns false where the step asks something else */
+/** @returns false if the step has no such question */
 export function showBroken(): boolean {
   const state = usePlayer.getState();
   const { names, asked, answer } = state;

@@ -1,4 +1,4 @@
-/** The goals of a class's lesson, for somebody who tries it alone: which of them are met in their own cluster. */
+/** Shows a student who works alone which goals of the class's lesson their own cluster meets. */
 import { Check, Circle } from "lucide-react";
 import { useEffect, useState, type ReactNode } from "react";
 import type { Goals } from "../../class/board";
@@ -12,7 +12,7 @@ import { sceneNow } from "./moves";
 import { StepWatch } from "./step-watch";
 import { words } from "./words";
 
-/** From the cluster on as it is now. Undefined where this build does not know what is asked. */
+/** Watches the goals from the current state on. Undefined if this build cannot parse a condition. */
 function watchOf({ checks, names, waits }: Goals): StepWatch | undefined {
   const conditions = checks.flatMap(({ text, condition }) => {
     const read = readCondition(condition, 0, new Findings());
@@ -34,7 +34,7 @@ interface GoalsProps {
 
 export function ClassGoals({ goals, tell }: GoalsProps): ReactNode {
   const [met, setMet] = useState<readonly boolean[]>(() => goals.checks.map(() => false));
-  // Each step has a component of its own, by its key.
+  // The component is keyed by step, so one watch per mount is enough.
   const [watch] = useState(() => watchOf(goals));
   const { at } = goals;
   useEffect(() => {
@@ -42,7 +42,7 @@ export function ClassGoals({ goals, tell }: GoalsProps): ReactNode {
     let last = "";
     return witness((scene) => {
       watch.look(scene);
-      // What was so before anything was done is no achievement.
+      // Goals do not count before the student has acted.
       const now = watch.verdicts.map((verdict) => verdict.met && watch.since !== undefined);
       if (last === (last = String(now))) return;
       setMet(now);

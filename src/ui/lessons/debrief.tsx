@@ -1,4 +1,4 @@
-/** After an incident: its cause, and the story from the fault on, with the learner's actions in it. */
+/** Debrief of an incident: its cause, and a timeline from the fault on that includes the learner's actions. */
 import { useEffect, useRef, useState, type ReactNode } from "react";
 import type { Step } from "../../lessons/format/lesson";
 import { toTop } from "../hooks/into-view";
@@ -17,10 +17,10 @@ import { useGapFrom } from "./use-incident-view";
 import { words } from "./words";
 import type { CaptionView, HistoryEntry, MarkView } from "../../worker/protocol/protocol";
 
-/** Actions have rows of their own, and those of the setup were not the learner's. */
+/** "You …" captions are omitted: actions get their own rows, and setup actions were not the learner's. */
 const isAboutYou = (caption: CaptionView): boolean => tell(caption, english).sentence.startsWith("You ");
 
-/** Each sentence once: a fault that lasts says the same again and again. */
+/** Deduplicates by sentence, because a persistent fault repeats its captions. */
 function mainSentences(story: readonly CaptionView[], from: number): readonly CaptionView[] {
   const told = new Map<string, CaptionView>();
   for (const caption of story) {
@@ -37,7 +37,7 @@ interface Row {
 
 function Timeline({ from }: { readonly from: number }): ReactNode {
   const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
-  // As it was when the incident ended.
+  // Snapshot taken when the incident ends.
   const [{ sentences, marks, deeds, calledAt }] = useState(() => ({
     sentences: mainSentences(useCluster.getState().story, from),
     marks: useCluster.getState().clock.marks,
@@ -78,7 +78,7 @@ function Timeline({ from }: { readonly from: number }): ReactNode {
 }
 
 export function Debrief({ step, state }: { readonly step: Step; readonly state: PlayerState }): ReactNode {
-  // The cluster was untouched before the setup.
+  // The first action is the start of the setup.
   const from = useCluster(({ clock }) => clock.marks[0]?.at ?? 0);
   useGapFrom(from);
   const cause = useRef<HTMLDivElement>(null);

@@ -1,4 +1,6 @@
-/** Whatever somebody guesses in any lesson: it is taken, they learn what is right and why, and the lesson ends. */
+/**
+ * For every answer in every lesson: it is accepted, the correct answer and explanation appear, and the lesson ends.
+ */
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { beforeAll, describe, expect, it, vi } from "vitest";
@@ -15,7 +17,7 @@ import { allLessons, type Shelved } from "./shelf";
 import { Told } from "./told";
 import { words } from "./words";
 
-/** Is all done that the step asks for? That it can be, and is not by itself, is seen where lessons are played. */
+/** Stubs whether the step's goals are met. The tests that play lessons verify that they can be, and only by acting. */
 const cluster = vi.hoisted(() => ({ isAsWanted: false, time: 0 }));
 
 vi.mock("../../lessons/judge/judge", async (original) => ({
@@ -43,7 +45,7 @@ vi.mock("./moves", async (original) => ({
   carryOut: (_moves: unknown, names: unknown) => Promise.resolve({ names, mishaps: [] }),
   passTime: () => Promise.resolve(true),
 }));
-/** Nobody reads what the stage tells. */
+/** Do not wait for narration. */
 vi.mock("./after-story", () => ({
   afterStory: (then: () => void) => {
     then();
@@ -55,7 +57,6 @@ vi.stubGlobal("requestAnimationFrame", () => 0);
 const IDS = allLessons().map(({ id }) => id);
 const ACTION = { at: 0, done: 0, deed: { key: "input", values: {} } };
 
-/** The stage shows another instant. */
 function see(isAsWanted: boolean, { lesson }: Shelved): void {
   Object.assign(cluster, { isAsWanted, time: cluster.time + 1 });
   const lists = { hosts: {}, pods: {}, workloads: {}, services: {}, policies: {}, links: {}, volumes: {} };
@@ -70,10 +71,10 @@ function see(isAsWanted: boolean, { lesson }: Shelved): void {
 
 const told = (text: string): string => renderToStaticMarkup(createElement(Told, { text }));
 
-/** The line that a question folds to. */
+/** The summary line of a collapsed question. */
 const line = (shown: string): string => /<summary.*?<\/summary>/s.exec(shown)?.[0] ?? "";
 
-/** Guesses at a step, and sees what comes of it. */
+/** Answers a step's question and checks the result. */
 async function play(shelved: Shelved, at: number, chosen: number | null | undefined): Promise<void> {
   const { steps } = shelved.lesson;
   const { question, why } = steps[at] as Step;
@@ -90,7 +91,7 @@ async function play(shelved: Shelved, at: number, chosen: number | null | undefi
   const before = draw();
   see(true, shelved);
   const shown = draw();
-  // Also a teacher who passes on without a guess reads the question once.
+  // The question appears exactly once, even if a teacher skips it.
   for (const drawn of question ? [before, shown] : [])
     expect(drawn.split(told(question?.text ?? ""))).toHaveLength(2);
   const { right, wrong, answered } = words();
@@ -108,7 +109,7 @@ async function play(shelved: Shelved, at: number, chosen: number | null | undefi
   expect(shown).toContain(isLast ? words().finished : words().next);
 }
 
-describe.each(["en", "de"] as const)("a guess, in %s", (language) => {
+describe.each(["en", "de"] as const)("quiz answers in %s", (language) => {
   beforeAll(async () => {
     await speak(language);
     useLanguage.setState({ language });

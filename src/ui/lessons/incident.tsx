@@ -1,4 +1,4 @@
-/** An incident: a complaint, what must hold in the end, and help for those who ask. Then its debrief. */
+/** An incident exercise: the symptom, the goals and optional hints, followed by a debrief. */
 import { FastForward } from "lucide-react";
 import { useState, type ReactNode } from "react";
 import type { Step } from "../../lessons/format/lesson";
@@ -34,7 +34,7 @@ function Clock({ since }: { readonly since: number }): ReactNode {
   );
 }
 
-/** Without the stage there is no bar of time. */
+/** Replaces the transport bar, which is hidden along with the stage. */
 function Time({ step: { wait }, state: { hurry, showing } }: Props): ReactNode {
   const isPlaying = useCluster(({ clock }) => clock.playing);
   const { letPass: label, resume } = words();

@@ -1,24 +1,24 @@
-/** A page that is loaded again goes on with its lesson where it was: this tab remembers how that was left. */
+/** Saves the lesson state in sessionStorage, so that a reload resumes it. */
 import { useCluster } from "../store/cluster-store";
 import { send } from "../store/session";
 import { usePlayer, type PlayerState } from "./player-state";
 import type { Milestone } from "./road";
 
 const KEY = "kubarium.left";
-/** So often it is looked for changes (ms); time that has passed alone is one after so much of it (µs). */
+/** Changes are polled for in wall time. Elapsed virtual time alone counts as a change every `SAVE_INTERVAL` µs. */
 const OFTEN_MS = 500;
 const PASSED = 5_000_000;
 
 export interface Left extends Pick<PlayerState, "step" | "phase" | "asked" | "answer" | "names"> {
-  /** Of the lesson. */
+  /** The lesson's id. */
   readonly id: string;
   readonly road: readonly Milestone[];
-  /** The session as a text. */
+  /** The serialized session. */
   readonly session: string;
   readonly plays: boolean;
 }
 
-/** How this tab left a step, if it is here again since; whoever opens an address anew wants its beginning. */
+/** The saved state of a step after a reload or history navigation. A fresh navigation restarts the step. */
 export function leftAt(id: string, step: number): Left | undefined {
   const [visit] = performance.getEntriesByType("navigation");
   if (visit === undefined || !("type" in visit) || visit.type === "navigate") return undefined;
@@ -35,18 +35,21 @@ function note(left: Left | null): void {
     if (left === null) sessionStorage.removeItem(KEY);
     else sessionStorage.setItem(KEY, JSON.stringify(left));
   } catch {
-    // Where there is no room, the step begins again.
+    // If storage is full, a reload restarts the step.
   }
 }
 
-/** @param road how the lesson came to where it is @returns a function that ends it */
+/**
+ * @param getMilestones returns the milestones that led to the current step
+ * @returns a function that stops saving
+ */
 export function noteLeaving(road: () => readonly Milestone[]): () => void {
   let last = "";
   const look = async (): Promise<void> => {
     const { playing, ready, astray, showing, step, phase, asked, answer, names } = usePlayer.getState();
     const { clock, status, session: number } = useCluster.getState();
     if (status !== "running") return;
-    // One's own lesson is in no address.
+    // A custom lesson cannot be reopened from the URL.
     const isHere = playing !== null && playing.source === undefined && ready && !astray && !showing;
     const passed = Math.floor(clock.time / PASSED);
     const now = isHere ? [number, asked, phase, answer, clock.done, clock.playing, passed].join(" ") : "";
@@ -59,7 +62,7 @@ export function noteLeaving(road: () => readonly Milestone[]): () => void {
   };
   const soon = (): void => queueMicrotask(() => void look().catch(() => undefined));
   const timer = setInterval(soon, OFTEN_MS);
-  // What the learner does is noted at once: a reload may follow.
+  // Save the learner's actions immediately, since a reload may follow.
   const stops = [
     usePlayer.subscribe(({ ready }) => ready && soon()),
     useCluster.subscribe(({ clock }, before) => clock.done > before.clock.done && soon()),

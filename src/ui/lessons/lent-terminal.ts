@@ -1,14 +1,14 @@
-/** The terminal opens for the commands that a lesson shows, and closes again unless somebody has used it. */
+/** Opens the terminal while a lesson demonstrates commands, and closes it afterwards unless the user has used it. */
 import type { Step } from "../../lessons/format/lesson";
 import { demonstrate } from "../store/demonstration";
 import { useUi } from "../store/ui-store";
 
-/** A block of code, or a command in a sentence. */
+/** Matches a code block or an inline kubectl command. */
 const COMMAND = /^(?: {4}|\t|```)|`kubectl /m;
 
 /**
- * An audience sees each command, unless a component or a diagram needs the height. One reader keeps the whole stage
- * where the step asks for no typing.
+ * In presenter mode, opens unless an inside view or diagram needs the height. Otherwise opens only if the step's
+ * text contains a command.
  */
 export function openTerminalFor({ moves, see, task, hint, inside, view }: Step): void {
   if (!moves.some(({ kind }) => kind === "typed")) return;

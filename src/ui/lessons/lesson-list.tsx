@@ -59,7 +59,6 @@ function Entry({ shelved }: { readonly shelved: Shelved }): ReactNode {
   );
 }
 
-/** Where a lesson was left. */
 function GoOn(): ReactNode {
   const place = useProgress((state) => state.place);
   if (place === null) return null;
@@ -74,10 +73,10 @@ function GoOn(): ReactNode {
   );
 }
 
-/** Progress belongs to the learner, not to a server: it travels as a link. One's own lessons begin with a file. */
+/** Exports progress as a link, since no server stores it, and offers the template for custom lessons. */
 function TakeAlong(): ReactNode {
   const { done: all, place } = useProgress();
-  // One's own lessons are not there on the other device.
+  // Custom lessons do not exist on the other device.
   const done = all.filter((id) => allLessons().some((shelved) => shelved.id === id));
   const [told, setTold] = useState("");
   const { take, taken, own } = words();

@@ -1,4 +1,4 @@
-/** The lesson beside the stage: see, guess, do it, and why. */
+/** The lesson panel beside the stage: introduction, prediction, task and explanation. */
 import { ArrowLeft, X } from "lucide-react";
 import { useEffect, useRef, type ReactNode, type RefObject } from "react";
 import { own } from "../../shared/own";
@@ -27,14 +27,14 @@ function placeInCourse(): string {
   return words().inCourse(own(words().courseNames, place.course) ?? place.course, place.at, place.all);
 }
 
-/** What is new is read from its beginning, also by those who use the keyboard or hear the page. */
+/** Scrolls to and focuses the title of each new step, for keyboard and screen reader users. */
 function useBeginning(): RefObject<HTMLHeadingElement | null> {
   const title = useRef<HTMLHeadingElement>(null);
   useFocusBack();
   useEffect(() => {
     const focus = (): void => title.current?.focus({ preventScroll: true });
     const begin = (): void => {
-      // Who types at a terminal, and clicks here, goes on typing there.
+      // Do not take focus from a user who is typing.
       if (!isTyping(document.activeElement)) focus();
       toTop(title.current);
     };
@@ -42,7 +42,7 @@ function useBeginning(): RefObject<HTMLHeadingElement | null> {
     return usePlayer.subscribe(({ playing, step, phase }, before) => {
       if (playing?.id !== before.playing?.id || step !== before.step) requestAnimationFrame(begin);
       else if (phase !== before.phase)
-        // The button that was pressed is gone, and the keyboard's place with it.
+        // The pressed button has unmounted, which drops focus.
         requestAnimationFrame(() => document.activeElement === document.body && focus());
     });
   }, []);
@@ -55,7 +55,7 @@ export function LessonPanel(): ReactNode {
   const beginning = useBeginning();
   const { playing } = state;
   const present = useUi((ui) => ui.present);
-  // What the author sees would give an incident away.
+  // The author tools would reveal an incident's cause.
   const stageHidden = useUi((ui) => ui.stageHidden);
   const { title, close, back, minutes, untranslated } = words();
   return (

@@ -1,4 +1,4 @@
-/** The lessons, for those who look for one by its name or subject. */
+/** Command palette items that find lessons by title or subject. */
 import { Command } from "cmdk";
 import type { ReactNode } from "react";
 import { attempt } from "../actions/requests";

@@ -1,6 +1,6 @@
 /**
- * Links that carry a lesson, `#lesson=1.DATA&name=NAME`, or what somebody has learned, `#done=ID,ID&at=ID:STEP`. What
- * stands behind `#` is sent to no server.
+ * Links that contain a lesson (`#lesson=1.DATA&name=NAME`) or progress (`#done=ID,ID&at=ID:STEP`). The fragment is
+ * never sent to a server.
  */
 import { addressWith } from "../store/address";
 import { pack, unpack } from "../store/packed";
@@ -11,7 +11,7 @@ const VERSION = "1";
 const LONGEST = 8000;
 const LARGEST = 1024 * 1024;
 
-/** Undefined when it would be too long to arrive. */
+/** Undefined if the link would be too long. */
 export async function lessonLink(name: string, source: string): Promise<string | undefined> {
   const link = addressWith(`lesson=${VERSION}.${await pack(source)}&name=${encodeURIComponent(name)}`);
   return link.length > LONGEST ? undefined : link;
@@ -28,7 +28,7 @@ export interface Carried {
   readonly at?: { readonly id: string; readonly step: number };
 }
 
-/** Rejects with a sentence when the link is not whole. */
+/** Rejects with a user-facing message if the link is truncated. */
 export async function readCarried(hash: string): Promise<Carried> {
   const values = new URLSearchParams(hash.replace(/^#/, ""));
   const done = (values.get("done") ?? "").split(",").filter((id) => /^[\w-]{1,100}$/.test(id));

@@ -1,4 +1,4 @@
-/** Carries out what a lesson asks for, in the page: at a terminal of its own, and by the stage's own commands. */
+/** Executes a lesson's scripted moves in the page, through its own shell session and the stage's commands. */
 import type { Condition } from "../../lessons/format/condition";
 import { commandOf, type Move } from "../../lessons/format/move";
 import type { Plain } from "../../lessons/judge/read-property";
@@ -10,10 +10,10 @@ import { run, send } from "../store/session";
 import { answerOf, typeLine } from "./answers";
 
 export const SECOND = 1_000_000;
-/** Longest that a lesson waits for anything, in the cluster's time. */
+/** In virtual time. */
 export const PATIENCE = 20 * 60 * SECOND;
 
-/** The scene as it is now, which does not change any more. */
+/** A snapshot of the current scene that later frames do not change. */
 export function sceneNow(): LiveScene {
   const scene = currentScene();
   if (scene === null) throw new Error("no cluster is on the stage yet");
@@ -21,8 +21,8 @@ export function sceneNow(): LiveScene {
 }
 
 /**
- * Lets time pass until something is reached, as fast as it goes; or for no longer than `patience`.
- * @returns whether it was reached
+ * Runs the simulation at full speed until `reached` returns true or `timeout` elapses.
+ * @returns whether the condition was reached
  */
 export async function passTime(
   patience: number,
@@ -31,7 +31,7 @@ export async function passTime(
 ): Promise<boolean> {
   const now = (): number => useCluster.getState().clock.time;
   const end = now() + patience;
-  // What comes soon is met soon, and what takes minutes is not looked at every moment.
+  // Poll with exponential backoff, so that short waits end promptly and long ones stay cheap.
   for (let stretch = SECOND / 2; wanted() && !reached(); stretch *= 1.2) {
     if (now() >= end) return false;
     await send({ t: "run-until", time: Math.floor(Math.min(end, now() + stretch)) });
@@ -39,22 +39,21 @@ export async function passTime(
   return reached();
 }
 
-/** A move that did not do what the lesson wants of it. */
 export type Mishap =
-  /** `said`: what the terminal printed, or why the cluster refused. */
+  /** `said` is the terminal output or the cluster's error message. */
   | { readonly kind: "failed"; readonly move: string; readonly said: string }
-  /** So long was waited for something that did not come. */
+  /** Timed out waiting for a condition. */
   | { readonly kind: "vain"; readonly condition: Condition; readonly now: Plain }
-  /** Something was to get this name, and there was nothing. */
+  /** A `let` found no value to bind. */
   | { readonly kind: "nameless"; readonly name: string };
 
-/** How moves went: the names that are known afterwards, and what went wrong. */
+/** The variable bindings after the moves, and any failures. */
 export interface Outcome {
   readonly names: Names;
   readonly mishaps: readonly Mishap[];
 }
 
-/** Makes one move after the other, also after one that fails; stops where it is once `wanted` says no. */
+/** Runs the moves in order, continuing after failures, until `shouldContinue` returns false. */
 export async function carryOut(
   moves: readonly Move[],
   known: Names,
@@ -107,7 +106,7 @@ export async function carryOut(
   return { names, mishaps };
 }
 
-/** Why the cluster does not do it; undefined when it does. */
+/** Runs a command and returns its error message, or undefined on success. */
 const refusalOf = (command: Command): Promise<string | undefined> =>
   run(command).then(
     () => undefined,

@@ -6,7 +6,7 @@ import { ALL, allLessons, lessonsOf, placeOf } from "./shelf";
 
 vi.mock("../store/session", () => ({ send: () => Promise.resolve(), startSession: () => Promise.resolve() }));
 
-it.each([ALL, "a day"])("leads through the list that was chosen, one after the other: %s", (course) => {
+it.each([ALL, "a day"])("follows the order of the selected course: %s", (course) => {
   const list = lessonsOf(course);
   const following = list.map((playing) => {
     usePlayer.setState({ course, playing });
@@ -15,19 +15,19 @@ it.each([ALL, "a day"])("leads through the list that was chosen, one after the o
   expect(following).toEqual([...list.slice(1).map(({ id }) => id), undefined]);
 });
 
-it("begins with all lessons, group by group as the list shows them", () => {
+it("defaults to all lessons, in the list's group order", () => {
   usePlayer.setState({ ...usePlayer.getInitialState(), playing: allLessons()[2] ?? null });
   expect(lessonAfter()?.id).toBe("05-a-rolling-update");
   expect(lessonsOf(ALL)[0]?.id).toBe("42-masters-and-workers");
 });
 
-it("counts a lesson in its course, unless the list shows only a part of that", () => {
+it("gives a lesson's position in its course, unless the list shows only part of it", () => {
   expect(placeOf("44-etcd", ALL)).toEqual({ course: "The parts of a cluster", at: 3, all: 9 });
   expect(placeOf("04-switch-the-brain-off", ALL)).toBeUndefined();
   expect(placeOf("04-switch-the-brain-off", "a day")).toMatchObject({ at: 4 });
 });
 
-it("stays in the course that a lesson belongs to, where the address names no other", () => {
+it("stays in the lesson's default course if the URL names no other", () => {
   const address = { search: "", href: "" };
   const go = (to: string): void => void Object.assign(address, { href: to, search: new URL(to).search });
   vi.stubGlobal("location", address);

@@ -1,4 +1,4 @@
-/** What a learner should know of what the lesson did to the cluster: that it failed, or put something aside. */
+/** Notices for the learner: recognized mistakes, failed moves, and work that was moved to another branch. */
 import type { ReactNode } from "react";
 import type { Slip } from "../../lessons/judge/slips";
 import { attempt } from "../actions/requests";

@@ -1,4 +1,4 @@
-/** A course on paper: its lessons, their questions, and what to say. The page itself is not printed then. */
+/** Printable course plan with lessons, questions and speaker notes. It is printed instead of the page. */
 import { Printer } from "lucide-react";
 import { useEffect, useState, type ReactNode } from "react";
 import { createPortal } from "react-dom";
@@ -15,7 +15,7 @@ interface SaidProps {
   readonly lesson: Lesson;
 }
 
-/** Names are known only once a cluster is there. */
+/** Uses placeholders for variables, which have values only in a running cluster. */
 const Said = ({ text, lesson }: SaidProps): ReactNode => <Markdown text={withShapes(text, lesson)} />;
 
 interface AskedProps {
@@ -39,7 +39,7 @@ function Asked({ question, lesson }: AskedProps): ReactNode {
   );
 }
 
-/** What is asked, and beside it what to say. */
+/** A step's question beside its speaker notes. */
 const PlannedStep = ({ step, lesson }: { readonly step: Step; readonly lesson: Lesson }): ReactNode => (
   <div className="planned">
     <div>
@@ -52,13 +52,13 @@ const PlannedStep = ({ step, lesson }: { readonly step: Step; readonly lesson: L
   </div>
 );
 
-/** So many minutes after the class began, as 1:05. */
+/** Formats minutes since the start of the class as 1:05. */
 const clockOf = (minutes: number): string =>
   `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, "0")}`;
 
 interface PlannedProps {
   readonly shelved: Shelved;
-  /** In minutes after the beginning. */
+  /** Minutes since the start of the class. */
   readonly begins: number;
 }
 

@@ -1,4 +1,4 @@
-/** A step as it goes: see, guess, do it, and why; and the ways to the others. */
+/** Renders a step (introduction, prediction, task, explanation) and the navigation between steps. */
 import { ChevronLeft, ChevronRight, RotateCcw } from "lucide-react";
 import { useEffect, useRef, type ReactNode } from "react";
 import { attempt } from "../actions/requests";
@@ -19,7 +19,7 @@ interface Props {
 
 const stepsOf = ({ playing }: PlayerState) => playing?.lesson.steps ?? [];
 
-/** The steps as a row of bars; each leads there. */
+/** One clickable bar per step. */
 export function Steps({ state }: Props): ReactNode {
   const steps = stepsOf(state);
   return (
@@ -74,7 +74,7 @@ export function Onwards({ state }: Props): ReactNode {
   );
 }
 
-/** Nothing is locked: a step back, the same again, a step on. */
+/** Back, restart and skip. Steps are never locked. */
 export function Ways({ state }: Props): ReactNode {
   const { before, again, skip, skipLesson } = words();
   const { step, phase } = state;
@@ -122,12 +122,12 @@ export function Played({ state }: Props): ReactNode {
   useEffect(() => {
     if (phase !== "why") return;
     end.current?.scrollIntoView({ block: "nearest" });
-    // Where not all fits, the verdict comes first.
+    // If not everything fits, keep the verdict visible.
     verdict.current?.scrollIntoView({ block: "nearest" });
   }, [phase]);
   if (step === undefined) return null;
   const { why } = words();
-  // In large type there is room for what is to be done, or for what was read before the question.
+  // At presenter font size, there is space for either the task or the introduction.
   const folded = present && phase !== "predict" && step.question !== undefined;
   const guess = step.question && (
     <Guess question={step.question} state={state} above={folded ? step.see : ""} />

@@ -1,4 +1,4 @@
-/** What the player of lessons shows. */
+/** State of the lesson player. */
 import { create } from "zustand";
 import type { Step } from "../../lessons/format/lesson";
 import type { Names, Verdict } from "../../lessons/judge/judge";
@@ -7,39 +7,39 @@ import type { Pace } from "../../worker/protocol/protocol";
 import type { Mishap } from "./moves";
 import { ALL, type Fault, type Shelved } from "./shelf";
 
-/** What a learner has before them: the question, the work, or the reasons. */
+/** The phases of a step: question, task, explanation. */
 export type Phase = "predict" | "work" | "why";
 
 export interface PlayerState {
-  /** The list that one chooses from: a course, or `ALL`. */
+  /** The selected course, or `ALL`. */
   readonly course: string;
   readonly playing: Shelved | null;
-  /** A file that somebody brought and that cannot be played as it is. */
+  /** A user-supplied lesson file that has errors. */
   readonly faulty: { readonly name: string; readonly faults: readonly Fault[] } | null;
   readonly step: number;
   readonly phase: Phase;
-  /** The cluster is where the step begins. Until then one can read, and guess. */
+  /** The cluster has been set up for the step. Until then the learner can read and answer the question. */
   readonly ready: boolean;
-  /** Names the question: each time that it is asked, it has another name. */
+  /** Question id, unique for each time that the question is asked. */
   readonly asked: string;
-  /** Number of the answer that was chosen. */
+  /** Index of the chosen answer. */
   readonly answer: number | null;
   readonly names: Names;
   readonly verdicts: readonly Verdict[];
-  /** A usual mistake that was made, and that can be told. */
+  /** A common mistake that the learner made, for which there is a hint. */
   readonly slip: Slip | null;
-  /** Has the learner begun to act? */
+  /** Whether the learner has acted in this step. */
   readonly acted: boolean;
   readonly hint: boolean;
-  /** The page does it, for those who asked to be shown. */
+  /** "Show me" is running the solution. */
   readonly showing: boolean;
-  /** The future that the learner made before the page did it; null for none. */
+  /** The branch that holds the learner's attempt from before "Show me", if any. */
   readonly aside: number | null;
-  /** What went wrong where the lesson did something. */
+  /** Failures of the lesson's scripted moves. */
   readonly mishaps: readonly Mishap[];
-  /** Time hurries to an instant; `before`: how it went until then. */
+  /** The active fast-forward. `before` is the pace to restore afterwards. */
   readonly hurry: { readonly from: number; readonly until: number; readonly before: Pace } | null;
-  /** The cluster stands where the step has not begun, or is another one. */
+  /** The cluster was rewound to before the step, or replaced. */
   readonly astray: boolean;
 }
 

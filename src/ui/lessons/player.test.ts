@@ -32,7 +32,7 @@ const { lesson } = reading;
 
 const web = (reallyReady: number): object => ({ id: "web", namespace: "default", name: "web", reallyReady });
 
-/** The cluster waits; so much was done at this time. */
+/** A paused clock at `time`, after `done` actions. */
 const clock = (time: number, done: number): ClockView => ({
   time,
   playing: false,
@@ -56,7 +56,7 @@ beforeEach(() => {
   arrive(5, 3);
 });
 
-it("takes back at once what an undone action broke, though the cluster waits", async () => {
+it("resets failed checks immediately on undo, even while paused", async () => {
   await openLesson({ id: "t", lesson });
   predict(0);
   const delta = { time: 5, upsert: { workloads: [web(2)] }, remove: {} };
@@ -70,7 +70,7 @@ it("takes back at once what an undone action broke, though the cluster waits", a
   });
 });
 
-it("takes the guess before the cluster is ready, and says what is to be done only then", async () => {
+it("accepts an answer during setup, and shows the task only once the cluster is ready", async () => {
   const work = (): string => {
     const state = usePlayer.getState();
     return renderToStaticMarkup(createElement(Work, { step: stepNow(state)!, state }));
@@ -84,7 +84,7 @@ it("takes the guess before the cluster is ready, and says what is to be done onl
   expect(work()).toMatch(/Switch it off.*Three run/s);
 });
 
-it("keeps the guess when the author puts the answers in another order", async () => {
+it("keeps the chosen answer when the author reorders the answers", async () => {
   await openLesson({ id: "t", lesson });
   predict(0);
   const changed = async (from: string, to: string): Promise<number | null> => {
@@ -96,7 +96,7 @@ it("keeps the guess when the author puts the answers in another order", async ()
   expect(await changed("- [x] This", "- [x] Those")).toBeNull();
 });
 
-it("follows a clicker: past the question, and then the sentences come", async () => {
+it("a clicker skips the question, then advances the captions", async () => {
   useUi.setState({ learning: true });
   await openLesson({ id: "t", lesson });
   expect(usePlayer.getState().phase).toBe("predict");
@@ -110,7 +110,7 @@ it("follows a clicker: past the question, and then the sentences come", async ()
   expect(doInLesson("click"), "the lesson is put away").toBe(false);
 });
 
-it("lets the time pass for a clicker, once what was done is told", async () => {
+it("a clicker fast-forwards once the action has been narrated", async () => {
   const reading = readLesson(`${FILE}\n\`\`\`wait\n1 min\n\`\`\``);
   if (!reading.ok) throw new Error(JSON.stringify(reading.problems));
   vi.useFakeTimers();
@@ -131,7 +131,7 @@ it("lets the time pass for a clicker, once what was done is told", async () => {
   useUi.setState({ learning: false });
 });
 
-it("says why also when what is asked for came by itself, and the cluster goes on", async () => {
+it("shows the explanation when the goal is met without an action", async () => {
   const reading = readLesson(FILE.replace(/- Three run.*\n/, ""));
   if (!reading.ok) throw new Error(JSON.stringify(reading.problems));
   const { steps } = reading.lesson;
@@ -145,7 +145,7 @@ it("says why also when what is asked for came by itself, and the cluster goes on
   };
   for (const time of [6, 7, 8, 9]) show(time, 4, 0);
   expect(usePlayer.getState()).toMatchObject({ acted: false, phase: "why" });
-  // A click that comes with it was meant for the sentence before.
+  // A click at this moment was aimed at the previous caption.
   useUi.setState({ learning: true });
   expect(doInLesson("click")).toBe(true);
   await Promise.resolve();

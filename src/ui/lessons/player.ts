@@ -1,6 +1,6 @@
 /**
- * Plays a lesson on the stage: sets the cluster up, waits for the answer, watches what the learner does, and says what
- * is still missing. All that it does to the cluster, a user could do.
+ * The lesson player: sets up the cluster, waits for the quiz answer, and checks the learner's work against the
+ * goals. It uses only actions that are also available to users.
  */
 import { shallow } from "zustand/shallow";
 import { withNames, type Sight, type Verdict } from "../../lessons/judge/judge";
@@ -30,14 +30,14 @@ import { resetView, showViewOf } from "./step-view";
 const { setState: set, getState: get } = usePlayer;
 
 let road: Road | undefined;
-/** The lesson that was last on the stage, until the lessons are closed. */
+/** The last lesson played. Cleared when the panel closes. */
 let played: { readonly id: string; readonly session: number } | undefined;
-/** Another step may have begun while one was on its way. */
+/** Incremented on each navigation, so that async work can detect that it is stale. */
 let turn = 0;
-/** The way to the step; whoever asks for something before it is there gets it then. */
+/** Resolves when the current step is set up. Requests made earlier wait for it. */
 let arriving: Promise<void> = Promise.resolve();
 
-/** The step is solved, and what came of it is told: ends the wait for that. */
+/** Set while a solved step waits for narration to finish. */
 let untilTold: (() => void) | undefined;
 
 function stopTelling(): void {
@@ -45,7 +45,7 @@ function stopTelling(): void {
   untilTold = undefined;
 }
 
-/** No other page has the same, and none that was open before. */
+/** Random, so that it is unique across tabs and reloads. */
 const newName = (): string =>
   crypto.getRandomValues(new Uint32Array(3)).reduce((name, part) => name + part.toString(36), "");
 
@@ -72,7 +72,7 @@ export async function openLesson(shelved: Shelved, step = 0): Promise<void> {
   await toStep(Math.min(step, shelved.lesson.steps.length - 1));
 }
 
-/** As `openLesson`; but where this page was loaded again, the step goes on as it was left. */
+/** Like `openLesson`, but resumes the step's saved state after a page reload. */
 export async function reopenLesson(shelved: Shelved, step: number): Promise<void> {
   const left = leftAt(shelved.id, step);
   if (left === undefined) return openLesson(shelved, step);
@@ -85,7 +85,7 @@ export async function reopenLesson(shelved: Shelved, step: number): Promise<void
   try {
     await arriving;
   } catch {
-    // Another build lives it otherwise.
+    // A session saved by another build may not replay, so restart the step.
     if (turn === mine) await openLesson(shelved, step);
     return;
   }
@@ -97,7 +97,7 @@ export async function reopenLesson(shelved: Shelved, step: number): Promise<void
   if (left.plays) await send({ t: "play" });
 }
 
-/** Its author has changed the lesson that is played: it goes on at the same step. */
+/** Switches to an edited version of the current lesson, staying on the same step. */
 export async function changeLesson(shelved: Shelved): Promise<void> {
   const { playing, phase, step, ready, answer } = get();
   if (!ready || road?.takesOver(shelved.lesson) !== true) {
@@ -120,10 +120,10 @@ export async function changeLesson(shelved: Shelved): Promise<void> {
   look(sceneNow());
 }
 
-/** @returns a function that ends it */
+/** @returns a function that stops saving */
 export const rememberWay = (): (() => void) => noteLeaving(() => road?.milestones ?? []);
 
-/** What conditions are asked of right now: that of the step which is played. */
+/** The context in which the current step's conditions are evaluated. */
 export const sightNow = (): Sight | undefined => road?.watch?.sight(sceneNow());
 
 function rememberPlace(): void {
@@ -133,10 +133,10 @@ function rememberPlace(): void {
   notePlace({ id, title: lesson.title, step, ...(source === undefined ? {} : { source }) });
 }
 
-/** Was the cluster shown as a list when the step began? Who begins it again sees it as then. */
+/** Whether the list view was active when the step began. Restored when the step is restarted. */
 let wasList = false;
 
-/** Any step, from wherever one is. What the steps between need is done on the way. */
+/** Goes to any step, running the setup and solution of skipped steps. */
 export async function toStep(at: number): Promise<void> {
   const way = road;
   const step = get().playing?.lesson.steps[at];
@@ -162,7 +162,7 @@ export async function toStep(at: number): Promise<void> {
   if (get().phase === "work") await beginWork();
 }
 
-/** Opens what the step is about. Where something is yet to be done, no earlier round gives it away. */
+/** Opens the step's view. If the task is still to be done, hides earlier rounds that would reveal the result. */
 function showPicture(isAtBeginning: boolean): void {
   const step = stepNow(get());
   if (step === undefined) return;
@@ -172,29 +172,29 @@ function showPicture(isAtBeginning: boolean): void {
   if (inside) lookInside({ ...inside, host: inside.host && withNames(inside.host, get().names), since });
 }
 
-/** Time goes on, unless something is to be seen first. */
+/** Resumes playback, unless there are poll results to show first. */
 async function beginWork(): Promise<void> {
   if (!showBroken()) await send({ t: "play" });
 }
 
-/** The run waited for this. */
+/** Records the quiz answer and resumes the run. */
 export function predict(answer: number | null): void {
   set({ answer, phase: "work" });
   if (get().ready) attempt("", beginWork());
 }
 
-/** The lesson has something to show there. */
+/** Closes "What if", which covers the stage. */
 const clearStage = (): void => useUi.setState({ wondering: false });
 
-/** Back to a stage on which time passes. */
+/** Shows the stage and resumes playback. */
 export async function resumeWork(): Promise<void> {
   clearStage();
   await send({ t: "play" });
 }
 
 /**
- * Does what has to be done, as a user would, from where the step began; it can be undone like everything. What the
- * learner did until then is a future of its own, to which one can go back.
+ * Runs the solution from the start of the step, as ordinary actions that can be undone. The learner's attempt is
+ * kept as a branch.
  */
 export async function showMe(): Promise<void> {
   const way = road;
@@ -226,7 +226,7 @@ export async function showMe(): Promise<void> {
   }
 }
 
-/** Shows how an incident is ended, and lets the time pass in which its checks must hold. */
+/** Runs an incident's solution, then advances time until its checks have held long enough. */
 export async function giveUp(): Promise<void> {
   const mine = turn;
   const wanted = (): boolean => turn === mine;
@@ -242,10 +242,10 @@ export async function giveUp(): Promise<void> {
   }
 }
 
-/** What was done since the step began, without its setup. */
+/** User actions since the step began, excluding its setup. */
 export const deedsNow = (): readonly MarkView[] => road?.watch?.deeds ?? [];
 
-/** Back to what the learner did before it was shown. */
+/** Returns to the learner's attempt from before "Show me". */
 export async function takeUp(): Promise<void> {
   const { aside } = get();
   if (aside === null) return;
@@ -254,10 +254,10 @@ export async function takeUp(): Promise<void> {
   set({ phase: "work", verdicts: [] });
 }
 
-/** Wall seconds that a long time takes when it hurries: so it can be watched. */
+/** Wall time that a fast-forward takes, slow enough to follow. */
 const HURRY_S = 8;
 
-/** When the time is over that the step wants to pass; undefined: it wants none, or time hurries there. */
+/** End time of the step's wait. Undefined if it has none or a fast-forward is already running. */
 function waitsUntil(): number | undefined {
   const wait = stepNow(get())?.wait;
   if (wait === undefined || get().hurry !== null) return undefined;
@@ -265,7 +265,7 @@ function waitsUntil(): number | undefined {
   return (wait.isMost ? time : (road?.watch?.since ?? time)) + wait.seconds * SECOND;
 }
 
-/** Lets the time pass that the step wants to pass. */
+/** Fast-forwards through the step's wait. */
 export async function letPass(): Promise<void> {
   const { clock } = useCluster.getState();
   const until = waitsUntil();
@@ -276,7 +276,7 @@ export async function letPass(): Promise<void> {
   await send({ t: "play" });
 }
 
-/** Time goes as before. */
+/** Restores the previous pace. */
 function stopHurry(): void {
   const { hurry } = get();
   if (hurry === null) return;
@@ -284,13 +284,13 @@ function stopHurry(): void {
   attempt("", send({ t: "pace", pace: hurry.before }));
 }
 
-/** Whoever stops it wants to look. */
+/** Ends the fast-forward and pauses, so that the user can inspect the cluster. */
 export function holdHurry(): void {
   stopHurry();
   attempt("", send({ t: "pause" }));
 }
 
-/** The lesson after this one, in the course that was chosen, or else its own. */
+/** The next lesson in the selected course. */
 export function lessonAfter(): Shelved | undefined {
   const { playing, course } = get();
   if (playing === null) return undefined;
@@ -299,7 +299,7 @@ export function lessonAfter(): Shelved | undefined {
   return at < 0 ? undefined : others[at + 1];
 }
 
-/** What comes next, as somebody wants it who only goes on: the work, the next step, the next lesson. */
+/** Advances to the task, the next step or the next lesson. */
 async function goOn(): Promise<void> {
   const { phase, step, playing } = get();
   const next = lessonAfter();
@@ -308,16 +308,19 @@ async function goOn(): Promise<void> {
   else if (next !== undefined) await openLesson(next);
 }
 
-/** Is something told at this moment, or an earlier instant looked at? Then the next sentence comes first. */
+/** True while a caption or a past instant is shown. A click then goes to the next caption. */
 const isTold = ({ clock, looking }: ReturnType<typeof useCluster.getState>): boolean =>
   looking !== null || (clock.playing && clock.speed === 0);
 
-/** Whoever clicks so soon after "Why" has come meant the sentence before it, in milliseconds. */
+/** A click this soon after the explanation appears was aimed at the previous caption. */
 const TOO_SOON = 1000;
-/** When it came. */
+/** Wall time at which the explanation appeared. */
 let toldAt = -Infinity;
 
-/** The next thing for somebody who has one key. @returns false when that is the next sentence */
+/**
+ * Handles a presentation clicker's "next" key.
+ * @returns false if the key should advance the caption instead
+ */
 function click(): boolean {
   const { playing, phase, acted, ready, showing } = get();
   if (playing === null || !useUi.getState().learning || isTold(useCluster.getState())) return false;
@@ -340,7 +343,7 @@ takeLessonDeeds({
 const isSame = (a: readonly Verdict[], b: readonly Verdict[]): boolean =>
   a.length === b.length && a.every((one, i) => shallow(one, b[i]));
 
-/** The page's own answers to mistakes name the solution. An incident has only those of its author. */
+/** Built-in hints for mistakes reveal the solution, so incidents show only their author's hints. */
 const tellable = (slip: Slip | undefined, { lesson }: Shelved): Slip | null =>
   slip && (lesson.kind !== "incident" || slip.key === "foreseen") ? slip : null;
 
@@ -356,9 +359,9 @@ function look(scene: LiveScene): void {
   if (phase !== "work") return;
   const { verdicts } = watch;
   const acted = watch.since !== undefined;
-  // Whoever took the deed back has the step before them again.
+  // Undoing the action reopens the step.
   if (astray || (before.acted && !acted)) stopTelling();
-  // What comes after it is solved takes nothing from that.
+  // Once solved, the step stays solved whatever happens next.
   if (astray || untilTold !== undefined) return;
   if (acted !== before.acted || !isSame(verdicts, before.verdicts)) set({ verdicts, acted });
   const slip = watch.isSolved || before.showing ? null : tellable(watch.slip(scene), playing);
@@ -376,7 +379,8 @@ function look(scene: LiveScene): void {
 }
 
 witness(look);
-// What was done is known after its instant was seen; and a cluster that waits shows no other once that is undone.
+// Re-check when the actions change: they arrive after their frame, and a paused cluster sends no frame after an
+// undo.
 useCluster.subscribe(({ clock: { marks } }, before) => {
   const now = marks === before.clock.marks ? undefined : recorded();
   if (now !== undefined) look(now.head.scene);

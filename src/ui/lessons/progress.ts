@@ -1,4 +1,4 @@
-/** What somebody has finished here, and where they are; the browser remembers it, and nobody else. */
+/** Finished lessons and the current position, stored only in this browser. */
 import { create } from "zustand";
 
 const DONE = "kubarium.lessons";
@@ -8,13 +8,13 @@ export interface Place {
   readonly id: string;
   readonly title: string;
   readonly step: number;
-  /** The file of a lesson that did not come with the page. */
+  /** Source text of a custom lesson. */
   readonly source?: string;
 }
 
 interface Progress {
   readonly done: readonly string[];
-  /** Where a lesson was left. */
+  /** The position to resume at. */
   readonly place: Place | null;
 }
 
@@ -30,7 +30,7 @@ function keep(key: string, value: unknown): void {
   try {
     localStorage.setItem(key, JSON.stringify(value));
   } catch {
-    // Where nothing may be kept, it is known as long as the page is open.
+    // If storage is unavailable, progress lasts until the page closes.
   }
 }
 
@@ -46,7 +46,6 @@ const namesIn = (found: unknown): readonly string[] =>
 
 export const useProgress = create<Progress>()(() => ({ done: namesIn(kept(DONE)), place: keptPlace() }));
 
-/** Adds to what is done already. */
 export function noteDone(...ids: readonly string[]): void {
   // Another tab may have finished some meanwhile.
   const done = [...new Set([...namesIn(kept(DONE)), ...useProgress.getState().done, ...ids])];

@@ -1,4 +1,4 @@
-/** The question, which the run waits for, and what was answered. */
+/** A step's quiz question, which blocks the run until it is answered, and its collapsed form. */
 import { useState, type ReactNode } from "react";
 import { isToBreak, type Question } from "../../lessons/format/lesson";
 import { Button } from "../components/button";
@@ -14,7 +14,7 @@ export function Ask({ question }: { readonly question: Question }): ReactNode {
   const { tally, devices } = useBoard();
   const { guess, breakIt } = words();
   const breaks = isToBreak(question);
-  // The class has chosen; its teacher need not.
+  // With a class voting, the teacher need not pick an answer.
   const isReady = chosen !== null || (breaks && devices > 0);
   return (
     <form
@@ -44,11 +44,11 @@ export function Ask({ question }: { readonly question: Question }): ReactNode {
   );
 }
 
-/** Whoever did not guess has the question in that line, until what happened is there. */
+/** If the question was skipped, the summary shows it until the correct answer is revealed. */
 const isNamed = ({ question, state }: GuessProps): boolean =>
   state.answer === null && (state.phase !== "why" || !question.answers.some(({ right }) => right));
 
-/** One line of what was answered; the right answer stands there once it has been seen. */
+/** One-line summary of the chosen answer. Adds the correct answer in the explanation phase. */
 function Summary(guess: GuessProps): ReactNode {
   const { question, state } = guess;
   const { right, wrong, broke, answered } = words();
@@ -78,14 +78,14 @@ interface GuessProps {
 }
 
 interface FoldedProps extends GuessProps {
-  /** What was read before the question, where it is put away with it. */
+  /** The step's introduction, if it is collapsed together with the question. */
   readonly above: string;
 }
 
-/** What was guessed, so that there is room for what is to be done. The question and the class's answers are in it. */
+/** The question, collapsed to make space for the task. Expands to show the answers and the class's votes. */
 export function Guess({ question, state, above }: FoldedProps): ReactNode {
   const tally = useBoard((board) => board.tally);
-  // Who asks for the class's answers later wants to see them, until there is something else to see.
+  // Expand if the votes are revealed after mounting, until the user acts.
   const [wasShown] = useState(tally !== null);
   const isAsked = tally !== null && !wasShown && !state.acted;
   return (

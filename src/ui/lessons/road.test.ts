@@ -4,9 +4,9 @@ import { useCluster } from "../store/cluster-store";
 import type { LiveScene } from "../store/fold";
 import { Road } from "./road";
 
-/** What the worker is asked for, and who waits for an answer from before. */
+/** Requests sent to the worker, and callbacks of earlier requests that resolve first. */
 const worker = vi.hoisted(() => ({ asked: [] as string[], first: [] as (() => void)[] }));
-/** What goes wrong with the next moves, the first list first. */
+/** Queue of failures to return for the next runs of moves. */
 const mishaps = vi.hoisted((): { kind: "nameless"; name: string }[][] => []);
 
 vi.mock("../store/session", () => ({
@@ -39,7 +39,7 @@ const reading = readLesson(FILE);
 if (!reading.ok) throw new Error(JSON.stringify(reading.problems));
 const { lesson } = reading;
 
-/** The cluster stands still; so much has been done to it. */
+/** Sets a paused cluster with `done` history entries. */
 const at = (done: number): void =>
   useCluster.setState(({ clock }) => ({
     status: "running",
@@ -47,21 +47,21 @@ const at = (done: number): void =>
     clock: { ...clock, time: 5, done, marks: [] },
   }));
 
-it("notices that what a step was set up with has been undone", async () => {
-  // The cluster waits while it is set up: the step begins at the instant of that action.
+it("detects that a step's setup was undone", async () => {
+  // The clock is paused during setup, so the step begins at the time of that action.
   at(1);
   const road = new Road(lesson);
   await road.toStep(0, () => true);
   expect(road.isAstray).toBe(false);
   at(0);
   expect(road.isAstray).toBe(true);
-  // Something else is done there instead.
+  // A different action replaces the undone one.
   road.look({ time: 5 } as LiveScene);
   at(1);
   expect(road.isAstray).toBe(true);
 });
 
-it("holds a cluster that was on its way, though whoever brought it lets it play", async () => {
+it("pauses a cluster that was starting, even if its opener then plays it", async () => {
   worker.asked = [];
   useCluster.setState({ status: "starting" });
   const arrived = new Road(lesson).toStep(0, () => true);
@@ -75,13 +75,13 @@ it("holds a cluster that was on its way, though whoever brought it lets it play"
 
 const MISHAP = { kind: "nameless", name: "pod" } as const;
 
-it("says what a lesson could not do, and begins anew only where that helps", async () => {
+it("reports failed moves, and restarts only if that can help", async () => {
   at(0);
   mishaps.push([MISHAP]);
   const road = new Road(lesson);
   await road.toStep(0, () => true);
   expect(road.mishaps).toEqual([MISHAP]);
-  // Something was done since: that is taken back, and when the moves still fail, it was not in their way.
+  // The learner's action is undone first. If the moves still fail, it was not the cause.
   useCluster.setState(({ clock }) => ({
     clock: { ...clock, done: 1, marks: [{ at: 5, done: 0, deed: { key: "input", values: {} } }] },
   }));

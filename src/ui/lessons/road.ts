@@ -1,7 +1,7 @@
 /**
- * The way of a cluster through the steps of a lesson. It remembers where each step began: who goes back stands there
- * again. Who goes on without having solved a step finds the cluster as that step would have left it. What learners did
- * in earlier steps can be in the way of the lesson's own moves: then it begins anew, and solves those steps itself.
+ * Moves a cluster between the steps of a lesson. Going back restores the checkpoint at the start of a step. Skipping
+ * an unsolved step runs its solution. If the learner's earlier actions make the lesson's moves fail, the navigator
+ * restarts the lesson and solves the earlier steps itself.
  */
 import type { Lesson, Step } from "../../lessons/format/lesson";
 import type { Move } from "../../lessons/format/move";
@@ -16,26 +16,26 @@ import { StepWatch } from "./step-watch";
 
 type Config = Lesson["cluster"];
 
-/** Where a step began. */
+/** The state at the start of a step. */
 interface Mark {
   readonly time: number;
   readonly watch: StepWatch;
-  /** What had been done last: in another future that is something else. */
+  /** Identifies the last history entry, to detect a switch to another branch. */
   readonly last: string;
-  /** Was more done on the way here than the lesson asks for? */
+  /** Whether earlier steps had more actions than the lesson calls for. */
   readonly isStray: boolean;
-  /** What the lesson could not do for the step. */
+  /** Failures during the step's setup. */
   readonly mishaps: readonly Mishap[];
 }
 
-/** A mark that can be written down. */
+/** Serializable form of a `Checkpoint`. */
 export interface Milestone extends Omit<Mark, "watch"> {
   readonly names: Names;
   readonly begin: LiveScene;
   readonly done: number;
 }
 
-/** Names the last of so many entries of the cluster's history. */
+/** Identifies the last of the first `done` history entries. */
 function entryBefore(done: number): string {
   const entry = knownHistory()[done - 1];
   if (entry === undefined) return "";
@@ -45,7 +45,7 @@ function entryBefore(done: number): string {
 
 const isDone = ({ kind }: Move): boolean => kind === "typed" || kind === "done";
 
-/** The cluster that was on its way is on the stage, and whoever brought it has said whether it plays. */
+/** Waits until a starting cluster is running and its opener has set its play state. */
 async function settled(): Promise<void> {
   if (useCluster.getState().status === "starting")
     await new Promise<void>((resolve) => {
@@ -55,13 +55,13 @@ async function settled(): Promise<void> {
         resolve();
       });
     });
-  // Who asked first is answered first: what they then ask for comes before all that follows here.
+  // The worker responds in order, so follow-up requests of earlier callers come before ours.
   if (useCluster.getState().status === "running") await send({ t: "pause" });
 }
 
 /**
- * A cluster to which nothing has been done: the one on the stage, if it ever was that.
- * @param spent a session whose futures belong to another lesson
+ * Provides a cluster without user actions, rewinding the current one if possible.
+ * @param previousSession a session that must not be reused, because its branches belong to another lesson
  */
 async function untouched(config: Config, spent?: number): Promise<void> {
   await settled();
@@ -74,21 +74,21 @@ export class Road {
   #steps: readonly Step[];
   readonly #config: Config;
   #marks: Mark[] = [];
-  /** What went wrong on the way to the newest step, or while it was shown. */
+  /** Failures from setting up or demonstrating the latest step. */
   #mishaps: readonly Mishap[] = [];
-  /** Something goes wrong though nobody else did anything: to begin anew does not help. */
+  /** Moves fail even on a fresh cluster, so restarting does not help. */
   #isFaulty = false;
-  /** The step that was shown already: when it is asked for again, it was in vain. */
+  /** The step that was already demonstrated. A second request means that this did not work. */
   #shown: Mark | undefined;
-  /** Which session it is on. */
+  /** The session that the lesson runs in. */
   #session = -1;
   #isLost = false;
-  /** The step that the cluster is in; undefined while it is on its way. */
+  /** Watch of the current step. Undefined during navigation. */
   #watch: StepWatch | undefined;
-  /** One way after the other. */
+  /** Serializes navigations. */
   #turn: Promise<unknown> = Promise.resolve();
 
-  /** The session of the lesson before. */
+  /** The previous lesson's session. */
   readonly #spent: number | undefined;
 
   constructor({ steps, cluster }: Lesson, spent?: number) {
@@ -101,7 +101,7 @@ export class Road {
     return this.#watch;
   }
 
-  /** Names that are known so far. */
+  /** The variables bound so far. */
   get names(): Names {
     return this.#marks.at(-1)?.watch.names ?? {};
   }
@@ -110,7 +110,7 @@ export class Road {
     return this.#mishaps;
   }
 
-  /** Where the steps began, for whoever comes here again. */
+  /** The checkpoints in the form that `resume` takes. */
   get milestones(): readonly Milestone[] {
     return this.#marks.map(({ watch: { names, begin, done }, ...mark }) => ({
       ...mark,
@@ -118,7 +118,7 @@ export class Road {
     }));
   }
 
-  /** Goes on where it was left: that session stands on the stage again, and what was seen is looked at again. */
+  /** Reopens a saved session and replays its recorded frames through the step's watch. */
   resume(milestones: readonly Milestone[], session: string): Promise<void> {
     return this.#inTurn(async () => {
       await settled();
@@ -143,7 +143,7 @@ export class Road {
     });
   }
 
-  /** Another version of the lesson: does it lead to where the cluster is now? Then it goes on from here. */
+  /** Continues with an edited lesson if its moves lead to the current state. Returns whether they do. */
   takesOver({ steps, cluster }: Lesson): boolean {
     const newest = this.#marks.length - 1;
     const way = (of: readonly Step[]): string =>
@@ -160,32 +160,32 @@ export class Road {
     return time !== undefined && !this.isAstray;
   }
 
-  /** Sees every instant of the cluster. */
+  /** Called for every frame. */
   look(scene: LiveScene): void {
-    // Whatever is done there next, it is another cluster than that of the step.
+    // Latch the state: no later action can make this the step's cluster again.
     if (this.isAstray) this.#isLost = true;
     else this.#watch?.look(scene);
   }
 
-  /** Has somebody gone back to before the step, or put another cluster on the stage? */
+  /** True if the user rewound to before the step or loaded another cluster. */
   get isAstray(): boolean {
     const { session, clock } = useCluster.getState();
     const newest = this.#marks.at(-1);
     if (newest === undefined || this.#watch === undefined) return false;
     if (this.#isLost || session !== this.#session) return true;
-    // The cluster may have waited while it was set up: all of that is of one time.
+    // Setup may have run with the clock paused, so compare the entry count as well as the time.
     if (clock.time < newest.time || clock.done < newest.watch.done) return true;
     return entryBefore(newest.watch.done) !== newest.last;
   }
 
-  /** Brings the cluster to the beginning of a step. Ends early, wherever that is, once `wanted` says no. */
+  /** Brings the cluster to the start of a step. Stops midway if `shouldContinue` returns false. */
   toStep(at: number, wanted: () => boolean): Promise<void> {
     return this.#inTurn(() => this.#toStep(at, wanted));
   }
 
   /**
-   * Does the newest step as its author would, from where it began. Resolves once that is under way; `begun` is told
-   * when the cluster is there.
+   * Runs the latest step's solution from its start, without waiting for the effects. Calls `begun` once the cluster
+   * is at the start.
    */
   show(begun: () => Promise<unknown>, wanted: () => boolean): Promise<void> {
     return this.#inTurn(() => this.#show(begun, wanted));
@@ -222,7 +222,7 @@ export class Road {
     }
   }
 
-  /** The lesson begins again, with a cluster to which nothing has been done, and goes to a step. */
+  /** Restarts the lesson on a fresh cluster and advances to step `at`. */
   async #anew(at: number, wanted: () => boolean): Promise<void> {
     if (!wanted()) return;
     this.#watch = undefined;
@@ -235,7 +235,10 @@ export class Road {
     this.#isFaulty = !(await this.#advance(at, wanted)) || !isFine;
   }
 
-  /** Goes on to a step. @returns whether all went as the lesson wants it */
+  /**
+   * Advances to step `at`.
+   * @returns whether every setup and solution succeeded
+   */
   async #advance(at: number, wanted: () => boolean): Promise<boolean> {
     let went = true;
     while (wanted() && this.#marks.length <= at) {
@@ -246,7 +249,7 @@ export class Road {
     return went || !wanted();
   }
 
-  /** Makes what the next step needs. */
+  /** Runs the next step's setup and records its checkpoint. */
   async #begin(known: Names, wanted: () => boolean): Promise<void> {
     const step = this.#steps[this.#marks.length];
     if (step === undefined || !wanted()) return;
@@ -264,7 +267,6 @@ export class Road {
     this.#watch = watch;
   }
 
-  /** Back to where a step began. */
   async #return(at: number): Promise<void> {
     const mark = this.#marks[at] as Mark;
     const { time, watch, mishaps } = mark;
@@ -277,12 +279,15 @@ export class Road {
     this.#watch = again;
   }
 
-  /** Does the newest step as its author would, from its beginning. @returns whether that solves it */
+  /**
+   * Runs the latest step's solution from its start.
+   * @returns whether that solved the step
+   */
   async #solve(wanted: () => boolean): Promise<boolean> {
     if (this.#watch === undefined || this.#watch.deeds.length > 0) await this.#return(this.#marks.length - 1);
     const { step, names } = (this.#marks.at(-1) as Mark).watch;
     await carryOut(step.moves, names, wanted);
-    // What has no solution is left as it is.
+    // A step without moves or a wait has no solution and is left as it is.
     const isSolved = (): boolean => {
       this.#watch?.look(sceneNow());
       return this.#watch?.isSolved ?? true;

@@ -13,7 +13,7 @@ afterEach(async () => {
   useLanguage.setState({ language: "en" });
 });
 
-it("has all lessons in each language of the page", async () => {
+it("has every lesson in every UI language", async () => {
   const foreign = () => allLessons().filter(({ lang }) => lang !== undefined);
   expect(foreign()).toEqual([]);
   await speak("de");
@@ -23,7 +23,7 @@ it("has all lessons in each language of the page", async () => {
   expect(renderToStaticMarkup(createElement(LessonList))).not.toContain("auf Englisch");
 });
 
-it("marks a lesson that is not in the language of the page", () => {
+it("marks untranslated lessons", () => {
   const file = (title: string) => `---\nformat: 1\ntitle: ${title}\nminutes: 1\n---\n\n## One\n\nTwo.\n`;
   const shelved = shelve({ "a/1-a.md": file("One"), "a/2-b.md": file("Two") }, { "b/1-a.md": file("Eins") });
   expect(shelved.map(({ lesson, lang }) => [lesson.title, lang])).toEqual([

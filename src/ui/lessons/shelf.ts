@@ -1,4 +1,4 @@
-/** The lessons that come with the page, in its language where there is a translation, and those that people bring. */
+/** The lesson catalog: built-in lessons, translated where possible, and parsing of custom lessons. */
 import type { Lesson } from "../../lessons/format/lesson";
 import { headOf, readLesson } from "../../lessons/format/read-lesson";
 import { compareText } from "../../shared/compare";
@@ -7,12 +7,12 @@ import { foreign } from "../i18n/text";
 import { words } from "./words";
 
 export interface Shelved {
-  /** Its file's name without `.md`: what a link and the browser's memory call it. */
+  /** The file name without `.md`. Used in links and saved progress. */
   readonly id: string;
   readonly lesson: Lesson;
-  /** The text of its file, if it did not come with the page. */
+  /** Source text. Set only for custom lessons. */
   readonly source?: string;
-  /** Its language, where that is another one than the page's. */
+  /** The lesson's language, if it differs from the page's. */
   readonly lang?: string;
 }
 
@@ -24,15 +24,15 @@ const FILES = import.meta.glob<string>("../../lessons/*-*.md", {
 
 const idOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1, -".md".length);
 
-/** What is wrong in a lesson's file, and what can be done about it. */
+/** An error in a lesson file, with advice on fixing it. */
 export interface Fault {
   readonly line: number;
   readonly said: string;
-  /** What stands in that line. */
+  /** The text of the offending line. */
   readonly row: string;
 }
 
-/** Reads a lesson's file, or says all that is wrong in it. */
+/** Parses a lesson file, or returns all of its errors. */
 export function readOwn(name: string, source: string): Shelved | readonly Fault[] {
   const reading = readLesson(source);
   if (reading.ok) return { id: name.replace(/\.(?:md|markdown|txt)$/i, ""), lesson: reading.lesson, source };
@@ -45,7 +45,7 @@ export function readOwn(name: string, source: string): Shelved | readonly Fault[
   }));
 }
 
-/** One that comes with the page: its steps are read when it is opened. */
+/** Reads a built-in lesson's header. Its steps are parsed lazily. */
 function read(id: string, text: string, isForeign: boolean): Shelved {
   let steps: Lesson["steps"] | undefined;
   const lesson = {
@@ -66,7 +66,10 @@ function stepsIn(id: string, text: string): Lesson["steps"] {
 
 type Files = Readonly<Record<string, string>>;
 
-/** @param files the originals, by their paths @param spoken those in the language of the page */
+/**
+ * @param files the English sources, by path
+ * @param translations the sources in the current language
+ */
 export function shelve(files: Files, spoken: Files): readonly Shelved[] {
   const originals = Object.entries(files).map(([path, text]) => [idOf(path), text] as const);
   const translated = new Map(Object.entries(spoken).map(([path, text]) => [idOf(path), text]));
@@ -95,10 +98,10 @@ export const courses = (): readonly string[] => [
   ]),
 ];
 
-/** Stands for the list of all lessons, in place of a course's name. */
+/** Pseudo course name that selects all lessons. */
 export const ALL = "all";
 
-/** Those of a course, or all, in the order of the list. */
+/** A course's lessons in display order. */
 export const lessonsOf = (course: string): readonly Shelved[] => partsOf(course).flatMap(({ of }) => of);
 
 /** A part of a course with its lessons; the name is "" where a course has no parts. */
@@ -107,7 +110,7 @@ export interface CoursePart {
   readonly of: readonly Shelved[];
 }
 
-/** The lessons of a course, part by part: first the parts that the page has words for, in their order. */
+/** Groups a course's lessons by part. Parts that have a translated name come first, in the order of the messages. */
 export function partsOf(course: string): readonly CoursePart[] {
   if (course === ALL) return byCourse();
   const parts = new Map<string, Shelved[]>(Object.keys(words().parts).map((name) => [name, []]));
@@ -128,7 +131,7 @@ export function byCourse(): readonly CoursePart[] {
   }));
 }
 
-/** Which of how many a lesson is, from 1. Among all lessons, only a course that is listed whole counts. */
+/** A lesson's 1-based position in its course. In the list of all lessons, only fully listed courses count. */
 export function placeOf(id: string, chosen: string): { course: string; at: number; all: number } | undefined {
   const groups = chosen === ALL ? byCourse() : [{ name: chosen, of: lessonsOf(chosen) }];
   for (const { name, of } of groups) {
@@ -138,10 +141,10 @@ export function placeOf(id: string, chosen: string): { course: string; at: numbe
   return undefined;
 }
 
-/** The same in each course, and in the lesson's address. */
+/** The lesson's number, which is the same in every course and in its URL. */
 export const numberOf = ({ id }: Shelved): number => Number.parseInt(id, 10);
 
-/** What a lesson is found by. The English terms count in each language. */
+/** The text that search matches against. Includes the English subject in every language. */
 export function searchText(shelved: Shelved): string {
   const { id, lesson } = shelved;
   const english = /^subject: (.*)$/m.exec(FILES[`../../lessons/${id}.md`] ?? "")?.[1];

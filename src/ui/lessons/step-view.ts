@@ -1,10 +1,10 @@
-/** The view that a step asks for. Steps that ask for none speak of the machines. */
+/** Applies a step's view. The default is the machines view. */
 import type { Step } from "../../lessons/format/lesson";
 import { DEFAULT_VIEW } from "../../shared/views";
 import { useUi } from "../store/ui-store";
 import { setView, showGap } from "../store/view";
 
-/** The address that opens a lesson may name a view, too. */
+/** Skip the first reset, because the URL that opens a lesson may also name a view. */
 let isOpening = useUi.getInitialState().learning;
 
 export function resetView(): void {

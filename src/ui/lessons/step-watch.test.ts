@@ -17,7 +17,7 @@ const scene = (time: number, reallyReady: number): LiveScene =>
     workloads: { web: { namespace: "default", name: "web", reallyReady } },
   }) as unknown as LiveScene;
 
-/** What was done since the step began. */
+/** Sets the times of the actions since the step began. */
 const act = (...times: readonly number[]): void =>
   useCluster.setState(({ clock }) => ({
     clock: { ...clock, marks: times.map((at, done) => ({ at, done, deed: { key: "input", values: {} } })) },
@@ -25,17 +25,17 @@ const act = (...times: readonly number[]): void =>
 
 beforeEach(() => act());
 
-it("forgets what an action broke once that is undone", () => {
+it("resets a failed check when the action that broke it is undone", () => {
   const reading = readLesson(FILE);
   if (!reading.ok) throw new Error(JSON.stringify(reading.problems));
   const watch = new StepWatch(reading.lesson.steps[0]!, {}, scene(0, 3), 0);
   watch.look(scene(1_000_000, 3));
-  // The frame that answers an action is of the same instant.
+  // The frame that follows an action has the same timestamp.
   act(1_000_000);
   watch.look(scene(1_000_000, 2));
   watch.look(scene(9_000_000, 2));
   expect(watch.verdicts[0]?.lost).toBe(true);
-  // Z: the cluster stands before the action again, and goes on.
+  // Undo: the cluster rewinds to before the action and continues.
   act();
   watch.look(scene(1_016_000, 3));
   expect(watch.verdicts[0]?.lost).toBe(false);

@@ -1,4 +1,4 @@
-/** Watches the cluster from the beginning of a step on: what its checks say, instant by instant. */
+/** Evaluates a step's checks on every frame from the start of the step. */
 import type { Step } from "../../lessons/format/lesson";
 import { hasWaited, Judge, type Names, type Sight, type Verdict } from "../../lessons/judge/judge";
 import { slipIn, type Slip } from "../../lessons/judge/slips";
@@ -13,14 +13,14 @@ const commandIn = (line: string): string => line.trim().replace(/^k /, "kubectl 
 export class StepWatch {
   readonly step: Step;
   readonly names: Names;
-  /** What there was when the step began, and how much had been done. */
+  /** The scene and the number of history entries at the start of the step. */
   readonly begin: LiveScene;
   readonly done: number;
   verdicts: readonly Verdict[] = [];
   isSolved = false;
   readonly #judge: Judge;
   #last = 0;
-  /** All that was done to the cluster, as it was known last. */
+  /** The timeline's actions as last observed. */
   #marks: readonly MarkView[] = [];
 
   constructor(step: Step, names: Names, begin: LiveScene, done: number) {
@@ -31,12 +31,12 @@ export class StepWatch {
     this.#judge = new Judge(step.checks.map(({ condition }) => condition));
   }
 
-  /** From the same instant on, as if nothing had been seen yet. */
+  /** Returns a fresh watch for `step` with the same starting point. */
   as(step: Step): StepWatch {
     return new StepWatch(step, this.names, this.begin, this.done);
   }
 
-  /** When the learner began to act; where nothing is to be done, that is when the step began. */
+  /** Time of the learner's first action, or the start of the step if it needs none. */
   get since(): number | undefined {
     if (this.step.moves.length === 0) return this.begin.time;
     return this.deeds[0]?.at ?? this.#typedAt;
@@ -54,7 +54,7 @@ export class StepWatch {
     return entries.find(({ command }) => command.type === "shell" && commandIn(command.line) === wanted)?.at;
   }
 
-  /** All that was done to the cluster since the step began. */
+  /** User actions since the step began. */
   get deeds(): readonly MarkView[] {
     return useCluster.getState().clock.marks.filter(({ done }) => done >= this.done);
   }
@@ -67,7 +67,7 @@ export class StepWatch {
     return { begin, scene, names, entries, ask: (line) => answerOf(line, scene.time) };
   }
 
-  /** A usual mistake that the learner has just made. */
+  /** Detects a common mistake that the learner has just made. */
   slip(scene: LiveScene): Slip | undefined {
     const { deeds } = this;
     return deeds.length === 0
@@ -75,7 +75,10 @@ export class StepWatch {
       : slipIn(this.step, this.sight(scene), { deeds, printed: printedLast() });
   }
 
-  /** Is this another past than the one that was seen? What an action did can be seen at its own instant already. */
+  /**
+   * Discards observations after an undo or rewind, from the action's own instant on, since its effects can show
+   * there.
+   */
   #goBackTo(time: number): void {
     const { marks } = useCluster.getState().clock;
     const undone =

@@ -1,4 +1,4 @@
-/** Tells those who show the lesson elsewhere what it says at this moment. */
+/** Publishes the lesson's current content to the board store, for display on other screens. */
 import type { Board, Goals } from "../../class/board";
 import { isToBreak, type Step } from "../../lessons/format/lesson";
 import { withNames } from "../../lessons/judge/judge";
@@ -22,7 +22,7 @@ function said(state: PlayerState): Said {
   const { playing, phase, names, asked, ready } = state;
   const step = stepNow(state);
   if (playing === null || step === undefined) return { board: null, say: "", right: null, shown: null };
-  // Until the cluster is there, not all names are known.
+  // Variables are not all bound until the cluster is ready.
   const full = (text: string): string => (ready ? withNames(text, names).trim() : "");
   const { question } = step;
   const breaks = question !== undefined && isToBreak(question);
@@ -56,7 +56,7 @@ let last = "";
 usePlayer.subscribe((state) => {
   const now = said(state);
   const text = JSON.stringify(now);
-  // Much changes while somebody works; most of it is nothing to a class.
+  // Most player state changes do not affect the board.
   if (text !== last) useBoard.setState(now);
   last = text;
 });

@@ -1,4 +1,4 @@
-/** A text of the lesson with the names that its cluster has. What is read can be asked for, word by word. */
+/** Renders lesson text with its variables filled in and its glossary terms linked. */
 import { useMemo } from "react";
 import type { ReactNode } from "react";
 import { hintsIn } from "../../lessons/format/list";
@@ -10,7 +10,7 @@ import { usePens } from "../words/explained";
 import { words } from "./words";
 import { stepNow, usePlayer, type PlayerState } from "./player-state";
 
-/** What was read before it in this step; undefined for answers and checks, which are there to be chosen and met. */
+/** The step's text before this one. Undefined for answers and checks, which get no glossary links. */
 function readAbove(text: string, state: PlayerState): string | undefined {
   const step = stepNow(state);
   if (step === undefined) return undefined;
@@ -21,7 +21,7 @@ function readAbove(text: string, state: PlayerState): string | undefined {
   return at < 0 ? undefined : read.slice(0, at).join("\n\n");
 }
 
-/** One tap, and nobody has to copy it letter by letter. */
+/** Button that puts a command at the terminal's prompt. */
 const toTerminal = (line: string): ReactNode => (
   <button type="button" className="btn to-terminal" onClick={() => writeAtPrompt(line)}>
     {words().toTerminal}
@@ -30,14 +30,14 @@ const toTerminal = (line: string): ReactNode => (
 
 interface ToldProps {
   readonly text: string;
-  /** Its code is there to be typed. */
+  /** Whether the text's code consists of commands to type. */
   readonly typed?: boolean;
 }
 
 export function Told({ text, typed = false }: ToldProps): ReactNode {
   const full = usePlayer(({ names, ready, playing }) => {
     const known = withNames(text, names);
-    // While the cluster is being set up, some have none yet.
+    // Some variables are unbound during setup.
     return ready || !playing ? known : withShapes(known, playing.lesson);
   });
   const above = usePlayer((state) => readAbove(text, state));

@@ -1,4 +1,4 @@
-/** What the marks of the timeline leave out of typed lines. */
+/** Recovers full command lines, which timeline marks abbreviate. */
 import type { HistoryEntry, MarkView } from "../../worker/protocol/protocol";
 import { deedText } from "../i18n/views";
 
@@ -9,7 +9,7 @@ export interface TypedLine {
   readonly text: string;
 }
 
-/** An action in full, and after `ssh` the lines that were typed on that machine. */
+/** An action's full text. For `ssh`, also the lines typed on the remote machine. */
 export function linesOf(
   { at, deed, done }: MarkView,
   entries: readonly HistoryEntry[],

@@ -1,4 +1,4 @@
-/** How the page looks during an incident, and in its debrief. Each hook puts back what it has changed. */
+/** Hooks that configure the page for an incident and its debrief. Each undoes its changes on unmount. */
 import { useEffect, useLayoutEffect } from "react";
 import type { Pace } from "../../worker/protocol/protocol";
 import { useCluster } from "../store/cluster-store";
@@ -8,10 +8,10 @@ import { showGap } from "../store/view";
 
 export const hideStage = (stageHidden: boolean): void => useUi.setState({ stageHidden, dock: "kubectl" });
 
-/** These open in the place of the stage: who asks for one of them gets the stage back. */
+/** These render in the stage area, so opening one reveals the stage. */
 const ON_STAGE = ["wondering", "list", "legend", "inspecting", "cutting"] as const;
 
-/** The stage is hidden before the setup can be seen on it. The terminal opens once the cluster is there. */
+/** Hides the stage before the setup can be seen, and opens the terminal once the cluster is ready. */
 export function useHiddenStage(isReady: boolean): void {
   const lacksTerminal = useUi((ui) => isReady && ui.stageHidden && ui.dock === null);
   useLayoutEffect(() => {
@@ -31,10 +31,10 @@ export function useHiddenStage(isReady: boolean): void {
   }, []);
 }
 
-/** A cluster that is being replaced needs no pace. */
+/** Errors are ignored: a cluster that is being replaced needs no pace. */
 const setPace = (pace: Pace): void => void send({ t: "pace", pace }).catch(() => undefined);
 
-/** Auto pace would stop for sentences that nobody sees, and skip minutes while the learner thinks. */
+/** Auto pace would pause for hidden captions, and skip minutes while the learner thinks. */
 export function useRealTime(isReady: boolean): void {
   useEffect(() => {
     const { pace } = useCluster.getState().clock;

@@ -1,4 +1,4 @@
-/** What the player says, in the language of the page. */
+/** Lesson player messages in the current language. */
 import { lessons as english, type LessonWords } from "../i18n/en/lessons";
 import { foreign } from "../i18n/text";
 

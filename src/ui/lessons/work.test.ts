@@ -32,18 +32,18 @@ it.each([
   ["web.ready is 9", "8"],
   ["web.image is web:2.0", "web:1.0"],
   ["always users.ok at least 90", "85.3 %"],
-  // These are as they should be, but have not been so for long enough.
+  // These hold, but not yet for long enough.
   ["always web.ready at least 6", ""],
   ["always users.ok at least 80", ""],
-  // These are asked as yes or no.
+  // These are yes/no conditions.
   ["web.gone at least 1", ""],
   ["web.rolling is yes", ""],
   ["kubectl auth can-i list pods prints yes", ""],
-])("tells how far it is, where that says something: %s", (text, told) => {
+])("shows progress only where it is informative: %s", (text, told) => {
   expect(sayProgress(readCondition(text, 1, new Findings()) as Condition, sight)).toBe(told);
 });
 
-it("ticks nothing off before something was done", () => {
+it("marks no check as met before the first action", () => {
   const step = allLessons().find(({ id }) => id === "05-a-rolling-update")!.lesson.steps[0]!;
   const verdicts = step.checks.map(() => ({ met: true, lost: false, now: true }));
   const ticks = (acted: boolean): number => {
@@ -53,12 +53,12 @@ it("ticks nothing off before something was done", () => {
   expect([ticks(false), ticks(true)]).toEqual([0, 5]);
 });
 
-it("knows which name may have been meant by one that nothing has", () => {
+it("suggests a similar name for an unknown one", () => {
   const near = (name: string): string | undefined => missingName(["workload"], name, sight);
   expect(["wbe", "wab", "hello", "web"].map(near)).toEqual(["web", "web", "", undefined]);
 });
 
-it("says which line of the lesson failed, and with what words", () => {
+it("shows the failed lesson command and its output", () => {
   const failed = { kind: "failed", move: "kubectl create ns shop", said: "AlreadyExists" } as const;
   const condition = readCondition("web.ready is 9", 1, new Findings()) as Condition;
   const state = {

@@ -1,4 +1,4 @@
-/** What is to be done, what is still missing, and help for those who ask. */
+/** The task phase of a step: instructions, checks and optional help. */
 import { Check, Circle, FastForward, Split, Square, X } from "lucide-react";
 import { useEffect, useRef, useState, type ReactNode } from "react";
 import { isToBreak, type Asked, type Step } from "../../lessons/format/lesson";
@@ -18,7 +18,7 @@ import { Told } from "./told";
 import { sayProgress } from "./value";
 import { words } from "./words";
 
-/** While a sentence is read, goals stay as they were in its picture. */
+/** Freezes the verdicts while a caption is shown, so that they match its frame. */
 function useVerdicts({ verdicts, phase }: PlayerState): readonly Verdict[] {
   const held = useCluster(isHeld) && phase === "work";
   const [seen, setSeen] = useState(verdicts);
@@ -30,7 +30,7 @@ function useVerdicts({ verdicts, phase }: PlayerState): readonly Verdict[] {
 const holdTimeOf = ({ checks }: Step): number =>
   Math.min(...checks.map(({ condition: { when } }) => (when.kind === "for" ? when.seconds : 0)));
 
-/** How long a check has held, of the seconds that it must. */
+/** Shows how many of the required seconds a check has held. */
 function Held({ since, seconds }: { readonly since: number; readonly seconds: number }): ReactNode {
   const held = useCluster(({ clock }) => Math.floor((clock.time - since) / SECOND));
   return <small>{words().held(Math.max(0, Math.min(held, seconds)), seconds)}</small>;
@@ -41,7 +41,7 @@ export function Checks({ step, state }: { readonly step: Step; readonly state: P
   const verdicts = useVerdicts(state);
   const isLost = verdicts.some((verdict) => verdict.lost);
   const isIncident = state.playing?.lesson.kind === "incident";
-  // What is so before anything was done is no achievement yet.
+  // Checks do not count before the learner has acted.
   const counts = isIncident || state.acted || state.phase === "why";
   const sight = sightNow();
   return (
@@ -72,7 +72,6 @@ export function Checks({ step, state }: { readonly step: Step; readonly state: P
   );
 }
 
-/** How far the time that hurries has come. */
 export function Hurry({ from, until }: { readonly from: number; readonly until: number }): ReactNode {
   const bar = useRef<HTMLProgressElement>(null);
   useEffect(
@@ -93,7 +92,7 @@ export function Hurry({ from, until }: { readonly from: number; readonly until: 
   );
 }
 
-/** Opens all values of a number in the place of the stage. */
+/** Opens "What if" for all values of a setting. */
 function Ask({ knob, workload }: Asked): ReactNode {
   return (
     <div className="lesson-hurry">
@@ -104,7 +103,7 @@ function Ask({ knob, workload }: Asked): ReactNode {
   );
 }
 
-/** The strips again, for those who want to see more of them. */
+/** Reopens the results of the fault poll. */
 function Broken({ step: { question } }: { readonly step: Step }): ReactNode {
   const shown = useUi((ui) => ui.wondering);
   if (question === undefined || !isToBreak(question)) return null;
@@ -136,7 +135,7 @@ function Wait({ step, state }: { readonly step: Step; readonly state: PlayerStat
   );
 }
 
-/** Goals are not reached while the clock stands. */
+/** Goals cannot be reached while the clock is paused. */
 function Stopped({ state: { phase, acted, showing, verdicts } }: { readonly state: PlayerState }): ReactNode {
   const stands = useCluster(({ clock, looking }) => !clock.playing && looking === null);
   if (!stands || phase !== "work" || !acted || showing || verdicts.every(({ met }) => met)) return null;
@@ -149,7 +148,7 @@ function Stopped({ state: { phase, acted, showing, verdicts } }: { readonly stat
   );
 }
 
-/** It is seen whole, and as much as there is room for above it. Who hears the page goes on here, too. */
+/** Scrolls the task fully into view, with as much as fits above it, and focuses it for screen readers. */
 function begin(task: HTMLElement): () => void {
   const { activeElement } = document;
   if (activeElement === document.body || activeElement?.id === "lesson-title")
@@ -161,9 +160,9 @@ function begin(task: HTMLElement): () => void {
 export function Work({ step, state }: { readonly step: Step; readonly state: PlayerState }): ReactNode {
   const { hint, show, showing, preparing } = words();
   const present = useUi((ui) => ui.present);
-  // What is done to the cluster before the step begins counts for nothing.
+  // Hide the task during setup, because actions before the step begins do not count.
   if (!state.ready) return <p role="status">{preparing}</p>;
-  // An audience reads why. What was done makes room for it, but for the strips that it may speak of.
+  // In presenter mode the explanation replaces the task, except for the scenario buttons that it may refer to.
   const isDone = present && state.phase === "why";
   return (
     <>

@@ -11,7 +11,7 @@ import type { Entity } from "../store/entity-mark";
 import { openMenu, select, useUi } from "../store/ui-store";
 import type { PodView } from "../../worker/protocol/protocol";
 
-/** Rows of one kind that are listed; a total says how many more there are. */
+/** Per table. */
 const SHOWN = 200;
 
 function openFrom(event: MouseEvent<HTMLElement>, entity: Entity): void {
@@ -166,7 +166,7 @@ const PolicyRow = memo(function PolicyRow({ id }: { readonly id: string }): Reac
   );
 });
 
-/** Only where there are any. */
+/** Omitted if there are no policies. */
 function PolicyTable(): ReactNode {
   const ids = useCluster((state) => listsOf(state).policies);
   if (ids.length === 0) return null;

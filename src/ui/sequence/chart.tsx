@@ -1,4 +1,4 @@
-/** Lanes and rows. Only what is in sight is in the document. */
+/** The lanes and rows of the sequence diagram, virtualized to the viewport. */
 import { useLayoutEffect, useMemo, useRef } from "react";
 import type { KeyboardEvent, ReactNode, RefObject } from "react";
 import type { SequenceView } from "../../scene/sequence/types";
@@ -14,7 +14,7 @@ import { SequenceRow, type RowState } from "./row";
 import { useViewport, type Viewport } from "./use-viewport";
 import { timeText } from "./wording";
 
-/** So much more than is seen is drawn above and below, in em. */
+/** Extra height rendered above and below the viewport, in em. */
 const OVERSCAN = 12;
 const MOVES: Readonly<Partial<Record<string, number>>> = {
   ArrowDown: 1,
@@ -23,7 +23,7 @@ const MOVES: Readonly<Partial<Record<string, number>>> = {
   End: Infinity,
 };
 
-/** Brings a row into sight, with the next two, whenever it is another one. */
+/** Scrolls `row` and the next two into view whenever it changes. */
 function useInSight(
   ref: RefObject<HTMLElement | null>,
   layout: Layout,
@@ -40,7 +40,7 @@ function useInSight(
   }, [ref, top, rowHeight, em, height]);
 }
 
-/** Scrolls to new rows, if that was wanted before they came. */
+/** Scrolls to new rows if `isWanted` was true before they arrived. */
 function useFollow(ref: RefObject<HTMLElement | null>, rows: number, isWanted: boolean): void {
   const wasWanted = useRef(false);
   useLayoutEffect(() => {
@@ -49,7 +49,7 @@ function useFollow(ref: RefObject<HTMLElement | null>, rows: number, isWanted: b
   useLayoutEffect(() => void (wasWanted.current = isWanted));
 }
 
-/** If a row has the focus, that goes along with the current one. */
+/** If a row has focus, moves it to the current row. */
 function useRovingFocus(ref: RefObject<HTMLElement | null>, current: number | undefined): void {
   useLayoutEffect(() => {
     if (ref.current?.querySelector("[data-row]:focus"))
@@ -65,7 +65,7 @@ function move(event: KeyboardEvent, current: number | undefined, rows: number): 
   setView({ row: Math.max(0, Math.min(rows - 1, (current ?? -1) + by)) });
 }
 
-/** Those that are in sight, and the current one: it may have the focus. */
+/** The visible rows, plus the current one because it may have focus. */
 function rowsOf(
   { start, end, top }: Section,
   { rowHeight }: Layout,
@@ -78,7 +78,7 @@ function rowsOf(
   return all.filter((at) => at === current || (at >= first && at <= last));
 }
 
-/** A time stands at the first row that has it. */
+/** Shows a timestamp only on the first row that has it. */
 function timeAt({ rows, began, depth }: SequenceView, index: number): string {
   const [earlier, before, own = ""] = [rows[index - 2], rows[index - 1], rows[index]].map((row) =>
     !row || row.kind === "wait" || (row.kind === "watch" && depth !== "messages")
@@ -90,7 +90,7 @@ function timeAt({ rows, began, depth }: SequenceView, index: number): string {
 
 interface Scrolling extends Viewport {
   readonly layout: Layout;
-  /** The last row that had happened at the earlier instant that is looked at. */
+  /** When viewing the past, the last row at or before that instant. */
   readonly reached: number | undefined;
 }
 
@@ -116,7 +116,7 @@ function useScrolling(
 
 interface ChartProps {
   readonly view: SequenceView;
-  /** The row that is told. */
+  /** The row being narrated. */
   readonly current: number | undefined;
   readonly onOpen: (row: number) => void;
 }

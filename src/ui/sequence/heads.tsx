@@ -1,4 +1,4 @@
-/** The heads of a section's lanes, and their lifelines. */
+/** A section's lane headers and lifelines. */
 import type { ReactNode } from "react";
 import { openInside } from "../actions/inside-actions";
 import { styleVars } from "../components/style-vars";
@@ -8,7 +8,7 @@ import { fullName, isHub, nameOf } from "./wording";
 
 interface HeadsProps {
   readonly section: Section;
-  /** The lane that is told of. */
+  /** The lane to highlight for the current caption. */
   readonly lit: string | undefined;
 }
 

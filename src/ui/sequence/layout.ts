@@ -1,18 +1,18 @@
 /**
- * Where lanes and rows stand, in em. Letters never shrink: where the lanes do not fit side by side, the rows are split
- * into sections, each below the heads of its own lanes.
+ * Lays out lanes and rows, in em. Text never shrinks: if the lanes do not fit, the rows are split into sections,
+ * each with its own lane headers.
  */
 import type { Lane, Row } from "../../scene/sequence/types";
 import { nameOf } from "./wording";
 
-/** The height of the heads of lanes, and the room below a section's last row. */
+/** Height of the lane headers, and padding below a section's last row. */
 export const HEAD = 3.1;
 const FOOT = 0.4;
 const ROW = { least: 1.75, scrolling: 2.2, most: 2.9 };
-/** Below this width there is no column of times. */
+/** Below this width the time column is hidden. */
 const NARROW = 40;
 const TIMES = 4;
-/** The width of a bold letter, on average. */
+/** Average width of a bold character. */
 const LETTER = 0.55;
 
 export interface Size {
@@ -22,18 +22,18 @@ export interface Size {
 
 export interface Column {
   readonly lane: Lane;
-  /** Its middle. */
+  /** Horizontal centre. */
   readonly x: number;
   readonly width: number;
 }
 
 export interface Section {
-  /** Its rows, without `end`. */
+  /** Row range, with `end` exclusive. */
   readonly start: number;
   readonly end: number;
   readonly top: number;
   readonly height: number;
-  /** There is room for larger names of lanes. */
+  /** Whether there is space for larger lane names. */
   readonly isWide: boolean;
   readonly columns: ReadonlyMap<string, Column>;
 }
@@ -41,7 +41,7 @@ export interface Section {
 export interface Layout extends Size {
   readonly sections: readonly Section[];
   readonly rowHeight: number;
-  /** The width of the column of times. */
+  /** Width of the time column. */
   readonly times: number;
 }
 

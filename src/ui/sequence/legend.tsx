@@ -1,4 +1,4 @@
-/** What the arrows mean. It stands in the upper right corner, if the first rows leave that free. */
+/** Legend for the arrows, shown in the top right corner if the first rows leave it free. */
 import type { ReactNode } from "react";
 import type { Row } from "../../scene/sequence/types";
 import { sequenceWords } from "../i18n/sequence";
@@ -29,7 +29,7 @@ export function Legend({
   if (
     !first?.columns.size ||
     first.end < covered ||
-    // Among a few lanes of messages its samples would pass for messages.
+    // With only a few lanes, the sample arrows could be mistaken for messages.
     rows.some((row) => row.isLost) ||
     rows.slice(0, covered).some((row) => reachOf(row) > layout.width - SIZE.width)
   )

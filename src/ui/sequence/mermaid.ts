@@ -14,7 +14,7 @@ const ARROWS: Readonly<Partial<Record<RowKind, string>>> = {
 export function toMermaid({ lanes, rows, isCut }: Pick<SequenceView, "lanes" | "rows" | "isCut">): string {
   const words = sequenceWords();
   const ids = new Map(lanes.map(({ id }, at) => [id, `p${at}`]));
-  // A note needs somebody to stand over.
+  // A Mermaid note needs at least one participant.
   const names = lanes.length > 0 ? lanes.map(fullName) : [words.you];
   const note = (text: string): string =>
     `Note over p0${names.length > 1 ? `,p${names.length - 1}` : ""}: ${mermaidText(text)}`;

@@ -6,10 +6,10 @@ import { sequenceWords } from "../i18n/sequence";
 import type { Section } from "./layout";
 import { fullName, rowText } from "./wording";
 
-/** A lost message ends so far before its receiver, in em. */
+/** Distance by which a lost message stops short of its receiver, in em. */
 const SHORT_OF = 1.6;
 
-/** `lit`: the story tells of it, while nobody walks. */
+/** `lit`: the story's caption refers to this row, and the user is not stepping through rows. */
 export type RowState = "past" | "current" | "lit" | "ahead";
 
 interface RowProps {
@@ -17,7 +17,7 @@ interface RowProps {
   readonly index: number;
   readonly count: number;
   readonly section: Section;
-  /** "" where it has none of its own. */
+  /** Empty if the row shows no timestamp. */
   readonly time: string;
   readonly state: RowState;
   readonly isSelected: boolean;
@@ -31,7 +31,7 @@ export const SequenceRow = memo(function SequenceRow(props: RowProps): ReactNode
   const [from, to] = [section.columns.get(row.from), section.columns.get(row.to)];
   const [start, goal] = [from?.x ?? 0, to?.x ?? 0];
   const way = goal > start ? "right" : "left";
-  // What a process tells itself comes from just beside its lane.
+  // A message from a process to itself starts just beside its lane.
   const ends = [
     start === goal ? start + SHORT_OF : start,
     goal - (row.isLost ? Math.sign(goal - start) * SHORT_OF : 0),

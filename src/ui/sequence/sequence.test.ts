@@ -18,7 +18,7 @@ const arrow = (from: string, to: string, name = ""): Row => ({
 });
 
 it.each(['a"b', "a[b](c){d}", "a\nend", "a;b->>c: d", "<b>#35;%%{init}"])(
-  "keeps %j as text in Mermaid",
+  "escapes %j for Mermaid",
   (name) => {
     const rows: Row[] = [
       { ...arrow(name, "b", name), isLost: true },
@@ -42,7 +42,7 @@ it.each(['a"b', "a[b](c){d}", "a\nend", "a;b->>c: d", "<b>#35;%%{init}"])(
   },
 );
 
-it("cuts what is too long for Mermaid, and says so", () => {
+it("truncates to Mermaid's size limit and adds a note", () => {
   const rows = Array.from({ length: 2000 }, () => arrow("a", "b", "GET /api/v1/namespaces/default/pods"));
   const text = toMermaid({ lanes: [lane("a"), lane("b")], rows, isCut: false });
   expect(text.length).toBeLessThan(50_000);
@@ -64,7 +64,7 @@ it.each([24, 58, 300])("gives each row its lanes within a width of %i em", (widt
   expect(columns.filter((one) => one.width < 5 || one.x + one.width / 2 > width)).toEqual([]);
 });
 
-it("leaves the key to others after the last row, and before the first", () => {
+it("passes the key on when stepping past the first or last row", () => {
   const walk = ([-1, 1, 1, 1, 1, -1, -1, -1, -1] as const).map((by) =>
     stepRow(by, 2) ? useViewState.getState().row : "passes",
   );

@@ -1,4 +1,4 @@
-/** Who told whom, and in which order. */
+/** The sequence diagram view: messages between components, in order. */
 import { useCallback, useEffect, useState } from "react";
 import type { ReactNode } from "react";
 import type { Detail, SequenceView } from "../../scene/sequence/types";
@@ -18,7 +18,7 @@ import { stepRow, useWalk } from "./use-walk";
 import { sentenceOf } from "./wording";
 import "./sequence.css";
 
-/** In the place of the story's sentence. */
+/** Replaces the story caption. */
 function Sentence({
   said: { sentence, subject, more },
   rows,
@@ -85,7 +85,7 @@ function Notice({ view, replay }: { readonly view: SequenceView; readonly replay
   return view.isCut ? words.cut(view.rows.length) : !view.root && words.empty;
 }
 
-/** Escape does this before what it means elsewhere, except in a menu or a field. */
+/** Handles Escape before the global shortcut, except in menus and fields. */
 function useEscape(leave: (() => void) | undefined): void {
   useEffect(() => {
     if (!leave) return;
@@ -117,7 +117,7 @@ export function Sequence(): ReactNode {
   const onOpen = useCallback(
     (index: number): void => {
       const { at = 0, from } = view?.rows[index] ?? {};
-      // At that instant another action may be the last.
+      // Pin the root, because a different action may be the latest at that instant.
       setView({ root: view?.root?.id ?? null, row: index });
       setOpen(from !== "");
       const instant = recorded()?.after(at);

@@ -1,4 +1,4 @@
-/** The first line: what the sequence begins with, and how much it shows. */
+/** Toolbar that selects the sequence's root event and level of detail. */
 import type { ReactNode } from "react";
 import type { SequenceView } from "../../scene/sequence/types";
 import { DEPTHS } from "../../shared/views";

@@ -1,4 +1,4 @@
-/** Asks the worker for the sequence that is chosen. */
+/** Queries the worker for the selected sequence. */
 import { useMemo, useState } from "react";
 import type { SequenceQuery, SequenceView } from "../../scene/sequence/types";
 import { useCluster } from "../store/cluster-store";
@@ -11,7 +11,7 @@ interface Asked {
   readonly replay: () => void;
 }
 
-/** Rows that the page has already are not sent again, unless the cluster is another one. */
+/** Sends the last stamp, so that the worker can skip unchanged rows. The stamp is dropped when the epoch changes. */
 function asking(
   query: SequenceQuery,
   onAnswer: (view: SequenceView) => void,
@@ -28,11 +28,11 @@ function asking(
   };
 }
 
-/** @param open the row whose request and answer are wanted */
+/** @param open the row whose request and response to fetch */
 export function useSequence(open: number | null): Asked {
   const depth = useViewState((state) => state.depth);
   const root = useViewState((state) => state.root);
-  // A replay goes on by one slice with each question. 0: none is wanted.
+  // Each query advances a replay by one slice. 0 means no replay.
   const [slice, setSlice] = useState(0);
   const view = useQuery(
     useMemo(

@@ -1,4 +1,4 @@
-/** The part of a scrolling element that is seen, in its em. */
+/** Tracks the visible part of a scroll container, in em. */
 import { useLayoutEffect, useState, type RefObject } from "react";
 import type { Size } from "./layout";
 

@@ -1,4 +1,4 @@
-/** The next key walks down the rows. */
+/** Steps through the rows with the next and previous keys. */
 import { useEffect } from "react";
 import type { SequenceView } from "../../scene/sequence/types";
 import { useCluster } from "../store/cluster-store";
@@ -6,8 +6,8 @@ import { takeSteps } from "../store/inside";
 import { setView, useViewState } from "../store/view";
 
 /**
- * Past the last row the walk waits for the next one to come, and the key is for the lesson or the next beat.
- * @returns whether a row is told now
+ * Past the last row, waits for a new one and leaves the key to the lesson or the next beat.
+ * @returns whether the key was handled
  */
 export function stepRow(by: 1 | -1, rows: number): boolean {
   const { row } = useViewState.getState();
@@ -19,11 +19,11 @@ export function stepRow(by: 1 | -1, rows: number): boolean {
 
 export function useWalk(view: SequenceView | undefined): void {
   const rows = view?.rows.length;
-  // A view that is still on its way lets no key pass.
+  // Swallow the keys while the view is loading.
   useEffect(() => takeSteps((by) => rows === undefined || stepRow(by, rows)), [rows]);
 }
 
-// Whoever acts, or takes an action back, wants to see what follows; also if another view is open meanwhile.
+// Follow the latest action after each action or undo, even while another view is open.
 useCluster.subscribe(({ clock, session }, before) => {
   const [last, was] = [clock.marks.at(-1), before.clock.marks.at(-1)];
   const isNew = last?.at !== was?.at || last?.done !== was?.done;

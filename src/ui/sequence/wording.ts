@@ -1,4 +1,4 @@
-/** The words for lanes and rows. */
+/** Labels and captions for lanes and rows. */
 import type { Lane, Root, Row, SequenceView } from "../../scene/sequence/types";
 import { capital } from "../../shared/capital";
 import { controllerName } from "../i18n/controllers";
@@ -12,7 +12,7 @@ import { useCluster } from "../store/cluster-store";
 export interface LaneName {
   readonly title: string;
   readonly below: string;
-  /** Within a sentence. */
+  /** The form used within a sentence. */
   readonly spoken: string;
 }
 
@@ -27,7 +27,7 @@ const TITLES: ReadonlyMap<string, string> = new Map([
   ["horizontal-pod-autoscaler-controller", "Autoscaler"],
 ]);
 
-/** All API servers in one. */
+/** True for the lane that merges all API servers. */
 export const isHub = ({ id }: Lane): boolean => id === "kube-apiserver/";
 
 export function nameOf(lane: Lane): LaneName {
@@ -71,7 +71,7 @@ export function rowText(row: Row): string {
   return `${row.isRetry ? again(what) : what}${row.count > 1 ? ` ×${row.count}` : ""}`;
 }
 
-/** That of the story, where it has one. */
+/** A row's caption. Uses the story's caption if the row has one. */
 export function sentenceOf(row: Row, { lanes }: SequenceView): Spoken {
   const words = sequenceWords();
   const [from, to] = [row.from, row.to].map((id) => lanes.filter((lane) => lane.id === id).map(nameOf)[0]);
@@ -88,7 +88,7 @@ export function sentenceOf(row: Row, { lanes }: SequenceView): Spoken {
     value: row.span === undefined ? row.label.value : timeText(row.span),
   });
   const actor = row.kind === "watch" ? to : from;
-  // The names of programs keep their small letter.
+  // Program names are not capitalized.
   const isName = lanes.some(({ process }) => sentence.startsWith(`${process || "kubectl"} `));
   return {
     subject: actor?.title ?? "",

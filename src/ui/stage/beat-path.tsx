@@ -1,4 +1,4 @@
-/** While a beat is read or something is explained: the way that it took, hop by hop. */
+/** Draws the hops of the current beat or explanation. */
 import { useStore } from "@xyflow/react";
 import { useMemo } from "react";
 import type { ReactNode, RefObject } from "react";
@@ -10,10 +10,10 @@ import type { Picture } from "./routes";
 import { useLight, useLit } from "./use-lit";
 import { RADIUS, wayOf } from "./way";
 
-/** What it compares is no count. */
+/** Controllers whose comparison is not a count. */
 const NO_COUNT: ReadonlySet<string> = new Set(["taint-eviction-controller-pods"]);
 
-/** What the controller compared that decided this, below its machine. */
+/** Shows the deciding controller's want/have comparison below its machine. */
 function Comparison({ layout, beat }: { readonly layout: Picture; readonly beat: CaptionView }): ReactNode {
   const { compared, path = [] } = beat;
   const card = layout.hosts.get(firstPart(path[0] ?? ""));

@@ -4,7 +4,7 @@ import { beside } from "./beside";
 const AROUND = { x: 0, y: 0, w: 1000, h: 600 };
 const BAR = { w: 300, h: 40 };
 const box = (x: number, y: number, w = 110, h = 60) => ({ x, y, w, h, worth: 1 });
-/** A pod's own words, at its left. */
+/** The label at the left of a pod. */
 const words = (x: number, y: number) => ({ ...box(x, y, 90), worth: 3 });
 
 it.each([
@@ -19,14 +19,14 @@ it.each([
   expect(beside(thing, BAR, AROUND, [...others, words(thing.x, thing.y)])).toEqual(place);
 });
 
-it("is in sight, however small the screen is", () => {
+it("stays on screen in a small viewport", () => {
   const { x, y } = beside(box(5, 5), BAR, { x: 0, y: 0, w: 320, h: 200 }, [box(5, 70)]);
   expect(x).toBeGreaterThanOrEqual(0);
   expect(x + BAR.w).toBeLessThanOrEqual(320);
   expect(y + BAR.h).toBeLessThanOrEqual(200);
 });
 
-it("does not move for little", () => {
+it("does not move for a small improvement", () => {
   const [thing, last] = [box(200, 300), { x: 200, y: 370 }];
   expect(beside(thing, BAR, AROUND, [box(490, 370, 20)], last)).toEqual(last);
   expect(beside(thing, BAR, AROUND, [box(200, 370)], last)).not.toEqual(last);

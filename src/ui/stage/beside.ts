@@ -1,10 +1,10 @@
-/** Where a bar stands that belongs to a thing: beside it, in sight, and over as little as can be. Pure arithmetic. */
+/** Positions a floating bar near its anchor, on screen and covering as little as possible. No DOM access. */
 import type { Rect } from "./layout/geometry";
 
 const GAP = 10;
-/** Between two places that are tried (pixels). */
+/** Distance between candidate positions, in pixels. */
 const STEP = 8;
-/** A pixel away from the thing is as bad as so many pixels of others covered. */
+/** Cost of one pixel of distance from the anchor, in covered square pixels. */
 const FAR = 12;
 
 const clamp = (value: number, least: number, most: number): number => Math.max(least, Math.min(value, most));
@@ -13,26 +13,26 @@ const covered = (a: Rect, b: Rect): number =>
   Math.max(0, Math.min(a.x + a.w, b.x + b.w) - Math.max(a.x, b.x)) *
   Math.max(0, Math.min(a.y + a.h, b.y + b.h) - Math.max(a.y, b.y));
 
-/** How far one is from the other, beyond the gap that is always there. */
+/** Manhattan distance between two rectangles, beyond `GAP`. */
 const apart = (a: Rect, b: Rect): number =>
   Math.max(0, a.x - b.x - b.w - GAP, b.x - a.x - a.w - GAP) +
   Math.max(0, a.y - b.y - b.h - GAP, b.y - a.y - a.h - GAP);
 
-/** Something that should not be covered. */
+/** An area that the bar should not cover. */
 export interface Other extends Rect {
-  /** How much worse than another it is to cover this one. */
+  /** Relative cost of covering it. */
   readonly worth: number;
 }
 
-/** The corner of a bar. */
+/** Top left corner. */
 export interface Bar {
   readonly x: number;
   readonly y: number;
 }
 
 /**
- * @param around what can be seen
- * @param last where it stands now: it does not move for little
+ * @param viewport the visible area
+ * @param last the current position, kept unless another is clearly better
  */
 export function beside(
   thing: Rect,
@@ -49,14 +49,14 @@ export function beside(
     w,
     h,
   });
-  // A machine has room for it.
+  // A large anchor, such as a machine, can contain the bar.
   const isLarge = thing.w > w && thing.h > 3 * h;
   const away = (bar: Rect): number =>
     FAR * apart(bar, thing) + (isLarge ? (w * h - covered(bar, thing)) / 8 : 0);
   const cost = (bar: Rect): number =>
     others.reduce((sum, other) => sum + other.worth * covered(bar, other), away(bar));
   const end = thing.x + thing.w - w - GAP;
-  // In the thing, where it has room; else below it or above; else wherever little is covered.
+  // In order of preference: inside the anchor, below, above, then wherever the least is covered.
   const places = [
     at(end, thing.y + (thing.h - h) / 2),
     at(thing.x, thing.y + thing.h + GAP),

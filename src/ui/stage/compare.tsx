@@ -1,4 +1,4 @@
-/** Two futures side by side at the same time; what differs stands below. The clock is that of the stage. */
+/** Shows two branches side by side at the stage's time, with their differences below. */
 import { useEffect, useMemo } from "react";
 import type { ReactNode } from "react";
 import { createStore, useStore } from "zustand";
@@ -21,10 +21,9 @@ import { differences } from "./differences";
 import { entityHandlers } from "./entity";
 import { PocketMachines } from "./pocket";
 
-/** The other picture follows so often (ms). */
 const FOLLOWS_MS = 200;
 
-/** The store of the other future, which follows the time on the stage. */
+/** A store for the other branch, synchronized to the stage's time. */
 function useOther(branch: number): StoreApi<ClusterState> {
   const other = useMemo(() => createStore<ClusterState>()(() => useCluster.getState()), []);
   useEffect(() => {
@@ -43,7 +42,7 @@ function useOther(branch: number): StoreApi<ClusterState> {
   return other;
 }
 
-/** `other`: what is done is done in the future on the stage, so nothing can be chosen in this one. */
+/** The `other` half is inert, because actions apply only to the current branch. */
 function Half({ branch, other }: { readonly branch: number; readonly other?: boolean }): ReactNode {
   const view = useCluster(({ branches }) => branches.branches.find(({ id }) => id === branch));
   const health = useCluster((state) => sceneOf(state)?.health);
@@ -53,7 +52,7 @@ function Half({ branch, other }: { readonly branch: number; readonly other?: boo
   const said = useCluster((state) => sceneOf(state)?.captions.findLast(({ weight }) => weight === 2));
   if (!view) return null;
   const name = branchName(view);
-  // Its picture stands still from there on.
+  // The other branch stays on its last frame after its end.
   const ended = other === true && view.to <= time;
   const facts = health && traffic ? healthFacts({ health, traffic }, true) : [];
   const troubles = facts.filter(({ tone }) => tone !== "good").map(({ words }) => words);

@@ -1,11 +1,11 @@
-/** How many pods there are and soon will be: what is declared comes, and the stage makes room for it at once. */
+/** Predicts pod counts from the declared replicas, so that the stage can reserve space in advance. */
 import type { HostView, WorkloadView } from "../../scene/types";
 
 export const USUAL_MAX_PODS = 110;
 
 const takesPods = ({ node }: HostView): boolean => node?.word === "Ready" && node.schedulable;
 
-/** Slots that each worker needs for people's pods. `taken`: those of the fullest one. */
+/** Slots that each worker needs for user pods. `taken` is the number in use on the fullest worker. */
 export function slotsNeeded(
   workloads: readonly WorkloadView[],
   workers: readonly HostView[],
@@ -17,12 +17,12 @@ export function slotsNeeded(
     wanted += rolling ? Math.max(want, maxTotal) : want;
     there += pods.length;
   }
-  // The scheduler spreads them evenly, but for one in ten.
+  // Assume that the scheduler spreads pods evenly, within 10%.
   const each = Math.floor(1.1 * Math.ceil(wanted / Math.max(1, workers.filter(takesPods).length)));
   return Math.max(taken, wanted > there ? Math.min(each, USUAL_MAX_PODS) : 0);
 }
 
-/** Do pods come or go? A Job's come to an end by themselves, and stay. */
+/** True while pods are being added or removed. Ignores Jobs, whose pods remain after completing. */
 export const isMoving = (workloads: readonly WorkloadView[]): boolean =>
   workloads.some(
     ({ kind, want, believedReady, pods, rolling }) =>

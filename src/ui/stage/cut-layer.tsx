@@ -1,4 +1,4 @@
-/** While cutting: a stroke across wires parts what they join. */
+/** Overlay for cut mode: a stroke across wires cuts their links. */
 import { useStoreApi } from "@xyflow/react";
 import { useState } from "react";
 import type { PointerEvent, ReactNode } from "react";
@@ -14,7 +14,7 @@ interface Stroke {
   readonly y1: number;
 }
 
-/** So near to a wire (pixels) a click means it. */
+/** A click within this many pixels hits a wire. */
 const NEAR = 12;
 
 export function CutLayer({ layout }: { readonly layout: StageLayout }): ReactNode {

@@ -26,11 +26,11 @@ describe("cut marks", () => {
     ["load-balancer", "master-2"],
     ["worker-1", "worker-3"],
     ["workstation", "load-balancer"],
-  ])("there is one between %s and %s", (a, b) => {
+  ])("marks a cut between %s and %s once", (a, b) => {
     expect(cutMarks(layout, [cut(a, b)], MACHINES)).toHaveLength(1);
   });
 
-  it("a host without any link left has one mark, that heals all", () => {
+  it("gives a fully isolated host one mark that heals all its links", () => {
     const links = MACHINES.filter((id) => id !== "worker-2").map((id) => cut(id, "worker-2"));
     const marks = cutMarks(layout, [...links, cut("worker-1", "worker-3")], MACHINES);
     expect(marks.map(({ a, b }) => [a, b])).toEqual([
@@ -45,24 +45,24 @@ describe("cut marks", () => {
     expect(cutMarks(layout, links, MACHINES)).toMatchObject([{ a: "worker-2", b: "*", bad: slow }]);
   });
 
-  it("marks at one wire don't cover each other", () => {
+  it("marks on the same wire do not overlap", () => {
     const marks = cutMarks(layout, [cut("worker-1", "master-1"), cut("worker-1", "master-2")], MACHINES);
     expect(new Set(marks.map(({ x, y }) => `${x} ${y}`)).size).toBe(2);
     expect(marks.map(({ label }) => label)).toEqual(["master-1", "master-2"]);
   });
 
-  it("a one-way cut says which way", () => {
+  it("labels a one-way cut with its direction", () => {
     const [mark] = cutMarks(layout, [cut("worker-1", "master-1", { cutBA: false })], MACHINES);
     expect(mark?.label).toBe("→ master-1");
     const [back] = cutMarks(layout, [cut("master-1", "worker-1", { cutBA: false })], MACHINES);
     expect(back?.label).toBe("← master-1");
   });
 
-  it("a machine that has no others yet is not cut off", () => {
+  it("does not mark a sole machine as isolated", () => {
     expect(cutMarks(layout, [], ["load-balancer"])).toEqual([]);
   });
 
-  it("a slow link is bad, and no cut", () => {
+  it("marks a slow link as degraded, not cut", () => {
     const slow = cut("worker-1", "master-1", { cutAB: false, cutBA: false, delay: 1000 });
     expect(cutMarks(layout, [slow], MACHINES)).toMatchObject([{ a: "worker-1", b: "master-1", bad: slow }]);
   });

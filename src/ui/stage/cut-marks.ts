@@ -1,4 +1,4 @@
-/** Where a wire is cut or bad: one mark for each link, or for a host that is cut off from everyone. */
+/** Places markers on cut or degraded wires: one per link, or one for a fully isolated host. */
 import type { LinkView } from "../../worker/protocol/protocol";
 import type { StageLayout } from "./layout/layout";
 import { svgPath } from "./layout/geometry";
@@ -6,16 +6,16 @@ import { controlLane, railY } from "./layout/lanes";
 
 export interface CutMark {
   readonly id: string;
-  /** What healing it heals: both ends; "*" is everyone. */
+  /** The ends of the link to heal. "*" means all hosts. */
   readonly a: string;
   readonly b: string;
   readonly x: number;
   readonly y: number;
   /** The wire (or the piece of it) that is cut. */
   readonly path: string;
-  /** Whom it keeps apart, in short; "" where the place says it. */
+  /** Names the other end. Empty if the position makes it clear. */
   readonly label: string;
-  /** What is not cut, and yet late or lost. */
+  /** Set if the link is not cut but has delay or loss. */
   readonly bad?: LinkView;
 }
 
@@ -41,7 +41,7 @@ function isolated(links: readonly LinkView[], machines: readonly string[]): read
     cuts.set(link.a, (cuts.get(link.a) ?? 0) + 1);
     cuts.set(link.b, (cuts.get(link.b) ?? 0) + 1);
   }
-  // A machine without others is alone, but nobody has cut it off.
+  // A sole machine has no count, so it is not reported as isolated.
   return machines.filter((id) => cuts.get(id) === machines.length - 1);
 }
 
@@ -60,12 +60,12 @@ function railBetween(layout: StageLayout, a: string, b: string): Place | undefin
   const neighbours = Math.abs(layout.masters.indexOf(a) - layout.masters.indexOf(b)) === 1;
   if (neighbours)
     return { x: (left.x + left.w + right.x) / 2, y, path: `M${left.x + left.w} ${y}H${right.x}` };
-  // Past those between: under their cards, a little lower the farther apart.
+  // Non-adjacent masters: draw below the cards in between.
   const under = left.y + left.h + 10;
   return { x: (left.x + left.w + right.x) / 2, y: under, path: `M${left.x + left.w} ${under}H${right.x}` };
 }
 
-/** The end of a cut that its mark is drawn at: the worker, rather than what all workers share. */
+/** Orders a link's ends so that the marker is drawn at the worker, not at a master or the load balancer. */
 function drawnEnd(layout: StageLayout, { a, b }: LinkView): readonly [string, string] {
   const shared = (id: string): boolean => id === LOAD_BALANCER || layout.masters.includes(id);
   if (a === LOAD_BALANCER) return [b, a];
@@ -117,7 +117,7 @@ export function cutMarks(
     if (!place) continue;
     const position = taken.get(end) ?? 0;
     taken.set(end, position + 1);
-    // A cut from one other host lies beside the wire, which still serves the rest.
+    // A cut to a single host is drawn beside the wire, which still serves the others.
     const beside = { x: place.x + STEP, y: place.y - position * STEP, path: "" };
     const label = labelOf(link, other, end);
     marks.push({ id, a, b, label, ...bad, ...(other === LOAD_BALANCER && isWhole(link) ? place : beside) });

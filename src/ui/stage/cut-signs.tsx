@@ -1,4 +1,4 @@
-/** The signs on wires that are cut or bad. A click heals them. */
+/** Markers on cut or degraded wires. Clicking one heals the link. */
 import { useMemo } from "react";
 import type { ReactNode } from "react";
 import { Scissors, Turtle } from "lucide-react";
@@ -12,7 +12,7 @@ import type { CutMark } from "./cut-marks";
 import { cutMarks } from "./cut-marks";
 import { heal } from "./cuts";
 
-/** What is wrong with a link that is not cut. */
+/** Describes a link's delay and loss. */
 function badWords({ delay, lossPpm }: LinkView): string {
   const late = delay > 0 ? [text.stage.late(delay / 1000)] : [];
   const lost = lossPpm > 0 ? [text.stage.lost(lossPpm / 10_000)] : [];

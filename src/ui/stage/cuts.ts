@@ -3,7 +3,7 @@ import { attempt } from "../actions/requests";
 import { text } from "../i18n/text";
 import { run } from "../store/session";
 
-/** Joins two ends again; "*" is everyone. */
+/** Reconnects two hosts. "*" means all hosts. */
 export const heal = (a: string, b: string): void => attempt(text.menu.heal, run({ type: "heal", a, b }));
 
 export function cutAll(parted: readonly (readonly [string, string])[]): void {

@@ -1,4 +1,4 @@
-/** Where two futures differ at the same time, as a short table. */
+/** Computes the table of differences between two branches at the same instant. */
 import { baseName } from "../../shared/path";
 import { text } from "../i18n/text";
 import type { LiveScene } from "../store/fold";
@@ -17,7 +17,7 @@ function leaderOf({ hosts }: LiveScene, process: string): string {
   return text.compare.nobody;
 }
 
-/** Who leads etcd may not know yet that others have left it: the newest term counts. */
+/** A deposed etcd leader may not know it yet, so use the highest term. */
 function etcdOf({ hosts }: LiveScene): string {
   const leaders = Object.values(hosts).filter(({ etcd, powered }) => powered && etcd?.role === "leader");
   const [newest] = leaders.toSorted((a, b) => (b.etcd?.term ?? 0) - (a.etcd?.term ?? 0));

@@ -1,4 +1,4 @@
-/** What can be done to the selected thing, as a bar that stands beside it wherever it is in the page. */
+/** A bar with the selected entity's actions, floating beside it wherever it is rendered. */
 import { useEffect, useLayoutEffect, useRef, useState } from "react";
 import type { ReactNode } from "react";
 import { text } from "../i18n/text";
@@ -19,19 +19,19 @@ const rectOf = (element: Element): Rect => {
   return { x, y, w: width, h: height };
 };
 
-/** What a class reads meanwhile, or clicks next. */
+/** Elements that the bar should not cover, because they may be read or clicked next. */
 const COVERED =
   "[data-pod], [data-object], [data-process], [data-cut], .card-head > *, .outside, .lb, .health-fact, " +
   ".caption :is(.said, .more, .invitation)";
 
-/** Half of what a finger covers (pixels). */
+/** Radius of a fingertip, in pixels. */
 const FINGER = 12;
 
 const otherAt = (element: Element): Other => ({ ...rectOf(element), worth: 1 });
 
-/** What is acted on must be read, be it at the cost of others. Beside its words a pod has room. */
+/** The anchor's text must stay readable, even if other elements get covered. The rest of a pod may be covered. */
 function wordsIn(thing: Element): readonly Other[] {
-  // A machine is large, and what stands in it counts by itself.
+  // A machine's contents are obstacles already.
   if (thing.matches("section")) return [];
   const words = thing.matches("[data-pod]") ? [...thing.children] : [thing];
   return words.map((word) => {
@@ -42,7 +42,7 @@ function wordsIn(thing: Element): readonly Other[] {
   });
 }
 
-/** Nothing appears under a finger. */
+/** Keeps the bar from appearing under the pointer. */
 function underHand(): Other {
   const { x, y } = lastPress();
   return { x: x - FINGER, y: y - FINGER, w: 2 * FINGER, h: 2 * FINGER, worth: 100 };
@@ -50,7 +50,7 @@ function underHand(): Other {
 
 const isSeen = (element: Element): boolean => element.checkVisibility({ visibilityProperty: true });
 
-/** The thing where it is drawn; a process that is not, by its machine. */
+/** The entity's visible element. A hidden process falls back to its machine. */
 function drawn(around: Element, { kind, id }: Entity): Element | undefined {
   const find = (mark: string): Element | undefined =>
     [...around.querySelectorAll(`[data-entity="${CSS.escape(mark)}"]`)].find(isSeen);
@@ -58,10 +58,9 @@ function drawn(around: Element, { kind, id }: Entity): Element | undefined {
   return find(entityMark(kind, id)) ?? (machine === undefined ? undefined : find(machine));
 }
 
-/** Between two looks at whether hands are still busy (ms). */
 const LOOK_MS = 250;
 
-/** Whoever has done something there watches what comes of it: the bar makes way for the story. */
+/** Hides the bar after an action, once the story moves on, so that the user can watch the result. */
 function useMadeWay(entity: Entity | null): readonly [boolean, () => void] {
   const beat = useCluster((state) => sceneOf(state)?.beat ?? null);
   const [done, setDone] = useState<{ readonly entity: Entity; readonly beat: unknown } | null>(null);
@@ -70,12 +69,12 @@ function useMadeWay(entity: Entity | null): readonly [boolean, () => void] {
   useEffect(() => {
     if (!watches) return;
     const timer = setInterval(() => {
-      // Who came by keyboard is still there.
+      // Stay open while the bar has keyboard focus.
       if (!areHandsBusy() && !document.querySelector(".doings-at :focus-visible")) setLeft(entity);
     }, LOOK_MS);
     return () => clearInterval(timer);
   }, [watches, entity]);
-  // The card of a part is large. It also makes way for what is done elsewhere.
+  // The bar for a process is large, so actions made elsewhere dismiss it too.
   useEffect(
     () =>
       useCluster.subscribe(({ clock }, before) => {
@@ -95,7 +94,7 @@ interface BesideProps {
 function Beside({ entity, onDone }: BesideProps): ReactNode {
   const bar = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
-    /** From the thing's corner. */
+    /** Relative to the anchor's corner. */
     let last: Bar | undefined;
     const hand = underHand();
     const place = (): void => {
@@ -103,7 +102,7 @@ function Beside({ entity, onDone }: BesideProps): ReactNode {
       const around = current?.parentElement;
       if (!current || !around) return;
       const thing = drawn(around, entity);
-      // The other views leave much out, and the machines have no place for most objects.
+      // Hide the bar if the entity is not drawn: other views omit many, and the machines view omits most objects.
       const isAway = !thing && (entity.kind === "object" || useViewState.getState().view !== "machines");
       current.style.visibility = isAway ? "hidden" : "";
       const room = rectOf(around);
@@ -119,9 +118,9 @@ function Beside({ entity, onDone }: BesideProps): ReactNode {
       current.style.transform = `translate(${Math.round(at.x - room.x)}px, ${Math.round(at.y - room.y)}px)`;
     };
     place();
-    // What it belongs to may move, as pictures change.
+    // The anchor can move between frames.
     const stop = onSlowPaint(place);
-    // What a part says of itself comes later, and needs room.
+    // A process's description loads later and enlarges the bar.
     const observer = new ResizeObserver(place);
     if (bar.current) observer.observe(bar.current);
     return () => {

@@ -1,4 +1,4 @@
-/** Drawing one sprite: shape first, colour second. */
+/** Draws message sprites on a canvas. Shape is the primary cue and colour the secondary one. */
 import type { MessageShape } from "../../worker/protocol/protocol";
 
 export interface Ink {
@@ -171,7 +171,7 @@ export function drawCross(to: Context, x: number, y: number, r: number, ink: Ink
   to.stroke();
 }
 
-/** "No entry": where a policy stopped it. */
+/** Draws a "no entry" sign where a policy blocked a message. */
 export function drawNoEntry(to: Context, x: number, y: number, r: number, ink: Ink): void {
   disc(to, x, y, r * 1.5);
   to.fillStyle = ink.bad;
@@ -202,7 +202,7 @@ export function drawHead(to: Context, x: number, y: number, angle: number, r: nu
   to.restore();
 }
 
-/** A label beside a point, kept inside the canvas; `scale` for what is to be read from afar. */
+/** Draws a label beside a point, clamped to the canvas. `scale` enlarges it for reading at a distance. */
 export function drawLabel(
   to: Context,
   label: string,

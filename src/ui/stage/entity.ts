@@ -1,6 +1,6 @@
 /**
- * What can be selected marks itself with one attribute, `data-entity="kind:id"`; the stage listens once, at its
- * root, and finds out what was meant. Ten thousand pods then need no closures of their own.
+ * Event delegation for the stage. Selectable elements carry `data-entity="kind:id"`, and one set of root listeners
+ * resolves the target, so that ten thousand pods need no closures of their own.
  */
 import type { DragEvent, PointerEvent as ReactPointerEvent, KeyboardEvent, MouseEvent } from "react";
 
@@ -11,7 +11,7 @@ import { currentScene } from "../store/cluster-store";
 import { type Entity, entityOfMark } from "../store/entity-mark";
 import { inspect, openMenu, select, useUi } from "../store/ui-store";
 
-/** The nearest marked thing that an event happened on. */
+/** The closest entity element that contains an event's target. */
 export function entityAt(target: EventTarget | null): { entity: Entity; element: Element } | undefined {
   const element = target instanceof Element ? target.closest("[data-entity]") : null;
   const entity = entityOfMark(element?.getAttribute("data-entity") ?? "");
@@ -35,7 +35,7 @@ function dropTarget({ target, dataTransfer }: DragEvent): string | undefined {
   return currentScene()?.hosts[host]?.node ? host : undefined;
 }
 
-/** Handlers for the element around everything that is marked. */
+/** Handlers for the container of the entity elements. */
 export const entityHandlers = {
   onClick: (event: MouseEvent): void => {
     const hit = entityAt(event.target);
@@ -86,10 +86,10 @@ export const entityHandlers = {
   },
 };
 
-/** Is the focus on something marked? Then Space plays and pauses, as everywhere on the stage. */
+/** While an entity has focus, Space still toggles playback, as elsewhere on the stage. */
 export const onEntity = (): boolean => document.activeElement?.hasAttribute("data-entity") ?? false;
 
-/** Clicking nothing selects nothing. */
+/** Handles a click on the background. */
 export const clearSelection = (): void => {
   if (!useUi.getState().cutting) select(null);
 };

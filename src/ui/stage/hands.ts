@@ -1,6 +1,6 @@
-/** Whether somebody is busy on the page: nothing moves under their hands. */
+/** Tracks pointer and keyboard activity, so that the layout does not shift during an interaction. */
 
-/** So long after a movement or a key (ms). */
+/** The user counts as idle this long after the last movement or key press. */
 const QUIET_MS = 1000;
 
 let last = -Infinity;
@@ -23,5 +23,5 @@ if (typeof window !== "undefined") {
 
 export const areHandsBusy = (): boolean => pressed || performance.now() - last < QUIET_MS;
 
-/** Where somebody has pressed last: the second click of two is meant for what was there. */
+/** Position of the last press. The second click of a double click must hit the same element. */
 export const lastPress = (): { readonly x: number; readonly y: number } => pressedAt;

@@ -1,4 +1,4 @@
-/** What the card of a machine has on any stage: its marks, its name, and how it stands. */
+/** Parts of a machine card shared by all stages: icons, name and status. */
 import { clsx } from "clsx";
 import { HardDrive } from "lucide-react";
 import type { ComponentProps, ReactNode } from "react";
@@ -21,7 +21,7 @@ export const isRunning = ({ powered, faults }: HostView): boolean =>
 
 export const nodeWord = (host: HostView): string => host.node?.word ?? "Unknown";
 
-/** What the cluster believes. `quiet`: only if something is wrong. In a twin, a managed master has no Node. */
+/** The believed node status. `quiet` hides it while Ready. In a twin, a managed master has no Node. */
 export function NodeWord({ host, quiet }: HostProps & { readonly quiet: boolean }): ReactNode {
   const isManaged = useCluster((state) => state.twin !== null) && host.kind === "master" && !host.node;
   const word = nodeWord(host);
@@ -35,7 +35,7 @@ export function NodeWord({ host, quiet }: HostProps & { readonly quiet: boolean 
   );
 }
 
-/** Where the configuration names machines, they differ: each says what it has. */
+/** Shows capacity only if the configuration lists machines, since they can then differ. */
 export function HostSize({ host }: HostProps): ReactNode {
   const isNamed = useCluster((state) => state.config.machines !== undefined);
   return isNamed && <span className="size">{sizeText(host.cpuMilli, host.memoryBytes)}</span>;
@@ -60,7 +60,7 @@ export function HostName({ host }: HostProps): ReactNode {
 
 export const FaultSigns = lazyExtra(async () => (await import("../components/fault-signs")).FaultSigns);
 
-/** What was done to it. */
+/** Icons for cordon, slow disk, faults and power loss. */
 export function HostSigns({ host }: HostProps): ReactNode {
   const truth = useTruth();
   const off = truth && !host.powered;
@@ -88,12 +88,12 @@ export function HostSigns({ host }: HostProps): ReactNode {
 }
 
 interface HostHeadProps extends HostProps {
-  /** There is room for the name alone. */
+  /** Only the name fits, so omit size and status. */
   readonly wordBelow?: boolean;
   readonly children?: ReactNode;
 }
 
-/** All of that in one line. */
+/** Name, size, status and icons on one line. */
 export function HostHead({ host, wordBelow = false, children }: HostHeadProps): ReactNode {
   return (
     <div className="card-head">

@@ -1,14 +1,14 @@
-/** What a worker's card counts down: until its pods are evicted, or else until its lease has run out. */
+/** The countdown on a worker's card: until pod eviction, or else until lease expiry. */
 import type { ReactNode } from "react";
 import type { HostView, TimerView } from "../../worker/protocol/protocol";
 import { text } from "../i18n/text";
 import { TimerRing } from "./timer-ring";
 import { usePodsOf } from "./use-scene";
 
-/** Below this share of its lease a node is late: it renews every quarter of it. */
+/** With less than this fraction left, renewal is overdue: it happens every quarter of the lease. */
 const LATE_BELOW = 0.7;
 
-/** The lease of its node, which the kubelet renews. */
+/** The node's lease, which the kubelet renews. */
 function LeaseRing({ host: { node } }: { readonly host: HostView }): ReactNode {
   if (!node || node.leaseDuration === 0) return null;
   const end = node.leaseRenewed + node.leaseDuration;

@@ -1,9 +1,12 @@
-/** When one of the system's workloads opens in the ledger. */
+/** Decides when a system workload is expanded in the ledger. */
 import type { WorkloadView } from "../../worker/protocol/protocol";
 
 type Counted = Pick<WorkloadView, "id" | "kind" | "want" | "believedReady" | "reallyReady">;
 
-/** `told`: what is told of or selected. A Job that has ended and a DaemonSet that fits no node rightly have no pod. */
+/**
+ * `highlighted` holds narrated or selected ids. Zero pods is normal for a finished Job or a DaemonSet that matches
+ * no node.
+ */
 export const needsAttention = (
   { id, kind, want, believedReady, reallyReady }: Counted,
   told: readonly string[],

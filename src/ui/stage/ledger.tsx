@@ -1,4 +1,4 @@
-/** Desired, believed and actual pods: one row a workload, with − and +. */
+/** The ledger: desired, believed and actual pods of each workload, with scaling controls. */
 import { clsx } from "clsx";
 import { memo, useState } from "react";
 import type { KeyboardEvent, ReactNode } from "react";
@@ -25,11 +25,11 @@ import { fillOf, lookOf } from "./pod-level";
 import { useSelected, useTruth } from "./use-scene";
 import { useWorkloadSign } from "./workload-signs";
 
-/** More squares than this are drawn small; more than that, as a number. */
+/** Above this count, squares are drawn small. Pods beyond `MAX_SQUARES` are only counted. */
 const MANY = 16;
 const TOO_MANY = 60;
 
-/** A pod as its slot shows it: look, fill, and whether it is recorded. */
+/** Encodes a pod's look, fill and `recorded` flag as a string. */
 const marksOf = (pod: PodView | undefined, truth: boolean): string =>
   pod ? `${lookOf(pod, truth)} ${fillOf(pod, truth)} ${pod.recorded}` : "";
 
@@ -45,7 +45,7 @@ function Square({ marks, signed }: { readonly marks: string; readonly signed: bo
 
 function Squares({ uids, want }: { readonly uids: readonly string[]; readonly want: number }): ReactNode {
   const truth = useTruth();
-  // One string for all squares: the row is drawn again when one of its squares changes, and not before.
+  // Select one string for all squares, so that the row re-renders only when one of them changes.
   const marks = useCluster((state) => {
     const pods = sceneOf(state)?.pods;
     return uids
@@ -69,7 +69,7 @@ function Squares({ uids, want }: { readonly uids: readonly string[]; readonly wa
 /** More would push the buttons out of the row. */
 const MOST_DIGITS = 6;
 
-/** The number field: what is typed counts when Enter is pressed or the field is left. */
+/** Replica count field. Commits on Enter or blur. */
 function WantField(props: { readonly workload: WorkloadView; readonly wanted: number }): ReactNode {
   const { workload, wanted } = props;
   const [typed, setTyped] = useState<string | null>(null);
@@ -79,7 +79,7 @@ function WantField(props: { readonly workload: WorkloadView; readonly wanted: nu
     setTyped(null);
   };
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>): void => {
-    // Leaving the field commits; the keys that follow are for the stage again.
+    // Blurring commits the value and returns the keyboard to the stage.
     if (event.key === "Enter") event.currentTarget.blur();
     if (event.key === "Escape") setTyped(null);
   };
@@ -128,7 +128,7 @@ function Scaler({ workload }: { readonly workload: WorkloadView }): ReactNode {
   );
 }
 
-/** A Job is not kept at a number: it comes to an end. */
+/** A Job runs to completion, so show completions instead of replica counts. */
 function SaidOfJob({ workload }: { readonly workload: WorkloadView }): ReactNode {
   const done = useCluster((state) => {
     const pods = sceneOf(state)?.pods;
@@ -166,7 +166,7 @@ function Counts({ workload }: { readonly workload: WorkloadView }): ReactNode {
 }
 
 interface Brief {
-  /** Where there is little room: no namespaces, and no bounds of a rollout. */
+  /** Compact form, without namespaces or rollout bounds. */
   readonly brief?: boolean;
 }
 
@@ -209,7 +209,7 @@ function Rollout({ workload, brief = false }: Brief & { readonly workload: Workl
 
 interface RowProps extends Brief {
   readonly id: string;
-  /** One of hundreds. */
+  /** The list is long, so render the content only while it is visible. */
   readonly isOfMany: boolean;
 }
 
@@ -272,7 +272,7 @@ function RowContent({ workload, brief = false }: Brief & { readonly workload: Wo
   );
 }
 
-/** So many rows come at once; of hundreds the page would stand still. */
+/** Rows mounted per task. Mounting hundreds at once would freeze the page. */
 const AT_ONCE = 20;
 
 function Rows({ ids, brief = false }: Brief & { readonly ids: readonly string[] }): ReactNode {
@@ -294,7 +294,7 @@ function Rows({ ids, brief = false }: Brief & { readonly ids: readonly string[] 
   );
 }
 
-/** Real clusters have dozens: they stand by their namespaces. */
+/** Groups workloads by namespace, since real clusters have dozens. */
 function ByNamespace({ ids }: { readonly ids: readonly string[] }): ReactNode {
   const places = useCluster((state) => {
     const workloads = sceneOf(state)?.workloads;
@@ -320,7 +320,7 @@ function ByNamespace({ ids }: { readonly ids: readonly string[] }): ReactNode {
   );
 }
 
-/** One folded line. Those that are told of, selected or in trouble stand open below it. */
+/** Collapses system workloads into one line, except those that are narrated, selected or unhealthy. */
 function SystemRows({ ids, brief = false }: Brief & { readonly ids: readonly string[] }): ReactNode {
   const truth = useTruth();
   const selected = useUi((state) => state.selected?.id ?? "");

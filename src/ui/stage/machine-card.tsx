@@ -1,4 +1,4 @@
-/** A master or a worker: each of its parts at the place that the plan gives it. */
+/** Card of a master or worker, with its components positioned by a `CardPlan`. */
 import { memo, useState } from "react";
 import type { ReactNode } from "react";
 import type { HostView, ProcessView } from "../../worker/protocol/protocol";
@@ -17,7 +17,7 @@ import { isStopped } from "./process-marks";
 import { Meters } from "./resources";
 import { useHost, useSelectedOf, useTruth } from "./use-scene";
 
-/** Parts without a place of their own. They open when they are asked for, told of, selected or dead. */
+/** Components that the plan does not place. They expand on click, or when narrated, selected or stopped. */
 function FoldedParts({
   host,
   parts,
@@ -25,7 +25,7 @@ function FoldedParts({
   readonly host: HostView;
   readonly parts: readonly ProcessView[];
 }): ReactNode {
-  // It closes when something else is selected, or another cluster opens.
+  // Collapse when the selection or the session changes.
   const now = `${useCluster((state) => state.session)} ${useUi((state) => state.selected?.id ?? "")}`;
   const [askedAt, setAskedAt] = useState("");
   if (askedAt !== "" && askedAt !== now) setAskedAt("");

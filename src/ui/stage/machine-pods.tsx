@@ -1,4 +1,4 @@
-/** The pods of a machine, each at its place, and the mark in which the system's are folded. */
+/** Renders a machine's pods, and the badge into which system pods collapse. */
 import { memo, useMemo } from "react";
 import type { ReactNode } from "react";
 import { isOfSystem } from "../../shared/system-namespace";

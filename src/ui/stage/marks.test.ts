@@ -10,7 +10,7 @@ it.each<[string, Mark[], string]>([
   ["a little to the left", [mark("28", 10, 0), mark("31", 0, 5)], "28"],
   ["one above the other", [mark("28", 0, 0), mark("31", 0, 14)], "28 31"],
   ["a long one beside a short one", [mark("×120", 0, 0), mark("3", 20, 0)], "×120"],
-])("marks keep clear of each other: %s", (_where, marks, shown) => {
+])("labels do not overlap: %s", (_where, marks, shown) => {
   expect(
     withRoom(marks)
       .map(({ text }) => text)

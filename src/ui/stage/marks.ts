@@ -1,23 +1,23 @@
-/** Short words at messages, no two of them over each other. */
+/** Draws short, non-overlapping labels on message sprites. */
 import type { Ink } from "./draw";
 
 export interface Mark {
   readonly text: string;
-  /** Its middle, in pixels. */
+  /** Centre, in pixels. */
   readonly x: number;
   readonly y: number;
   readonly colour: string;
   readonly alpha: number;
 }
 
-/** What a word takes, in pixels, with some air: measuring each is dear, and they are digits. */
+/** Label size in pixels. Estimated, because measuring is slow and the labels are digits. */
 const DIGIT = 7;
 const AIR = 4;
 const HEIGHT = 14;
 
 const widthOf = ({ text }: Mark, scale: number): number => (text.length * DIGIT + AIR) * scale;
 
-/** Those of the marks that have room; the earlier in the list, the more important. */
+/** Drops labels that overlap an earlier one. */
 export function withRoom(marks: readonly Mark[], scale = 1): Mark[] {
   const placed: Mark[] = [];
   for (const mark of marks) {
@@ -31,7 +31,7 @@ export function withRoom(marks: readonly Mark[], scale = 1): Mark[] {
   return placed;
 }
 
-/** Draws those that have room: what failed first, and then the newest, which are the last of the list. */
+/** Draws the labels that fit. Failures take priority, then the newest, which are last in the list. */
 export function paintMarks(
   to: CanvasRenderingContext2D,
   marks: readonly Mark[],

@@ -1,6 +1,6 @@
 /**
- * One canvas over the graph: everything that travels, and the traces of what was too quick to see. Make a new
- * one (by its key) for another theme or another scene.
+ * Canvas overlay for messages in flight, and trails of those too fast to see. Remount it with a new key when the
+ * theme or scene changes.
  */
 import { useStoreApi } from "@xyflow/react";
 import { useEffect, useLayoutEffect, useRef } from "react";
@@ -14,7 +14,7 @@ import { ScenePainter } from "./scene-painter";
 
 interface MessageCanvasProps {
   readonly layout: Picture;
-  /** The element whose pointer shows labels. */
+  /** The element whose pointer events trigger hover labels. */
   readonly stage: RefObject<HTMLElement | null>;
 }
 
@@ -42,7 +42,7 @@ export function MessageCanvas({ layout, stage }: MessageCanvasProps): ReactNode 
       painter.resize(around.clientWidth, around.clientHeight, devicePixelRatio);
       wake();
     };
-    // It tells the first size, too, once the browser has laid out the page.
+    // Also fires for the initial size, after layout.
     const observer = new ResizeObserver(fit);
     observer.observe(around);
     const point = (event: PointerEvent): void => {

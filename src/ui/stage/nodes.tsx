@@ -1,4 +1,4 @@
-/** Machines, Services and those outside, as nodes of React Flow. */
+/** Machines, Services and external hosts as React Flow nodes. */
 import { Handle, Position } from "@xyflow/react";
 import type { Node, NodeProps } from "@xyflow/react";
 import { memo } from "react";
@@ -15,7 +15,7 @@ import { WaitingRow } from "./waiting-row";
 
 type CardNode<Props> = ComponentType<NodeProps<Node<{ props: Props }>>>;
 
-/** Edges need handles, though they bring their own paths. `isSlow`: it comes in a task of its own. */
+/** Edges need handles even though they supply their own paths. `isSlow` mounts the card in a separate task. */
 function asNode<Props extends object>(Card: ComponentType<Props>, isSlow = false): CardNode<Props> {
   return memo(function CardNode({ data: { props } }) {
     const card: ReactNode = <Card {...props} />;
@@ -40,7 +40,7 @@ export const NODE_TYPES = {
 
 type NodeType = keyof typeof NODE_TYPES;
 
-/** In the order of the Tab key. */
+/** Returns the nodes in tab order. */
 export function nodesOf(layout: Picture): Node[] {
   const nodes: Node[] = [];
   const add = (
@@ -51,7 +51,7 @@ export function nodesOf(layout: Picture): Node[] {
   ): void => {
     if (!rect) return;
     const size = { width: rect.w, height: rect.h };
-    // Wires run into the machines whose parts and pods they reach, and behind all else.
+    // Wires are drawn above machines whose components and pods they connect to, and below everything else.
     const zIndex = layout.masters.includes(id) || layout.plans.get(id)?.runtime ? 0 : 3;
     nodes.push({
       id,

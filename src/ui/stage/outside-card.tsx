@@ -1,4 +1,4 @@
-/** The outside world at the left: the operator, the cloud, the users; and the load balancer. */
+/** Cards for the external hosts on the left (workstation, cloud, users) and for the load balancer. */
 import { clsx } from "clsx";
 import { memo } from "react";
 import type { ReactNode } from "react";

@@ -1,4 +1,4 @@
-/** The stage of a phone: the same cluster in one column that scrolls, and what can be done under the thumb. */
+/** The phone stage: the cluster in one scrolling column, with the actions at the bottom. */
 import { clsx } from "clsx";
 import { memo, useEffect, useMemo, useRef } from "react";
 import type { ReactNode } from "react";
@@ -32,12 +32,12 @@ import { VolumesOf } from "./volumes";
 import { WaitingRow } from "./waiting-row";
 import { HostCard, HostHead, isRunning } from "./host-card";
 
-/** Of more workers than this each is a line with one bar. */
+/** With more workers, each is shown as one line with a bar. */
 const MOST_CARDS = 12;
-/** More lines would only be scrolled past; the list has as many. */
+/** Same limit as the list view. More lines would only be scrolled past. */
 const MOST_LINES = 200;
 
-/** Pods as cards or as squares; their width is what the screen leaves. */
+/** Pod grids by pod count. Cells share the available width. */
 const GRIDS: readonly { readonly level: PodLevel; readonly columns: number; readonly most: number }[] = [
   { level: "card", columns: 3, most: 9 },
   { level: "square", columns: 6, most: 24 },
@@ -85,7 +85,7 @@ function Etcd({ host }: { readonly host: HostView }): ReactNode {
   );
 }
 
-/** Who of this master acts at this moment, or else which of its parts lead. */
+/** Names the master's acting component, or else the components that are leaders. */
 function Duty(props: { readonly host: HostView; readonly actor: string }): ReactNode {
   const { host, actor } = props;
   const acting = host.processes.find(({ id, name }) => id === actor && name !== "etcd");
@@ -112,7 +112,7 @@ function Parts({ parts }: { readonly parts: HostView["processes"] }): ReactNode 
   );
 }
 
-/** A tap on a running machine opens its parts. Until then it shows only those that have stopped. */
+/** Tapping a running machine expands its components. Until then, only stopped ones are shown. */
 function useParts(host: HostView | undefined): Record<"opened" | "stopped", HostView["processes"]> {
   const truth = useTruth();
   const parts =
@@ -126,7 +126,7 @@ function useParts(host: HostView | undefined): Record<"opened" | "stopped", Host
   };
 }
 
-/** The system's pods, folded: a dot for each of the first few. */
+/** Collapsed system pods: one dot for each of the first few. */
 function SystemDots({ host }: { readonly host: string }): ReactNode {
   const pods = usePodsOf(host).filter(isOfSystem);
   const { systemPods, toggleSystemPods } = useUnfolded();
@@ -172,9 +172,9 @@ const Master = memo(function Master(props: { readonly id: string; readonly actor
 
 interface WorkerProps {
   readonly id: string;
-  /** undefined: as bars. */
+  /** Undefined to draw the pods as bars. */
   readonly shown: PodsShown | undefined;
-  /** All its pods are one bar. */
+  /** Draws all pods as a single bar. */
   readonly single: boolean;
 }
 
@@ -258,7 +258,7 @@ function Outside(): ReactNode {
 }
 
 /**
- * What is told of comes into view when none of it is: of all that, its pods. What is told of a workload moves nothing,
+ * Scrolls to the highlighted elements, preferring pods, if none is visible. A highlighted workload causes no scroll,
  * so that its newest pod stays in view.
  */
 function showLit(cluster: HTMLElement): void {
@@ -286,11 +286,11 @@ export function PocketMachines(): ReactNode {
 }
 
 interface PocketProps {
-  /** What is told, above the cluster. */
+  /** The caption, shown above the cluster. */
   readonly told: ReactNode;
-  /** Before its machines, and scrolled away with them. */
+  /** Content above the machines that scrolls with them. */
   readonly first: ReactNode;
-  /** Below it. */
+  /** Content below the cluster. */
   readonly children: ReactNode;
 }
 
@@ -303,14 +303,14 @@ export function Pocket({ told, first, children }: PocketProps): ReactNode {
   useEffect(() => {
     if (lit && cluster.current) showLit(cluster.current);
   }, [lit]);
-  // A machine may be selected without a tap: the one that a future has lost.
+  // A machine can be selected without a tap, such as the one that a scenario took down.
   const host = useSelectedOf("host");
   const areAllThere = useAllThere();
   useEffect(() => {
     if (host !== "" && areAllThere) intoView(cluster.current?.querySelector(".card.selected") ?? null);
   }, [host, areAllThere]);
   const actor = lit?.first === undefined ? lit?.captions[0]?.path?.[0] : undefined;
-  // From the top down: what comes bit by bit must not move what stands below.
+  // Mount from the top down, so that incremental rendering does not shift content.
   const there = useCluster((state) => listsOf(state).masters.length > 0);
   return (
     <section

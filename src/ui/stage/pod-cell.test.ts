@@ -10,9 +10,9 @@ it.each([
   ["coredns-x7k2p", 9, "coredns"],
   ["metrics-server-x7k2p", 9, "metrics-…"],
   ["postgres-cluster-2", 11, "postgres…-2"],
-])("%s in %i letters is %s", (name, letters, cut) => expect(cutName(name, letters)).toBe(cut));
+])("truncates %s to %i characters as %s", (name, letters, cut) => expect(cutName(name, letters)).toBe(cut));
 
-it("gives each of several workloads a sign of its own, and one alone none", () => {
+it("gives each workload a unique letter, and none to a sole workload", () => {
   const signs = (...names: string[]) => {
     const all = signsOf(names.map((name) => `Deployment/default/${name}`));
     return names.map((name) => all.get(`Deployment/default/${name}`));
@@ -22,7 +22,7 @@ it("gives each of several workloads a sign of its own, and one alone none", () =
   expect(new Set(signs(...Array.from({ length: 40 }, (_, at) => `app-${at}`))).size).toBe(40);
 });
 
-it("opens the system's pods that are told of or in trouble", () => {
+it("expands system pods that are narrated or unhealthy", () => {
   const well = { namespace: "kube-system", look: "ready", actual: "ready", recorded: true };
   const pods = [{}, { uid: "told" }, { actual: "none" }, { namespace: "default" }].map(
     (more, slot) => ({ ...well, ...more, slot }) as PodView,

@@ -17,19 +17,19 @@ interface PodCellProps {
   readonly truth: boolean;
   readonly selected: boolean;
   readonly born: boolean;
-  /** The most letters of its name that have room. */
+  /** Maximum number of name characters that fit. */
   readonly letters?: number;
   readonly style?: CSSProperties | undefined;
-  /** It is folded away. */
+  /** The pod is collapsed. */
   readonly hidden?: boolean;
 }
 
 const LETTERS = 10;
 
-/** The random end that the API server gives to a generated name. */
+/** The random suffix that the API server appends to a generated name. */
 const HASH = /-[bcdfghjklmnpqrstvwxz2456789]{5}$/;
 
-/** A long name loses its hash before it loses its words. A number at its end tells it from its copies, and stays. */
+/** Truncates the random suffix first. Keeps a trailing ordinal, which distinguishes replicas. */
 export function cutName(name: string, letters: number): string {
   if (name.length <= letters) return name;
   const words = name.replace(HASH, "");
@@ -52,7 +52,7 @@ function Ticks({ count }: { readonly count: number }): ReactNode {
   );
 }
 
-/** The word under the name; with the truth hidden, only what is recorded. */
+/** The status below the name. Without `truth`, reflects only the recorded state. */
 export function podWord(pod: PodView, truth: boolean): string {
   const { words } = text.pod;
   if (isGhost(pod, truth)) return pod.unresponsive ? text.pod.unresponsive : words.believed;
@@ -60,7 +60,7 @@ export function podWord(pod: PodView, truth: boolean): string {
   return words[hidden ? pod.look : pod.word];
 }
 
-/** What a screen reader and the tooltip say of a pod. */
+/** A pod's tooltip and accessible name. */
 export function podTitle(pod: PodView, truth: boolean): string {
   const word = podWord(pod, truth);
   const restarts = pod.restarts > 0 ? `, ${text.pod.restarts(pod.restarts)}` : "";
@@ -73,7 +73,7 @@ export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
   const { pod, level, truth, selected, born, letters = LETTERS, style, hidden } = props;
   const sign = useWorkloadSign(pod.workload);
   const look = lookOf(pod, truth);
-  // In one line there is room for one sign: what is wrong comes first.
+  // Only one icon fits, so a status icon takes priority over the workload's letter.
   const mark = look === "ready" && sign !== "" ? <b className="sign">{sign}</b> : <LookSign look={look} />;
   const isMarked = level === "name" && letters >= Math.min(12, pod.shortName.length + 2);
   const name = cutName(pod.shortName, isMarked ? letters - 2 : letters);

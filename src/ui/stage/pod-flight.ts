@@ -1,8 +1,11 @@
-/** Pods fly from their places in one view to those in the next. Copies do, as cards clip what is in them. */
+/**
+ * Animates pods from their positions in one view to those in the next. Uses clones, because cards clip their
+ * contents.
+ */
 
 const MOST = 30;
 const FLIGHT = { duration: 550, easing: "ease-in-out" };
-/** So long the next view may take to draw a pod (ms). */
+/** Maximum wait for the next view to render a pod. */
 const PATIENCE = 1200;
 
 const frameOf = ({ x, y, width, height }: DOMRect): Keyframe => ({
@@ -27,13 +30,13 @@ function copyOf(pod: Element, from: DOMRect): HTMLElement {
   return copy;
 }
 
-/** @param starts the pods of the view that goes, and where they were */
+/** @param starts the pod elements of the outgoing view, with their positions */
 export function fly(starts: ReadonlyMap<Element, DOMRect>): void {
   const seen = [...starts].filter(([, from]) => isInSight(from));
   const waiting = new Map(seen.slice(0, MOST));
   const end = performance.now() + PATIENCE;
   const look = (): void => {
-    // All places are read before anything is written.
+    // Read all positions before any DOM write.
     const arrived = [...waiting].flatMap(([pod, from]) => {
       const mark = CSS.escape(pod.getAttribute("data-entity") ?? "");
       const target = document.querySelector(`#stage .pod[data-entity="${mark}"]`);

@@ -11,12 +11,12 @@ import { PodCell } from "./pod-cell";
 import type { PodLevel } from "./layout/pod-places";
 import { usePodsOf, useTruth } from "./use-scene";
 
-/** How long an emptied slot shows that somebody has just left (ms). */
+/** How long a vacated slot stays marked. */
 const LEFT_SHOWN_MS = 2000;
 
 interface Comings {
   readonly pods: readonly PodView[];
-  /** Pods that came while the grid was looked at. */
+  /** Pods added since the grid mounted. */
   readonly born: ReadonlySet<string>;
   /** Slots that were emptied a moment ago. */
   readonly left: ReadonlySet<number>;
@@ -24,7 +24,7 @@ interface Comings {
 
 const slotsIn = (pods: readonly PodView[]): Set<number> => new Set(pods.map(({ slot }) => slot));
 
-/** What changed from one list of pods to the next. */
+/** Accumulates the added pods and vacated slots from one pod list to the next. */
 export function comings(before: Comings, pods: readonly PodView[]): Comings {
   const known = new Set(before.pods.map(({ uid }) => uid));
   const fresh = pods.filter(({ uid }) => !known.has(uid));
@@ -43,7 +43,7 @@ const STILL = { born: new Set<string>(), left: new Set<number>() } as const;
 export function useComings(pods: readonly PodView[]): Comings {
   const time = currentScene()?.time ?? 0;
   const [state, setState] = useState<Comings & { readonly time: number }>({ ...STILL, pods, time });
-  // Whoever goes back in time sees nobody leave.
+  // Going back in time does not count as pods leaving.
   const next = (): Comings => (time < state.time ? { ...STILL, pods } : comings(state, pods));
   const now = state.pods === pods ? state : { ...next(), time };
   if (now !== state) setState(now);

@@ -6,7 +6,7 @@ import { fillOf, isAbnormal, isGhost } from "./pod-level";
 const pod = (look: PodView["look"], actual: PodView["actual"], recorded = true): PodView =>
   ({ look, actual, recorded }) as PodView;
 
-describe("what soon comes", () => {
+describe("pod forecast", () => {
   const host = (word: "Ready" | "NotReady"): HostView =>
     ({ node: { word, schedulable: true } }) as unknown as HostView;
   const workload = (more: Partial<WorkloadView>): WorkloadView =>
@@ -19,14 +19,14 @@ describe("what soon comes", () => {
       ...more,
     }) as WorkloadView;
 
-  it("counts as if it were there: what is wanted, spread over the nodes that take it", () => {
+  it("reserves slots for desired replicas, spread over the schedulable nodes", () => {
     const hosts = [host("Ready"), host("Ready"), host("NotReady")];
     expect(slotsNeeded([workload({ want: 30 })], hosts, 1)).toBe(16);
     expect(slotsNeeded([workload({ rolling: true, want: 20, maxTotal: 25 })], hosts, 7)).toBe(14);
     expect(slotsNeeded([workload({}), workload({ want: 30, system: true })], hosts, 9)).toBe(9);
   });
 
-  it("keeps the level until all is as declared", () => {
+  it("reports churn until every workload matches its spec", () => {
     expect(isMoving([workload({})])).toBe(false);
     expect(isMoving([workload({}), workload({ want: 4 })])).toBe(true);
     expect(isMoving([workload({ pods: ["a", "b", "c", "d"] })])).toBe(true);
@@ -48,13 +48,13 @@ describe("outline and fill", () => {
     expect(fillOf(pod(look, actual), true)).toBe(fill);
   });
 
-  it("without the truth shows what the cluster believes", () => {
+  it("shows the believed state while the actual state is hidden", () => {
     expect(fillOf(pod("ready", "none"), false)).toBe("full");
     expect(isGhost(pod("ready", "none"), false)).toBe(false);
     expect(isGhost(pod("ready", "none"), true)).toBe(true);
   });
 
-  it("never groups away what is wrong", () => {
+  it("flags ghost, unrecorded and crashed pods as abnormal", () => {
     expect(isAbnormal(pod("ready", "ready"), true)).toBe(false);
     expect(isAbnormal(pod("ready", "none"), true)).toBe(true);
     expect(isAbnormal(pod("ready", "ready", false), true)).toBe(true);

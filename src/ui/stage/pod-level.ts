@@ -1,4 +1,4 @@
-/** What the outline and the fill of a pod say. */
+/** Maps a pod's state to its outline and fill. */
 import type { PodView } from "../../scene/types";
 
 export type Fill = "full" | "half" | "low" | "none";
@@ -14,7 +14,7 @@ const BY_LOOK: Readonly<Record<PodView["look"], Fill>> = {
   unknown: "none",
 };
 
-/** What fills the outline: with the truth shown, what runs on the machine; without, what the cluster believes. */
+/** The fill shows the actual state with `truth`, otherwise the believed state. */
 export function fillOf(pod: PodView, truth: boolean): Fill {
   if (pod.look === "succeeded") return "full";
   if (!truth) return BY_LOOK[pod.look];
@@ -32,15 +32,15 @@ export function fillOf(pod: PodView, truth: boolean): Fill {
   }
 }
 
-/** Recorded as running, but nothing runs or responds: the gap that the product is about. */
+/** True if the pod is recorded as running but nothing runs or responds. */
 export const isGhost = (pod: PodView, truth: boolean): boolean =>
   truth && pod.recorded && (pod.look === "ready" || pod.look === "not-ready") && fillOf(pod, true) === "none";
 
-/** What a pod looks like: as recorded, unless that is known to be wrong. */
+/** The recorded look, or "believed" for a ghost pod. */
 export const lookOf = (pod: PodView, truth: boolean): PodView["look"] | "believed" =>
   isGhost(pod, truth) ? "believed" : pod.look;
 
-/** Never grouped away. */
+/** Abnormal pods are never hidden in a group. */
 export const isAbnormal = (pod: PodView, truth: boolean): boolean =>
   (pod.look !== "ready" && pod.look !== "succeeded" && pod.look !== "creating") ||
   !pod.recorded ||

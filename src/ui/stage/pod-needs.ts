@@ -1,18 +1,18 @@
-/** What each machine has to find room for, from the pods that it has and from what is told. */
+/** Derives each machine's pod layout requirements from its pods and the current caption. */
 import { isOfSystem } from "../../shared/system-namespace";
 import type { PodView } from "../../worker/protocol/protocol";
 import type { PodNeeds } from "./layout/pod-places";
 import { isAbnormal } from "./pod-level";
 
 interface Attention {
-  /** Uids of pods, and ids of workloads, that are told of or selected. */
+  /** Pod UIDs and workload ids that are selected or mentioned in the caption. */
   readonly told: readonly string[];
   readonly truth: boolean;
-  /** Somebody has opened the mark of the system's pods. */
+  /** The user has expanded the system pods. */
   readonly unfolded: boolean;
 }
 
-/** The system's pods open when they are told of, selected or in trouble. */
+/** System pods expand when they are mentioned in the caption, selected or unhealthy. */
 export function podNeeds(
   pods: readonly PodView[],
   { told, truth, unfolded }: Attention,
@@ -29,7 +29,7 @@ export function podNeeds(
   return { folded, opened, named };
 }
 
-/** Letters that the names of people's pods need. One long name among many short ones is cut. */
+/** Characters to reserve for user pod names: the 80th percentile, so a rare long name is truncated. */
 export function lettersOf(pods: readonly PodView[]): number {
   const own = pods.filter((pod) => !isOfSystem(pod));
   const lengths = (own.length > 0 ? own : pods)

@@ -8,7 +8,7 @@ const pod = (
   workload = "Deployment/default/web",
 ): PodView => ({ look, actual, workload, recorded: true }) as PodView;
 
-it("tells pods that are still starting from those that failed", () => {
+it("distinguishes starting pods from failed pods", () => {
   const pods = [
     pod("crash", "exited"),
     pod("not-ready", "running"),

@@ -1,4 +1,4 @@
-/** Many pods as one bar per workload, with their total: a part for each look that a pod can have, in its colour. */
+/** Draws many pods as one bar per workload, with a total and a coloured segment for each pod state. */
 import { useMemo } from "react";
 import type { ReactNode } from "react";
 import { baseName } from "../../shared/path";
@@ -9,7 +9,7 @@ import { useTruth } from "./use-scene";
 
 type Look = ReturnType<typeof lookOf>;
 
-/** From what is well to what is not. */
+/** From healthy to unhealthy. */
 const ORDER: readonly Look[] = [
   "ready",
   "succeeded",
@@ -53,15 +53,14 @@ export function groupPods(pods: readonly PodView[], truth: boolean): readonly Gr
 
 interface PodStackProps {
   readonly pods: readonly PodView[];
-  /** One bar for everything: for a card without room. */
+  /** Draws one bar for all workloads, for small cards. */
   readonly single?: boolean;
 }
 
 const MOST_BARS = 4;
-/** Few pods do not fill a bar. */
+/** Keeps a few pods from filling the whole bar. */
 const LEAST_SCALE = 10;
 
-/** The looks by how it goes with them. */
 const PARTS: Readonly<Record<string, string | undefined>> = {
   ready: "good",
   succeeded: "good",

@@ -1,4 +1,4 @@
-/** A part of a machine: its name and its state. On a large screen also its figures. */
+/** A process on a machine card: its name, its state and, on large screens, its statistics. */
 import { memo } from "react";
 import type { ReactNode } from "react";
 import type { EtcdView, ProcessView } from "../../worker/protocol/protocol";
@@ -9,7 +9,7 @@ import { styleOf, type Rect } from "./layout/geometry";
 import { isStopped, partName, processMarks, stateWords } from "./process-marks";
 import { useSelected, useTruth } from "./use-scene";
 
-/** One entry of etcd's log with its gap, and what the name and the crown take. */
+/** Widths of one etcd log entry with its gap, and of the name plus the crown. */
 const ENTRY = 16;
 const BESIDE_LOG = 76;
 
@@ -20,7 +20,7 @@ function etcdWords({ role, term, commit, appended }: EtcdView): string {
 
 interface ProcessBoxProps {
   readonly process: ProcessView;
-  /** undefined: it stands in a row with others. */
+  /** Undefined when the box flows in a row. */
   readonly rect: Rect | undefined;
   readonly form: CardPlan["form"];
   readonly etcd?: EtcdView | undefined;

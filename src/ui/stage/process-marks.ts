@@ -1,4 +1,4 @@
-/** What a process is called, and what its element says of it, on any stage. */
+/** Display name and DOM attributes of a process, shared by all stages. */
 import { clsx } from "clsx";
 import type { ProcessView } from "../../worker/protocol/protocol";
 import { text } from "../i18n/text";
@@ -10,7 +10,7 @@ export function partName(process: string): string {
   return names[process] ?? process;
 }
 
-/** It has ended, or is frozen. */
+/** True if the process has exited or is frozen. */
 export const isStopped = ({ alive, frozen }: ProcessView): boolean => frozen ?? !alive;
 
 export function stateWords(process: ProcessView, dead: boolean): string {

@@ -1,4 +1,4 @@
-/** A hundred workers in a rack, each a cell: outline = believed, level = how full, slash = really off. */
+/** A rack of 100 workers, one cell each: outline = believed state, fill = pod count, slash = powered off. */
 import { clsx } from "clsx";
 import { memo } from "react";
 import type { ReactNode } from "react";
@@ -11,7 +11,7 @@ import { USUAL_MAX_PODS } from "./crowd";
 import { useSelectedOf, useTruth } from "./use-scene";
 import { FaultSigns, nodeWord } from "./host-card";
 
-/** What runs is filled a little even when it is empty (percent). */
+/** Fill of a powered machine without pods, in percent. */
 const LEAST_FILL = 14;
 
 interface RackCellProps {
@@ -51,12 +51,12 @@ const RackCell = memo(function RackCell({ host, pods, truth, selected }: RackCel
 });
 
 export interface RackCardProps {
-  /** So many workers stand in the racks before it. */
+  /** Number of workers in the preceding racks. */
   readonly from: number;
   readonly workers: readonly string[];
 }
 
-/** One subscription for a hundred machines: five thousand of them would cost more than what they draw. */
+/** Subscribes per rack: 5,000 per-machine subscriptions would cost more than the rendering. */
 export const RackCard = memo(function RackCard({ from, workers }: RackCardProps): ReactNode {
   const selected = useSelectedOf("host");
   const truth = useTruth();

@@ -1,4 +1,4 @@
-/** What a worker has, and how much of it is requested, allowed and used. */
+/** Meters for a worker's allocatable resources, requests, limits and usage. */
 import type { ReactNode } from "react";
 import type { HostView } from "../../worker/protocol/protocol";
 import { bytesText, coresText, text } from "../i18n/text";

@@ -35,7 +35,7 @@ const PAIRS: readonly (readonly [string, string, readonly string[]])[] = [
 ];
 
 describe("routes", () => {
-  it.each(PAIRS)("from %s to %s run along the axes", (from, to, via) => {
+  it.each(PAIRS)("from %s to %s are axis-aligned", (from, to, via) => {
     const way = route(from, to, via);
     expect(way).toBeDefined();
     const points = way?.points ?? [];
@@ -45,14 +45,14 @@ describe("routes", () => {
     }
   });
 
-  it("of an answer is that of its request, backwards", () => {
+  it("of a response reverse those of the request", () => {
     const there = route("worker-1/kubelet", "master-2/kube-apiserver", ["load-balancer"]);
     const back = route("master-2/kube-apiserver", "worker-1/kubelet", ["load-balancer"]);
     expect(back?.length).toBeCloseTo(there?.length ?? -1);
     expect(back?.points.slice(0, 2)).toEqual(there?.points.slice(-2));
   });
 
-  it("to an API server passes the load balancer", () => {
+  it("to an API server pass through the load balancer", () => {
     const way = route("worker-4/kubelet", "master-1/kube-apiserver", ["load-balancer"]);
     expect(way?.points.filter((_, at) => at % 2 === 1)).toContain(layout.lineY);
   });
@@ -63,7 +63,7 @@ describe("routes", () => {
     expect(way?.points.slice(-2)).toEqual([centreX(slot!), bottom(slot!)]);
   });
 
-  it.each(PAIRS)("from %s to %s cross no part and no pod", (from, to, via) => {
+  it.each(PAIRS)("from %s to %s cross no process box or pod", (from, to, via) => {
     const flat = route(from, to, via)?.points ?? [];
     const points = flat.flatMap((x, at): Point[] => (at % 2 === 0 ? [[x, flat[at + 1]!]] : []));
     const crossed = [...layout.plans].flatMap(([id, { parts }]) =>
@@ -74,16 +74,16 @@ describe("routes", () => {
     expect(crossed).toEqual([]);
   });
 
-  it("is the same object for the same pair", () => {
+  it("are cached for each pair of endpoints", () => {
     expect(route("master-1/etcd", "master-2/etcd", [])).toBe(route("master-1/etcd", "master-2/etcd", []));
   });
 
-  it("does not exist to a host that is not there", () => {
+  it("are undefined for an unknown host", () => {
     expect(route("worker-99/kubelet", "master-1/kube-apiserver", [])).toBeUndefined();
   });
 });
 
-describe("along", () => {
+describe("pointAlongRoute", () => {
   const way = { points: [0, 0, 10, 0, 10, 30], length: 40 };
 
   it.each([
@@ -93,7 +93,7 @@ describe("along", () => {
     [1, 10, 30],
     [7, 10, 30],
     [-1, 0, 0],
-  ])("at %d of the way is at (%d, %d)", (share, x, y) => {
+  ])("maps fraction %d to (%d, %d)", (share, x, y) => {
     along(way, share, spot);
     expect([spot.x, spot.y]).toEqual([x, y]);
   });

@@ -1,4 +1,4 @@
-/** The ways that messages take: along the wires, past all names, the same for every message between two processes. */
+/** Message routes. They follow the wires, avoid labels, and are fixed for each pair of processes. */
 import { firstPart } from "../../shared/path";
 import type { PodView } from "../../worker/protocol/protocol";
 import { PAD } from "./layout/card-plans";
@@ -15,23 +15,22 @@ export interface Route {
   readonly length: number;
 }
 
-/** All that has a place on the stage. */
+/** Positions of everything on the stage. */
 export interface Picture extends StagePlaces {
   readonly shown: readonly ServicePlace[];
 }
 
 export type PodsOn = (host: string) => readonly Pick<PodView, "name" | "slot">[];
 
-/** One end of a way. */
 interface End {
   readonly host: string;
   readonly name: string;
   readonly card: Rect;
-  /** undefined where it is not drawn. */
+  /** Undefined if the endpoint is not drawn. */
   readonly box: Rect | undefined;
-  /** The parts of its machine. */
+  /** Process boxes on the same machine. */
   readonly parts: readonly Rect[];
-  /** Of a pod: its way down to the card's edge, and the height at which ways pass above all pods. */
+  /** Pods only: the path down to the card's edge, and the y at which routes pass above all pods. */
   readonly pod?: { readonly below: Point[]; readonly top: number };
 }
 
@@ -53,36 +52,36 @@ function endOf(layout: Picture, podsOn: PodsOn, process: string): End | undefine
   return { ...end, box: slotRect(layout, machine, slot), pod: { below, top: card.y + plan.pods.y } };
 }
 
-/** The first of these ways that crosses no part. */
+/** Returns the first path that crosses no process box, or else the last one. */
 const clearOf = ({ parts }: End, ways: readonly Point[][]): Point[] =>
   ways.find((way) => !parts.some((part) => passes(way, part))) ?? ways.at(-1) ?? [];
 
-/** Where ways run up and down on a card: in its middle, and along its edges. */
+/** X coordinates of a card's vertical lanes: its centre and its edges. */
 const lanesOn = ({ card, pod }: End): readonly number[] =>
   pod ? [card.x + PAD / 2] : [centreX(card), right(card) - PAD / 2, card.x + PAD / 2];
 
-/** From a box sideways to a lane. From a pod that is between the columns, and above the others. */
+/** Path from a box sideways to a lane. From a pod it runs between the columns and above the other pods. */
 function toLane({ pod }: End, box: Rect, x: number): Point[] {
   const y = centreY(box);
   if (pod) return line([box.x, y], y, box.x - POD_GAP / 2, pod.top, x);
   return line([x < centreX(box) ? box.x : right(box), y], y, x);
 }
 
-/** To the load balancer's line. */
+/** Path to the load balancer's line. */
 function toControl(layout: Picture, end: End): Point[] {
   const lane = controlLane(layout, end.host);
   const { box, card } = end;
   const [port] = lane;
   if (!box || !port) return lane;
   const isMaster = port[1] > card.y;
-  // On a worker the middle is taken by its name.
+  // A worker's name blocks the centre lane.
   const lanes = isMaster || end.pod ? lanesOn(end) : lanesOn(end).slice(1);
   const ways = lanes.map((x): Point[] => [...toLane(end, box, x), [x, port[1]]]);
   if (isMaster && box.x < port[0] && port[0] < right(box)) ways.unshift([[port[0], bottom(box)], port]);
   return [...clearOf(end, ways), ...lane];
 }
 
-/** To the users' way. */
+/** Path to the user traffic lane. */
 function toData(layout: Picture, end: End): Point[] {
   const { host, card, box, pod } = end;
   const last = layout.shown.find(({ id }) => !layout.shown.some(({ from }) => from === id));
@@ -101,7 +100,7 @@ function toData(layout: Picture, end: End): Point[] {
 
 function withinHost(a: End, b: End): Point[] | undefined {
   const [from, to] = [a.box, b.box];
-  // Nobody sees what passes between two that are not drawn.
+  // No route unless both endpoints are drawn.
   if (!from || !to) return undefined;
   const ways = lanesOn(b.pod ? b : a).map((x) => [...toLane(a, from, x), ...toLane(b, to, x).toReversed()]);
   const x = Math.min(right(from), right(to)) - 36;
@@ -110,7 +109,7 @@ function withinHost(a: End, b: End): Point[] | undefined {
   return clearOf(a, ways);
 }
 
-/** Along the rail; past other members above their boxes. */
+/** Follows the etcd rail, passing above the boxes of members in between. */
 function betweenMembers(a: Rect, b: Rect, isNext: boolean): Point[] {
   if (a.x > b.x) return betweenMembers(b, a, isNext).toReversed();
   const y = centreY(a);
@@ -127,7 +126,7 @@ function pointsBetween(layout: Picture, a: End, b: End, proxies: readonly End[])
   const isControl =
     [a, b].some(({ name }) => name === "kube-apiserver" || name === "kubelet") || ![a, b].some(isData);
   if (isControl) return [...toControl(layout, a), ...toControl(layout, b).toReversed()];
-  // The machine that took a request in hands it on.
+  // The node that received the request forwards it.
   const passed = proxies.flatMap((proxy) => [
     ...toData(layout, proxy).toReversed(),
     ...toData(layout, proxy),
@@ -141,7 +140,7 @@ function measured(points: readonly number[]): Route {
   return { points, length };
 }
 
-/** Length of the (axis-parallel or slanted) piece that ends at point `at`. */
+/** Length of the segment (axis-aligned or diagonal) that ends at index `at`. */
 function segment(points: readonly number[], at: number): number {
   const dx = (points[at] ?? 0) - (points[at - 2] ?? 0);
   const dy = (points[at + 1] ?? 0) - (points[at - 1] ?? 0);
@@ -150,7 +149,7 @@ function segment(points: readonly number[], at: number): number {
 
 export type Router = (from: string, to: string, via: readonly string[]) => Route | undefined;
 
-/** Finds and remembers routes on one picture. */
+/** Creates a memoizing router for one layout. */
 export function createRouter(layout: Picture, podsOn: PodsOn): Router {
   const known = new Map<string, Route | undefined>();
   const end = (process: string): End | undefined => endOf(layout, podsOn, process);
@@ -183,7 +182,7 @@ export interface Spot {
   angle: number;
 }
 
-/** The point at `share` (0 … 1) of the way; written into `spot`, which spares an object for each sprite. */
+/** Writes the point at `fraction` (0 … 1) of the route into `spot`, which avoids an allocation per sprite. */
 export function along(route: Route, share: number, spot: Spot): Spot {
   let left = Math.min(1, Math.max(0, share)) * route.length;
   const { points } = route;

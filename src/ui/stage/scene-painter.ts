@@ -1,4 +1,4 @@
-/** Paints the messages of an instant onto the canvas; knows nothing of React. */
+/** Paints the messages in flight onto the canvas. Independent of React. */
 import type { MessageShape, MessageView } from "../../worker/protocol/protocol";
 import { currentScene, flowOf, useCluster } from "../store/cluster-store";
 import { forgetArrived, liveMessages } from "../store/messages";
@@ -15,22 +15,22 @@ import { DIES_AT, flies, follow, isShown, spritesAt } from "./sprites";
 import { podsOn } from "./use-scene";
 
 interface PainterOptions {
-  /** Nothing travels: each message is a numbered arrow on its way. */
+  /** Reduced motion: draws each message as a static, numbered arrow. */
   readonly still: boolean;
   readonly camera: () => readonly [number, number, number];
 }
 
-/** Who sent something to whom: the way between them is another in each picture. */
+/** Stored instead of the route, which changes with the layout. */
 type Ends = Pick<MessageView, "from" | "to" | "via">;
 
-/** A way that was used too briefly to see, fading (wall time, ms). */
+/** The fading route of a message that was too fast to see (wall time, ms). */
 interface Trace {
   readonly ends: Ends;
   readonly shape: MessageShape;
   readonly code: number;
   count: number;
   start: number;
-  /** Its place in the order of what was seen, for those who see no motion. */
+  /** Sequence number, shown with reduced motion. */
   readonly number: number;
 }
 
@@ -39,44 +39,44 @@ interface Death {
   readonly start: number;
 }
 
-/** Where policies stop somebody, with their names. */
+/** A point at which NetworkPolicies block traffic, with their names. */
 interface Stop {
   readonly ends: Ends;
   readonly at: "sender" | "receiver";
   readonly by: string;
-  /** Of the newest that was stopped there. */
+  /** Time of the latest blocked message. */
   start: number;
 }
 
-/** Messages and their labels, beside the letters of the stage. */
+/** Size of messages and their labels relative to the stage's text. */
 const SCALE = 1.3;
 const TRACE_MS = 380;
-/** Where nothing travels, traces are all there is to see. */
+/** Longer with reduced motion, where only traces are visible. */
 const STILL_TRACE_MS = 1400;
 const DEATH_MS = 1000;
 const STOP_MS = 2500;
-/** Of so many stops the names are said; more would cover the stage. */
+/** More labels would cover the stage. */
 const MOST_NAMED = 8;
-/** Before the pod that it was for, in pixels. */
+/** Distance of the sign from the destination pod, in pixels. */
 const STOPS_BEFORE = 4;
-/** The name of who stopped it stands under the pod, where mostly nothing is. */
+/** The policy name goes below the pod, where there is usually free space. */
 const UNDER_POD = 48;
-/** What is in flight for less (wall ms) leaves a trace instead of flying. */
+/** Shorter flights (wall time) leave a trace instead of being animated. */
 const TOO_QUICK_MS = 90;
 const MOST_TRACES = 60;
-/** Steps in which what never stops fades. */
+/** Opacity steps in which background traffic fades. */
 const FADES = 3;
 const MOST_NUMBER = 99;
 const LABELS_WHEN_PAUSED = 5;
 const NEAR = 16;
 
-/** What never stops, and must not outshine what something causes. */
+/** Continuous traffic, which must not distract from messages that an event causes. */
 const isBackground = ({ shape, code }: Pick<MessageView, "shape" | "code">): boolean =>
   (shape === "traffic" || shape === "call" || shape === "cri") && code < 400;
 
 type Context = CanvasRenderingContext2D;
 
-/** What is selected, as messages name it. */
+/** The selection, in the form that messages use for their subject. */
 function followedSubject(): string {
   const { selected } = useUi.getState();
   if (!selected) return "";
@@ -84,7 +84,7 @@ function followedSubject(): string {
   return pod ? `pods/${pod.namespace}/${pod.name}` : selected.id;
 }
 
-/** Labels are as large as the words on the cards below them. */
+/** Matches the label size to the text on the cards. */
 const labelScale = (zoom: number): number => Math.max(1, 1.1 * zoom);
 
 function labelOf({ message, count }: Sprite): string {
@@ -105,7 +105,7 @@ export class ScenePainter {
   readonly #stops = new Map<string, Stop>();
   readonly #followed = new Set<number>();
   readonly #spot: Spot = { x: 0, y: 0, angle: 0 };
-  /** What is to be said beside the messages of this picture, the less important first. */
+  /** Annotations for this frame's messages, least important first. */
   readonly #marks: Mark[] = [];
   readonly #traceMs: number;
   #newest = 0;
@@ -127,19 +127,18 @@ export class ScenePainter {
     this.#traceMs = options.still ? STILL_TRACE_MS : TRACE_MS;
   }
 
-  /** Everything stands elsewhere: what is under way goes on along the new ways. */
+  /** Messages in flight continue along the routes of the new layout. */
   move(layout: Picture): void {
     if (layout === this.#layout) return;
     this.#layout = layout;
     this.#route = createRouter(layout, podsOn);
   }
 
-  /** How large things are drawn. */
   get #zoom(): number {
     return this.#options.camera()[2] * SCALE;
   }
 
-  /** Read when something is painted: asked for sooner, the browser would have to lay out a half-made page for it. */
+  /** Read on first paint: reading earlier would force a layout of the incomplete page. */
   get #ink(): Ink {
     return (this.#colours ??= inkOf(this.#canvas));
   }
@@ -156,18 +155,18 @@ export class ScenePainter {
     this.#blank = false;
   }
 
-  /** The pointer is here (pixels); returns whether that can change the picture. */
+  /** Sets the pointer position (pixels). Returns whether a repaint may be needed. */
   point(x: number, y: number): boolean {
     this.#pointer = { x, y };
     return this.#hadSprites;
   }
 
-  /** Draws an instant; returns whether the picture will change by itself. */
+  /** Draws one frame. Returns whether another frame is needed. */
   paint(now: number, time: number): boolean {
     const context = this.#context;
     if (!context || this.#width === 0) return false;
     const messages = liveMessages();
-    // An earlier instant is shown: what sets off from there is new.
+    // After a rewind, all messages count as new again.
     if (time < this.#lastTime) this.#newest = 0;
     this.#lastTime = time;
     this.#takeIn(messages, now, time);
@@ -185,7 +184,7 @@ export class ScenePainter {
     this.#marks.length = 0;
     this.#paintTraces(context, now, size);
     for (const [at, sprite] of sprites.entries()) this.#paintSprite(context, sprite, at, size);
-    // What passes a Service does so behind its name.
+    // Messages pass behind Service cards.
     const [dx, dy, zoom] = this.#options.camera();
     for (const { rect } of this.#layout.shown)
       context.clearRect(rect.x * zoom + dx, rect.y * zoom + dy, rect.w * zoom, rect.h * zoom);
@@ -204,7 +203,7 @@ export class ScenePainter {
     return flowOf(useCluster.getState()).playing;
   }
 
-  /** What has set off by `time` and is new to us: some of it leaves only a trace. */
+  /** Processes new messages sent by `time`. Some only leave a trace. */
   #takeIn(messages: readonly MessageView[], now: number, time: number): void {
     const { speed } = flowOf(useCluster.getState());
     const fresh = messages.filter(({ id, sent }) => id > this.#newest && sent <= time);
@@ -249,7 +248,7 @@ export class ScenePainter {
     return this.#route(from, to, via);
   }
 
-  /** Those that are stopped at one place by the same policies have one sign. */
+  /** Messages blocked at one place by the same policies share a sign. */
   #stop({ by, at }: NonNullable<MessageView["stopped"]>, ends: Ends, now: number): void {
     const names = by.join(", ");
     const key = `${at === "sender" ? ends.from : ends.to} ${names}`;
@@ -258,7 +257,6 @@ export class ScenePainter {
     else this.#stops.set(key, { ends, at, by: names, start: now });
   }
 
-  /** Adds a way to the path. */
   #trace(to: Context, route: Route): void {
     const [dx, dy, zoom] = this.#options.camera();
     for (let at = 0; at < route.points.length; at += 2) {
@@ -311,8 +309,8 @@ export class ScenePainter {
   }
 
   /**
-   * Many of these share their wires: strokes over strokes would make them the darkest on the stage. So those that faded
-   * alike are one stroke.
+   * Background traces share wires, and overlapping strokes would make them the darkest lines on the stage. Traces in
+   * the same fade step are therefore drawn as one stroke.
    */
   #strokeBackground(to: Context, now: number): void {
     to.strokeStyle = this.#ink.quiet;
@@ -367,7 +365,7 @@ export class ScenePainter {
       const { x, y } = along(route, share, this.#spot);
       to.globalAlpha = Math.min(1, left * 4);
       drawNoEntry(to, x * zoom + dx, y * zoom + dy, size, this.#ink);
-      // Said once, and not over every pod that they close.
+      // Label each policy once, not at every pod it isolates.
       if (named.has(by) || named.size >= MOST_NAMED) continue;
       named.add(by);
       drawLabel(
@@ -413,13 +411,13 @@ export class ScenePainter {
     const [dx, dy, zoom] = this.#options.camera();
     const all = !this.#playing() && sprites.length <= LABELS_WHEN_PAUSED;
     const scale = labelScale(this.#zoom);
-    // A larger one grows upwards, off its message.
+    // Larger labels grow upwards, away from the message.
     const higher = 20 * (scale - 1);
     for (const sprite of sprites) {
       const x = sprite.x * zoom + dx;
       const y = sprite.y * zoom + dy;
       const near = Math.abs(this.#pointer.x - x) < NEAR && Math.abs(this.#pointer.y - y) < NEAR;
-      // Requests of users never stop: they are labelled where somebody points.
+      // User traffic is continuous, so it is labelled only on hover.
       const isTold = all && sprite.message.shape !== "traffic";
       if (near || isTold) drawLabel(to, labelOf(sprite), x, y - higher, this.#width, this.#ink, scale);
     }

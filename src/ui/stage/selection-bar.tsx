@@ -1,4 +1,4 @@
-/** What is selected, and the few things that are mostly done to it: nobody needs the right mouse button. */
+/** Shows the selection and its most common actions, so no right click is needed. */
 import { Ellipsis } from "lucide-react";
 import type { MouseEvent, ReactNode } from "react";
 import { firstPart } from "../../shared/path";
@@ -13,7 +13,7 @@ import type { ClusterState } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 import { openMenu, useUi } from "../store/ui-store";
 
-/** What the labels of actions hang on; undefined when it is gone. */
+/** The view that the action labels depend on; undefined if the entity is gone. */
 export function viewOf(state: ClusterState, entity: Entity | null): object | undefined {
   const scene = sceneOf(state);
   if (!entity || !scene) return undefined;
@@ -39,17 +39,17 @@ export function viewOf(state: ClusterState, entity: Entity | null): object | und
   }
 }
 
-/** Where it cannot be fetched, the actions stand alone. */
+/** If this fails to load, only the actions are shown. */
 const About = lazyExtra(async () => (await import("../words/about")).AboutSelected);
 
-/** Parts of the architecture say what they do. */
+/** Architecture components get a description. */
 const isPart = ({ kind, id }: Entity): boolean =>
   kind === "process" || kind === "service" || (kind === "host" && (id === "cloud" || id === "load-balancer"));
 
 interface Wordy {
-  /** There is room for plain words. */
+  /** Uses the longer, plain-language labels. */
   readonly plain?: boolean;
-  /** Without its name, where the thing itself says it. */
+  /** False omits the name, for entities that already display it. */
   readonly named?: boolean;
 }
 
@@ -93,7 +93,7 @@ export function Actions({
           <Ellipsis size={14} aria-hidden />
         </Button>
       </div>
-      {/* It comes late, so it stands last: no button moves away under a hand. */}
+      {/* Loaded lazily, so it goes last: buttons must not shift under the pointer. */}
       {isPart(entity) && !inspecting && <About key={entity.id} entity={entity} />}
     </>
   );

@@ -1,4 +1,4 @@
-/** A Service on the users' way, or the Ingress or Gateway before it. */
+/** Card for a Service on the user traffic path, or for the Ingress or Gateway in front of it. */
 import { clsx } from "clsx";
 import type { ReactNode } from "react";
 import { text } from "../i18n/text";

@@ -1,4 +1,4 @@
-/** The ledger: beside the cluster, or below a lesson, which leaves it all the width. */
+/** Places the ledger beside the cluster, or below a lesson so that the cluster gets the full width. */
 import type { ReactNode } from "react";
 import { sideScale, useWindowSize } from "../hooks/use-media";
 import { useUi } from "../store/ui-store";

@@ -36,19 +36,19 @@ describe("spritesAt", () => {
     expect(spritesAt([message()], time, all, route).map(({ x }) => x)).toEqual(xs);
   });
 
-  it("lets a lost message die before it arrives", () => {
+  it("stops a dropped message short of its receiver", () => {
     const [sprite] = spritesAt([message({ dropped: true })], 199, all, route);
     expect(sprite?.x).toBeLessThan(80);
   });
 
-  it("merges those of one way beyond what the eye can follow", () => {
+  it("merges messages on the same route above the sprite limit", () => {
     const many = Array.from({ length: MOST_SPRITES + 1 }, () => message());
     const failed = Array.from({ length: 3 }, () => message({ shape: "response", code: 500 }));
     const sprites = spritesAt([...many, ...failed], 150, all, route);
     expect(sprites.map(({ count }) => count)).toEqual([MOST_SPRITES + 1, 3]);
   });
 
-  it("does not fly heartbeats, nor what has no way", () => {
+  it("skips heartbeats and messages without a route", () => {
     expect(spritesAt([message({ shape: "heartbeat" })], 150, all, route)).toEqual([]);
     expect(spritesAt([message()], 150, all, () => undefined)).toEqual([]);
   });

@@ -1,4 +1,4 @@
-/** Which messages are drawn at an instant, where, and how many as one: pure, so that it can be tested. */
+/** Pure functions that select, position and merge the message sprites of an instant. */
 import type { MessageShape, MessageView } from "../../worker/protocol/protocol";
 import type { Density } from "../store/ui-store";
 import type { Route, Router, Spot } from "./routes";
@@ -10,22 +10,21 @@ export interface Sprite {
   x: number;
   y: number;
   angle: number;
-  /** Messages that this one sprite stands for. */
+  /** Number of messages merged into this sprite. */
   count: number;
 }
 
-/** Beyond this many in flight, those of the same way and shape are drawn as one. */
+/** Above this count, messages with the same route and shape are merged. */
 export const MOST_SPRITES = 60;
-/** A message lost on the way dies at this share of it. */
+/** Fraction of its route at which a dropped message disappears. */
 export const DIES_AT = 0.8;
 
 /** A heartbeat is a pulse at its receiver, not a flying dot. */
 export const flies = (shape: MessageShape): boolean => shape !== "heartbeat";
 
-/** Is this message one to draw? */
 export const isShown = (message: MessageView, density: Density, followed: ReadonlySet<number>): boolean => {
   if (density === "everything") return true;
-  // Users' traffic never stops: it is quiet for the director, yet worth seeing.
+  // User traffic is continuous: the director treats it as quiet, but it is still drawn.
   if (message.quiet && message.shape !== "traffic") return false;
   return density === "important" || followed.has(message.id);
 };
@@ -56,7 +55,7 @@ export function spritesAt(
   return sprites.length > MOST_SPRITES ? merged(sprites) : sprites;
 }
 
-/** One sprite for each way and shape, in the middle of those it stands for. */
+/** Keeps the middle sprite of each route and shape. */
 function merged(sprites: readonly Sprite[]): Sprite[] {
   const groups = new Map<Route, Map<string, Sprite[]>>();
   for (const sprite of sprites) {
@@ -77,7 +76,7 @@ function merged(sprites: readonly Sprite[]): Sprite[] {
   return result;
 }
 
-/** Extends the set of followed messages by those that newly come from one that is followed. */
+/** Adds messages to `followed` that come from the workstation, concern `subject`, or have a followed cause. */
 export function follow(followed: Set<number>, messages: readonly MessageView[], subject: string): void {
   for (const message of messages) {
     const root = message.from.startsWith("workstation/") && !message.quiet;

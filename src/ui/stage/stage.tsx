@@ -91,7 +91,7 @@ function Graph({ around, alone }: GraphProps): ReactNode {
 
 interface StageProps {
   readonly children?: ReactNode;
-  /** What else stands beside the cluster has its place elsewhere. */
+  /** Omits the side panel, which is rendered elsewhere. */
   readonly alone?: boolean;
 }
 

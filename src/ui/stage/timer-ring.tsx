@@ -1,4 +1,4 @@
-/** A ring that drains with virtual time, and its words. It paints itself ten times a second, without React. */
+/** A labelled countdown ring in virtual time. Repaints ten times a second, outside React. */
 import { useEffect, useRef } from "react";
 import type { ReactNode } from "react";
 import { onSlowPaint } from "../store/ticker";
@@ -10,9 +10,9 @@ interface TimerRingProps {
   /** Virtual microseconds. */
   readonly start: number;
   readonly end: number;
-  /** Below this share it is late: gold, and bold words. */
+  /** Below this remaining fraction the ring turns gold and the label bold. */
   readonly lateBelow: number;
-  /** The words beside it, for the whole seconds left. */
+  /** Formats the label from the whole seconds left. */
   readonly words?: (seconds: number) => string;
   readonly title?: string;
 }

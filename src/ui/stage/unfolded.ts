@@ -1,8 +1,8 @@
-/** What people have unfolded on the machines. */
+/** Tracks which machine card sections the user has expanded. */
 import { create } from "zustand";
 
 interface Unfolded {
-  /** Machines that show the system's pods with their names. */
+  /** Machines whose system pods are shown by name. */
   readonly systemPods: readonly string[];
   readonly toggleSystemPods: (host: string) => void;
 }

@@ -1,4 +1,4 @@
-/** Keeps the whole cluster in view until the user takes the camera, or a link brings one. */
+/** Keeps the whole cluster in view until the user pans or zooms, or a link sets the camera. */
 import { useReactFlow, useStore } from "@xyflow/react";
 import type { OnMove } from "@xyflow/react";
 import { useEffect, useRef } from "react";
@@ -19,7 +19,7 @@ export function useCamera(
   const h = useStore((state) => state.height);
   const owns = useUi((state) => state.ownsCamera);
   const camera = useUi((state) => state.camera);
-  /** Where the user has just left it: it is there already. */
+  /** The viewport is already at this position, so it is not applied again. */
   const left = useRef<Camera>(null);
   useEffect(() => {
     if (!owns) void setViewport({ x: 0, y: top, zoom: layout.zoom });

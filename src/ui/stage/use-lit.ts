@@ -1,4 +1,4 @@
-/** While a beat is read or something is explained: what it is about is lit, and the rest of the stage dimmed. */
+/** Highlights the subjects of the current beat or explanation, and dims the rest of the stage. */
 import { useEffect, useMemo } from "react";
 import type { RefObject } from "react";
 import { useAllThere } from "../components/in-turn";
@@ -10,10 +10,10 @@ import { entityMark } from "./entity";
 import { marksOf } from "./way";
 import type { Lit } from "./way";
 
-/** One that was told so long ago (µs) is not what an earlier instant shows. */
+/** When viewing the past, older beats (µs) are not shown. */
 const STAYS = 1e6;
 
-/** The beat that is read at this moment, or was told at the instant that is looked at. */
+/** The beat that playback is paused on, or the beat at the past instant being viewed. */
 function beatShown(state: ClusterState): CaptionView | null {
   const { looking, clock } = state;
   const beat = sceneOf(state)?.beat ?? null;
@@ -23,7 +23,7 @@ function beatShown(state: ClusterState): CaptionView | null {
 
 const markOf = (element: Element): string => element.getAttribute("data-entity") ?? "";
 
-/** All that is drawn of these; for a process that is not, its machine. */
+/** Returns the entities' elements. A process that is not drawn falls back to its machine. */
 function drawnOf(stage: HTMLElement, marks: ReadonlySet<string>): readonly Element[] {
   const elements = [...stage.querySelectorAll("[data-entity]:not([hidden], [hidden] *)")];
   const drawn = new Set(elements.map(markOf));
@@ -36,7 +36,7 @@ function drawnOf(stage: HTMLElement, marks: ReadonlySet<string>): readonly Eleme
   return elements.filter((element) => wanted.has(markOf(element)));
 }
 
-/** Marks what is lit, and what it stands in: styles that look for that cost a frame whenever anything moves. */
+/** Marks the ancestors too: selectors that search for descendants cost a frame whenever anything moves. */
 function light(stage: HTMLElement, drawn: readonly Element[]): () => void {
   const around = new Set<Element>();
   for (const element of drawn)
@@ -51,7 +51,7 @@ function light(stage: HTMLElement, drawn: readonly Element[]): () => void {
   };
 }
 
-/** The pods that the selected NetworkPolicy is about. */
+/** The pods that the selected NetworkPolicy applies to. */
 function usePolicyMarks(): string {
   const selected = useUi((state) => state.selected);
   return useCluster((state) => {
@@ -60,7 +60,7 @@ function usePolicyMarks(): string {
   });
 }
 
-/** What is asked for comes before what is told, and that before what is selected. */
+/** Priority: a requested explanation, then the beat, then the selection. */
 export function useLit(): Lit | null {
   const explained = useUi((state) => state.explained);
   const beat = useCluster(beatShown);
@@ -70,7 +70,7 @@ export function useLit(): Lit | null {
   }, [explained, beat]);
 }
 
-/** Lights it on a stage. `nodes`: those of a graph, which is lit anew when they change. */
+/** Applies the highlight to a stage, and again whenever the graph's `nodes` change. */
 export function useLight(
   stage: RefObject<HTMLElement | null>,
   lit: Lit | null,
@@ -85,7 +85,7 @@ export function useLight(
     const { selected } = useUi.getState();
     if (selected && lit && lit.first !== undefined) marks.add(entityMark(selected.kind, selected.id));
     const drawn = drawnOf(current, marks);
-    // Where nothing of it is drawn, dimming would leave nothing to see.
+    // Do not dim the stage if no highlighted entity is drawn.
     return drawn.length === 0 ? undefined : light(current, drawn);
   }, [lit, selectedPods, stage, isAllThere, nodes]);
 }

@@ -1,4 +1,4 @@
-/** The stage in two steps: the machines, which keep still, and then the pods and Services on them. */
+/** Lays out the stage in two steps: first the machines, which stay fixed, then pods and Services. */
 import { useMemo, useState } from "react";
 import { currentScene, DEFAULT_CONFIG, listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
@@ -22,7 +22,7 @@ export function useLayout({ w, h, zoom, figures }: Room): StageLayout {
   const config = useCluster((state) => state.config);
   const session = useCluster((state) => state.session);
   const isUsed = useCluster((state) => takenOn(state, listsOf(state).masters) > 0);
-  // Masters keep their box for pods, also while the last of these is replaced.
+  // Masters keep their pod area even while their last pod is being replaced.
   const [usedIn, setUsedIn] = useState<string>();
   const cluster = `${session} ${config.seed} ${masters.join()}`;
   if (isUsed && usedIn !== cluster) setUsedIn(cluster);
@@ -37,7 +37,7 @@ export function useLayout({ w, h, zoom, figures }: Room): StageLayout {
   }, [w, h, zoom, figures, masters, workers, cloud, config, podsOnMasters]);
 }
 
-/** Of more pods than this the stage draws bars. */
+/** Above this count, pods are drawn as bars. */
 const MOST_PODS = 600;
 const AS_BARS: PodPlaces = new Map();
 
@@ -49,7 +49,7 @@ interface Needs {
 
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-/** Makes a picture anew only where its needs are others: a card whose pods stay is not drawn again. */
+/** Recomputes only cards whose requirements changed, so the others do not re-render. */
 function pictureMaker(layout: StageLayout): (needs: Needs) => Picture {
   let last: { readonly needs: Needs; readonly picture: Picture } | undefined;
   return (needs) => {
@@ -79,7 +79,7 @@ export function usePicture(layout: StageLayout): Picture {
     const onMasters = takenOn(state, listsOf(state).masters);
     const pods = machines.map((id): [string, PodNeeds] => {
       const own = podNeeds(podsOf[id] ?? [], { told, truth, unfolded: unfolded.includes(id) });
-      // The system's pods, once open, take the slots that stand empty.
+      // Expanded system pods use the empty slots.
       const slots =
         own.opened.length > 0 ? takenOn(state, [id]) : layout.masters.includes(id) ? onMasters : onWorkers;
       return [id, { ...own, slots, letters, volumes: withVolumes.has(id) }];

@@ -1,7 +1,7 @@
 import { useEffect } from "react";
 import { useViewState } from "../store/view";
 
-/** Notes where the pods are just before another view is drawn, and lets them fly from there. */
+/** Records pod positions just before the view changes, and animates the pods from there. */
 export function usePodFlight(): void {
   useEffect(
     () =>

@@ -2,7 +2,7 @@ import { useEffect } from "react";
 import { useUi } from "../store/ui-store";
 import { entityMark } from "./entity";
 
-/** Marks what the pointer is over elsewhere in the page (a line of the terminal), wherever it is drawn. */
+/** Highlights every element of the entity that is hovered elsewhere on the page, such as in the terminal. */
 export function usePointed(): void {
   const pointed = useUi((state) => state.pointed);
   useEffect(() => {

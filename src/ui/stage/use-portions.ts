@@ -1,16 +1,16 @@
 import { useEffect, useMemo, useState } from "react";
 
-/** So many cards come with each picture, which is all of a small cluster: sixty at once would hold the page up. */
+/** Cards added per frame. Covers a small cluster; 60 at once would block the page. */
 const PORTION = 14;
 
-/** A long list comes in portions, one after each picture; what was there stays. */
+/** Reveals a long list incrementally, one batch per frame. */
 export function usePortions<T>(all: readonly T[]): T[] {
   const [shown, setShown] = useState(0);
   const now = Math.min(all.length, shown + PORTION);
   useEffect(() => {
     if (now === shown) return;
     let timer: ReturnType<typeof setTimeout> | undefined;
-    // Not within the frame: to draw one portion and to prepare the next are two tasks.
+    // Defer past the frame, so painting one batch and preparing the next are separate tasks.
     const frame = requestAnimationFrame(() => (timer = setTimeout(() => setShown(now))));
     return () => {
       cancelAnimationFrame(frame);

@@ -1,29 +1,29 @@
-/** What of the stage is free for the cluster, and what stands over its edges. */
+/** Computes the area of the stage that overlays leave free for the cluster. */
 import { useStore } from "@xyflow/react";
 import { sideScale, useWindowSize } from "../hooks/use-media";
 import { isNarrowed, useUi } from "../store/ui-store";
 import { BARS_HEIGHT, captionHeight, isUpright, LEDGER, ledgerWidth } from "./around";
 
-/** In pixels of the screen. */
+/** In screen pixels. */
 export interface Room {
-  /** What is free for the cluster. */
+  /** Size available to the cluster. */
   readonly w: number;
   readonly h: number;
-  /** Above it: the status line and the switch. */
+  /** Height reserved above for the status line and the switch. */
   readonly top: number;
-  /** How large the cluster is drawn; at 1 the name of a machine is 20 high. */
+  /** Drawing scale; at 1, a machine's name is 20 px high. */
   readonly zoom: number;
-  /** One reader has a large screen. */
+  /** Shows statistics: true on a large screen outside presentation mode. */
   readonly figures: boolean;
 }
 
-/** Without the caption, which an open dock has taken. */
+/** Bottom margin when the caption has moved into an open dock. */
 const MARGIN = 6;
 const INSPECTOR_WIDTH = 340;
-/** Left of an open inspector there is room for the ledger from this width on. */
+/** Minimum window width at which the ledger fits beside an open inspector. */
 const WIDE = 1500;
 
-/** The stage, and what stands over its edges. `alone`: nothing stands beside the cluster. */
+/** `alone`: there is no side panel beside the cluster. */
 export function useRoom(alone: boolean): Room {
   const w = useStore((state) => state.width);
   const h = useStore((state) => state.height);
@@ -34,12 +34,12 @@ export function useRoom(alone: boolean): Room {
   const size = useWindowSize();
   const [width = 0, height = 0] = size;
   const upright = isUpright(size);
-  // Beside the inspector or the editor there is room for the ledger on a wide screen only.
+  // The ledger fits beside the inspector or editor only on wide screens.
   const ledger = !alone && ((!inspecting && !editing) || width >= WIDE);
   const below = ledger && upright ? (present ? LEDGER.presentRow : LEDGER.row) * sideScale(width) : 0;
   const right = (ledger && !upright ? ledgerWidth(width, present) : 0) + (inspecting ? INSPECTOR_WIDTH : 0);
   const bottom = below + (docked && !present ? MARGIN : captionHeight(width, present));
-  // The window stands for the stage until the browser has laid out the page.
+  // Use the window size until the browser has laid out the stage.
   const free = { w: (w || width) - right, h: (h || height - BARS_HEIGHT) - bottom };
   const zoom = present
     ? Math.max(1, Math.min(height / 720, free.w / 960))

@@ -1,10 +1,10 @@
-/** Which row of machines matters now: the one that a lesson shows as its step begins, until something is told. */
+/** Picks the row of machines to focus on: the lesson step's row until the next beat, then the beat's. */
 import { useState } from "react";
 import { firstPart } from "../../shared/path";
 import { useBoard } from "../store/board";
 import { listsOf, sceneOf, useCluster, type ClusterState } from "../store/cluster-store";
 
-/** `hands`: both, as something passes from one to the other. */
+/** `hands`: both rows, when the beat's path crosses between them. */
 type Row = "masters" | "workers" | "hands";
 
 function toldRow(state: ClusterState): Row {

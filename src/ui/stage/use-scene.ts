@@ -1,4 +1,4 @@
-/** Narrow views of the store for what stands on the stage: each re-renders for its own change alone. */
+/** Narrow store selectors, so each stage component re-renders only when its own data changes. */
 import { currentLists, useCluster, listsOf, sceneOf } from "../store/cluster-store";
 import type { HostView, PodView } from "../../worker/protocol/protocol";
 import type { EntityKind } from "../store/entity-mark";
@@ -11,7 +11,7 @@ export const useHost = (id: string): HostView | undefined => useCluster((state) 
 export const usePodsOf = (host: string): readonly PodView[] =>
   useCluster((state) => listsOf(state).podsOf[host] ?? NO_PODS);
 
-/** The same outside of React. */
+/** Like `usePodsOf`, for use outside React. */
 export const podsOn = (host: string): readonly PodView[] => currentLists().podsOf[host] ?? NO_PODS;
 
 export const useSelected = (kind: EntityKind, id: string): boolean =>

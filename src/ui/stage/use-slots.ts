@@ -8,7 +8,7 @@ import { isMoving, slotsNeeded } from "./crowd";
 const workloadsOf = (state: ClusterState): WorkloadView[] =>
   listsOf(state).workloads.flatMap((id) => sceneOf(state)?.workloads[id] ?? []);
 
-/** Slots that people's pods take on the fullest of these machines. */
+/** Slots used by user pods on the fullest of these machines. */
 export function takenOn(state: ClusterState, hosts: readonly string[]): number {
   const lists = listsOf(state);
   const last = (id: string): number => lists.podsOf[id]?.findLast((pod) => !isOfSystem(pod))?.slot ?? -1;
@@ -20,7 +20,7 @@ function neededIn(state: ClusterState): number {
   return slotsNeeded(workloadsOf(state), hosts, takenOn(state, listsOf(state).workers));
 }
 
-/** Slots that each worker needs; while pods come and go there never are fewer than before. */
+/** Slots needed per worker. The count never shrinks while pods are being added or removed. */
 export function useSlots(): number {
   const needed = useCluster(neededIn);
   const moving = useCluster((state) => isMoving(workloadsOf(state)));

@@ -1,10 +1,10 @@
 import { useUi } from "../store/ui-store";
 import { useMedia } from "../hooks/use-media";
 
-/** Too narrow for the top bar to say more than one thing about the cluster. */
+/** Below this width the top bar fits only one status item. */
 const NARROW = "(width < 1000px)";
 
-/** Does a line above the machines say how the cluster stands? Elsewhere the top bar does. */
+/** True if cluster health is shown above the machines instead of in the top bar. */
 export function useStateAbove(): boolean {
   const present = useUi((state) => state.present);
   const narrow = useMedia(NARROW);

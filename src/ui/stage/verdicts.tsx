@@ -1,4 +1,4 @@
-/** Why no node takes the pod that is explained: on each worker's card what the scheduler said of it. */
+/** Shows on each worker's card why the scheduler rejected that node for the explained pod. */
 import type { ReactNode } from "react";
 import { useUi } from "../store/ui-store";
 import type { Verdict } from "../../worker/protocol/protocol";

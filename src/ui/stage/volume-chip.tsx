@@ -1,4 +1,4 @@
-/** A volume: a disk with its name, which stays when its pod goes. */
+/** A volume, drawn as a named disk that outlasts its pod. */
 import { clsx } from "clsx";
 import type { CSSProperties, ReactNode } from "react";
 import type { VolumeView } from "../../worker/protocol/protocol";
@@ -8,7 +8,7 @@ import { currentScene } from "../store/cluster-store";
 import { entityMark } from "./entity";
 import { useSelected } from "./use-scene";
 
-/** What a screen reader and the tooltip say of a volume. */
+/** Tooltip and screen reader text. */
 export function volumeTitle(volume: VolumeView): string {
   const pod = currentScene()?.pods[volume.pod]?.name ?? "";
   const { name, size, state, tied, why, node } = volume;

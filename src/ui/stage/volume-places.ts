@@ -1,19 +1,18 @@
-/** Where volumes stand on the stage: below the pod that has them, or had them last. */
+/** Positions each volume below the pod that uses it, or used it last. */
 import type { PodView, VolumeView } from "../../worker/protocol/protocol";
 import { bottom, onCard, overlap, right, type Rect } from "./layout/geometry";
 import { hasName, slotRect, VOLUME_HEIGHT, type StagePlaces } from "./layout/pod-places";
 
-/** Of a volume without its name. */
 const SIGN = 22;
 const NAME = 110;
 
 export interface VolumePlace extends Omit<Rect, "h"> {
   readonly volume: VolumeView;
-  /** There is room for its sign alone. */
+  /** Only the icon fits. */
   readonly bare: boolean;
 }
 
-/** The row below a pod; undefined where that is not free, or somebody else stands in its slot. */
+/** The row below the volume's pod; undefined if it is obstructed or another pod has the slot. */
 function belowSlot(
   layout: StagePlaces,
   { node, slot, pod }: VolumeView,
@@ -32,7 +31,7 @@ function belowSlot(
     : row;
 }
 
-/** Every volume that is on some machine's card. Those that share a row share its width. */
+/** Places all volumes that are on a machine's card. Volumes in one row share its width. */
 export function volumePlaces(
   layout: StagePlaces,
   volumes: readonly VolumeView[],
@@ -42,7 +41,7 @@ export function volumePlaces(
   for (const volume of volumes) {
     const card = layout.hosts.get(volume.node);
     if (!card || !layout.plans.has(volume.node)) continue;
-    // Without a place of its own it hangs at the lower edge of its machine.
+    // Fall back to the bottom edge of the card.
     const edge = { x: card.x + 40, y: bottom(card) - 8, w: card.w - 48, h: VOLUME_HEIGHT };
     const row = belowSlot(layout, volume, podsOf[volume.node] ?? []) ?? edge;
     const key = `${row.x} ${row.y}`;

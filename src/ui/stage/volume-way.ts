@@ -1,10 +1,10 @@
-/** The way of a disk from the machine where its pod was to the one where it came back. */
+/** The path of a volume from its pod's old machine to the new one. */
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { currentScene } from "../store/cluster-store";
 import type { Rect } from "./layout/geometry";
 import { slotRect, VOLUME_HEIGHT, type StagePlaces } from "./layout/pod-places";
 
-/** Below the cards, where nothing stands. */
+/** The path runs in the free space below the cards. */
 const LANE = 6;
 
 interface Hop {

@@ -1,4 +1,4 @@
-/** The volumes on the stage. A cluster without claims has none, and pays nothing for them. */
+/** Renders the volumes on the stage. Costs nothing in a cluster without claims. */
 import { useMemo } from "react";
 import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
@@ -43,7 +43,7 @@ export function Volumes({ layout }: { readonly layout: StagePlaces }): ReactNode
   ));
 }
 
-/** Those of one machine, in a row; `host` "": those that are nowhere yet. */
+/** A row of one machine's volumes. An empty `host` selects volumes that have no node yet. */
 export function VolumesOf({ host }: { readonly host: string }): ReactNode {
   const volumes = useVolumes(({ node }) => node === host);
   usePodsOf(host);

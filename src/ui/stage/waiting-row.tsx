@@ -9,10 +9,10 @@ import { VolumesOf } from "./volumes";
 
 const SHOWN = 8;
 const LETTERS = 20;
-/** What its words and the count of the others take. */
+/** Width of the label plus the overflow count. */
 const WORDS = 190;
 
-/** Pods that no node was found for yet, between the masters that decide and the workers that wait. */
+/** Unscheduled pods, drawn between the masters and the workers. */
 export const WaitingRow = memo(function WaitingRow({
   width = Infinity,
 }: {

@@ -6,7 +6,7 @@ import { wayOf } from "./way";
 
 const layout = stagePicture();
 
-it("draws a line for each who acted, and each number once", () => {
+it("draws one line per actor, and each number once", () => {
   const ways = [1, 2, 3].map((n) => [`worker-${n}/kubelet`, "master-1/kube-apiserver"]);
   const drawn = (count: number): ReturnType<typeof wayOf> => {
     const told = { key: "pods-found", values: { pods: [], nodes: [] }, about: [] } as const;

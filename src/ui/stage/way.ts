@@ -1,4 +1,4 @@
-/** Ways over the stage: of one decision from hand to hand, or of a chain of causes from one to the next. */
+/** Numbered paths across the stage: through the actors of one decision, or along a chain of causes. */
 import { handsOf } from "../../shared/hands";
 import { firstPart } from "../../shared/path";
 import { currentScene } from "../store/cluster-store";
@@ -13,7 +13,7 @@ import type { Picture, Route } from "./routes";
 import { podsOn } from "./use-scene";
 import { volumeWay } from "./volume-way";
 
-/** Pods to which a way is drawn; more would be a net. */
+/** Paths to more pods would clutter the stage. */
 const MOST_ENDS = 4;
 
 interface Hop {
@@ -27,7 +27,7 @@ export interface Way {
   readonly paths: readonly string[];
 }
 
-/** The processes on the stage that a thing stands for: itself, or the pod where it is drawn. */
+/** Route endpoints for a caption's subjects: its scheduled pods if any, otherwise its processes. */
 function endsOf({ about, path = [] }: CaptionView): string[] {
   const scene = currentScene();
   const ends = about.flatMap((id) => {
@@ -40,15 +40,15 @@ function endsOf({ about, path = [] }: CaptionView): string[] {
   return (pods.length > 0 ? pods : ends).filter((id) => !path.includes(id)).slice(0, MOST_ENDS);
 }
 
-/** A write goes on from the API server that took it to the etcd beside it. */
+/** A write continues from the API server to the etcd on the same machine. */
 const stagePaths = (beat: CaptionView): (readonly string[])[] =>
   handsOf(beat).map((path) => (beat.wrote ? [...path, `${firstPart(path.at(-1) ?? "")}/etcd`] : path));
 
 const pathText = ({ points }: Route): string => `M${points.join(" ")}`;
 
 /**
- * The way that one decision took: from hand to hand. It ends where it was written down. Nobody but a kubelet ever
- * touches a pod, and no kubelet is told: it looks for itself.
+ * The path of one decision from actor to actor. It ends where the decision was stored: only kubelets touch pods, and
+ * they watch for changes rather than being called.
  */
 function decisionWay(layout: Picture, beat: CaptionView): Way {
   const moved = beat.key === "pods-back" ? volumeWay(layout, beat) : undefined;
@@ -59,13 +59,13 @@ function decisionWay(layout: Picture, beat: CaptionView): Way {
     hops: path.flatMap((place, i) => discAt(layout, place, i + 1) ?? []),
   }));
   const seen = ways.filter(({ hops }) => hops.length > 1);
-  // Several may end at the same place.
+  // Several paths may end at the same position.
   const hops = new Map(seen.flatMap((way) => way.hops.map((hop) => [`${hop.x} ${hop.y}`, hop])));
   const paths = new Set((seen.length > 0 ? seen : ways).flatMap(({ legs }) => legs.map(pathText)));
   return { hops: [...hops.values()], paths: [...paths] };
 }
 
-/** What the beat speaks of, and who had a hand in it, as the stage marks them. */
+/** The `data-entity` values of the captions' subjects and actors. */
 export function marksOf(told: readonly CaptionView[]): Set<string> {
   const scene = currentScene();
   return new Set(
@@ -83,7 +83,7 @@ export function marksOf(told: readonly CaptionView[]): Set<string> {
   );
 }
 
-/** Where a hop stands: at the pod or machine that it is about when its own node tells of it, else at who decided. */
+/** Locates a hop at its subject pod or machine if that node reported it, otherwise at the actor. */
 function placeOf(caption: CaptionView): string | undefined {
   const [actor] = caption.path ?? [];
   const host = caption.about.find((id) => currentScene()?.hosts[id]);
@@ -92,15 +92,15 @@ function placeOf(caption: CaptionView): string | undefined {
   return own ?? actor ?? (host === undefined ? undefined : `${host}/`);
 }
 
-/** Of the disc with a number. */
+/** Radius of a numbered disc. */
 export const RADIUS = 11;
 
-/** Between the numbers of hops that stand at the same place. */
+/** Offset between discs at the same position. */
 const STEP = 25;
 
 /**
- * A disc lies where there are no words: on the upper edge of a card, at the right of a process and of the outside
- * world, at the lower right corner of a pod. `others`: so many lie there already.
+ * Places a disc clear of text: on a card's top edge, to the right of a process or external host, or at a pod's
+ * bottom right corner. `others` is the number of discs already there.
  */
 function discAt(layout: Picture, place: string, number: number, others = 0): Hop | undefined {
   const [host = "", process = "", inPod] = place.split("/");
@@ -112,12 +112,12 @@ function discAt(layout: Picture, place: string, number: number, others = 0): Hop
   const pod = slotRect(layout, host, slot);
   if (pod) return { number, x: right(pod) - others * STEP, y: bottom(pod) };
   const box = processRect(layout, host, process);
-  // A machine stands for what is folded in it.
+  // A collapsed process is represented by its machine.
   if (!box) return { number, x: right(card) - 14 - others * STEP, y: card.y };
   return { number, x: right(box) - others * STEP, y: others > 0 ? bottom(box) + 3 : centreY(box) + 3 };
 }
 
-/** From each hop of a chain to the next; they are numbered from `first` on. */
+/** Connects consecutive hops of a chain, numbered from `first`. */
 function chainWay(layout: Picture, chain: readonly CaptionView[], first: number): Way {
   const route = createRouter(layout, podsOn);
   const standing = new Map<string, number>();
@@ -139,10 +139,10 @@ function chainWay(layout: Picture, chain: readonly CaptionView[], first: number)
   return { hops, paths };
 }
 
-/** What is lit: a beat, or a chain of causes, or one hop of it, with the number that it has there. */
+/** A highlighted beat, chain of causes, or single hop of a chain. */
 export interface Lit {
   readonly captions: readonly CaptionView[];
-  /** undefined for a beat. */
+  /** Number of the first hop; undefined for a beat. */
   readonly first: number | undefined;
 }
 

@@ -8,14 +8,14 @@ import { slotRect } from "./layout/pod-places";
 const layout = stagePicture();
 
 describe("a stroke across the wires", () => {
-  it("parts a worker from everyone", () => {
+  it("partitions a worker from all hosts", () => {
     const card = layout.hosts.get("worker-2");
     if (!card) throw new Error("no worker-2");
     const x = centreX(card);
     expect(partedBy(layout, [x - 20, card.y - 20], [x + 20, card.y - 20])).toEqual([["worker-2", "*"]]);
   });
 
-  it("across the rail parts every pair on its two sides", () => {
+  it("partitions every pair on opposite sides of a cut in the rail", () => {
     const card = layout.hosts.get("master-2");
     if (!card) throw new Error("no master-2");
     const y = railY(layout);
@@ -25,7 +25,8 @@ describe("a stroke across the wires", () => {
     ]);
   });
 
-  it("in the open parts nobody", () => expect(partedBy(layout, [5, 300], [60, 310])).toEqual([]));
+  it("partitions nothing if it crosses no wire", () =>
+    expect(partedBy(layout, [5, 300], [60, 310])).toEqual([]));
 
   it.each([
     [[0, 0], [10, 10], [0, 10], [10, 0], true],
@@ -33,12 +34,12 @@ describe("a stroke across the wires", () => {
   ] as const)("%# crosses", (a, b, c, d, expected) => expect(crosses(a, b, c, d)).toBe(expected));
 });
 
-it("names each wire once", () => {
+it("gives each wire a unique id", () => {
   const ids = controlWires(layout).map(({ id }) => id);
   expect(new Set(ids).size).toBe(ids.length);
 });
 
-it("leads from a Service to each of its pods; to squares there is one line for their machine", () => {
+it("wires a Service to each pod, or once per machine when pods are drawn as squares", () => {
   const endpoints = () => [0, 1].map((slot) => ({ uid: `pod-${slot}`, node: "worker-2", slot }));
   const lines = (picture: typeof layout) =>
     serviceWires(picture, endpoints).filter(({ kind }) => kind === "endpoint");

@@ -1,4 +1,4 @@
-/** The wires as lines, and which hosts a stroke across them means to part: pure geometry. */
+/** Pure geometry of the wires, and of which hosts a stroke across them partitions. */
 import type { PodView } from "../../worker/protocol/protocol";
 import { bottom, centreX, centreY, line, right, type Point } from "./layout/geometry";
 import { belowPod, cardOf, controlLane, dataLane, railY } from "./layout/lanes";
@@ -14,9 +14,9 @@ export interface Wire {
   readonly source: string;
   readonly target: string;
   readonly points: readonly Point[];
-  /** What a stroke across its first piece parts: host from host, or from all ("*"). */
+  /** Host pairs that a stroke across the first segment partitions; "*" means all hosts. */
   readonly parts?: readonly Pair[];
-  /** Uids of the pods that it leads to. */
+  /** UIDs of the target pods. */
   readonly pods?: string[];
 }
 
@@ -28,7 +28,7 @@ function rails(layout: StageLayout): Wire[] {
     const source = masters[at] ?? "";
     const [a, b] = [hosts.get(source), hosts.get(target)];
     if (!a || !b) return [];
-    // The rail joins all members: parting it here parts every pair across.
+    // The rail connects all members, so a cut partitions every pair on opposite sides.
     const parts = masters
       .slice(0, at + 1)
       .flatMap((one) => masters.slice(at + 1).map((other): Pair => [one, other]));
@@ -51,7 +51,7 @@ export function controlWires(layout: StageLayout): Wire[] {
     const wire = { kind: "api", source: BALANCER, target } as const;
     if (rest.length > 0) shared.push({ ...wire, id: `to ${target}`, points: [next, ...rest] });
     else end = Math.max(end, next[0]);
-    // It leaves from the API server, where the parts below that leave a gap.
+    // Start at the API server if the boxes below it leave a gap.
     const [api, below] = ["kube-apiserver", "kube-scheduler"].map((name) =>
       processRect(layout, target, name),
     );
@@ -73,14 +73,14 @@ export function controlWires(layout: StageLayout): Wire[] {
 
 type Endpoint = Pick<PodView, "uid" | "node" | "slot">;
 
-/** The users' way: to each Service, and from there to each pod that it sends to. */
+/** Wires for user traffic: to each Service, and from there to its endpoints. */
 export function serviceWires(layout: Picture, endpointsOf: (service: string) => readonly Endpoint[]): Wire[] {
   const wires = new Map<string, Wire>();
   const y = centreY(layout.services);
   for (const { id: source, from, rect, laneY } of layout.shown) {
     const before = layout.hosts.get(from) ?? layout.shown.find(({ id }) => id === from)?.rect;
     if (before) {
-      // Below whoever stands between them.
+      // Pass below any card in between.
       const isNext = rect.x - right(before) < 40;
       const points = isNext
         ? line([right(before), y], y, rect.x)
@@ -94,7 +94,7 @@ export function serviceWires(layout: Picture, endpointsOf: (service: string) => 
       if (!card) continue;
       const lane = dataLane(layout, card, inner.at(-1)?.[0] ?? 0, laneY);
       const points = [...inner.slice(0, -1), ...lane, ...line([centreX(rect), laneY], y)].toReversed();
-      // Lines that end at the machine are one.
+      // Lines that end at the machine are merged.
       const id = `${source} ${inner.length > 1 ? uid : target}`;
       if (!wires.get(id)?.pods?.push(uid))
         wires.set(id, { id, kind: "endpoint", source, target, points, pods: [uid] });
@@ -106,11 +106,11 @@ export function serviceWires(layout: Picture, endpointsOf: (service: string) => 
 const side = (a: Point, b: Point, c: Point): number =>
   Math.sign((b[0] - a[0]) * (c[1] - a[1]) - (b[1] - a[1]) * (c[0] - a[0]));
 
-/** Do the strokes a–b and c–d cross? */
+/** True if segments a–b and c–d intersect. */
 export const crosses = (a: Point, b: Point, c: Point, d: Point): boolean =>
   side(a, b, c) !== side(a, b, d) && side(c, d, a) !== side(c, d, b);
 
-/** What a stroke from `a` to `b` parts. */
+/** The host pairs that a stroke from `a` to `b` partitions. */
 export const partedBy = (layout: StageLayout, a: Point, b: Point): readonly Pair[] =>
   controlWires(layout).flatMap(({ points: [from, to], parts = [] }) =>
     from && to && crosses(a, b, from, to) ? parts : [],

@@ -1,14 +1,14 @@
-/** Where people have several workloads, each has a letter: colours stand for state. */
+/** Identifies user workloads by letter when there are several, since colours encode state. */
 import { baseName } from "../../shared/path";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
 
 const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
 
-/** The first letter of its name that is free, by the workload's id. Past the alphabet they are counted. */
+/** Maps each workload id to the first free letter of its name. Uses numbers once the alphabet runs out. */
 export function signsOf(ids: readonly string[]): ReadonlyMap<string, string> {
   const signs = new Map<string, string>();
   const taken = new Set<string>();
-  // Initials first: nobody loses theirs to the second letter of another.
+  // Assign initials first, so no workload loses its initial to another's second letter.
   for (const isFirst of ids.length > 1 ? [true, false] : [])
     for (const id of ids) {
       const letters = `${baseName(id).toUpperCase()}${ALPHABET}`.match(/[A-Z]/g) ?? [];
@@ -23,7 +23,7 @@ export function signsOf(ids: readonly string[]): ReadonlyMap<string, string> {
 
 const known = new WeakMap<readonly string[], ReadonlyMap<string, string>>();
 
-/** "" for a workload that has none. */
+/** Returns "" if the workload has no letter. */
 export const useWorkloadSign = (id: string): string =>
   useCluster((state) => {
     const { workloads } = listsOf(state);

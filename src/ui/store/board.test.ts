@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { doInLesson, takeLessonDeeds } from "./board";
 
-it("passes on to the lesson what a console asks of it, once there is one", () => {
+it("forwards console actions to the lesson once it has registered handlers", () => {
   const done: string[] = [];
   doInLesson("next-step");
   takeLessonDeeds({

@@ -1,18 +1,18 @@
-/** What the lesson says at this moment, for those who show it elsewhere, and what the class chose. */
+/** The current lesson step and the class's votes, for components outside the lesson player. */
 import { create } from "zustand";
 import type { Board } from "../../class/board";
 import type { DeskDeed } from "../../class/entry";
 
 export interface BoardState {
   readonly board: Board | null;
-  /** What only the teacher should know: what to say (Markdown), and the right answer. */
+  /** For the teacher only: speaker notes (Markdown) and the correct answer. */
   readonly say: string;
   readonly right: number | null;
-  /** What the stage shows when a step begins. `at` names the step: each time that it begins, it has another name. */
+  /** The stage's focus at the start of a step. `at` is unique to each start of a step. */
   readonly shown: { readonly at: string; readonly picture: "masters" | "workers" | "hands" } | null;
-  /** How many chose each answer, once the class may see it; null: not yet, or there is no class. */
+  /** Votes per answer; null until they are revealed, or without a class. */
   readonly tally: readonly number[] | null;
-  /** So many devices are in the class. */
+  /** Number of devices in the class. */
   readonly devices: number;
 }
 
@@ -25,18 +25,18 @@ export const useBoard = create<BoardState>()(() => ({
   devices: 0,
 }));
 
-/** What a teacher's console can ask of the lesson; `click`: what comes next, whatever it is; `close`: puts it away. */
+/** Actions that the teacher's console can trigger. `click` advances to whatever is next; `close` ends the lesson. */
 type LessonDeed = Extract<DeskDeed, "next-step" | "show-me"> | "click" | "close";
 
-/** False: it had nothing to do, and others may. */
+/** A handler returns false to leave the action to other handlers. */
 type Deeds = Readonly<Record<LessonDeed, () => unknown>>;
 
 let deeds: Deeds | undefined;
 
-/** The player of lessons says how it does them. */
+/** Called by the lesson player. */
 export const takeLessonDeeds = (taken: Deeds): void => {
   deeds = taken;
 };
 
-/** Does it in the lesson that is played. @returns whether there was one with something to do */
+/** Runs an action in the current lesson. @returns whether a lesson handled it */
 export const doInLesson = (deed: LessonDeed): boolean => deeds !== undefined && deeds[deed]() !== false;

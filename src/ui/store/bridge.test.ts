@@ -12,7 +12,7 @@ it.each([
   ["#key=K-_1", "K-_1", "/x/?lang=de"],
   ["#key=K&s=1.abc&on=pod:a%2Fb", "K", "/x/?lang=de#s=1.abc&on=pod:a%2Fb"],
   ["#s=1.abc&key=K", "K", "/x/?lang=de#s=1.abc"],
-])("takes the key out of %j, and leaves the rest", (hash, key, left) => {
+])("removes the key from %j and keeps the rest", (hash, key, left) => {
   const replaced: unknown[] = [];
   vi.stubGlobal("location", { hash, pathname: "/x/", search: "?lang=de" });
   vi.stubGlobal("history", { state: null, replaceState: (...args: unknown[]) => replaced.push(args[2]) });
@@ -20,7 +20,7 @@ it.each([
   expect(replaced).toEqual(left === undefined ? [] : [left]);
 });
 
-it("goes by what a new key gives where nothing more can be kept", async () => {
+it("uses the offer for a new key when it cannot be stored", async () => {
   const told: unknown[] = [];
   const offer = { token: "new", proof: "p", commands: { sh: "", powershell: "" } };
   vi.mocked(tell).mockImplementation((request) => (told.push(request), Promise.resolve() as never));
@@ -38,7 +38,7 @@ it("goes by what a new key gives where nothing more can be kept", async () => {
   expect(told).toEqual([{ t: "bridge", origin: "http://127.0.0.1:1", offer }]);
 });
 
-it("asks once for what a secret of an address gives, and goes on with that", async () => {
+it("redeems a URL secret only once, and reuses the result", async () => {
   const kept = new Map<string, string>();
   const offer = { token: "t", proof: "p", commands: { sh: "", powershell: "" } };
   const fetched = vi.fn((path: string) =>

@@ -1,6 +1,6 @@
 /**
- * The page's way to its bridge. The address that the server printed has a key, which opens it once; what the page got
- * for it stays in this browser, so that a reload and other tabs have the bridge, too.
+ * Connects the page to the bridge. The URL that the server prints has a single-use key. The offer obtained with it
+ * is stored in the browser, for reloads and other tabs.
  */
 import {
   BRIDGE_META,
@@ -18,22 +18,21 @@ import { tell } from "./wire";
 
 const KEPT = "kubarium.bridge";
 const ASKED = "kubarium.asked";
-/** So many secrets of addresses are remembered. */
 const MOST_ASKED = 50;
-/** For browsers that keep nothing. */
+/** Fallback for browsers without storage. */
 let offer: BridgeOffer | undefined;
 
-/** Did the page come from a server that has a bridge? It said so in the page. */
+/** True if the server announced a bridge in a meta tag. */
 export const offersBridge = (): boolean => document.querySelector(`meta[name="${BRIDGE_META}"]`) !== null;
 
 const partsOfAddress = (): readonly string[] => location.hash.slice(1).split("&");
 const find = (name: string): string | undefined =>
   partsOfAddress().find((part) => part.startsWith(`${name}=`));
 
-/** The key in the address, for whoever needs it again after a reload. */
+/** Reads the key but leaves it in the URL, so it survives a reload. */
 export const readKey = (): string | undefined => find(KEY_NAME)?.slice(KEY_NAME.length + 1);
 
-/** Takes a secret out of the address. What else stands there is for others, and links to this page are without it. */
+/** Removes a secret from the URL fragment, so shared links omit it. Keeps the other parts. */
 function take(name: string): string | undefined {
   const found = find(name);
   if (found === undefined) return undefined;
@@ -47,7 +46,7 @@ function take(name: string): string | undefined {
 
 export const takeKey = (): string | undefined => take(KEY_NAME);
 
-/** Secrets that this browser has shown already. */
+/** Secrets that this browser has already redeemed. */
 function asked(): readonly string[] {
   try {
     return localStorage.getItem(ASKED)?.split(" ") ?? [];
@@ -56,10 +55,7 @@ function asked(): readonly string[] {
   }
 }
 
-/**
- * What the server has for a secret. It gives it once: whoever opens an address again has that, and asking for it would
- * only be refused.
- */
+/** Redeems a single-use secret. Skips one that was already used, since the server would reject it. */
 async function unlock(path: string, secret: string): Promise<Response | undefined> {
   const before = asked();
   if (before.includes(secret)) return undefined;
@@ -84,11 +80,11 @@ function recall(): void {
   if (kept !== null) offer = JSON.parse(kept) as BridgeOffer;
 }
 
-/** Has the worker connect to the bridge; again when there is a new key in the address, or in that of another tab. */
+/** Connects the worker to the bridge. Called again when this or another tab gets a new key. */
 export async function joinBridge(): Promise<void> {
   if (!offersBridge()) return;
   const key = takeKey();
-  // The server may be gone, storage may be blocked: then the page does with what it has.
+  // If the server is gone or storage is blocked, fall back to the existing offer.
   const fresh = key === undefined ? undefined : await offerFor(key).catch(() => undefined);
   if (fresh !== undefined) offer = fresh;
   try {

@@ -1,4 +1,4 @@
-/** Who watches this stage elsewhere, or whom it follows. Only where there is somebody, what they need is loaded. */
+/** Tracks whether a class or teacher's console is attached. Their code is loaded only if so. */
 import { create } from "zustand";
 import { onConsole } from "../../class/bell";
 import { CLASS_META, type ClassOffer } from "../../class/offer";
@@ -8,7 +8,7 @@ export interface Classes {
   readonly offer: ClassOffer | null;
   /** A teacher's console is open in another window of this browser. */
   readonly console: boolean;
-  /** It was opened from here just now, to control this stage and no other. */
+  /** The console was just opened from this page, and controls only this stage. */
   readonly ours: boolean;
 }
 
@@ -16,5 +16,5 @@ export const useClasses = create<Classes>()(() => ({ offer: null, console: false
 
 export const awaitConsole = (): void => onConsole(() => useClasses.setState({ console: true }));
 
-/** Is this page for a student? The server of the class says so in it. */
+/** True on a student's page, which the class server marks with a meta tag. */
 export const followsClass = (): boolean => document.querySelector(`meta[name="${CLASS_META}"]`) !== null;

@@ -1,4 +1,4 @@
-/** The cluster as the page knows it: the newest scene, its lists, and the state of the clock. */
+/** The page's cluster state: the latest scene, its lists and the clock. */
 import { createContext, useContext } from "react";
 import { createStore, useStore } from "zustand";
 import type { StoreApi } from "zustand";
@@ -14,50 +14,50 @@ import type {
 } from "../../worker/protocol/protocol";
 import { type Folded, type LiveScene, noLists, type SceneLists } from "./fold";
 
-/** The stage shows an earlier instant than the cluster's now. */
+/** The past instant that the stage shows instead of the present. */
 export interface Looking {
   readonly time: number;
-  /** Entries of the history until then. */
+  /** Number of history entries up to that instant. */
   readonly done: number;
-  /** What was recorded plays on from here, and how fast (virtual seconds a second). */
+  /** Whether the recording is playing, and its speed (virtual seconds per second). */
   readonly playing: boolean;
   readonly speed: number;
 }
 
 export interface ClusterState {
-  /** `starting` until the first scene of a cluster came; `broken` after the simulation itself failed. */
+  /** `starting` until the first scene arrives; `broken` after the simulation itself has failed. */
   readonly status: "starting" | "running" | "broken";
-  /** While it starts: the time up to which its history has been lived through. */
+  /** During startup: the time up to which the history has been replayed. */
   readonly reached: number;
   readonly config: ClusterConfig;
-  /** So many ways to another instant are under way; the scene that follows is on its way. */
+  /** Number of pending seeks, whose scenes have not arrived yet. */
   readonly rewinding: number;
   readonly looking: Looking | null;
   readonly branches: BranchesView;
-  /** All that was said of the run so far, the oldest first. */
+  /** All captions so far, oldest first. */
   readonly story: readonly CaptionView[];
-  /** Raised with every session that takes the place of another. */
+  /** Incremented whenever the session is replaced. */
   readonly session: number;
-  /** Entries of its history that it brought along. */
+  /** Number of history entries that the session was opened with. */
   readonly given: number;
-  /** Raised with every whole scene: nothing of an earlier epoch may be animated into the next. */
+  /** Incremented with every snapshot. Nothing may be animated across epochs. */
   readonly epoch: number;
-  /** Raised whenever somebody asks for another picture. */
+  /** Incremented whenever the user steps to another beat. */
   readonly turned: number;
-  /** Raised with every frame; for the few who look at everything. */
+  /** Incremented with every frame, for subscribers to all changes. */
   readonly frame: number;
   readonly folded: Folded | null;
   readonly clock: ClockView;
-  /** From this time on the run is another than the one that was kept by another build; null for none. */
+  /** Time at which the run diverges from the one saved by another build; null if it does not. */
   readonly differsFrom: number | null;
-  /** Another build kept it, and nothing tells whether it goes the same way here. */
+  /** The session was saved by another build, and divergence cannot be checked. */
   readonly mayDiffer: boolean;
-  /** Of whose cluster this is a twin; null if it is none. */
+  /** The twin's origin; null if the cluster is not a twin. */
   readonly twin: TwinView | null;
   readonly fatal: Fatal | null;
-  /** The worker gives no sign of life, though one is due. */
+  /** The worker is unresponsive. */
   readonly silent: boolean;
-  /** How the page stands with the bridge to real clients. */
+  /** State of the connection to the bridge for real clients. */
   readonly bridge: BridgeState;
 }
 
@@ -96,7 +96,7 @@ const theCluster = createStore<ClusterState>()(() => ({
   bridge: { status: "none" },
 }));
 
-/** Within it the page shows another cluster than that on the stage: one to compare it with. */
+/** Lets a subtree show another cluster than the stage's, for comparison. */
 export const AnotherCluster = createContext<StoreApi<ClusterState>>(theCluster);
 
 const useHere = <T>(selector: (state: ClusterState) => T): T =>
@@ -113,12 +113,13 @@ export const listsOf = (state: ClusterState): SceneLists => state.folded?.lists 
 export const currentLists = (): SceneLists => listsOf(useCluster.getState());
 
 /**
- * Is a sentence read? Time waits for it. The picture stands where it was told, and the cluster may be a moment further.
+ * True while playback pauses for a caption. The stage shows the caption's instant; the cluster may be slightly
+ * ahead.
  */
 export const isHeld = ({ clock, looking }: Pick<ClusterState, "clock" | "looking">): boolean =>
   looking === null && clock.playing && clock.speed === 0 && clock.pace.mode === "director";
 
-/** Does time pass on the stage, and how fast? Of the past, when that is shown. */
+/** Playback state of the stage, which is the recording's while the past is shown. */
 export const flowOf = ({ clock, looking }: ClusterState): Pick<ClockView, "playing" | "speed"> =>
   looking ?? clock;
 

@@ -1,7 +1,7 @@
-/** What a lesson types for somebody who watches, on its way to the terminal. It waits while that is not loaded. */
+/** Passes the commands that a lesson demonstrates to the terminal. Buffers them until it has loaded. */
 
 export type Demonstrated =
-  /** The lines from here on belong together. */
+  /** Starts a new group of lines. */
   { readonly t: "begin" } | { readonly t: "line" | "answer"; readonly text: string };
 
 let early: Demonstrated[] = [];
@@ -13,7 +13,7 @@ export function demonstrate(news: Demonstrated): void {
   else early.push(news);
 }
 
-/** The terminal is there. */
+/** Registers the terminal and flushes the buffer. */
 export function onDemonstration(show: (news: Demonstrated) => void): void {
   listener = show;
   for (const news of early.splice(0)) show(news);

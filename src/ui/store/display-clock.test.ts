@@ -12,8 +12,8 @@ const clock = (time: number, playing = true): ClockView => ({
   marks: [],
 });
 
-describe("the shown time", () => {
-  it("never passes the newest frame and never runs back", () => {
+describe("the display clock", () => {
+  it("never passes the latest frame and never runs backwards", () => {
     const shown = createDisplayClock();
     shown.reset(clock(0), 0);
     let last = 0;
@@ -31,7 +31,7 @@ describe("the shown time", () => {
     }
   });
 
-  it("arrives, and then stands still", () => {
+  it("stops at the frame's time", () => {
     const shown = createDisplayClock();
     shown.reset(clock(0), 0);
     shown.frame(clock(5000), 100);
@@ -40,14 +40,14 @@ describe("the shown time", () => {
     expect(shown.gliding(1000)).toBe(false);
   });
 
-  it("glides through a step while paused", () => {
+  it("interpolates a step while paused", () => {
     const shown = createDisplayClock();
     shown.reset(clock(0, false), 0);
     shown.frame(clock(1000, false), 0);
     expect(shown.timeAt(130)).toBeCloseTo(500, -1);
   });
 
-  it("jumps with a new scene, back too", () => {
+  it("jumps on reset, including backwards", () => {
     const shown = createDisplayClock();
     shown.frame(clock(9000), 0);
     shown.reset(clock(10), 5);

@@ -1,16 +1,16 @@
 /**
- * The virtual time that the stage shows, between the frames that the worker sends.
+ * Interpolates the displayed virtual time between the worker's frames.
  *
- * Each frame names a new virtual time; the shown time glides towards it so as to arrive when the next frame is
- * due, and never passes it. So messages move evenly whatever the pace, and a pause needs no special case.
+ * The displayed time glides towards each frame's time, arriving when the next frame is due and never passing it.
+ * Messages thus move evenly at any pace, and pausing needs no special case.
  */
 import type { ClockView } from "../../worker/protocol/protocol";
 
-/** Frames that come later than this (ms) don't stretch the glide: the stage would lag behind visibly. */
+/** Caps the glide when frames are slow; otherwise the stage would lag visibly. */
 const LONGEST_GLIDE_MS = 120;
-/** A step while paused glides this long (ms), so that the eye can follow what it did. */
+/** Duration of a step while paused, long enough to follow by eye. */
 const STEP_GLIDE_MS = 260;
-/** What led to a beat is shown again slowly: its last moments (µs), for so long (ms). */
+/** The lead-up to a beat is shown in slow motion: its virtual length (µs) and wall duration (ms). */
 const LEAD_UP = 8000;
 const LEAD_UP_MS = 1600;
 /** Weight of the newest interval in the running mean of frame intervals. */
@@ -19,15 +19,15 @@ const SMOOTHING = 0.2;
 type Stand = Pick<ClockView, "time" | "playing">;
 
 export interface DisplayClock {
-  /** Jumps to a time: a new scene. */
+  /** Jumps to the time of a new scene. */
   readonly reset: (clock: Pick<ClockView, "time">, now: number) => void;
-  /** A frame came at wall time `now` (ms). */
+  /** Records a frame that arrived at wall time `now` (ms). */
   readonly frame: (clock: Stand, now: number) => void;
-  /** A beat is told: the picture comes to it slowly, and stands there. */
+  /** Approaches a beat's time in slow motion, and stops there. */
   readonly lead: (to: number, now: number) => void;
   /** Virtual time (µs) to show at wall time `now` (ms). */
   readonly timeAt: (now: number) => number;
-  /** Will the shown time still change without another frame? */
+  /** True if the displayed time will still change without another frame. */
   readonly gliding: (now: number) => boolean;
 }
 

@@ -1,4 +1,4 @@
-/** A dump of a real cluster takes the place of the cluster on the stage: it is read beside the page. */
+/** Replaces the cluster with a dump of a real one, which is parsed off the main thread. */
 import { create } from "zustand";
 import { nameOfTwin } from "../../shared/twin";
 import { readBeside } from "../../worker/client/reading";
@@ -6,12 +6,12 @@ import type { ChosenFile } from "../../worker/protocol/reading";
 import { openSession } from "./session";
 import { useUi } from "./ui-store";
 
-/** What is being read, or asked about. */
+/** An import that is running or awaiting confirmation. */
 interface Reading {
   readonly name: string;
   readonly done: number;
   readonly of: number;
-  /** It may be a cluster or not: whoever brought it says so. */
+  /** The files are ambiguous, so the user must confirm that they are a cluster dump. */
   readonly asks: boolean;
   readonly answer: (isCluster: boolean) => void;
   readonly stop: () => void;
@@ -19,7 +19,7 @@ interface Reading {
 
 export const useReading = create<{ readonly reading: Reading | null }>(() => ({ reading: null }));
 
-/** @returns whether it was a cluster, or given up: then nothing is left to do with the files */
+/** @returns true if the files need no further handling: they were a dump, or the user cancelled */
 export async function openDump(files: readonly ChosenFile[]): Promise<boolean> {
   const name = nameOfTwin(files.map(({ path }) => path.split("/", 1)[0] ?? ""));
   const set = (changed: Partial<Reading>): void =>

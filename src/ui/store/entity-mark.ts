@@ -1,9 +1,6 @@
-/** What can be selected, and how it is marked in the page and found there again: `data-entity="kind:id"`. */
+/** Selectable entities, and their marks in the DOM: `data-entity="kind:id"`. */
 
-/**
- * Every kind of thing on the stage that can be selected and acted on. `keeps`: a link to a session can name it, as it
- * has the same id whenever the session is opened.
- */
+/** The kinds of selectable entity. `keeps`: the id is stable when a session is reopened, so a link can refer to it. */
 export const ENTITY_KINDS = {
   host: { keeps: true },
   process: { keeps: true },
@@ -14,13 +11,13 @@ export const ENTITY_KINDS = {
   volume: { keeps: true },
   /** Any other object of the API: its id is `resource/namespace/name`. */
   object: { keeps: true },
-  /** A cut: its id is both ends, `a|b`; `*` is everyone. */
+  /** A network partition. Its id is both ends, `a|b`; `*` means all hosts. */
   link: { keeps: false },
 } as const;
 
 export type EntityKind = keyof typeof ENTITY_KINDS;
 
-/** Its id is what the scene calls it. */
+/** `id` is the entity's id in the scene. */
 export interface Entity {
   readonly kind: EntityKind;
   readonly id: string;
@@ -30,7 +27,7 @@ const isKind = (kind: string): kind is EntityKind => Object.hasOwn(ENTITY_KINDS,
 
 export const entityMark = (kind: EntityKind, id: string): string => `${kind}:${id}`;
 
-/** Reads a mark; undefined if it is none. */
+/** Parses a mark; undefined if it is invalid. */
 export function entityOfMark(mark: string): Entity | undefined {
   const colon = mark.indexOf(":");
   const kind = mark.slice(0, Math.max(0, colon));
@@ -38,7 +35,7 @@ export function entityOfMark(mark: string): Entity | undefined {
   return isKind(kind) && id !== "" ? { kind, id } : undefined;
 }
 
-/** Puts the focus on a thing, where it is drawn as something that can have it. */
+/** Focuses the entity's button, if it has one. */
 export function focusEntity({ kind, id }: Entity): void {
   const mark = CSS.escape(entityMark(kind, id));
   document.querySelector<HTMLElement>(`button[data-entity=${mark}]`)?.focus({ preventScroll: true });

@@ -32,8 +32,8 @@ const delta = (upsert: SceneDelta["upsert"], remove: SceneDelta["remove"] = {}):
 const uidsOn = ({ lists }: Folded, node: string): string[] =>
   (lists.podsOf[node] ?? []).map(({ uid }) => uid);
 
-describe("the fold", () => {
-  it("orders hosts by their place and pods by their slot", () => {
+describe("the indexed scene", () => {
+  it("orders hosts by index and pods by slot", () => {
     const folded = fromSnapshot(
       sceneOf([host("w2", 1), host("m1", 0), host("w1", 0)], [pod("b", "w1", 1), pod("a", "w1", 0)]),
     );
@@ -42,7 +42,7 @@ describe("the fold", () => {
     expect(uidsOn(folded, "w1")).toEqual(["a", "b"]);
   });
 
-  it("leaves the lists of others alone", () => {
+  it("preserves the identity of unaffected lists", () => {
     const folded = fromSnapshot(
       sceneOf([host("w1", 0), host("w2", 1)], [pod("a", "w1", 0), pod("b", "w2", 0)]),
     );
@@ -53,14 +53,14 @@ describe("the fold", () => {
     expect(folded.lists.workers).toBe(workers);
   });
 
-  it("does not draw pods of the system, which are processes", () => {
+  it("excludes system pods, which are drawn as processes", () => {
     const folded = fromSnapshot(sceneOf([], [pod("a", "m1", 0, true)]));
     expect(folded.lists.podCount).toBe(0);
     applyDelta(folded, delta({ pods: [pod("a", "m1", 0, false)] }));
     expect(folded.lists.podCount).toBe(1);
   });
 
-  it("after any deltas has the lists that a snapshot of the same scene has", () => {
+  it("has the same lists after any deltas as after an equivalent snapshot", () => {
     const uid = fc.constantFrom("a", "b", "c", "d");
     const change = fc.record({
       uid,

@@ -1,9 +1,9 @@
 /**
- * Keeps the newest scene and what the stage asks of it most: who stands on which host, in which order.
+ * Maintains the latest scene and its indexes, such as the ordered pods of each host.
  *
- * The containers are changed in place (a frame of a 5,000-node cluster must cost what changed, not what
- * exists); the views inside are replaced, never mutated, so a selector for one id returns the same reference
- * until exactly that one changes. Lists are replaced when they change.
+ * The containers are mutated in place: a frame of a 5,000-node cluster must cost only what changed. The views inside
+ * are replaced, never mutated, so a selector for one id returns the same reference until that view changes. Lists
+ * are replaced when they change.
  */
 import type {
   HostView,
@@ -20,7 +20,7 @@ import { compareText } from "../../shared/compare";
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
-/** A scene whose records grow in place. */
+/** A scene whose records are updated in place. */
 export interface LiveScene extends Mutable<Scene> {
   hosts: Record<string, HostView>;
   pods: Record<string, PodView>;
@@ -59,7 +59,6 @@ const drawn = (pod: PodView): boolean => !pod.system;
 
 const bySlot = (a: PodView, b: PodView): number => a.slot - b.slot || compareText(a.uid, b.uid);
 
-/** The lists of a scene in which nothing is. */
 export const noLists = (): SceneLists => ({
   masters: [],
   workers: [],
@@ -72,7 +71,7 @@ export const noLists = (): SceneLists => ({
   volumes: [],
 });
 
-/** Builds the live scene and its lists from a whole snapshot. */
+/** Builds the mutable scene and its lists from a snapshot. */
 export function fromSnapshot(snapshot: Scene): Folded {
   const scene: LiveScene = {
     ...snapshot,
@@ -126,7 +125,7 @@ function listPolicies(scene: LiveScene, lists: SceneLists): void {
 
 const LISTS = ["masters", "workers", "workloads", "services", "policies", "links", "volumes"] as const;
 
-/** Lists that say the same stay the same: what hangs on them (the whole layout) is not made anew. */
+/** Preserves the identity of unchanged lists, so the layout is not recomputed. */
 export function keepLists({ lists }: Folded, before: SceneLists): void {
   for (const name of LISTS) {
     const [now, then] = [lists[name], before[name]];
@@ -158,7 +157,7 @@ export function applyDelta({ scene, lists }: Folded, delta: SceneDelta): void {
   }
 }
 
-/** @returns whether ids came or went */
+/** @returns whether ids were added or removed */
 function applyTo<T extends { readonly id: string }>(
   record: Record<string, T>,
   upsert: readonly T[] | undefined,

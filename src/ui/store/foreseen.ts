@@ -1,14 +1,14 @@
-/** What comes next on the stage if nobody does anything: found out by a cluster that runs ahead. */
+/** The upcoming beats if the user does nothing, computed by a cluster that runs ahead. */
 import { create } from "zustand";
 import type { Foreseen } from "../../worker/client/client";
 import type { CaptionView } from "../../worker/protocol/protocol";
 
-/** The next beat first; looked for until a time. */
+/** Upcoming beats in order, and the time up to which they are known. */
 export const useForeseen = create<{ readonly beats: readonly CaptionView[]; readonly until: number }>()(
   () => ({ beats: [], until: 0 }),
 );
 
-/** Another cluster has another future. */
+/** Call when the cluster is replaced. */
 export const forgetForeseen = (): void => useForeseen.setState(useForeseen.getInitialState());
 
 export const hearForeseen = ({ beats, until }: Foreseen): void => useForeseen.setState({ beats, until });

@@ -1,4 +1,4 @@
-/** What may happen next: asked of the cluster as it stands, and lived beside it. */
+/** State of "What if": runs scenarios from the cluster's current state in separate workers. */
 import { create } from "zustand";
 import {
   KNOBS,
@@ -17,52 +17,52 @@ import { knownHistory, send } from "./session";
 import { enterFuture } from "./time-travel";
 import { select, useUi } from "./ui-store";
 
-/** So many are lived unless somebody asks for all. */
+/** Scenarios to run unless the user requests all. */
 const FIRST = 24;
 const MOST_WORKERS = 3;
-/** So many other seeds show how far chance matters. */
+/** Additional seeds per scenario, to show the effect of randomness. */
 const CHANCES = 4;
 
-/** The moment from which the futures go on. */
+/** The instant from which the scenarios start. */
 interface Past {
   readonly done: number;
   readonly time: number;
   readonly text: string;
 }
 
-/** What happens to each of some; or what each value of a number does. */
+/** Either a fault to apply to each target, or a setting to vary. */
 export type Subject = Question | Knob;
 
 export const isKnob = (subject: Subject): subject is Knob => KNOBS.some((knob) => knob === subject);
 
-/** What a lesson asks to break: each answer is a variation, in their order. */
+/** A lesson's question about what to break. Each answer maps to a scenario, in order. */
 export interface Breaking {
-  /** Names the question: asked again it has another name. */
+  /** Unique to each time that the question is posed. */
   readonly question: string;
-  /** The variation that somebody alone has chosen; undefined for none. */
+  /** The scenario chosen by a learner without a class; undefined if none. */
   readonly own: string | undefined;
 }
 
 export interface Wondering {
-  /** Then nothing else is asked. */
+  /** When set, no other subject is offered. */
   readonly breaking: Breaking | null;
   readonly subject: Subject;
-  /** Whose number it is; "" for none. */
+  /** The workload whose setting is varied; "" for none. */
   readonly workload: string;
-  /** When somebody expects that all is as declared again (µs); null: they are asked, undefined: nobody is. */
+  /** The user's guess of the recovery time (µs); null while prompting, undefined if there is no prompt. */
   readonly guess: number | null | undefined;
   readonly past: Past | null;
   readonly variations: readonly Variation[];
   readonly futures: readonly Future[];
-  /** The ids of the variations that are being lived in one go, done or not. */
+  /** Ids of the scenarios in the current batch, finished or not. */
   readonly batch: ReadonlySet<string>;
-  /** The same with other seeds. */
+  /** Results with other seeds. */
   readonly others: readonly Future[];
-  /** So many are being lived, and so many of them have been. */
+  /** Total and completed runs of the batch. */
   readonly wanted: number;
   readonly done: number;
   readonly busy: boolean;
-  /** How long it took, in wall milliseconds. */
+  /** Elapsed wall time in milliseconds. */
   readonly took: number;
   readonly error: string;
 }
@@ -87,19 +87,19 @@ const NOTHING: Wondering = {
 
 export const useFutures = create<Wondering>()(() => NOTHING);
 
-/** How far each future of the batch has come, by its id. It changes often, and only a strip listens. */
+/** Progress by scenario id. A separate store, since it changes often and only the strips subscribe. */
 export const useProgress = create<Readonly<Record<string, Progress>>>()(() => ({}));
 
 const batchOf = (variations: readonly Variation[]): ReadonlySet<string> =>
   new Set(variations.map(({ id }) => id));
 
 let living: Living | undefined;
-/** The cluster played when it was asked: it will go on. */
+/** The cluster was playing when "What if" opened. */
 let plays = false;
-/** Raised with each question: what an earlier one still had to say is not heard any more. */
+/** Incremented with each question, so stale results are ignored. */
 let asked = 0;
 
-/** So many pods take the memory of several clusters. */
+/** Above this size, one cluster takes the memory of several, so only one worker runs. */
 const MANY_PODS = 1000;
 
 const workers = (): number => {
@@ -108,7 +108,7 @@ const workers = (): number => {
   return small || large ? 1 : Math.max(1, Math.min(MOST_WORKERS, navigator.hardwareConcurrency - 1));
 };
 
-/** Who is asked, and the futures that answer it. */
+/** Resolves the subject and builds its scenarios. */
 function begin(subject: Subject, workload: string | undefined): Partial<Wondering> {
   const scene = currentScene();
   if (scene === null) return { subject };
@@ -121,7 +121,7 @@ function begin(subject: Subject, workload: string | undefined): Partial<Wonderin
   return { subject, workload: whose, guess: null, variations };
 }
 
-/** Asks what happens next, and shows it in the place of the stage. Time stands still meanwhile. */
+/** Shows "What if" in place of the stage, and pauses the cluster. */
 export const wonder = (subject: Subject, workload?: string): Promise<void> =>
   consider(begin(subject, workload));
 
@@ -130,7 +130,7 @@ async function consider(what: Partial<Wondering>): Promise<void> {
   const mine = ++asked;
   const { clock, looking } = useCluster.getState();
   plays ||= looking === null && clock.playing;
-  // Their rows do not wait for the past to be saved.
+  // Show the rows before the session has been saved.
   const first = what.guess === null || what.breaking ? [] : (what.variations ?? []).slice(0, FIRST);
   useProgress.setState({}, true);
   useFutures.setState({ ...NOTHING, busy: true, batch: batchOf(first), wanted: first.length, ...what });
@@ -140,7 +140,7 @@ async function consider(what: Partial<Wondering>): Promise<void> {
     const text = await send({ t: "save", brief: true });
     if (mine !== asked) return;
     const { clock: now } = useCluster.getState();
-    // What the stage shows is meant, also where that is the past.
+    // Start from the instant on the stage, even if it is in the past.
     const { done, time } = looking ?? now;
     useFutures.setState({ past: { done, time: Math.floor(time), text } });
     const { guess, breaking } = useFutures.getState();
@@ -153,13 +153,13 @@ async function consider(what: Partial<Wondering>): Promise<void> {
   }
 }
 
-/** What was found of the question that was asked last, for those who want to see more of it. */
+/** Cached so that the last question's results can be reopened. */
 let broken: { readonly session: number; readonly found: Wondering } | undefined;
 
-/** Shows what comes of each answer to the question what to break. */
+/** Shows the result of each answer to a lesson's question about what to break. */
 export async function breakEach(breaking: Breaking, variations: readonly Variation[]): Promise<void> {
   const { session } = useCluster.getState();
-  // The lesson has waited for the answer until now.
+  // The lesson was only waiting for the answer, so resume afterwards.
   plays = true;
   if (broken?.session !== session || broken.found.breaking?.question !== breaking.question)
     return consider({ breaking, variations });
@@ -169,14 +169,14 @@ export async function breakEach(breaking: Breaking, variations: readonly Variati
   await liveChosen();
 }
 
-/** Of what can be broken, that which the class has chosen; all where it has chosen nothing. */
+/** The scenarios that the class voted for, or all of them if there are no votes. */
 export function chosenOf(variations: readonly Variation[]): readonly Variation[] {
   const { tally } = useBoard.getState();
   const chosen = variations.filter((_, i) => (tally?.[i] ?? 0) > 0);
   return chosen.length > 0 ? chosen : variations;
 }
 
-/** Who chooses late is waited for by nobody, and seen all the same. */
+/** Does not wait for votes, but also runs those that arrive meanwhile. */
 async function liveChosen(): Promise<void> {
   const mine = asked;
   const { tally } = useBoard.getState();
@@ -190,13 +190,13 @@ useBoard.subscribe(({ tally }, before) => {
   void liveChosen().catch((error: unknown) => useFutures.setState({ error: String(error) }));
 });
 
-/** Somebody has said when they expect the end; or does not want to. Then all values are lived. */
+/** Stores the guess (undefined if skipped), then runs all scenarios. */
 export function guessEnd(guess: number | undefined): Promise<void> {
   useFutures.setState({ guess });
   return liveAll();
 }
 
-/** Lives those of them that are not known yet. */
+/** Runs the scenarios that have no result yet. */
 async function live(wanted: readonly Variation[]): Promise<void> {
   const known = new Set(useFutures.getState().futures.map(({ id }) => id));
   const next = wanted.filter(({ id }) => !known.has(id));
@@ -207,13 +207,13 @@ async function live(wanted: readonly Variation[]): Promise<void> {
   );
 }
 
-/** @param list where they go as they are done */
+/** @param list the list that receives the results */
 async function liveThose(lives: readonly Life[], list: "futures" | "others"): Promise<void> {
   const { past, took } = useFutures.getState();
   if (past === null) return;
   const begun = performance.now();
   const mine = asked;
-  // Other seeds have no strips.
+  // Runs with other seeds have no strips.
   const batch = batchOf(list === "futures" ? lives.map(({ variation }) => variation) : []);
   useProgress.setState({}, true);
   useFutures.setState({ busy: true, batch, wanted: lives.length, done: 0 });
@@ -240,7 +240,7 @@ async function liveThose(lives: readonly Life[], list: "futures" | "others"): Pr
   }
 }
 
-/** Lives each of them again, as chance would have it with other seeds. */
+/** Reruns each completed scenario with other seeds. */
 export function tryChance(): Promise<void> {
   const { variations, futures } = useFutures.getState();
   const { seed } = useCluster.getState().config;
@@ -261,14 +261,14 @@ export function stopLiving(): void {
   useFutures.setState(IDLE);
 }
 
-/** The stage comes back as it was. */
+/** Returns to the stage, and resumes playback if it was playing. */
 export function endWondering(): void {
   const goesOn = plays;
   useUi.setState({ wondering: false });
   if (goesOn) void send({ t: "play" }).catch(() => undefined);
 }
 
-// Who acts wants to see what comes of it. Clients outside may write all the time: they close nothing.
+// Close on a user action, so its effect is visible. Ignore external clients, which may write constantly.
 useCluster.subscribe(({ clock: { marks } }, before) => {
   if (useFutures.getState().past === null) return;
   const commands = marks.slice(before.clock.marks.length).map(({ done }) => knownHistory()[done]?.command);
@@ -276,7 +276,7 @@ useCluster.subscribe(({ clock: { marks } }, before) => {
   if (acted) queueMicrotask(endWondering);
 });
 
-// Another session may have taken the stage, too.
+// Clean up on any close, including when the session is replaced.
 useUi.subscribe(({ wondering }, before) => {
   if (wondering || !before.wondering) return;
   asked++;
@@ -289,13 +289,13 @@ useUi.subscribe(({ wondering }, before) => {
   useFutures.setState(NOTHING);
 });
 
-/** The machine that it happens to, if that is one. */
+/** The scenario's target host, if it has exactly one. */
 function hostIn(what: What | undefined): string | undefined {
   if (what !== undefined && "host" in what) return what.host;
   return what?.key === "lose" && what.hosts.length === 1 ? what.hosts[0] : undefined;
 }
 
-/** Goes to a moment of a future, so long after it began (µs): a branch of its own. */
+/** Opens a scenario as a new branch, `after` µs from its start. */
 export async function enter(future: Future, after: number): Promise<void> {
   const { past, breaking, variations } = useFutures.getState();
   if (past === null) return;
@@ -305,11 +305,11 @@ export async function enter(future: Future, after: number): Promise<void> {
   const { done, time } = past;
   const moment = time + future.begins + Math.round(after);
   await enterFuture({ done, time }, moment, future.entries);
-  // The strip that had the keyboard is gone. Who has begun to type meanwhile keeps it.
+  // The focused strip is gone. Focus the stage, unless the user has started typing elsewhere.
   if (document.activeElement?.matches("body, button"))
     document.getElementById("stage")?.focus({ preventScroll: true });
-  // It is to be seen happening.
+  // Play, so the fault can be watched.
   if (breaking !== null) await send({ t: "play" });
-  // What can be done to it is at hand, for a thumb and for keys.
+  // Select the host, so its actions are reachable by touch and keyboard.
   else if (host !== undefined) select({ kind: "host", id: host });
 }

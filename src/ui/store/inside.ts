@@ -1,9 +1,9 @@
-/** Which component is open in the place of the machines, and how far its round has been told. */
+/** State of the inside view: the open component and the position in its round. */
 import { create } from "zustand";
 import { placeOfPath, type InsidePlace, type InsideState } from "../../shared/components";
 
 interface Opening {
-  /** Where the card stood that was opened. */
+  /** Bounds of the card that was opened. */
   readonly origin?: DOMRect | undefined;
 }
 
@@ -25,26 +25,26 @@ export const leaveInside = (): void =>
 export const followAction = (): void =>
   useInside.setState({ place: { component: "kube-apiserver" }, following: true, told: null });
 
-/** Goes on within the open view, or as somebody else's page does. */
+/** Navigates within the open view, or mirrors another page's state. */
 export const moveInside = (to: Partial<InsideState>): void => useInside.setState(to);
 
-/** Chooses something in the picture, and stays at the station. */
+/** Selects a detail of the diagram without leaving the station. */
 export const chooseDetail = (detail: string): void =>
   useInside.setState(({ place }) => ({ place: place && { ...place, detail } }));
 
 type Stepper = (by: 1 | -1) => boolean;
 let stepper: Stepper | undefined;
 
-/** The open view says how it steps. @returns ends that */
+/** Registers the open view's step handler. @returns a function that unregisters it */
 export function takeSteps(taken: Stepper): () => void {
   stepper = taken;
   return () => (stepper = undefined);
 }
 
-/** Is a view open that the next key walks through? */
+/** True if an open view handles the step keys. */
 export const hasSteps = (): boolean => stepper !== undefined || useInside.getState().place !== null;
 
-/** To the next station or row, or to the one before. @returns false where there is none: the key is then for others */
+/** Steps to the next or previous station or row. @returns false if there is none, so the key is unhandled */
 export const stepInside: Stepper = (by) =>
-  // A view that is still on its way lets no key pass.
+  // A view that is still loading swallows the key.
   stepper?.(by) ?? useInside.getState().place !== null;

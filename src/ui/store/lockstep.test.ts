@@ -14,14 +14,14 @@ function pass(time: number, playing = false): void {
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-it("tells how far time has come while it passes, and also when a cluster that stands is taken on", async () => {
+it("publishes the time while playing, and when a paused cluster is stepped", async () => {
   const told: number[] = [];
   const stop = lead((entry: ClusterEntry) => entry.t === "stand" && told.push(entry.stand.time));
   const until = (ms: number): Promise<unknown> => vi.advanceTimersByTimeAsync(ms);
   pass(1);
   await until(3000);
   expect(told).toEqual([1]);
-  // Three steps in a second, the last of them just after the others were told.
+  // Three steps in one second, the last just after the others were published.
   for (const time of [2, 3, 4]) {
     pass(time);
     await until(300);
@@ -36,7 +36,7 @@ it("tells how far time has come while it passes, and also when a cluster that st
   stop();
 });
 
-it("keeps somebody's own cluster back, and the names of its machines", async () => {
+it("withholds a twin's history and machine names", async () => {
   const told: ClusterEntry[] = [];
   const { config } = useCluster.getState();
   const machines = [{ name: "secret", role: "worker" as const }];

@@ -1,4 +1,4 @@
-/** The same cluster on several pages: one leads, and tells what is done to it; the others live that, a moment later. */
+/** Keeps one cluster in sync across pages: the leader publishes its history, and followers replay it. */
 import { create } from "zustand";
 import type { ClusterEntry } from "../../class/entry";
 import { LOG_FORMAT } from "../../class/entry";
@@ -9,21 +9,21 @@ import { comeBack, lookAt } from "./time-travel";
 import { places } from "./picture";
 import { tell as ask } from "./wire";
 
-/** While time passes, others hear so often how far it has come (ms). */
+/** Interval of time updates while time advances. */
 const EVERY_MS = 1000;
 
 interface Lockstep {
-  /** Why the class cannot be followed: another build lives its cluster; null: it can. */
+  /** The leader's engine if it differs from this build's, which prevents following; otherwise null. */
   readonly otherEngine: string | null;
-  /** What went wrong otherwise; null: nothing. */
+  /** Any other error. */
   readonly error: string | null;
-  /** The stage has somebody's own cluster, which stays there. */
+  /** The leader shows a twin, which is not shared. */
   readonly keptBack: boolean;
 }
 
 export const useLockstep = create<Lockstep>()(() => ({ otherEngine: null, error: null, keptBack: false }));
 
-/** What others should hear of at once when it changes. */
+/** A change in any of these values is published immediately. */
 const signsOf = (state: ClusterState): readonly unknown[] => [
   state.session,
   state.status,
@@ -34,18 +34,18 @@ const signsOf = (state: ClusterState): readonly unknown[] => [
 ];
 
 /**
- * Tells what is done to the cluster of this page, from its beginning on, in the order of a class's log.
- * @returns a function that ends it
+ * Publishes this page's cluster from its start, as entries of a class log.
+ * @returns a function that stops publishing
  */
 export function lead(tell: (entry: ClusterEntry) => void): () => void {
-  /** What the others know: this session with this configuration, and so much of its history. */
+  /** State known to followers: the session, its configuration and the length of its history. */
   let session = -1;
   let config: unknown;
   let kept = 0;
   let told = 0;
   let asking = false;
   let again = false;
-  /** When that was last done (wall ms), and how far the cluster had come on the stage. */
+  /** Wall time (ms) and virtual time of the last poll. */
   let looked = 0;
   let seen = 0;
 
@@ -56,10 +56,10 @@ export function lead(tell: (entry: ClusterEntry) => void): () => void {
     looked = performance.now();
     seen = useCluster.getState().clock.time;
     try {
-      // All that entered the history before it was told before it.
+      // The worker reports all earlier history entries before it responds.
       say(await ask({ t: "stand" }));
     } catch {
-      // The worker has ended: the next one is asked when it is there.
+      // The worker has exited. Its replacement is polled once it runs.
     }
     asking = false;
     if (again) await look();
@@ -72,7 +72,7 @@ export function lead(tell: (entry: ClusterEntry) => void): () => void {
       ({ session, config } = state);
       kept = 0;
       told = 0;
-      // Of somebody's own cluster not even the names of its machines go to others.
+      // For a twin, not even machine names are shared.
       const { machines: _, ...bare } = state.config;
       const isOwn = state.config.twin !== undefined;
       tell({ t: "begin", format: LOG_FORMAT, engine, config: isOwn ? bare : state.config });
@@ -90,7 +90,7 @@ export function lead(tell: (entry: ClusterEntry) => void): () => void {
 
   const tellTime = (): void => {
     const { playing, time } = useCluster.getState().clock;
-    // Steps and leaps take a cluster on that stands.
+    // Steps and jumps advance a paused cluster too.
     if ((playing || time !== seen) && performance.now() - looked >= EVERY_MS) void look();
   };
 
@@ -101,7 +101,7 @@ export function lead(tell: (entry: ClusterEntry) => void): () => void {
   const stop = useCluster.subscribe((state, before) => {
     const signs = signsOf(before);
     if (signsOf(state).some((sign, i) => sign !== signs[i])) void look();
-    // A browser keeps the timers of a hidden page waiting for up to a minute, but not what its worker says.
+    // Browsers throttle a hidden page's timers for up to a minute, but not its worker's messages.
     else tellTime();
   });
   const timer = setInterval(tellTime, EVERY_MS);
@@ -113,18 +113,18 @@ export function lead(tell: (entry: ClusterEntry) => void): () => void {
   };
 }
 
-/** What was heard and not yet handed to the worker. */
+/** State received but not yet sent to the worker. */
 let beginning: Pick<Lead, "config" | "engine"> | null = null;
 let kept = 0;
 let heard: HistoryEntry[] = [];
 let length = 0;
 let stand: Stand | null = null;
 let looking: Extract<ClusterEntry, { t: "stand" }>["looking"];
-/** The stage shows the past as the class does. */
+/** The stage mirrors the leader's view of the past. */
 let looks = false;
 let busy = false;
 
-/** Lives what a class's log says: hand it each entry in order, from the newest `begin` on. */
+/** Replays a class log. Call with each entry in order, starting at the latest `begin`. */
 export function follow(entry: ClusterEntry): void {
   switch (entry.t) {
     case "begin": {
@@ -152,7 +152,7 @@ export function follow(entry: ClusterEntry): void {
   }
 }
 
-/** Hands on what was heard, one after the other: meanwhile more may come. */
+/** Sends pending updates to the worker serially; more may arrive meanwhile. */
 async function catchUp(): Promise<void> {
   if (busy) return;
   busy = true;
@@ -168,7 +168,7 @@ async function catchUp(): Promise<void> {
       if (anew) await begin({ ...anew, ...news });
       else if (useLockstep.getState().otherEngine === null)
         await ask({ t: "led", ...news, places: places(useCluster.getState().folded) });
-      // The past is looked at together, too.
+      // Follow the leader into the past too.
       if (looking) lookAt({ time: looking.time, done: Infinity }, looking.beat ?? undefined);
       looks = looking !== undefined;
     } catch (error) {
@@ -189,8 +189,8 @@ async function begin(of: Lead): Promise<void> {
   }
 }
 
-/** Goes on alone from here. So does who does anything to the cluster. */
+/** Detaches from the leader, as any action on the cluster also does. */
 export const stopFollowing = (): Promise<unknown> => ask({ t: "alone" });
 
-/** Has a cluster run ahead of the one on the stage, for `useForeseen`; or none any more. */
+/** Starts or stops the cluster that runs ahead for `useForeseen`. */
 export const foresee = (on: boolean): Promise<unknown> => ask({ t: "foresee", on });

@@ -1,4 +1,4 @@
-/** The messages on the wire that the stage may have to draw, oldest first. Bounded; the newest win. */
+/** Network messages that the stage may have to draw, oldest first. The oldest are dropped at the limit. */
 import type { MessageView } from "../../scene/types";
 
 const KEPT = 1200;
@@ -16,7 +16,7 @@ export function clearMessages(): void {
   for (const listener of listeners) listener();
 }
 
-/** Forgets those that have arrived before `time` (µs). */
+/** Drops messages received before `time` (µs). */
 export function forgetArrived(time: number): void {
   if (live.some((message) => message.received < time))
     live = live.filter((message) => message.received >= time);
@@ -24,7 +24,7 @@ export function forgetArrived(time: number): void {
 
 export const liveMessages = (): readonly MessageView[] => live;
 
-/** @returns a function that ends it */
+/** @returns a function that unsubscribes */
 export function onMessages(listener: () => void): () => void {
   listeners.push(listener);
   return () => {

@@ -1,4 +1,4 @@
-/** Texts in addresses: deflated, in base64url. */
+/** Encodes text for URLs with deflate and base64url. */
 
 const CUT_OFF = "This link is not whole: part of it got lost on the way.";
 
@@ -34,7 +34,7 @@ function fromBase64Url(text: string): Uint8Array {
 export const pack = async (text: string): Promise<string> =>
   toBase64Url(await through(new TextEncoder().encode(text), new CompressionStream("deflate-raw")));
 
-/** What is packed may be far larger than what it is packed into: `most` bytes are taken. Rejects with a sentence. */
+/** Limits the output to `maxBytes`, since it can be far larger than the input. Rejects with a user-facing message. */
 export async function unpack(data: string, most: number): Promise<string> {
   let bytes: Uint8Array;
   try {

@@ -1,2 +1,4 @@
-/** A comment at the end of a line that sends a password field. It stays in the history, so any copy can warn of it. */
+/**
+ * Trailing comment on a command that sends a password field. It stays in the history, so exports can warn about it.
+ */
 export const PASSWORD_MARK = "# with a password";

@@ -1,6 +1,6 @@
 /**
- * The picture on the stage. Mostly it is the cluster as it stands; but whatever was shown is recorded, a recording
- * for each branch, so that the stage can show any instant while the cluster stands elsewhere.
+ * Controls which scene the stage shows. That is usually the present, but each branch is recorded, so any instant can
+ * be shown without moving the cluster.
  */
 import type { FilmPart, Frame, Snapshot } from "../../worker/client/client";
 import type {
@@ -22,12 +22,12 @@ import type { Instant } from "./recording";
 import { displayClock, wake, wakeSlowly } from "./ticker";
 
 const recordings = new Map<number, Recording>();
-/** The branch on which the cluster stands. */
+/** The current branch. */
 let branch = 0;
 
 type Look = (scene: LiveScene) => void;
 const witnesses = new Set<Look>();
-/** Sees every instant of the cluster's now that is recorded, also those that are never drawn. @returns ends that */
+/** Reports each new recorded instant, even those never drawn. @returns a function that unsubscribes */
 export function witness(look: Look): () => void {
   witnesses.add(look);
   return () => void witnesses.delete(look);
@@ -38,16 +38,16 @@ function record(recording: Recording, moment: Moment): void {
   for (const see of witnesses) see(recording.head.scene);
 }
 
-/** What was recorded of the branch on which the cluster stands. */
+/** The recording of the current branch. */
 export const recorded = (): Recording | undefined => recordings.get(branch);
 
 export const isRecorded = (of: number): boolean => recordings.has(of);
 
-/** What a future looked like at a time, at its end where it is shorter; undefined when that is not known here. */
+/** A branch's scene at a time, or at its end if that is earlier; undefined if it is not recorded. */
 export const pictureAt = (of: number, time: number): Folded | undefined =>
   recordings.get(of)?.at({ time, done: Infinity }).folded;
 
-/** Another session: nothing of the old one is to be seen. */
+/** Call when the session is replaced. */
 export function forgetRecordings(): void {
   recordings.clear();
 }
@@ -57,19 +57,19 @@ export const isSameCluster = (a: ClusterConfig, b: ClusterConfig): boolean =>
     (key) => a[key] === b[key] || JSON.stringify(a[key]) === JSON.stringify(b[key]),
   );
 
-/** A whole scene: the cluster has come to an instant, and the stage shows it. */
+/** Records and shows a full scene from the worker. */
 export function onSnapshot(snapshot: Snapshot): void {
   const { scene, clock, config, branch: to, parent, differsFrom = null, twin = null } = snapshot;
   const { time } = scene;
   const { done } = clock;
-  // The opening has no past; a film may begin with what was done at that instant.
+  // The opening has no past; a recording may begin with the actions taken at that instant.
   const isOpening = time <= scene.openedAt && !clock.canUndo;
   const past = isOpening ? undefined : recordings.get(parent?.branch ?? to);
   const recording =
     past?.branch({ time, done: parent?.done ?? done }, scene, done) ?? new Recording(scene, done);
   recordings.set(to, recording);
   branch = to;
-  // On the way to yet another time, which the stage shows already.
+  // Another seek is pending, and the stage already shows its target.
   if (useCluster.getState().rewinding > 1) {
     useCluster.setState(({ clock: { playing } }) => ({ clock: { ...clock, playing } }));
     return;
@@ -88,14 +88,14 @@ export function onSnapshot(snapshot: Snapshot): void {
     differsFrom,
     mayDiffer: snapshot.mayDiffer === true,
     twin,
-    // The same cluster, whatever time it is, keeps its object.
+    // Preserve the identity of an unchanged configuration.
     config: isSameCluster(state.config, config) ? state.config : config,
     fatal: null,
   }));
   wake();
 }
 
-/** The same marks stay the same list, so that the track is drawn again only for a new one. */
+/** Preserves the identity of unchanged marks, so the track re-renders only for a new one. */
 function keepMarks(before: ClockView, clock: ClockView): ClockView {
   const { marks } = before;
   const same = marks.length === clock.marks.length && marks.at(-1)?.at === clock.marks.at(-1)?.at;
@@ -108,7 +108,7 @@ export function onFrame({ delta, clock, messages, passed }: Frame): void {
   for (const moment of passed ?? []) record(recording, moment);
   record(recording, { done: clock.done, delta, messages });
   const { folded, frame, clock: before, rewinding, looking } = useCluster.getState();
-  // The page is on its way to another time: how it stood in this one is of no use any more.
+  // A seek is pending, so this frame is stale.
   if (rewinding > 0) return;
   const known = { clock: keepMarks(before, clock), story: recording.captions };
   const held = isHeld({ clock, looking: null });
@@ -126,20 +126,20 @@ export function onFrame({ delta, clock, messages, passed }: Frame): void {
   else wakeSlowly();
 }
 
-/** What there was to see when a beat had happened; the cluster may be a moment further by then. */
+/** The scene just after a beat; the cluster may be slightly ahead. */
 export function pictureOf(recording: Recording, beat: CaptionView): Folded {
   const { folded } = recording.at(recording.after(beat.until ?? beat.at));
   folded.scene.beat = beat;
   return folded;
 }
 
-/** What was done at the very opening lies before the first picture of a film, and no beat has told of it. */
+/** An action at the opening instant precedes the first recorded frame, so it has no beat yet. */
 function firstBeat({ beat, captions, openedAt }: Scene): CaptionView | null {
   const deed = captions.find(({ key, at }) => at >= openedAt && key.startsWith("you-"));
   return beat ?? captions.findLast(({ id, weight }) => weight > 0 && id >= (deed?.id ?? Infinity)) ?? null;
 }
 
-/** What a branch looked like that was lived through elsewhere, or before the page knew of it. */
+/** Stores frames of a branch that ran elsewhere, or before the page knew of it. */
 export function onFilm({ branch: of, scene, moments }: FilmPart): void {
   if (scene) recordings.set(of, new Recording({ ...scene, beat: firstBeat(scene) }, 0));
   const recording = recordings.get(of);
@@ -152,7 +152,7 @@ export function onBranches(branches: BranchesView): void {
   useCluster.setState({ branches });
 }
 
-/** Puts another picture on the stage than that of the cluster's now. */
+/** Shows a recorded instant instead of the present. */
 export function show(instant: Instant, looking: Looking | null, beat?: CaptionView): void {
   const recording = recorded();
   if (!recording) return;
@@ -166,7 +166,6 @@ export function show(instant: Instant, looking: Looking | null, beat?: CaptionVi
   wake();
 }
 
-/** Shows the cluster's now again. */
 export function showNow(): void {
   const recording = recorded();
   if (!recording) return;
@@ -176,7 +175,7 @@ export function showNow(): void {
   wake();
 }
 
-/** Lets the picture go on from where it is by what was recorded. */
+/** Advances the displayed scene by recorded moments. */
 export function goOn(folded: Folded, moments: readonly Moment[], looking: Looking): void {
   for (const { delta, messages } of moments) {
     applyDelta(folded, delta);
@@ -187,7 +186,7 @@ export function goOn(folded: Folded, moments: readonly Moment[], looking: Lookin
   wake();
 }
 
-/** Where the pods of the picture stand: whoever goes on from it finds them there. */
+/** Node and slot of each pod, so that pods keep their positions after a seek. */
 export function places(folded: Folded | null): Places {
   const found: Record<string, readonly [string, number]> = {};
   for (const { uid, node, slot } of Object.values(folded?.scene.pods ?? {})) found[uid] = [node, slot];

@@ -52,8 +52,8 @@ const moment = (
 const wordAt = (recording: Recording, time: number, done = Infinity): string | undefined =>
   recording.at({ time, done }).folded.scene.pods["a"]?.word;
 
-describe("sentences", () => {
-  it("lead to where what they tell of can be seen, though no time had passed", () => {
+describe("captions", () => {
+  it("resolve to the instant that shows their effect, even if no time passed", () => {
     const recording = new Recording(scene([pod("a", "before")]), 0);
     recording.add(moment(1000, "before"));
     recording.add(moment(1000, "after", { done: 1, captions: [said(7, 1000)] }));
@@ -61,7 +61,7 @@ describe("sentences", () => {
     expect(wordAt(recording, time, done)).toBe("after");
   });
 
-  it("are told in order, to and fro", () => {
+  it("can be stepped through in both directions", () => {
     const recording = new Recording(scene(), 0);
     for (const id of [3, 5]) {
       const { delta, ...rest } = moment(1000, `${id}`);
@@ -76,7 +76,7 @@ describe("sentences", () => {
 });
 
 describe("a recording", () => {
-  it("shows each instant as it was, while it goes on", () => {
+  it("returns past instants unchanged while it grows", () => {
     const recording = new Recording(scene([pod("a", "0")]), 0);
     for (let i = 1; i <= 1000; i++) recording.add(moment(i * 1000, String(i)));
     expect([0, 1500, 64_000, 65_000, 999_999].map((time) => wordAt(recording, time))).toEqual([
@@ -90,7 +90,7 @@ describe("a recording", () => {
     expect(recording.end).toEqual({ time: 1_000_000, done: 0 });
   });
 
-  it("knows an instant before an action from the one after, though they have one time", () => {
+  it("distinguishes the instants before and after an action at the same time", () => {
     const recording = new Recording(scene([pod("a", "calm")]), 0);
     recording.add(moment(5 * SECOND, "calm"));
     recording.add(moment(5 * SECOND, "dead", { done: 1 }));
@@ -99,12 +99,12 @@ describe("a recording", () => {
     expect(before).toEqual({ time: 5 * SECOND, done: 0 });
     expect(wordAt(recording, before.time, before.done)).toBe("calm");
     expect(wordAt(recording, 5 * SECOND)).toBe("dead");
-    // What an action did is seen when it was done.
+    // The effect of an action is visible at the time of the action.
     expect(recording.after(5 * SECOND)).toEqual({ time: 5 * SECOND, done: 1 });
     expect(recording.after(5.5 * SECOND)).toEqual({ time: 6 * SECOND, done: 1 });
   });
 
-  it("keeps less of what is long ago, but what was done and what matters", () => {
+  it("thins old instants, but keeps actions and important captions", () => {
     const recording = new Recording(scene([pod("a", "0")]), 0);
     const frames = 36_000;
     for (let i = 1; i <= frames; i++) {
@@ -115,12 +115,12 @@ describe("a recording", () => {
     expect(recording.length).toBeLessThan(5000);
     expect(wordAt(recording, 500 * SECOND, 0)).toBe("4999");
     expect(recording.at(recording.after(900 * SECOND)).folded.scene.captions).toHaveLength(1);
-    // An instant an hour ago is found within 8 seconds, one of a minute ago within a fifth of one.
+    // The resolution is 8 s for an hour ago, and 0.2 s for a minute ago.
     expect(Number(wordAt(recording, 100 * SECOND))).toBeGreaterThan(920);
     expect(Number(wordAt(recording, 3540 * SECOND))).toBeGreaterThan(35_397);
   });
 
-  it("goes on another way from an instant; the one that was stays", () => {
+  it("branches at an instant without changing the original", () => {
     const recording = new Recording(scene([pod("a", "0")]), 0);
     for (let i = 1; i <= 200; i++)
       recording.add(moment(i * SECOND, String(i), { captions: [said(i, i * SECOND)] }));
@@ -138,7 +138,7 @@ describe("a recording", () => {
     expect(recording.captions).toHaveLength(200);
   });
 
-  it("has no past, and nothing that was told, before the instant with which it began", () => {
+  it("has no past or captions when branched before its beginning", () => {
     const heard = { ...scene([pod("a", "late")], 50 * SECOND), captions: [said(7, 40 * SECOND)] };
     const recording = new Recording(heard, 1);
     const { delta, ...rest } = moment(50 * SECOND, "late", { done: 1 });
@@ -151,7 +151,7 @@ describe("a recording", () => {
     expect(same.head.scene.beat?.id).toBe(7);
   });
 
-  it("plays on from an instant to the next as it was", () => {
+  it("returns the recorded steps between two instants", () => {
     const recording = new Recording(scene([pod("a", "0")]), 0);
     for (let i = 1; i <= 150; i++) recording.add(moment(i * SECOND, String(i)));
     const from = { time: 60 * SECOND, done: 0 };
@@ -159,7 +159,7 @@ describe("a recording", () => {
     expect(times).toEqual([61, 62, 63, 64, 65, 66, 67, 68, 69, 70]);
   });
 
-  it("shows what was on its way, and nothing else", () => {
+  it("returns only the messages in flight", () => {
     const recording = new Recording(scene(), 0);
     const message = (id: number, sent: number, received: number, quiet = false) =>
       ({ id, sent, received, quiet }) as Moment["messages"][number];
@@ -172,7 +172,7 @@ describe("a recording", () => {
   });
 });
 
-it("two changes as one do what both do", () => {
+it("a merged delta equals its deltas applied in order", () => {
   const uid = fc.constantFrom("a", "b", "c");
   const change = fc
     .record({ set: fc.uniqueArray(uid), gone: fc.uniqueArray(uid), word: fc.string({ maxLength: 3 }) })

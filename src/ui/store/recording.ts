@@ -1,6 +1,6 @@
 /**
- * What the stage has shown, instant by instant: whole scenes now and then, and between them what changed. Views are
- * shared, so an instant costs what changed in it. The longer ago, the fewer instants are kept.
+ * Records the stage as periodic full scenes with deltas in between. Views are shared, so an instant costs only what
+ * changed. Older instants are thinned out.
  */
 import type { CaptionView, MessageView, Moment, Scene, SceneDelta } from "../../worker/protocol/protocol";
 import { applyDelta, fromSnapshot } from "./fold";
@@ -17,40 +17,38 @@ interface Step extends Instant {
   readonly messages: readonly MessageView[];
 }
 
-/** A stretch of the run: the scene that it begins with, and what followed. */
+/** A full scene and the steps that follow it. */
 interface Part {
-  /** It does not simply follow from the part before: the cluster came to this instant another way. */
+  /** Starts from a snapshot, so it cannot be derived from the previous segment. */
   readonly fresh: boolean;
   readonly start: Scene;
   readonly done: number;
   steps: Step[];
-  /** Its steps lie at least so far apart (µs). */
+  /** Minimum time between steps (µs). */
   spacing: number;
 }
 
-/** What can be seen at an instant. */
 export interface Picture extends Instant {
   readonly folded: Folded;
-  /** Messages on their way. */
+  /** Messages in flight. */
   readonly messages: readonly MessageView[];
 }
 
-/** Steps that follow one whole scene. */
 const PART = 64;
-/** What lies this many times a stretch ago is told apart in steps of that stretch: an hour ago, in steps of 7 s. */
+/** Step spacing is age divided by this ratio: about 7 s for an hour ago. */
 const FINENESS = 500;
-/** With more steps than this, what is told apart by more than its time is thinned as well. */
+/** Above this count, significant steps are thinned too. */
 const MOST_STEPS = 8000;
-/** Sentences that are kept of the whole run. */
+/** Limit for the whole run. */
 const MOST_CAPTIONS = 5000;
 const MOST_BEATS = 1000;
-/** Steps back in which a message may have set off that is still on its way. */
+/** Number of earlier steps to search for messages still in flight. */
 const FLIGHT = 40;
 
 const isUntil = (one: Instant, other: Instant): boolean =>
   one.time < other.time || (one.time === other.time && one.done <= other.done);
 
-/** A copy that stays as it is while the live scene goes on. */
+/** Copies the records that are mutated in place. */
 const frozen = ({ scene }: Folded): Scene => ({
   ...scene,
   hosts: { ...scene.hosts },
@@ -62,32 +60,32 @@ const frozen = ({ scene }: Folded): Scene => ({
   volumes: { ...scene.volumes },
 });
 
-/** What a recording goes on from. */
+/** State inherited from the parent recording. */
 interface Past {
   readonly parts: Part[];
   readonly captions: readonly CaptionView[];
   readonly beats: CaptionView[];
-  /** What was on the stage. */
+  /** The beat shown at the branch point. */
   readonly beat: CaptionView | null;
 }
 
 export class Recording {
-  /** The newest instant, which grows in place. */
+  /** The latest scene, updated in place. */
   readonly head: Folded;
   #done: number;
   #parts: Part[];
   #steps = 0;
   #captions: readonly CaptionView[];
-  /** The beats that were told, in order. */
+  /** All beats, in order. */
   readonly #beats: CaptionView[];
 
-  /** `past`: what it goes on from; its parts are its own. */
+  /** Takes ownership of the segments in `past`. */
   constructor(scene: Scene, done: number, past?: Past) {
     const said = past?.captions ?? [];
     const last = said.at(-1)?.id ?? 0;
     this.#captions = [...said, ...scene.captions.filter(({ id }) => id > last)];
     this.#beats = past?.beats ?? [];
-    // What was on the stage stands until there is something new.
+    // Keep the previous beat until there is a new one.
     const beat = scene.beat ?? past?.beat ?? null;
     this.head = fromSnapshot({ ...scene, beat, captions: this.#captions.slice(-400) });
     this.#done = done;
@@ -106,12 +104,12 @@ export class Recording {
     return { time: start.time, done };
   }
 
-  /** What was said in the whole run, the oldest first. */
+  /** Captions of the whole run, oldest first. */
   get captions(): readonly CaptionView[] {
     return this.#captions;
   }
 
-  /** How many instants it holds. */
+  /** Number of recorded instants. */
   get length(): number {
     return this.#steps + this.#parts.length;
   }
@@ -120,7 +118,7 @@ export class Recording {
     applyDelta(this.head, delta);
     if (delta.captions !== undefined && delta.captions.length > 0)
       this.#captions = [...this.#captions, ...delta.captions].slice(-MOST_CAPTIONS);
-    // One that is counted anew was told already.
+    // A beat with an updated count is already in the list.
     if (delta.beat && delta.beat.id !== this.#beats.at(-1)?.id) this.#beats.push(delta.beat);
     if (this.#beats.length > MOST_BEATS) this.#beats.shift();
     this.#done = done;
@@ -144,10 +142,7 @@ export class Recording {
     return this.find({ time: action.at, done: action.done });
   }
 
-  /**
-   * The first recorded time at or after another, and all that was done at that time: what happened then can be seen
-   * there.
-   */
+  /** The first recorded instant at or after `time`, including all actions at that instant. */
   after(time: number): Instant {
     for (const { start, steps } of this.#parts) {
       const isThere = (one: { readonly time: number }): boolean => one.time >= time;
@@ -158,7 +153,7 @@ export class Recording {
     return this.end;
   }
 
-  /** The first instant at which a sentence had been said: what it tells of can be seen there. */
+  /** The first instant that includes a caption, and thus shows its effect. */
   said({ id, at }: Pick<CaptionView, "id" | "at">): Instant {
     for (const { steps } of this.#parts) {
       const step = steps.find(({ delta }) => delta.captions?.some((caption) => caption.id === id));
@@ -167,7 +162,7 @@ export class Recording {
     return this.after(at);
   }
 
-  /** The beat told so many before or after another; undefined where there is none. */
+  /** The beat `steps` positions from another; undefined if out of range. */
   beatBeside(beat: CaptionView | null, steps: number): CaptionView | undefined {
     const place = this.#beats.findLastIndex(({ id }) => id === beat?.id);
     return place + steps < 0 ? undefined : this.#beats[place + steps];
@@ -177,7 +172,7 @@ export class Recording {
     return this.#beats.filter(({ at }) => at >= from && at < before);
   }
 
-  /** What could be seen at an instant. */
+  /** Reconstructs the scene at an instant. */
   at(wanted: Instant): Picture {
     const [part, step] = this.#place(wanted);
     const steps = part.steps.slice(0, step + 1);
@@ -207,14 +202,14 @@ export class Recording {
     return moments;
   }
 
-  /** A recording that has the same past until an instant, and goes on with another scene from there. */
+  /** Creates a recording that shares the past up to `from`, and continues with `scene`. */
   branch(from: Instant, scene: Scene, done: number): Recording {
-    // Who came late to a cluster knows nothing of its past: all that was recorded follows this instant.
+    // A page that joined later has recorded nothing before this instant.
     if (!isUntil(this.beginning, from)) return new Recording(scene, done);
     const [last, step] = this.#place(from);
     const parts = this.#parts.slice(0, this.#parts.indexOf(last) + 1).map((part) => ({ ...part }));
     parts[parts.length - 1] = { ...last, steps: last.steps.slice(0, step + 1) };
-    // To make the scene itself costs much in a large cluster.
+    // Scan the deltas, since reconstructing the scene is expensive in a large cluster.
     const deltas = last.steps.slice(0, step + 1).map(({ delta }) => delta);
     const beat = [last.start, ...deltas].findLast((one) => one.beat !== undefined)?.beat ?? null;
     const newest = deltas.findLast(({ captions = [] }) => captions.length > 0)?.captions;
@@ -228,14 +223,14 @@ export class Recording {
     return this.#parts[0] as Part;
   }
 
-  /** Where an instant lies: its part, and the step there; -1 is the scene that the part begins with. */
+  /** Returns an instant's segment and step index; -1 means the segment's initial scene. */
   #place(wanted: Instant): [Part, number] {
     const startsUntil = ({ start, done }: Part): boolean => isUntil({ time: start.time, done }, wanted);
     const part = this.#parts.findLast(startsUntil) ?? this.#first();
     return [part, part.steps.findLastIndex((step) => isUntil(step, wanted))];
   }
 
-  /** Lets go of instants of long ago that lie too close together. */
+  /** Merges old instants that are too close together. */
   #thin(): void {
     const now = this.head.scene.time;
     const force = this.#steps > MOST_STEPS;
@@ -247,7 +242,7 @@ export class Recording {
         part.spacing = spacing;
       }
       const before = parts.at(-1);
-      // A scene of its own is dear; what a part begins with follows from the one before.
+      // Full scenes are expensive, so join segments that follow from each other.
       const joins = before !== undefined && !part.fresh && before.steps.length + part.steps.length < PART;
       if (joins) before.steps = [...before.steps, ...part.steps];
       else parts.push(part);
@@ -273,7 +268,7 @@ function thinned(part: Part, spacing: number, force: boolean): Step[] {
   return steps;
 }
 
-/** Something was done, or happened, that one may want to look at from before and after. */
+/** True for an action or important caption, whose before and after states are worth keeping. */
 const isTurn = (before: Step, step: Step): boolean =>
   before.done !== step.done || (step.delta.captions?.some(({ weight }) => weight === 2) ?? false);
 
@@ -291,7 +286,6 @@ const SECTIONS: readonly Section[] = [
 const idOf = (view: object): string =>
   "uid" in view && !("id" in view) ? (view.uid as string) : (view as { id: string }).id;
 
-/** Two changes as one. */
 export function merged(first: SceneDelta, second: SceneDelta): SceneDelta {
   const upsert: Record<string, readonly object[]> = {};
   const remove: Record<string, readonly string[]> = {};

@@ -1,4 +1,4 @@
-/** What was chosen on this page before. Storage may be blocked: a choice then lasts as long as the page. */
+/** Preferences in `localStorage`. If storage is blocked, they last only as long as the page. */
 
 export function recall(what: string): string | null {
   try {

@@ -18,7 +18,7 @@ vi.stubGlobal("requestAnimationFrame", () => 0);
 const LARGE = { ...DEFAULT_CONFIG, workers: 60 };
 const configNow = () => useCluster.getState().config;
 
-/** The worker has built it. */
+/** Simulates the worker finishing the cluster's startup. */
 function stands(config: typeof LARGE): void {
   const scene = { time: 0, openedAt: 0, hosts: {}, pods: {}, workloads: {}, services: {}, policies: {} };
   const clock = { ...useCluster.getState().clock, playing: true };
@@ -36,14 +36,14 @@ beforeEach(async () => {
   stands(DEFAULT_CONFIG);
 });
 
-it("keeps what the old cluster was made with until the new one stands", async () => {
+it("keeps the old configuration until the new cluster is running", async () => {
   await startSession(LARGE);
   expect(configNow()).toBe(DEFAULT_CONFIG);
   stands(LARGE);
   expect(configNow()).toEqual(LARGE);
 });
 
-it("builds the new cluster again when its first worker broke before it stood", async () => {
+it("recovers with the new configuration if the worker fails during startup", async () => {
   await startSession(LARGE);
   worker.fatal({ t: "fatal", error: "" } as never);
   await recoverSession(false);

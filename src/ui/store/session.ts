@@ -1,4 +1,4 @@
-/** One session with one worker at a time: starts it, keeps what it did, and asks it to do more. */
+/** Manages the session and its worker: starts it, mirrors its history and sends it requests. */
 import type { BranchNews, Fatal, HistoryNews, ReplyTo } from "../../worker/client/client";
 import type {
   ApiAnswer,
@@ -23,17 +23,16 @@ import { setView } from "./view";
 import { connect, disconnected, tell } from "./wire";
 
 /**
- * What was done, kept here too: a worker that broke or does not answer has nothing to tell any more. Of the current
- * branch the entries grow here; the others stand still.
+ * Mirror of the history, for recovery from a crashed or unresponsive worker. Only the current branch's entries grow.
  */
 let known: HistoryEntry[] = [];
 let branch = 0;
 const others = new Map<number, Pick<BranchRecord, "entries" | "engine" | "checkpoints">>();
 
-/** What was done, as far as it is known here. */
+/** The current branch's history, as mirrored on the page. */
 export const knownHistory = (): readonly HistoryEntry[] => known;
 
-/** Whoever tells others what is done here: of the history as they know it, so much still holds. */
+/** Called on each history change with the number of entries that are still valid. */
 let overhear: (kept: number) => void = () => undefined;
 export const onHistoryChanged = (tell: (kept: number) => void): void => {
   overhear = tell;
@@ -69,14 +68,14 @@ function onBridge(bridge: BridgeState): void {
   useCluster.setState({ bridge });
 }
 
-/** Whoever keeps sessions wants to see this one before another takes its place. */
+/** Hook for saving the session before it is replaced. */
 let leave: () => Promise<unknown> = () => Promise.resolve();
 export const beforeLeaving = (work: () => Promise<unknown>): void => {
   leave = work;
 };
 
 function anotherSession(given: number): void {
-  // The address of the page may ask for a component of the first one.
+  // Keep the view for the first session, since the URL may have selected it.
   if (useCluster.getState().session > 0) {
     leaveInside();
     setView({ namespace: null, workload: null, root: null, row: null });
@@ -85,14 +84,14 @@ function anotherSession(given: number): void {
   useUi.setState({ comparing: null, wondering: false });
 }
 
-/** The text from which the session came, if its cluster began as a twin: another worker needs it again. */
+/** Source text of a twin session, which a replacement worker needs. */
 let twin: { readonly hash: string; readonly text: string } | undefined;
 
-/** Another session takes the place of this one, from its text. Rejects when it is none: then nothing has changed. */
+/** Replaces the session with a serialized one. Rejects invalid text without changing anything. */
 export async function openSession(text: string): Promise<void> {
   await leave();
   const { status } = useCluster.getState();
-  // Until it is there, nothing can be done to what stands on the stage.
+  // Block actions on the old cluster until the new one is ready.
   useCluster.setState({ status: "starting" });
   try {
     await tell({ t: "open", text });
@@ -106,7 +105,7 @@ export async function openSession(text: string): Promise<void> {
   anotherSession(useCluster.getState().clock.done);
 }
 
-/** A second cluster may run beside the first where there is room for it: not on a phone. */
+/** Phones lack the resources for a standby cluster. */
 const mayHaveSpare = (): boolean => !matchMedia("(width < 640px), (height < 480px)").matches;
 
 /** Starts a cluster in a fresh worker. */
@@ -115,7 +114,7 @@ export async function startSession(config: ClusterConfig): Promise<void> {
   await tell({ t: "play" });
 }
 
-/** As `startSession`, for a cluster that goes the way of somebody else's. */
+/** Like `startSession`, for a cluster that follows a leader. */
 export const followSession = (lead: Lead): Promise<void> =>
   startAnew({ t: "follow", lead, spare: mayHaveSpare() });
 
@@ -128,10 +127,9 @@ async function startAnew(first: Extract<PageRequest, { t: "init" | "follow" }>):
   await begin(first);
 }
 
-/** The cluster that is being built; the store has that which stands on the stage. */
+/** Configuration of the cluster being started; the store still has the displayed one's. */
 let coming: ClusterConfig | null = null;
 
-/** Ends the worker, if there is one yet, and starts another. */
 function begin(first: Extract<PageRequest, { t: "init" | "recover" | "follow" }>): Promise<unknown> {
   const config = first.t === "follow" ? first.lead.config : first.config;
   coming = config;
@@ -154,7 +152,7 @@ function begin(first: Extract<PageRequest, { t: "init" | "recover" | "follow" }>
   });
   useCluster.setState((state) => ({
     status: "starting",
-    // What stands there keeps its places until the new one comes.
+    // Keep the displayed layout until the new cluster arrives.
     config: state.folded ? state.config : config,
     fatal: null,
     silent: false,
@@ -162,17 +160,16 @@ function begin(first: Extract<PageRequest, { t: "init" | "recover" | "follow" }>
     looking: null,
     rewinding: 0,
   }));
-  // Real clients mean the cluster that others follow.
+  // Real clients connect to the leader's cluster, not to a follower's.
   if (first.t !== "follow") void joinBridge();
   return tell(first);
 }
 
-/** Is anything known to have been done to the cluster? */
 export const hasHistory = (): boolean => known.length > 0;
 
 /**
- * After the simulation broke or stopped answering: a fresh worker lives through its history again, `withoutLast` up
- * to before what was done last, as that may be what broke it. The cluster then waits where it was left.
+ * Replays the history in a fresh worker after a crash or hang, and leaves the cluster paused. `withoutLast` omits
+ * the last action, which may have been the cause.
  */
 export async function recoverSession(withoutLast: boolean): Promise<void> {
   const { config: standing, branches: view } = useCluster.getState();
@@ -187,12 +184,12 @@ export async function recoverSession(withoutLast: boolean): Promise<void> {
   });
 }
 
-/** Tells the bridge that this tab is the one to ask. */
+/** Makes the bridge route client requests to this tab. */
 export function claimClients(): void {
   if (offersBridge()) void tell({ t: "focus" }).catch(() => undefined);
 }
 
-/** Asks the worker for anything. What does something to the cluster does it at the instant that the stage shows. */
+/** Sends a request to the worker. Mutations apply at the instant that the stage shows. */
 export function send<R extends PageRequest>(request: R): Promise<ReplyTo<R>> {
   const { t } = request;
   if (t === "command" || t === "request" || t === "shell") settleHere();
@@ -200,8 +197,8 @@ export function send<R extends PageRequest>(request: R): Promise<ReplyTo<R>> {
   return tell(request);
 }
 
-/** Does something to the cluster. */
+/** Applies a command to the cluster. */
 export const run = (command: Command): Promise<unknown> => send({ t: "command", command });
 
-/** A request of the operator's workstation; resolves when the answer arrived in simulated time. */
+/** Sends an API request from the workstation. Resolves when the response arrives in simulated time. */
 export const requestApi = (request: HttpRequestSpec): Promise<ApiAnswer> => send({ t: "request", request });

@@ -1,4 +1,4 @@
-/** What terminals have to show, on its way from the worker to whoever draws them. */
+/** Dispatches terminal events from the worker to the terminals on the page. */
 import type { TerminalNews } from "../../worker/protocol/protocol";
 
 type Listener = (news: TerminalNews) => void;
@@ -9,7 +9,7 @@ export function hearTerminal(news: readonly TerminalNews[]): void {
   for (const item of news) for (const listener of listeners) listener(item);
 }
 
-/** @returns what ends it */
+/** @returns a function that unsubscribes */
 export function onTerminalNews(listener: Listener): () => void {
   listeners.add(listener);
   return () => void listeners.delete(listener);

@@ -1,11 +1,11 @@
 /**
- * The page's only animation loop. It runs at the screen's rate while something moves, at a tenth of a second
- * while only clocks and rings drain, and not at all when the picture stands still.
+ * The page's only animation loop. Runs at the refresh rate while something moves, at 10 Hz while only clocks and
+ * rings change, and not at all when idle.
  */
 import { isStill } from "../../worker/client/stillness";
 import { createDisplayClock } from "./display-clock";
 
-/** Draws at wall time `now` (ms) and virtual time `time` (µs); true = call me again at the screen's rate. */
+/** Draws at wall time `now` (ms) and virtual time `time` (µs). Returns true to request another frame. */
 export type Painter = (now: number, time: number) => boolean;
 /** Called at most ten times a second, while time passes. */
 export type SlowPainter = (time: number) => void;
@@ -15,7 +15,7 @@ const SLOW_MS = 100;
 export const displayClock = createDisplayClock();
 
 const painters = new Set<Painter>();
-/** They say where things stand, so they come before those who draw there. */
+/** These update positions, so they run before the painters. */
 const movers = new Set<Painter>();
 const slowPainters = new Set<SlowPainter>();
 let request = 0;
@@ -51,12 +51,11 @@ function later(): void {
   }, SLOW_MS);
 }
 
-/** Something may have changed: draw soon. */
 export function wake(): void {
   if (request === 0) request = requestAnimationFrame(loop);
 }
 
-/** Time passed and nothing else: clocks and rings may wait for their tenth of a second. */
+/** Use when only time has changed: clocks and rings can wait 100 ms. */
 export function wakeSlowly(): void {
   later();
 }
@@ -67,13 +66,13 @@ function join(group: Set<Painter>, paint: Painter): () => void {
   return () => void group.delete(paint);
 }
 
-/** @returns a function that ends it */
+/** @returns a function that unsubscribes */
 export const onPaint = (paint: Painter): (() => void) => join(painters, paint);
 
-/** For what moves the things that others draw on: it comes first in each frame. @returns a function that ends it */
+/** Registers a position update, which runs first in each frame. @returns a function that unsubscribes */
 export const onMove = (paint: Painter): (() => void) => join(movers, paint);
 
-/** @returns a function that ends it */
+/** @returns a function that unsubscribes */
 export function onSlowPaint(paint: SlowPainter): () => void {
   slowPainters.add(paint);
   paint(shownTime);

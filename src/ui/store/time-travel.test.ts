@@ -46,7 +46,7 @@ const scene = (time: number, word: string): Scene =>
 const shownPod = (): string | undefined =>
   (useCluster.getState().folded?.scene.pods["a"] as { word?: string } | undefined)?.word;
 
-/** A run of 60 µs, with a picture every 10. */
+/** A run of 60 µs, with a frame every 10 µs. */
 beforeEach(() => {
   forgetRecordings();
   told.length = 0;
@@ -58,8 +58,8 @@ beforeEach(() => {
   useCluster.setState({ branches: { current: 1, branches: [], done: 0, last: null } });
 });
 
-describe("looking back", () => {
-  it("shows what was, while the cluster waits; and back to now it goes on", () => {
+describe("viewing the past", () => {
+  it("pauses the cluster, and resumes it on return to the present", () => {
     lookAtTime(25);
     expect(shownPod()).toBe("20");
     lookAtTime(11);
@@ -70,7 +70,7 @@ describe("looking back", () => {
     expect(told.map(({ t }) => t)).toEqual(["pause", "play"]);
   });
 
-  it("leaves a cluster paused that was", () => {
+  it("leaves a paused cluster paused", () => {
     onFrame({
       delta: { time: 60, upsert: {}, remove: {} },
       clock: clock(60, false),
@@ -81,7 +81,7 @@ describe("looking back", () => {
     expect(told).toEqual([]);
   });
 
-  it("is over at now and after", () => {
+  it("ends when seeking to the present or later", () => {
     lookAtTime(25);
     lookAtTime(60);
     expect(useCluster.getState().looking).toBeNull();
@@ -92,12 +92,12 @@ describe("looking back", () => {
     expect(useCluster.getState().looking).toBeNull();
   });
 
-  it("tells before and after an action apart, though it took no time", () => {
+  it("distinguishes the instants before and after an action at the same time", () => {
     lookAt({ time: 40, done: 1 });
     expect(useCluster.getState().looking).toMatchObject({ time: 40, done: 1 });
   });
 
-  it("is followed by the cluster when something is done there", () => {
+  it("rewinds the cluster when the user acts there", () => {
     lookAtTime(30);
     settleHere();
     expect(told).toEqual([
@@ -111,8 +111,8 @@ describe("looking back", () => {
   });
 });
 
-describe("back to the start", () => {
-  it("is where time stands still, though frames of before still come", () => {
+describe("restart", () => {
+  it("stays paused even if stale frames arrive", () => {
     void goBack("restart");
     expect(useCluster.getState().clock.playing).toBe(false);
     const delta = { time: 70, upsert: { pods: [pod("70")] }, remove: {} };
@@ -123,7 +123,7 @@ describe("back to the start", () => {
 });
 
 describe("undo", () => {
-  it("shows at once what was before the last action, and twice before the one before", () => {
+  it("immediately shows the state before each undone action", () => {
     void goBack("undo");
     expect(shownPod()).toBe("40");
     void goBack("undo");
@@ -133,7 +133,7 @@ describe("undo", () => {
     expect(told.map(({ t }) => t)).toEqual(["undo", "undo", "restart"]);
   });
 
-  it("leaves a future that was entered as one, as long as nothing was done there", async () => {
+  it("leaves an entered scenario in one step, unless the user has acted in it", async () => {
     const from = { done: 1, time: 30 };
     await enterFuture(from, 60, []);
     await goBack("undo");
@@ -142,25 +142,25 @@ describe("undo", () => {
     useCluster.setState({ clock: { ...clock(60), done: 3 } });
     await goBack("undo");
     expect(told.map(({ t }) => t)).toEqual(["go", "go", "undo", "go", "undo"]);
-    // The branch that it left may be gone: the one that is there brings it.
+    // The scenario's parent branch may be gone, so the request uses the current one.
     expect(told[0]).toMatchObject({ branch: 1, at: { done: 0, time: 60, more: [] } });
     expect(told[1]).toMatchObject({ at: from });
   });
 
-  it("leaves it also for those who change their mind on the way there", async () => {
+  it("leaves a scenario that is still being entered", async () => {
     void enterFuture({ done: 1, time: 30 }, 60, []);
     await goBack("undo");
     expect(told.map(({ t }) => t)).toEqual(["go", "go"]);
   });
 
-  it("leaves no future of another session", async () => {
+  it("ignores a scenario entered in another session", async () => {
     await enterFuture({ done: 1, time: 30 }, 60, []);
     useCluster.setState(({ session }) => ({ session: session + 1 }));
     await goBack("undo");
     expect(told.map(({ t }) => t)).toEqual(["go", "undo"]);
   });
 
-  it("is not disturbed by where the cluster comes past on the way", () => {
+  it("ignores snapshots from intermediate seeks", () => {
     void goBack("undo");
     void goBack("restart");
     onSnapshot({

@@ -1,6 +1,6 @@
 /**
- * Ways through time. To look at an earlier instant changes nothing: the stage shows what was recorded, and the cluster
- * waits. To do something there brings the cluster to that instant; the future that was stays as a branch.
+ * Navigation through time. Viewing the past only shows the recording, while the cluster is paused. Acting there
+ * rewinds the cluster to that instant, and keeps the later history as a branch.
  */
 import { Director } from "../../worker/pace/director";
 import type { CaptionView, HistoryEntry, Pace } from "../../worker/protocol/protocol";
@@ -11,21 +11,21 @@ import { useUi } from "./ui-store";
 import { tell } from "./wire";
 
 const FRAME_MS = 16;
-/** Longest stretch of wall time (ms) that one step of the film makes up for. */
+/** Maximum wall time that one playback step catches up on. */
 const LONGEST_MS = 100;
-/** Virtual seconds per wall second of "as fast as it goes". */
+/** Virtual seconds per wall second at the `max` pace. */
 const FASTEST = 1000;
 
-/** The cluster played when the first look back was taken: it will go on. */
+/** The cluster was playing when the user started viewing the past. */
 let waits = false;
 let film: ReturnType<typeof setTimeout> | undefined;
 const director = new Director();
 
-/** Shows an instant that was recorded; the cluster waits meanwhile. The newest one is the cluster's now. */
+/** Shows a recorded instant and pauses the cluster. The latest instant returns to the present. */
 export function lookAt(instant: Instant, beat?: CaptionView): void {
   const recording = recorded();
   const { clock, looking, rewinding } = useCluster.getState();
-  // Who is on the way to another time sees that first.
+  // A pending seek takes precedence.
   if (!recording || rewinding > 0) return;
   stopFilm();
   const found = recording.find(instant);
@@ -40,7 +40,7 @@ export function lookAt(instant: Instant, beat?: CaptionView): void {
   show(found, { ...found, playing: false, speed: 0 }, beat);
 }
 
-/** Back to the cluster's now; it goes on if it did before. */
+/** Also resumes the cluster if it was playing. */
 export function comeBack(): void {
   stopFilm();
   if (useCluster.getState().looking === null) return;
@@ -52,13 +52,13 @@ export function comeBack(): void {
   waits = false;
 }
 
-/** Another session stands on the stage, as it was left: nothing goes on by itself. */
+/** Call when the session is replaced, so that the new one does not resume by itself. */
 export function forgetWaiting(): void {
   stopFilm();
   waits = false;
 }
 
-/** Plays what was recorded from here on, up to the cluster's now, which then goes on; or holds it. */
+/** Plays or pauses the recording. When playback reaches the present, the cluster resumes. */
 export function toggleFilm(): void {
   const { looking, folded } = useCluster.getState();
   if (!looking || !folded) return;
@@ -80,7 +80,7 @@ export function toggleFilm(): void {
   useCluster.setState({ looking: { ...looking, playing: true } });
 }
 
-/** @returns whether there is more to see */
+/** @returns whether playback continues */
 function playOn(wallMs: number): boolean {
   const { looking, folded, clock } = useCluster.getState();
   const recording = recorded();
@@ -95,7 +95,7 @@ function playOn(wallMs: number): boolean {
     return false;
   }
   let moments = recording.between(looking, until);
-  // A beat is read before time goes on.
+  // Pause at a new beat so that it can be read.
   const known = folded.scene.beat?.id;
   const told = directed ? moments.findIndex(({ delta: { beat } }) => beat && beat.id !== known) : -1;
   if (told >= 0) moments = moments.slice(0, told + 1);
@@ -111,7 +111,7 @@ function speedOf(pace: Pace, time: number): number {
   return director.speed(time, { until: next?.at, unsettled: false });
 }
 
-/** The beat on the stage takes so long to read, in milliseconds. */
+/** Holds the current beat for a reading time of `ms`. */
 export function linger(beat: number, ms: number): void {
   if (useCluster.getState().looking) director.linger(ms);
   else void tell({ t: "linger", beat, ms }).catch(() => undefined);
@@ -122,7 +122,7 @@ function stopFilm(): void {
   film = undefined;
 }
 
-/** Shows what there was at a time; from the cluster's now on that. */
+/** Shows the recording at `time`, or the present if `time` is not in the past. */
 export function lookAtTime(time: number): void {
   const recording = recorded();
   if (!recording) return;
@@ -130,13 +130,13 @@ export function lookAtTime(time: number): void {
   else lookAt({ time: Math.max(time, recording.beginning.time), done: Infinity });
 }
 
-/** Shows the instant that a sentence speaks of, with what it tells. */
+/** Shows the instant at which a caption's effect is visible. */
 export function lookAtCaption(caption: Pick<CaptionView, "id" | "at">): void {
   const recording = recorded();
   if (recording) lookAt(recording.said(caption));
 }
 
-/** The next instant at which something was said; the cluster's now when nothing was. */
+/** Returns to the present if there is no later caption. */
 export function lookAhead(): void {
   const { looking, story } = useCluster.getState();
   const next = looking && story.find(({ at, weight }) => weight > 0 && at > looking.time);
@@ -151,7 +151,7 @@ export function lookAtBeat(beat: CaptionView): void {
 
 const turn = (): void => useCluster.setState(({ turned }) => ({ turned: turned + 1 }));
 
-/** The beat before the one on the stage; before the first one, how all began. */
+/** Shows the previous beat, or the beginning if there is none. */
 export function previousBeat(): void {
   turn();
   const recording = recorded();
@@ -160,7 +160,7 @@ export function previousBeat(): void {
   else if (recording) lookAt(recording.beginning);
 }
 
-/** The next beat: one that was told already, or what happens next. */
+/** Shows the next recorded beat, or plays on if in the present. */
 export function nextBeat(): void {
   turn();
   const { looking, folded, clock } = useCluster.getState();
@@ -176,8 +176,8 @@ export function nextBeat(): void {
 }
 
 /**
- * Whoever does something while the stage shows the past means what is there: the cluster comes to that instant, and
- * the future that was stays as a branch.
+ * Call before an action. If the past is shown, rewinds the cluster to that instant and keeps the later history as a
+ * branch.
  */
 export function settleHere(): void {
   const { looking, branches, folded } = useCluster.getState();
@@ -188,20 +188,17 @@ export function settleHere(): void {
   const plays = waits;
   waits = false;
   const at = { time: Math.floor(time), done };
-  // What follows is sent at once: the worker does one thing after the other.
+  // No need to wait: the worker handles requests in order.
   travel({ t: "go", branch: branches.current, at, places: places(folded) }).catch(() => undefined);
   if (plays) void tell({ t: "play" }).catch(() => undefined);
 }
 
-/**
- * A future that was entered, as it was then: whoever has done nothing there leaves it as one, whatever happened in it.
- * `from`: where it began.
- */
+/** State just after entering a scenario. Until the user acts, undo reverts the whole scenario to `from`, its start. */
 let entered:
   | { readonly session: number; readonly branch: number; readonly done: number; readonly from: Moment }
   | undefined;
 
-/** Somebody is on the way to one: what they do meanwhile is meant there. */
+/** Set while a scenario is being entered; an undo or restart waits for it. */
 let entering: Promise<void> | undefined;
 
 function isAsEntered(): boolean {
@@ -214,7 +211,7 @@ function isAsEntered(): boolean {
   );
 }
 
-/** Back to just before the last action, or to the opening. The stage is there at once, the cluster follows. */
+/** Rewinds to just before the last action, or to the opening. The stage updates at once; the cluster follows. */
 export async function goBack(how: "undo" | "restart"): Promise<void> {
   if (entering !== undefined) await entering.catch(() => undefined);
   comeBack();
@@ -225,20 +222,20 @@ export async function goBack(how: "undo" | "restart"): Promise<void> {
   const { clock, rewinding } = useCluster.getState();
   const action = clock.marks.at(-1 - rewinding);
   const to = how === "restart" ? recording?.beginning : action && recording?.before(action);
-  // From the opening on, time waits for whoever goes there: Space means "play" from now on.
+  // A restart leaves the cluster paused, so Space must mean "play" immediately.
   const playing = how === "undo" && clock.playing;
   useCluster.setState({ clock: { ...clock, playing } });
   if (to) show(to, null);
   await travel({ t: how, places: places(useCluster.getState().folded) });
 }
 
-/** After so much had been done, at that time. */
+/** A number of history entries and a virtual time. */
 interface Moment {
   readonly done: number;
   readonly time: number;
 }
 
-/** Back to an instant of the cluster's past; another future begins there. */
+/** Rewinds the cluster to an instant, where a new branch starts. */
 export async function goTo(at: Moment): Promise<void> {
   comeBack();
   const { branches, folded } = useCluster.getState();
@@ -246,8 +243,8 @@ export async function goTo(at: Moment): Promise<void> {
 }
 
 /**
- * To a time of a future that was lived elsewhere. It becomes a branch, and what was stays as another.
- * @param entries all that was done in it, from the very beginning: the branch that it left may not be there any more
+ * Opens a scenario that ran elsewhere as a new branch at `time`. The current branch is kept.
+ * @param entries the scenario's full history, since its parent branch may no longer exist
  */
 export function enterFuture(from: Moment, time: number, entries: readonly HistoryEntry[]): Promise<void> {
   entering = enter(from, time, entries).finally(() => (entering = undefined));
@@ -263,19 +260,19 @@ async function enter(from: Moment, time: number, entries: readonly HistoryEntry[
   entered = { session, branch: branches.current, done: clock.done, from };
 }
 
-/** To the end of another branch, to go on there. */
+/** Continues at the end of another branch. */
 export async function switchTo(branch: number): Promise<void> {
   comeBack();
   await travel({ t: "go", branch, film: !isRecorded(branch) });
 }
 
-/** Shows another future beside this one. */
+/** Shows another branch beside the current one. */
 export async function compareWith(branch: number): Promise<void> {
   if (!isRecorded(branch)) await tell({ t: "film", branch });
   useUi.setState({ comparing: branch, list: false });
 }
 
-/** What the cluster stands at comes before the answer. */
+/** The worker sends the snapshot before the response. */
 async function travel(request: Parameters<typeof tell>[0]): Promise<void> {
   useCluster.setState(({ rewinding }) => ({ rewinding: rewinding + 1 }));
   const arrive = (): number => {

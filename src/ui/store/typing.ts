@@ -1,9 +1,9 @@
-/** What is typed into the terminal from elsewhere in the page. It waits while the terminal is still being loaded. */
+/** Terminal input from elsewhere on the page, buffered until the terminal has loaded. */
 import { useUi } from "./ui-store";
 
 let typed = "";
 let lines: readonly string[] = [];
-/** Takes lines for the prompt. @returns whether they have to wait for what runs */
+/** Accepts lines for the prompt. @returns whether they wait for a running command */
 type Taker = (lines: readonly string[]) => boolean;
 let take: Taker | undefined;
 
@@ -13,7 +13,7 @@ export function keepTyped(text: string): void {
 
 let write: ((text: string) => void) | undefined;
 
-/** Writes at the prompt of the terminal, which opens for it. To press Enter is left to whoever reads it. */
+/** Opens the terminal and writes text at the prompt, without pressing Enter. */
 export function writeAtPrompt(text: string): void {
   const line = text.trim();
   useUi.setState({ dock: "kubectl" });
@@ -21,24 +21,24 @@ export function writeAtPrompt(text: string): void {
   else write(line.replaceAll("\n", "\r"));
 }
 
-/** The terminal is there. */
+/** Registers the terminal. */
 export const onWritten = (taker: (text: string) => void): void => void (write = taker);
 
-/** Gives it once. */
+/** Returns and clears the buffered text. */
 export function takeTyped(): string {
   const text = typed;
   typed = "";
   return text;
 }
 
-/** Enters whole lines at the prompt. @returns whether they have to wait for what runs there */
+/** Enters lines at the prompt. @returns whether they wait for a running command */
 export function enterLines(given: readonly string[]): boolean {
   if (take !== undefined) return take(given);
   lines = [...lines, ...given];
   return false;
 }
 
-/** The terminal is there. */
+/** Registers the terminal and flushes the buffered lines. */
 export function onLines(taker: Taker): void {
   take = taker;
   if (lines.length > 0) taker(lines);

@@ -1,4 +1,4 @@
-/** What the user chose to see: nothing here changes the cluster. */
+/** UI state. Nothing here changes the cluster. */
 import { create } from "zustand";
 import type { CaptionView, Verdict } from "../../worker/protocol/protocol";
 import type { Entity } from "./entity-mark";
@@ -23,17 +23,17 @@ export interface MenuRequest {
   readonly y: number;
 }
 
-/** What is being explained: its way is lit on the stage. */
+/** The current explanation, whose path is highlighted on the stage. */
 export interface Explained {
   /** The chain of causes, the oldest first, or one hop of it. */
   readonly captions: readonly CaptionView[];
-  /** Number of the first of them: one hop of a chain keeps its own. */
+  /** Number of the first caption. A single hop keeps its number from the chain. */
   readonly first: number;
-  /** Why no node takes a pod. */
+  /** The scheduler's reason for rejecting each node. */
   readonly verdicts: readonly Verdict[];
 }
 
-/** What the middle of the stage shows, and how large, in units that are the same on every screen. */
+/** Centre and zoom of the viewport, in screen-independent units. */
 export interface Camera {
   readonly x: number;
   readonly y: number;
@@ -42,10 +42,10 @@ export interface Camera {
 
 const asked = new URLSearchParams(typeof location === "undefined" ? "" : location.search);
 
-/** In a frame of somebody else's page: the stage and the time, and a way to the whole page. */
+/** Embedded mode shows only the stage, the time controls and a link to the full page. */
 export const embedded = asked.has("embed");
 
-/** Does an address carry a lesson, or what somebody has learned? */
+/** True if a URL fragment contains a lesson or learning progress. */
 export const hasLesson = (hash: string): boolean => /[#&](?:lesson|done)=/.test(hash);
 
 export interface UiState {
@@ -58,57 +58,57 @@ export interface UiState {
   readonly legend: boolean;
   readonly help: boolean;
   readonly palette: boolean;
-  /** What the dock shows; null: it is closed. */
+  /** The open dock tab; null if the dock is closed. */
   readonly dock: DockTab | null;
-  /** The gap is drawn from this instant on, with each action since as a mark; null: from the last action. */
+  /** Start of the gap chart, with later actions as marks; null starts at the last action. */
   readonly gapFrom: number | null;
-  /** A lesson has opened the terminal to show its commands: the focus and the keys of a clicker stay outside. */
+  /** A lesson has opened the terminal to show commands. The terminal takes neither focus nor clicker keys. */
   readonly demonstrating: boolean;
-  /** As the user has made it, in pixels; null: as it suits the window. */
+  /** User-set height in pixels; null for automatic. */
   readonly dockHeight: number | null;
-  /** What the terminal needs for its last answer, in pixels; null before there was one. */
+  /** Height in pixels of the last command's output; null before the first. */
   readonly answerHeight: number | null;
   /** A file is open in the editor, at the right of the stage. */
   readonly editing: boolean;
-  /** The browser is open there, and was last asked for this address; "" for none. */
+  /** The open browser panel and its last requested URL ("" for none). */
   readonly browser: { readonly url: string } | null;
-  /** What the pointer is over elsewhere in the page: it lights up on the stage. */
+  /** The entity hovered elsewhere on the page, which the stage highlights. */
   readonly pointed: Entity | null;
   readonly explained: Explained | null;
-  /** The instant that is looked at to follow an explanation, which stays meanwhile. */
+  /** The past instant viewed while following an explanation, which is not refreshed meanwhile. */
   readonly explainedAt: number | null;
   readonly list: boolean;
   readonly cutting: boolean;
-  /** How real clients connect is shown. */
+  /** Shows the connection instructions for real clients. */
   readonly connect: boolean;
   readonly menu: MenuRequest | null;
-  /** For a class: large words, and nothing on the screen that is not needed. */
+  /** Presentation mode: large text and minimal controls. */
   readonly present: boolean;
-  /** All eyes on the teacher. */
+  /** Blanks the screen. */
   readonly blackout: boolean;
   /** A light follows the pointer. */
   readonly spotlight: boolean;
   readonly theme: Theme;
-  /** Letters, digits and signs mean something without Ctrl. */
+  /** Enables shortcuts without modifier keys. */
   readonly singleKeys: boolean;
   readonly toasts: readonly Toast[];
-  /** The user moved the camera: it stays where it is until they give it back. */
+  /** The user has moved the camera, so it stays put until recentred. */
   readonly ownsCamera: boolean;
-  /** Where the user has left the camera. */
+  /** The camera position set by the user. */
   readonly camera: Camera | null;
-  /** Another future that stands beside this one, by its number. */
+  /** Id of the branch shown for comparison. */
   readonly comparing: number | null;
-  /** What may happen next stands in the place of the stage. */
+  /** "What if" is shown in place of the stage. */
   readonly wondering: boolean;
-  /** What can be kept and sent is shown. */
+  /** Shows the options for saving and sharing. */
   readonly sharing: boolean;
-  /** The files of a whole cluster are being read. */
+  /** A cluster dump is being imported. */
   readonly reading: boolean;
-  /** Lessons stand beside the stage. */
+  /** The lesson panel is open. */
   readonly learning: boolean;
-  /** In an incident: the terminal has the place of the stage, and nothing tells what was done to the cluster. */
+  /** In an incident, the terminal replaces the stage and the injected faults are hidden. */
   readonly stageHidden: boolean;
-  /** The file of a lesson that somebody brought, until it is opened. */
+  /** A user-supplied lesson file that is waiting to be opened. */
   readonly lesson: { readonly name: string; readonly content: string } | null;
 }
 
@@ -161,17 +161,17 @@ const set = useUi.setState;
 
 export const select = (entity: Entity | null): void => set({ selected: entity });
 
-/** Opens the inspector on something. */
+/** Selects an entity and opens the inspector. */
 export const inspect = (entity: Entity, tab: InspectorTab = "summary"): void =>
   set({ selected: entity, inspecting: true, tab });
 
 export const openMenu = (entity: Entity, x: number, y: number): void =>
   set({ selected: entity, menu: { entity, x, y } });
 
-/** The user has the camera. `null` while they still move it. */
+/** Switches to manual camera control. Pass `null` during a gesture. */
 export const takeCamera = (camera: Camera | null): void => set({ ownsCamera: true, camera });
 
-/** Gives the camera back: the stage then shows everything again. */
+/** Returns to the automatic camera, which shows everything. */
 export const recentre = (): void => set({ ownsCamera: false, camera: null });
 
 export function setTheme(theme: Theme): void {
@@ -188,8 +188,8 @@ export function setSingleKeys(singleKeys: boolean): void {
 let nextToast = 1;
 
 /**
- * Shows a note; the oldest makes room, and so does one that says the same.
- * @returns what `dismiss` takes it away by
+ * Shows a toast. Replaces an identical one, and evicts the oldest at the limit.
+ * @returns the id for `dismiss`
  */
 export function toast(tone: Toast["tone"], title: string, text: string): number {
   const added: Toast = { id: nextToast++, tone, title, text };
@@ -203,8 +203,8 @@ export function toast(tone: Toast["tone"], title: string, text: string): number 
 export const dismiss = (id: number): void =>
   set((state) => ({ toasts: state.toasts.filter((other) => other.id !== id) }));
 
-/** Opens the workstation's browser; without an address, where it was. */
+/** Opens the workstation's browser at `url`, or at its last page. */
 export const browse = (url = ""): void => useUi.setState({ browser: { url } });
 
-/** Does the editor or the browser stand at the right of the stage? */
+/** True if the editor or browser is open beside the stage. */
 export const isNarrowed = ({ editing, browser }: UiState): boolean => editing || browser !== null;

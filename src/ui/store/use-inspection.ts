@@ -1,4 +1,4 @@
-/** What the worker knows of one thing, asked again while it is looked at and time passes. */
+/** Polls the worker for an entity's details while it is inspected and time advances. */
 import { useEffect, useState } from "react";
 import type { Entity } from "./entity-mark";
 import { send } from "./session";
@@ -30,13 +30,13 @@ export function targetOf(entity: Entity): InspectTarget | undefined {
   }
 }
 
-/** An explanation is followed back in time: it stays what it was. */
+/** True while the user follows an explanation into the past, when it must not be refreshed. */
 function isFollowed(time: number | undefined): boolean {
   const { explainedAt, tab } = useUi.getState();
   return tab === "why" && time !== undefined && time === explainedAt;
 }
 
-/** undefined = not answered yet; null = it is gone. */
+/** Returns undefined while loading, and null if the entity is gone. */
 export function useInspection(entity: Entity): Inspection | null | undefined {
   const [found, setFound] = useState<Inspection | null | undefined>(undefined);
   const { kind, id } = entity;

@@ -1,13 +1,13 @@
-/** Asks the worker about the instant that the stage shows, and again while time passes. */
+/** Queries the worker for the displayed instant, and again whenever that changes. */
 import { useEffect, useState } from "react";
 import { useCluster } from "./cluster-store";
 
 const REFRESH_MS = 200;
 
 /**
- * The last answer stays until the next has come.
- * @param query the same function for the same question. It gets the earlier instant that is looked at, if one is, and
- * may answer null: nothing has changed.
+ * Keeps the last result until the next arrives.
+ * @param query must be referentially stable. Receives the past time being viewed, if any, and may return null for
+ * "unchanged".
  */
 export function useQuery<Answer>(
   query: (at: number | undefined) => Promise<Answer | null>,

@@ -1,4 +1,4 @@
-/** Which of the three views the stage shows, and what is chosen in it. */
+/** The stage's current view (one of three) and its selection. */
 import { create } from "zustand";
 import { DEFAULT_VIEW, viewOfPath, type ViewState } from "../../shared/views";
 import { useUi } from "./ui-store";
@@ -9,11 +9,11 @@ export const useViewState = create<ViewState>()(() => viewOfPath(asked ?? "") ??
 
 export const setView = (to: Partial<ViewState>): void => useViewState.setState(to);
 
-/** The open view sets this while it has something to give as Mermaid text. */
+/** Set by the open view while it can be exported as Mermaid text. */
 export const useMermaid = create<{ readonly toMermaid: (() => string) | null }>()(() => ({
   toMermaid: null,
 }));
 
-/** Opens or closes the chart of the gap, as somebody else wants it. An open terminal or story stays when it closes. */
+/** Opens or closes the gap chart on external request. Closing leaves an open terminal or story as it is. */
 export const showGap = (isShown: boolean): void =>
   useUi.setState(({ dock }) => ({ dock: isShown ? "gap" : dock === "gap" ? null : dock }));

@@ -1,4 +1,4 @@
-/** The line to the worker: one at a time, and the only way from the page to the simulation. */
+/** The connection to the current worker: the page's only channel to the simulation. */
 import type { ClientHandlers, ClusterClient, ReplyTo } from "../../worker/client/client";
 import { startClient } from "../../worker/client/client";
 import type { PageRequest } from "../../worker/protocol/protocol";
@@ -11,12 +11,11 @@ export function connect(handlers: ClientHandlers): void {
   client = startClient(handlers);
 }
 
-/** The worker is gone. */
 export function disconnected(): void {
   client = null;
 }
 
-/** Sends any request to the worker, as it is. */
+/** Sends a request directly, regardless of the instant being viewed. */
 export function tell<R extends PageRequest>(request: R): Promise<ReplyTo<R>> {
   if (!client) return Promise.reject(new Error("no cluster is running"));
   return client.send(request);

@@ -1,4 +1,4 @@
-/** What the class is told at this moment, as the biggest text on the screen; and the same for screen readers. */
+/** Shows the current caption as the largest text on the screen, and announces it to screen readers. */
 import { AnimatePresence, LazyMotion, MotionConfig, m } from "framer-motion";
 import { Fragment, lazy, Suspense, useEffect, useState } from "react";
 import type { CSSProperties, ReactNode } from "react";
@@ -22,7 +22,7 @@ import { How } from "./how";
 import { ShowGap } from "./show-gap";
 
 let areLoaded = false;
-/** What moves the sentence. Where it does not arrive, the sentence stands there at once. */
+/** Loads the animation features. If that fails, captions appear without animation. */
 const loadFeatures = () =>
   import("./motion-features").then(
     ({ features }) => {
@@ -32,13 +32,13 @@ const loadFeatures = () =>
     () => new Promise<never>(() => undefined),
   );
 
-/** What is asked about stays as long as the picture can wait. */
+/** Holds a beat as long as possible while one of its terms is explained. */
 const LONGER_MS = 60_000;
 
-/** Draws what is no name. */
+/** Renders the text between names. */
 type Say = (words: string) => ReactNode;
 
-/** A line ends before the name of a machine, never within it. */
+/** Prevents line breaks within machine names. */
 const whole = (words: string, say?: Say): ReactNode =>
   words.split(/(\b[a-z]+-\d+\b)/).map((part, at) =>
     at % 2 === 0 ? (
@@ -50,7 +50,7 @@ const whole = (words: string, say?: Say): ReactNode =>
     ),
   );
 
-/** Where a name stands in a sentence, and is no part of another word; -1: nowhere. */
+/** Index of `name` as a whole word, or -1. */
 export function placeOf(name: string, sentence: string): number {
   let at = name === "" ? -1 : sentence.indexOf(name);
   while (at >= 0 && /\w/.test(sentence.charAt(at - 1) + sentence.charAt(at + name.length))) {
@@ -72,7 +72,7 @@ function Marked({ subject, sentence, say }: Spoken & { readonly say?: Say }): Re
   );
 }
 
-/** As it is told here: machines by their short names. */
+/** The caption's text, with short machine names. */
 function spokenOf(caption: CaptionView): Spoken {
   const say = withShortNames(useCluster.getState().config);
   const { subject, sentence, more } = tell(caption);
@@ -83,7 +83,7 @@ export function Sentence({ caption }: { readonly caption: CaptionView }): ReactN
   return <Marked {...spokenOf(caption)} />;
 }
 
-/** Before anything has happened: what there is, and what can be done. */
+/** Shown before the first action: describes the cluster and suggests an action. */
 function Greeting(): ReactNode {
   const workload = useCluster((state) => {
     const own = listsOf(state).workloads.map((id) => sceneOf(state)?.workloads[id]);
@@ -119,7 +119,7 @@ function Greeting(): ReactNode {
       </p>
     </>
   );
-  // Somebody else will do the first thing, or a lesson says what it is.
+  // No suggestion when following a class or a lesson.
   if (follows || learns) return greeting;
   return (
     <div className="welcome">
@@ -136,7 +136,7 @@ function Greeting(): ReactNode {
   );
 }
 
-/** The date of a twin takes long to write: it comes when the machines are there. */
+/** Formatting a twin's date is slow, so it is deferred until the machines are drawn. */
 function Welcome(): ReactNode {
   const isTwin = useCluster((state) => state.twin !== null);
   return isTwin ? (
@@ -148,10 +148,10 @@ function Welcome(): ReactNode {
   );
 }
 
-/** By how long it is its letters are as large as one line has room for (see `.caption`). */
+/** Passes the text length to CSS, which sizes the font to fit one line (see `.caption`). */
 const lettersOf = (words: string): CSSProperties => styleVars({ "--letters": words.length });
 
-/** Who hears the page was told the whole sentence, and finds here only the words that can be asked for. */
+/** Screen readers have already announced the sentence, so only its explainable terms are exposed. */
 const Unheard = ({ children }: { readonly children: string }): ReactNode => (
   <span aria-hidden>{children}</span>
 );
@@ -164,7 +164,7 @@ const Explained = lazy(() =>
 
 interface BeatProps {
   readonly beat: CaptionView;
-  /** One of its words is explained. */
+  /** One of the caption's terms is being explained. */
   readonly asked: boolean;
   readonly onAsk: (asked: boolean) => void;
 }
@@ -203,7 +203,7 @@ function Beat({ beat, asked, onAsk }: BeatProps): ReactNode {
 export function Caption(): ReactNode {
   const now = useCluster((state) => sceneOf(state)?.beat ?? null);
   const turned = useCluster((state) => state.turned + state.epoch);
-  // What comes next by itself waits for those who ask what a word of it means.
+  // Pins the beat while a term is explained, unless the user navigates.
   const [asked, setAsked] = useState<{ readonly beat: CaptionView; readonly turned: number } | null>(null);
   const isAsked = asked?.turned === turned;
   const beat = isAsked ? asked.beat : now;

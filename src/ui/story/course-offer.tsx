@@ -1,11 +1,11 @@
-/** For who is new: the first lesson of the first course. */
+/** Button that starts the first lesson of the first course. */
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { text } from "../i18n/text";
 import { FIRST_LESSON, setAddress } from "../store/address";
 import { embedded, useUi } from "../store/ui-store";
 
-/** The lessons read the address when they open. */
+/** The lesson panel reads the URL when it opens. */
 function startCourse(): void {
   const address = new URL(location.href);
   address.searchParams.set("lesson", FIRST_LESSON);

@@ -1,4 +1,4 @@
-/** Opens the round behind a sentence. */
+/** Opens the round that produced a caption. */
 import type { ReactNode } from "react";
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { openInside, placeBehind } from "../actions/inside-actions";

@@ -1,4 +1,4 @@
-/** The way back from a fault, below the stage. */
+/** Button below the stage that repairs an injected fault. */
 import type { ReactNode } from "react";
 import { mendActions } from "../actions/fault-actions";
 import { contextOf, perform } from "../actions/registry";

@@ -1,2 +1,2 @@
-/** What of framer-motion the page uses, in a chunk of its own. */
+/** The framer-motion features that the page uses, in a separate chunk. */
 export { domAnimation as features } from "framer-motion";

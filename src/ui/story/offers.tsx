@@ -1,4 +1,4 @@
-/** What could be done next, beside what has just been told: a button or two, so that nobody has to look for it. */
+/** Buttons beside the caption that suggest the next action. */
 import type { ReactNode } from "react";
 import { attempt } from "../actions/requests";
 import { Button, once } from "../components/button";
@@ -23,7 +23,7 @@ const powerOn = (host: string): Offer => ({
 
 const undo = (): Offer => ({ label: text.story.back, act: () => goBack("undo") });
 
-/** As one text, so that the buttons change only when the offers do: what the beat is, and which hosts are off. */
+/** Encodes the beat and the powered-off hosts as a string, so the buttons re-render only when these change. */
 function situation(state: ClusterState): string {
   const scene = sceneOf(state);
   const { canUndo, led } = state.clock;
@@ -70,9 +70,9 @@ function canMend(state: ClusterState): boolean {
 
 export function Offers(): ReactNode {
   const offers = offersIn(useCluster(situation));
-  // For an audience the chart and its sentence are the picture.
+  // In presentation mode, the gap chart is shown with its caption only.
   const isCharted = useUi(({ present, dock }) => present && dock === "gap");
-  // In a lesson, the way back is for the learner to find.
+  // In a lesson, the learner must find the repair.
   const learns = useBoard((state) => state.board !== null);
   const mends = useCluster(canMend) && !learns;
   if ((offers.length === 0 && !mends) || isCharted) return null;

@@ -1,4 +1,4 @@
-/** Opens the chart of the copies. It never opens by itself: the machines would move, and a terminal would go. */
+/** Toggles the replica chart. Opening it automatically would move the machines and hide the terminal. */
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { text } from "../i18n/text";

@@ -1,4 +1,4 @@
-/** The causal log: one sentence a step, indented under its cause. */
+/** The causal log: one caption per row, indented under its cause. */
 import { useMemo, useState } from "react";
 import type { ReactNode } from "react";
 import { firstPart } from "../../shared/path";
@@ -13,11 +13,11 @@ import { Sentence } from "./caption";
 import { How } from "./how";
 
 const SHOWN = 120;
-/** What follows the instant that is looked at. */
+/** Rows shown after the instant being viewed. */
 const AHEAD = 40;
 const DEEPEST = 6;
 
-/** How deep each caption stands below its causes. */
+/** Indentation depth by caption id. */
 export function depths(captions: readonly CaptionView[]): ReadonlyMap<number, number> {
   const found = new Map<number, number>();
   for (const { id, cause } of captions) {
@@ -27,7 +27,7 @@ export function depths(captions: readonly CaptionView[]): ReadonlyMap<number, nu
   return found;
 }
 
-/** The part of the story round what was said last at the instant that is shown; all of it ends with that now. */
+/** The rows around caption `last`, or the latest rows if it is undefined. */
 export function storyAround(
   story: readonly CaptionView[],
   last: number | undefined,
@@ -38,7 +38,7 @@ export function storyAround(
   return { rows: story.slice(start, end), place: at - start };
 }
 
-/** Without how the cluster was built: nobody has done or seen anything yet. */
+/** Omits the captions from the cluster's bootstrap. */
 export const sinceOpened = (story: readonly CaptionView[], opened: number): readonly CaptionView[] =>
   story.slice(story.findLastIndex(({ at }) => at < opened) + 1);
 
@@ -91,7 +91,7 @@ export function StoryList(): ReactNode {
             <button
               type="button"
               className="story-row"
-              // A click leaves the focus where it was: Space then plays.
+              // A click must not take the focus, so that Space still toggles playback.
               onMouseDown={(event) => event.preventDefault()}
               data-weight={caption.weight}
               data-ahead={row > place}

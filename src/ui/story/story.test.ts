@@ -14,8 +14,8 @@ const caption = (id: number, weight: 0 | 1 | 2, at = id, cause = 0): CaptionView
   about: [],
 });
 
-describe("the time to read", () => {
-  it("grows with what is said", () => {
+describe("reading time", () => {
+  it("grows with the text length", () => {
     const spoken = { subject: "", sentence: "worker-2 lost its power.", more: "" };
     expect(readingTime(spoken)).toBeLessThan(2500);
     expect(readingTime({ ...spoken, more: "x".repeat(100) })).toBeGreaterThan(5000);
@@ -27,7 +27,7 @@ it.each([
   ["worker-10 cannot reach worker-1.", "worker-1", 23],
   ["Nobody asked.", "k", -1],
   ["Nobody asked.", "", -1],
-])("finds the subject in %j where it is a word of its own: %j", (sentence, subject, at) => {
+])("searches %j for the whole word %j", (sentence, subject, at) => {
   expect(placeOf(subject, sentence)).toBe(at);
 });
 
@@ -36,7 +36,7 @@ it("indents a caption below its cause", () => {
   expect([...found.values()]).toEqual([0, 1, 2, 0]);
 });
 
-it("leaves out how the cluster was built", () => {
+it("omits bootstrap captions", () => {
   const story = [caption(1, 0), caption(2, 1), caption(3, 1)];
   expect(sinceOpened(story, 3).map(({ id }) => id)).toEqual([3]);
   expect(sinceOpened(story, 1)).toEqual(story);

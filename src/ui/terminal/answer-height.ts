@@ -1,16 +1,16 @@
-/** For an audience the terminal is as high as its last answer needs: the rest of the page is for the cluster. */
+/** In presentation mode, sizes the terminal to its last output, leaving the rest of the page to the cluster. */
 import type { Terminal } from "@xterm/xterm";
 import { useUi } from "../store/ui-store";
 
-/** Rows: with fewer nothing can be typed that is longer than a line; what has more can be scrolled. */
+/** The minimum fits a command that wraps; output above the maximum scrolls. */
 const LEAST = 4;
 const MOST = 8;
-/** Who has only a clicker cannot scroll through what a lesson types. */
+/** Higher, since a presenter with only a clicker cannot scroll. */
 const MOST_DEMONSTRATED = 12;
-/** An answer may come in many pieces (ms). */
+/** Output may arrive in many chunks. */
 const PAUSE_MS = 120;
 
-/** @returns to be called when a line begins, or the lines of a lesson */
+/** @returns a function to call at the start of a command or of a lesson's demonstration */
 export function followAnswer(terminal: Terminal): (isDemonstrated?: boolean) => void {
   let most = MOST;
   let begun = terminal.registerMarker(0);
@@ -20,7 +20,7 @@ export function followAnswer(terminal: Terminal): (isDemonstrated?: boolean) => 
     const { baseY, cursorY } = terminal.buffer.active;
     const high = terminal.element?.querySelector<HTMLElement>(".xterm-rows > div")?.offsetHeight ?? 0;
     if (high === 0) return;
-    // The line itself, its answer, and the next line.
+    // The command, its output and the next prompt.
     const rows = baseY + cursorY - Math.max(0, begun.line) + 1;
     const answerHeight = high * Math.max(LEAST, Math.min(most, rows));
     if (answerHeight !== useUi.getState().answerHeight) useUi.setState({ answerHeight });

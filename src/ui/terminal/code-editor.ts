@@ -1,4 +1,4 @@
-/** CodeMirror with YAML and the page's colours: a text to edit, with little around it. */
+/** A minimal CodeMirror editor with YAML highlighting and the page's colours. */
 import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
 import { yaml } from "@codemirror/lang-yaml";
 import { HighlightStyle, indentUnit, syntaxHighlighting } from "@codemirror/language";
@@ -15,7 +15,7 @@ import {
 import { tags } from "@lezer/highlight";
 import { text } from "../i18n/text";
 
-/** A little nearer to the text, so that it has contrast enough on the line of the cursor too. */
+/** Mixed with the text colour for enough contrast on the active line. */
 const KEY = "color-mix(in srgb, var(--pull) 85%, var(--ink))";
 
 const colours = HighlightStyle.define([
@@ -53,7 +53,7 @@ const searchLook = EditorView.theme({
   ".cm-searchMatch-selected": { backgroundColor: "color-mix(in srgb, var(--gold) 50%, transparent)" },
 });
 
-/** Only the lines in view are in the page: the browser's own search would miss the others. */
+/** Only visible lines are in the DOM, so the browser's own search would miss the rest. */
 const anywhere: Partial<KeyBinding> = {
   scope: "editor search-panel",
   preventDefault: true,
@@ -63,7 +63,7 @@ const searchKeys: readonly KeyBinding[] = [
   { ...anywhere, key: "Mod-f", run: openSearchPanel },
   { ...anywhere, key: "F3", run: findNext, shift: findPrevious },
   { ...anywhere, key: "Mod-g", run: findNext, shift: findPrevious },
-  // Before the key that closes the editor.
+  // Takes precedence over the Escape binding that closes the editor.
   { ...anywhere, key: "Escape", run: closeSearchPanel },
 ];
 
@@ -80,7 +80,7 @@ export interface CodeEditorOptions {
   readonly onClose: () => void;
 }
 
-/** Opens an editor inside an element and puts the cursor into it. */
+/** Mounts an editor in `parent` and focuses it. */
 export function codeEditor(parent: HTMLElement, options: CodeEditorOptions): CodeEditor {
   const act = (run: () => void) => (): boolean => {
     run();

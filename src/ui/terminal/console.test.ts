@@ -3,7 +3,7 @@ import type { LineEnd, ShellInput } from "../../worker/protocol/protocol";
 import { Console } from "./console";
 import { redraw } from "./prompt-line";
 
-/** What a screen of some width shows of what is written, by the few sequences that are used. */
+/** Emulates a fixed-width screen, with only the escape sequences that the console uses. */
 class FakeScreen {
   rows: string[] = [""];
   #row = 0;
@@ -64,19 +64,19 @@ class FakeScreen {
   }
 }
 
-/** A console whose shell is a test. */
+/** A console with a fake shell. */
 class Desk {
   readonly screen: FakeScreen;
   readonly console: Console;
   readonly lines: string[] = [];
   readonly inputs: ShellInput[] = [];
   asked = "";
-  /** What Tab is offered; null: it is refused. */
+  /** null makes completion fail. */
   offer: readonly string[] | null = [];
   history: string[] = [];
-  /** Until then nothing is told of the shell. */
+  /** Delays the shell's state response until it resolves. */
   silent: Promise<void> | undefined;
-  /** The line that runs has ended, and the console has not heard of it yet. */
+  /** The command has exited, but the console has not been notified yet. */
   deaf = false;
   #end: ((end: LineEnd) => void) | undefined;
 
@@ -140,7 +140,7 @@ class Desk {
   }
 }
 
-/** Lets everything that waits for an answer of the fake shell go on. */
+/** Flushes promises that wait for the fake shell. */
 async function settle(): Promise<void> {
   for (let i = 0; i < 50; i++) await Promise.resolve();
 }
@@ -153,7 +153,7 @@ async function desk(width = 40): Promise<Desk> {
 }
 
 describe("a console", () => {
-  it("runs a line, shows what comes, and the prompt with the folder again", async () => {
+  it("runs a command, prints its output, and prompts with the new directory", async () => {
     const d = new Desk();
     await d.console.begin();
     expect(d.screen.rows.at(-1)?.trimEnd()).toBe("~ $");
@@ -164,13 +164,13 @@ describe("a console", () => {
     expect(d.screen.rows.slice(-3).map((r) => r.trimEnd())).toEqual(["~ $ ls", "a  b", "~/x $"]);
   });
 
-  it("asks for more while a line is not whole, and runs it as one", async () => {
+  it("prompts for continuation lines and runs them as one command", async () => {
     const d = await desk();
     await d.type("cat <<EOF\rone\rEOF\r");
     expect(d.lines).toEqual(["cat <<EOF\none\nEOF"]);
   });
 
-  it("keeps the tabs of what is pasted, at the prompt and for what runs", async () => {
+  it("preserves pasted tabs, at the prompt and in stdin", async () => {
     const d = await desk();
     await d.type("echo \\\r\ta: b\r");
     expect(d.lines).toEqual(["echo \\\n\ta: b"]);
@@ -188,7 +188,7 @@ describe("a console", () => {
     expect([d.lines, d.console.line.text]).toEqual([["echo a", "echo b"], "echo c"]);
   });
 
-  it("drops the rest of a paste when it is stopped", async () => {
+  it("drops the rest of a paste on Ctrl+C", async () => {
     const d = await desk();
     await d.type("echo a\recho b\r");
     await d.type("\u0003");
@@ -196,7 +196,7 @@ describe("a console", () => {
     expect([d.lines, d.inputs]).toEqual([["echo a"], [{ kind: "interrupt", key: true }]]);
   });
 
-  it("sends keys to what runs: lines, Ctrl+C and Ctrl+D", async () => {
+  it("sends lines, Ctrl+C and Ctrl+D to the running command", async () => {
     const d = await desk();
     await d.type("cat\r");
     await d.type("hi\u0004");
@@ -209,7 +209,7 @@ describe("a console", () => {
     ]);
   });
 
-  it("sends a paste of several lines to what runs, and Ctrl+D after it", async () => {
+  it("sends a multi-line paste and then Ctrl+D to the running command", async () => {
     const d = await desk();
     await d.type("cat > f\r");
     await d.type("a: 1\rb: 2\r");
@@ -221,7 +221,7 @@ describe("a console", () => {
     ]);
   });
 
-  it("types at the prompt what a line has not read, and then what was begun meanwhile", async () => {
+  it("replays unread input at the prompt, followed by the partly typed line", async () => {
     const d = new Desk();
     await d.console.begin();
     await d.type("kubectl drain\r");
@@ -238,22 +238,19 @@ describe("a console", () => {
     expect(d.lines.at(-1)).toBe("echo c");
   });
 
-  it.each([false, true])(
-    "loses no line that was typed when another had just ended (known: %s)",
-    async (known) => {
-      const d = await desk();
-      await d.type("ls\r");
-      d.deaf = true;
-      d.console.type("echo a\r");
-      if (known) await d.end("/root", ["echo first"]);
-      await settle();
-      if (!known) await d.end("/root", ["echo first"]);
-      await d.end();
-      expect(d.lines).toEqual(["ls", "echo first", "echo a"]);
-    },
-  );
+  it.each([false, true])("keeps a line typed just after a command exits (exit seen: %s)", async (known) => {
+    const d = await desk();
+    await d.type("ls\r");
+    d.deaf = true;
+    d.console.type("echo a\r");
+    if (known) await d.end("/root", ["echo first"]);
+    await settle();
+    if (!known) await d.end("/root", ["echo first"]);
+    await d.end();
+    expect(d.lines).toEqual(["ls", "echo first", "echo a"]);
+  });
 
-  it("edits what is typed while a line runs, and forgets it with Ctrl+C", async () => {
+  it("edits input while a command runs, and discards it on Ctrl+C", async () => {
     const d = new Desk();
     await d.console.begin();
     await d.type("wait\r");
@@ -264,7 +261,7 @@ describe("a console", () => {
     expect([d.screen.rows.at(-1)?.trimEnd(), d.console.line.text]).toEqual(["~ $", ""]);
   });
 
-  it("completes a word, lists what else there is, and escapes what needs it", async () => {
+  it("completes a word, lists alternatives, and escapes special characters", async () => {
     const d = new Desk();
     await d.console.begin();
     d.offer = ["pods", "podtemplates"];
@@ -280,7 +277,7 @@ describe("a console", () => {
     expect(d.console.line.text).toBe("kubectl get pods ");
   });
 
-  it("goes on when nothing can be completed", async () => {
+  it("keeps working when completion fails", async () => {
     const d = await desk();
     d.offer = null;
     await d.type("l\t");
@@ -288,7 +285,7 @@ describe("a console", () => {
     expect(d.lines).toEqual(["ls"]);
   });
 
-  it("shows what was done on the stage, above what is being typed, and keeps it in the history", async () => {
+  it("prints a stage action above the prompt and adds it to the history", async () => {
     const d = new Desk(80);
     await d.console.begin();
     await d.type("kubectl g");
@@ -300,7 +297,7 @@ describe("a console", () => {
     expect(d.console.line.text).toBe("kubectl scale deployment/web --replicas=4");
   });
 
-  it("forgets on a rewind what ran and what was typed later", async () => {
+  it("discards the running command and later history on rewind", async () => {
     const d = new Desk(80);
     await d.console.begin();
     await d.type("kubectl get pods -w\r");
@@ -314,7 +311,7 @@ describe("a console", () => {
     expect(d.screen.rows.at(-1)?.trimEnd()).toBe("~ $ ls");
   });
 
-  it("forgets on a rewind what was half typed into a line that ran, not what stands at the prompt", async () => {
+  it("discards partial stdin on rewind, but keeps the text at the prompt", async () => {
     const d = new Desk(80);
     await d.console.begin();
     await d.type("ech");
@@ -326,7 +323,7 @@ describe("a console", () => {
     expect(d.screen.rows.at(-1)?.trimEnd()).toBe("~ $");
   });
 
-  it("draws no prompt under a line that was entered while a rewind asks where the shell is", async () => {
+  it("draws no prompt under a command entered while a rewind fetches the shell state", async () => {
     const d = new Desk(80);
     await d.console.begin();
     let tell = (): void => {};
@@ -366,7 +363,7 @@ it.each([
   expect([screen.text, screen.cursor]).toEqual(["$ x", [0, 3]]);
 });
 
-it("enters lines from elsewhere when the prompt is free, one after the other", async () => {
+it("runs queued lines in order once the prompt is free", async () => {
   const desk = new Desk();
   await desk.console.begin();
   await desk.type("sleep 9\r");

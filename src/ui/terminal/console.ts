@@ -1,6 +1,6 @@
 /**
- * A terminal of the workstation: joins the screen, the line at the prompt and the shell in the worker. It lives
- * longer than the panel that shows it.
+ * A workstation terminal: connects the screen, the line editor and the shell in the worker. Outlasts the panel that
+ * shows it.
  */
 import type { Completion, LineEnd, ShellInput, TerminalNews } from "../../worker/protocol/protocol";
 import { text } from "../i18n/text";
@@ -9,14 +9,13 @@ import { oneLine } from "./one-line";
 import { printable } from "./printable";
 import { redraw, type Drawn } from "./prompt-line";
 
-/** What the console needs of the screen. */
 export interface Screen {
   readonly columns: () => number;
   readonly write: (text: string) => void;
   readonly clear: () => void;
 }
 
-/** What it needs of the worker. */
+/** The console's interface to the shell in the worker. */
 export interface Wire {
   readonly run: (line: string, width: number) => Promise<LineEnd>;
   readonly input: (id: string, input: ShellInput) => Promise<unknown>;
@@ -30,7 +29,7 @@ const BLUE = "\u001B[34m";
 const RED = "\u001B[31m";
 const PLAIN = "\u001B[0m";
 
-/** Control keys that a terminal knows while a line runs; the others belong to the line at the prompt. */
+/** Control keys handled while a command runs. All others apply only at the prompt. */
 const WHILE_RUNNING = "\r\n\b\u0003\u0004";
 
 const HOME = "/root";
@@ -39,24 +38,24 @@ const shortened = (cwd: string): string =>
 
 export class Console {
   readonly line = new LineEditor();
-  /** Id of the line that runs; `""` when it is not known yet (or nothing was begun), null at the prompt. */
+  /** Id of the running command; `""` if not known yet (or before `begin`), null at the prompt. */
   #running: string | null = "";
   #cwd = HOME;
   #drawn: Drawn = { row: 0 };
-  /** Lines above that the line at the prompt goes on from (an open quote, a here-document). */
+  /** Earlier lines of an unfinished command (an open quote, a here-document). */
   #above: string[] = [];
-  /** Keys to take; those that are for the prompt (of several lines pasted there, say) wait while a line runs. */
+  /** Keys for the prompt, such as the rest of a multi-line paste, wait while a command runs. */
   #waiting: { readonly key: string; readonly forPrompt: boolean }[] = [];
-  /** So many of the keys that wait come from what the line before has left unread. */
+  /** Number of queued keys that the previous command left unread. */
   #unread = 0;
-  /** Lines from elsewhere in the page, for the prompt when it has nothing else to do. */
+  /** Lines from elsewhere on the page, to run when the prompt is idle. */
   #later: readonly string[] = [];
   #busy = false;
-  /** Raised by a rewind: what was asked before it is not answered any more. */
+  /** Incremented on rewind, so stale responses are ignored. */
   #epoch = 0;
   /** The last output ended in the middle of a line. */
   #midLine = false;
-  /** The last line that was entered at the prompt, and the last one that what it began was given since. */
+  /** The last command entered at the prompt, and the last input line sent to it. */
   #entered = "";
   #given = "";
   readonly #screen: Screen;
@@ -73,13 +72,13 @@ export class Console {
     return this.#running !== null && this.#running !== "";
   }
 
-  /** Nothing runs, and nothing is begun. */
+  /** True if nothing is running or partly typed. */
   get idle(): boolean {
     const { text, search } = this.line;
     return this.#running === null && text === "" && search === null && this.#above.length === 0;
   }
 
-  /** Greets, learns what was typed before, and shows the prompt. */
+  /** Prints the greeting, loads the history and shows the prompt. */
   async begin(): Promise<void> {
     this.#screen.write(`${DIM}${text.terminal.greeting}${PLAIN}\r\n`);
     await this.#learn();
@@ -88,24 +87,24 @@ export class Console {
     void this.#work();
   }
 
-  /** Takes what the keyboard sent, or what was pasted. */
+  /** Handles typed or pasted input. */
   type(data: string): void {
     const keys = keysOf(data.replaceAll("\r\n", "\r"));
-    // Ctrl+C is for what runs, not for what was to be run later.
+    // Ctrl+C must reach the running command, not wait behind queued keys.
     if (data === "\u0003") this.#dropKeys();
     const forPrompt = this.#running === null && /\r./.test(data);
     this.#waiting.push(...keys.map((key) => ({ key, forPrompt })));
     void this.#work();
   }
 
-  /** Enters lines when the prompt is free. @returns whether they wait for what runs */
+  /** Enters lines when the prompt is free. @returns whether they wait for a running command */
   enterLater(lines: readonly string[]): boolean {
     this.#later = [...this.#later, ...lines];
     void this.#work();
     return this.running;
   }
 
-  /** Shows what the worker says of a line. */
+  /** Handles a command's start and output events from the worker. */
   hear(news: TerminalNews): void {
     if (news.t === "output") this.#print(news.text);
     if (news.t !== "started") return;
@@ -114,13 +113,13 @@ export class Console {
     void this.#work();
   }
 
-  /** Shows a line that was done on the stage, in kubectl's words. */
+  /** Prints the kubectl equivalent of a stage action. */
   note(line: string): void {
     this.line.remember(line);
     this.#insert(`${DIM}$ ${printable(line)}   ${text.terminal.fromStage}`);
   }
 
-  /** Shows what a lesson has typed, or whole lines of its answer. */
+  /** Prints a lesson's command, or complete lines of its output. */
   show(what: "line" | "answer", said: string): void {
     this.#insert((what === "line" ? `${BLUE}$${PLAIN} ` : "") + printable(said));
   }
@@ -133,15 +132,15 @@ export class Console {
   }
 
   /**
-   * @returns tells later which line does once more what is being done now. A shell in a pod or on a machine has lines
-   * of its own, as long as it runs.
+   * @returns a getter for the line that repeats the current operation: the last input of a shell in a pod or on a
+   * machine while that shell runs, otherwise the last command
    */
   again(): () => string {
     const [running, entered, given] = [this.#running, this.#entered, this.#given];
     return () => (this.#running === running && given !== "" ? given : entered);
   }
 
-  /** The answer of the editor. */
+  /** Sends the editor's result to the command that opened it. */
   edited(id: string, saved: string | null): void {
     void this.#wire.input(id, { kind: "edited", text: saved }).catch(() => {});
   }
@@ -150,10 +149,7 @@ export class Console {
     if (this.#running) void this.#wire.input(this.#running, { kind: "interrupt" }).catch(() => {});
   }
 
-  /**
-   * The cluster went back in time, or is another: what ran is gone, and so is what was typed after that moment.
-   * `word` says so.
-   */
+  /** Discards the running command and later input after a rewind or a change of cluster, and prints `notice`. */
   async rewound(word: string): Promise<void> {
     this.#epoch++;
     const wasRunning = this.#running !== null;
@@ -169,11 +165,11 @@ export class Console {
     this.#changed();
     const epoch = this.#epoch;
     await this.#learn();
-    // Meanwhile a line may have been begun, and even entered.
+    // The user may have typed or even entered a command meanwhile.
     if (epoch === this.#epoch) this.refresh();
   }
 
-  /** The width has changed, or the prompt: draws the line again. */
+  /** Redraws the line after the width or the prompt has changed. */
   refresh(): void {
     if (this.#running === null) this.#draw();
   }
@@ -254,7 +250,7 @@ export class Console {
       return;
     }
     const epoch = this.#epoch;
-    // From here on there is no line at the prompt that could be drawn again.
+    // From here on there is no prompt to redraw.
     this.#running = "";
     const unfinished = await this.#wire.unfinished(whole).catch(() => false);
     if (epoch !== this.#epoch) return;
@@ -298,7 +294,7 @@ export class Console {
     );
   }
 
-  /** What was typed while the line ran, and what it has not read, is for the prompt, as in any terminal. */
+  /** As in a real terminal, input that the command did not read goes to the prompt. */
   #ended(unread: readonly string[]): void {
     this.#running = null;
     const typed = [...unread, this.line.text].join("\r");
@@ -317,19 +313,19 @@ export class Console {
     this.#unread = 0;
   }
 
-  /** Puts text before the keys that wait, to be taken at the prompt. @returns how many keys it is */
+  /** Inserts text for the prompt ahead of the queued keys. @returns the number of keys */
   #putBack(typed: string): number {
     const keys = keysOf(typed);
     this.#waiting.splice(this.#unread, 0, ...keys.map((key) => ({ key, forPrompt: true })));
     return keys.length;
   }
 
-  /** While a line runs, keys go to it line by line. */
+  /** Input to a running command is line-buffered. */
   async #whileRunning(id: string, pressed: string): Promise<void> {
     const key = pressed === "\t" ? TAB : pressed;
     if (key < " " && key !== TAB && !WHILE_RUNNING.includes(key)) return;
     const before = this.line.text;
-    // Ctrl+D behind some text hands that over, and only on an empty line says that this is the end.
+    // Ctrl+D flushes pending text, and means EOF only on an empty line.
     const event = this.line.key(key === "\u0004" && before !== "" ? "\r" : key);
     if (event?.t === "interrupt") {
       this.line.reset();
@@ -343,7 +339,7 @@ export class Console {
       this.#given = event.line || this.#given;
       const epoch = this.#epoch;
       await this.#wire.input(id, { kind: "text", text: event.line }).catch(() => {
-        // It had ended before it heard.
+        // The command exited before the input arrived.
         if (epoch === this.#epoch) this.#putBack(`${event.line}\r`);
       });
     } else if (event?.t === "changed" && this.line.text !== before) {
@@ -362,7 +358,7 @@ export class Console {
     const { line } = this;
     const before = [...this.#above, line.text.slice(0, line.cursor)].join("\n");
     const epoch = this.#epoch;
-    // A Tab that is refused (there is no cluster yet, say) offers nothing.
+    // A failed completion, such as before the cluster exists, offers nothing.
     const offer = await this.#wire.complete(before, this.#screen.columns()).catch(() => undefined);
     if (epoch !== this.#epoch || offer === undefined || offer.values.length === 0) return;
     const { prefix, values, noSpace, quote } = offer;
@@ -377,7 +373,7 @@ export class Console {
     this.#draw();
   }
 
-  /** Lists what may stand here, below the line. Of paths only the last part is shown. */
+  /** Lists completions below the line. Paths show only their last segment. */
   #list(values: readonly string[]): void {
     const paths = values.every((v) => v.includes("/"));
     const names = paths ? values.map((v) => v.slice(v.replace(/\/$/, "").lastIndexOf("/") + 1)) : values;

@@ -1,27 +1,27 @@
-/** What is being edited, and what was closed unsaved and can be brought back. */
+/** Editor state: the open file, and an unsaved draft that can be restored. */
 import { create } from "zustand";
 
 export interface Editing {
   readonly name: string;
   readonly text: string;
-  /** The line that opens it again. */
+  /** The command that reopens the file. */
   readonly line: () => string;
-  /** Gives the text as saved; null: closed unsaved. */
+  /** Receives the saved text, or null if closed without saving. */
   readonly done: (saved: string | null) => void;
 }
 
 interface EditingState {
   readonly editing: Editing | null;
-  /** Changes that were not saved, and the line that had opened the editor. */
+  /** Unsaved changes, and the command that opened the editor. */
   readonly lost: (Pick<Editing, "name" | "line"> & { readonly draft: string }) | null;
 }
 
 export const useEditing = create<EditingState>()(() => ({ editing: null, lost: null }));
 
-/** A draft that the next editor of this name begins with. */
+/** Initial content for the next editor of this file. */
 let brought: { readonly name: string; readonly draft: string } | null = null;
 
-/** What the editor shows first: the text, or the draft that was brought back. */
+/** The restored draft if there is one, otherwise the file's text. */
 export function firstText({ name, text }: Editing): string {
   if (brought === null || !sameFile(brought.name, name)) return text;
   const { draft } = brought;
@@ -32,7 +32,7 @@ export function firstText({ name, text }: Editing): string {
 /** `kubectl edit` names a new temporary file each time; only the number differs. */
 const sameFile = (a: string, b: string): boolean => a.replace(/\d+/g, "") === b.replace(/\d+/g, "");
 
-/** The editor is drawn anew: what was typed so far goes on in the next one. */
+/** Preserves the draft across a remount of the editor. */
 export function keepDraft({ name }: Editing, draft: string): void {
   if (useEditing.getState().editing?.name === name) brought = { name, draft };
 }
@@ -45,14 +45,14 @@ export function save(text: string): void {
   editing?.done(text);
 }
 
-/** Closes without saving; what was changed can be brought back. */
+/** Closes without saving. Changes can be restored. */
 export function closeUnsaved(draft: string, changed: boolean): void {
   const { editing } = useEditing.getState();
   useEditing.setState({ editing: null, lost: editing && changed ? { ...editing, draft } : null });
   editing?.done(null);
 }
 
-/** The line that asked for the editor ended by other means. */
+/** Closes the editor when the command that opened it has exited. */
 export const dropEditor = (): void => useEditing.setState({ editing: null });
 
 export function bringBack(): void {

@@ -1,6 +1,6 @@
 /**
- * The editor, at the right of the stage and the dock: a manifest is long and narrow, and the stage stays in view.
- * Escape closes it unsaved, and what was changed can be brought back.
+ * The editor panel, to the right of the stage and dock: manifests are long and narrow, and the stage stays visible.
+ * Escape closes it without saving; the changes can be restored.
  */
 import { useEffect, useRef, useState } from "react";
 import type { ReactNode } from "react";
@@ -55,7 +55,7 @@ export function EditorPanel({
         </Button>
       </header>
       <div ref={place} className="editor-text" />
-      {/* It is called by the name of vi, whose keys are others. */}
+      {/* Show the keys, since the editor is launched as vi but has other bindings. */}
       <p className="editor-keys">
         {text.editor.saveKeys} · {text.editor.close}
       </p>

@@ -10,7 +10,7 @@ function typed(keys: string, history: readonly string[] = []): LineEditor {
 
 const shown = ({ text, cursor }: LineEditor): string => `${text.slice(0, cursor)}|${text.slice(cursor)}`;
 
-describe("the line at the prompt", () => {
+describe("LineEditor", () => {
   it.each([
     ["kubectl", "kubectl|"],
     ["ab\u001B[D\u001B[Dx", "x|ab"],
@@ -39,7 +39,7 @@ describe("the line at the prompt", () => {
     expect(shown(typed(keys, ["one", "two"]))).toBe(line);
   });
 
-  it("shows what a search has found, and runs it with Enter", () => {
+  it("shows a search match, and runs it on Enter", () => {
     const line = typed("\u0012get", ["kubectl get pods", "ls"]);
     expect([line.search?.wanted, line.found]).toEqual(["get", "kubectl get pods"]);
     expect(line.key("\r")).toEqual({ t: "line", line: "kubectl get pods" });
@@ -56,23 +56,23 @@ describe("the line at the prompt", () => {
     ["\u000C", "clear"],
     ["\r", "line"],
     ["\u001B[99z", undefined],
-  ])("tells what %j asks for", (key, event) => {
+  ])("maps %j to its event", (key, event) => {
     expect(new LineEditor().key(key)?.t).toBe(event);
   });
 
-  it("does not remember a line twice in a row, nor an empty one", () => {
+  it("omits blank lines and consecutive duplicates from the history", () => {
     const line = new LineEditor();
     for (const l of ["a", "a", " ", "b"]) line.remember(l);
     expect(line.history).toEqual(["a", "b"]);
   });
 });
 
-it("cuts a paste into keys", () => {
+it("splits a paste into keys", () => {
   expect(keysOf("a\tb\t")).toEqual(["a", TAB, "b", "\t"]);
   expect(keysOf("a\u001B[Ab\u001BOC\r🚀")).toEqual(["a", "\u001B[A", "b", "\u001BOC", "\r", "🚀"]);
 });
 
-it("finds what words have in common, and lists them in columns", () => {
+it("finds the common prefix of words, and lists them in columns", () => {
   expect(commonStart(["pods", "podtemplates", "pod"])).toBe("pod");
   expect(commonStart([])).toBe("");
   expect(columns(["a", "bb", "ccc", "d"], 10)).toEqual(["a    ccc", "bb   d"]);

@@ -1,9 +1,6 @@
-/**
- * The line at the prompt, as readline edits it: pure, it knows no screen. Bytes from the keyboard go in, and what
- * they mean comes out.
- */
+/** A readline-style line editor, independent of the screen. Turns key input into line events. */
 
-/** What a key press asked for beyond editing. */
+/** The result of a key press. */
 export type LineEvent =
   | { readonly t: "changed" }
   /** Enter: `line` is what was typed. */
@@ -14,12 +11,12 @@ export type LineEvent =
   | { readonly t: "end" }
   | { readonly t: "clear" };
 
-/** A Tab that is part of the text (readline's Ctrl+V Tab); one that is pressed alone completes. */
+/** A literal Tab (readline's Ctrl+V Tab). A plain Tab triggers completion. */
 export const TAB = "\u0016\t";
 
 export interface Search {
   readonly wanted: string;
-  /** Place in the history of what was found; -1: nothing. */
+  /** History index of the match, or -1. */
   readonly at: number;
 }
 
@@ -28,7 +25,7 @@ export class LineEditor {
   cursor = 0;
   search: Search | null = null;
   #history: string[] = [];
-  /** Place in the history that is shown; its length: the new line. */
+  /** Equals the history's length while a new line is edited. */
   #place = 0;
   #draft = "";
   #killed = "";
@@ -42,7 +39,7 @@ export class LineEditor {
     this.#place = this.#history.length;
   }
 
-  /** Adds a line, unless it is the last one again. */
+  /** Skips blank lines and consecutive duplicates. */
   remember(line: string): void {
     if (line.trim() !== "" && this.#history.at(-1) !== line) this.#history.push(line);
     this.#place = this.#history.length;
@@ -62,14 +59,14 @@ export class LineEditor {
     this.cursor += text.length;
   }
 
-  /** What the search has found. */
+  /** The current search match. */
   get found(): string {
     return this.search === null ? "" : (this.#history[this.search.at] ?? "");
   }
 
   /**
-   * Takes one key: a character or an escape sequence.
-   * @returns what it meant, undefined when nothing
+   * Handles a character or escape sequence.
+   * @returns the resulting event, or undefined if the key is ignored
    */
   key(key: string): LineEvent | undefined {
     if (this.search !== null) {
@@ -113,7 +110,7 @@ export class LineEditor {
   #find(wanted: string, from: number): LineEvent {
     let at = from;
     while (at >= 0 && !(this.#history[at] ?? "").includes(wanted)) at--;
-    // Nothing older: what was found stays.
+    // Keep the current match if there is no older one.
     const kept =
       at < 0 && (this.#history[this.search?.at ?? -1] ?? "").includes(wanted) ? (this.search?.at ?? -1) : at;
     this.search = { wanted, at: kept };
@@ -142,7 +139,7 @@ export class LineEditor {
     this.cursor = Math.max(0, Math.min(this.text.length, cursor));
   }
 
-  /** Removes what is between two places; `kill`: it can be put back with Ctrl+Y. */
+  /** Removes a range. With `kill`, Ctrl+Y can restore it. */
   remove(from: number, to: number, kill = false): void {
     if (kill && to > from) this.#killed = this.text.slice(from, to);
     this.text = this.text.slice(0, from) + this.text.slice(to);
@@ -231,14 +228,13 @@ const KEYS: Readonly<Record<string, Act | undefined>> = {
   "\u001B[1;3C": wordRight,
 };
 
-/** Cuts what the keyboard or a paste sent into keys. A Tab that more comes with was pasted: it is text. */
+/** Splits input into keys. A Tab followed by more input was pasted, so it is literal. */
 export function keysOf(data: string): string[] {
   // oxlint-disable-next-line no-control-regex -- escape sequences begin with a control character
   const keys = data.match(/\u001B(?:\[[0-9;]*[A-Za-z~]|O[A-Za-z]|[^[O])?|[\s\S]/gu) ?? [];
   return keys.map((key, i) => (key === "\t" && i < keys.length - 1 ? TAB : key));
 }
 
-/** What all of several words begin with. */
 export function commonStart(words: readonly string[]): string {
   let start = words[0] ?? "";
   for (const word of words) while (!word.startsWith(start)) start = start.slice(0, -1);

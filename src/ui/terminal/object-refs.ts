@@ -1,4 +1,4 @@
-/** Which thing on the stage a line of output is about. */
+/** Maps lines of terminal output to entities on the stage. */
 import type { ObjectRef } from "../../worker/protocol/protocol";
 import type { Entity } from "../store/entity-mark";
 import type { LiveScene } from "../store/fold";
@@ -20,7 +20,7 @@ const WAYS: Readonly<Record<string, string>> = { ingresses: "Ingress", gateways:
 const here = (object: ObjectRef) => (view: { readonly namespace: string; readonly name: string }) =>
   view.namespace === object.namespace && view.name === object.name;
 
-/** The thing on the stage; null when it is not drawn. */
+/** Returns null if the object is not drawn. */
 export function entityOf(object: ObjectRef, scene: LiveScene | null): Entity | null {
   if (!scene) return null;
   const { resource, name, namespace } = object;
@@ -52,10 +52,10 @@ export function entityOf(object: ObjectRef, scene: LiveScene | null): Entity | n
   return owner ? { kind: "workload", id: owner.id } : null;
 }
 
-/** Lines whose object is remembered; the oldest go. */
+/** The oldest lines are evicted first. */
 const KEPT = 20_000;
 
-/** Remembers by their text what lines are about: the newest meaning of a text counts. */
+/** Maps a line's text to its object. The latest entry wins. */
 export class RowMemory {
   readonly #refs = new Map<string, ObjectRef>();
 

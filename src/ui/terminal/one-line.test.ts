@@ -12,6 +12,6 @@ it.each([
   ["echo redo\nls", "echo redo; ls"],
   ["echo 'a\nb'", "echo 'a\nb'"],
   ["cat <<E\nx\nE", "cat <<E\nx\nE"],
-])("%j is kept as %j", (command, kept) => {
+])("stores %j as %j", (command, kept) => {
   expect(oneLine(command)).toBe(kept);
 });

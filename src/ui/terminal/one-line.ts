@@ -1,9 +1,9 @@
-/** After these a new line is no end of a command. */
+/** A newline after these tokens does not end the command. */
 const OPEN = /(?:^|[\s;|&({])(?:do|then|else|elif|if|while|until|in|!|\{)$|[|(]$|&&$/;
 
 /**
- * A command of several lines as one, as bash keeps it in its history. Where a new line is a part of the text (in
- * quotes, in a here-document) it stays.
+ * Joins a multi-line command as bash does for its history. Keeps newlines that are content (in quotes or a
+ * here-document).
  */
 export function oneLine(command: string): string {
   if (!command.includes("\n") || command.includes("<<") || /['"`#]/.test(command)) return command;

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { patientWriter } from "./patient-writer";
 
-it("gives a terminal more when it is done with what it has", () => {
+it("buffers text until the previous write completes", () => {
   const written: unknown[] = [];
   let done: (() => void) | undefined;
   const write = patientWriter({
@@ -21,7 +21,7 @@ it("gives a terminal more when it is done with what it has", () => {
   expect(written).toEqual(["a", "bc", "d"]);
 });
 
-it("writes once to a terminal that is done at once", () => {
+it("writes each chunk once if writes complete synchronously", () => {
   const written: unknown[] = [];
   const write = patientWriter({
     write(text, tell) {

@@ -1,6 +1,6 @@
 import type { Terminal } from "@xterm/xterm";
 
-/** xterm throws away what comes while 50 MB wait for it: so it gets more when it is done with what it has. */
+/** Waits for each write to complete, since xterm discards data once 50 MB are pending. */
 export function patientWriter(terminal: Pick<Terminal, "write">): (text: string) => void {
   let waiting = "";
   let busy = false;
@@ -8,7 +8,7 @@ export function patientWriter(terminal: Pick<Terminal, "write">): (text: string)
     const text = waiting;
     waiting = "";
     busy = text !== "";
-    // After a key xterm is done with it at once.
+    // After a key press, xterm calls back synchronously.
     if (busy) terminal.write(text, next);
   };
   return (text) => {

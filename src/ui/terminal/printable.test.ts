@@ -13,6 +13,6 @@ it.each([
   ["the other screen", "\u001B[?1049h\u000E", "^[[?1049h^N"],
   ["what is left of a sequence", "\u001B", "^["],
   ["deleting and nothing", "\u007F\u0000", "^?^@"],
-])("lets through, or shows: %s", (_what, text, shown) => {
+])("passes through or escapes: %s", (_what, text, shown) => {
   expect(printable(text)).toBe(shown);
 });

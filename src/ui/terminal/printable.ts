@@ -1,15 +1,18 @@
 /**
- * What programs write, for the screen. Names, annotations and logs come from anywhere (a shared session, a client
- * outside): they may have colours and clear the screen, but not drive the terminal, make it answer as if somebody
- * typed, or put links into it.
+ * Sanitizes program output. Names, annotations and logs are untrusted (shared sessions, external clients). They may
+ * set colours and clear the screen, but must not control the terminal, trigger replies that act as input, or insert
+ * links.
  */
 
-/** Colours, clearing of the screen and of the rest of a line; any other control character but those that move along. */
+/**
+ * Matches the allowed sequences (colours, clear screen or line), and all control characters except those that move
+ * the cursor.
+ */
 const CONTROLS =
   // oxlint-disable-next-line no-control-regex -- these are what it is about
   /\u001B\[(?:[0-9;]*m|H|[0-3]?[JK])|[\u0000-\u0007\u000B\u000C\u000E-\u001F\u007F-\u009F]/g;
 
-/** The text with control characters made visible, as `cat -v` does, where they are not harmless. */
+/** Makes unsafe control characters visible, like `cat -v`. */
 export function printable(text: string): string {
   return text.replace(CONTROLS, (found) => {
     if (found.length > 1) return found;

@@ -4,7 +4,7 @@ import { redraw } from "./prompt-line";
 
 const COLUMNS = 10;
 
-/** Where xterm's cursor is after it was told to draw something: row and column. */
+/** The row and column of xterm's cursor after these writes. */
 async function placeAfter(...writes: readonly string[]): Promise<readonly [number, number]> {
   const terminal = new Terminal({ cols: COLUMNS, rows: 10, allowProposedApi: true });
   await new Promise<void>((done) => terminal.write(writes.join(""), done));
@@ -22,10 +22,10 @@ it.each([
   ["한글ｱＡ", 4, [0, 9]],
   ["🚀x", 3, [0, 4]],
   ["e\u0301x", 3, [0, 4]],
-])("%s with the cursor at %i is drawn where xterm has it", async (text, cursor, place) => {
+])("positions xterm's cursor correctly in %s at index %i", async (text, cursor, place) => {
   const first = redraw({ row: 0 }, "$ ", 2, text, cursor, COLUMNS);
   expect(await placeAfter(first.write)).toEqual(place);
-  // The next line is drawn over all of this one.
+  // A redraw replaces all rows of the previous line.
   const second = redraw(first.drawn, "$ ", 2, "x", 1, COLUMNS);
   expect(await placeAfter(first.write, second.write)).toEqual([0, 3]);
 });

@@ -1,4 +1,4 @@
-/** What the page adds to an answer of kubectl: the stage shortens names, and kubectl knows the whole ones alone. */
+/** Adds a hint to kubectl's output when the user typed a name as the stage shortens it. */
 import { meantPod } from "../../shared/meant-pod";
 import { sayMeant } from "../i18n/meant";
 import { shortNames } from "../i18n/short-names";
@@ -7,14 +7,14 @@ import { currentScene, useCluster } from "../store/cluster-store";
 
 const NO_NODE = /\(NotFound\): nodes "([^"]+)" not found/;
 
-/** The whole name of a machine, by that on the stage. */
+/** The full name of the node whose short name was not found. */
 function meantNode(printed: string): string | undefined {
   const is = NO_NODE.exec(printed)?.[1];
   const names = useCluster.getState().config.machines?.map(({ name }) => name) ?? [];
   return [...shortNames(names)].find(([, short]) => short === is)?.[0];
 }
 
-/** Plain text; "" where there is nothing to say. */
+/** Returns plain text, or "" if no hint applies. */
 export function remarkOn(printed: string): string {
   const node = meantNode(printed);
   const pod = meantPod(printed, Object.values(currentScene()?.pods ?? {}));

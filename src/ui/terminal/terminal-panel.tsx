@@ -19,7 +19,7 @@ function useRunning(): boolean {
   return useSyncExternalStore(onChange, () => console.running);
 }
 
-/** Changes that were closed unsaved, with the way back to them. */
+/** Offers to restore unsaved changes. */
 function Lost(): ReactNode {
   const lost = useEditing((state) => state.lost);
   if (!lost) return null;
@@ -38,7 +38,7 @@ function Lost(): ReactNode {
   );
 }
 
-/** A line waits, and time stands still: says why nothing comes. */
+/** Explains that a command has no output because the simulation is paused. */
 function Paused(): ReactNode {
   const running = useRunning();
   const editing = useEditing((state) => state.editing !== null);
@@ -65,7 +65,7 @@ export function TerminalPanel({
   const wide = useMedia("(width >= 1600px)");
   const narrow = useMedia("(width < 480px)");
   const screen = terminalScreen();
-  // At once, with what stood here before: a key pressed in between would be lost.
+  // Mount in the commit that replaces the previous content, so no key press is lost.
   useLayoutEffect(() => {
     const { current } = place;
     if (current === null) return;
@@ -79,7 +79,7 @@ export function TerminalPanel({
   const size = present ? Math.round(Math.max(18, height / 40)) : wide ? 15 : narrow ? 11 : 13;
   useEffect(() => screen.setFontSize(size), [screen, size]);
   useEffect(() => screen.setReader(reader), [screen, reader]);
-  // The focus comes when it is opened, and comes back when the editor is closed.
+  // Focus the terminal when it opens and when the editor closes.
   useLayoutEffect(() => {
     if (shown && editing === null && !useUi.getState().demonstrating) screen.focus();
   }, [screen, shown, editing]);

@@ -1,7 +1,4 @@
-/**
- * The one terminal of the page: xterm's screen with a console behind it. It outlives the panel, which only lends it
- * a place in the document.
- */
+/** The page's single terminal: xterm plus a `Console`. It outlasts the panel, which only provides its mount point. */
 import { FitAddon } from "@xterm/addon-fit";
 import { Terminal, type IBufferCellPosition, type ILink, type ITheme } from "@xterm/xterm";
 import type { TerminalNews } from "../../worker/protocol/protocol";
@@ -22,12 +19,11 @@ import { patientWriter } from "./patient-writer";
 import { remarkOn } from "./remark";
 
 const SESSION = "1";
-/** Lines that can be scrolled back to. */
 const SCROLLBACK = 5000;
 
 export interface TerminalScreen {
   readonly console: Console;
-  /** Shows it inside `place`. */
+  /** Attaches the terminal to `place`. */
   readonly mount: (place: HTMLElement) => void;
   readonly fit: () => void;
   readonly focus: () => void;
@@ -85,7 +81,7 @@ function newTerminal(): Terminal {
   });
 }
 
-/** The whole text of the line that a row of the screen belongs to, wrapped rows put together, and its first row. */
+/** The text and row range of the logical line that contains `row`, with wrapped rows joined. */
 function lineAt(
   terminal: Terminal,
   row: number,
@@ -99,7 +95,7 @@ function lineAt(
   return { text: text.trimEnd(), from, to };
 }
 
-/** Lines about an object light it up on the stage while the pointer is over them, and select it when clicked. */
+/** Makes lines about an object highlight it on hover and select it on click. */
 function linkRows(terminal: Terminal, rows: RowMemory): void {
   terminal.registerLinkProvider({
     provideLinks(y, give) {
@@ -123,7 +119,7 @@ function linkRows(terminal: Terminal, rows: RowMemory): void {
   });
 }
 
-/** A whole one, or that of a forwarded port. */
+/** A full URL, or the address of a forwarded port. */
 const ADDRESS = /https?:\/\/[^\s"'<>|]*[\w/]|\b127\.0\.0\.1:\d+/g;
 
 /** A click on an address opens it in the workstation's browser. */
@@ -144,7 +140,7 @@ function linkAddresses(terminal: Terminal): void {
   });
 }
 
-/** Of a long answer the beginning is enough to remark on. */
+/** Only the start of a long output is searched for hints. */
 const REMARKED = 4000;
 
 function newConsole(terminal: Terminal, beginAnswer: () => void, changed: () => void): Console {
@@ -177,7 +173,7 @@ function newConsole(terminal: Terminal, beginAnswer: () => void, changed: () => 
   );
 }
 
-/** Tells the console when the cluster went back in time or was replaced. */
+/** Notifies the console when the cluster is rewound or replaced. */
 function followTime(console: Console): void {
   let { epoch, session } = useCluster.getState();
   useCluster.subscribe((state) => {
@@ -192,7 +188,7 @@ function followTime(console: Console): void {
   });
 }
 
-/** What the stage and lessons do stands between the lines that are typed. */
+/** Prints stage actions and lesson commands among the user's own. */
 function showOthers(console: Console, beginAnswer: (isDemonstrated: boolean) => void): void {
   onKubectlNotes((line) => console.note(line));
   onDemonstration((news) => (news.t === "begin" ? beginAnswer(true) : console.show(news.t, news.text)));
@@ -200,7 +196,7 @@ function showOthers(console: Console, beginAnswer: (isDemonstrated: boolean) => 
 
 let made: TerminalScreen | undefined;
 
-/** The terminal, made when it is first asked for. */
+/** Returns the terminal, creating it on first use. */
 export function terminalScreen(): TerminalScreen {
   return (made ??= make());
 }
@@ -218,7 +214,7 @@ function make(): TerminalScreen {
   home.addEventListener("focusin", () => useUi.setState({ demonstrating: false }));
 
   terminal.onData((data) => console.type(data));
-  // Resizing wraps lines anew, and the line at the prompt with them.
+  // Resizing rewraps all lines, including the prompt.
   terminal.onResize(() => console.refresh());
   terminal.attachCustomKeyEventHandler((event) => ownKey(event, terminal, console));
   linkRows(terminal, rows);
@@ -255,7 +251,7 @@ function make(): TerminalScreen {
       if (early !== "") console.type(early);
       onLines((lines) => console.enterLater(lines));
       onWritten((text) => {
-        // What was half typed makes room.
+        // Ctrl+U clears partly typed input.
         console.type(`\u0015${text}`);
         terminal.focus();
       });
@@ -283,7 +279,7 @@ function edit({ id, name, text }: Extract<TerminalNews, { t: "edit" }>, console:
   openEditor({ name, text, line: console.again(), done: (saved) => console.edited(id, saved) });
 }
 
-/** At once, and not when the browser notices that what has the focus is hidden: the next key is for the stage. */
+/** Blurs explicitly instead of waiting for the browser, so the next key reaches the stage. */
 function putAway(terminal: Terminal): void {
   terminal.blur();
   const { selected } = useUi.getState();
@@ -292,9 +288,9 @@ function putAway(terminal: Terminal): void {
 }
 
 /**
- * Keys that are not for the shell. Escape puts the terminal away; while something runs or is begun there, it goes to
- * the tab first, which says what the next one does.
- * @returns whether xterm should take the key
+ * Intercepts keys that are not for the shell. Escape closes an idle terminal; otherwise it first focuses the dock
+ * tab, which explains the next press.
+ * @returns whether xterm should handle the key
  */
 function ownKey(event: KeyboardEvent, terminal: Terminal, console: Console): boolean {
   if (event.type !== "keydown") return true;
@@ -306,7 +302,7 @@ function ownKey(event: KeyboardEvent, terminal: Terminal, console: Console): boo
     else document.getElementById("dock-tab-kubectl")?.focus();
     return false;
   }
-  // Copying what is selected; without a selection Ctrl+C stops what runs.
+  // Ctrl+C copies if there is a selection, and interrupts otherwise.
   if (control && event.key.toLowerCase() === "c" && terminal.hasSelection()) return false;
   if (control && event.key.toLowerCase() === "v") return false;
   // On a Mac the command key belongs to the page and the browser.

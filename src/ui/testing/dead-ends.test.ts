@@ -1,4 +1,4 @@
-/** Where nothing would be seen, the page shows it or says so. */
+/** The page gives feedback where an action would otherwise have no visible effect. */
 import { beforeEach, expect, it, vi } from "vitest";
 import { stepAction } from "../actions/global-actions";
 import { contextOf } from "../actions/registry";
@@ -23,7 +23,7 @@ beforeEach(async () => {
   await startSession({ ...DEFAULT_CONFIG, masters: 1 });
 });
 
-it("says that a quiet cluster has no next message, and lets little time pass", async () => {
+it("reports that an idle cluster has no next message, after at most 10 s", async () => {
   await send({ t: "run-until", time: 90e6 });
   stepAction.perform(contextOf());
   await vi.waitFor(() => expect(useUi.getState().toasts[0]?.title).toMatch(/^Only routine.* 10 s/));
@@ -40,7 +40,7 @@ it("steps over a long wait to the message that ends it", async () => {
 it.each([
   ["a typed line", () => type("kubectl scale deployment web --replicas=2")],
   ["a fault", () => run({ type: "power-off", host: "worker-1" })],
-])("returns from What if to a running stage after %s, but not after a look", async (_, act) => {
+])("closes What if and resumes after %s, but not after a read-only command", async (_, act) => {
   await wonder("replicas");
   await type("kubectl get pods");
   expect(useUi.getState().wondering).toBe(true);
@@ -49,7 +49,7 @@ it.each([
   expect(useUi.getState().wondering).toBe(false);
 });
 
-it("knows when a session of another build cannot be compared with what its author saw", async () => {
+it("flags a session from another build whose divergence cannot be checked", async () => {
   await run({ type: "power-off", host: "worker-1" });
   const own = await send({ t: "save" });
   const other = own.replace(/"engine":"[^"]*"/, '"engine":"e91403a3ed07"');
@@ -61,7 +61,7 @@ it("knows when a session of another build cannot be compared with what its autho
   expect(unchecked).toEqual([true, false, false]);
 });
 
-it("shows the commands of a lesson with their answers, but not its setup and checks", async () => {
+it("shows a lesson's commands and their output, but not its setup and checks", async () => {
   let screen = "";
   onDemonstration((news) => (screen += news.t === "begin" ? "" : `${news.text}\n`));
   await openLesson(allLessons().find(({ id }) => id.startsWith("33-"))!);

@@ -1,4 +1,4 @@
-/** Each fault, from its row in "Break…" to its way back. */
+/** Tests each fault from its entry in "Break…" to its repair. */
 import { expect, it, vi } from "vitest";
 import "../../late/whole";
 import { gapLogOf } from "../../scene/gap/recorder";
@@ -34,7 +34,7 @@ class Watched {
     return this.builder.snapshot();
   }
 
-  /** @returns the beats of so many seconds, a line each */
+  /** @returns the beats of that period, one per line */
   live(seconds: number): string {
     const told: string[] = [];
     this.builder.acted();
@@ -99,13 +99,13 @@ const STORIES: Readonly<Record<keyof FaultWords, Story>> = {
   "lossy-link": ["worker-1", 1, /^.*30 % of its packets.$/, "30 %", "fast again"],
 };
 
-it("has words for each fault, and a sign for each of a machine", () => {
+it("has messages for each fault, and an icon for each machine fault", () => {
   expect(Object.keys(faults)).toEqual(expect.arrayContaining(Object.keys(FAULT_TARGETS)));
   const shownOtherwise = Object.keys(faults).filter((name) => !FAULT_SIGNS.some(([fault]) => fault === name));
   expect(shownOtherwise).toEqual(["registry-outage", "slow-disk", "very-slow-disk"]);
 });
 
-it.each(Object.entries(STORIES))("%s is made, told, explained and mended", (fault, story) => {
+it.each(Object.entries(STORIES))("%s is injected, captioned, explained and repaired", (fault, story) => {
   const [host, seconds, told, why, mended] = story;
   const watched = new Watched();
   expect(watched.break(fault, host, seconds)).toMatch(told);
@@ -124,13 +124,13 @@ it.each([
   ["machine-frozen", "master-1", { etcdUp: 0, apiUp: 0, nodesReallyDown: 1 }],
   ["certificate-expired", "master-1", { apiUp: 0, writes: "no-api" }],
   ["etcd-full", "master-1", { writes: "no-space" }],
-])("health knows of %s at %s", (fault, id, health) => {
+])("cluster health reports %s at %s", (fault, id, health) => {
   const watched = new Watched(1);
   watched.break(fault, id, 10);
   expect(watched.scene.health).toMatchObject(health);
 });
 
-it("a frozen machine opens a gap and a sequence, and is waited for whatever its clock says", () => {
+it("a frozen machine opens a gap and a sequence, and is awaited despite clock skew", () => {
   const watched = new Watched();
   const { cluster } = watched.world;
   watched.break("clock-skew", "worker-1", 15);
@@ -159,13 +159,13 @@ it("does not draw the pods of a frozen machine as Ready until it resumes", () =>
   expect(words(true)).toEqual(["Ready"]);
 });
 
-it("tells a shutdown as no loss of power, and its pods as neither done nor crashed", () => {
+it("does not caption a shutdown as power loss, or its pods as completed or crashed", () => {
   const told = new Watched().break("shutdown", "worker-1", 45);
   expect(told).toMatch(/for the shutdown.*is off now/s);
   expect(told).not.toMatch(/lost its power|done its work|exit code/);
 });
 
-it("tells of a leader that wakes too late", () => {
+it("captions a leader that resumes after losing leadership", () => {
   const watched = new Watched();
   const leader = Object.values(watched.scene.hosts)
     .flatMap(({ processes }) => processes)
@@ -177,7 +177,7 @@ it("tells of a leader that wakes too late", () => {
 it.each([
   ["certificate-expired", "certificate is not valid"],
   ["etcd-full", "cannot save that"],
-])("says why a request fails: %s", (fault, words) => {
+])("explains why a request fails: %s", (fault, words) => {
   const watched = new Watched(1);
   watched.break(fault, "master-1", 30);
   watched.world.request({ method: "POST", path: "/api/v1/namespaces", body: { metadata: { name: "a" } } });

@@ -1,4 +1,4 @@
-/** Each lesson is played as the page plays it. "Show me" solves each step, whatever a learner did before. */
+/** Plays each lesson as the page does. "Show me" must solve each step, whatever the learner did before. */
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { Step } from "../../lessons/format/lesson";
 import template from "../../lessons/template.md?raw";
@@ -15,14 +15,14 @@ import { clusterNow } from "./same-thread";
 vi.mock("../store/wire", () => import("./same-thread"));
 vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
 vi.mock("../lessons/moves", { spy: true });
-/** Nobody reads what the stage tells. */
+/** Do not wait for captions to be read. */
 vi.mock("../lessons/after-story", () => ({
   afterStory: (then: () => void) => {
     then();
     return () => undefined;
   },
 }));
-// As on a phone: no second cluster is kept ready, which takes as long as all that is asked of the first.
+// Emulate a phone to disable the standby cluster, which would double the run time.
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 
@@ -33,7 +33,7 @@ const type = (line: string): Promise<unknown> => send({ t: "shell", session: "pa
 const typedIn = (step: Step | undefined): readonly string[] =>
   step?.moves.flatMap((move) => (move.kind === "typed" ? [move.line] : [])) ?? [];
 
-/** Two letters in each other's place, at the end: `--image=nginx` becomes `--image=ngixn`. */
+/** Swaps the last two letters: `--image=nginx` becomes `--image=ngixn`. */
 const withTypo = (line: string): string => line.replace(/(\w)(\w)(\W*)$/, "$2$1$3");
 
 /** Lets time pass until the step is solved. @returns whether it was */
@@ -68,20 +68,20 @@ async function play(shelved: Shelved): Promise<void> {
     expect([...mishaps, ...verdicts.filter(({ met }) => !met), ...slips], title).toEqual([]);
     expect(isSolved, title).toBe(true);
   }
-  // Not by what the player says: when a move fails, it goes back and tries again.
+  // Check the spy, not the player's state: the player rewinds and retries a failed move.
   expect(vi.mocked(carryOut).mock.settledResults.flatMap(({ value }) => value.mishaps)).toEqual([]);
   keepRun(run);
 }
 
 it.each(allLessons())("$id is solved by its own solution, and not by waiting", play);
 
-it("solves what authors begin with", async () => {
+it("solves the lesson template", async () => {
   const own = readOwn("template.md", template);
   expect(own).toMatchObject({ id: "template" });
   if ("lesson" in own) await play(own);
 });
 
-it("names no solution after a mistake in an incident, and ends it for those who give up", async () => {
+it("reveals no solution after a mistake in an incident, and ends it on giving up", async () => {
   const shelved = allLessons().find(({ id }) => id === "51-the-repair-cannot-begin")!;
   await startSession(shelved.lesson.cluster);
   await openLesson(shelved);
@@ -114,7 +114,7 @@ it.each([
   expect(await solved(30)).toBe(false);
 });
 
-it("keeps what the learner did before", async () => {
+it("preserves the learner's earlier actions", async () => {
   const shelved = allLessons().find(({ id }) => id === "03-who-told-whom")!;
   await startSession(shelved.lesson.cluster);
   await openLesson(shelved);
@@ -128,7 +128,7 @@ it("keeps what the learner did before", async () => {
   expect(hello?.images).toEqual(["ngnix"]);
 });
 
-it.each(allLessons())("$id is shown after mistakes", async (shelved) => {
+it.each(allLessons())("$id is solved by Show me after mistakes", async (shelved) => {
   const { cluster, steps } = shelved.lesson;
   await startSession(cluster);
   await openLesson(shelved);
@@ -141,7 +141,7 @@ it.each(allLessons())("$id is shown after mistakes", async (shelved) => {
       await showMe();
     }
     expect([step.title, await solved(), usePlayer.getState().mishaps]).toEqual([step.title, true, []]);
-    // Whoever is ahead of the lesson is in its way.
+    // Simulate a learner who runs the next step's commands early.
     for (const line of typedIn(steps[at + 1])) await type(line);
   }
 });

@@ -27,18 +27,18 @@ it.each([
   ["cannot find", typing("kubectl run a --image=nginx -n nowhere")],
   ["quota", typing("kubectl create quota q --hard=pods=1; sleep 1; kubectl run a --image=nginx")],
   ["not valid", (world: World) => world.scale("web", -1)],
-])("a refusal stops at the API server, in plain words: %s", (words, act) => {
+])("captions a rejection, with a path that ends at the API server: %s", (words, act) => {
   const told = failures(act);
   expect(told.map((one) => tell(one).sentence)).toEqual([expect.stringContaining(words)]);
   expect(told[0]?.path?.join(" ")).toMatch(/^workstation\/kubectl master-\d\/kube-apiserver$/);
 });
 
-it("says nothing of what kubectl expects to be missing", () => {
+it("does not caption a NotFound that kubectl expects", () => {
   expect(failures(typing("kubectl create ns a --dry-run=client -o yaml | kubectl apply -f -"))).toEqual([]);
 });
 
 it.each([typing("kubectl create ns a"), (world: World) => world.scale("web", 4)])(
-  "names the lost majority %#",
+  "names the lost etcd quorum %#",
   (act) => {
     const told = failures((world) => {
       for (const host of ["master-1", "master-2"]) world.do({ type: "power-off", host });
@@ -49,7 +49,7 @@ it.each([typing("kubectl create ns a"), (world: World) => world.scale("web", 4)]
   },
 );
 
-it("says at once why a request waits", () => {
+it("immediately explains why a request hangs", () => {
   const world = new World();
   const builder = new SceneBuilder(world.cluster);
   for (const host of ["master-1", "master-2"]) world.do({ type: "power-off", host });
@@ -61,7 +61,7 @@ it("says at once why a request waits", () => {
   expect(JSON.stringify(typed.map((one) => tell(one)))).toContain("etcd has no majority");
 });
 
-it("says who bound a pod by hand, and that its kubelet refuses it", () => {
+it("captions a manual binding and the kubelet's rejection of the pod", () => {
   const world = new World();
   const builder = new SceneBuilder(world.cluster);
   const path = "/api/v1/namespaces/default/pods";

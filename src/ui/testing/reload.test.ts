@@ -1,4 +1,4 @@
-/** A page that is loaded again goes on with its lesson where it was. */
+/** A reloaded page resumes its lesson. */
 import { expect, it, vi } from "vitest";
 import { openLesson, predict, rememberWay, reopenLesson, toStep } from "../lessons/player";
 import { usePlayer } from "../lessons/player-state";
@@ -22,7 +22,7 @@ vi.stubGlobal("sessionStorage", {
   removeItem: (key: string) => tab.delete(key),
 });
 
-/** Another page begins with a cluster of its own. */
+/** Simulates a page load, which starts a new cluster. */
 async function load(): Promise<void> {
   usePlayer.setState(usePlayer.getInitialState(), true);
   await startSession(useCluster.getState().config);
@@ -31,7 +31,7 @@ async function load(): Promise<void> {
 const pass = (seconds: number): Promise<unknown> =>
   send({ t: "run-until", time: useCluster.getState().clock.time + seconds * SECOND });
 
-it("goes on in the middle of a step, with what was done and seen", async () => {
+it("resumes in the middle of a step, with its actions and check results", async () => {
   const shelved = allLessons().find(({ id }) => id === "21-two-of-three-masters-die")!;
   const forget = rememberWay();
   await startSession(shelved.lesson.cluster);
@@ -44,7 +44,7 @@ it("goes on in the middle of a step, with what was done and seen", async () => {
   const { verdicts, asked } = usePlayer.getState();
   expect(verdicts.map(({ met }) => met)).toEqual([true, true, true]);
   const { time } = useCluster.getState().clock;
-  // It is written down as it stands now.
+  // Wait until the current state is stored.
   await vi.waitFor(() => expect(tab.get("kubarium.left")).toContain(String(time)));
 
   await load();

@@ -1,13 +1,12 @@
 /**
- * The page's line to a worker that lives in the same program, and whose wall time passes only while somebody waits for
- * an answer: for tests that need the page's ways and a real cluster, but no browser. It stands in for `store/wire`.
+ * In-process replacement for `store/worker-connection`, for tests that need the page's logic and a real cluster but
+ * no browser. Wall time advances only while a request is pending.
  */
 import "../../late/whole";
 import { deliver, Rewound, type ClientHandlers, type ReplyTo } from "../../worker/client/client";
 import { Session } from "../../worker/host/session";
 import type { PageRequest } from "../../worker/protocol/protocol";
 
-/** Milliseconds of wall time between two looks at the cluster. */
 const BEAT_MS = 16;
 
 let handlers: ClientHandlers | undefined;
@@ -21,7 +20,6 @@ function post(message: Parameters<typeof deliver>[1]): void {
   if (handlers !== undefined) deliver(handlers, message);
 }
 
-/** Tells the page what has changed. */
 function show(): void {
   const frame = session?.frame(seq + 1);
   if (frame?.t === "snapshot" || frame?.t === "frame") {
@@ -64,7 +62,7 @@ export async function tell<R extends PageRequest>(request: R): Promise<ReplyTo<R
     return await new Promise<ReplyTo<R>>((resolve, reject) => {
       const reply = (value: unknown): void => {
         show();
-        // The worker answers each request with what `ReplyTo` says.
+        // The worker responds to each request with its `ReplyTo` type.
         resolve(value as ReplyTo<R>);
         asked.answerLeftBehind();
       };

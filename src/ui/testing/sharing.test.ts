@@ -1,4 +1,4 @@
-/** What the page warns of before a session goes to others. */
+/** Warnings shown before a session is shared. */
 import { beforeEach, expect, it, vi } from "vitest";
 import { go } from "../browser/browsing";
 import type { Visit } from "../browser/visit";
@@ -22,23 +22,23 @@ it.each<[Visit, string[]]>([
   [{ url: `${url}?q=1`, hasPassword: true }, ["passwords"]],
   [{ url, sends: "pwd=1" }, ["passwords"]],
   [{ url: "http://anna:1@localhost/" }, ["passwords"]],
-])("after the visit %j it warns of %j", async (visit, inside) => {
+])("after visiting %j, warns of %j", async (visit, inside) => {
   await go(visit);
   expect(insideOf(await send({ t: "save", brief: true }))).toEqual(inside);
 });
 
-it("warns of a twin to which nothing was done", async () => {
+it("warns about a twin even without any actions", async () => {
   const saved = await send({ t: "save" });
   expect(insideOf(saved.replace('"config":{', '$&"twin":"0123456789abcdef",'))).toEqual(["twin"]);
 });
 
-it("asks a teacher before a kept password goes to the class", async () => {
+it("requires confirmation before a saved password is sent to the class", async () => {
   await go({ url, sends: "q=1", hasPassword: true });
   const saved = await send({ t: "save" });
   vi.stubGlobal("window", { confirm: () => false });
   await openWithConsent(saved);
   const { session } = useCluster.getState();
-  // Only that there is a class matters.
+  // Only the presence of an offer matters.
   useClasses.setState({ offer: {} as never });
   await expect(openWithConsent(saved)).rejects.toThrow("did not go to the class");
   expect(useCluster.getState().session).toBe(session);

@@ -1,4 +1,4 @@
-/** No sentence contradicts the stage: what is told at an instant, the picture of that instant shows. */
+/** No caption may contradict the scene that is shown with it. */
 import "../../late/whole";
 import { expect, it, vi } from "vitest";
 import { tellsHowItStands } from "../../scene/as-seen";
@@ -18,9 +18,9 @@ vi.stubGlobal("requestAnimationFrame", () => 0);
 const SEEDS = 4;
 const DEEDS = 13;
 const FRAME_MS = 16;
-/** Frames between two deeds. */
+/** Frames between two actions. */
 const PAUSE = 70;
-/** What follows at once may take the place of a sentence that is not true any more. */
+/** Grace period in which a new caption may replace one that has become false. */
 const SOON = SECOND;
 
 function seenIn(scene: Scene): Seen {
@@ -39,7 +39,7 @@ function seenIn(scene: Scene): Seen {
   };
 }
 
-/** Lives a random life before the page. @returns what was told, and what of it the stage contradicted */
+/** @returns all captions, and those that the scene contradicted */
 function live(seed: number): { told: string[]; lies: string[] } {
   const rng = new Rng(seed, "truths");
   const config: ClusterConfig = {
@@ -85,7 +85,7 @@ function live(seed: number): { told: string[]; lies: string[] } {
   return { told, lies };
 }
 
-it("tells nothing that the picture contradicts, for as long as it is told", () => {
+it("never shows a caption while the scene contradicts it", () => {
   const lives = Array.from({ length: SEEDS }, (_, at) => live(at + 1));
   expect(lives.flatMap(({ lies }) => lies)).toEqual([]);
   const told = lives.flatMap((one) => one.told);

@@ -56,7 +56,7 @@ it("shows all rows at once, and ranks them only when their batch has ended or is
   expect(rows()).toBe("2 3 1");
 });
 
-it("shows the values of a number after the guess, and keeps their order", async () => {
+it("shows a setting's values after the guess, and keeps their order", async () => {
   await wonder("replicas");
   expect(rows()).toBe("");
   const all = guessEnd(undefined);

@@ -1,4 +1,4 @@
-/** Colour arithmetic for the check of the palette: contrast, and how far apart two colours look. */
+/** Contrast and perceptual distance of colours, for the palette test. */
 
 /** Red, green, blue, each 0 … 1, linear light. */
 export type Linear = readonly [number, number, number];

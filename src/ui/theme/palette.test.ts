@@ -1,4 +1,4 @@
-/** The colours of state must be told apart by everyone, and all words must be read. */
+/** State colours must be distinguishable with colour blindness, and all text must be legible. */
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import type { Vision } from "./colour";
@@ -18,7 +18,7 @@ function tokensOf(...rules: readonly string[]): Record<string, string> {
 interface Theme {
   readonly name: string;
   readonly rules: readonly string[];
-  /** How far apart two states are at least, and the least contrast of words and of outlines. */
+  /** Minimum colour distance between states, and minimum contrast of text and outlines. */
   readonly apart: number;
   readonly words: number;
   readonly outlines: number;
@@ -27,12 +27,12 @@ interface Theme {
 const THEMES: readonly Theme[] = [
   { name: "dark", rules: [dark], apart: 30, words: 4.5, outlines: 2.9 },
   { name: "light", rules: [light], apart: 30, words: 4.5, outlines: 2.9 },
-  // All of them are dark, which leaves less room between them.
+  // All projected colours are dark, so they are closer together.
   { name: "projected", rules: [light, projected], apart: 27, words: 7, outlines: 7 },
 ];
 
 const STATES = ["ready", "creating", "pending", "crash", "terminating", "succeeded", "unknown"];
-/** Seen without the blue cones these come close; each pair differs in outline, fill and sign, too. */
+/** Pairs that are close in tritanopia. Each also differs in outline, fill and icon. */
 const CLOSE_IN_TRITAN = new Set([
   "ready creating",
   "creating succeeded",
@@ -57,7 +57,7 @@ describe.each(THEMES)("the $name theme", ({ rules, apart: least, words, outlines
     }
   });
 
-  it("keeps all but a few states apart in tritan vision; shape and word tell those", () => {
+  it("keeps states apart in tritan vision, except pairs that differ in shape and label", () => {
     const close: string[] = [];
     for (const [at, one] of STATES.entries()) {
       for (const other of STATES.slice(at + 1)) {
@@ -67,13 +67,13 @@ describe.each(THEMES)("the $name theme", ({ rules, apart: least, words, outlines
     expect(close.filter((pair) => !CLOSE_IN_TRITAN.has(pair))).toEqual([]);
   });
 
-  it.each(TEXTS)("writes %s legibly on every surface", (text) => {
+  it.each(TEXTS)("gives %s text enough contrast on every surface", (text) => {
     for (const surface of SURFACES) {
       expect(contrast(colour(text), colour(surface)), surface).toBeGreaterThanOrEqual(words);
     }
   });
 
-  it.each(STATES)("draws the outline of %s visibly", (state) => {
+  it.each(STATES)("gives the outline of %s enough contrast", (state) => {
     expect(contrast(colour(state), colour("card"))).toBeGreaterThanOrEqual(outlines);
   });
 });

@@ -1,4 +1,4 @@
-/** The futures that a session had: to go on with one, to name it, to delete it. */
+/** Menu for switching to, comparing, renaming and deleting the session's branches. */
 import { Columns2, GitBranch, Pencil, Trash2 } from "lucide-react";
 import { Popover } from "radix-ui";
 import { useState } from "react";

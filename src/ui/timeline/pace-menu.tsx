@@ -1,4 +1,4 @@
-/** How virtual time follows the wall clock. */
+/** Menu for the speed of virtual time relative to wall time. */
 import { ChevronDown, Gauge } from "lucide-react";
 import type { ComponentProps, ReactNode } from "react";
 import { setPace } from "../actions/global-actions";
@@ -30,7 +30,7 @@ const options = (): ComponentProps<typeof Choice>["options"] => [
 
 export function PaceMenu(): ReactNode {
   const pace = useCluster((state) => state.clock.pace);
-  // What the director does right now, in the coarse steps that the button shows.
+  // The current speed, rounded as the button shows it.
   const now = useCluster(({ clock }) =>
     clock.playing && pace.mode !== "speed" && clock.speed > 0 ? speedText(clock.speed) : "",
   );

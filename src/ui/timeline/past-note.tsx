@@ -1,4 +1,4 @@
-/** Shown while the stage shows the past: which time it is, and the way back to now. */
+/** Shows the past time being viewed, with a button to return to the present. */
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { clockText, text } from "../i18n/text";

@@ -9,7 +9,7 @@ describe("the track", () => {
     [1000e6, 1920e6],
   ])("after %i µs spans %i", (elapsed, span) => expect(spanFor(elapsed)).toBe(span));
 
-  it("counts what happened in each part", () => {
+  it("counts the captions in each bucket", () => {
     expect(storyBars([10, 12, 55, 99, 100, 5], 10, 90, 3)).toEqual([2, 1, 1]);
   });
 });

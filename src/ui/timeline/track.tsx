@@ -1,6 +1,6 @@
 /**
- * The track: the whole run as a place. A click or a drag shows any instant of it; marks are what the user did, small
- * bars how much happened, and the lines below the other futures.
+ * The timeline of the whole run. Clicking or dragging shows any instant. Marks are user actions, bars are caption
+ * counts, and the lines below are other branches.
  */
 import { memo, useEffect, useRef } from "react";
 import type { KeyboardEvent, PointerEvent, ReactNode } from "react";
@@ -18,12 +18,11 @@ import { branchName } from "../i18n/branch-name";
 const MINUTE = 60e6;
 const SECOND = 1e6;
 const BARS = 95;
-/** Lines of other futures that are told apart below the rail. */
 const LANES = 3;
 const LANE_HEIGHT = 5;
 const FIRST_LANE = 9;
 const RAIL = 17.5;
-/** A click so near to a mark (pixels) means the mark. */
+/** Clicks within this many pixels snap to a mark. */
 const NEAR = 7;
 
 /** Span of the track (µs): doubles as time goes on, so that marks seldom move. */
@@ -33,7 +32,7 @@ export function spanFor(elapsed: number): number {
   return span;
 }
 
-/** How many captions fell into each part of the span. */
+/** Counts the captions in each bucket of the span. */
 export function storyBars(times: readonly number[], opened: number, span: number, bars: number): number[] {
   const counts = Array.from({ length: bars }, () => 0);
   for (const at of times) {
@@ -70,7 +69,7 @@ const Bars = memo(function Bars({ opened, span }: Scale): ReactNode {
   );
 });
 
-/** Another future: leaves the rail where it parts from this one, and ends where it was left. */
+/** A line from where another branch diverges to where it ends. */
 function Branch({
   branch,
   lane,
@@ -83,7 +82,7 @@ function Branch({
   const from = percent(scale, branch.from);
   const to = Math.max(from + 0.4, percent(scale, branch.to));
   const name = branchName(branch);
-  // While futures are compared the track is there for looking alone.
+  // Branches cannot be switched during a comparison.
   const comparing = useUi((state) => state.comparing !== null);
   return (
     <button
@@ -114,7 +113,7 @@ const Branches = memo(function Branches({ opened, span }: Scale): ReactNode {
   ));
 });
 
-/** The instant that a key leads to from a time; undefined when it means nothing here. */
+/** The instant that a key seeks to; undefined for unhandled keys. */
 function timeFor(
   key: string,
   time: number,
@@ -141,14 +140,14 @@ function timeFor(
   }
 }
 
-/** Shows the time, or what was there just before an action. */
+/** Shows a time, or the instant just before an action. */
 function goTo(to: number | MarkView): void {
   const recording = recorded();
   if (typeof to === "number") lookAtTime(to);
   else if (recording) lookAt(recording.before(to));
 }
 
-/** The whole track as one slider: a drag shows instant after instant, at most one a frame. */
+/** The track's slider. Dragging seeks at most once per frame. */
 function Rail({ opened, span }: Scale): ReactNode {
   const marks = useCluster((state) => state.clock.marks);
   const end = useCluster((state) => Math.floor((state.clock.time - opened) / SECOND));

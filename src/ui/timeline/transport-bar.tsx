@@ -1,4 +1,4 @@
-/** Time, always at hand: restart, undo, play, step, next event, pace, and the track with its marks. */
+/** Playback controls: restart, undo, play, step, next event, pace and the track. */
 import { clsx } from "clsx";
 import {
   ChevronLast,
@@ -38,7 +38,7 @@ import { BranchesMenu } from "./branches-menu";
 import { PaceMenu } from "./pace-menu";
 import { Track } from "./track";
 
-/** The clock repaints itself, a tenth of a second at a time. */
+/** Repaints itself every 100 ms, outside React. */
 function Clock(): ReactNode {
   const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
   const rewinding = useCluster((state) => state.rewinding > 0);
@@ -58,7 +58,7 @@ function Clock(): ReactNode {
   );
 }
 
-/** The same session in a page of its own. */
+/** Link to this session without embedding. */
 async function wholePage(): Promise<string> {
   const link = new URL(await window.kubarium.link());
   link.searchParams.delete("embed");
@@ -72,7 +72,7 @@ function DockButton(props: {
   readonly open: boolean;
 }): ReactNode {
   const { tab, label, open } = props;
-  // Who clicks here to type, and the terminal stands open without the focus, would else type at the stage.
+  // A click while the terminal is open but unfocused must focus it, or typing would go to the stage.
   const wantsToType = useRef(false);
   return (
     <Button
@@ -88,7 +88,7 @@ function DockButton(props: {
       }}
       onClick={() => {
         flushSync(() => useUi.setState({ dock: open ? null : tab }));
-        // Whatever is opened takes the focus.
+        // Reopening the tab focuses it.
         if (wantsToType.current) useUi.setState({ dock: tab });
         wantsToType.current = false;
       }}
@@ -99,7 +99,7 @@ function DockButton(props: {
   );
 }
 
-/** `children` stand beside the clock. */
+/** `children` render beside the clock. */
 export function TransportBar({ children }: { readonly children?: ReactNode }): ReactNode {
   const playing = useCluster((state) => flowOf(state).playing);
   const canUndo = useCluster((state) => state.clock.canUndo);
@@ -107,7 +107,7 @@ export function TransportBar({ children }: { readonly children?: ReactNode }): R
   const undoWords = useCluster(undoLabel);
   const dock = useUi((state) => state.dock);
   const present = useUi((state) => state.present);
-  // Its buttons say their keys.
+  // Subscribe, since the button labels include their shortcuts.
   useUi((state) => state.singleKeys);
   const label = (action: Action): string =>
     labelWithKey(action.label({ scene: null, entity: null }), action.id);
@@ -152,7 +152,7 @@ export function TransportBar({ children }: { readonly children?: ReactNode }): R
         <Button
           className="flex-none"
           onClick={() => {
-            // Opened at once: a window that opens later would be blocked.
+            // Open synchronously to avoid the popup blocker.
             const page = window.open("about:blank", "_blank");
             wholePage().then(
               (link) => page?.location.replace(link),

@@ -1,4 +1,4 @@
-/** How a part introduces itself: its full name, what it does, and what it did last. */
+/** Describes a component: its full name, its purpose and its last action. */
 import type { ReactNode } from "react";
 import type { Inspection } from "../../worker/protocol/protocol";
 import { titleText } from "../i18n/views";
@@ -12,7 +12,7 @@ import "./about.css";
 interface Props {
   readonly entity: Entity;
   readonly found: Inspection;
-  /** With its name, where no heading says it. */
+  /** Includes the name, for use without a heading. */
   readonly named?: boolean;
 }
 
@@ -20,7 +20,7 @@ export function About({ entity, found, named = false }: Props): ReactNode {
   const dictionary = useDictionary();
   const [word] = useEntityWords(entity);
   const { state = [], last } = found.activity ?? {};
-  // A Service does nothing by itself: what matters is where it sends requests now.
+  // A Service has no activity, so show where it currently routes requests.
   const [now] = entity.kind === "service" ? found.why.reasons : state;
   return (
     <div className="about-part" data-about>

@@ -1,4 +1,4 @@
-/** A word that can be asked for, and what is said of it. */
+/** A glossary term that opens its definition in a popover. */
 import { Popover } from "radix-ui";
 import { useId, useState, type ReactNode } from "react";
 import type { Glossary, Word } from "../i18n/en/glossary";
@@ -9,16 +9,16 @@ import "../theme/words.css";
 interface Props {
   readonly glossary: Glossary;
   readonly word: Word;
-  /** As the text has it. */
+  /** The term as it appears in the text. */
   readonly children: string;
-  /** Told while it is explained. */
+  /** Called when the popover opens or closes. */
   readonly onAsk?: ((asked: boolean) => void) | undefined;
 }
 
-/** Between a word and what is said of it. */
+/** Distance between the term and its popover. */
 const GAP = 6;
 
-/** A caption stands at the lower edge, so that what is said comes above: clear of all its lines. */
+/** Captions are at the bottom edge, so the popover opens above and must clear all their lines. */
 function gapFor(word: HTMLElement): number {
   const caption = word.closest(".caption");
   return caption ? word.getBoundingClientRect().top - caption.getBoundingClientRect().top + GAP : GAP;
@@ -30,7 +30,7 @@ export function AskedWord({ glossary, word, children, onAsk }: Props): ReactNode
   const { name, says } = glossary[word];
   return (
     <Popover.Root {...(onAsk ? { onOpenChange: onAsk } : {})}>
-      {/* A full stop after it stays in its line. */}
+      {/* Keeps a following full stop on the same line. */}
       <span className="whitespace-nowrap">
         <Popover.Trigger
           className="asked-word"
@@ -50,12 +50,12 @@ export function AskedWord({ glossary, word, children, onAsk }: Props): ReactNode
           align="start"
           sideOffset={gap}
           collisionPadding={10}
-          // What it says is read first, not the link below that.
+          // Focus the popover, so screen readers start with the definition and not the link.
           onOpenAutoFocus={(event) => {
             event.preventDefault();
             if (event.target instanceof HTMLElement) event.target.focus();
           }}
-          // After a click Space plays, as it did before.
+          // After a mouse click, do not focus the term: Space must still toggle playback.
           onCloseAutoFocus={(event) => byMouse && event.preventDefault()}
         >
           <b id={`${id}name`}>{name}</b>

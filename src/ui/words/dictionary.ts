@@ -1,4 +1,4 @@
-/** The dictionary in the language of the page. It is fetched when something asks for it. */
+/** Lazily loads the glossary in the page's language. */
 import { useEffect } from "react";
 import { create } from "zustand";
 import { useLanguage } from "../actions/language";
@@ -24,7 +24,7 @@ async function fetchWords(language: Language): Promise<void> {
     useFetched.setState({ [language]: { glossary, find: finderOf(glossary) } });
 }
 
-/** Undefined until it is there. Where it cannot be fetched, texts stand as they are. */
+/** Undefined until loaded. If loading fails, texts render without glossary terms. */
 export function useDictionary(): Dictionary | undefined {
   const language = useLanguage((state) => state.language);
   const fetched = useFetched((state) => state[language]);

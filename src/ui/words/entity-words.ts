@@ -1,4 +1,4 @@
-/** The words of the glossary that belong to a thing. The first says what it is. */
+/** The glossary terms related to an entity. The first one defines it. */
 import { afterFirst } from "../../shared/path";
 import type { Word } from "../i18n/en/glossary";
 import { sceneOf, useCluster } from "../store/cluster-store";

@@ -1,4 +1,4 @@
-/** Texts in which words can be asked for: each where it comes first. */
+/** Renders text with the first occurrence of each glossary term clickable. */
 import { Fragment, useMemo, type ComponentType, type ReactNode } from "react";
 import type { Pen } from "../components/markdown";
 import type { Word } from "../i18n/en/glossary";
@@ -6,11 +6,11 @@ import { AskedWord } from "./asked-word";
 import { useDictionary, type Dictionary } from "./dictionary";
 
 interface Manner {
-  /** Was read before it: what it explains is known. */
+  /** Preceding text, whose terms are not marked again. */
   readonly above?: string;
-  /** Draws what stands between the words. */
+  /** Renders the text between terms. */
   readonly plain?: ComponentType<{ readonly children: string }>;
-  /** Told while one of them is explained, and when it is no longer. */
+  /** Called when a definition opens or closes. */
   readonly onAsk?: (asked: boolean) => void;
 }
 
@@ -30,7 +30,7 @@ const drawn = (
     ),
   );
 
-/** Makes a pen for each text in Markdown. */
+/** Returns a factory of renderers, one for each Markdown text. */
 export function usePens(): (() => Pen) | undefined {
   const dictionary = useDictionary();
   return useMemo(() => {
@@ -42,7 +42,6 @@ export function usePens(): (() => Pen) | undefined {
   }, [dictionary]);
 }
 
-/** A sentence. */
 export function Explained({ children, ...manner }: Manner & { readonly children: string }): ReactNode {
   const { plain: Plain = Fragment, above = "" } = manner;
   const dictionary = useDictionary();

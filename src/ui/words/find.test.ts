@@ -7,7 +7,7 @@ import { metIn } from "./met-in";
 
 const LANGUAGES = { en: english, de: german };
 
-/** The text with what was found in brackets. */
+/** Returns the text with each match in brackets. */
 function marked(language: keyof typeof LANGUAGES, text: string, met = new Set<Word>()): string {
   const pieces = finderOf(LANGUAGES[language])(text, met);
   expect(pieces.map((piece) => (typeof piece === "string" ? piece : piece.text)).join("")).toBe(text);
@@ -35,21 +35,21 @@ it.each([
   ["de", "Ein Podest, die Leasingrate, der API-Server", "Ein Podest, die Leasingrate, der [API-Server]"],
 ] as const)("%s: %s", (language, text, wanted) => expect(marked(language, text)).toBe(wanted));
 
-it("does not explain again what was met above", () => {
+it("skips terms that were already seen", () => {
   const met = new Set<Word>();
   expect(marked("en", "A pod waits.", met)).toBe("A [pod] waits.");
   expect(marked("en", "The pod gets a node.", met)).toBe("The pod gets a [node].");
 });
 
-describe.each(Object.entries(LANGUAGES))("the dictionary, %s", (_, glossary) => {
-  it("has each name once, and is short", () => {
+describe.each(Object.entries(LANGUAGES))("the glossary, %s", (_, glossary) => {
+  it("has unique names and short definitions", () => {
     const entries = Object.values(glossary);
     expect(new Set(entries.map(({ name }) => name)).size).toBe(entries.length);
     expect(entries.filter(({ says }) => says.length > 190 || !says.endsWith("."))).toEqual([]);
   });
 });
 
-it("names lessons that there are", () => {
+it("refers only to existing lessons", () => {
   const lessons = readdirSync(`${import.meta.dirname}/../../lessons`);
   expect(Object.values(metIn).filter((lesson) => !lessons.includes(`${lesson}.md`))).toEqual([]);
 });

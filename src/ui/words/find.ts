@@ -1,20 +1,20 @@
-/** Finds the words of the dictionary in a text: each where it comes first, however it is inflected. */
+/** Finds the first occurrence of each glossary term in a text, in any inflection. */
 import type { Entry, Glossary, Word } from "../i18n/en/glossary";
 
-/** A piece of a text: as it stands, or with the word that it is. */
+/** Plain text, or a match with its term. */
 export type Piece = string | { readonly text: string; readonly word: Word };
 
-/** What has been `met` is not found again; what is found is added to it. The pieces together are the text. */
+/** Skips the terms in `seen` and adds new matches to it. The segments concatenate to the input. */
 export type Find = (text: string, met: Set<Word>) => readonly Piece[];
 
 /**
- * Part of a longer name or a path is no word, as in `worker-1`, nor is "Image…" in a menu. "ReplicaSet-Controller" is
- * two.
+ * Term boundaries. They exclude parts of names or paths (`worker-1`) and menu labels ("Image…").
+ * "ReplicaSet-Controller" is two terms.
  */
 const BEFORE = String.raw`(?<![\p{L}\p{N}_./-])`;
 const AFTER = String.raw`(?![\p{L}\p{N}_/…]|[.-][\p{Ll}\p{N}])`;
 
-/** A form as a pattern: a line may end within it, and what has a small letter may begin a sentence. */
+/** Builds a pattern that allows line breaks within the term, and a capital at the start of a sentence. */
 function patternOf(form: string): string {
   const [first = "", ...rest] = form.replaceAll(/\s+/g, String.raw`\s+`);
   return `${first === first.toUpperCase() ? first : `[${first}${first.toUpperCase()}]`}${rest.join("")}(?:e?s)?`;
@@ -25,7 +25,7 @@ const formsOf = ({ name, as = name }: Entry): readonly string[] => as.split("|")
 export function finderOf(glossary: Glossary): Find {
   const forms = (Object.keys(glossary) as Word[])
     .flatMap((word) => formsOf(glossary[word]).map((form) => ({ word, form })))
-    // "static pod" is looked for before "pod".
+    // Longest first, so "static pod" wins over "pod".
     .toSorted((a, b) => b.form.length - a.form.length);
   const pattern = new RegExp(
     `${BEFORE}(?:${forms.map(({ form }) => `(${patternOf(form)})`).join("|")})${AFTER}`,

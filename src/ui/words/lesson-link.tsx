@@ -1,4 +1,4 @@
-/** The way to the lesson that shows what a word means. */
+/** Link to the lesson that demonstrates a glossary term. */
 import type { ReactNode } from "react";
 import type { Word } from "../i18n/en/glossary";
 import { text } from "../i18n/text";
@@ -10,7 +10,7 @@ interface Props {
   readonly name: string;
 }
 
-/** It opens another page: a lesson begins with a cluster of its own, and this one goes on here. */
+/** Opens a new tab, since a lesson would replace the current cluster. */
 export function LessonLink({ word, name }: Props): ReactNode {
   const lesson = metIn[word];
   const isPlayed = new URLSearchParams(location.search).get("lesson") === lesson;

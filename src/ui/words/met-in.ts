@@ -1,4 +1,4 @@
-/** The lessons that show what a word means, by the names of their files. */
+/** File name of the lesson that demonstrates each glossary term. */
 import type { Word } from "../i18n/en/glossary";
 
 export const metIn: { readonly [W in Word]?: string } = {

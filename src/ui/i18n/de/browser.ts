@@ -1,4 +1,4 @@
-/** Der Browser der Workstation. */
+/** German messages for the workstation's browser. */
 import type { BrowserWords } from "../en/browser";
 
 export const browser: BrowserWords = {

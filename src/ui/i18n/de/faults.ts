@@ -1,4 +1,4 @@
-/** The rows of "Break…" and the signs of faults, in German. */
+/** German messages for the "Break…" menu and fault indicators. */
 import type { FaultWords } from "../en/faults";
 
 export const faults: FaultWords = {

@@ -1,4 +1,4 @@
-/** Was als Nächstes geschehen kann. */
+/** German messages for "What if" scenarios. */
 import { exactSpanText as span } from "../units";
 import type { FutureWords } from "../en/futures";
 

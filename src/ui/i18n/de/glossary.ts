@@ -1,4 +1,4 @@
-/** Words that newcomers meet on the page, in German. */
+/** The German glossary. */
 import type { Glossary } from "../en/glossary";
 
 export const glossary: Glossary = {

@@ -1,4 +1,4 @@
-/** What can be kept and sent, and situations to begin with, in German. */
+/** German messages for "Keep and share" and the starting situations. */
 import type { compare as englishCompare, keep as english, situations as englishSituations } from "../en/keep";
 
 export const keep: typeof english = {

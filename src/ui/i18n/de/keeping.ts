@@ -1,4 +1,4 @@
-/** Saving, opening and sharing sessions, in German. */
+/** German messages for saving, opening and sharing sessions. */
 import type { KeepWords } from "../en/keeping";
 import { plural } from "./plural";
 

@@ -1,4 +1,4 @@
-/** What the signs of the stage mean. */
+/** German messages for the stage legend. */
 import type { LegendWords } from "../en/legend";
 
 export const legend: LegendWords = {

@@ -1,4 +1,4 @@
-/** What some panels and notes say, in German. */
+/** German messages for panels and notices. */
 import type { panels as english } from "../en/panels";
 
 export const panels: typeof english = {

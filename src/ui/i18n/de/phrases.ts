@@ -1,4 +1,4 @@
-/** What controllers compare and do, in German. */
+/** German phrases for controllers' comparisons and actions. */
 import type { Noun } from "../../../scene/phrases";
 import type { Words } from "../text";
 import { plural } from "./plural";

@@ -1,4 +1,4 @@
-/** The words about what is selected. */
+/** German messages for the selection and inspector. */
 import type { Words } from "../text";
 
 export const selected: Pick<Words["text"], "selection" | "inspector"> = {

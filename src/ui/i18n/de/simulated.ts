@@ -1,4 +1,4 @@
-/** What is simulated, in German: as many points as in English, in the same order. */
+/** German notes on the simulation's scope. Must match the English ones in number and order. */
 import { describeSettings } from "../../../shared/simulated-settings";
 import { UNHEEDED_NAMES } from "../../../shared/unheeded";
 import { KINDS } from "../kinds";

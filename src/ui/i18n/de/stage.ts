@@ -1,4 +1,4 @@
-/** The words on the stage and in the ledger. */
+/** German messages for the stage and ledger. */
 import type { Words } from "../text";
 import { plural } from "./plural";
 

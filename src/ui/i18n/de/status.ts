@@ -1,4 +1,4 @@
-/** The words above and below the stage. */
+/** German messages for the health summary and story bar. */
 import type { Words } from "../text";
 
 export const status: Pick<Words["text"], "health" | "story"> = {

@@ -1,4 +1,4 @@
-/** What the story tells, in German. */
+/** German story captions. */
 import type { Tellings } from "../../../scene/tellings";
 import { controllerName } from "../controllers";
 import type { Story, Words } from "../en/story";

@@ -1,4 +1,4 @@
-/** Every word the page says by itself, in German. */
+/** Core German UI messages. */
 import type { Words } from "../text";
 import { compare, keep, situations } from "./keep";
 import { panels } from "./panels";

@@ -1,4 +1,4 @@
-/** Cluster, die Leute mitbringen. */
+/** German messages for imported clusters. */
 import type { TwinWords } from "../en/twin";
 
 export const twin: TwinWords = {

@@ -1,4 +1,4 @@
-/** What was done, and what things are like, in German. */
+/** German descriptions of user actions and entity states. */
 import type { Words } from "../text";
 import { faultCaptions } from "./faults";
 
@@ -38,7 +38,7 @@ const deeds: Words["views"]["deeds"] = {
   image: ({ name, image }) => `Image von ${name}: ${image}`,
 };
 
-/** For what the scene says in keys and figures. */
+/** Formatters for the scene's message keys and values. */
 export const views: Words["views"] = {
   deeds,
   detail: {

@@ -1,4 +1,4 @@
-/** Why things are as they are, in German. */
+/** German messages for the "Why" view. */
 import type { PeerWords } from "../../../scene/why/reasons";
 import { story } from "./story";
 import type { WhyWords } from "../en/why";

@@ -1,4 +1,4 @@
-/** All that the page says, in German. */
+/** The complete German translation. */
 import type { Words } from "../text";
 import { browser } from "./browser";
 import { classroom } from "./classroom";

@@ -1,4 +1,4 @@
-/** The browser of the workstation. */
+/** English messages for the workstation's browser. */
 export const browser = {
   label: "Browser of the workstation",
   page: "The page",

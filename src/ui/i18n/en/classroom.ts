@@ -1,4 +1,4 @@
-/** What is said where a class follows the stage on its own devices; loaded with that. */
+/** English messages for classroom mode, loaded with that feature. */
 const people = (count: number): string => `${count} ${count === 1 ? "device" : "devices"}`;
 
 export const classroom = {

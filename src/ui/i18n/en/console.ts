@@ -1,4 +1,4 @@
-/** What the teacher's console says; loaded with it. */
+/** English messages for the teacher's console, loaded with it. */
 export const desk = {
   title: "Teacher's console",
   place: (step: number, steps: number) => `step ${step} of ${steps}`,

@@ -1,4 +1,4 @@
-/** The rows of "Break…" and the signs of faults, in English. % is the target. */
+/** English messages for the "Break…" menu and fault indicators. % is the target. */
 
 export type FaultWords = typeof faults;
 

@@ -1,4 +1,4 @@
-/** What may happen next, in English. */
+/** English messages for "What if" scenarios. */
 import type { Fare, Fate, Findings, Grounds, Knob } from "../../../futures/experiment";
 import type { Question } from "../../../futures/questions";
 import { exactSpanText as span } from "../units";

@@ -1,8 +1,8 @@
-/** The words of the chart of copies, in English. */
+/** English messages for the replica chart. */
 import type { Stretch } from "../../../scene/gap/types";
 import type { TellingKey } from "../../../scene/tellings";
 
-/** A long and a short way to say it. `took`: how long it has lasted; `seconds`: of a toleration. */
+/** Long and short labels. `took` is the elapsed time; `seconds` is a toleration's duration. */
 type StretchWords = (took: string, seconds: number) => readonly [long: string, short: string];
 
 const stretches: Readonly<Record<Stretch["key"], StretchWords>> = {
@@ -24,7 +24,7 @@ const stretches: Readonly<Record<Stretch["key"], StretchWords>> = {
   surplus: () => ["more copies run than are desired", "too many"],
 };
 
-/** The beats that are marks. Where room is short, the first ones keep their words. */
+/** Beats shown as markers. When space is short, earlier entries keep their labels. */
 const marks = {
   "quorum-lost": "no majority",
   "api-gone": "no API",

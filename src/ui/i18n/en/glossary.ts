@@ -1,6 +1,6 @@
 /**
- * Words that newcomers meet on the page, each in a sentence or two: what a thing is, and not all that comes of it. That
- * is what lessons ask, and whoever guesses may look here.
+ * The English glossary. Entries define a term in a sentence or two but omit its consequences, so that they do not
+ * give away the lessons' quiz answers.
  */
 
 export interface Entry {
@@ -340,7 +340,7 @@ export const glossary = {
   },
   watch: {
     name: "watch",
-    // "Watch the pods" asks for something else.
+    // Avoids matching the verb, as in "Watch the pods".
     as: "watches",
     says: "A request that stays open. The API server reports each change at once, so nobody has to ask again.",
   },

@@ -1,4 +1,4 @@
-/** What can be kept and sent, and situations to begin with, in English. */
+/** English messages for "Keep and share" and the starting situations. */
 
 export const keep = {
   title: "Keep and share",

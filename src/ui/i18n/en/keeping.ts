@@ -1,4 +1,4 @@
-/** Saving, opening and sharing sessions, in English. */
+/** English messages for saving, opening and sharing sessions. */
 import { plural } from "./plural";
 
 export const keeping = {

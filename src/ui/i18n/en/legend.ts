@@ -1,4 +1,4 @@
-/** What the signs of the stage mean. */
+/** English messages for the stage legend. */
 export const legend = {
   title: "Legend",
   close: "Close",

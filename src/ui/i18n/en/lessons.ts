@@ -1,10 +1,10 @@
-/** What the player of lessons says; loaded with it. */
+/** English messages for the lesson player, loaded with it. */
 import type { Problems } from "../../../lessons/format/problem";
 import { plural } from "./plural";
 
 type ProblemWords = { readonly [K in keyof Problems]: (values: Problems[K]) => string };
 
-/** What may have been meant, or all that there is. */
+/** Suggests the closest name, or lists the valid ones. */
 const meant = (near: string, known = ""): string =>
   near === "" ? known && `there are ${known}` : `did you mean "${near}"?`;
 
@@ -91,7 +91,7 @@ export const lessons = {
   vain: (condition: string, minutes: number, now: string) =>
     `wait until ${condition}\n${minutes} minutes passed in vain${now && `: now ${now}`}`,
   nameless: (name: string) => `let ${name} = …\nthere is nothing that could have this name`,
-  /** What a learner is told who made a usual mistake; Markdown. Others stand in `text.meant`. */
+  /** Markdown hints for common learner mistakes. More are in `text.meant`. */
   slips: {
     image: ({ is, wanted }: Instead) =>
       `There is no image \`${is}\`. This step needs \`${wanted}\`: press **Again**, and type that.`,

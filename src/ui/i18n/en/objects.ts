@@ -1,4 +1,4 @@
-/** The words of the view Objects. */
+/** English messages for the Objects view. */
 import type { EdgeType, Missing } from "../../../scene/objects/types";
 import { plural } from "./plural";
 

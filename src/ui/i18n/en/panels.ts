@@ -1,4 +1,4 @@
-/** What some panels and notes say, in English. */
+/** English messages for panels and notices. */
 export const panels = {
   connect: {
     title: "Connect kubectl",

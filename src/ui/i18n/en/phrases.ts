@@ -1,4 +1,4 @@
-/** What controllers compare and do, in English. */
+/** English phrases for controllers' comparisons and actions. */
 import type { Noun, Phrases, Saying } from "../../../scene/phrases";
 import { plural } from "./plural";
 

@@ -1,4 +1,4 @@
-/** The words about what is selected. */
+/** English messages for the selection and inspector. */
 
 export const selected = {
   selection: {

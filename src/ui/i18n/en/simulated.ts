@@ -1,4 +1,4 @@
-/** What is simulated, and where it differs from a real cluster of Kubernetes v1.36. Kept true with every change. */
+/** The simulation's scope and its differences from real Kubernetes v1.36. Update it with every change. */
 import { describeSettings } from "../../../shared/simulated-settings";
 import { UNHEEDED_NAMES } from "../../../shared/unheeded";
 import { KINDS } from "../kinds";

@@ -1,4 +1,4 @@
-/** The words on the stage and in the ledger. */
+/** English messages for the stage and ledger. */
 import type { PodWord } from "../../../scene/types";
 import { plural } from "./plural";
 

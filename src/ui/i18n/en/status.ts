@@ -1,4 +1,4 @@
-/** The words above and below the stage. */
+/** English messages for the health summary and story bar. */
 
 export const status = {
   health: {

@@ -1,4 +1,4 @@
-/** What the story tells, in English: a sentence for the stage, and a smaller line for those who want to know more. */
+/** English story captions: a sentence for the stage, and an optional detail line. */
 import type { TellingKey, Tellings } from "../../../scene/tellings";
 import { controllerName } from "../controllers";
 import { deedIn } from "../deed-words";
@@ -16,7 +16,7 @@ export interface Story {
   readonly tellings: { readonly [K in TellingKey]: Wording<K, Words> };
   /** Who has no name in the values, and stands at the beginning. */
   readonly who: RegExp;
-  /** When a command was meant for something that has another name in this run. */
+  /** Shown when a command's target has a different name in this run. */
   readonly standIn: (old: string, now: string) => string;
 }
 

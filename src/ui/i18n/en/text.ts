@@ -1,4 +1,4 @@
-/** Every word the page says by itself, in English. */
+/** Core English UI messages. */
 
 import { compare, keep, situations } from "./keep";
 import { panels } from "./panels";

@@ -1,4 +1,4 @@
-/** What a newcomer can try on the stage, and what is good to know; loaded with Help. Code stands between backticks. */
+/** Suggested experiments and tips, loaded with Help. Backticks mark code. */
 interface Try {
   readonly title: string;
   readonly says: string;

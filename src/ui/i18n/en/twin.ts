@@ -1,4 +1,4 @@
-/** Clusters that people bring along. */
+/** English messages for imported clusters. */
 import type { TwinFault } from "../../../scene/twin-faults";
 import type { Guess } from "../../../shared/twin";
 import { plural } from "./plural";

@@ -1,4 +1,4 @@
-/** What was done, in a few words that are mostly kubectl's, and what things are like; in English. */
+/** English descriptions of user actions, mostly in kubectl's terms, and of entity states. */
 import type { Deeds } from "../../../scene/deeds";
 import type { RowKey } from "../../../scene/inspect-types";
 import type { ActualPod, Held, ProcessRole } from "../../../scene/types";
@@ -42,7 +42,7 @@ const deeds: DeedWords = {
   image: ({ name, image }) => `image of ${name}: ${image}`,
 };
 
-/** For what the scene says in keys and figures. */
+/** Formatters for the scene's message keys and values. */
 export const views = {
   deeds,
   detail: {

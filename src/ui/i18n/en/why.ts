@@ -1,4 +1,4 @@
-/** Why things are as they are, in English. */
+/** English messages for the "Why" view. */
 import type { ActKey, Relation } from "../../../scene/inspect-types";
 import type { PeerWords, Reasons } from "../../../scene/why/reasons";
 import type { TellingKey } from "../../../scene/tellings";
@@ -15,9 +15,9 @@ export interface WhyWords {
   readonly rawFields: string;
   readonly idle: string;
   readonly reasons: { readonly [K in keyof Reasons]: (values: Reasons[K]) => string };
-  /** A reason that speaks of "it", said of a pod by its name. */
+  /** Replaces "it" in a reason with the pod's name. */
   readonly ofPod: (sentence: string, pod: string) => string;
-  /** What began it, as `because` needs it; of the rest nobody would say that it is the reason for a pod. */
+  /** Root cause clauses for `because`. Only captions that can explain a pod have one. */
   readonly beginnings: { readonly [K in TellingKey]?: Wording<K, string> };
   /** "Because you pulled the plug of worker-2, 6 min ago." */
   readonly because: (beginning: string, ago: string) => string;

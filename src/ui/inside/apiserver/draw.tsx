@@ -1,4 +1,7 @@
-/** An API server: one request on a rail of gates, and beside it the newest others. */
+/**
+ * Inside view of an API server: one request passing through the handler chain ("gates"), beside a list of recent
+ * requests.
+ */
 import type { ReactNode } from "react";
 import type { ApiserverPicture, RequestBrief } from "../../../scene/inside/apiserver-types";
 import type { InsideView } from "../../../scene/inside/types";

@@ -21,7 +21,7 @@ export function SendRequest(): ReactNode {
       value=""
       onChange={({ target }) => {
         sendSample(target.value);
-        // The next key of a clicker is for the gates, and must not choose again.
+        // Move focus away, so that a clicker's next key steps through the gates instead of selecting again.
         target.closest("section")?.focus();
       }}
     >

@@ -1,4 +1,4 @@
-/** The gates of a request, each with what came of it and its sentence. */
+/** The gates of a request, each with its outcome and caption. */
 import type { GateView, RequestView } from "../../../scene/inside/apiserver-types";
 import { insideWords } from "../../i18n/inside";
 import type { Spoken } from "../../i18n/tell";

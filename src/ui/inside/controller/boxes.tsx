@@ -1,4 +1,4 @@
-/** What stands in the stations of a controller's round. */
+/** Contents of the stations of a controller's round. */
 import type { ReactNode } from "react";
 import type { ControllerPicture, SyncView } from "../../../scene/inside/controller-types";
 import type { AddressDiff } from "../../../shared/address-diff";

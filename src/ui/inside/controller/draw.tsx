@@ -1,4 +1,4 @@
-/** A controller's loop: watch, own copy, queue, compare, act. */
+/** Inside view of a controller's loop: watch, cache, queue, compare, act. */
 import type { ReactNode } from "react";
 import type { ControllerPicture, SyncBrief } from "../../../scene/inside/controller-types";
 import type { InsideView } from "../../../scene/inside/types";

@@ -1,4 +1,4 @@
-/** The controllers of a manager: the well-known ones stand first, and some can be given work. */
+/** Tabs for a manager's controllers, well-known ones first, and buttons that trigger some of them. */
 import type { ReactNode } from "react";
 import type { ControllerPicture } from "../../../scene/inside/controller-types";
 import type { InsideView } from "../../../scene/inside/types";
@@ -87,7 +87,7 @@ const TOKEN_SECRET: HttpRequestSpec = {
   },
 };
 
-/** For controllers that nothing on the stage wakes. */
+/** Triggers a controller that no stage action would wake. */
 export function GiveWork({ view: { component, loop } }: { readonly view: InsideView }): ReactNode {
   const { makeNamespace, makeSecret } = insideWords().controller;
   const button = (label: string, work: () => Promise<unknown>): ReactNode => (

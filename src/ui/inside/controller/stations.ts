@@ -1,15 +1,15 @@
-/** The five stations of a controller's round, each with its sentence. */
+/** The five stations of a controller's round, each with its caption. */
 import type { ActView, SyncView } from "../../../scene/inside/controller-types";
 import { insideWords } from "../../i18n/inside";
 import type { Spoken } from "../../i18n/tell";
 import { phraseText } from "../../i18n/views";
 import type { Station } from "../drawing";
 
-/** That the cloud does not know a machine is an answer. */
+/** A 404 on GET is not a failure: the cloud reports an unknown machine that way. */
 export const hasFailed = ({ status, line }: ActView): boolean =>
   status !== undefined && (status === 0 || status >= 400) && !(status === 404 && line.startsWith("GET"));
 
-/** The request that stands for what it did: the cloud's, else the first that is no report. */
+/** The round's main request: the cloud call, or else the first that is not a status update. */
 export const mainAct = ({ acts }: SyncView): ActView | undefined =>
   acts.find(({ isCloud }) => isCloud) ?? acts.find(({ line }) => !line.endsWith("/status")) ?? acts[0];
 
@@ -22,7 +22,7 @@ function saidOfCompare({ name, silence, counts, compared, acts }: SyncView, who:
   return acts.length > 0 ? said.differs(name) : said.agrees(name);
 }
 
-/** "write it" alone says too little for a headline. */
+/** Expands vague actions such as "write it" for use in a headline. */
 function deedOf({ want, action }: NonNullable<SyncView["compared"]>): string {
   const isVague = typeof action === "string" && /^(?:create|write) (?:it|them)\b/.test(action);
   return isVague ? insideWords().controller.provide(phraseText(want)) : phraseText(action);
@@ -33,7 +33,7 @@ function actOf(sync: SyncView, isOpen: boolean): Pick<Station, "state" | "said">
   const { compared, silence, name, retryAfter, acts } = sync;
   const main = mainAct(sync);
   if (!main) return { state: isOpen ? "ahead" : "skipped" };
-  // A report that is refused is news only where it sends the key back.
+  // A rejected status update is shown only if it requeues the key.
   const failed = acts.find((act) => hasFailed(act) && (retryAfter !== undefined || act.line === main.line));
   if (failed)
     return {

@@ -1,4 +1,4 @@
-/** etcd: one entry in the logs of all members, and what one of them keeps. */
+/** Inside view of etcd: one entry in every member's log, and the key space of one member. */
 import type { EtcdPicture } from "../../../scene/inside/etcd-types";
 import type { InsideView } from "../../../scene/inside/types";
 import { insideWords } from "../../i18n/inside";

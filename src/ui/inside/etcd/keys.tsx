@@ -1,4 +1,4 @@
-/** The keys of a member as folders, and the value of one. */
+/** Browses a member's keys as folders and shows the selected value. */
 import type { MouseEvent, ReactNode } from "react";
 import type { KeysView } from "../../../scene/inside/etcd-types";
 import { Button } from "../../components/button";
@@ -7,7 +7,7 @@ import { chooseDetail, useInside } from "../../store/inside";
 import { Few } from "../lists";
 import { Heading, useStation } from "../station";
 
-/** The button of a folder goes when the folder opens: the focus stays in the list. */
+/** Opening a folder unmounts its button, so move focus to the list first. */
 function open({ currentTarget }: MouseEvent, path: string): void {
   if (path.endsWith("/")) currentTarget.parentElement?.focus();
   chooseDetail(path);

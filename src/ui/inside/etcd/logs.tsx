@@ -1,11 +1,11 @@
-/** The logs of all members, one below the other. */
+/** Table of the Raft logs, one row per member. */
 import type { ReactNode } from "react";
 import type { EntryView, EtcdPicture } from "../../../scene/inside/etcd-types";
 import { insideWords } from "../../i18n/inside";
 import { useStation } from "../station";
 import { isOnDisk, labelOf, majorityOf } from "./stations";
 
-/** The last entry is shown only as far as it has been told. */
+/** Shows the last entry's state only up to the station being narrated. */
 function useEntries({ entries, members }: EtcdPicture): readonly EntryView[] {
   const isTold = useStation("append").isReached;
   const isCopied = useStation("replicate").isReached;

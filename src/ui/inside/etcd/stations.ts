@@ -1,4 +1,4 @@
-/** The way of one entry: into the leader's log, to the others, a majority, the keys. */
+/** The stations of one Raft entry: append, replicate, commit, apply. */
 import type { EntryBrief, EntryView, EtcdPicture } from "../../../scene/inside/etcd-types";
 import { insideWords } from "../../i18n/inside";
 import type { Station } from "../drawing";
@@ -15,7 +15,7 @@ export const labelOf = ({ kind, name, deed }: EntryBrief): string =>
 
 type Told = Pick<Station, "state" | "said">;
 
-/** As far as it has come. */
+/** Statuses of the stations that the entry has reached. */
 function wayOf(entry: EntryView, members: EtcdPicture["members"]): Told[] {
   const { index, leader, voters, state, revision, name } = entry;
   const copies = entry.copiesAtQuorum ?? entry.copies;

@@ -76,7 +76,7 @@ export function CloseGap({
   );
 }
 
-/** It grows and shrinks as its steps are told. */
+/** Shows the sandbox as of the step being narrated. */
 function Sandbox({ sync: { name, before, after } }: { readonly sync: PodSyncView }): ReactNode {
   const words = insideWords().kubelet;
   const { stations, current } = useContext(StationContext);
@@ -150,7 +150,7 @@ export function Report({
 }: KubeletProps): ReactNode {
   const words = insideWords().kubelet;
   const { current } = useContext(StationContext);
-  // It also reports while it waits.
+  // The kubelet also reports status while a step is waiting.
   const isShown = useStation("report").isReached || !current || current.state === "waiting";
   return (
     <StationBox id="report" className="pod-sync">

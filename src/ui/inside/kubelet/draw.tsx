@@ -1,4 +1,4 @@
-/** The kubelet's loop: what should run, what closes the gap, what runs, and the report. */
+/** Inside view of the kubelet's loop: desired pods, sync steps, running pods and status report. */
 import type { ReactNode } from "react";
 import type { KubeletPicture } from "../../../scene/inside/kubelet-types";
 import type { InsideView } from "../../../scene/inside/types";

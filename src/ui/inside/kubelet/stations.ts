@@ -1,10 +1,10 @@
-/** The stations of a kubelet's round, each with its sentence. */
+/** The stations of a kubelet's round, each with its caption. */
 import type { PodSyncView, StepId, StepView } from "../../../scene/inside/kubelet-types";
 import { insideWords } from "../../i18n/inside";
 import type { Spoken } from "../../i18n/tell";
 import type { Station } from "../drawing";
 
-/** Upstream's terms. The other steps show what they are about. */
+/** Upstream terms. Other steps show their subject instead. */
 const TERMS: Readonly<Partial<Record<StepId, string>>> = {
   admit: "admission",
   runtime: "CRI",

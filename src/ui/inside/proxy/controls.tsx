@@ -1,4 +1,4 @@
-/** Chooses a Service, and sends a request to it. */
+/** Controls to pick a Service and send a request to it. */
 import type { ReactNode } from "react";
 import type { ProxyPicture } from "../../../scene/inside/proxy-types";
 import type { InsideView } from "../../../scene/inside/types";
@@ -43,7 +43,7 @@ export function SendRequest({ view: { component, host, picture, stale } }: Proxy
   const sendTo = async (port: number): Promise<void> => {
     await run({ type: "send-request", host, namespace, service, port });
     const query = { component, host, detail: chosen };
-    // Of a component in trouble, only a round that is asked for is told.
+    // An unhealthy component's round is narrated only if it is requested by id.
     const view = isOrphaned || stale ? await tell({ t: "inside", query }) : undefined;
     lookInside({ ...query, round: view?.round?.id });
     await send({ t: "play" });

@@ -1,4 +1,4 @@
-/** kube-proxy's loop: the watch fills its own copy, and from that it writes rules into the kernel. */
+/** Inside view of kube-proxy: a watch fills the cache, from which it writes kernel rules. */
 import { useContext } from "react";
 import type { ReactNode } from "react";
 import type { ProxyPicture } from "../../../scene/inside/proxy-types";
@@ -19,7 +19,7 @@ function ProxyLoop({ view }: ProxyProps): ReactNode {
   const { proxy: words, controller } = insideWords();
   const { picture, stale } = view;
   const { service, believed, isOrphaned, rounds } = picture;
-  // Once the round has been told, the rules are those of this moment.
+  // After the round has been narrated, show the current rules.
   const isOfRound = useContext(StationContext).current !== undefined || !picture.hasChangedSince;
   const [round, rules] = isOfRound ? [picture.round, picture.ofRound] : [undefined, picture.now];
   const copy = useStation("copy");

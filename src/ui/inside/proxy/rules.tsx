@@ -1,4 +1,4 @@
-/** The way of a request: the address of a Service, its rules, and what is at their ends. */
+/** The path of a request: a Service's address, its rules and their backends. */
 import type { ReactNode } from "react";
 import type { ProxyPicture, RulesView, RuleView } from "../../../scene/inside/proxy-types";
 import { insideWords } from "../../i18n/inside";

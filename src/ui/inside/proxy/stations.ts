@@ -1,4 +1,4 @@
-/** The stations of a change of rules and of a request, each with its sentence. */
+/** The stations of a rule change and of a request, each with its caption. */
 import type { ProxyPicture, RequestView, RulesChange, RulesView } from "../../../scene/inside/proxy-types";
 import type { InsideWords } from "../../i18n/en/inside/words";
 import { insideWords } from "../../i18n/inside";

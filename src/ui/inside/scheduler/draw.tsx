@@ -1,4 +1,4 @@
-/** The scheduler: the pods that wait, and a table of nodes for the one whose turn it is. */
+/** Inside view of the scheduler: its queues, and a table of nodes for the pod being scheduled. */
 import { useContext } from "react";
 import type { ReactNode } from "react";
 import type { AttemptView, QueuesView, SchedulerPicture } from "../../../scene/inside/scheduler-types";
@@ -24,7 +24,7 @@ const Pods = ({ queue }: { readonly queue: QueuesView["active"] | undefined }): 
 
 function Queues({ picture: { attempt, queues: now } }: { readonly picture: SchedulerPicture }): ReactNode {
   const words = insideWords().scheduler;
-  // While a round is told, all is as it was then.
+  // While narrating a round, show the queues as they were then.
   const isTold = useContext(StationContext).current !== undefined;
   const queues = isTold ? attempt?.queues : now;
   return (

@@ -1,4 +1,4 @@
-/** The nodes of one attempt: what the filters said of each, and its points. */
+/** The nodes of one scheduling attempt, with their filter results and scores. */
 import type { ReactNode } from "react";
 import type { AttemptView, DroppedRow, FeasibleNode } from "../../../scene/inside/scheduler-types";
 import { insideWords } from "../../i18n/inside";
@@ -7,7 +7,7 @@ import { bytesText } from "../../i18n/units";
 import { useCluster } from "../../store/cluster-store";
 import { useStation } from "../station";
 
-/** As a manifest would have it. */
+/** Formats a resource quantity in the units used in manifests. */
 export const amountText = (of: "cpu" | "memory", amount: number): string =>
   of === "cpu" ? `${amount / 1000}\u00a0CPU` : bytesText(amount).replace(" ", "\u00a0");
 

@@ -1,4 +1,4 @@
-/** The four stations of an attempt to place a pod, each with its sentence. */
+/** The four stations of a scheduling attempt, each with its caption. */
 import type { AttemptView } from "../../../scene/inside/scheduler-types";
 import { insideWords } from "../../i18n/inside";
 import type { Station } from "../drawing";

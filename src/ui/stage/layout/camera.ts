@@ -1,6 +1,6 @@
 /**
- * The camera of a link (`eye=`). Each screen has a layout of its own, so a link speaks of a map that is the same for
- * all. The figures of that map are part of the format of links, and never change.
+ * Converts the camera of a link (`eye=`). Layouts vary by screen, so links use a fixed reference layout. Its
+ * dimensions are part of the link format and must never change.
  */
 import type { Camera } from "../../store/ui-store";
 import { bottom, rect, right, type Rect } from "./geometry";
@@ -12,7 +12,7 @@ const LEFT = 128;
 const TOP = 320;
 const BAND = 946;
 
-/** Size of a cell, the gap below it, and the least number of columns. */
+/** Cell width and height, row gap, and minimum number of columns. */
 function cellOf({ workers, workerMode }: StageLayout): readonly [number, number, number, number] {
   if (workerMode === "rack") return [302, 326, 46, 4];
   return workers.length > 20 ? [141, 90, 28, 6] : [302, 240, 46, 4];
@@ -38,7 +38,7 @@ function linkMap(layout: StageLayout): Places {
   return map;
 }
 
-/** The same spot of the nearest machine, and that machine as large. */
+/** Maps a camera between layouts, preserving its position on the nearest machine and that machine's apparent size. */
 function transfer(camera: Camera, from: Places, to: Places): Camera {
   const { x, y, zoom } = camera;
   let best = { camera, distance: Infinity };

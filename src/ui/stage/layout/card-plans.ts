@@ -1,7 +1,7 @@
-/** Where the parts of a machine stand on its card. All masters share one plan, and so do all workers. */
+/** Lays out a machine's components on its card. All masters share one plan, as do all workers. */
 import { bottom, rect, right, type Rect, type Size } from "./geometry";
 
-/** How much a card says: figures below each name, names with air around them, or names set close. */
+/** Level of detail: names with metrics, spaced names, or compact names. */
 export type Detail = "figures" | "names" | "tight";
 
 export const MASTER_PARTS = [
@@ -15,34 +15,34 @@ export const NODE_PARTS = ["kubelet", "kube-proxy", "containerd"] as const;
 export type PartName = (typeof MASTER_PARTS)[number] | (typeof NODE_PARTS)[number];
 
 export interface CardPlan extends Size {
-  /** `small`: parts have smaller letters. `signs`: they have no names, and the frame names them. */
+  /** `small`: smaller text. `signs`: icons only, with the legend on the frame. */
   readonly form: "figures" | "names" | "small" | "signs";
   readonly head: Rect;
   /** Below the head: CPU and memory. */
   readonly resources?: Rect;
-  /** By the name of the process. What has no place here is folded. */
+  /** By process name. Processes without an entry are collapsed. */
   readonly parts: ReadonlyMap<string, Rect>;
-  /** The box of containerd, in which the pods lie. */
+  /** containerd's box, which contains the pods. */
   readonly runtime?: Rect;
-  /** Where the system's pods are folded; without it they stand among the others. */
+  /** The badge for collapsed system pods. Without it they appear among the other pods. */
   readonly system?: Rect;
   readonly pods: Rect;
 }
 
-/** Between a card's edge and its parts: lines run there. */
+/** Card padding, which wires run through. */
 export const PAD = 8;
-/** Widths from which two parts stand side by side: with large letters, and with small ones. */
+/** Minimum card widths for two components side by side, with large and with small text. */
 const WIDE = 250;
 const TWO_PARTS = { master: 228, worker: 190 };
 export const NARROWEST = { master: 104, worker: 140, small: 96 };
-/** containerd with one row of names. */
+/** Fits containerd with one row of named pods. */
 export const LEAST_RUNTIME = 58;
-/** So much of a master's card goes to its parts where pods stand beside them. */
+/** Width for a master's components when pods are placed beside them. */
 const BESIDE_PODS = 300;
 
 type Parts = readonly (readonly [PartName, Rect])[];
 
-/** containerd: its name and the system's mark in one line, and the pods below. */
+/** Adds containerd's box: its name and the system badge on one line, and the pods below. */
 function withRuntime(plan: Omit<CardPlan, "pods">, box: Rect): CardPlan {
   const line = box.h > 80 ? 28 : 24;
   const name = rect(box.x, box.y, plan.form === "small" ? 98 : 108, line);
@@ -64,7 +64,7 @@ interface ControlPlane extends Pick<CardPlan, "form" | "head"> {
   readonly parts: Parts;
 }
 
-/** The API server is the hub: etcd lies above it, and those who decide below. */
+/** Puts the API server in the middle, etcd above it, and the scheduler and controllers below. */
 function controlPlane(w: number, detail: Detail, cloud: boolean): ControlPlane {
   const names = MASTER_PARTS.slice(0, cloud ? undefined : -1);
   const placed = (...rects: readonly Rect[]): Parts =>
@@ -97,14 +97,14 @@ function controlPlane(w: number, detail: Detail, cloud: boolean): ControlPlane {
   return { form, head: rect(0, 0, cloud ? corner.x : w, 40), parts };
 }
 
-/** `forPods`: so much higher it is for people's pods; 0 where masters run none. */
+/** `forPods` is the extra height for user pods, or 0 if masters run none. */
 export function masterPlan(w: number, detail: Detail, cloud: boolean, forPods: number): CardPlan {
   const isBeside = forPods > 0 && w >= 2 * BESIDE_PODS;
   const { form, head, parts } = controlPlane(isBeside ? BESIDE_PODS : w, detail, cloud);
   const end = Math.max(...parts.map(([, part]) => bottom(part))) + PAD;
   const h = forPods === 0 ? end : end + forPods + (isBeside ? -LEAST_RUNTIME : PAD);
   const plan = { form, w, h, head, parts: new Map(parts) };
-  // The system's pods may come to any master. They sit on its upper edge, and take no room from others.
+  // System pods can run on any master. They sit on its top edge and take no space.
   if (forPods === 0)
     return { ...plan, pods: rect(Math.max(PAD, w - 124), -23, Math.min(116, w - 2 * PAD), 28) };
   const below = rect(PAD, end, w - 2 * PAD, forPods);
@@ -112,7 +112,7 @@ export function masterPlan(w: number, detail: Detail, cloud: boolean, forPods: n
   return withRuntime(plan, isBeside ? rect(BESIDE_PODS, PAD, w - BESIDE_PODS - PAD, h - 2 * PAD) : below);
 }
 
-/** A worker whose parts have names; undefined where they have no room. `sized`: machines differ, and say how. */
+/** Plan for a worker with named components, or undefined if they do not fit. `sized` adds the machine's capacity. */
 export function workerPlan({ w, h }: Size, detail: Detail, sized: boolean): CardPlan | undefined {
   const isTight = detail === "tight";
   const form = isTight || w < WIDE ? "small" : detail;
@@ -136,7 +136,7 @@ export function workerPlan({ w, h }: Size, detail: Detail, sized: boolean): Card
   return withRuntime({ form, w, h, head, parts, ...(resources && { resources }) }, box);
 }
 
-/** A worker among many: its name, its parts as signs where there is room, and its pods. */
+/** Compact worker plan: name, component icons if they fit, and pods. */
 export function smallPlan({ w, h }: Size): CardPlan | undefined {
   if (w < NARROWEST.small || h < 44) return undefined;
   const isBeside = w >= 170;
@@ -148,7 +148,7 @@ export function smallPlan({ w, h }: Size): CardPlan | undefined {
   return { form: "signs", w, h, head, parts, pods: rect(6, top, w - 12, h - top - 4) };
 }
 
-/** A rack: in the place of pods stand its machines. */
+/** Plan for a rack, whose pod area holds its machines. */
 export function rackPlan({ w, h }: Size): CardPlan | undefined {
   if (w < 170 || h < 100) return undefined;
   return {

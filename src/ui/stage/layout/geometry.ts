@@ -1,4 +1,4 @@
-/** Rectangles and lines on the stage. Its unit is the pixel of a projector: the name of a machine is 20 high. */
+/** Rectangles and lines on the stage. The unit is a projector pixel: a machine's name is 20 high. */
 
 export interface Size {
   readonly w: number;
@@ -18,24 +18,24 @@ export const bottom = ({ y, h }: Rect): number => y + h;
 export const centreX = ({ x, w }: Rect): number => x + w / 2;
 export const centreY = ({ y, h }: Rect): number => y + h / 2;
 
-/** A place on a card, as a place on the stage. */
+/** Converts card coordinates to stage coordinates. */
 export const onCard = (card: Rect, { x, y, w, h }: Rect): Rect => rect(card.x + x, card.y + y, w, h);
 
 export const grown = ({ x, y, w, h }: Rect, sides: number, above: number, below: number): Rect =>
   rect(x - sides, y - above, w + 2 * sides, h + above + below);
 
-/** What only touches does not overlap. */
+/** Rectangles that only touch do not overlap. */
 export const overlap = (a: Rect, b: Rect): boolean =>
   a.x + 0.5 < right(b) && b.x + 0.5 < right(a) && a.y + 0.5 < bottom(b) && b.y + 0.5 < bottom(a);
 
-/** Does a line, whose pieces run along the axes, pass through a box? */
+/** True if an axis-aligned polyline passes through the box. */
 export const passes = (points: readonly Point[], box: Rect): boolean =>
   points.some(([x, y], at) => {
     const [x0, y0] = points[at - 1] ?? [x, y];
     return overlap(rect(Math.min(x, x0), Math.min(y, y0), Math.abs(x - x0), Math.abs(y - y0)), box);
   });
 
-/** A line that goes down or up first, then across, and so on: `turns` are y, x, y, … */
+/** Builds a polyline of alternating vertical and horizontal segments. `turns` are y, x, y, … */
 export function line(from: Point, ...turns: readonly number[]): Point[] {
   let last = from;
   return [from, ...turns.map((to, at) => (last = at % 2 === 0 ? [last[0], to] : [to, last[1]]))];

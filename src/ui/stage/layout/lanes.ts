@@ -1,4 +1,6 @@
-/** The lanes between the cards, which wires and messages share. Control comes from above, users from below. */
+/**
+ * Lanes between the cards, shared by wires and messages. Control traffic enters from above, user traffic from below.
+ */
 import { bottom, centreX, centreY, line, passes, right, type Point, type Rect } from "./geometry";
 import { processRect, type StageLayout } from "./layout";
 import { hasName, POD_GAP, slotRect, type StagePlaces } from "./pod-places";
@@ -10,10 +12,10 @@ export const isOutside = (host: string): boolean =>
 /** The card on which a machine is drawn: its own, or its rack. */
 export const cardOf = ({ rackOf }: StageLayout, host: string): string => rackOf.get(host) ?? host;
 
-/** Between those outside and the frames. */
+/** The x coordinate of the gutter between the external hosts and the frames. */
 export const gutterX = ({ rows }: StageLayout): number => rows.workers.x - 16;
 
-/** From a card to the load balancer's line. The first piece is the wire that only this host has. */
+/** Route from a card to the load balancer's line. The first segment belongs to this host alone. */
 export function controlLane(layout: StageLayout, host: string): Point[] {
   const card = layout.hosts.get(host);
   const { lineY, rows } = layout;
@@ -31,7 +33,7 @@ export function controlLane(layout: StageLayout, host: string): Point[] {
   return card.y === rows.workers.y ? line(port, lineY) : line(port, card.y - 8, rows.workers.x - 5, lineY);
 }
 
-/** Height of the rail that joins the members of etcd. */
+/** The y coordinate of the rail that joins the etcd members. */
 export function railY(layout: StageLayout): number {
   const etcd = processRect(layout, layout.masters[0] ?? "", "etcd");
   return etcd ? centreY(etcd) : 0;
@@ -44,7 +46,7 @@ export function dataLane({ rows }: StageLayout, card: Rect, x: number, y: number
   return isLowest ? line(port, y) : line(port, bottom(card) + 7, right(rows.workers) + 5, y);
 }
 
-/** From a pod down to its card's edge, past the others. For squares and dots the card's edge stands. */
+/** Route from a pod to its card's bottom edge, avoiding obstacles. Squares and dots get only the point on the edge. */
 export function belowPod(layout: StagePlaces, host: string, slot: number | undefined): Point[] {
   const card = layout.hosts.get(cardOf(layout, host));
   const pod = slotRect(layout, host, slot);

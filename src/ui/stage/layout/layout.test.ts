@@ -20,7 +20,7 @@ const SCREENS = {
   "window without room": { room: { w: -20, h: 0 } },
 };
 
-/** What overlaps, or leaves its room. */
+/** Lists the boxes that overlap or leave their bounds. */
 function faults(boxes: Iterable<readonly [unknown, Rect]>, room: Rect): string[] {
   const all = [...boxes];
   return all.flatMap(([name, box], at) => [
@@ -40,7 +40,7 @@ function faults(boxes: Iterable<readonly [unknown, Rect]>, room: Rect): string[]
 
 describe.each(Object.entries(SCREENS))("on a %s", (_, screen) => {
   it.each([1, 2, 3, 4, 5, 6, 7])(
-    "with %i masters nothing overlaps or is cut, and each part has a place",
+    "with %i masters, places every component without overlap or clipping",
     (count) => {
       for (const workers of [0, 1, 3, 4, 5, 6, 12, 20, 60, 61, 500])
         for (const podsOnMasters of [false, true]) {
@@ -76,7 +76,7 @@ it.each([
   [PROJECTOR, 3, 12, "names", "signs"],
   [TERMINAL, 3, 4, "small", "small"],
   [TERMINAL, 5, 3, "signs", "small"],
-])("letters keep their size in %o with %i masters and %i workers", (room, count, workers, master, worker) => {
+])("keeps the text size in %o with %i masters and %i workers", (room, count, workers, master, worker) => {
   const { zoom, plans } = stagePicture({ room, workers, masters: machines("master", count) });
   expect([zoom, plans.get("master-1")?.form, plans.get("worker-1")?.form]).toEqual([1, master, worker]);
   expect([...plans.get("worker-1")!.parts.keys()]).toEqual(NODE_PARTS);
@@ -104,25 +104,25 @@ describe("pods", () => {
     expect(faults(places, plan.runtime!)).toEqual([]);
   });
 
-  it("keep their places when another comes", () => {
+  it("keep their positions when one is added", () => {
     const [one, two] = [1, 2].map((slots) => placePods(planIn(PROJECTOR), { ...needs, slots }).get(0));
     expect(two).toEqual(one);
   });
 
-  it("keep a name among squares when they are told of", () => {
+  it("keep their name among squares while a caption mentions them", () => {
     const plan = planIn(TERMINAL, 4);
     const places = placePods(plan, { ...needs, slots: 4, named: [2] });
     expect([...places].filter(([, place]) => hasName(place)).map(([slot]) => slot)).toEqual([2]);
     expect(faults(places, plan.runtime!)).toEqual([]);
   });
 
-  it("have their whole names where there is room", () => {
+  it("show their full names if they fit", () => {
     const place = placePods(planIn(PROJECTOR, 1), { ...needs, slots: 3, letters: 24 }).get(0);
     expect(lettersIn(place!.w)).toBeGreaterThanOrEqual(24);
   });
 });
 
-it("gives each named zone columns of its own, also for workers that come later", () => {
+it("gives each named zone its own columns, including for workers added later", () => {
   const workers = ["b", "a", "b", "a", "elsewhere"].map((zone, at) => ({ id: `m${at}`, zone }));
   const named = workers.slice(0, 3).map(({ id, zone }) => ({ name: id, zone, role: "worker" as const }));
   expect(zonesOf(DEFAULT_CONFIG, workers).map(({ name }) => name)).toEqual([""]);
@@ -132,7 +132,7 @@ it("gives each named zone columns of its own, also for workers that come later",
   expect(workers.map(({ id }) => around(id))).toEqual([["b"], ["a"], ["b"], ["a"], []]);
 });
 
-it.each(Object.entries(SCREENS))("a link's camera finds its machine on a %s", (_, screen) => {
+it.each(Object.entries(SCREENS))("maps a link's camera to the same machine on a %s", (_, screen) => {
   const layout = stagePicture(screen);
   const card = layout.hosts.get("worker-2")!;
   const middleOfWorker2 = { x: 601, y: 440, zoom: 2 };
@@ -141,7 +141,7 @@ it.each(Object.entries(SCREENS))("a link's camera finds its machine on a %s", (_
   expect(cameraInLink(layout, camera)).toEqual({ ...middleOfWorker2, zoom: expect.closeTo(2) });
 });
 
-describe("on the users' way", () => {
+describe("Service row", () => {
   const view = (id: string, backends?: string[]) =>
     [id, { id, name: id, backends } as unknown as ServiceView] as const;
   const services = Object.fromEntries([view("web"), view("db"), view("shop"), view("in", ["web", "shop"])]);
@@ -153,7 +153,7 @@ describe("on the users' way", () => {
     ["", "db", ["users>web", ">db"]],
     ["a.example", "", ["users>in", "in>web"]],
     ["a.example", "shop", ["users>in", "in>web", "in>shop"]],
-  ])("with the site '%s' and '%s' selected stand %o", (site, selected, expected) => {
+  ])("with site '%s' and '%s' selected, shows %o", (site, selected, expected) => {
     expect(shown(site, selected).map(({ from, id }) => `${from}>${id}`)).toEqual(expected);
     const layout = stagePicture();
     const places = placeServices(layout, shown(site, selected));

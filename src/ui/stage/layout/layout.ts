@@ -1,20 +1,20 @@
-/** Where each machine stands. That follows from the room and the machines, and never from what is told. */
+/** Lays out the machines. Depends only on the available space and the machines, never on the story. */
 import { LEAST_RUNTIME, masterPlan, NARROWEST, rackPlan, smallPlan, workerPlan } from "./card-plans";
 import type { CardPlan, Detail } from "./card-plans";
 import { bottom, grown, onCard, rect, right, type Rect, type Size } from "./geometry";
 import { COLUMN_GAP, workerGrid, type Zone } from "./worker-grid";
 
 export interface LayoutInput {
-  /** What is free for the cluster, in pixels of the screen. */
+  /** Space available for the cluster, in screen pixels. */
   readonly room: Size;
-  /** How large it is drawn if it has the room. */
+  /** Preferred zoom, used if the layout fits. */
   readonly zoom: number;
-  /** One reader sits before a large screen. */
+  /** Show metrics: a single user is at a large screen. */
   readonly figures: boolean;
   readonly masters: readonly string[];
   readonly zones: readonly Zone[];
   readonly cloud: boolean;
-  /** Masters run people's pods. */
+  /** Masters run user pods. */
   readonly podsOnMasters: boolean;
   /** Machines differ in size. */
   readonly sized: boolean;
@@ -30,27 +30,27 @@ export interface StageLayout {
   readonly masters: readonly string[];
   /** The cards below the masters: workers, or their racks. */
   readonly workers: readonly string[];
-  /** By id: machines, racks, and who stands outside. A worker in a rack has its cell. */
+  /** Machines, racks and external hosts, by id. A worker in a rack maps to its cell. */
   readonly hosts: ReadonlyMap<string, Rect>;
   /** By the id of each card. */
   readonly plans: ReadonlyMap<string, CardPlan>;
   readonly racks: ReadonlyMap<string, readonly string[]>;
   /** By worker. */
   readonly rackOf: ReadonlyMap<string, string>;
-  /** What the cards of each kind take together. */
+  /** The area for each kind of card. */
   readonly rows: Readonly<Record<"masters" | "workers", Rect>>;
   readonly frames: Readonly<Record<"masters" | "workers", Rect | undefined>>;
   readonly zones: ReadonlyMap<string, Rect>;
-  /** Height of the load balancer's line, which all share who ask the API. */
+  /** The y coordinate of the load balancer's line, shared by all API clients. */
   readonly lineY: number;
   readonly waiting: Rect;
-  /** The row of the Services, on the users' way. */
+  /** The row of Services on the path of user traffic. */
   readonly services: Rect;
 }
 
 export const RACK_SIZE = 100;
 const MOST = { card: 20, small: 60 };
-/** So few workers keep the names of their parts, even at the cost of smaller letters. */
+/** Up to this many workers keep their component names, even at the cost of smaller text. */
 const FEW = 5;
 /** A wider master would only be emptier. */
 const WIDEST_MASTER = 480;
@@ -59,7 +59,7 @@ const ZONE_NAME = 22;
 function racksOf(zones: readonly Zone[]): Map<string, readonly string[]> {
   const all = zones.flatMap(({ workers }) => workers);
   const racks = new Map<string, readonly string[]>();
-  // No name of a machine has a space.
+  // Machine names contain no spaces, so rack ids cannot collide with them.
   for (let at = 0; at < all.length; at += RACK_SIZE) racks.set(`rack ${at}`, all.slice(at, at + RACK_SIZE));
   return racks;
 }
@@ -70,7 +70,7 @@ const rackCell = ({ x, y, w, h }: Rect, at: number): Rect =>
 const countOf = ({ zones }: LayoutInput): number =>
   zones.reduce((sum, { workers }) => sum + workers.length, 0);
 
-/** The masters' row. `below`: what wires and Services need of the height. */
+/** Lays out the masters' row. `below` is the height reserved for wires and Services. */
 function placeMasters(
   input: LayoutInput,
   band: Rect,
@@ -160,11 +160,11 @@ function attempt(
   };
 }
 
-/** Detail goes in a fixed order: the figures, the air, the names of the workers' parts. Only then does all shrink. */
+/** Drops detail in a fixed order (metrics, spacing, the workers' component names) before scaling down. */
 export function stageLayout(given: LayoutInput): StageLayout {
   const input = { ...given, room: { w: Math.max(80, given.room.w), h: Math.max(80, given.room.h) } };
   const count = countOf(input);
-  // Before a large screen somebody sits close: other people's clusters, and larger ones, get the room.
+  // A user sits close to a large screen, so imported and larger clusters can be drawn smaller.
   const near = !input.figures ? 1 : input.sized ? 0.65 : count > 4 ? 0.8 : 1;
   const fit = (mode: WorkerMode, share: number): StageLayout | undefined => {
     const at = (detail: Detail): StageLayout | undefined =>
@@ -178,7 +178,7 @@ export function stageLayout(given: LayoutInput): StageLayout {
   return layout;
 }
 
-/** Where a process is drawn; undefined where it is folded. */
+/** A process's rectangle, or undefined if it is collapsed. */
 export function processRect({ hosts, plans }: StageLayout, host: string, name: string): Rect | undefined {
   const [card, part] = [hosts.get(host), plans.get(host)?.parts.get(name)];
   return card && part && onCard(card, part);

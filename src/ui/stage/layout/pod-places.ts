@@ -1,30 +1,30 @@
-/** Where pods stand on their machine: people's large, the system's small. */
+/** Lays out pods on their machine: user pods large, system pods small. */
 import type { CardPlan } from "./card-plans";
 import { bottom, centreY, onCard, rect, right, type Rect } from "./geometry";
 import type { StageLayout } from "./layout";
 
-/** How much of a pod is drawn: name and state, its name alone, a sign, a colour. */
+/** A pod's level of detail: name and state, name only, icon, or colour. */
 export type PodLevel = "card" | "name" | "square" | "dot";
 
 export interface PodPlace extends Rect {
   readonly level: PodLevel;
 }
 
-/** By slot. Empty where the pods are too many, and are drawn as bars. */
+/** By slot. Empty if there are so many pods that they are drawn as bars. */
 export type PodPlaces = ReadonlyMap<number, PodPlace>;
 
-/** What a machine has to find room for. */
+/** The pods that a machine's card must fit. */
 export interface PodNeeds {
-  /** Slots for people's pods: as many on each machine of its kind, so that all look alike. */
+  /** Slots for user pods. Equal on all machines of a kind, so that they look alike. */
   readonly slots: number;
-  /** Of the longest name. */
+  /** Length of the longest name. */
   readonly letters: number;
-  /** Volumes stand below their pods. */
+  /** Whether to reserve space for volumes below their pods. */
   readonly volumes: boolean;
-  /** Slots of the system's pods: those in the mark, and those that stand among the others. */
+  /** Slots of system pods: `folded` in the badge, `opened` among the user pods. */
   readonly folded: readonly number[];
   readonly opened: readonly number[];
-  /** Slots of pods that are told of or selected: among squares they keep their names. */
+  /** Slots of narrated or selected pods, which keep their names among squares. */
   readonly named: readonly number[];
 }
 
@@ -36,27 +36,26 @@ export interface StagePlaces extends StageLayout {
 export const POD_GAP = 6;
 export const VOLUME_HEIGHT = 21;
 const HEIGHT = { card: 47, name: 28 };
-/** One letter of a name, and what stands around all of them. */
 const LETTER = 10.8;
 const FRAME = 12;
-/** `web-x7k2p`. */
+/** Length of a name such as `web-x7k2p`. */
 const LEAST_LETTERS = 9;
 const MOST_LETTERS = 28;
 const SIDES = [26, 20, 14, 10, 7];
-/** From one dot of the mark to the next. */
+/** Distance between dots in the system badge. */
 const DOT = 13;
 
 export const lettersIn = (w: number): number => Math.floor((w - FRAME) / LETTER + 0.01);
 const widthOf = (letters: number): number =>
   Math.min(MOST_LETTERS, Math.max(LEAST_LETTERS, letters)) * LETTER + FRAME;
 
-/** The button of the mark has its word where there is room. */
+/** The system badge's button, which has a label if that fits. */
 export function systemButton(mark: Rect): Rect {
   const w = mark.w >= 96 ? 62 : 16;
   return { ...mark, x: right(mark) - w, w };
 }
 
-/** With names: whole ones if they have room, else in more columns. */
+/** Places pods with full names if they fit, otherwise in more and narrower columns. */
 function withNames(
   area: Rect,
   slots: readonly number[],
@@ -82,7 +81,7 @@ function withNames(
   return undefined;
 }
 
-/** Squares in rows, but for those that keep their names. */
+/** Places pods as rows of squares, except those that keep their names. */
 function asSquares(
   area: Rect,
   slots: readonly number[],
@@ -117,7 +116,7 @@ function inArea(area: Rect, slots: readonly number[], needs: PodNeeds): PodPlace
   }
 }
 
-/** Dots from the button to the left, in one row or two. Those that have no room are only counted. */
+/** Places dots leftwards from the button, in one or two rows. Pods that do not fit are only counted. */
 function inMark(mark: Rect, slots: readonly number[]): (readonly [number, PodPlace])[] {
   const end = systemButton(mark).x;
   const columns = Math.max(0, Math.floor((end - mark.x) / DOT));
@@ -138,7 +137,7 @@ export function placePods({ pods: area, system }: CardPlan, needs: PodNeeds): Po
   return new Map(places && [...places, ...inMark(system, needs.folded)]);
 }
 
-/** Where a pod is on the stage; undefined where it has no place of its own. */
+/** A pod's rectangle on the stage, or undefined if it is not drawn individually. */
 export function slotRect(
   { hosts, pods }: StagePlaces,
   host: string,

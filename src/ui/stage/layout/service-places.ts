@@ -1,23 +1,25 @@
-/** Which Services stand on the users' way, and where. */
+/** Selects and positions the Services shown on the path of user traffic. */
 import type { Scene } from "../../../worker/protocol/protocol";
 import { centreY, type Rect } from "./geometry";
 import type { StageLayout } from "./layout";
 
 export interface ShownService {
   readonly id: string;
-  /** Of its kind and name. */
+  /** Length of the label (kind and name). */
   readonly letters: number;
-  /** Who sends requests to it: the users, an Ingress or a Gateway; "" for nobody on the stage. */
+  /** Source of its requests: the users, an Ingress or a Gateway. Empty if none is on the stage. */
   readonly from: string;
 }
 
 export interface ServicePlace extends ShownService {
   readonly rect: Rect;
-  /** The height at which its lines run to the machines. */
+  /** The y coordinate of its wires to the machines. */
   readonly laneY: number;
 }
 
-/** The one that the users ask, and the first of `wanted` that is another. Before each stands what leads to it. */
+/**
+ * The Service that receives user traffic, and the first other one in `wanted`. Each follows its Ingress or Gateway.
+ */
 export function shownServices(
   { services, traffic }: Pick<Scene, "services" | "traffic">,
   wanted: readonly string[],
@@ -32,7 +34,7 @@ export function shownServices(
   const wayTo = (id: string): string =>
     Object.values(services).find(({ backends }) => backends?.includes(id))?.id ?? "";
   const asked = traffic.service ?? "";
-  // An Ingress without an address is on nobody's way.
+  // An Ingress without an address carries no traffic.
   show(asked, traffic.site === "" ? "users" : show(wayTo(asked), "users"));
   const other = wanted.find((id) => services[id] && !shown.has(id)) ?? "";
   const backends = services[other]?.backends;
@@ -43,7 +45,7 @@ export function shownServices(
 
 const GAP = 22;
 
-/** From the left. The first one's lines leave it sideways, as long as nothing stands in their way. */
+/** Places Services left to right. A lone Service's wires leave it sideways. */
 export function placeServices(
   { services: row }: StageLayout,
   shown: readonly ShownService[],

@@ -5,12 +5,12 @@ import type { CardPlan } from "./card-plans";
 import { rect, type Rect, type Size } from "./geometry";
 
 export interface Zone {
-  /** "" for workers that stand in none. */
+  /** Empty for workers without a zone. */
   readonly name: string;
   readonly workers: readonly string[];
 }
 
-/** Only zones that the configuration names count, not those that our cloud gives to every cluster. */
+/** Groups workers by the zones in the configuration, ignoring the simulated cloud's default zones. */
 export function zonesOf(
   { machines = [] }: ClusterConfig,
   workers: readonly Pick<HostView, "id" | "zone">[],
@@ -32,17 +32,16 @@ export function zonesOf(
 export interface WorkerGrid {
   readonly plan: CardPlan;
   readonly cards: ReadonlyMap<string, Rect>;
-  /** What the workers of each named zone take. */
+  /** Bounding box of each named zone. */
   readonly zones: ReadonlyMap<string, Rect>;
 }
 
 export const COLUMN_GAP = 12;
 /** Two wires run between rows: the users' and the control plane's. */
 export const ROW_GAP = 22;
-/** Cards look best when they are so much wider than high. */
 const SHAPE = 1.6;
 
-/** The grid with the largest cards and the fewest holes; undefined where no card has room. */
+/** The grid with the largest cards and the fewest empty cells, or undefined if no card fits. */
 export function workerGrid(
   zones: readonly Zone[],
   area: Rect,

@@ -8,7 +8,7 @@ const WAYS: Readonly<Record<string, readonly [number, number]>> = {
   ArrowDown: [0, 1],
 };
 
-/** Focuses the nearest card in a direction. While presenting, that takes Shift: the arrows are a clicker's. */
+/** Focuses the nearest card in a direction. Presenter mode requires Shift, because clickers send plain arrows. */
 export function onArrowKey(event: KeyboardEvent): void {
   const { key, target, currentTarget, shiftKey, altKey, ctrlKey, metaKey } = event;
   const way = WAYS[key];

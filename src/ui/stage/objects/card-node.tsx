@@ -16,11 +16,11 @@ import { PodButton, Squares } from "./pods";
 export type CardNode = Node<{
   readonly card: Card;
   readonly isCompact: boolean;
-  /** Ids of those of its objects that are told of. */
+  /** Ids of the card's objects that are being narrated. */
   readonly lit: readonly string[];
-  /** Its number of copies before the change that is told. */
+  /** Replica count before the narrated change. */
   readonly before: number | undefined;
-  /** Its edges in words. */
+  /** Describes the card's edges for screen readers. */
   readonly description: string;
 }>;
 
@@ -57,7 +57,7 @@ function ObjectCard({ card, lit, before, describedBy }: CardProps): ReactNode {
   );
   const label = cardText(card).join(", ");
   const kind = own(SHORT_KINDS, card.kind) ?? card.kind;
-  // A claim is as high as its pod.
+  // A claim's card has the same height as its pod's.
   const isLow = card.role === "claim" && !card.missing;
   return (
     <button

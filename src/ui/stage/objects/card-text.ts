@@ -1,4 +1,4 @@
-/** What a card says: on the stage, to screen readers, and in Mermaid. */
+/** Card text, shared by the stage, screen readers and the Mermaid export. */
 import type { Card, Missing, ObjectEdge, Summary } from "../../../scene/objects/types";
 import { objectsWords } from "../../i18n/objects";
 
@@ -15,7 +15,7 @@ const missingText = (missing: Missing): string =>
     "near" in missing ? missing.near : "part" in missing ? missing.part : "",
   );
 
-/** The words before and behind the number of copies. */
+/** The text before and after the replica count. */
 export function aroundCount({ key, image }: Extract<Summary, { want: number }>): readonly [string, string] {
   const words = objectsWords();
   return key === "keeps" ? [`${image} · `, ""] : [`${words.wants} `, image && ` ${words.of} ${image}`];

@@ -1,4 +1,4 @@
-/** Columns go by role. Where there is too little room, roles share one. The unit is 1/16 em. */
+/** Assigns columns by role. Roles share a column if space is short. The unit is 1/16 em. */
 import type { Card } from "../../../scene/objects/types";
 
 export interface Column {
@@ -7,7 +7,7 @@ export interface Column {
 }
 
 export interface Columns {
-  /** By how many owners are above. */
+  /** Indexed by depth in the ownership tree. */
   readonly owners: readonly Column[];
   readonly pods: Column;
   /** Slices, Services, routes. */
@@ -15,7 +15,7 @@ export interface Columns {
   readonly gap: number;
 }
 
-/** Edges within a column run round its outer side. */
+/** Margin for edges within a column, which run along its outer side. */
 export const BRACKET = 20;
 const LEAST = { owner: 168, set: 146, pod: 192, finder: 138, gap: 28 };
 const MOST_STRETCH = 1.4;
@@ -41,7 +41,7 @@ export function columnsOf(cards: readonly Card[], depth: number, width: number):
   }
   const widths = widthsOf(owners, finders);
   const share = room / needOf(widths);
-  // Of room to spare, the edges get their part.
+  // Part of any extra width goes to the gaps that edges run through.
   const stretch = Math.min(MOST_STRETCH, share > 1 ? 1 + (share - 1) * 0.7 : share);
   const gap = (room - sum(widths) * stretch) / (widths.length - 1);
   const columnAt = (at: number): Column => ({

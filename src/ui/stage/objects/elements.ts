@@ -1,4 +1,4 @@
-/** Cards and their places as the nodes and edges of React Flow. */
+/** Converts cards and their layout to React Flow nodes and edges. */
 import { Position } from "@xyflow/react";
 import type { Card, ObjectNode, ObjectsView } from "../../../scene/objects/types";
 import type { CaptionView } from "../../../scene/types";
@@ -49,7 +49,7 @@ function nodesOf(view: ObjectsView, { places, isCompact }: Layout, told: readonl
       before: countBefore(card, told),
       description,
     };
-    // With sizes and handles given, an edge need not wait until its cards are measured.
+    // Supplying sizes and handles lets edges render before the cards are measured.
     const handles = [Position.Left, Position.Right].map((position, side) => ({
       id: position,
       type: "source" as const,
@@ -80,7 +80,7 @@ function edgesOf(view: ObjectsView, { columns }: Layout, all: readonly CardNode[
         target: to.id,
         sourceHandle: side(from, to),
         targetHandle: side(to, from),
-        // Each card says its edges.
+        // Each card describes its own edges to screen readers.
         domAttributes: { "aria-hidden": true },
         data: {
           edge,
@@ -93,7 +93,7 @@ function edgesOf(view: ObjectsView, { columns }: Layout, all: readonly CardNode[
   });
 }
 
-/** What is as it was keeps its identity, and is not drawn again. */
+/** Preserves the identity of unchanged elements, so that they do not re-render. */
 function reusing<T extends { readonly id: string }>(next: readonly T[], before: readonly T[] = []): T[] {
   const known = new Map(before.map((one) => [one.id, one]));
   return next.map((one) => {

@@ -1,4 +1,4 @@
-/** The cards and edges in React Flow. The graph is as wide as its room, and scrolls where it is higher. */
+/** Renders the object graph with React Flow. It fills the container's width and scrolls vertically. */
 import { ConnectionMode, ReactFlow } from "@xyflow/react";
 import { useEffect, useMemo, useRef, useState } from "react";
 import type { ReactNode, RefObject } from "react";
@@ -14,15 +14,14 @@ import { elementsOf, type Elements } from "./elements";
 import { layoutOf, type Layout, type Room } from "./layout";
 import { EDGE_TYPES } from "./relation-edge";
 
-/** A room that is wider and higher than this enlarges the graph, while all of it fits. */
+/** A larger container scales the graph up, as long as all of it fits. */
 const AMPLE = { w: 1120, h: 480 };
-/** Of the line of headings. */
 const HEADINGS = 30;
 
 interface ZoomedRoom extends Room {
-  /** Pixels for one unit of the layout. */
+  /** Pixels per layout unit. */
   readonly zoom: number;
-  /** The same room with larger units. */
+  /** The same area at a higher zoom. */
   readonly enlarged?: ZoomedRoom;
 }
 
@@ -54,7 +53,7 @@ type Picture = FlowProps & Elements & { readonly layout: Layout; readonly taken:
 function pictureOf(props: FlowProps, before?: Picture): Picture {
   const { view, room, told } = props;
   const { enlarged } = room;
-  // Once small, it waits for room to spare: the size must not swing with each pod.
+  // Hysteresis: enlarge again only with ample space, so that the size does not flip with each pod.
   const share = before?.taken === room ? 0.6 : 1;
   const fits = enlarged && layoutOf(view, { ...enlarged, h: Infinity }).height <= enlarged.h * share;
   const taken = fits ? enlarged : room;
@@ -62,7 +61,7 @@ function pictureOf(props: FlowProps, before?: Picture): Picture {
   return { ...props, layout, taken, ...elementsOf(view, layout, told, before) };
 }
 
-/** Each picture is made from the one before. */
+/** Derives each layout from the previous one. */
 function usePicture(props: FlowProps): Picture {
   const [picture, setPicture] = useState(() => pictureOf(props));
   if (picture.view !== props.view || picture.room !== props.room || picture.told !== props.told)
@@ -85,7 +84,7 @@ function Flow(props: FlowProps): ReactNode {
     if (lit !== undefined)
       flow.current?.querySelector("button[data-lit]")?.scrollIntoView({ block: "nearest" });
   }, [lit]);
-  // The bar of actions follows its card.
+  // Reposition the action bar when its card moves.
   useEffect(() => {
     if (nodes.length > 0) wakeSlowly();
   }, [nodes]);
@@ -121,7 +120,7 @@ function Flow(props: FlowProps): ReactNode {
   );
 }
 
-/** Selection and keys are the stage's, and the browser scrolls. */
+/** The stage handles selection and keys, and the browser handles scrolling. */
 const READ_ONLY = {
   connectionMode: ConnectionMode.Loose,
   maxZoom: 8,

@@ -16,7 +16,10 @@ const card = (id: string, role: Role, parent?: string): Card => ({
   summary: { key: "text", text: id },
 });
 
-/** A Deployment and what finds it. Each letter is a pod of that set. The last new one is not listed yet. */
+/**
+ * A Deployment and the objects that select it. Each letter is a pod of that ReplicaSet. The newest is not yet an
+ * endpoint.
+ */
 function graphOf(sets: readonly string[], more: readonly Card[] = []): Pick<ObjectsView, "cards" | "edges"> {
   const pods = sets.flatMap((names, at) =>
     names.split("").map((name) => card(name + at, "pod", `set ${at}`)),
@@ -44,7 +47,7 @@ it("moves nothing during a rolling update beside a lesson", () => {
   }
 });
 
-it("places every card within the width, and none on another, whatever came before", () => {
+it("keeps cards within the width and without overlap, whatever the previous layout", () => {
   const sets = fc.array(
     fc.subarray("abcdef".split("")).map((pods) => pods.join("")),
     { maxLength: 3 },

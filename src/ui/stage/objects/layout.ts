@@ -1,6 +1,6 @@
 /**
- * Where each card stands. Owners and pods are trees, one below the other; all else stands beside what it is about.
- * A card keeps the place that it had, unless one above needs the room, or gaps would push others out of sight.
+ * Lays out the object graph. Owners and pods form stacked trees, and other cards go beside their related objects. A
+ * card keeps its previous position unless one above needs the space, or gaps would push others out of view.
  */
 import type { Card, ObjectsView } from "../../../scene/objects/types";
 import { groupBy } from "../../../shared/group-by";
@@ -9,7 +9,7 @@ import { columnOf, columnsOf, type Column, type Columns } from "./columns";
 export interface Place extends Column {
   readonly y: number;
   readonly h: number;
-  /** Where the band begins that it shares with all that it owns. */
+  /** Top of the band occupied by the card and everything that it owns. */
   readonly top: number;
 }
 
@@ -19,7 +19,7 @@ export interface Room {
 }
 
 export interface Layout {
-  /** In the order of the Tab key. */
+  /** In tab order. */
   readonly places: ReadonlyMap<string, Place>;
   readonly columns: Columns;
   readonly height: number;
@@ -32,11 +32,11 @@ type Graph = Pick<ObjectsView, "cards" | "edges">;
 const LINE = 21;
 const PADDING = 14;
 const GAP = 10;
-/** With the gap to the next. */
+/** Includes the gap to the next square. */
 const SQUARE = 24;
-/** So far a card may be left from what it is about. */
+/** Maximum vertical distance from its related objects at which a card keeps its position. */
 const SLACK = 300;
-/** Of a letter, on average. */
+/** Average. */
 const LETTER = 9;
 
 function heightOf({ role, folded, summary, missing }: Card, width: number, isCompact: boolean): number {
@@ -87,13 +87,16 @@ class Placer {
     return Math.max(0, ...owners.map((card) => 1 + this.#depthBelow(card.id)));
   }
 
-  /** Infinity for what is new. A pile fills any gap. */
+  /** Infinity for new cards, and for piles, which can fill any gap. */
   #topBefore({ id, folded }: Card): number {
     const own = folded?.as === "pile" ? undefined : this.#before?.get(id)?.top;
     return own ?? Math.min(...(this.#children.get(id) ?? []).map((child) => this.#topBefore(child)));
   }
 
-  /** One below the other; a new one takes the first gap that it fits. @returns where the next may begin */
+  /**
+   * Stacks cards vertically. A new card takes the first gap that fits.
+   * @returns the next free y coordinate
+   */
   #stack(cards: readonly Card[], depth: number, top: number): number {
     const all = cards.map((card) => ({ card, was: this.#topBefore(card) }));
     const known = all.filter(({ was }) => was < Infinity).sort((a, b) => a.was - b.was);
@@ -120,7 +123,7 @@ class Placer {
     const isBelow = (child: Card): boolean => columnOf(this.columns, child, depth + 1).x <= column.x;
     const [beside, below] = [children.filter((child) => !isBelow(child)), children.filter(isBelow)];
     this.places.set(card.id, { ...column, y: top, h, top });
-    // A single pod stands level with its owner.
+    // Align a single pod with its owner.
     const inset = beside[0]?.role === "pod" && !beside[0].folded && !this.#isCompact ? LINE / 2 : 0;
     const end = this.#stack(beside, depth + 1, top + inset);
     const middles = beside.flatMap(({ id, folded }) => (folded?.as === "pile" ? [] : this.#middleOf(id)));
@@ -138,9 +141,9 @@ class Placer {
     return place ? [place.y + place.h / 2] : [];
   }
 
-  /** Outwards from the pods; claims choose first, then those that had a place. */
+  /** Places the cards outside the trees, outwards from the pods. Claims go first, then previously placed cards. */
   #besides({ cards, edges }: Graph): void {
-    // A Service stands with its slice, not with the one pod that is not listed yet.
+    // Align a Service with its EndpointSlice, not with a pod that the slice does not list yet.
     const listing = new Set(edges.flatMap(({ from, type }) => (type === "lists" ? from : [])));
     const served = new Set(edges.flatMap(({ from, to }) => (listing.has(to) ? from : [])));
     const ties = edges.filter(({ from, type }) => type !== "selects" || !served.has(from));
@@ -157,7 +160,7 @@ class Placer {
       const [was, now] = [this.#before?.get(to), this.places.get(to)];
       return was !== undefined && now !== undefined && was.y !== now.y;
     };
-    // The edge to a selector that fits no pod must not seem to come from another card.
+    // Keep the edge to a selector without matching pods clear, so that it does not seem to start at another card.
     const lanes = cards.flatMap(({ id, missing }) => (missing?.key === "no-pod" ? this.#middleOf(id) : []));
     const waiting = cards.filter((card) => !isInTree(card)).sort((a, b) => rank(a) - rank(b));
     while (waiting.length > 0) {
@@ -201,7 +204,7 @@ class Placer {
 const bottomOf = (places: ReadonlyMap<string, Place>): number =>
   Math.max(0, ...[...places.values()].map(({ y, h }) => y + h)) + GAP;
 
-/** Where nothing fits, gaps stay until they make it so much higher. */
+/** If no layout fits, keep the gaps until they make it this many times taller than a fresh one. */
 const LOOSEST = 1.4;
 
 export function layoutOf(graph: Graph, room: Room, before?: Layout): Layout {

@@ -13,7 +13,7 @@ const cardOf = (name: string): Card => ({
   mark: "",
 });
 
-it("has no more edges than Mermaid draws, and says what is left out", () => {
+it("stays within Mermaid's edge limit and notes the omitted objects", () => {
   const cards = Array.from({ length: 30 }, (_, at) => cardOf(`a${at}`));
   const edges = cards.flatMap(({ id }) =>
     cards.map((to) => ({ from: id, to: to.id, type: "uses" as const })),
@@ -23,7 +23,7 @@ it("has no more edges than Mermaid draws, and says what is left out", () => {
   expect(text).toContain("9 more objects not drawn");
 });
 
-it.each(['a"] --> b["c', "a\nend", "<b>`a`</b>", "%%{a}%% (b)|c;"])("keeps the name %j as text", (name) => {
+it.each(['a"] --> b["c', "a\nend", "<b>`a`</b>", "%%{a}%% (b)|c;"])("escapes the name %j", (name) => {
   const card = cardOf(name);
   const cards: Card[] = [card, { ...card, id: "b", missing: { key: "no-key", part: name } }];
   const edges = (["owns", "uses"] as const).map((type) => ({ from: name, to: "b", type }));

@@ -5,7 +5,7 @@ import { cardText, edgeText } from "./card-text";
 
 type Drawn = Pick<ObjectsView, "cards" | "edges" | "omitted">;
 
-/** What is drawn, as a flowchart. */
+/** Exports the displayed graph as a Mermaid flowchart. */
 export const objectsMermaid = ({ cards, edges, omitted }: Drawn): string =>
   withinLimits(cards.length, (count) =>
     flowchart({ cards: cards.slice(0, count), edges, omitted: omitted + cards.length - count }),

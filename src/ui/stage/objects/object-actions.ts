@@ -1,4 +1,4 @@
-/** Any object of the graph can be deleted, with or without what it owns. */
+/** Delete actions for objects in the graph, either cascading or orphaning their dependents. */
 import type { ObjectNode, ObjectsView } from "../../../scene/objects/types";
 import { objectWords } from "../../actions/kubectl-words";
 import { ask } from "../../actions/requests";

@@ -1,10 +1,10 @@
 import type { ReactNode } from "react";
 
 const TAIL = 5;
-/** The width of one, in em. */
+/** In em. */
 const LETTER = 0.6;
 
-/** A name that is too long gets smaller letters, then loses its middle: its end tells it from its neighbours. */
+/** Shrinks a long name, then truncates it in the middle, because its suffix distinguishes it. */
 export function ObjectName({ name }: { readonly name: string }): ReactNode {
   return (
     <b

@@ -1,4 +1,4 @@
-/** The view Objects: who owns whom and who finds whom, in one namespace. */
+/** The Objects view: ownership and selector relations in one namespace. */
 import { useEffect } from "react";
 import type { ReactNode } from "react";
 import type { ObjectsView } from "../../../scene/objects/types";
@@ -44,7 +44,7 @@ function Tools({ view }: { readonly view: ObjectsView }): ReactNode {
   );
 }
 
-/** Gives the rest of the page the actions and the Mermaid text of what is drawn. */
+/** Registers the graph's actions and its Mermaid export with the rest of the page. */
 function useOffers(view: ObjectsView | undefined): void {
   useEffect(() => {
     if (!view || view.cards.length === 0) return;

@@ -67,7 +67,7 @@ interface SquaresProps {
   readonly describedBy: string;
 }
 
-/** One stop of the Tab key. The arrow keys reach the others. */
+/** A group of pod squares with a single tab stop. Arrow keys move between them. */
 export function Squares({ card, members, lit, describedBy }: SquaresProps): ReactNode {
   const more = (card.folded?.count ?? 0) - members.length;
   return (

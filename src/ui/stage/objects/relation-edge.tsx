@@ -1,4 +1,4 @@
-/** An owner, a selection or a name as an edge of React Flow. */
+/** React Flow edge for an ownership, selector or name reference. */
 import { getBezierPath, getSmoothStepPath, Position } from "@xyflow/react";
 import type { Edge, EdgeProps } from "@xyflow/react";
 import { memo } from "react";
@@ -8,7 +8,7 @@ import { BRACKET } from "./columns";
 
 export type RelationEdge = Edge<{
   readonly edge: ObjectEdge;
-  /** Between two columns. An edge bends in the first such gap, and goes straight from there. */
+  /** Width between columns. An edge curves in the first gap and then runs straight. */
   readonly gap: number;
   readonly isLit: boolean;
   readonly isDeadEnd: boolean;
@@ -21,7 +21,7 @@ function Relation({ data, ...ends }: EdgeProps<RelationEdge>): ReactNode {
   const { sourceX, sourceY, targetX, sourcePosition, targetPosition } = ends;
   const { edge, gap, isLit, isDeadEnd } = data;
   const isBracket = sourcePosition === targetPosition;
-  // Within a column, an owner's edge has a lane of its own, and what arrives is apart from what leaves.
+  // Within a column, ownership edges get their own lane, and incoming edges are offset from outgoing ones.
   const offset = edge.type === "owns" ? TIP + 3 : BRACKET - 1;
   const targetY = ends.targetY + (isBracket ? TIP * Math.sign(sourceY - ends.targetY) : 0);
   const way = targetPosition === Position.Left ? 1 : -1;

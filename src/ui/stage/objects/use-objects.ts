@@ -1,4 +1,4 @@
-/** The objects of the instant that the stage shows. */
+/** Queries the worker for the objects at the displayed instant. */
 import { useCallback, useRef } from "react";
 import type { ObjectsView } from "../../../scene/objects/types";
 import type { CaptionView } from "../../../scene/types";
@@ -20,7 +20,7 @@ export function useObjects(captions: readonly CaptionView[]): ObjectsView | Erro
     useCallback(
       async (looked) => {
         const state = useCluster.getState();
-        // The cluster may be a moment further than its picture, as while a sentence is read.
+        // The simulation can be slightly ahead of the displayed frame, for example while a caption is shown.
         const at = looked ?? currentScene()?.time;
         const before = last.current;
         const known = before?.epoch === state.epoch ? before.view.version : undefined;

@@ -4,7 +4,7 @@ import type { CaptionView } from "../../../scene/types";
 import { useLit } from "../use-lit";
 import { sceneOf, useCluster, type ClusterState } from "../../store/cluster-store";
 
-/** So long a ReplicaSet shows the number that it had before (µs). */
+/** How long a ReplicaSet shows its previous replica count (µs). */
 const STAYS = 1e6;
 
 function justScaled(state: ClusterState): readonly CaptionView[] {
@@ -14,7 +14,7 @@ function justScaled(state: ClusterState): readonly CaptionView[] {
   return since.filter(({ key, at }) => key === "replicaset-scaled" && at <= time);
 }
 
-/** What is lit on the machines too, and the steps of a rollout, which no sentence tells. */
+/** The captions highlighted in the machines view, plus recent rollout steps, which are not narrated. */
 export function useTold(): readonly CaptionView[] {
   const lit = useLit();
   const scaled = useCluster(useShallow(justScaled));

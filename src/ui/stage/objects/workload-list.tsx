@@ -34,7 +34,7 @@ export function WorkloadList({ rows }: { readonly rows: readonly WorkloadRow[] }
   );
 }
 
-/** The button that was pressed goes, so the stage takes the focus. */
+/** The pressed button unmounts, so move focus to the stage. */
 export function openWorkload(workload: string | null): void {
   setView({ workload });
   document.getElementById("stage")?.focus();

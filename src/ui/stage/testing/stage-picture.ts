@@ -1,4 +1,4 @@
-/** A stage for tests: by default that of a projector with a lesson beside it. */
+/** Stage layout for tests. Defaults to a projector with a lesson open. */
 import { stageLayout, type LayoutInput } from "../layout/layout";
 import { placePods, type PodNeeds } from "../layout/pod-places";
 import { placeServices } from "../layout/service-places";

@@ -1,4 +1,4 @@
-/** What is said inside an API server. */
+/** English messages for the API server's inside view. */
 import { spoken } from "../../spoken";
 import { plural } from "../plural";
 

@@ -1,4 +1,4 @@
-/** Inside a controller manager. */
+/** English messages for the controller manager's inside view. */
 import { span } from "../../span";
 import { spoken } from "../../spoken";
 import { plural } from "../plural";

@@ -1,4 +1,4 @@
-/** What is said inside etcd. */
+/** English messages for etcd's inside view. */
 import { spoken } from "../../spoken";
 import { plural } from "../plural";
 

@@ -1,4 +1,4 @@
-/** What a component feels of a fault. */
+/** English messages for a fault's effects on a component. */
 import { spoken } from "../../spoken";
 import { plural } from "../plural";
 

@@ -1,4 +1,4 @@
-/** What is said around the picture of any component. */
+/** English messages shared by all inside views. */
 import { spoken } from "../../spoken";
 import { plural } from "../plural";
 

@@ -1,4 +1,4 @@
-/** What is said inside the kubelet and containerd. */
+/** English messages for the inside views of the kubelet and containerd. */
 import { span } from "../../span";
 import { spoken } from "../../spoken";
 

@@ -1,4 +1,4 @@
-/** What is said inside kube-proxy. */
+/** English messages for kube-proxy's inside view. */
 import { spoken } from "../../spoken";
 import { plural } from "../plural";
 

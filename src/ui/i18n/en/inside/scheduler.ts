@@ -1,4 +1,4 @@
-/** Inside a scheduler. */
+/** English messages for the scheduler's inside view. */
 import { spoken } from "../../spoken";
 import { plural } from "../plural";
 
