@@ -1,10 +1,10 @@
-/** Every engine's. */
+/** Available in every JavaScript engine. */
 declare const console: { error(...data: readonly unknown[]): void };
 
-/** Faults that were told: those of crash loops, and of lives that are lived through again, come again and again. */
+/** Deduplicates reports, since crash loops and replays repeat the same fault. */
 const told = new Set<string>();
 
-/** A simulated program failed by a fault of its model, and everything else lives on: tells those who could mend it. */
+/** Logs a bug in a simulated program's model. The rest of the simulation keeps running. */
 export function reportFault(error: Error, program: string): void {
   const what = `${program}: ${error.message}`;
   if (told.has(what)) return;

@@ -1,7 +1,6 @@
 /**
- * The page's side of the boundary: starts the worker, sends requests and resolves their replies, hands
- * snapshots and frames to whoever keeps the store, and acknowledges each once the page had a chance to draw it.
- * It tells when the worker does not answer any more.
+ * The page's client for the worker. Starts it, matches replies to requests, passes snapshots and frames to the
+ * store, and acknowledges each once it could be drawn. Reports an unresponsive worker.
  */
 import { STILL_FRAME_MS } from "../../shared/stillness";
 import { isStill } from "./stillness";
@@ -29,7 +28,7 @@ import { joinPieces } from "../protocol/pieces";
 import { startWorker } from "./start-worker";
 import { createWatchdog } from "./watchdog";
 
-/** What a request is answered with; those not named here carry nothing that the page needs. */
+/** Response types by request. The page ignores the responses to other requests. */
 interface ReplyValues {
   readonly request: ApiAnswer;
   readonly inspect: Inspection | null;
@@ -39,7 +38,7 @@ interface ReplyValues {
   readonly gap: GapView | null;
   readonly history: HistoryAnswer;
   readonly save: string;
-  /** How long it waited in vain (µs), if it did. */
+  /** Time waited (µs) if the step timed out. */
   readonly step: number | undefined;
   readonly shell: LineEnd;
   readonly complete: Completion;
@@ -48,7 +47,7 @@ interface ReplyValues {
   readonly stand: StandAnswer;
 }
 
-/** There will be no answer, as time went back to before the question. Whoever did that knows it. */
+/** The request was cancelled by a rewind. The user caused that, so it need not be reported. */
 export class Rewound extends Error {}
 
 export type ReplyTo<R extends PageRequest> = R["t"] extends keyof ReplyValues ? ReplyValues[R["t"]] : unknown;
@@ -68,23 +67,23 @@ export interface ClientHandlers {
   readonly history: (news: HistoryNews) => void;
   readonly branches: (news: BranchNews) => void;
   readonly film: (part: FilmPart) => void;
-  /** What was done is lived through again, up to this time so far. */
+  /** Reports the virtual time that a replay has reached. */
   readonly reached: (time: number) => void;
   readonly foreseen: (news: Foreseen) => void;
   readonly fatal: (fatal: Fatal) => void;
-  /** The worker gives no sign of life; or it does again. */
+  /** Called when the worker becomes unresponsive, and when it recovers. */
   readonly silent: (silent: boolean) => void;
   readonly bridge: (state: BridgeState) => void;
 }
 
 export interface ClusterClient {
-  /** Sends a request; rejects with the worker's own words when it refuses, or when the worker is gone. */
+  /** Rejects with the worker's error message, or if the worker has exited. */
   readonly send: <R extends PageRequest>(request: R) => Promise<ReplyTo<R>>;
-  /** Ends the worker; what is still unanswered is rejected. */
+  /** Terminates the worker and rejects pending requests. */
   readonly close: () => void;
 }
 
-/** Who asks for these leaves the time that the cluster is in, if nothing is wrong with the request. */
+/** Requests that, if valid, move the cluster to another instant. */
 const LEAVES: ReadonlySet<PageRequest["t"]> = new Set(["undo", "restart", "go"]);
 
 interface Waiting {
@@ -96,10 +95,7 @@ interface Waiting {
 type Reply = Extract<FromWorker, { t: "reply" }>;
 type Piece = Extract<FromWorker, { t: "part" }>;
 
-/**
- * Those who wait for the API know at once that there will be no answer: what is asked from now on is asked in another
- * time, and must not wait for them.
- */
+/** Rejects pending API requests as soon as a seek starts, so later requests do not wait for them. */
 function leaveTime(waiting: Map<number, Waiting>): void {
   for (const [id, { t, reject }] of waiting) {
     if (t !== "request") continue;
@@ -141,7 +137,7 @@ export function deliver(handlers: ClientHandlers, message: Exclude<FromWorker, R
     case "bridge":
       handlers.bridge(message.state);
       return;
-    // Only workers that live futures tell it.
+    // Only scenario workers send this.
     case "progress":
       return;
     case "alive":
@@ -149,7 +145,7 @@ export function deliver(handlers: ClientHandlers, message: Exclude<FromWorker, R
   }
 }
 
-/** Tells whether the page can be seen, now and whenever that changes. @returns a function that ends it */
+/** Reports the page's visibility now and on every change. @returns a function that unsubscribes */
 function onLook(tell: (visible: boolean) => void): () => void {
   const look = (): void => tell(!document.hidden);
   look();
@@ -172,7 +168,6 @@ export function startClient(handlers: ClientHandlers): ClusterClient {
   const waiting = new Map<number, Waiting>();
   let nextId = 1;
   let closed = false;
-  /** Does the cluster's time go on by itself? */
   let flows = false;
 
   const post = (message: ToWorker | Ack | Ping): void => {
@@ -201,7 +196,7 @@ export function startClient(handlers: ClientHandlers): ClusterClient {
 
   const join = joinPieces();
   worker.onmessage = ({ data: piece }: MessageEvent<FromWorker>) => {
-    // What was under way when the worker was ended is of a cluster that is not shown any more.
+    // Ignore messages that were in flight when the worker was terminated.
     if (closed) return;
     const data = join(piece);
     if (data === undefined) return;

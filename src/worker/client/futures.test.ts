@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { liveFutures, type Life } from "./futures";
 
-/** Workers that were started, and those of them that were ended. */
+/** Workers that were started, and those that were terminated. */
 const started: FakeWorker[] = [];
 const ended: FakeWorker[] = [];
 
-/** Answers each future at once, in a task of its own. */
+/** Responds to each scenario in a microtask. */
 class FakeWorker {
   onmessage: ((event: { data: unknown }) => void) | undefined;
   constructor() {
@@ -38,7 +38,7 @@ async function ask(most: number): Promise<number> {
   return heard;
 }
 
-it("asks those who have lived futures again, and ends them when nobody has asked for a while", async () => {
+it("reuses idle workers, and terminates them after a timeout", async () => {
   expect(await ask(2)).toBe(5);
   expect(await ask(3)).toBe(5);
   expect(started).toHaveLength(3);
@@ -49,7 +49,7 @@ it("asks those who have lived futures again, and ends them when nobody has asked
   expect(started).toHaveLength(4);
 });
 
-it("ends at once those who are stopped in the middle", () => {
+it("terminates running workers immediately on stop", () => {
   liveFutures("", LIVES, () => undefined, 2).stop();
   expect(ended).toEqual(started);
   expect(started).toHaveLength(2);

@@ -1,17 +1,17 @@
-/** Lives futures in workers of their own, some at a time: the cluster on the stage is not held up. */
+/** Runs scenarios in a pool of workers, so the stage's cluster is not blocked. */
 import type { Future, FromWorker, PageRequest, Progress, ToWorker } from "../protocol/protocol";
 import { startWorker } from "./start-worker";
 
-/** What is to be lived of a session. */
+/** A scenario request without the session text. */
 export type Life = Omit<Extract<PageRequest, { t: "future" }>, "t" | "text">;
 
 export interface Living {
-  /** Settles when all are done, or when it was stopped. */
+  /** Settles when all scenarios have finished or the batch is stopped. */
   readonly done: Promise<void>;
   readonly stop: () => void;
 }
 
-/** So long (ms) workers wait for the next question: the engine has compiled for them what new ones begin without. */
+/** Idle workers are kept for reuse, since their code is already JIT-compiled. */
 const REST = 60_000;
 const resting: Worker[] = [];
 let ending: ReturnType<typeof setTimeout> | undefined;
@@ -25,10 +25,9 @@ function rest(worker: Worker): void {
 }
 
 /**
- * @param text the session to whose current moment they belong
- * @param hear told of each as it is done, in no order
- * @param most workers at a time
- * @param onProgress told now and then how far the variation with this id has come
+ * @param text the serialized session that the scenarios start from
+ * @param onResult called as each scenario finishes, in any order
+ * @param onProgress called periodically with a scenario's id and progress
  */
 export function liveFutures(
   text: string,
@@ -68,12 +67,12 @@ export function liveFutures(
       workers.add(worker);
       worker.onerror = ({ message }) => fail(message || "the worker could not start");
       worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
-        // It was under way when they were stopped.
+        // Ignore messages that arrive after a stop.
         if (!workers.has(worker)) return;
         if (data.t === "progress") onProgress?.(data.id, data.progress);
         if (data.t === "fatal" || (data.t === "reply" && !data.ok)) fail(data.error);
         if (data.t !== "reply" || !data.ok) return;
-        // This is what a request for a future is answered with.
+        // The response to a scenario request has this type.
         hear(data.value as Future);
         next(worker);
       };

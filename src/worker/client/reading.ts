@@ -1,9 +1,9 @@
-/** Has files read beside the page. */
+/** Reads dump files in a separate worker. */
 import type { FromReader, ToReader } from "../protocol/reading";
 
 export type Outcome = Extract<FromReader, { t: "read" }>;
 
-/** Resolves once all is read; `stop` gives up. */
+/** `outcome` resolves once all files are read; `stop` cancels. */
 export function readBeside(
   what: ToReader,
   told: (done: number, of: number) => void,

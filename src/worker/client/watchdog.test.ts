@@ -3,7 +3,7 @@ import { createWatchdog, type Watchdog } from "./watchdog";
 
 let dog: Watchdog;
 let asked: number;
-/** What was told, in order. */
+/** Reported values of `silent`, in order. */
 let told: boolean[];
 
 beforeEach(() => {
@@ -23,7 +23,7 @@ afterEach(() => vi.useRealTimers());
 const pass = (seconds: number): void => void vi.advanceTimersByTime(seconds * 1000);
 
 describe("the watchdog", () => {
-  it("asks, then tells that nothing comes, and takes it back when something does", () => {
+  it("pings, reports silence, and reports recovery on the next message", () => {
     dog.heard("rest");
     dog.sent();
     pass(2);
@@ -40,7 +40,7 @@ describe("the watchdog", () => {
     expect(told).toEqual([true, false, true]);
   });
 
-  it("lets long work be that gives signs of life", () => {
+  it("tolerates long work that sends heartbeats", () => {
     dog.heard("rest");
     dog.sent();
     for (let i = 0; i < 100; i++) {
@@ -51,7 +51,7 @@ describe("the watchdog", () => {
     expect(told).toEqual([]);
   });
 
-  it("asks nothing of a worker that answers, and rests while nothing is due", () => {
+  it("never pings a responsive worker, and stops its timer when idle", () => {
     dog.heard("rest");
     for (let i = 0; i < 600; i++) {
       dog.sent();
@@ -63,7 +63,7 @@ describe("the watchdog", () => {
     expect(vi.getTimerCount()).toBe(0);
   });
 
-  it("looks into the silence after what was the last, though nothing was sent", () => {
+  it("detects silence after a message even if nothing was sent", () => {
     dog.heard("more");
     pass(2);
     expect([asked, told]).toEqual([1, []]);
@@ -76,7 +76,7 @@ describe("the watchdog", () => {
     expect([asked, told, vi.getTimerCount()]).toEqual([2, [true, false], 0]);
   });
 
-  it("asks once when what was sent needed no answer", () => {
+  it("pings once after a message that needs no response", () => {
     dog.heard("rest");
     dog.sent();
     pass(2);
@@ -85,7 +85,7 @@ describe("the watchdog", () => {
     expect([asked, told, vi.getTimerCount()]).toEqual([1, [], 0]);
   });
 
-  it("waits for the worker's code as long as it takes", () => {
+  it("waits indefinitely for the worker to load", () => {
     dog.sent();
     pass(600);
     expect([asked, told]).toEqual([0, []]);
@@ -95,11 +95,11 @@ describe("the watchdog", () => {
     expect(told).toEqual([true]);
   });
 
-  it("does not count the time in which the page itself stood still", () => {
+  it("ignores time during which the page was suspended", () => {
     dog.heard("rest");
     dog.sent();
     pass(5);
-    // The clock leaps and timers that were due go off once, late.
+    // The clock jumps, and overdue timers fire once.
     vi.setSystemTime(Date.now() + 3_600_000);
     pass(1);
     expect(told).toEqual([]);
@@ -108,7 +108,7 @@ describe("the watchdog", () => {
     expect(told).toEqual([]);
   });
 
-  it("counts only while somebody looks, and then from the beginning", () => {
+  it("counts only while the page is visible, restarting each time", () => {
     dog.heard("rest");
     dog.looked(false);
     dog.sent();
@@ -125,7 +125,7 @@ describe("the watchdog", () => {
     expect(told).toEqual([true]);
   });
 
-  it("lets a worker that was ended rest", () => {
+  it("does nothing after it is stopped", () => {
     dog.heard("rest");
     dog.sent();
     dog.stop();

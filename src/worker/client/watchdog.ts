@@ -1,34 +1,30 @@
-/** Notices that the worker has given no sign of life for long, though one is due. */
+/** Detects an unresponsive worker. */
 
-/** Silence is counted in these (ms). */
 const TICK_MS = 1000;
-/** After so many silent ticks the worker is asked for a sign of life. */
 const ASK_AFTER = 2;
 /**
- * After so many it is said to be silent. The longest that a worker computes without a sign is one event, or one scene:
- * about a second with 5,000 nodes; a busy machine may take several times that.
+ * The longest a worker computes without a message is one event or one scene: about a second with 5,000 nodes, and
+ * several times that on a busy machine.
  */
 const TELL_AFTER = 10;
 
 export interface Watchdog {
-  /** Something was sent to the worker, which owes a sign of life from then on. */
+  /** Call after sending to the worker; a message from it is then expected. */
   readonly sent: () => void;
-  /** Something came from the worker. Unless it may rest now, the silence that follows is looked into, too. */
+  /** Call on each message from the worker. With "more", another message is expected. */
   readonly heard: (next: "more" | "rest") => void;
-  /** Does anybody look at the page? Browsers slow down and freeze what nobody looks at. */
+  /** Call when the page's visibility changes. Browsers throttle and freeze hidden pages. */
   readonly looked: (visible: boolean) => void;
-  /** The worker is gone. */
+  /** Call when the worker is terminated. */
   readonly stop: () => void;
 }
 
 /**
- * Silence is counted by the page's own timer, a tick at a time, so that a stretch in which the page stood still
- * itself (a laptop that slept, a long task) counts as one tick. Nothing ticks while nothing is due. Until the worker
- * is heard for the first time, its code is still on its way, and nothing is due either. What the worker sends may be
- * the last before it hangs, so it may rest only once it has said that it is there while nobody waits for anything.
+ * Counts silence in timer ticks, so a stall of the page itself (system sleep, a long task) counts as one tick. The
+ * timer runs only while a message is expected, and not before the worker has loaded and sent its first. Any message
+ * may be the last before a hang, so the worker counts as idle only after it responds to a ping with nothing pending.
  *
- * @param ask asks the worker for a sign of life
- * @param tell called when silence begins to be worth a word, and when it ends
+ * @param onSilent called when the worker becomes unresponsive, and when it recovers
  */
 export function createWatchdog(ask: () => void, tell: (silent: boolean) => void): Watchdog {
   let started = false;

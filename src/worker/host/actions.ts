@@ -1,13 +1,13 @@
 import { lines } from "../../sim/terminal/lines";
 import type { HistoryEntry, HttpRequestSpec } from "../protocol/protocol";
 
-/** Requests that are answered without anything being kept: reviews of who may do what, tokens. */
+/** Requests that store nothing: access reviews and tokens. */
 const ASKS_ONLY =
   /^\/apis\/(?:authentication|authorization)\.k8s\.io\/|\/serviceaccounts\/[^/]+\/token(?:\?|$)/;
 const EVICTION = /\/pods\/[^/]+\/eviction(?:\?|$)/;
 const DRY_RUN = /[?&]dryRun=All(?:&|$)/;
 
-/** Does a command change anything, so that it can be undone? To look, to ask and to hang up does not. */
+/** True if a command may change something, and so can be undone. Reads and cancellations do not. */
 export function isAction({ command }: Pick<HistoryEntry, "command">): boolean {
   switch (command.type) {
     case "http":
@@ -25,12 +25,12 @@ export function isAction({ command }: Pick<HistoryEntry, "command">): boolean {
 
 function changesSomething(request: HttpRequestSpec): boolean {
   const { method, path, headers } = request;
-  // What a command in a container does, nobody knows.
+  // A command in a container may do anything.
   if (method === "GET") return headers?.["upgrade"] !== undefined;
   return !DRY_RUN.test(path) && !isDryRun(request) && !(method === "POST" && ASKS_ONLY.test(path));
 }
 
-/** Deletions and evictions say it in what they send. */
+/** Deletions and evictions specify `dryRun` in the body. */
 function isDryRun({ method, path, body }: HttpRequestSpec): boolean {
   const { dryRun, deleteOptions } = (body ?? {}) as DryRunBody;
   const given = method === "DELETE" ? dryRun : EVICTION.test(path) ? deleteOptions?.dryRun : undefined;

@@ -20,7 +20,7 @@ describe("Branches", () => {
   const b = off(20, "worker-2");
   const c = off(25, "worker-3");
 
-  it("keep a future that was left, from where it parts to where it came", () => {
+  it("keeps a branch that was left, from its divergence to its end", () => {
     const branches = new Branches();
     branches.leave(reach(50, a, b));
     branches.tidy(reach(20, a));
@@ -31,7 +31,7 @@ describe("Branches", () => {
     ]);
   });
 
-  it("count what was done in all of them once, and know the last of it", () => {
+  it("counts shared actions once, and reports the last action", () => {
     const branches = new Branches();
     branches.leave(reach(50, a, looked(15), b));
     expect(branches.view(reach(40, a, c))).toMatchObject({ done: 3, last: { values: { host: "worker-3" } } });
@@ -39,7 +39,7 @@ describe("Branches", () => {
     expect(new Branches().view(reach(5))).toMatchObject({ done: 0, last: null });
   });
 
-  it("go on with one that was left", () => {
+  it("resumes a branch that was left", () => {
     const branches = new Branches();
     branches.rename(1, "first");
     branches.leave(reach(50, a, b));
@@ -48,7 +48,7 @@ describe("Branches", () => {
     expect(branches.others.map(({ id }) => id)).toEqual([2]);
   });
 
-  it("let go of what is but the past of another, unless it has a name", () => {
+  it("prunes an unnamed branch that is a prefix of another", () => {
     const branches = new Branches();
     branches.leave(reach(15, a));
     branches.leave(reach(15, a, looked(12)));
@@ -58,13 +58,13 @@ describe("Branches", () => {
     branches.leave(reach(15, a));
     branches.tidy(reach(30, a, b));
     expect(branches.others.map(({ name }) => name)).toEqual(["mine"]);
-    // It stood there later than anything was done here.
+    // This branch ran past the current one's next action, so it is not a prefix.
     branches.leave(reach(35, a));
     branches.tidy(reach(30, a, b));
     expect(branches.others).toHaveLength(2);
   });
 
-  it("are not without end: the oldest without a name goes", () => {
+  it("evicts the oldest unnamed branch at the limit", () => {
     const branches = new Branches();
     branches.rename(1, "kept");
     for (let i = 0; i < MOST_BRANCHES + 2; i++) branches.leave(reach(100 + i, off(i)));
@@ -73,7 +73,7 @@ describe("Branches", () => {
     expect(branches.others.map(({ id }) => id).slice(0, 3)).toEqual([1, 4, 5]);
   });
 
-  it("can be deleted, but for the one that the cluster is on", () => {
+  it("deletes any branch except the current one", () => {
     const branches = new Branches();
     branches.leave(reach(50, a));
     expect([branches.drop(2), branches.drop(1), branches.drop(1)]).toEqual([false, true, false]);
@@ -81,8 +81,8 @@ describe("Branches", () => {
   });
 });
 
-describe("shared", () => {
-  it("counts what was done alike, whoever holds the entries", () => {
+describe("commonEntryCount", () => {
+  it("matches entries by time and command, not by identity", () => {
     const one = [off(1), looked(2), off(3)];
     const again = one.map((entry) => ({ ...entry }));
     expect(shared(one, again)).toBe(3);

@@ -3,19 +3,19 @@ import { isAction } from "./actions";
 import { deedOf } from "./deeds";
 import type { Deed } from "../../scene/deeds";
 
-/** Most that are kept beside the current one; of those without a name of their own the oldest goes first. */
+/** Excludes the current branch. The oldest unnamed branch is evicted first. */
 export const MOST_BRANCHES = 12;
 
 type Entries = readonly HistoryEntry[];
 
-/** How far a branch has come: its history, and the time that it has reached. */
+/** A branch's history and the time that it has reached. */
 export type Reach = Omit<BranchRecord, "id" | "name">;
 
-/** Is this the same thing done at the same time? Who lives through a history again has entries of his own. */
+/** Compares time and command, since a replay creates new entry objects. */
 const isSame = (a: HistoryEntry | undefined, b: HistoryEntry | undefined): boolean =>
   a !== undefined && b !== undefined && a.at === b.at && a.command === b.command;
 
-/** How many entries two histories have in common, from the beginning. */
+/** Length of the common prefix of two histories. */
 export function shared(a: Entries, b: Entries): number {
   const most = Math.min(a.length, b.length);
   let count = 0;
@@ -23,15 +23,15 @@ export function shared(a: Entries, b: Entries): number {
   return count;
 }
 
-/** When `one` parts from `other`: as soon as something is done in either alone, or when one of them ends. */
+/** Two branches diverge at their first differing entry, or when either ends. */
 function parting(one: Reach, other: Reach, common: number): number {
   const done = [one.entries[common]?.at, other.entries[common]?.at].filter((at) => at !== undefined);
   return Math.min(...done, one.time, other.time);
 }
 
 /**
- * The futures that a session had. Going back and doing something else loses nothing: what was stays as a branch, to
- * which one can return. The current one grows with the cluster's history; the others stand still.
+ * The branches of a session. Rewinding and acting differently keeps the old history as a branch that can be resumed.
+ * Only the current branch grows.
  */
 export class Branches {
   #others: BranchRecord[] = [];
@@ -43,7 +43,6 @@ export class Branches {
     return this.#current;
   }
 
-  /** The other ones. */
   get others(): readonly BranchRecord[] {
     return this.#others;
   }
@@ -52,7 +51,7 @@ export class Branches {
     return this.#name;
   }
 
-  /** Another session begins, with these branches. */
+  /** Starts a new session with these branches. */
   reset(current?: Pick<BranchRecord, "id" | "name">, others: readonly BranchRecord[] = []): void {
     this.#current = current?.id ?? ++this.#lastId;
     this.#name = current?.name ?? "";
@@ -64,12 +63,12 @@ export class Branches {
     return this.#others.find((one) => one.id === id);
   }
 
-  /** A new id, for a session that is read from a text. */
+  /** Allocates an id for a branch of a loaded session. */
   newId(): number {
     return ++this.#lastId;
   }
 
-  /** The cluster leaves the current branch, which stays as it is, for another: an old one, or a new one. */
+  /** Stores the current branch, and switches to branch `to` or to a new one. */
   leave(reach: Reach, to?: number): void {
     this.#others.push({ id: this.#current, name: this.#name, ...reach });
     const known = to === undefined ? undefined : this.get(to);
@@ -78,7 +77,7 @@ export class Branches {
     this.#name = known?.name ?? "";
   }
 
-  /** Lets go of what another branch holds as well, and of the oldest when there are too many. */
+  /** Drops unnamed branches that are a prefix of another, and the oldest above the limit. */
   tidy(current: Reach): void {
     this.#others = this.#others.filter((one) => {
       const rest = [current, ...this.#others.filter((other) => other !== one)];
@@ -98,7 +97,7 @@ export class Branches {
     return true;
   }
 
-  /** @returns whether it was there; the current one stays */
+  /** @returns whether the branch was deleted; the current one never is */
   drop(id: number): boolean {
     const before = this.#others.length;
     this.#others = this.#others.filter((one) => one.id !== id);
@@ -130,7 +129,7 @@ export class Branches {
   }
 }
 
-/** Is a branch nothing but a part of another's past? Looks do not count, and time that passed there passed here. */
+/** True if `one` lies entirely in the past of `other`, in actions and in time. Read-only entries are ignored. */
 function isWithin(one: Reach, other: Reach): boolean {
   const mine = one.entries.filter(isAction);
   const theirs = other.entries.filter(isAction);
@@ -138,7 +137,7 @@ function isWithin(one: Reach, other: Reach): boolean {
   return common === mine.length && one.time <= (theirs[common]?.at ?? other.time);
 }
 
-/** How many things were done in some branches: what several have in common counts once. */
+/** Actions shared by several branches count once. */
 function doneIn(branches: readonly BranchRecord[]): number {
   const own = branches.map(({ entries }, at) => {
     const known = branches.slice(0, at).map((before) => shared(entries, before.entries));
@@ -147,7 +146,7 @@ function doneIn(branches: readonly BranchRecord[]): number {
   return own.reduce((sum, count) => sum + count, 0);
 }
 
-/** What was done first since the branch parted from the one that it has most in common with. */
+/** The first action after the branch diverged from the most similar one. */
 function deedIn(one: BranchRecord, all: readonly BranchRecord[]): Deed | null {
   const common = Math.max(0, ...all.map((other) => (other === one ? 0 : shared(one.entries, other.entries))));
   const first = one.entries.slice(common).find(isAction);

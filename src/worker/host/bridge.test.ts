@@ -5,7 +5,7 @@ import type { Clients } from "./clients";
 
 const OFFER = { token: "t1", proof: "p1", commands: { sh: "a", powershell: "b" } };
 
-/** Stands for the browser's; a test plays the server at its other end. */
+/** Replaces `WebSocket`; the test acts as the server. */
 class FakeSocket {
   onclose = (): void => {};
   onmessage = (_event: { data: string }): void => {};
@@ -36,7 +36,6 @@ class FakeSocket {
 let sockets: FakeSocket[];
 let told: BridgeState[];
 let asked: number;
-/** Is there a server at the address? */
 let isThere: boolean;
 let bridge: Bridge;
 
@@ -61,7 +60,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-it("serves the server that knows the proof", () => {
+it("accepts requests from a server that sends the proof", () => {
   expect(last().url.href).toBe("ws://127.0.0.1:1/bridge/tab?token=t1");
   last().say({ t: "hello", proof: "p1" });
   last().say({ t: "active", active: true });
@@ -72,7 +71,7 @@ it("serves the server that knows the proof", () => {
 it.each<[string, ToTab]>([
   ["knows no proof", { t: "hello", proof: "x" }],
   ["does not say who it is", { t: "open", id: 1, request: { method: "GET", path: "/api" } }],
-])("says nothing to a server that %s", async (_what, message) => {
+])("sends nothing to a server that %s", async (_what, message) => {
   last().say(message);
   last().say({ t: "open", id: 2, request: { method: "GET", path: "/api" } });
   bridge.focus();
@@ -80,7 +79,7 @@ it.each<[string, ToTab]>([
   expect([asked, last().sent, last().closed, told]).toEqual([0, [], true, [{ status: "locked" }]]);
 });
 
-it("tries again, and takes the offer of another server", async () => {
+it("reconnects, and accepts a new server's offer", async () => {
   isThere = false;
   last().close();
   await vi.advanceTimersByTimeAsync(600);

@@ -1,4 +1,4 @@
-/** The tab's end of the bridge: keeps the connection, and hands the requests that come over it to the session. */
+/** The tab's end of the bridge: maintains the connection and passes its requests to the session. */
 import {
   BRIDGE_PATH,
   encodeFromTab,
@@ -10,31 +10,31 @@ import {
 } from "../protocol/bridge";
 import type { Clients } from "./clients";
 
-/** First pause before it is tried again, and the longest, in milliseconds. */
+/** Initial and maximum reconnect delay. */
 const RETRY_MS = 500;
 const RETRY_MAX_MS = 15_000;
-/** Most bytes that wait for the bridge. It is on the same machine: one that lags this far behind is not well. */
+/** The bridge is on the same machine, so a larger backlog means that it is unhealthy. */
 const MAX_BACKLOG_BYTES = 256 * 1024 * 1024;
 
 export interface BridgeHandlers {
-  /** Does something in the session, with all that belongs to it. */
+  /** Runs `work` in the session and publishes its effects. */
   readonly act: (work: (clients: Clients) => void) => void;
   readonly tell: (state: BridgeState) => void;
 }
 
 export interface Bridge {
-  /** Somebody looks at this tab. */
+  /** Reports that this tab has the focus. */
   focus(): void;
-  /** Takes another server's offer, for when the one before is gone. */
+  /** Stores another server's offer, to use once the current server is gone. */
   accept(offer: BridgeOffer): void;
 }
 
-/** Connects to the bridge of the server that the page came from, and again whenever that is lost. */
+/** Connects to the bridge of the page's server, and reconnects automatically. */
 export function startBridge(origin: string, first: BridgeOffer, { act, tell }: BridgeHandlers): Bridge {
   let offer = first;
-  /** The connection, or the attempt at one. */
+  /** The open or pending connection. */
   let socket: WebSocket | undefined;
-  /** Has the other end shown that it is the server of the offer? */
+  /** The server has sent the offer's proof. */
   let known = false;
   let timer: ReturnType<typeof setTimeout> | undefined;
   let pause = RETRY_MS;
@@ -42,7 +42,7 @@ export function startBridge(origin: string, first: BridgeOffer, { act, tell }: B
   const retry = async (): Promise<void> => {
     timer = setTimeout(connect, pause);
     pause = Math.min(pause * 2, RETRY_MAX_MS);
-    // A server that is there and does not let the tab in is another one than before.
+    // A server that is up but rejects the tab is a different instance.
     const isThere = await fetch(origin, { method: "HEAD", cache: "no-store" }).catch(() => undefined);
     if (!known) tell({ status: isThere === undefined ? "connecting" : "locked" });
   };
@@ -128,7 +128,7 @@ function payloadOf(value: unknown): [PayloadForm, string] {
   return ["json", JSON.stringify(value)];
 }
 
-/** A character for each byte. In pieces: a call takes only so many arguments. */
+/** One character per byte. Chunked to stay within the argument limit. */
 function latin1(bytes: Uint8Array): string {
   let text = "";
   for (let at = 0; at < bytes.length; at += 8192)

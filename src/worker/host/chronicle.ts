@@ -5,19 +5,18 @@ import { shared } from "./branches";
 import { deedOf } from "./deeds";
 import type { Arrival, Travel } from "./travel";
 
-/** Instants that the page is told at a stretch. */
 const FILM_PART = 100;
 
 type News = Extract<FromWorker, { t: "history" | "branches" | "film" }>;
 
-/** What the page is told of the session's history: its entries, the marks of actions, branches and their past. */
+/** Publishes the session's history to the page: entries, action marks, branches and their recordings. */
 export class Chronicle {
   readonly #travel: Travel;
   readonly #post: (news: News) => void;
   /** The history as the page knows it. */
   #told: readonly HistoryEntry[] = [];
   #marks: readonly MarkView[] = [];
-  /** How much of the history has been looked through for actions. */
+  /** Number of history entries already scanned for actions. */
   #seen = 0;
   #branchesChanged = false;
 
@@ -30,17 +29,17 @@ export class Chronicle {
     return this.#marks;
   }
 
-  /** Entries of the history so far. */
+  /** Number of history entries. */
   get done(): number {
     return this.#seen;
   }
 
-  /** The page has these entries from before. */
+  /** Sets the entries that the page already has. */
   recover(entries: readonly HistoryEntry[]): void {
     this.#told = entries;
   }
 
-  /** Tells the page of the cluster that comes, and from now on what enters its history; `entered` is told, too. */
+  /** Publishes a new cluster's history, then each new entry, for which it also calls `onEntry`. */
   begin({ cluster, past, records }: Arrival, entered: () => void): void {
     const { entries } = cluster.history;
     const { branch } = this.#travel;
@@ -60,7 +59,7 @@ export class Chronicle {
     this.#branchesChanged = true;
   }
 
-  /** Most entries of a long history are looks; and most frames bring no new one. */
+  /** Scans incrementally: most entries of a long history are reads, and most frames add none. */
   lookForActions({ history: { entries } }: Cluster): void {
     const news: MarkView[] = [];
     for (const [at, entry] of entries.slice(this.#seen).entries())
@@ -87,7 +86,7 @@ export class Chronicle {
     this.#post({ t: "branches", branches: this.#travel.view });
   }
 
-  /** What another branch looked like. */
+  /** Records another branch and sends it to the page. */
   tellFilm(branch: number): void {
     const past = this.#travel.filmOf(branch);
     if (past !== undefined) this.#tellPast(past, branch);

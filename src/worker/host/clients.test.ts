@@ -55,8 +55,8 @@ beforeAll(() => {
   session.handle({ t: "init", config: CONFIG }, () => undefined);
 });
 
-describe("clients outside, while the cluster is paused", () => {
-  it("are answered, and time passes just as far as that takes", () => {
+describe("external clients, while the cluster is paused", () => {
+  it("get a response, with time advancing only as far as needed", () => {
     const before = now();
     const { heard } = ask(get("/api/v1/nodes"));
     expect(heard.answers.map((a) => a.status)).toEqual([200]);
@@ -65,7 +65,7 @@ describe("clients outside, while the cluster is paused", () => {
     expect(session.clockView().canUndo).toBe(false);
   });
 
-  it("keep their watches, and are told what others do", () => {
+  it("keep their watches open and see other clients' changes", () => {
     const watch = ask(get(`${MAPS}?watch=true&fieldSelector=metadata.name%3Dseen`));
     expect(watch.heard.answers.map((a) => a.status)).toEqual([200]);
     expect(ask(create("seen")).heard.answers.map((a) => a.status)).toEqual([201]);
@@ -79,14 +79,14 @@ describe("clients outside, while the cluster is paused", () => {
     expect(watch.heard.ends).toEqual([]);
   });
 
-  it("are told what is wrong with a request, and nothing happens", () => {
+  it("get an error for an invalid request, which stays out of the history", () => {
     const entries = session.cluster?.history.entries.length;
     const { heard } = ask({ method: "BREW" as "GET", path: "/pot" });
     expect(heard.answers).toMatchObject([{ status: 0, error: "unknown method BREW" }]);
     expect(session.cluster?.history.entries).toHaveLength(entries ?? -1);
   });
 
-  it("are part of the history: it is lived through again to the byte, hanging up and all", () => {
+  it("are recorded in the history and replay identically, including disconnects", () => {
     const watch = ask(get(`${MAPS}?watch=true`));
     ask(create("again"));
     session.clients.say(watch.key, { channel: 0, data: "a watch does not listen" });
@@ -100,7 +100,7 @@ describe("clients outside, while the cluster is paused", () => {
     expect(Cluster.replay(history, cluster.kernel.now).hash()).toBe(cluster.hash());
   });
 
-  it("see their streams end when the past comes back, and the new life has none of them", () => {
+  it("have their streams closed on undo, leaving no open calls", () => {
     const { heard: watch } = ask(get(`${MAPS}?watch=true`));
     ask(create("undone"));
     session.handle({ t: "undo" }, () => undefined);
@@ -111,7 +111,7 @@ describe("clients outside, while the cluster is paused", () => {
     expect(Cluster.replay(cluster.history, cluster.kernel.now).hash()).toBe(cluster.hash());
   });
 
-  it("learn that nobody answers", () => {
+  it("get a transport error if the API server is down", () => {
     session.handle({ t: "command", command: { type: "power-off", host: "master-1" } }, () => undefined);
     const { heard } = ask(get("/api/v1/nodes"));
     expect(heard.answers).toMatchObject([{ status: 0 }]);
@@ -120,8 +120,8 @@ describe("clients outside, while the cluster is paused", () => {
   });
 });
 
-describe("clients outside, while time passes", () => {
-  it("wait for their answer, or for the end of the cluster that they asked", () => {
+describe("external clients, while the cluster is playing", () => {
+  it("wait for the response, and fail if the cluster is replaced", () => {
     session.handle({ t: "pace", pace: { mode: "speed", speed: 1 } }, () => undefined);
     session.handle({ t: "play" }, () => undefined);
     const { heard: answered } = ask(get("/api/v1/nodes"));
@@ -133,7 +133,7 @@ describe("clients outside, while time passes", () => {
     expect(lost.answers).toMatchObject([{ status: 0 }]);
   });
 
-  it("all hang up when the way to them is lost", () => {
+  it("are all cancelled when the bridge disconnects", () => {
     ask(get(`${MAPS}?watch=true`));
     ask(get("/api/v1/nodes?watch=true"));
     expect(session.cluster?.calls.open).toHaveLength(2);

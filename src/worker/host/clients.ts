@@ -7,7 +7,7 @@ import { isAction } from "./actions";
 
 /** A request may take this much simulated time while the cluster is otherwise paused. */
 const ANSWER_LIMIT = 70 * SECOND;
-/** A stream on which nothing came for this long has said all it has to say for now. */
+/** A stream counts as drained after this much silence. */
 const QUIET = 100 * MS;
 
 type Input = Extract<Command, { type: "http-input" }>["input"];
@@ -17,30 +17,30 @@ interface ClientCall {
   readonly sink: StreamSink;
   answered: boolean;
   over: boolean;
-  /** When something was heard of it last. */
+  /** Virtual time of the last activity. */
   heard: number;
 }
 
-/** Whose cluster it is, and how its time passes. */
+/** The session, as external clients need it. */
 export interface ClientsHost {
   readonly cluster: Cluster | undefined;
-  /** Does time pass by itself? */
+  /** True if time advances by itself. */
   readonly flowing: boolean;
-  /** Somebody is about to do something that deserves a close look. */
+  /** Called before an action, so that its effects are narrated. */
   acted(): void;
 }
 
 /**
- * The requests of clients outside. Each is a command of the session like any other, and so are what they say on the
- * way and that they hang up: a session with them is lived through again as any other.
+ * Serves external clients. Their requests, stream input and disconnects are ordinary commands in the history, so
+ * such a session replays like any other.
  */
 export class Clients {
   readonly #host: ClientsHost;
   readonly #calls = new Map<number, ClientCall>();
-  /** Clients send the same headers again and again: a long history holds each set of them once. */
+  /** Interned, so a long history stores each repeated header set once. */
   readonly #headers = new Map<string, NonNullable<HttpRequestSpec["headers"]>>();
   #count = 0;
-  /** Why nobody can be served; undefined while all can. */
+  /** If set, every request fails with this error. */
   problem: string | undefined;
 
   constructor(host: ClientsHost) {
@@ -52,12 +52,12 @@ export class Clients {
     return this.#host.cluster?.kernel.now ?? 0;
   }
 
-  /** Names up to this number are taken. */
+  /** Marks ids up to this number as used. */
   countFrom(number: number): void {
     this.#count = Math.max(this.#count, number);
   }
 
-  /** @param key the client's own number for it */
+  /** @param key the caller's id for the request */
   open(key: number, request: HttpRequestSpec, sink: StreamSink): void {
     const { cluster } = this.#host;
     const refuse = (error: string): void =>
@@ -95,7 +95,7 @@ export class Clients {
     const { cluster } = this.#host;
     if (call === undefined || cluster === undefined) return;
     const command: Command = { type: "http-input", id: call.name, input };
-    // What is said to a stream that has just ended goes nowhere.
+    // Input to a stream that has just ended is dropped.
     if (commandError(command) !== undefined || !cluster.apply(command).ok) return;
     call.heard = cluster.kernel.now;
     this.#settle(cluster, call);
@@ -109,7 +109,7 @@ export class Clients {
     this.#host.cluster?.apply({ type: "http-cancel", id: call.name });
   }
 
-  /** The cluster that they asked is gone, or turned back: their streams end, as when a server closes. */
+  /** Ends all calls as a closing server would, after the cluster was replaced or rewound. */
   forget(why: string): void {
     for (const call of this.#calls.values()) {
       if (call.over) continue;
@@ -120,7 +120,7 @@ export class Clients {
     this.#calls.clear();
   }
 
-  /** The way to the clients is lost: they hang up. */
+  /** Call when the bridge disconnects. */
   hangUpAll(): void {
     for (const key of [...this.#calls.keys()]) this.hangUp(key);
   }
@@ -152,7 +152,7 @@ export class Clients {
     };
   }
 
-  /** While paused, time passes just as far as the answer needs, and what follows it at once. */
+  /** While paused, advances time only until the response and any items that directly follow it. */
   #settle({ kernel }: Cluster, call: ClientCall): void {
     if (this.#host.flowing) return;
     const limit = kernel.now + ANSWER_LIMIT;

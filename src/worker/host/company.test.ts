@@ -16,13 +16,13 @@ import { Session } from "./session";
 const CONFIG: ClusterConfig = { seed: 3, masters: 1, workers: 2, cloud: false, workload: "web", traffic: 5 };
 const FRAME_MS = 16;
 
-/** A session with a page before it that asks, and hears what comes. */
+/** A session with a fake page that sends requests and collects messages. */
 class Desk {
   entries: HistoryEntry[] = [];
-  /** So much of the history as others know it still holds. */
+  /** Number of published history entries that are still valid. */
   kept = 0;
   beats: CaptionView[] = [];
-  /** The instants of which the page has a picture. */
+  /** The instants for which the page has a frame. */
   readonly pictures: number[] = [];
   foreseen: readonly CaptionView[] = [];
   foreseenUntil = 0;
@@ -82,7 +82,7 @@ class Desk {
   }
 }
 
-/** What the follower is told: all that is new, and where the other one stands. */
+/** The update for a follower: the leader's new entries and position. */
 function news(of: Desk): Pick<Extract<PageRequest, { t: "led" }>, "kept" | "entries" | "stand"> {
   const { engine: _, ...stand } = of.ask({ t: "stand" }) as StandAnswer;
   const { kept } = of;
@@ -122,7 +122,7 @@ const line = (id: number, text: string): Command => ({
 });
 
 describe("a cluster that follows another", () => {
-  it("is the same at every instant that is compared, whatever is done", () => {
+  it("matches the leader at every compared instant, for any actions", () => {
     const deed = fc.oneof(
       fc.constantFrom<PageRequest["t"] | number>("undo", "pause", "play", "restart"),
       fc.nat(DEEDS.length + 1),
@@ -144,7 +144,7 @@ describe("a cluster that follows another", () => {
                 command: line(i, `kubectl scale deployment/web --replicas=${what}`),
               });
           } catch {
-            // What cannot be done now is refused, and changes nothing.
+            // An impossible action is rejected and changes nothing.
           }
           teacher.run(ms);
           student.ask({ t: "led", ...news(teacher) });
@@ -164,7 +164,7 @@ describe("a cluster that follows another", () => {
     );
   });
 
-  it("never runs ahead, and shows the beat that the other one tells", () => {
+  it("never runs ahead, and shows the leader's beat", () => {
     const { teacher, student } = pair();
     teacher.ask({ t: "command", command: DEEDS[0] as Command });
     for (let i = 0; i < 12; i++) {
@@ -180,7 +180,7 @@ describe("a cluster that follows another", () => {
     expect(student.beats.at(-1)).toEqual(teacher.beats.at(-1));
   });
 
-  it("has a picture of each beat that is told, and not of what came after it", () => {
+  it("has a frame for the instant of each beat, not only a later one", () => {
     const { teacher, student } = pair();
     teacher.run(1000);
     teacher.ask({ t: "command", command: line(1, "kubectl scale deployment/web --replicas=5") });
@@ -200,8 +200,8 @@ describe("a cluster that follows another", () => {
     expect(late(student)).toEqual(late(teacher).slice(-student.beats.length));
   });
 
-  it("goes back, too, when it hears of that only after the other one has come further again", () => {
-    // It has been where the other one went another way; or it was still on the way there.
+  it("rewinds even if it learns of a rewind only after the leader has advanced again", () => {
+    // The follower has either passed the divergence point or not yet reached it.
     for (const caughtUp of [3000, 0]) {
       const { teacher, student } = pair();
       teacher.run(1000);
@@ -221,7 +221,7 @@ describe("a cluster that follows another", () => {
     }
   });
 
-  it("lets go as soon as something is done here, and comes back from the beginning", () => {
+  it("detaches on a local action, and rejoins from the beginning", () => {
     const { teacher, student } = pair();
     teacher.run(500);
     student.ask({ t: "command", command: DEEDS[4] as Command });
@@ -235,7 +235,7 @@ describe("a cluster that follows another", () => {
     expect(student.hash).toBe(teacher.hash);
   });
 
-  it("refuses what another build lived, and what is no history", () => {
+  it("rejects another build's history and invalid entries", () => {
     const { teacher, student } = pair();
     const { engine, ...stand } = teacher.ask({ t: "stand" }) as StandAnswer;
     const lead = { config: CONFIG, entries: [], stand };
@@ -248,14 +248,14 @@ describe("a cluster that follows another", () => {
   });
 });
 
-it("foresees the beats that then come", () => {
+it("predicts the beats that follow", () => {
   const desk = new Desk();
   desk.ask({ t: "init", config: CONFIG });
   desk.ask({ t: "play" });
   desk.ask({ t: "command", command: DEEDS[0] as Command });
   desk.ask({ t: "pause" });
   desk.ask({ t: "foresee", on: true });
-  // The one ahead works by this clock, which stands still while it does.
+  // The lookahead's budget uses this clock, which is frozen while it works.
   desk.run(3000);
   const foreseen = desk.foreseen.slice(0, 3).map(({ key, at }) => ({ key, at }));
   expect(foreseen).toHaveLength(3);
@@ -266,11 +266,11 @@ it("foresees the beats that then come", () => {
   expect((desk.foreseen[0]?.at ?? Infinity) - desk.clock.time).toBeGreaterThan(-SECOND);
 });
 
-it("forgets at once what it foresaw before something was done", () => {
+it("discards its predictions immediately after an action", () => {
   const desk = new Desk();
   desk.ask({ t: "init", config: CONFIG, spare: true });
   desk.ask({ t: "foresee", on: true });
-  // So it begins also where time stands.
+  // Being busy lets the lookahead start even while paused.
   expect(desk.busy).toBe(true);
   desk.run(3000);
   expect(desk.foreseenUntil - desk.clock.time).toBeGreaterThan(10 * 60 * SECOND);
@@ -279,7 +279,7 @@ it("forgets at once what it foresaw before something was done", () => {
   expect(desk.foreseenUntil).toBe(desk.clock.time);
 });
 
-it("foresees that nothing will happen", () => {
+it("predicts no beats for an idle cluster", () => {
   const desk = new Desk();
   desk.ask({ t: "init", config: CONFIG });
   desk.ask({ t: "foresee", on: true });

@@ -12,33 +12,32 @@ import { RequestError } from "./request-error";
 import { Scout } from "./scout";
 import type { Arrival, Travel } from "./travel";
 
-/** Work of a follower at a stretch, in wall milliseconds. */
+/** A follower's work budget per tick, in wall milliseconds. */
 const SLICE_MS = 15;
 
 type Request<T extends PageRequest["t"]> = Extract<PageRequest, { t: T }>;
 
-/** Who asks for these takes the cluster out of the hands of the one that it follows. */
+/** Requests that stop following the leader. */
 const GOES_ALONE: ReadonlySet<PageRequest["t"]> = new Set([
   ...(["init", "recover", "open", "go", "undo", "restart"] as const),
   ...(["step", "run-until", "pace", "alone"] as const),
 ]);
 
-/** What is wrong with entries that came from elsewhere. */
+/** Returns the error in entries received from elsewhere, if any. */
 function errorIn(entries: readonly HistoryEntry[]): string | undefined {
   const read = parseEntries(entries);
   return read.ok ? undefined : read.error;
 }
 
-/** What a session lets its company do. */
 export interface CompanyHost {
   readonly pacer: Pacer;
   readonly clock: () => number;
   readonly post: (news: Extract<FromWorker, { t: "foreseen" }>) => void;
-  /** Somebody is about to do something. */
+  /** Called before a user action. */
   readonly acted: () => void;
 }
 
-/** Other clusters that go with the one on the stage: one that it follows, and one that runs ahead of it. */
+/** Syncs the stage's cluster with a leader, and runs the lookahead cluster. */
 export class Company {
   readonly #host: CompanyHost;
   readonly #travel: Travel;
@@ -50,27 +49,25 @@ export class Company {
     this.#host = host;
   }
 
-  /** Does the cluster follow another one? */
   get follows(): boolean {
     return this.#follower !== undefined;
   }
 
-  /** Has it come as far as the one that it follows? */
   get waits(): boolean {
     return this.#follower?.moving === false;
   }
 
-  /** Is there somebody ahead who wants to go on? */
+  /** True if the lookahead has work left. */
   get busy(): boolean {
     return this.#scout?.busy === true;
   }
 
-  /** How time goes for one who follows. */
+  /** Clock overrides while following. */
   get clock(): Partial<ClockView> | undefined {
     return this.#follower?.clock(this.#host.pacer.playing);
   }
 
-  /** The cluster as others can follow it. What is due at this instant happens first, as it would before an action. */
+  /** The position to publish to followers. First runs the events due at this instant, as an action would. */
   stand({ kernel }: Cluster, film: Film | undefined, playing: boolean): StandAnswer {
     kernel.runUntil(kernel.now);
     const { speed } = this.#host.pacer;
@@ -78,7 +75,7 @@ export class Company {
     return { time: kernel.now, hash: shortHash(kernel), playing, speed, beat, engine: ENGINE };
   }
 
-  /** Goes the way of another cluster, from its beginning. */
+  /** Replays the leader's history from the beginning, and starts following. */
   follow(request: Request<"follow">): Arrival {
     const { lead } = request;
     if (lead.engine !== ENGINE) throw new RequestError(OTHER_ENGINE);
@@ -89,10 +86,10 @@ export class Company {
     return arrival;
   }
 
-  /** More is known of it. @returns the cluster to go on with, if that one has left the way that this one went */
+  /** Applies an update from the leader. @returns the replacement cluster if the leader has diverged */
   hear(request: Request<"led">, cluster: Cluster): Arrival | undefined {
     const follower = this.#follower;
-    // Some news was on its way when somebody went alone.
+    // The update was in flight when the user detached.
     if (follower === undefined) return undefined;
     const wrong = errorIn(request.entries);
     if (wrong !== undefined) throw new RequestError(wrong);
@@ -102,12 +99,12 @@ export class Company {
     return at && this.#travel.go({ t: "go", branch, at, ...(places && { places }) });
   }
 
-  /** Something was asked for: from here on the cluster may be in the hands of whoever sits before it. */
+  /** Detaches from the leader if the request takes control of the cluster. */
   asked(t: PageRequest["t"], cluster: Cluster | undefined): void {
     if (cluster !== undefined && GOES_ALONE.has(t)) this.#goAlone(cluster);
   }
 
-  /** Something was done to the cluster: here, or by the one whom it follows. */
+  /** Detaches if the entry is local rather than replayed from the leader. */
   done(cluster: Cluster): void {
     if (this.#follower?.repeats === false) this.#goAlone(cluster);
   }
@@ -119,17 +116,16 @@ export class Company {
     this.#host.acted();
   }
 
-  /** Lets time pass for one who follows. */
+  /** Advances time while following. */
   advance(cluster: Cluster, wallMs: number, film: Film): void {
     if (this.#host.pacer.playing) this.#follower?.advance(cluster, wallMs, SLICE_MS, film);
   }
 
-  /** Sends somebody ahead, or calls them back. */
   foresee(on: boolean): void {
     this.#scout = on ? new Scout(this.#host.clock) : undefined;
   }
 
-  /** Lets the one ahead work for so many milliseconds. `actions`: how much was done to the cluster. */
+  /** Runs the lookahead for `ms`. `actions` is the number of actions so far. */
   lookAhead(cluster: Cluster, actions: number, ms: number): void {
     this.#scout?.goBefore(cluster, actions);
     this.#scout?.work(ms);

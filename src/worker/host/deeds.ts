@@ -2,7 +2,7 @@ import type { Deed } from "../../scene/deeds";
 import type { Command } from "../protocol/protocol";
 import { requestDeed } from "../../scene/request-deed";
 
-/** What a command does, in a few values. */
+/** Summarizes a command as a key and a few values. */
 export function deedOf(command: Command): Deed {
   switch (command.type) {
     case "power-off":
@@ -52,7 +52,7 @@ export function deedOf(command: Command): Deed {
   }
 }
 
-/** The first line of what was typed, and not all of a long one. */
+/** The first line, truncated to 60 characters. */
 function shortened(line: string): string {
   const [first = ""] = line.split("\n");
   return first.length > 60 ? `${first.slice(0, 59)}…` : first;

@@ -6,27 +6,27 @@ import type { Outlook } from "../pace/director";
 import type { CaptionView, MessageView, Moment, Places, Scene, SceneDelta } from "../protocol/protocol";
 import type { Audience } from "./pacer";
 
-/** Where something happened, two instants that nobody waits for lie at least so far apart… */
+/** Minimum time between intermediate frames if something happened. */
 const BUSY: Micros = 250 * MS;
-/** …and elsewhere so far. */
+/** Minimum time between intermediate frames otherwise. */
 const IDLE: Micros = 5 * SECOND;
 
-/** Within a moment that will be told, so far at least. */
+/** Minimum time between frames around a beat. */
 export const CLOSE: Micros = 2 * MS;
 
 export interface Picture {
   readonly delta: SceneDelta;
   readonly messages: readonly MessageView[];
   readonly skipped: number;
-  /** What was seen on the way, while time passed faster than pictures are asked for. */
+  /** Intermediate frames, captured while time advanced faster than frames were requested. */
   readonly passed: readonly Moment[];
 }
 
-/** What a cluster looks like, instant by instant. It only looks: nothing that it does touches the cluster. */
+/** Captures a cluster's scene over time, without affecting the cluster. */
 export class Film implements Audience {
-  /** Beats are told one by one, when the director says so; else each picture has the newest. */
+  /** If true, the director releases beats one by one. Otherwise each frame has the latest. */
   directed = false;
-  /** Somebody waits for a line of a terminal to end. */
+  /** The user is waiting for a terminal command to finish. */
   awaited = false;
   readonly #cluster: Cluster;
   readonly #builder: SceneBuilder;
@@ -34,7 +34,7 @@ export class Film implements Audience {
   #last: Micros = 0;
   #lastFact = 0;
 
-  /** `places`: where pods stood in the picture that goes on. */
+  /** `places`: pod positions to carry over from the displayed scene. */
   constructor(cluster: Cluster, places?: Places) {
     this.#cluster = cluster;
     this.#builder = new SceneBuilder(cluster, places);
@@ -52,7 +52,7 @@ export class Film implements Audience {
     return this.#builder.beat;
   }
 
-  /** Shows the beat that somebody else was told. @returns whether it is another one */
+  /** Shows the leader's beat. @returns whether the beat changed */
   repeat(beat: CaptionView | null): boolean {
     return this.#builder.repeat(beat);
   }
@@ -70,12 +70,12 @@ export class Film implements Audience {
     return { ...this.#builder.outlook(), awaited: this.awaited };
   }
 
-  /** Somebody is about to do something. */
+  /** Call before a user action. */
   acted(): void {
     this.#builder.acted();
   }
 
-  /** What has changed since the last picture. */
+  /** Returns the changes since the last frame. */
   next(): Picture {
     const delta = this.#builder.delta(!this.directed);
     const { messages, skipped } = this.#builder.messages();
@@ -83,7 +83,7 @@ export class Film implements Audience {
     return { delta, messages, skipped, passed: this.takePassed() };
   }
 
-  /** To be called often while time passes fast: takes a picture if one is due. */
+  /** Call frequently while time advances quickly. */
   look(): void {
     const { now, trace } = this.#cluster.kernel;
     const passed = now - this.#last;
@@ -96,7 +96,6 @@ export class Film implements Audience {
     if (now - this.#last >= CLOSE || this.#passed.length === 0) this.take();
   }
 
-  /** Takes a picture of this instant. */
   take(): void {
     const delta = this.#builder.delta(!this.directed);
     const messages = this.#builder.messages().messages.filter(({ quiet }) => !quiet);

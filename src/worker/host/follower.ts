@@ -5,37 +5,34 @@ import { isAction } from "./actions";
 import { CLOSE, type Film } from "./film";
 import { MOMENT } from "./pacer";
 
-/** What became known last takes so long (wall ms) to live through: a bit longer than until more is known. */
+/** Wall time in which to replay an update: slightly longer than the interval between updates. */
 const BEHIND_MS = 1250;
-/** Virtual time (µs) between two looks at the clock. */
+/** Virtual time (µs) between deadline checks. */
 const STRETCH = 20_000;
 
-/** There the other one stood, after so many entries. */
+/** The leader's position after `done` entries. */
 interface Mark extends Stand {
   readonly done: number;
 }
 
-/**
- * Lives the run of another cluster as it becomes known: a moment behind it, and never further than that is known to
- * have come.
- */
+/** Replays a leader's run as updates arrive: slightly behind it, and never past its last known position. */
 export class Follower {
   readonly #clock: () => number;
   #entries: HistoryEntry[];
   #stand: Stand;
-  /** Where it has still to pass, in order. */
+  /** Leader positions still to be reached, in order. */
   #marks: Mark[] = [];
-  /** Wall time in which it should be there. */
+  /** Wall time left to reach the leader's position. */
   #left = 0;
   #behind = 0;
-  /** Virtual seconds a wall second, of the last stretch. */
+  /** Virtual seconds per wall second in the last tick. */
   speed = 0;
-  /** Until then beats follow each other closely, and each needs a picture of its own. */
+  /** Until this time, beats are close together and each needs its own frame. */
   #moment = 0;
   #repeats = false;
   #differs = false;
 
-  /** For a cluster that has lived all that is known. `clock` gives wall time in milliseconds. */
+  /** The cluster must already have replayed `entries`. `clock` returns wall time in milliseconds. */
   constructor({ entries, stand }: Lead, clock: () => number) {
     this.#clock = clock;
     this.#entries = [...entries];
@@ -43,17 +40,17 @@ export class Follower {
     this.#marks = [{ ...stand, done: entries.length }];
   }
 
-  /** Is there something to see as wall time passes? */
+  /** True while the cluster is advancing or has yet to catch up. */
   get moving(): boolean {
     return this.#marks.length > 0 || this.speed > 0;
   }
 
-  /** Does it carry out something at this moment? */
+  /** True while one of the leader's commands is being applied. */
   get repeats(): boolean {
     return this.#repeats;
   }
 
-  /** How time goes, for whoever watches; `playing`: nobody holds it here. */
+  /** Clock state for the page. `playing` is false if paused locally. */
   clock(playing: boolean): Partial<ClockView> {
     const led = { behind: this.#behind, differs: this.#differs };
     if (!playing) return { led };
@@ -61,7 +58,7 @@ export class Follower {
     return { playing: this.#stand.playing || this.moving, pace: { mode: "director" }, speed, led };
   }
 
-  /** More is known. @returns where to go back to, if the other one has left the way that the cluster went here */
+  /** @returns the instant to rewind to, if the leader has diverged from the local run */
   hear(
     { kept, entries, stand }: Extract<PageRequest, { t: "led" }>,
     { kernel, history }: Cluster,
@@ -70,7 +67,7 @@ export class Follower {
     const left = this.#entries[kept]?.at;
     if (kept < this.#entries.length) this.#marks = this.#marks.filter(({ done }) => done <= kept);
     this.#entries.splice(kept, Infinity, ...entries);
-    // Between two pieces of news the other one may have gone back and come further again.
+    // The leader may have rewound and advanced again between two updates.
     const known = Math.min(stand.time, entries[0]?.at ?? Infinity);
     this.#marks = [
       ...this.#marks.filter(({ time }) => time <= known),
@@ -95,12 +92,12 @@ export class Follower {
     this.#left = Math.max(0, this.#left - wallMs);
     const told = this.#run(cluster, before + Math.ceil(way * share), deadline, film);
     this.#behind = this.#stand.time - kernel.now;
-    // The picture of a beat stands: it comes with the beat.
+    // Report speed 0 in the same frame as a beat that the leader is holding.
     const stands = told && this.#behind === 0 && this.#stand.speed === 0;
     this.speed = stands ? 0 : (kernel.now - before) / 1000 / Math.max(1, wallMs);
   }
 
-  /** A beat is seen with the picture that it was told with. @returns whether another beat is on the stage */
+  /** Captures each beat at the same instant as the leader. @returns whether the beat changed */
   #run(cluster: Cluster, until: number, deadline: number, film: Film): boolean {
     let told = false;
     for (;;) {
@@ -133,11 +130,11 @@ export class Follower {
     this.#moment = cluster.kernel.now + MOMENT;
     if (ok) return;
     this.#differs = true;
-    // Nothing of what follows can be compared with this run.
+    // The run has diverged, so later positions cannot be compared.
     this.#marks = [];
   }
 
-  /** @returns whether it came there in time */
+  /** @returns whether `until` was reached before the deadline */
   #pass({ kernel }: Cluster, until: number, deadline: number, film: Film): boolean {
     while (kernel.now < until) {
       if (this.#clock() > deadline) return false;

@@ -12,7 +12,7 @@ const variation: Variation = {
   steps: [{ after: 0, command: { type: "power-off", host: HOST } }],
 };
 
-it("lives a future of a kept session, to any moment of which the cluster can go, and come back", () => {
+it("runs a scenario of a saved session, which the cluster can enter at any time and leave", () => {
   let wall = 0;
   const told: Progress[] = [];
   const session = new Session(
@@ -30,7 +30,7 @@ it("lives a future of a kept session, to any moment of which the cluster can go,
   const text: string = ask({ t: "save", brief: true });
   const future: Future = ask({ t: "future", text, variation, length: LENGTH });
   expect(future.strip.length).toBeGreaterThan(1);
-  // Now and then, not at each look, it has told the beginning of that strip.
+  // Progress is throttled, and each report is a prefix of the final strip.
   expect(told.length).toBeGreaterThan(2);
   expect(told.length).toBeLessThan(20);
   for (const { lived, strip } of told)
@@ -45,7 +45,7 @@ it("lives a future of a kept session, to any moment of which the cluster can go,
   ask({ t: "undo" });
   expect(ask({ t: "history" }).hash).toBe(before.hash);
 
-  // With another seed other machines may be missed, and the run is another one.
+  // Another seed gives a different run, in which other machines may matter.
   const chance: Future = ask({ t: "future", text, variation, length: LENGTH, seed: 7 });
   expect(chance.hash).not.toBe(future.hash);
 });

@@ -6,10 +6,10 @@ import { RequestError } from "./request-error";
 
 export type FutureRequest = Extract<PageRequest, { t: "future" }>;
 
-/** Wall time between two messages on how far it has come, in milliseconds. */
+/** Minimum wall time between progress messages. */
 const PROGRESS_MS = 100;
 
-/** Lives a future from its beginning to its end, and does nothing else meanwhile but tell how far it has come. */
+/** Runs a scenario to completion synchronously, posting its progress. */
 export function liveWhole(
   { text, from, variation, length, seed }: FutureRequest,
   clock: () => number,
@@ -20,7 +20,7 @@ export function liveWhole(
   const { lines, current } = read.value;
   const history = historyOf(read.value);
   const { config, entries } = history;
-  // Other pods stand in for those that were meant, as in a run of another build.
+  // With another seed, pod names are remapped as for a history from another build.
   const other = seed === undefined ? {} : { config: { ...config, seed }, engine: "", checkpoints: [] };
   const past = {
     history: { ...history, ...other, entries: entries.slice(0, from?.done) },

@@ -5,7 +5,7 @@ import { SECOND } from "../../sim/kernel/time";
 import { Travel } from "./travel";
 
 it.each([true, false])(
-  "the gap is whole after undo and from a text, in both futures (spare cluster: %s)",
+  "keeps the full gap curve of both branches after undo and reload (standby: %s)",
   (spare) => {
     const travel = new Travel(() => 0, {});
     const { cluster } = travel.begin({ t: "init", config: DEFAULT_CLUSTER, spare });

@@ -2,12 +2,12 @@ import type { Cluster } from "../../sim/cluster/cluster";
 import type { Film } from "./film";
 import type { Pacer } from "./pacer";
 
-/** Work done at a stretch before the worker looks at its messages again, in wall milliseconds. */
+/** Wall time of work before the worker handles messages again. */
 export const SLICE_MS = 30;
-/** Virtual µs between two looks at the clock. */
+/** Virtual µs between deadline checks. */
 const STRIDE = 20_000;
 
-/** A time that the cluster runs to as fast as it goes; then it pauses. */
+/** Runs the cluster to a target time at full speed, then pauses. */
 export class Goal {
   readonly #clock: () => number;
   readonly #pacer: Pacer;
@@ -22,7 +22,7 @@ export class Goal {
     return this.#aim !== undefined;
   }
 
-  /** `cluster`: the one that ran to the time before this one. */
+  /** Finishes any previous target on `cluster` first. */
   set(time: number, done: () => void, cluster: Cluster | undefined): void {
     this.finish(cluster);
     this.#aim = { time, done };
@@ -39,7 +39,7 @@ export class Goal {
     if (cluster.kernel.now >= aim.time) this.finish(cluster);
   }
 
-  /** It is reached, or given up. */
+  /** Pauses and calls `done`, whether the target was reached or abandoned. */
   finish(cluster: Cluster | undefined): void {
     const aim = this.#aim;
     this.#aim = undefined;

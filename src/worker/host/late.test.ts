@@ -6,7 +6,7 @@ const LINE: PageRequest = { t: "shell", session: "1", line: "ls", width: 80 };
 const PLAY: PageRequest = { t: "play" };
 const LOOK: PageRequest = { t: "inspect", target: { kind: "host", host: "worker-1" } };
 
-/** A worker's door, and what came through it. */
+/** Mimics the worker's request handler, and records the requests that it handles. */
 function door() {
   let arrive = (_lost: readonly string[]): void => {};
   let asked = 0;
@@ -23,8 +23,8 @@ function door() {
   return { parts, done, ask, asked: () => asked, arrive: (...lost: string[]) => arrive(lost) };
 }
 
-describe("what may need a late part", () => {
-  it("waits for all of them, and what is asked later waits behind it", async () => {
+describe("a request that may need a lazy module", () => {
+  it("waits for all modules, and queues later requests behind it", async () => {
     const { parts, done, ask, asked, arrive } = door();
     ask(PLAY);
     for (const request of [LINE, PLAY, LINE]) ask(request);
@@ -39,7 +39,7 @@ describe("what may need a late part", () => {
     ]);
   });
 
-  it("holds up nobody if it is a mere look", async () => {
+  it("does not block later requests if it is read-only", async () => {
     const { parts, done, ask, arrive } = door();
     for (const request of [LOOK, PLAY]) ask(request);
     expect(done).toEqual(["play"]);
@@ -48,7 +48,7 @@ describe("what may need a late part", () => {
     expect(done).toEqual(["play", "inspect"]);
   });
 
-  it("is told which of them cannot be had", async () => {
+  it("gets an error that names the modules that failed to load", async () => {
     const { parts, arrive } = door();
     const fetched = parts.fetch();
     arrive("images", "sites");

@@ -1,33 +1,33 @@
 /**
- * The parts of the simulation that no stage needs to open (`src/late`). Nothing that a cluster does depends on when
- * they come, as whatever may need one waits for all; and where one cannot be had, that is said instead of done.
+ * Loads the simulation modules that the stage can open without (`src/lazy`). Load timing cannot affect a run: a
+ * request that may need one waits for all, and is rejected if any failed to load.
  */
 import type { Command, PageRequest } from "../protocol/protocol";
 
 export class LateParts {
   readonly #load: () => Promise<readonly string[]>;
   #loading: Promise<void> | undefined;
-  /** Those that cannot be had; undefined while that is not known. */
+  /** Modules that failed to load; undefined until loading ends. */
   #lost: readonly string[] | undefined;
   #queued = false;
 
-  /** @param load fetches all. @returns the names of those that cannot be had */
+  /** @param load loads all modules, and resolves to the names of those that failed */
   constructor(load: () => Promise<readonly string[]>) {
     this.#load = load;
   }
 
-  /** Begins to fetch them, if nobody has yet. */
+  /** Starts loading, unless already started. */
   fetch(): Promise<void> {
     this.#loading ??= this.#load().then((lost) => void (this.#lost = lost));
     return this.#loading;
   }
 
-  /** Must a request wait? Once one does, all that come later wait behind it: what is asked is done in order. */
+  /** Once one request waits, all later ones queue behind it to preserve their order. */
   keeps(request: PageRequest): boolean {
     return this.#lost === undefined && (this.#queued || mayNeedParts(request));
   }
 
-  /** Does `work` now, or in its turn once all that can be had is there. A mere look holds up nobody. */
+  /** Runs `work` now, or in order once loading ends. Read-only work does not block later requests. */
   whenThere(work: () => void, isLook = false): void {
     if (this.#lost !== undefined) {
       work();
@@ -37,7 +37,7 @@ export class LateParts {
     void this.fetch().then(work);
   }
 
-  /** Why nothing can be done that may need a part; undefined when all are there. */
+  /** The error message if any module failed to load. */
   get problem(): string | undefined {
     if (this.#lost === undefined || this.#lost.length === 0) return undefined;
     return `a part of the simulation could not be loaded (${this.#lost.join(", ")}): reload the page`;
@@ -45,8 +45,8 @@ export class LateParts {
 }
 
 /**
- * Can it come to anything that its cluster has not met yet, but in the most ordinary life? Each kind is named, so that
- * a new one does not compile before somebody has decided. `late/requests.test.ts` tries all that are said to need none.
+ * True if a request may reach code beyond a cluster's basic operation. The switch is exhaustive, so a new request
+ * type does not compile until it is classified. `lazy/requests.test.ts` checks all that return false.
  */
 export function mayNeedParts(request: PageRequest): boolean {
   switch (request.t) {
@@ -86,18 +86,18 @@ export function mayNeedParts(request: PageRequest): boolean {
     case "save":
     case "name-branch":
     case "drop-branch":
-    // These live again what has been lived here.
+    // These only replay commands that already ran in this worker.
     case "undo":
     case "restart":
     case "film":
     case "foresee":
-    // What clients outside ask waits by itself.
+    // Requests of external clients wait for the modules separately.
     case "bridge":
     case "focus":
       return false;
   }
 }
 
-/** A fault, or said to the API or to a shell. `late/late.test.ts` tries each other command without a part. */
+/** Faults, API requests and shell commands. A test in `src/lazy` runs every other command without lazy modules. */
 const isLate = ({ type }: Command): boolean =>
   type === "fault" || type.startsWith("http") || type.startsWith("shell");

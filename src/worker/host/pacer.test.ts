@@ -3,7 +3,7 @@ import type { Cluster } from "../../sim/cluster/cluster";
 import { Kernel } from "../../sim/kernel/kernel";
 import { Pacer, type Audience } from "./pacer";
 
-/** Time alone matters here: a kernel with a tick every millisecond stands for a cluster. */
+/** A fake cluster: just a kernel that ticks every millisecond. */
 function ticking(): { cluster: Cluster; ticks: () => number } {
   const kernel = new Kernel({ seed: 1 });
   let ticks = 0;
@@ -15,7 +15,7 @@ function ticking(): { cluster: Cluster; ticks: () => number } {
   return { cluster: { kernel } as Cluster, ticks: () => ticks };
 }
 
-/** Nobody has anything to tell. */
+/** An observer without beats. */
 const SILENT: Audience = {
   look: () => undefined,
   note: () => undefined,
@@ -39,7 +39,7 @@ describe("Pacer", () => {
     expect(ticks()).toBe(virtual);
   });
 
-  it("moves at the slowest pace too, by owing fractions", () => {
+  it("advances at the slowest pace by accumulating fractions", () => {
     const { cluster } = ticking();
     const pacer = new Pacer(() => 0);
     pacer.pace = { mode: "speed", speed: 0.00001 };
@@ -48,7 +48,7 @@ describe("Pacer", () => {
     expect(cluster.kernel.now).toBe(9);
   });
 
-  it("stands still while paused", () => {
+  it("does not advance while paused", () => {
     const { cluster } = ticking();
     const pacer = new Pacer(() => 0);
     pacer.advance(cluster, 1000, 10, SILENT);
@@ -56,7 +56,7 @@ describe("Pacer", () => {
     expect(pacer.speed).toBe(0);
   });
 
-  it("gives the page its turn when the work takes too long", () => {
+  it("yields when the work budget is used up", () => {
     const { cluster } = ticking();
     let now = 0;
     const pacer = new Pacer(() => (now += 1));

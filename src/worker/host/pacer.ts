@@ -3,36 +3,36 @@ import { MS, type Micros } from "../../sim/kernel/time";
 import type { Pace } from "../protocol/protocol";
 import { Director, type Outlook } from "../pace/director";
 
-/** Longest stretch of wall time that one frame makes up for: after a stall time does not leap. */
+/** Maximum wall time that one frame catches up on, so time does not jump after a stall. */
 const MAX_FRAME_MS = 100;
-/** What happens within this time of a beat belongs to it, or is told right after it. */
+/** Events this soon after a beat belong to it, or are narrated right after it. */
 export const MOMENT: Micros = 400 * MS;
 
-/** Who looks on while time passes, and tells the class what it sees. */
+/** Captures frames and supplies beats while time advances. */
 export interface Audience {
-  /** To be called often: takes a picture if one is due. */
+  /** Call frequently; captures a frame if one is due. */
   look(): void;
-  /** Something happened that belongs to a moment that will be told: takes a picture of it. */
+  /** Captures an event within a beat's window. */
   note(): void;
-  /** @returns whether there is a beat that nobody has been told yet */
+  /** @returns whether a beat is waiting to be shown */
   listen(): boolean;
-  /** Tells the next one. @returns whether there was one */
+  /** Shows the next beat. @returns whether there was one */
   tell(): boolean;
   outlook(): Outlook;
 }
 
-/** Joins wall time and virtual time: how far the cluster runs for a stretch of wall time. */
+/** Maps wall time to virtual time, and advances the cluster accordingly. */
 export class Pacer {
   pace: Pace = { mode: "director" };
   playing = false;
-  /** The page tells the stations of a round: the director waits for it. */
+  /** The director waits while the page narrates the stations of a round. */
   held = false;
   readonly director = new Director();
   readonly #clock: () => number;
   /** Virtual microseconds owed, fractions included, so that the slowest paces move at all. */
   #debt = 0;
   #speed = 0;
-  /** All until then belongs to the beats that are told next. */
+  /** Events up to this time belong to the next beats. */
   #moment: Micros | undefined;
 
   /** `clock` gives wall time in milliseconds. */
@@ -40,17 +40,17 @@ export class Pacer {
     this.#clock = clock;
   }
 
-  /** Virtual seconds per wall second of the last stretch; 0 while paused, or while a beat is read. */
+  /** Virtual seconds per wall second in the last tick; 0 while paused or holding a beat. */
   get speed(): number {
     return this.playing ? this.#speed : 0;
   }
 
-  /** Does the director hold the picture while a beat is read? */
+  /** True while the director pauses for a beat to be read. */
   get holding(): boolean {
     return this.playing && this.pace.mode === "director" && (this.held || this.director.holding);
   }
 
-  /** Forgets what was owed and seen: the cluster was replaced or moved by other means. */
+  /** Call after the cluster was replaced or advanced by other means. */
   reset(cluster: Cluster): void {
     this.#debt = 0;
     this.#moment = undefined;
@@ -100,7 +100,7 @@ export class Pacer {
       this.#moment = kernel.now + MOMENT;
       audience.note();
     }
-    // All that belongs to the moment is told before time goes on, however long a slow machine takes for it.
+    // Finish and narrate the beat's whole window before moving on, however slow the machine is.
     this.#run(cluster, this.#moment, deadline, audience, "moment");
     if (kernel.now < this.#moment) return;
     this.#moment = undefined;
@@ -113,7 +113,7 @@ export class Pacer {
     this.#speed = 0;
   }
 
-  /** How far virtual time should come in this stretch. */
+  /** The virtual time to reach in this frame. */
   #due({ kernel }: Cluster, frame: number): Micros {
     this.#debt += this.#speed * frame * 1000;
     const whole = Math.floor(this.#debt);
@@ -122,8 +122,9 @@ export class Pacer {
   }
 
   /**
-   * Runs until a time, at most to `deadline`; or to the next beat (@returns whether there is one); or with a picture of
-   * whatever happens.
+   * Runs to `until` or the wall `deadline`. With "beat", stops at the next beat; with "moment", captures every new
+   * fact.
+   * @returns whether it stopped at a beat
    */
   #run(
     { kernel }: Cluster,
@@ -142,7 +143,7 @@ export class Pacer {
         if (watch === "moment") audience.note();
         else if (audience.listen()) return true;
       }
-      // Looking is dear: only now and then. A program may have done some milliseconds of work in one event.
+      // Checks are expensive, so skip most steps, but not too many: one event can take milliseconds.
       if ((++steps & 7) !== 0) continue;
       if ((steps & 63) === 0) audience.look();
       if (this.#clock() > deadline) return false;

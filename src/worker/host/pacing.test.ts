@@ -1,4 +1,4 @@
-/** How long a class has for each sentence of a story, in wall time. */
+/** Checks how long each caption of a story is displayed, in wall time. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../sim/kernel/time";
 import type { CaptionView, ClusterConfig, Command } from "../protocol/protocol";
@@ -6,16 +6,16 @@ import { Session } from "./session";
 
 const CONFIG: ClusterConfig = { seed: 1, masters: 3, workers: 3, cloud: true, workload: "web", traffic: 10 };
 const FRAME_MS = 16;
-/** So long a sentence takes to read, says the page. */
+/** The reading time that the page reports. */
 const READS_MS = 4000;
 
 interface Told {
   readonly beat: CaptionView;
-  /** Wall time at which it came, in milliseconds. */
+  /** Wall time at which the beat appeared, in milliseconds. */
   readonly at: number;
 }
 
-/** What is told after a command until a beat of this kind has been read, with the wall time of each. */
+/** Applies a command and collects timed beats until `last` is satisfied. */
 function storyOf(session: Session, command: Command, last: (told: readonly Told[]) => boolean): Told[] {
   const told: Told[] = [];
   let wall = 0;
@@ -47,7 +47,7 @@ const standing = (told: readonly Told[]): number[] =>
   told.slice(1).map(({ at }, i) => at - (told[i]?.at ?? 0));
 
 describe("the director", () => {
-  it("gives each sentence of a worker's death its time, and the whole a minute", () => {
+  it("gives each caption of a worker failure its reading time, and the story about a minute", () => {
     const isOver = (told: readonly Told[]): boolean =>
       told.some(({ beat }) => beat.key === "deployments-done" && beat.values.names.includes("web"));
     const told = storyOf(playing(), { type: "power-off", host: "worker-2" }, isOver);
@@ -61,7 +61,7 @@ describe("the director", () => {
       "pods-placed",
       "pods-found",
     ]);
-    // coredns has an ending of its own only if it is done first.
+    // coredns gets its own closing beat only if it finishes first.
     expect(new Set(keys.slice(7))).toEqual(new Set(["deployments-done"]));
     expect(told.at(-1)?.beat.values).toMatchObject({ names: ["web"], gaps: [{ isAgain: true }] });
     expect(Math.min(...standing(told))).toBeGreaterThanOrEqual(2500);
@@ -70,7 +70,7 @@ describe("the director", () => {
     expect(whole).toBeLessThan(60_000);
   });
 
-  it("tells the loss of a leader and of the majority, and lets time be then", () => {
+  it("narrates the loss of the leader and of quorum, then returns to real time", () => {
     const session = playing();
     const elected = storyOf(session, { type: "power-off", host: "master-3" }, (told) =>
       told.some(({ beat }) => beat.key === "leases-taken"),
@@ -86,7 +86,7 @@ describe("the director", () => {
     expect(session.clockView().speed).toBe(1);
   });
 
-  it("answers at once who asks while a beat is read", () => {
+  it("responds to a request immediately while a beat is held", () => {
     const session = playing();
     session.handle({ t: "command", command: { type: "power-off", host: "worker-2" } }, () => undefined);
     while (!session.pacer.holding) session.tick(FRAME_MS);

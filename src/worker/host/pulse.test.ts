@@ -4,7 +4,7 @@ import type { FromWorker } from "../protocol/protocol";
 import { createPulse } from "./pulse";
 import { Session } from "./session";
 
-it("gives a sign of life a second while virtual time moves, and none while it stands", () => {
+it("sends one heartbeat per second while virtual time advances, and none otherwise", () => {
   let wall = 0;
   let signs = 0;
   const pulse = createPulse(
@@ -17,7 +17,7 @@ it("gives a sign of life a second while virtual time moves, and none while it st
   expect(signs).toBe(4);
 });
 
-it("tells the history as it grows, and signs of life while it is lived through again", () => {
+it("publishes new history entries, and sends heartbeats during a replay", () => {
   const told: FromWorker[] = [];
   let wall = 0;
   const session = new Session(
@@ -50,7 +50,7 @@ it("tells the history as it grows, and signs of life while it is lived through a
     { t: "history", branch, kept: 1, entries: [second] },
   ]);
 
-  // A fresh worker goes back to just before what was done last.
+  // A fresh worker recovers to just before the last command.
   const fresh = new Session(
     () => (wall += 100),
     (news) => told.push(news),

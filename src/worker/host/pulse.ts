@@ -1,14 +1,13 @@
 import type { Micros } from "../../sim/kernel/time";
 
-/** Wall time between two signs of life, in milliseconds. */
 const ALIVE_MS = 1000;
 
 /**
- * Signs of life of a simulation that computes for long at a stretch, as when a long history is lived through again.
- * Only while virtual time moves: events that follow each other at one instant for ever are no life.
+ * Sends heartbeats during long synchronous work, such as a replay. They stop when virtual time does, so an endless
+ * loop of events at one instant counts as a hang.
  *
  * @param clock wall time in milliseconds
- * @returns to be called now and then with the virtual time
+ * @returns a function to call periodically with the virtual time
  */
 export function createPulse(clock: () => number, alive: (now: Micros) => void): (now: Micros) => void {
   let told = -Infinity;

@@ -8,15 +8,15 @@ import { gapLogOf } from "../../scene/gap/recorder";
 import { Film } from "./film";
 import { MOMENT } from "./pacer";
 
-/** So many beats it knows ahead… */
+/** Number of upcoming beats to find. */
 const BEATS = 6;
-/** …and so far it looks for them. */
+/** Maximum time to search ahead. */
 const HORIZON: Micros = 15 * 60 * SECOND;
-/** So many pods are too many to be simulated twice. */
+/** Above this size a second simulation is too expensive. */
 const MOST_PODS = 300;
 const STRETCH: Micros = 100 * MS;
 
-/** Lives through what belongs together, with a picture of whatever happens: beats are told with theirs. */
+/** Runs to the end of a beat's window and captures every new fact, since each beat needs its own frame. */
 function pictureMoment(kernel: Cluster["kernel"], film: Film, end: Micros): void {
   film.note();
   while ((kernel.nextTime() ?? Infinity) <= end) {
@@ -28,19 +28,19 @@ function pictureMoment(kernel: Cluster["kernel"], film: Film, end: Micros): void
 }
 
 /**
- * Knows what comes next if nobody does anything: a second cluster lives the same history, and runs ahead. Its beats are
- * those that the first one will come to, as a run follows from its history.
+ * Predicts the next beats by replaying the history in a second cluster and running ahead. Runs are deterministic, so
+ * the prediction holds unless the user acts.
  */
 export class Scout {
   readonly #clock: () => number;
-  /** Whom it goes before, after so many actions. */
+  /** The tracked cluster, and its action count when the lookahead started. */
   #of: Cluster | undefined;
   #actions = 0;
   #way: Generator<void, void, undefined> | undefined;
   #beats: CaptionView[] = [];
   #reached: Micros = 0;
   #changed = false;
-  /** So far it was known to have come. */
+  /** The time reached as of the last update. */
   #told: Micros = 0;
 
   /** `clock` gives wall time in milliseconds. */
@@ -48,16 +48,16 @@ export class Scout {
     this.#clock = clock;
   }
 
-  /** Is there more to find out? */
+  /** True if there is more to compute. */
   get busy(): boolean {
-    // It has not begun yet, and does with the next beat of the session.
+    // Not started yet; the session's next tick starts it.
     if (this.#of === undefined) return true;
     if (this.#way === undefined) return false;
     const { now } = this.#of.kernel;
     return this.#beats.length < BEATS && this.#reached < now + HORIZON;
   }
 
-  /** Goes before this cluster from now on; again when something was done to it. `actions`: how much was. */
+  /** Drops past beats, and restarts if the cluster or its number of actions has changed. */
   goBefore(cluster: Cluster, actions: number): void {
     const { now } = cluster.kernel;
     if (cluster !== this.#of || actions !== this.#actions) {
@@ -73,13 +73,13 @@ export class Scout {
     this.#changed ||= this.#beats.length !== known;
   }
 
-  /** Goes on for so many milliseconds. */
+  /** Runs for `ms` of wall time. */
   work(ms: number): void {
     const deadline = this.#clock() + ms;
     while (this.busy && this.#clock() < deadline) if (this.#way?.next().done === true) this.#way = undefined;
   }
 
-  /** What is known now, if that has changed since it was last asked for: that nothing happens is news, too. */
+  /** Returns the prediction if it has changed, or extends a minute further, since the last call. */
   takeNews(): { readonly beats: readonly CaptionView[]; readonly until: Micros } | undefined {
     if (!this.#changed && this.#reached < this.#told + 60 * SECOND) return undefined;
     this.#changed = false;
@@ -105,7 +105,7 @@ export class Scout {
     let step = life.next();
     for (; step.done !== true; step = life.next()) yield;
     const cluster = step.value;
-    // What is news depends on what was told since somebody did something.
+    // Record from the last action, since beat selection depends on the captions since then.
     const film = new Film(cluster);
     film.directed = true;
     film.acted();
@@ -116,7 +116,7 @@ export class Scout {
     for (;;) yield* this.#look(cluster, film, cluster.kernel.now + SECOND, now);
   }
 
-  /** Runs to a time, and notes the beats on the way. */
+  /** Runs to `until`, collecting the beats after `since`. */
   *#look({ kernel }: Cluster, film: Film, until: Micros, since: Micros): Generator<void, void, undefined> {
     let pause = kernel.now + STRETCH;
     for (;;) {

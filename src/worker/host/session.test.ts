@@ -20,9 +20,9 @@ it.each<[string, Command[], number, Command[]]>([
   ["nothing", [], 0, []],
   ["a change after a look", [LOOK, CHANGE], 1, [LOOK]],
   ["a look after a change", [CHANGE, LOOK], 1, [CHANGE]],
-  // Recovery hangs up by itself: it must not come to the same place again and again.
+  // Recovery adds cancellations itself, so it must skip them to make progress.
   ["a look, and hanging up", [WATCH, CHANGE, LOOK, HANG_UP], 2, [WATCH, CHANGE, HANG_UP]],
-])("goes back to before what was done last: %s", (_what, commands, cut, left) => {
+])("recovers to just before the last command: %s", (_what, commands, cut, left) => {
   const session = new Session(() => 0);
   session.handle({ t: "init", config: CONFIG }, () => undefined);
   const opened = session.clockView().time;
@@ -34,7 +34,7 @@ it.each<[string, Command[], number, Command[]]>([
   expect(time).toBe(entries[cut]?.at ?? opened);
 });
 
-describe("who goes back in time", () => {
+describe("rewinding", () => {
   const MORE: Command = { type: "add-worker" };
   const MAPS = "/api/v1/namespaces/default/configmaps";
   const create = (name: string): PageRequest & { t: "request" } => ({
@@ -47,7 +47,7 @@ describe("who goes back in time", () => {
     },
   });
 
-  /** A session that plays, with an action behind it. */
+  /** A playing session with one action in its history. */
   function playing(): Session {
     const session = new Session(() => 0);
     session.handle({ t: "init", config: CONFIG }, () => undefined);
@@ -58,7 +58,7 @@ describe("who goes back in time", () => {
     return session;
   }
 
-  it.each<PageRequest["t"]>(["undo", "restart", "open"])("tells who still waits for an answer: %s", (t) => {
+  it.each<PageRequest["t"]>(["undo", "restart", "open"])("rejects pending requests: %s", (t) => {
     const session = playing();
     const heard: string[] = [];
     session.handle(
@@ -75,7 +75,7 @@ describe("who goes back in time", () => {
     session.handle({ t: "save" }, (value) => (text = value as string));
     const request = t === "open" ? ({ t, text } as const) : ({ t } as { t: "undo" });
     session.handle(request, () => heard.push("there"));
-    // Who ran towards a time stops where he is.
+    // A pending `run-until` resolves at the time it has reached.
     expect(heard).toEqual(["reached", "there"]);
     expect(session.frame(1)?.t).toBe("snapshot");
     session.answerLeftBehind();
@@ -86,7 +86,7 @@ describe("who goes back in time", () => {
     expect(heard.at(-1)).toBe("201");
   });
 
-  it("gets answers of its own in a session that was saved while others waited", () => {
+  it("matches responses correctly in a session saved with pending requests", () => {
     const session = playing();
     session.handle(create("lost"), () => undefined);
     let text = "";
@@ -103,7 +103,7 @@ describe("who goes back in time", () => {
     expect(kind).toBe("NodeList");
   });
 
-  it("keeps what there is when a text tells of what could not have been", () => {
+  it("keeps the current cluster if a saved history cannot be replayed", () => {
     const session = playing();
     let text = "";
     session.handle({ t: "save" }, (value) => (text = value as string));
@@ -116,7 +116,7 @@ describe("who goes back in time", () => {
     expect(session.cluster).toBe(before);
   });
 
-  it("is not slowed down by messages of a time that is not any more", () => {
+  it("is not slowed by messages from before the rewind", () => {
     const session = playing();
     session.handle({ t: "run-until", time: (session.now ?? 0) + 600 * SECOND }, () => undefined);
     session.tick(1);

@@ -38,22 +38,22 @@ import { Waiting, type Refuse, type Reply } from "./waiting";
 
 /** A request may take this much simulated time while the cluster is otherwise paused. */
 const REQUEST_LIMIT = 70 * SECOND;
-/** How long the spare cluster may work at a stretch, in wall milliseconds: beside a cluster that plays, and alone. */
+/** Wall time per tick for the standby cluster, while the main cluster plays and while it is paused. */
 const BESIDE_MS = 5;
 const ALONE_MS = 14;
-/** The answer comes later, through `reply`. */
+/** Returned by a handler that responds later through `reply`. */
 const LATER = Symbol("later");
 
-/** What the session answers; the bridge answers the others. */
+/** Requests that the session handles; the bridge handles the rest. */
 type SessionRequest = Exclude<PageRequest, { t: "bridge" | "focus" }>;
-/** One answer for each kind of request: its value, or `LATER`. */
+/** One handler per request type. Each returns the response or `DEFERRED`. */
 type Answers = {
   readonly [T in SessionRequest["t"]]: (request: Extract<SessionRequest, { t: T }>, reply: Reply) => unknown;
 };
-/** What the page must know though it did not ask, and before what comes next. */
+/** Unsolicited messages, posted immediately so that they precede later ones. */
 type News = Extract<FromWorker, { t: "alive" | "history" | "branches" | "film" | "foreseen" | "progress" }>;
 
-/** The highest number in the names of requests and lines, as in `request-12`. */
+/** The highest numeric suffix among command ids, as in `request-12`. */
 function highestNumber(entries: readonly HistoryEntry[]): number {
   let highest = 0;
   for (const { command } of entries) {
@@ -63,17 +63,16 @@ function highestNumber(entries: readonly HistoryEntry[]): number {
   return highest;
 }
 
-/** One cluster and its audience: takes the page's requests, keeps time, and says what changed. */
+/** Owns the displayed cluster: handles the page's requests, advances time and produces frames. */
 export class Session {
   readonly pacer: Pacer;
   #cluster: Cluster | undefined;
   #film: Film | undefined;
   #requests = 0;
-  /** Where the cluster has just come from; undefined once the page has seen it. */
+  /** A new cluster whose snapshot has not been sent to the page yet. */
   #arrival: Arrival | undefined;
   readonly #goal: Goal;
   readonly #desk: TerminalDesk;
-  /** Requests of clients outside. */
   readonly clients: Clients;
   readonly #waiting = new Waiting();
   readonly #chronicle: Chronicle;
@@ -103,7 +102,7 @@ export class Session {
     return this.#cluster?.kernel.now;
   }
 
-  /** Is there anything to do as wall time passes? */
+  /** True if `tick` has work to do. */
   get busy(): boolean {
     const others = this.#travel.busy || this.#company.busy || this.#desk.busy;
     return this.#cluster !== undefined && (this.moving || others);
@@ -114,31 +113,28 @@ export class Session {
     return this.#cluster;
   }
 
-  /** Is there something to see as wall time passes? */
+  /** True if the cluster is playing or fast-forwarding, and not waiting for a leader. */
   get moving(): boolean {
     return this.#goal.isSet || (this.pacer.playing && !this.#company.waits);
   }
 
-  /** Does time pass by itself? Not while a beat is read: who asks then is answered as while paused. */
+  /** True if time advances by itself. While a beat is held, requests are served as if paused. */
   get flowing(): boolean {
     return this.moving && !this.pacer.holding;
   }
 
-  /** Somebody is about to do something: what follows deserves a close look. */
+  /** Call before a user action, so that its effects are narrated. */
   acted(): void {
     this.#film?.acted();
     this.pacer.director.action(this.now ?? 0);
   }
 
-  /**
-   * Carries out a request; throws a RequestError when it cannot be. `refuse` is told when there will be no answer, as
-   * time has gone back to before the question.
-   */
+  /** Handles a request, or throws a `RequestError`. Calls `refuse` if a rewind cancels the request. */
   handle(request: SessionRequest, reply: Reply, refuse: Refuse = () => {}): void {
     const once = this.#waiting.add(reply, refuse);
     try {
       this.#company.asked(request.t, this.#cluster);
-      // Each answer takes the request under whose name it stands: the compiler cannot see that the two agree.
+      // The compiler cannot correlate a handler with its request type.
       const answer = this.#answers[request.t] as (asked: SessionRequest, reply: Reply) => unknown;
       const value = answer(request, once);
       if (value !== LATER) once(value);
@@ -148,13 +144,13 @@ export class Session {
     }
   }
 
-  /** Tells those who wait for an answer from a time that is gone; the page should have seen that it went back. */
+  /** Rejects requests cancelled by a rewind. Call after the page has received the new snapshot. */
   answerLeftBehind(): void {
     this.#waiting.answerLeftBehind();
   }
 
   readonly #answers: Answers = {
-    // Another cluster takes the stage.
+    // Replacing the cluster.
     init: ({ config, spare }, reply) => {
       const wrong = configError(config);
       if (wrong !== undefined) throw new RequestError(wrong);
@@ -175,7 +171,7 @@ export class Session {
       this.pacer.playing = false;
     },
 
-    // How time goes.
+    // Playback.
     play: () => void (this.pacer.playing = true),
     pause: () => void (this.pacer.playing = false),
     pace: ({ pace }) => void (this.pacer.pace = pace),
@@ -196,7 +192,7 @@ export class Session {
       return LATER;
     },
 
-    // What is done to the cluster, and asked of it.
+    // Commands and queries.
     command: ({ command }) => this.#command(command),
     request: ({ request }, reply) => this.#request(request, reply),
     shell: ({ session, line, width }, reply) => {
@@ -221,14 +217,14 @@ export class Session {
       );
     },
 
-    // What is kept of it, and of other futures.
+    // History and branches.
     history: () => this.#historyAnswer(),
     save: ({ brief }) => this.#travel.save(brief),
     film: ({ branch }) => this.#chronicle.tellFilm(branch),
     "name-branch": ({ branch, name }) => this.#chronicle.renameBranch(branch, name),
     "drop-branch": ({ branch }) => this.#chronicle.dropBranch(branch),
 
-    // Other clusters that go with this one.
+    // Following and lookahead.
     follow: (request, reply) => {
       this.#show(this.#company.follow(request), reply);
       this.pacer.playing = true;
@@ -241,10 +237,10 @@ export class Session {
     },
     stand: () => this.#company.stand(this.#need(), this.#film, this.moving),
     foresee: ({ on }) => this.#company.foresee(on),
-    // That somebody asked is enough.
+    // `handle` has already detached from the leader.
     alone: () => undefined,
 
-    // Of another worker.
+    // Sent only to scenario workers.
     future: (request) => this.#live(request),
   };
 
@@ -264,20 +260,20 @@ export class Session {
     const isTaken = this.#travel.busy;
     if (isTaken) this.#travel.work(budget);
     this.#chronicle.lookForActions(cluster);
-    // Whoever runs ahead hears at once that something was done, though there may be no time yet to look again.
+    // Notify the lookahead of new actions immediately, even if it gets no budget in this tick.
     this.#company.lookAhead(cluster, this.#chronicle.marks.length, isTaken ? 0 : budget);
     return moving || hasPassed;
   }
 
-  /** Are beats told one after the other? */
+  /** True if beats are shown one at a time. */
   get #isDirected(): boolean {
-    // Beats are those of the other one.
+    // The leader supplies the beats.
     if (this.#company.follows) return true;
     const { playing, pace } = this.pacer;
     return !this.#goal.isSet && playing && pace.mode === "director";
   }
 
-  /** What the page should be told; undefined when nothing changed. */
+  /** Builds the next snapshot or frame for the page; undefined if there is no cluster. */
   frame(seq: number): FromWorker | undefined {
     const film = this.#film;
     if (film === undefined) return undefined;
@@ -302,7 +298,7 @@ export class Session {
     return { t: "frame", seq, clock, ...picture, ...(passed.length > 0 ? { passed } : {}) };
   }
 
-  /** What terminals have to show since the last time it was asked for. */
+  /** Returns the terminal events since the last call. */
   terminalNews(): readonly TerminalNews[] {
     return this.#desk.takeNews();
   }
@@ -323,19 +319,19 @@ export class Session {
     };
   }
 
-  /** Puts a cluster on the stage. `asked`: who waits for that. */
+  /** Makes a cluster the displayed one. `current` is the reply to the request that caused this. */
   #show(arrival: Arrival, asked: Reply): void {
     const { cluster, film } = arrival;
     this.#goal.finish(this.#cluster);
     this.#waiting.leaveBehindAllBut(asked);
     this.clients.forget("the cluster went back in time, or another one took its place");
-    // What is under way in it has a name already.
+    // Avoid the ids that its history already uses.
     const named = highestNumber(cluster.history.entries);
     this.#requests = Math.max(this.#requests, named);
     this.clients.countFrom(named);
     this.#desk.countFrom(named);
     this.#chronicle.begin(arrival, () => this.#company.done(cluster));
-    // Those who asked in the life that was lived through again are not there any more; but for the one who is followed.
+    // The callers of replayed requests are gone, so cancel their calls. A leader's callers are still connected.
     if (!this.#company.follows)
       for (const id of cluster.calls.open) cluster.apply({ type: "http-cancel", id });
     this.#cluster = cluster;
@@ -345,7 +341,7 @@ export class Session {
     this.pacer.reset(cluster);
   }
 
-  /** `noted`: what follows from it deserves a close look. */
+  /** `narrate`: treat the command as a user action. */
   #command(command: Command, noted = true): void {
     const wrong = commandError(command);
     if (wrong !== undefined) throw new RequestError(wrong);
@@ -367,7 +363,7 @@ export class Session {
     });
     this.#command(command, isAction({ command }));
     if (this.flowing) return LATER;
-    // While paused, time passes just as far as the answer needs.
+    // While paused, advance time only until the response arrives.
     const limit = cluster.kernel.now + REQUEST_LIMIT;
     while (!answered && (cluster.kernel.nextTime() ?? limit) < limit) cluster.kernel.step();
     return LATER;

@@ -4,19 +4,19 @@ import { keepRecords } from "../../scene/archive";
 import type { ClusterConfig } from "../protocol/protocol";
 import { shared, type Reach } from "./branches";
 
-/** So many pods are too many to be simulated twice. */
+/** Above this size a standby replay costs too much memory. */
 const MOST_PODS = 300;
 
 /**
- * A second cluster that stands ready at an earlier instant: just before the last action, where most ways back lead.
- * It lives through the same history when there is time to spare, and follows when more is done.
+ * A second cluster kept just before the last action, the most common rewind target. It replays the history in idle
+ * time, and advances with each new action.
  */
 export class Spare {
   readonly #clock: () => number;
   readonly #options: ClusterOptions;
   #cluster: Cluster | undefined;
   #aim: Reach | undefined;
-  /** What brings it to its aim, a stretch at a time. */
+  /** The incremental replay to the target. */
   #way: Generator<Cluster, unknown, undefined> | undefined;
 
   /** `clock` gives wall time in milliseconds. */
@@ -25,12 +25,11 @@ export class Spare {
     this.#options = options;
   }
 
-  /** Is it still on its way? */
+  /** True until the target is reached. */
   get busy(): boolean {
     return this.#way !== undefined;
   }
 
-  /** Says where it is to stand from now on. */
   aim(of: Cluster, aim: Reach): void {
     if (of.recorded.pods.size > MOST_PODS) {
       this.forget();
@@ -40,13 +39,13 @@ export class Spare {
     this.#way = this.#wayTo(of.config, aim);
   }
 
-  /** Goes on for so many milliseconds. */
+  /** Replays for `ms` of wall time. */
   work(ms: number): void {
     const deadline = this.#clock() + ms;
     while (this.#way !== undefined && this.#clock() < deadline) this.#step();
   }
 
-  /** The cluster at an instant, if it has one there or on the way there; it is the taker's from then on. */
+  /** Advances the cluster to an instant and hands over ownership; undefined if it cannot get there. */
   take(config: ClusterConfig, { entries, time }: Reach): Cluster | undefined {
     if (this.#cluster === undefined || !this.#canReach(config, { entries, time })) return undefined;
     this.#aim = { entries, time };
@@ -87,7 +86,7 @@ export class Spare {
     return known.live({ engine, entries: aim.entries.slice(lived.length) }, aim.time);
   }
 
-  /** Does an instant lie on from where it is? One that still boots has to begin again. */
+  /** True if the instant is reachable by running forwards. A cluster that is still booting must restart. */
   #canReach(config: ClusterConfig, { entries, time }: Reach): boolean {
     const known = this.#cluster;
     if (known === undefined || known.openedAt === 0 || known.config !== config) return false;

@@ -6,18 +6,18 @@ import type { StepKind } from "../protocol/protocol";
 
 /** A step never takes longer than this much virtual time. */
 const LIMIT = 600 * SECOND;
-/** So long a message is waited for where none is to be expected: each kubelet sends a heartbeat meanwhile. */
+/** Time to wait when no message is expected. Each kubelet sends a heartbeat within it. */
 const QUIET = 10 * SECOND;
 
-/** Until when the next message is worth waiting for. */
+/** The time at which to stop waiting for the next message. */
 function patience(now: Micros, { until = now, unsettled, awaited }: Outlook): Micros {
   if (awaited === true) return Infinity;
   return Math.max(until + QUIET, now + (unsettled ? PATIENCE : QUIET));
 }
 
 /**
- * Runs to the end of one step: an event, the next message that matters, or the next decision.
- * @returns how long it waited in vain; undefined when that came
+ * Runs to the next event, significant message or decision.
+ * @returns the time waited if none occurred, otherwise undefined
  */
 export function stepTo(cluster: Cluster, kind: StepKind, outlook: Outlook): Micros | undefined {
   const { kernel } = cluster;

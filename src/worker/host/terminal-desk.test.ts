@@ -6,7 +6,7 @@ import { Session } from "./session";
 
 const CONFIG = { seed: 5, masters: 1, workers: 1, cloud: false, workload: "web", traffic: 0 } as const;
 
-/** A page: sends requests, keeps replies and what terminals show. */
+/** A fake page that sends requests and collects replies and terminal events. */
 class Page {
   readonly session = new Session(() => 0);
   news: TerminalNews[] = [];
@@ -49,7 +49,7 @@ beforeEach(() => {
   page = new Page();
 });
 
-it("lets time pass only as far as a line needs while the cluster is paused", () => {
+it("advances a paused cluster only as far as a command needs", () => {
   const from = page.time;
   expect(page.run("kubectl get nodes")).toMatchObject({ code: 0, cwd: "/root" });
   expect(page.output).toContain("worker-1");
@@ -59,7 +59,7 @@ it("lets time pass only as far as a line needs while the cluster is paused", () 
   expect(page.run("mkdir x; cd x")).toMatchObject({ code: 0, cwd: "/root/x" });
 });
 
-it("shows what a watch has to say at first, and then waits for time to pass", () => {
+it("prints a watch's initial output, then stops advancing time", () => {
   const from = page.time;
   expect(page.run("kubectl get pods -w")).toBeUndefined();
   expect(page.output).toContain("web-");
@@ -69,7 +69,7 @@ it("shows what a watch has to say at first, and then waits for time to pass", ()
   expect(page.output).toBe("130\n");
 });
 
-it("waits for the editor, and goes on with what it gives", () => {
+it("waits for the editor and continues with the saved text", () => {
   expect(page.run("vi pod.yaml")).toBeUndefined();
   expect(page.news.find((item) => item.t === "edit")).toMatchObject({ name: "pod.yaml" });
   page.ask({ t: "shell-input", id: page.id, input: { kind: "edited", text: "changed\n" } });
@@ -77,7 +77,7 @@ it("waits for the editor, and goes on with what it gives", () => {
   expect(page.output).toBe("changed\n");
 });
 
-it("gives back what was typed while a line ran and was read by nothing", () => {
+it("returns input that the command did not read", () => {
   let end: unknown;
   const line = { t: "shell", session: "1", line: "vi pod.yaml; head -1 > f", width: 80 } as const;
   page.session.handle(line, (answer) => (end = answer));
@@ -114,7 +114,7 @@ it("counts as actions only lines that may change something", () => {
   ]);
 });
 
-it("makes room for a line when one of before a rewind still runs", () => {
+it("interrupts a command left running by a rewind before starting the next", () => {
   page.run("kubectl get pods -w");
   page.run("x; echo later > f");
   page.ask({ t: "undo" });
@@ -122,7 +122,7 @@ it("makes room for a line when one of before a rewind still runs", () => {
   expect(page.output).toBe("here\n");
 });
 
-it("completes by asking kubectl, which leaves no trace among actions or in the history", () => {
+it("completes through kubectl without adding actions or shell history", () => {
   page.run("false");
   const offer = page.ask({ t: "complete", session: "1", text: "k get deploym", width: 80 }) as {
     values: string[];
@@ -138,17 +138,17 @@ it("completes by asking kubectl, which leaves no trace among actions or in the h
   expect(page.output).toBe("1\n");
 });
 
-it("knows lines that are not whole yet", () => {
+it("detects unfinished commands", () => {
   expect(page.ask({ t: "unfinished", line: "cat <<EOF" })).toBe(true);
   expect(page.ask({ t: "unfinished", line: "cat f" })).toBe(false);
 });
 
-it("refuses input for what does not run, and tells so", () => {
+it("rejects an unknown command id and an invalid session name", () => {
   expect(() => page.ask({ t: "shell-input", id: "nothing", input: { kind: "end" } })).toThrow(RequestError);
   expect(() => page.ask({ t: "shell", session: "no name", line: "ls", width: 80 })).toThrow(RequestError);
 });
 
-it("follows a shell on another machine while paused: its prompt, its lines, Ctrl+C, the editor, its end", () => {
+it("drives a remote shell while paused: prompt, input, Ctrl+C, editor and exit", () => {
   page.run("ssh master-1");
   const { id } = page;
   expect(page.output).toBe("root@master-1:~# ");
@@ -170,7 +170,7 @@ it("follows a shell on another machine while paused: its prompt, its lines, Ctrl
   expect(give({ kind: "end" })).toBe("logout\nConnection to master-1 closed.\n");
 });
 
-it("looks at its messages while a line goes on for ever, though the cluster is paused", () => {
+it("stays responsive during an endless command while paused", () => {
   let wall = 0;
   const session = new Session(() => wall++);
   session.handle({ t: "init", config: CONFIG }, () => {});

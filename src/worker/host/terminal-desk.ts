@@ -12,43 +12,41 @@ import type {
   TerminalNews,
 } from "../protocol/protocol";
 
-/** A line may take this much simulated time while the cluster is otherwise paused. */
+/** Maximum simulated time that a command may advance a paused cluster. */
 const LINE_LIMIT = 70 * SECOND;
-/** An answer for Tab is not worth more. */
 const TAB_LIMIT = 3 * SECOND;
-/** Work done for lines at a stretch before the worker looks at its messages again, in wall milliseconds. */
+/** Wall time of work before the worker handles messages again. */
 const SLICE_MS = 200;
-/** Events between two looks at the clock: one may take some milliseconds. */
+/** Small, since one event may take milliseconds. */
 const EVENTS = 8;
 
-/** What the desk needs of the session that it belongs to. */
 export interface DeskOwner {
   /** Wall time in milliseconds. */
   readonly clock: () => number;
-  /** Does time pass by itself? */
+  /** True if time advances by itself. */
   readonly playing: () => boolean;
-  /** Carries out a command; throws when it is refused. `noted`: the stage should look closely. */
+  /** Applies a command, and throws if it is rejected. `narrate`: treat it as a user action. */
   readonly carryOut: (command: Command, noted: boolean) => void;
 }
 
 /**
- * The page's terminals: runs lines on the workstation, collects their output for the next frame, and lets time pass
- * for them while the cluster is paused, as far as they need.
+ * Runs the page's terminal commands on the workstation and buffers their output. Advances a paused cluster as far as
+ * they need.
  */
 export class TerminalDesk {
   readonly #owner: DeskOwner;
   #news: TerminalNews[] = [];
   #lines = 0;
-  /** Lines that somebody waits for: they run, and will end by themselves. */
+  /** Ids of running commands that are expected to finish by themselves. */
   readonly #awaited = new Set<string>();
-  /** What time has to pass for although the cluster is paused: until then, or until it is enough. */
+  /** Each advances a paused cluster to `until`, or until `enough` returns true. */
   #needs: readonly { readonly until: Micros; readonly enough: () => boolean }[] = [];
 
   constructor(owner: DeskOwner) {
     this.#owner = owner;
   }
 
-  /** What terminals have to show since the last time it was asked for. */
+  /** Returns the events since the last call. */
   takeNews(): readonly TerminalNews[] {
     if (this.#news.length === 0) return [];
     const news = this.#news;
@@ -56,23 +54,23 @@ export class TerminalDesk {
     return news;
   }
 
-  /** Names up to this number are taken. */
+  /** Marks ids up to this number as used. */
   countFrom(number: number): void {
     this.#lines = Math.max(this.#lines, number);
   }
 
-  /** Does somebody wait for a line to end? */
+  /** True if the user is waiting for a command to finish. */
   isAwaited(cluster: Cluster): boolean {
     for (const id of this.#awaited) if (cluster.machines.terminals.state(id) === "running") return true;
     return false;
   }
 
-  /** Does time have to pass for a line although the cluster is paused? */
+  /** True if a command needs the paused cluster to advance. */
   get busy(): boolean {
     return this.#needs.length > 0;
   }
 
-  /** Another cluster, or another time: nothing of before is to be shown. */
+  /** Call when the cluster is replaced or rewound. */
   forget(): void {
     this.#needs = [];
     this.#awaited.clear();
@@ -108,12 +106,12 @@ export class TerminalDesk {
     const { terminals } = cluster.machines;
     const waited = terminals.state(id) === "waiting";
     this.#owner.carryOut({ type: "shell-input", id, input }, input.kind === "edited");
-    // What is typed ahead is for later: time stands still for it.
+    // Type-ahead input does not advance time.
     if (!waited && (input.kind === "text" || input.kind === "end")) return;
     this.#pass(cluster, LINE_LIMIT, () => terminals.state(id) !== "running");
   }
 
-  /** What may stand at the end of `text`, the line up to the cursor. */
+  /** Returns completions for `text`, the line up to the cursor. */
   complete(cluster: Cluster, session: string, text: string, width: number): Completion {
     const { shell, busy } = cluster.machines.terminals.session(session);
     const { state } = shell;
@@ -140,12 +138,12 @@ export class TerminalDesk {
     return { ...none, values: offer.values.filter((v) => v.startsWith(prefix)), noSpace: offer.noSpace };
   }
 
-  /** Must more text follow before this line can be run? */
+  /** True if the command needs a continuation line. */
   unfinished(line: string): boolean {
     return lines.get().isUnfinished(line);
   }
 
-  /** Runs a line that nobody typed, at once: time passes as far as it needs. */
+  /** Runs an internal command synchronously, advancing time as needed. */
   #ask(cluster: Cluster, session: string, line: string, width: number): string {
     const id = this.#nextId();
     let output = "";
@@ -161,7 +159,7 @@ export class TerminalDesk {
     return output;
   }
 
-  /** A line that still runs (it was there before a rewind) makes room for the next. */
+  /** Interrupts a command left running by a rewind. */
   #free(cluster: Cluster, session: string): void {
     const { busy } = cluster.machines.terminals.session(session);
     if (busy === undefined) return;
@@ -184,14 +182,14 @@ export class TerminalDesk {
     this.work(cluster);
   }
 
-  /** Lets time pass for lines, for a stretch of wall time: so Ctrl+C comes through. @returns whether any has passed */
+  /** Advances time for one slice only, so Ctrl+C gets through. @returns whether time advanced */
   work({ kernel }: Cluster): boolean {
     const { clock, playing } = this.#owner;
     const before = kernel.now;
     const deadline = clock() + SLICE_MS;
     for (let n = 1; ; n++) {
       const next = kernel.nextTime() ?? Number.POSITIVE_INFINITY;
-      // While time passes by itself it does so for lines, too.
+      // No extra steps are needed while playing.
       this.#needs = this.#needs.filter(({ until, enough }) => !playing() && next < until && !enough());
       if (!this.busy || (n % EVENTS === 0 && clock() > deadline)) return kernel.now > before;
       kernel.step();
@@ -203,7 +201,7 @@ export class TerminalDesk {
   }
 }
 
-/** Where a terminal's shell is, and what was typed into it. */
+/** A terminal's working directory and command history. */
 export function shellState(cluster: Cluster, session: string): ShellStateAnswer {
   const { cwd, history } = cluster.machines.terminals.session(session).shell.state;
   return { cwd, history: [...history] };

@@ -1,4 +1,4 @@
-/** Whatever way a session takes through time, each instant of it is the same whenever one comes there. */
+/** An instant of a session is identical however it is reached. */
 import { fc } from "../../sim/testing/property";
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../sim/kernel/time";
@@ -7,7 +7,7 @@ import { Session } from "./session";
 
 const CONFIG: ClusterConfig = { seed: 7, masters: 1, workers: 1, cloud: false, workload: "none", traffic: 0 };
 
-/** Work is done at once: no wall time passes. */
+/** The wall clock is frozen, so work never runs out of budget. */
 const newSession = (): Session => new Session(() => 0);
 
 function ask(session: Session, request: Exclude<PageRequest, { t: "bridge" | "focus" }>): unknown {
@@ -60,16 +60,16 @@ describe("random sessions", () => {
     seed: fc.nat(1000),
     spare: fc.nat(3).map((one) => one === 0),
     steps: fc.array(step, { minLength: 1, maxLength: 4 }),
-    /** Where another future begins: that much of the way, in hundredths. */
+    /** The branch point, as a percentage of the run. */
     back: fc.nat(99),
     other: fc.constantFrom(...COMMANDS),
   });
 
-  it("come back to the same, and open as they were saved", () => {
+  it("return to identical states, and reopen as saved", () => {
     const session = newSession();
     const opened = newSession();
     const act = (command: Command): void => {
-      // Whether it can be done depends on what was done before.
+      // Earlier commands may make this one invalid.
       try {
         ask(session, { t: "command", command });
       } catch {}

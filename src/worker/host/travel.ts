@@ -24,15 +24,15 @@ import { Spare } from "./spare";
 
 const NO_BRANCH = "there is no such branch any more";
 
-/** A cluster that takes the stage. */
+/** The cluster that replaces the displayed one. */
 export interface Arrival {
   readonly cluster: Cluster;
   readonly film: Film;
-  /** The branch that it comes from, and how much of its past it has. */
+  /** The parent branch, and the number of entries shared with it. */
   readonly parent?: { readonly branch: number; readonly done: number };
-  /** What it looked like when the stage opened, and on the way from there, if that was to be recorded. */
+  /** The opening scene and the frames since, if a recording was requested. */
   readonly past?: { readonly scene: Scene; readonly moments: readonly Moment[] };
-  /** Another build lived it, and left nothing by which to tell whether it goes the same way here. */
+  /** The history is from another build, and has nothing to check divergence against. */
   readonly mayDiffer?: boolean;
   /** Branches that the page does not know yet. */
   readonly records?: readonly BranchRecord[];
@@ -41,14 +41,14 @@ export interface Arrival {
 type Request<T extends PageRequest["t"]> = Extract<PageRequest, { t: T }>;
 
 /**
- * The ways of a session through time. To be at an instant is to have lived through the history until then: so the
- * cluster that is there now is left for another. Nothing that was done is lost; it stays as a branch.
+ * Moves a session through time by replaying its history into a replacement cluster. The history left behind is kept
+ * as a branch.
  */
 export class Travel {
   readonly #options: ClusterOptions;
   readonly #branches = new Branches();
   readonly #spare: Spare;
-  /** By branch; they outlive their clusters. */
+  /** By branch id; kept after their clusters are discarded. */
   readonly #gapLogs = new Map<number, GapLog>();
   #hasSpare = false;
   #cluster: Cluster | undefined;
@@ -66,12 +66,12 @@ export class Travel {
     return this.#branches.view(this.#reach());
   }
 
-  /** Is there work to do while nobody waits for it? */
+  /** True if the standby cluster has background work. */
   get busy(): boolean {
     return this.#spare.busy;
   }
 
-  /** A session of its own begins. */
+  /** Starts a new session. */
   begin({ config, spare }: Request<"init">): Arrival {
     const arrival = this.#relive(config, { entries: [], time: undefined });
     this.#branches.reset();
@@ -79,12 +79,12 @@ export class Travel {
   }
 
   /**
-   * A session goes on that was broken off; the page knows what it looked like. What was done last may be why the
-   * simulation broke: a line that only looks can, too. To hang up does not count: that is done again for whoever is
-   * there, so no recovery would get past it.
+   * Resumes a crashed session from the page's history. `withoutLast` omits the last command, since even a read-only
+   * one may have caused the crash. Cancellations are skipped: each recovery adds them again, so it would never get
+   * past them.
    */
   recover({ config, branch, branches, withoutLast, spare, twin }: Request<"recover">): Arrival {
-    // Whoever reads it keeps the twin that is in it.
+    // Parsing the text registers its twin.
     if (twin !== undefined) sessionReader.get()(twin);
     const current = branches.find(({ id }) => id === branch);
     if (current === undefined) throw new RequestError(NO_BRANCH);
@@ -99,14 +99,14 @@ export class Travel {
     return this.#arrived(arrival, spare);
   }
 
-  /** Another cluster's run, from its beginning to where that one stands. */
+  /** Replays a leader's run up to its current position. */
   follow({ lead: { config, entries, stand }, spare }: Request<"follow">): Arrival {
     const arrival = this.#relived(config, { entries, time: stand.time }, false);
     this.#branches.reset();
     return this.#arrived(arrival, spare);
   }
 
-  /** Another session takes the place of this one, once it is there: until then nothing has changed. */
+  /** Replaces the session with a serialized one. Nothing changes unless the replay succeeds. */
   open(text: string): Arrival {
     const read = sessionReader.get()(text);
     if (!read.ok) throw new RequestError(read.error);
@@ -119,7 +119,7 @@ export class Travel {
     return { ...this.#arrived(arrival), records: others };
   }
 
-  /** A text may tell of things that this build could never have done. */
+  /** An external history may contain commands that are impossible in this build. */
   #relived(config: ClusterConfig, chosen: Life, recorded = true): Arrival {
     try {
       return this.#relive(config, chosen, recorded);
@@ -129,7 +129,10 @@ export class Travel {
     }
   }
 
-  /** The session as a text; `brief`: only the newest checkpoint says whether another build lives it the same way. */
+  /**
+   * Serializes the session. `brief` keeps only each branch's latest checkpoint for detecting divergence in another
+   * build.
+   */
   save(brief = false): string {
     const { config } = this.#need();
     const reach = this.#reach();
@@ -146,7 +149,7 @@ export class Travel {
     return writeSession({ config, lines, current });
   }
 
-  /** To the instant before the last action; to have looked is none. */
+  /** Rewinds to just before the last action. Read-only commands do not count. */
   undo({ places }: Request<"undo">): Arrival {
     const { entries } = this.#need().history;
     const last = entries.findLastIndex(isAction);
@@ -155,12 +158,12 @@ export class Travel {
     return this.#goBack({ entries: entries.slice(0, last), time: action.at }, places);
   }
 
-  /** To the moment when the stage opened. */
+  /** Rewinds to the moment when the stage opened. */
   restart({ places }: Request<"restart">): Arrival {
     return this.#goBack({ entries: [], time: this.#need().openedAt }, places);
   }
 
-  /** To an instant of a branch, where another future begins; or, without `at`, to its end, to go on there. */
+  /** Starts a new branch at an instant of `branch`. Without `at`, resumes that branch at its end. */
   go({ branch, at, film, places }: Request<"go">): Arrival {
     const known = branch === this.branch ? this.#reach() : this.#branches.get(branch);
     if (known === undefined) throw new RequestError(NO_BRANCH);
@@ -168,7 +171,7 @@ export class Travel {
       const { done, time, more } = at;
       if (time > known.time && more === undefined) throw new RequestError("that has not happened yet");
       const entries = [...known.entries.slice(0, done), ...(more ?? [])];
-      // What the other way was like says nothing of this one.
+      // The original branch's checkpoints do not apply to different entries.
       const aim = { ...known, entries, time, ...(more && { checkpoints: [] }) };
       return this.#goBack(aim, places, branch, film);
     }
@@ -178,7 +181,7 @@ export class Travel {
     return this.#arrived(arrival);
   }
 
-  /** Lives through another branch for its looks alone. */
+  /** Replays another branch only to record its frames. */
   filmOf(branch: number): Arrival["past"] {
     const known = this.#branches.get(branch);
     if (known === undefined) throw new RequestError(NO_BRANCH);
@@ -187,7 +190,7 @@ export class Travel {
     return past;
   }
 
-  /** How the copies fared in another branch, and until when. One that came with a text is lived through for it. */
+  /** Another branch's replica availability log and end time. A branch from a saved session is replayed first. */
   otherGap(branch = 0): { readonly log: GapLog; readonly end: number } | undefined {
     const known = this.#branches.get(branch);
     if (known === undefined) return undefined;
@@ -204,32 +207,32 @@ export class Travel {
     if (!this.#branches.drop(branch)) throw new RequestError(NO_BRANCH);
   }
 
-  /** An action was done: the spare cluster follows to just before it. */
+  /** Moves the standby cluster's target to just before this action. */
   noteAction(place: number, action: HistoryEntry): void {
     if (!this.#hasSpare || this.#cluster === undefined) return;
     const { entries } = this.#cluster.history;
     this.#spare.aim(this.#cluster, { entries: entries.slice(0, place), time: action.at });
   }
 
-  /** Uses time that nobody else needs, in milliseconds. */
+  /** Gives the standby cluster `ms` of idle time. */
   work(ms: number): void {
     this.#spare.work(ms);
   }
 
-  /** A new future begins at an instant of the past. */
+  /** Starts a new branch at a past instant. */
   #goBack(aim: Reach, places: Places | undefined, branch = this.branch, film = false): Arrival {
     const from = this.#reach();
     const arrival = this.#live(aim, film, places);
     this.#branches.leave(from);
-    // What was recorded on the way is its past; else the branch that it comes from has that.
+    // Without its own recording, the branch inherits its parent's.
     const parent = { branch, done: aim.entries.length };
     return { ...this.#arrived(arrival), ...(arrival.past === undefined && { parent }) };
   }
 
-  /** Lives through a history until a time, or takes the cluster that is there already. */
+  /** Uses the standby cluster if possible, and otherwise replays the history. */
   #live(aim: Reach, film?: boolean, places?: Places): Arrival {
     const { config } = this.#need();
-    // What another build lived is lived through from the beginning: names may stand for others here.
+    // Another build's history needs a full replay, since names may have to be remapped.
     const isOurs = (aim.engine ?? ENGINE) === ENGINE;
     const ready = film === true || !isOurs ? undefined : this.#spare.take(config, aim);
     if (ready !== undefined) return { cluster: ready, film: new Film(ready, places) };
@@ -284,5 +287,5 @@ export class Travel {
   }
 }
 
-/** What is to be lived through: to its last entry, where no time is given. */
+/** Without `time`, the replay ends at the last entry. */
 type Life = Omit<Reach, "time"> & { readonly time: number | undefined };

@@ -1,15 +1,14 @@
 export type Reply = (value: unknown) => void;
 export type Refuse = (error: string) => void;
 
-/** What is said to those who asked in a time that is not any more. */
 const REWOUND = "time went back to before this was asked";
 
-/** Requests of the page that are not answered yet, and those that never will be, as time has gone back. */
+/** Tracks the page's pending requests, and those that a rewind has made stale. */
 export class Waiting {
   readonly #open = new Map<Reply, Refuse>();
   #leftBehind: Refuse[] = [];
 
-  /** @returns what answers the request: once, and not any more when time has gone back */
+  /** @returns a reply function that works at most once, and not after a rewind */
   add(reply: Reply, refuse: Refuse): Reply {
     const once: Reply = (value) => {
       if (this.#open.delete(once)) reply(value);
@@ -18,12 +17,12 @@ export class Waiting {
     return once;
   }
 
-  /** It is answered in another way. */
+  /** Removes a request that gets its response by other means. */
   drop(once: Reply): void {
     this.#open.delete(once);
   }
 
-  /** Another cluster comes: only who asked for that goes on waiting. */
+  /** Call when the cluster is replaced. Only the request that caused it stays pending. */
   leaveBehindAllBut(asked: Reply): void {
     for (const [reply, refuse] of this.#open) {
       if (reply === asked) continue;
@@ -32,7 +31,7 @@ export class Waiting {
     }
   }
 
-  /** Tells those who wait for an answer from a time that is gone; the page should have seen that it went back. */
+  /** Call after the page has received the new snapshot. */
   answerLeftBehind(): void {
     const refused = this.#leftBehind;
     this.#leftBehind = [];

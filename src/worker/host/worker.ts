@@ -1,6 +1,6 @@
 /**
- * The worker's end of the boundary: receives the page's requests, lets time pass, posts frames.
- * Nothing runs while the cluster is paused and nobody asks: an idle page costs nothing.
+ * The worker's entry point: handles the page's requests, advances time and posts frames. Nothing runs while the
+ * cluster is paused and no request is pending.
  */
 import { loadParts } from "../../late/load";
 import { inPieces } from "../protocol/pieces";
@@ -38,7 +38,7 @@ function fatal(error: unknown): void {
   post({ t: "fatal", error: text });
 }
 
-/** Posts what terminals have to show: text must not wait for a frame that nobody draws. */
+/** Separate from frames, so output is not delayed when the page is not drawing. */
 function postNews(): void {
   const news = session.terminalNews();
   if (news.length > 0) post({ t: "terminal", news });
@@ -69,7 +69,7 @@ function beat(): void {
   wind();
 }
 
-/** Keeps the beat going while time passes. */
+/** Keeps ticking while the session has work. */
 function wind(): void {
   if (!session.busy || timer !== undefined) return;
   timer = setTimeout(beat, session.moving ? FRAME_MS : 0);
@@ -77,12 +77,12 @@ function wind(): void {
 
 function receive(message: ToWorker): void {
   const { id, request } = message;
-  // Of the cluster before it nothing is left: neither its pace nor who waits for it.
+  // Discard the old session, including its pace and pending requests.
   if (request.t === "init") session = begin();
   const reply = (value: unknown): void => {
-    // A program of the cluster may call this: what goes wrong here is no fault of it.
+    // A simulated program may be the caller, and must not be blamed for errors here.
     try {
-      // The page learns what changed before it learns that it is done.
+      // Post the changes before the reply.
       dirty = true;
       postFrame(true);
       postNews();
@@ -103,7 +103,7 @@ function receive(message: ToWorker): void {
     if (!(error instanceof RequestError)) fatal(error);
     post({ t: "reply", id, ok: false, error: error instanceof Error ? error.message : String(error) });
   }
-  // A line of a terminal may have moved time, and go on.
+  // A terminal command may have advanced time without finishing.
   if (session.now !== before) {
     dirty = true;
     postFrame();
@@ -113,7 +113,6 @@ function receive(message: ToWorker): void {
   wind();
 }
 
-/** What is not for the session but for the bridge. */
 function minded(request: Extract<PageRequest, { t: "bridge" | "focus" }>): void {
   if (request.t === "focus") bridge?.focus();
   else if (bridge !== undefined) bridge.accept(request.offer);
@@ -125,7 +124,7 @@ function minded(request: Extract<PageRequest, { t: "bridge" | "focus" }>): void 
   }
 }
 
-/** Something that clients outside do. */
+/** Runs an external client's operation and posts its effects. */
 function actForClients(work: (clients: Clients) => void): void {
   if (broken) return;
   try {
@@ -139,7 +138,7 @@ function actForClients(work: (clients: Clients) => void): void {
   }
 }
 
-/** The page and its first picture have the network to themselves for so long (ms). */
+/** Leaves the network to the page and its first frame. */
 const ALONE_MS = 3000;
 let later: ReturnType<typeof setTimeout> | undefined;
 

@@ -5,7 +5,7 @@ const SECOND = 1e6;
 const SETTLED = { until: undefined, unsettled: false };
 
 describe("the director", () => {
-  it("holds the picture while a beat is read", () => {
+  it("pauses while a beat is read", () => {
     const director = new Director();
     director.hold(0);
     director.pass(2400);
@@ -14,7 +14,7 @@ describe("the director", () => {
     expect(director.holding).toBe(false);
   });
 
-  it("holds it longer for who reads longer, but not for ever", () => {
+  it("extends the pause to the reading time, up to a limit", () => {
     const director = new Director();
     director.hold(0);
     director.pass(1000);
@@ -29,7 +29,7 @@ describe("the director", () => {
     expect(director.holding).toBe(false);
   });
 
-  it("goes on at once when it has been read", () => {
+  it("resumes immediately once the beat has been read", () => {
     const director = new Director();
     director.hold(0);
     director.linger(6000);
@@ -37,14 +37,14 @@ describe("the director", () => {
     expect(director.holding).toBe(false);
   });
 
-  it("goes on at once when somebody acts", () => {
+  it("resumes immediately on a user action", () => {
     const director = new Director();
     director.hold(0);
     director.action(0);
     expect(director.holding).toBe(false);
   });
 
-  it.each([5, 45, 300, 3600])("gets over a wait of %i s within three seconds", (wait) => {
+  it.each([5, 45, 300, 3600])("fast-forwards a wait of %i s within three seconds", (wait) => {
     const director = new Director();
     let now = 0;
     let wall = 0;
@@ -55,7 +55,7 @@ describe("the director", () => {
     expect(wall).toBeLessThan(Math.min(3000, wait * 1000 + 20));
   });
 
-  it.each([20, 1000])("gets over what somebody waits for, too: %i s", (wait) => {
+  it.each([20, 1000])("fast-forwards an awaited command of %i s", (wait) => {
     const director = new Director();
     let now = 0;
     let wall = 0;
@@ -67,7 +67,7 @@ describe("the director", () => {
     expect(wall).toBeLessThan(4500);
   });
 
-  it("lets time be when nothing is to be expected, or has been for too long", () => {
+  it("runs in real time when settled, or when unsettled for too long", () => {
     const director = new Director();
     expect(director.speed(0, SETTLED)).toBe(1);
     const unsettled = { until: undefined, unsettled: true };

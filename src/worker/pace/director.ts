@@ -1,62 +1,61 @@
 /**
- * The director: how fast virtual time should pass, so that a class can follow who decided what.
+ * Chooses the speed of virtual time so that a class can follow each decision.
  *
- * A beat (a decision, told in a sentence) holds the picture for as long as it takes to read. Between beats it hurries:
- * a wait whose end is known takes some seconds, whatever its length. When nothing is to be expected, time goes as it
- * does outside.
+ * Playback pauses at each beat (a captioned decision) for its reading time. Between beats it fast-forwards: a wait
+ * with a known end takes a few seconds, whatever its length. When nothing is pending, it runs in real time.
  */
 
-/** What is to be expected; times are virtual microseconds. */
+/** Describes pending activity; times are virtual microseconds. */
 export interface Outlook {
   readonly until: number | undefined;
   readonly unsettled: boolean;
-  /** Somebody waits for something (a line of a terminal runs), however long it takes. */
+  /** The user is waiting, such as for a terminal command, so no timeout applies. */
   readonly awaited?: boolean;
 }
 
-/** A beat stands at least so long, in wall milliseconds. */
+/** Limits on how long a beat is held, in wall time. */
 const SHORTEST_BEAT_MS = 2500;
 const LONGEST_BEAT_MS = 12_000;
-/** A wait whose end is known takes so long. */
+/** Wall duration of a wait whose end is known. */
 const WAIT_MS = 2500;
 /**
- * Virtual seconds per wall second while something is under way that ends nobody knows when: at first, how often that
- * doubles (wall ms), and at most.
+ * Speed (virtual seconds per wall second) during a wait of unknown length: its initial value, doubling interval
+ * (wall ms) and maximum.
  */
 const UNSETTLED = 5;
 const DOUBLES_MS = 400;
 const FASTEST = 400;
-/** Who has expected something for so many virtual microseconds in vain expects it no more. */
+/** Stop fast-forwarding after this many virtual µs without a beat. */
 export const PATIENCE = 90e6;
-/** After so many waits that led to nothing new (a pod that crashes again and again), time is let be. */
+/** Return to real time after this many waits without a beat, as in a crash loop. */
 const MOST_WAITS = 4;
 
 export class Director {
-  /** So long the beat on the stage has to stand, and so long it has stood, in wall milliseconds. */
+  /** Required and elapsed hold time of the current beat, in wall milliseconds. */
   #needs = 0;
   #stood = 0;
-  /** Since when nothing has been told. */
+  /** Virtual time of the last beat, action or reset. */
   #quietSince = 0;
   #aim = 0;
   #rate = 1;
-  /** Wall time that something has been under way without a beat. */
+  /** Wall time spent waiting without a beat. */
   #expects = 0;
   /** Waits since the last beat. */
   #waits = 0;
 
-  /** Is the picture held? Then virtual time stands still. */
+  /** True while virtual time is paused for a beat. */
   get holding(): boolean {
     return this.#stood < this.#needs;
   }
 
-  /** Another time, or another cluster: what was expected there is not expected here. */
+  /** Call after a seek or when the cluster is replaced. */
   reset(now: number): void {
     this.#needs = 0;
     this.#quietSince = now;
     this.#aim = 0;
   }
 
-  /** A beat is on the stage. */
+  /** Starts holding a new beat. */
   hold(now: number): void {
     this.#needs = SHORTEST_BEAT_MS;
     this.#stood = 0;
@@ -65,12 +64,12 @@ export class Director {
     this.#quietSince = now;
   }
 
-  /** So long it takes to read the beat on the stage, in wall milliseconds from its beginning; 0: it has been read. */
+  /** Sets the current beat's total hold time in wall milliseconds; 0 ends the hold. */
   linger(ms: number): void {
     if (this.holding) this.#needs = ms === 0 ? 0 : Math.min(LONGEST_BEAT_MS, Math.max(SHORTEST_BEAT_MS, ms));
   }
 
-  /** A user did something: whoever acts has read. */
+  /** A user action ends the hold. */
   action(now: number): void {
     this.#needs = 0;
     this.#quietSince = now;
@@ -78,13 +77,12 @@ export class Director {
     this.#waits = 0;
   }
 
-  /** Wall time passes. */
   pass(wallMs: number): void {
     if (this.holding) this.#stood += wallMs;
     else this.#expects += wallMs;
   }
 
-  /** Virtual seconds per wall second, for a stretch that begins now. */
+  /** Virtual seconds per wall second for the next tick. */
   speed(now: number, { until, unsettled, awaited = false }: Outlook): number {
     if (until !== undefined && until > now) {
       if (until !== this.#aim) {

@@ -1,28 +1,28 @@
 /**
- * Between the bridge (which real clients reach) and the cluster in a tab: text messages over a WebSocket. Those to
- * the tab are JSON. Those from the tab are a line of JSON, and after it what it is about, ready to be passed on:
- * lists are long, and nobody on the way needs to look into them.
+ * WebSocket protocol between the bridge, which real clients connect to, and the cluster in a tab. Messages to the
+ * tab are JSON. Messages from the tab are a JSON header line followed by the payload, so long lists can be forwarded
+ * without parsing.
  */
 import type { ClassOffer } from "../../class/offer";
 import type { Command, HttpRequestSpec } from "../../sim/cluster/commands";
 
-/** Where the page finds the bridge, at the server that it came from. */
+/** Path of the bridge on the page's server. */
 export const BRIDGE_PATH = "/bridge";
-/** The element in which a server tells the page that it has one. */
+/** Name of the meta tag by which a server announces its bridge. */
 export const BRIDGE_META = "kubarium-bridge";
-/** What the server prints behind the `#` of the page's address, as `key=KEY`: it opens the bridge once. */
+/** Fragment parameter (`#key=KEY`) with the single-use key, in the URL that the server prints. */
 export const KEY_NAME = "key";
-/** The header in which the page shows it. */
+/** Header in which the page sends the key. */
 export const KEY_HEADER = "kubarium-key";
 
-/** Where the page finds the twin that the server was started with: once, for the secret that its address has. */
+/** Path of the twin that the server was started with. It can be fetched once, with the secret from the URL. */
 export const TWIN_PATH = "/twin";
 export const TWIN_NAME = "twin";
 
 export type ToTab =
-  /** The first message. A program that took the server's port later knows no proof, and the tab says nothing to it. */
+  /** The first message. A program that later takes over the port lacks the proof, so the tab sends it nothing. */
   | { readonly t: "hello"; readonly proof: string }
-  /** A client's request. `id` is the number of the call from then on. */
+  /** A client's request. Later messages refer to it by `id`. */
   | { readonly t: "open"; readonly id: number; readonly request: HttpRequestSpec }
   | {
       readonly t: "input";
@@ -30,17 +30,17 @@ export type ToTab =
       readonly input: Extract<Command, { type: "http-input" }>["input"];
     }
   | { readonly t: "cancel"; readonly id: number }
-  /** Whether requests go to this tab: they do to the one that was last looked at. */
+  /** Whether this tab receives requests. The most recently focused tab does. */
   | { readonly t: "active"; readonly active: boolean };
 
-/** What stands behind the line: JSON, text, bytes in base64, or nothing. */
+/** Payload encoding; bytes are in base64. */
 export type PayloadForm = "json" | "text" | "bytes" | "none";
 
 export type FromTab =
   | {
       readonly t: "answer";
       readonly id: number;
-      /** HTTP status; 0 for none: `error` says why. */
+      /** HTTP status, or 0 with the reason in `error`. */
       readonly status: number;
       readonly headers: Readonly<Record<string, string>>;
       readonly error: string;
@@ -52,42 +52,40 @@ export type FromTab =
     }
   | { readonly t: "item"; readonly id: number; readonly form: PayloadForm; readonly time: number }
   | { readonly t: "end"; readonly id: number; readonly error: string }
-  /** Somebody looks at this tab. */
+  /** The tab has gained focus. */
   | { readonly t: "focus" };
 
-/** What the page is told when it asks at BRIDGE_PATH and shows its key. All tabs of a browser share it. */
+/** The response from `BRIDGE_PATH` to a valid key. All tabs of a browser share it. */
 export interface BridgeOffer {
-  /** By which the server knows the tab, for the WebSocket at BRIDGE_PATH/tab. */
+  /** Authenticates the tab to the server, for the WebSocket at `BRIDGE_PATH`/tab. */
   readonly token: string;
-  /** By which the tab knows the server. */
+  /** Authenticates the server to the tab. */
   readonly proof: string;
   /** One line to paste into a shell, after which kubectl and others reach the cluster. */
   readonly commands: { readonly sh: string; readonly powershell: string };
-  /** There is a class that this page can lead. */
+  /** Present if this page can lead a class. */
   readonly class?: ClassOffer;
 }
 
-/** How the page stands with its bridge. */
 export type BridgeState =
-  /** The page came from a server that has none. */
+  /** The page's server has no bridge. */
   | { readonly status: "none" }
-  /** The server has one, but it is not for this browser: it never had a key, or that of an earlier server. */
+  /** This browser has no key, or only one from an earlier server. */
   | { readonly status: "locked" }
-  /** Not connected: at first, or since the server went away. */
+  /** Not connected yet, or reconnecting. */
   | { readonly status: "connecting" }
   | {
       readonly status: "connected";
       readonly commands: BridgeOffer["commands"];
-      /** Do requests go to this tab? */
+      /** True if this tab receives requests. */
       readonly active: boolean;
     };
 
-/** A message from the tab, as it goes over the wire. */
 export function encodeFromTab(message: FromTab, payload = ""): string {
   return `${JSON.stringify(message)}\n${payload}`;
 }
 
-/** @returns undefined for what is no message */
+/** @returns undefined if the message is malformed */
 export function decodeFromTab(text: string): { message: FromTab; payload: string } | undefined {
   const end = text.indexOf("\n");
   if (end < 0) return undefined;

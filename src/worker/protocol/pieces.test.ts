@@ -20,7 +20,7 @@ const film = (count: number): FromWorker => {
 it.each([
   [3, 1],
   [1200, 8],
-])("a scene of %i pods comes in %i messages, and whole", (count, messages) => {
+])("round-trips a scene of %i pods through %i messages", (count, messages) => {
   const whole = film(count);
   const pieces = inPieces(whole);
   expect(pieces).toHaveLength(messages);
@@ -28,11 +28,11 @@ it.each([
   const joined = pieces.map(join);
   expect(joined.slice(0, -1).every((one) => one === undefined)).toBe(true);
   expect(joined.at(-1)).toEqual(whole);
-  // The next one has its own.
+  // No chunks leak into the next message.
   expect(join(film(3))).toEqual(film(3));
 });
 
-it("leaves all other messages as they are", () => {
+it("passes other messages through", () => {
   const message: FromWorker = { t: "alive" };
   expect(inPieces(message)).toEqual([message]);
   expect(joinPieces()(message)).toBe(message);

@@ -1,4 +1,4 @@
-/** A large scene would keep the page from answering while it is read: what is in it comes before it, in pieces. */
+/** Sends a large scene's tables ahead in chunks, since deserializing it at once would block the page. */
 import type { Scene } from "../../scene/types";
 import type { FromWorker } from "./protocol";
 
@@ -7,7 +7,7 @@ export type Part = Partial<Pick<Scene, "hosts" | "pods" | "workloads">>;
 type Whole = Exclude<FromWorker, { t: "part" }>;
 type Table<T> = Readonly<Record<string, T>>;
 
-/** So many are read in a few milliseconds. */
+/** This many entries deserialize in a few milliseconds. */
 const PIECE = 250;
 
 function cut<T>(table: Table<T>): readonly Table<T>[] {
@@ -37,7 +37,7 @@ function joined<T>(tables: readonly (Table<T> | undefined)[]): Table<T> {
   return all;
 }
 
-/** @returns what puts them together again: a whole message, or undefined while more has to come */
+/** @returns a function that yields the complete message, or undefined while chunks are outstanding */
 export function joinPieces(): (message: FromWorker) => Whole | undefined {
   let parts: Part[] = [];
   return (message) => {

@@ -38,44 +38,42 @@ export type { BridgeState } from "./bridge";
 export type { Future, Progress, Variation };
 
 /**
- * How virtual time follows wall time.
- * `speed` is virtual seconds per wall second (0.001 …); `max` is as fast as it goes; `director` stands still while
- * a decision is told and hurries through the waits between.
+ * The mapping of wall time to virtual time. `speed` is virtual seconds per wall second (0.001 …); `max` is
+ * unthrottled; `director` pauses at each beat and fast-forwards the waits between.
  */
 export type Pace =
   | { readonly mode: "director" }
   | { readonly mode: "speed"; readonly speed: number }
   | { readonly mode: "max" };
 
-/** How far a single step goes: one kernel event, the next message that matters, or the next decision (a caption). */
+/** The extent of a step: one kernel event, the next significant message, or the next decision (a caption). */
 export type StepKind = "event" | "message" | "decision";
 
 /** A branch of the session, as the worker keeps it. */
 export interface BranchRecord {
   readonly id: number;
-  /** As the user calls it; "" for none. */
+  /** User-assigned name, or "". */
   readonly name: string;
   /** The time that it has reached. */
   readonly time: number;
   readonly entries: readonly HistoryEntry[];
-  /** Build of the simulation that lived it, and how the run went there; absent: this one. */
+  /** The build that ran the branch, and its checkpoints. Absent for this build. */
   readonly engine?: string;
   readonly checkpoints?: History["checkpoints"];
 }
 
-/** What the page says of a twin. */
+/** The details of a twin that the page displays. */
 export type TwinView = Pick<Twin, "name" | "takenAt" | "guesses"> & { readonly faults: readonly TwinFault[] };
 
-/** What the page asks of the worker. */
+/** A request from the page to the worker. */
 export type PageRequest =
   /**
-   * Build a cluster and run it to the moment when the stage opens. `spare`: a second one may stand ready just before
-   * the last action, so that going back takes no time.
+   * Builds a cluster and runs it until the stage opens. `spare` allows a standby cluster, which makes undo instant.
    */
   | { readonly t: "init"; readonly config: ClusterConfig; readonly spare?: boolean }
   /**
-   * After a worker broke or hung: the session as the page knows it, its current branch up to the last entry;
-   * `withoutLast` only to just before what was done last, be it an action or a look.
+   * Restores the page's version of the session after a worker crashed or hung. `withoutLast` omits the last command,
+   * even a read-only one.
    */
   | {
       readonly t: "recover";
@@ -84,20 +82,18 @@ export type PageRequest =
       readonly branches: readonly BranchRecord[];
       readonly withoutLast: boolean;
       readonly spare?: boolean;
-      /** The text that the session came from, if that has a twin. */
+      /** The session's source text, if it contains a twin. */
       readonly twin?: string;
     }
-  /** Another session from its text; refused with a reason, and then nothing has changed. */
+  /** Opens a serialized session. If it is rejected, nothing changes. */
   | { readonly t: "open"; readonly text: string }
-  /** The session as a text: all its branches. */
-  /** What another branch looked like; the cluster stays where it is. */
+  /** Records another branch without moving the cluster. */
   | { readonly t: "film"; readonly branch: number }
-  /** `brief`: with no more checkpoints than one a line. */
+  /** Serializes the session with all its branches. `brief` keeps at most one checkpoint per branch. */
   | { readonly t: "save"; readonly brief?: boolean }
   /**
-   * The cluster goes to an instant of a branch: after `done` entries of its history, at `time`. Without them: to its
-   * end, to go on there; else a new branch begins, and the one that was stays. `film`: what is on the way is recorded.
-   * `more` was done after those entries, in a future that another worker has lived.
+   * Starts a new branch from `branch` after `done` entries, at `time`, and keeps the old one. Without `at`, resumes
+   * `branch` at its end. `film` records the replay. `more` appends entries from a scenario that another worker ran.
    */
   | {
       readonly t: "go";
@@ -116,51 +112,51 @@ export type PageRequest =
   | { readonly t: "play" }
   | { readonly t: "pause" }
   | { readonly t: "pace"; readonly pace: Pace }
-  /** How long it takes to read a beat, in wall milliseconds: the page knows its words. */
+  /** Sets a beat's reading time in wall milliseconds, since only the page knows its text. */
   | { readonly t: "linger"; readonly beat: number; readonly ms: number }
   | { readonly t: "step"; readonly kind: StepKind; readonly patient?: boolean }
-  /** Run as fast as it goes until this virtual time (µs since boot), then pause. */
+  /** Runs at full speed to this virtual time (µs since boot), then pauses. */
   | { readonly t: "run-until"; readonly time: number }
-  /** Back to just before the last action. */
+  /** Rewinds to just before the last action. */
   | { readonly t: "undo"; readonly places?: Places }
-  /** Back to the moment when the stage opened. */
+  /** Rewinds to the moment when the stage opened. */
   | { readonly t: "restart"; readonly places?: Places }
-  /** An API request of the operator's workstation; answered when the response has arrived in simulated time. */
+  /** Sends an API request from the workstation. Replies when the response arrives in simulated time. */
   | {
       readonly t: "request";
       readonly request: Extract<Command, { type: "http" }>["request"];
     }
-  /** Runs a line in a terminal of the workstation; answered when it is done. Its output comes with the frames. */
+  /** Runs a command in a workstation terminal, and replies when it exits. Output arrives as `terminal` messages. */
   | { readonly t: "shell"; readonly session: string; readonly line: string; readonly width: number }
-  /** Ctrl+C, text or the editor's content for a line that runs. */
+  /** Sends Ctrl+C, text or the editor's content to a running command. */
   | { readonly t: "shell-input"; readonly id: string; readonly input: ShellInput }
-  /** What Tab may put at the end of `text`, the line up to the cursor. */
+  /** Returns Tab completions for `text`, the line up to the cursor. */
   | { readonly t: "complete"; readonly session: string; readonly text: string; readonly width: number }
-  /** Where a terminal's shell is, and what was typed into it. */
+  /** Returns a terminal's working directory and command history. */
   | { readonly t: "shell-state"; readonly session: string }
-  /** Must more text follow before this line can be run? */
+  /** Returns whether the command needs a continuation line. */
   | { readonly t: "unfinished"; readonly line: string }
   /** The recorded object, its events, and why-facts, for the inspector; as of now, or of an earlier time. */
   | { readonly t: "inspect"; readonly target: InspectTarget; readonly at?: number }
   | { readonly t: "objects"; readonly query: ObjectsQuery }
   | { readonly t: "sequence"; readonly query: SequenceQuery }
   | { readonly t: "gap"; readonly query: GapQuery }
-  /** What happens inside a component; null: nobody looks any more. */
+  /** Queries a component's internals; null stops watching. */
   | { readonly t: "inside"; readonly query: InsideQuery | null }
-  /** Time stands while the stations of a round are told, as it does for a beat. */
+  /** Pauses time, as for a beat, while the stations of a round are narrated. */
   | { readonly t: "hold"; readonly on: boolean }
-  /** Connect to the bridge of the server that the page came from, so that clients outside reach this cluster. */
+  /** Connects to the bridge of the page's server, so external clients can reach this cluster. */
   | { readonly t: "bridge"; readonly origin: string; readonly offer: BridgeOffer }
-  /** Somebody looks at this tab: requests go to the one that was last looked at. */
+  /** Reports that this tab has the focus, so it receives the clients' requests. */
   | { readonly t: "focus" }
-  /** How far the cluster has come, at a whole instant: so others can follow it. */
+  /** Finishes the current instant and returns the cluster's position, for followers. */
   | { readonly t: "stand" }
   /**
-   * Follows another cluster: lives its history again, up to where it is known to stand, and never further. Refused with
-   * `OTHER_ENGINE` when another build of the simulation lived it.
+   * Replays a leader's history, never past its known position. Rejected with `OTHER_ENGINE` if the leader runs
+   * another build.
    */
   | { readonly t: "follow"; readonly lead: Lead; readonly spare?: boolean }
-  /** More became known of the cluster that is followed. Who does anything to the cluster follows no more. */
+  /** An update from the leader. Any local action stops following. */
   | {
       readonly t: "led";
       readonly kept: number;
@@ -168,22 +164,19 @@ export type PageRequest =
       readonly stand: Stand;
       readonly places?: Places;
     }
-  /** Follows no more. */
+  /** Stops following. */
   | { readonly t: "alone" }
-  /** What comes next if nobody does anything: another cluster runs ahead to find out; or none does any more. */
+  /** Starts or stops the lookahead cluster, which predicts the next beats. */
   | { readonly t: "foresee"; readonly on: boolean }
-  /**
-   * Lives a future of a session, which is given as its text, and is answered with what came of it. It takes long: ask a
-   * worker that has nothing else to do.
-   */
+  /** Runs a scenario on a serialized session and returns its result. Slow, so use a dedicated worker. */
   | {
       readonly t: "future";
       readonly text: string;
-      /** The moment from which it goes on, after so many entries; without it, the end of the session's current line. */
+      /** The starting instant. Defaults to the end of the session's current branch. */
       readonly from?: { readonly done: number; readonly time: number };
       readonly variation: Variation;
       readonly length?: number;
-      /** Another seed than the session's: the same, as chance would have it then. */
+      /** Overrides the session's seed. */
       readonly seed?: number;
     }
   /** History, its hash and the virtual time, for sharing and for tests of determinism. */
@@ -191,19 +184,19 @@ export type PageRequest =
 
 export const OTHER_ENGINE = "this cluster is simulated by another build";
 
-/** So far a cluster has come that others follow. */
+/** The point that a leader's cluster has reached. */
 export interface Stand {
   readonly time: number;
-  /** Of the run until then. */
+  /** Hash of the run up to `time`. */
   readonly hash: string;
   readonly playing: boolean;
-  /** Virtual seconds a wall second; 0 while a beat is read. */
+  /** Virtual seconds per wall second; 0 while a beat is held. */
   readonly speed: number;
   /** The beat on the stage. */
   readonly beat: CaptionView | null;
 }
 
-/** A cluster that others follow: all that it takes to be where it is. */
+/** Everything that a follower needs to reproduce the leader's cluster. */
 export interface Lead {
   readonly config: ClusterConfig;
   readonly engine: string;
@@ -211,14 +204,14 @@ export interface Lead {
   readonly stand: Stand;
 }
 
-/** Answer to `stand`. */
+/** Response to `stand`. */
 export interface StandAnswer extends Stand {
   readonly engine: string;
 }
 
-/** Answer to a `request`. */
+/** Response to `request`. */
 export interface ApiAnswer {
-  /** HTTP status; 0 when no answer came. */
+  /** HTTP status; 0 if there was no response. */
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: unknown;
@@ -233,12 +226,12 @@ export interface HistoryAnswer {
   readonly time: number;
 }
 
-/** How a line of a terminal ended. */
+/** The result of a terminal command. */
 export interface LineEnd {
   readonly code: number;
-  /** Where the shell is now. */
+  /** The working directory afterwards. */
   readonly cwd: string;
-  /** Lines that were typed while it ran, and that nothing has read: they are for the prompt. */
+  /** Input lines that the command did not read, which go to the prompt. */
   readonly unread: readonly string[];
 }
 
@@ -248,9 +241,9 @@ export interface ShellStateAnswer {
 }
 
 export interface Completion {
-  /** What is typed of the word at the cursor, without quotes. */
+  /** The typed part of the word at the cursor, without quotes. */
   readonly prefix: string;
-  /** Whole words that begin with it; folders end in a slash. */
+  /** Candidates that start with `prefix`; directories end in a slash. */
   readonly values: readonly string[];
   /** No space goes after the word. */
   readonly noSpace: boolean;
@@ -258,9 +251,8 @@ export interface Completion {
   readonly quote: string;
 }
 
-/** What a terminal has to show. */
 export type TerminalNews =
-  /** A line runs: inputs name it by this id. */
+  /** A command has started; input refers to it by `id`. */
   | { readonly t: "started"; readonly session: string; readonly id: string }
   | {
       readonly t: "output";
@@ -268,7 +260,7 @@ export type TerminalNews =
       readonly id: string;
       readonly stream: "out" | "err";
       readonly text: string;
-      /** What the text, a line, is about. */
+      /** The object that this output line describes. */
       readonly ref?: ObjectRef;
     }
   /** Open the browser. */
@@ -287,7 +279,7 @@ export interface ToWorker {
   readonly request: PageRequest;
 }
 
-/** The page has heard nothing for a while: a worker that can, answers `alive`. */
+/** Sent after a period of silence. A responsive worker replies with `alive`. */
 export interface Ping {
   readonly ping: true;
 }
@@ -304,11 +296,13 @@ export interface ClockView {
   /** Virtual seconds per wall second right now (the director's choice, too). */
   readonly speed: number;
   readonly canUndo: boolean;
-  /** Entries of the history so far. */
+  /** Number of history entries. */
   readonly done: number;
-  /** Actions so far: time, what was done, and how many entries came before, for the marks on the timeline. */
+  /** Actions so far, for the timeline: the time, summary and history index of each. */
   readonly marks: readonly MarkView[];
-  /** It follows another cluster, `behind` it by so many µs; `differs`: it has come to something else than that one. */
+  /**
+   * Present while following. `behind` is the lag in µs; `differs` means that the run has diverged from the leader's.
+   */
   readonly led?: { readonly behind: number; readonly differs: boolean };
 }
 
@@ -318,22 +312,22 @@ export interface MarkView {
   readonly done: number;
 }
 
-/** An instant of a run: what changed since the one before, and what was sent meanwhile. */
+/** A recorded instant: the scene delta and the messages since the previous one. */
 export interface Moment {
-  /** Entries of the history until then. */
+  /** Number of history entries up to this instant. */
   readonly done: number;
   readonly delta: SceneDelta;
   readonly messages: readonly MessageView[];
 }
 
-/** One of the futures that a session had: what was done, and what came of it. */
+/** Summary of a branch for the page. */
 export interface BranchView {
   readonly id: number;
-  /** As the user calls it; "" for none. */
+  /** User-assigned name, or "". */
   readonly name: string;
-  /** What was done first where it parts from the others; null for nothing. */
+  /** The first action after diverging from the other branches, if any. */
   readonly deed: Deed | null;
-  /** When it parts from the current branch; the current one begins with the run. */
+  /** Time of divergence from the current branch; 0 for the current branch itself. */
   readonly from: number;
   /** The time that it has reached. */
   readonly to: number;
@@ -343,14 +337,14 @@ export interface BranchesView {
   readonly current: number;
   /** The oldest first. */
   readonly branches: readonly BranchView[];
-  /** So many things were done in all of them together, each counted once. */
+  /** Number of distinct actions across all branches. */
   readonly done: number;
-  /** The last of them in the current one, or else in the newest that has any. */
+  /** The last action of the current branch, or else of the newest branch that has one. */
   readonly last: Deed | null;
 }
 
 export type FromWorker =
-  /** Of the next scene, where it is large (`pieces.ts`). */
+  /** A chunk of the next scene, if that is large (`scene-chunks.ts`). */
   | { readonly t: "part"; readonly part: Part }
   /** A whole scene: at the start, and after the cluster went to another instant. */
   | {
@@ -360,13 +354,13 @@ export type FromWorker =
       readonly seq: number;
       readonly config: ClusterConfig;
       readonly branch: number;
-      /** Where it comes from: what was recorded of that branch, until so many entries were done, is its past, too. */
+      /** The parent branch, whose recording this branch shares up to `done` entries. */
       readonly parent?: { readonly branch: number; readonly done: number };
-      /** From this time on the run is another than the one that was kept, as another build had lived that. */
+      /** Time at which the run diverges from the one saved by another build. */
       readonly differsFrom?: number;
-      /** Another build had lived it, and nothing tells whether it goes the same way here. */
+      /** The history is from another build, and divergence cannot be checked. */
       readonly mayDiffer?: boolean;
-      /** Of whose cluster it is a twin. */
+      /** Present if the cluster is a twin. */
       readonly twin?: TwinView;
     }
   | {
@@ -374,16 +368,16 @@ export type FromWorker =
       readonly seq: number;
       readonly delta: SceneDelta;
       readonly clock: ClockView;
-      /** Instants that were passed since the last frame, where much happened in a short time. */
+      /** Intermediate instants since the last frame, when time advanced quickly. */
       readonly passed?: readonly Moment[];
-      /** Messages that set off since the last frame (bounded; `skipped` tells how many were left out). */
+      /** Messages sent since the last frame, up to a limit; `skipped` counts the rest. */
       readonly messages: readonly MessageView[];
       readonly skipped: number;
     }
   | { readonly t: "terminal"; readonly news: readonly TerminalNews[] }
   | { readonly t: "bridge"; readonly state: BridgeState }
   | { readonly t: "reply"; readonly id: number; readonly ok: true; readonly value: unknown }
-  /** `rewound`: time went back to before the question. */
+  /** `rewound`: a rewind cancelled the request. */
   | {
       readonly t: "reply";
       readonly id: number;
@@ -391,14 +385,11 @@ export type FromWorker =
       readonly error: string;
       readonly rewound?: boolean;
     }
-  /**
-   * A sign of life: the code is there, the answer to a ping, or work that takes long gets on. `at`: a history has been
-   * lived through until then (µs).
-   */
+  /** A heartbeat, sent on load, on a ping and during long work. `at` is the time (µs) that a replay has reached. */
   | { readonly t: "alive"; readonly at?: number }
   /**
-   * The history became: its first `kept` entries, and then these. An entry is told before it is carried out, so that
-   * the page knows of it whatever comes.
+   * The history is now its first `kept` entries plus these. An entry is posted before it is applied, so the page has
+   * it even after a crash.
    */
   | {
       readonly t: "history";
@@ -412,16 +403,16 @@ export type FromWorker =
       readonly branches: BranchesView;
       readonly records?: readonly BranchRecord[];
     }
-  /** What a branch looked like on its way, from its beginning; the first part has the scene that it begins with. */
+  /** A chunk of a branch's recording. The first chunk includes the initial scene. */
   | {
       readonly t: "film";
       readonly branch: number;
       readonly scene?: Scene;
       readonly moments: readonly Moment[];
     }
-  /** The beats to come if nobody does anything, the next one first; looked for until a time. */
+  /** The upcoming beats up to `until`, in order, assuming no user action. */
   | { readonly t: "foreseen"; readonly beats: readonly CaptionView[]; readonly until: number }
-  /** How far the future of the variation with this id has been lived. */
+  /** Progress of the scenario with this id. */
   | { readonly t: "progress"; readonly id: string; readonly progress: Progress }
-  /** The simulation broke (a bug): what happened. */
+  /** The simulation crashed because of a bug. */
   | { readonly t: "fatal"; readonly error: string };

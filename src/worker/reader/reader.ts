@@ -1,4 +1,4 @@
-/** Reads the files of a dump. It is a worker of its own: the stage draws and its cluster lives meanwhile. */
+/** Reads a dump in a separate worker, so the stage and its cluster keep running. */
 import "../../late/parts/images";
 import "../../late/parts/kinds";
 import { judged } from "../../twin/judge";
@@ -15,7 +15,7 @@ async function read({ name, files }: ToReader): Promise<FromReader> {
     bytes: async () => new Uint8Array(await file.arrayBuffer()),
   }));
   const dump = await readDump(given, (done, of) => post({ t: "progress", done, of }));
-  // A single file may still be a text of another kind.
+  // A single file may still be valid in another format.
   if (files.length > 1 && dump.objects.length === 0 && dump.problems.length > 0)
     throw new Error(dump.problems.map(told).join("\n"));
   const verdict = judged(dump.objects);
