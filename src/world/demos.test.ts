@@ -1,6 +1,6 @@
 /**
- * Four applications that half the world begins with: all their pods become ready, and their front pages are there for
- * who asks their Services. Names of images, ports and Services are those of their manifests; the rest is told in short.
+ * Checks that four popular demo apps become ready and serve their front pages through their Services. Images, ports
+ * and Service names match the real manifests; the rest is abbreviated.
  */
 import { expect, it } from "vitest";
 import { inspect } from "../scene/inspect";
@@ -206,7 +206,7 @@ it("famous applications run from their manifests", () => {
   expect(titles).toEqual(["Online Boutique", "WeaveSocks", "Cats vs Dogs!", "Guestbook"]);
   expect(pages).toContain('{"data":"hello"}');
 
-  // What is not known is said to be so.
+  // Unmodeled images are labeled as such.
   const all = (world.get("/api/v1/pods").body as { readonly items: readonly Pod[] }).items;
   const row = (name: string): string | undefined => {
     const uid = all.find(({ metadata }) => metadata.name.startsWith(`${name}-`))?.metadata.uid ?? "";

@@ -45,7 +45,7 @@ const ON_NODES = [
   "etcdctl version -wjson",
   "kubeadm config images list --kubernetes-version stable",
 ];
-/** Not written in Go; or, as kubectx, without a parser of flags; opa says that what it lacks is not modelled. */
+/** Tools that are not written in Go or have no flag parser (kubectx). opa reports unknown flags as not modeled. */
 const OTHERS = /^(?:amqp-|falco|sysdig|mongo|redis-|mysql|psql|kubectx|kubens|opa)/;
 
 it("leaves no tool out: one without a line here must refuse a mistyped flag by itself", () => {

@@ -1,4 +1,4 @@
-/** What manifests call in well-known images, beside their servers: probes, hooks, and what packages bring. */
+/** Helper programs that manifests call in well-known images: probes, hooks and packaged tools. */
 import { expect, it } from "vitest";
 import { run } from "../sim/testing/container-command";
 import { ContainerMachine } from "../sim/testing/containers";

@@ -260,7 +260,7 @@ it("what stands in fits its pod", () => {
   });
   expect(tight.exitCode).toBeUndefined();
   expect(tight.exec("id", "-u").output).toBe("1000");
-  // Nobody said where it listens.
+  // No port is declared.
   expect(tight.get(":3000/")).toBe(`200 ${tight.name} myteam/shop:7\n`);
   expect(
     machine

@@ -1,4 +1,4 @@
-/** What learners fetch from the world outside, with the page's kubectl. */
+/** External manifests that learners fetch with the page's kubectl. */
 import texts from "virtual:sites";
 import { expect, it } from "vitest";
 import { KubectlStation } from "../sim/testing/kubectl";

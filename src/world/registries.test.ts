@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { askRegistry } from "../sim/node/runtime/image-catalog";
 import { parseImageReference } from "../shared/image-reference";
 
-/** What the registries say: `known`, `stand-in`, or why there is nothing. */
+/** Returns `known`, `stand-in`, or the reason that the image is absent. */
 function answer(name: string): string {
   const reference = parseImageReference(name);
   if (reference === undefined) return "invalid";

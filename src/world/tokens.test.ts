@@ -24,7 +24,7 @@ function imageOf(entry: Entry): string {
   return found(image) === undefined ? `${firstName(entry)}:1.0` : image;
 }
 
-/** Does it read its token by itself, or when it is asked for its first page? */
+/** True if the image reads its token on its own or when its front page is requested. */
 function readsToken(image: string): boolean {
   const machine = new ContainerMachine();
   machine.host.disk.write("/account/token", "token");

@@ -1,4 +1,4 @@
-/** agnhost, the many programs in one that Kubernetes' own tests and tutorials use. */
+/** agnhost, the multi-purpose binary used in Kubernetes tests and tutorials. */
 import { plain } from "../kit/answers";
 import { formatTime, klogLine, parseGoDuration } from "../kit/api";
 import { alpine, ordinary, type Entry } from "../kit/entry";
@@ -67,7 +67,7 @@ function* netexec(call: Call): Task<number> {
       case "/healthz":
         return plain("");
       case "/exit":
-        // It answers nobody any more.
+        // Exits without responding.
         return process.exit(Number(query.code) || 0, Number(query.code) > 0 ? "Error" : "Completed");
       default:
         return plain("404 page not found\n", 404);
@@ -91,7 +91,7 @@ export function* serveHostname(call: Call): Task<number> {
   return yield* serves(call, [port], () => plain(hostname(call)));
 }
 
-/** Each `SERVE_PORT_N` is a port, and its value what that says. */
+/** Serves the value of each `SERVE_PORT_N` variable on port N. */
 function* porter(call: Call): Task<number> {
   const texts = new Map<number, string>();
   for (const [name, value] of call.variables) {
@@ -118,13 +118,13 @@ export function* testWebserver(call: Call): Task<number> {
   });
 }
 
-/** Waits until it is asked to end. */
+/** Waits for the stop signal. */
 export function* pause(call: Call): Task<number> {
   call.out("Paused\n");
   return yield* behave(ordinary({ memoryBytes: MIB, cpuMilli: 0 }), call);
 }
 
-/** Answers with whatever it was called with. */
+/** Prints its arguments. */
 function* entrypointTester(call: Call): Task<number> {
   call.out(`[${["/agnhost", ...call.words].join(" ")}]\n`);
   return 0;
@@ -138,7 +138,7 @@ function* connect(call: Call): Task<number> {
   return 1;
 }
 
-/** Prints a line a moment, as many as it is asked for, and then waits. */
+/** Prints the requested number of lines at intervals, then waits. */
 function* logsGenerator(call: Call): Task<number> {
   const total = Number(flagOf(call.words, "log-lines-total") ?? 1);
   const duration = Math.max(0, parseGoDuration(flagOf(call.words, "run-duration") ?? "") ?? SECOND);

@@ -1,4 +1,4 @@
-/** amicontained: says what the kernel lets a container do. */
+/** amicontained: reports a container's kernel privileges. */
 import { alpine, type Entry } from "../kit/entry";
 import { isCapable, MIB, type Executable } from "../kit/runtime";
 import { CAPABILITIES } from "../kit/shell";

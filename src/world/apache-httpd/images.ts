@@ -96,7 +96,7 @@ const begun = (port: number, folder: string): Executable =>
     if (/^(?:-t|configtest)$/.test(asked)) return (call.err("Syntax OK\n"), 0);
     if (/^(?:-k )?(?:graceful-)?stop$/.test(asked)) return yield* call.run(["kill", "1"]);
     if (/^(?:-k )?(?:graceful|restart)$/.test(asked)) return 0;
-    // It is asked something else, and not to serve.
+    // These commands do not start the server.
     if (/^(?:-[lLMST]|-t |(?:full)?status)/.test(asked)) return yield* standIn(call);
     try {
       call.files.write(PID_FILE, "1\n");

@@ -1,4 +1,4 @@
-/** The password of Argo CD's admin, as its Secret keeps it. There is no bcrypt here: the hash is Apache's. */
+/** Argo CD's admin password hash in its Secret. Uses Apache's apr1, because bcrypt is not implemented. */
 import { apr1, decodeBase64, encodeBase64 } from "../kit/api";
 import { at, textIn } from "../kit/shared";
 

@@ -1,4 +1,4 @@
-/** Argo CD's application controller: compares a cluster with a repository, and makes it as that says. */
+/** Argo CD's application controller: reconciles the cluster with a repository. */
 import { formatTime, namespaces, resources, type ApiObject, type ResourceDefinition } from "../kit/api";
 import type { RestClient } from "../kit/client";
 import { definitionOf } from "../kit/custom-kinds";
@@ -147,7 +147,7 @@ export class Applications {
     return parts;
   }
 
-  /** Makes the cluster as the repository says. @returns how that went */
+  /** Syncs the cluster to the repository. @returns the operation's result */
   *#sync(app: Custom, parts: readonly Part[], revision: string): Task<object> {
     const time = (): string => formatTime(this.#client.process.wallTime);
     const startedAt = time();
@@ -197,7 +197,7 @@ export class Applications {
   }
 
   *#updateStatus(app: Custom, status: object): Task {
-    // The request for a sync goes in the same write that says how it went.
+    // Clear the sync request in the same write that records its result.
     const done = "operationState" in status && at(app, "operation") !== undefined && { operation: null };
     if (isUpToDate(app, { ...done, status })) return;
     const reconciledAt = formatTime(this.#client.process.wallTime);

@@ -1,4 +1,4 @@
-/** argocd-server: its login and its list of Applications, on a plain page of our own. */
+/** argocd-server: a simplified login page and Application list. */
 import { later, plain } from "../kit/answers";
 import { encodeBase64, secrets, utf8 } from "../kit/api";
 import { selfSigned } from "../kit/certificates";

@@ -1,4 +1,4 @@
-/** argocd, which speaks with Argo CD's server; here it reads and writes the Applications itself. */
+/** The argocd CLI. Accesses Applications directly instead of through Argo CD's server. */
 import { decodeBase64 } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import { binaryAtGitHub, type Release } from "../kit/releases";
@@ -15,7 +15,7 @@ import {
 import { inColumns, misused, type ShellIo, type Tool } from "../kit/shell";
 import { refusal, SECRET, withPassword } from "./admin-password";
 
-/** What the real program takes with these commands. Most of it changes nothing here. */
+/** The real CLI's flags for these commands. Most are ignored. */
 const FLAGS = `account= allow-empty annotation= annotations= app-namespace,N= apply-out-of-sync-only argocd-context=
   assumeYes async auth-token= auto-prune aws-cluster-name= aws-profile= aws-role-arn= callback= cascade client
   client-crt-key= client-crt= cluster,c= cluster-endpoint= cluster-resources config-management-plugin= config=
@@ -49,7 +49,7 @@ const wordAt = (value: unknown, path: string): string => {
   return typeof found === "string" ? found : "";
 };
 
-/** What Helm is to be told, from `--helm-set replicaCount=2 --values values-production.yaml`. */
+/** Helm settings from `--helm-set replicaCount=2 --values values-production.yaml`. */
 function helmOf(flags: GoFlags): object {
   const listed = (...names: readonly string[]): readonly string[] =>
     names.flatMap((name) => flags.all(name)).flatMap((list) => list.split(","));
@@ -74,7 +74,7 @@ function* applicationsIn(io: ShellIo): Task<readonly Readonly<Record<string, unk
   return recordsIn(at(found, "items"));
 }
 
-/** Says what the server has refused; gives the exit code. */
+/** Prints an RPC error and returns the exit code. */
 function fatal(io: ShellIo, code: string, why: string): number {
   io.err(`${JSON.stringify({ level: "fatal", msg: `rpc error: code = ${code} desc = ${why}` })}\n`);
   return 20;
@@ -89,7 +89,7 @@ function* application(io: ShellIo, name: string): Task<Readonly<Record<string, u
 
 const table = (rows: readonly (readonly string[])[]): string => inColumns(rows, 2);
 
-/** Has kubectl change an Application, and says nothing of it. */
+/** Changes an Application with kubectl, discarding its output. */
 const change = (io: ShellIo, verb: string, name: string, ...more: readonly string[]): Task<number> =>
   io.run([
     ...["sh", "-c", '"$@" > /dev/null', "sh"],
@@ -179,7 +179,7 @@ const APP: Readonly<Record<string, Command>> = {
       stdin: JSON.stringify(body),
     });
     if (code !== 0) return code;
-    // The real controller hears of it at once; ours looks every few seconds.
+    // The real controller reacts immediately, but the simulated one polls every few seconds.
     for (let turn = 0; turn < 5 && at(yield* application(io, name), "status.sync") === undefined; turn++)
       yield* io.runLine("sleep 1");
     io.out(`application '${name}' created\n`);

@@ -1,4 +1,4 @@
-/** Argo Rollouts: brings a new version to a few pods first, and waits where its steps say so. */
+/** Argo Rollouts: deploys a new version to a few pods first, pausing as its steps specify. */
 import {
   formatTime,
   goText,
@@ -25,7 +25,7 @@ const REVISION = "rollout.argoproj.io/revision";
 
 type Step = Readonly<Record<string, unknown>>;
 
-/** `30`, `"30s"`, `"1m30s"`; undefined: until somebody says so. */
+/** Parses `30`, `"30s"` or `"1m30s"`. Undefined means paused until promoted. */
 function durationOf(step: Step): number | undefined {
   const text = goText(at(step, "pause.duration") ?? "");
   const length = parseGoDuration(/^\d+$/.test(text) ? `${text}s` : text);

@@ -1,11 +1,11 @@
-/** `kubectl argo rollouts`: shows how far a Rollout is, and has it go on. */
+/** `kubectl argo rollouts`: shows a Rollout's progress and promotes it. */
 import { namespaceOption } from "../kit/flags";
 import type { Task } from "../kit/kernel";
 import { binaryAtGitHub, type Release } from "../kit/releases";
 import { at, goFlags, KUBECONFIG_FLAGS, readJson, recordsIn, textIn } from "../kit/shared";
 import { inColumns, misused, type ShellIo, type Tool } from "../kit/shell";
 
-/** What the real program takes with these commands. Most of it changes nothing here. */
+/** The real CLI's flags for these commands. Most are ignored. */
 const FLAGS = `all-namespaces,A cache-dir= full kloglevel,v= loglevel= name= no-color server,s= short
   timeout-seconds= timestamps to-revision= watch,w ${KUBECONFIG_FLAGS}`;
 

@@ -1,4 +1,4 @@
-/** Argo Workflows: each template with a container becomes a pod, in the order of steps or of what depends on what. */
+/** Argo Workflows: runs each container template as a pod, in step or DAG order. */
 import { formatTime, goText, pods } from "../kit/api";
 import type { RestClient } from "../kit/client";
 import type { Controller } from "../kit/controller-image";

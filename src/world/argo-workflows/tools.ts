@@ -1,10 +1,10 @@
-/** argo: submits workflows, and shows how they fare and what they have written. */
+/** The argo CLI: submits workflows and shows their status and logs. */
 import { namespaceOption } from "../kit/flags";
 import type { Task } from "../kit/kernel";
 import { at, goFlags, KUBECONFIG_FLAGS, readJson, recordsIn, textIn } from "../kit/shared";
 import { misused, type ShellIo, type Tool } from "../kit/shell";
 
-/** What the real program takes with these commands. Most of it changes nothing here. */
+/** The real CLI's flags for these commands. Most are ignored. */
 const FLAGS = `all all-namespaces,A argo-base-href= argo-http1 argo-server,s= chunk-size= completed container,c=
   dry-run entrypoint= field-selector= force from= generate-name= gloglevel= grep= header,H= insecure-skip-verify,k
   instanceid= labels,l= log log-format= loglevel= name= no-color no-headers no-utf8 node-field-selector= older=

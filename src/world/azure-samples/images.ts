@@ -1,4 +1,4 @@
-/** The applications of Azure's quickstarts: votes that lie in redis, and a shop whose orders go to RabbitMQ. */
+/** Azure quickstart apps: a Redis-backed voting app, and a shop that sends orders to RabbitMQ. */
 import { bodyOf, html, json, later, plain } from "../kit/answers";
 import { ordinary, runs, type Entry } from "../kit/entry";
 import { button, fieldsOf, form, sheet } from "../kit/forms";

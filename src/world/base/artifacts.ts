@@ -1,4 +1,4 @@
-/** Images that hold files alone, and are mounted as volumes. */
+/** File-only images, mounted as volumes. */
 import type { Entry } from "../kit/entry";
 
 export const ARTIFACT: Entry = {

@@ -1,4 +1,4 @@
-/** Sites that answer what is asked: httpbin.org, and those that tell who asks his own address. */
+/** Echo sites: httpbin.org, and services that return the client's IP address. */
 import { own } from "../kit/shared";
 import type { SiteAnswer } from "../kit/shell";
 
@@ -27,7 +27,7 @@ const asked = (host: string, path: string): Readonly<Record<string, unknown>> =>
   url: `https://${host}${path}`,
 });
 
-/** Pages of httpbin.org that always say the same. */
+/** Static pages of httpbin.org. */
 const PAGES: Readonly<Record<string, SiteAnswer>> = {
   "/": answer(200, "text/html; charset=utf-8", "<!DOCTYPE html>\n<title>httpbin.org</title>\n"),
   "/html": answer(200, "text/html; charset=utf-8", "<!DOCTYPE html>\n<h1>Herman Melville - Moby-Dick</h1>\n"),

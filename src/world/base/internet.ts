@@ -1,4 +1,4 @@
-/** What lies at addresses of the internet that learners are told to fetch. */
+/** Content of the internet URLs that tutorials fetch. */
 import { released, type Mirror, type Release } from "../kit/releases";
 import { compareText, firstPart, own } from "../kit/shared";
 import type { SiteAnswer, Sites } from "../kit/shell";

@@ -1,4 +1,4 @@
-/** Images that people run in a cluster to speak to its API: kubectl, alone or with a shell. */
+/** kubectl images for in-cluster use, with or without a shell. */
 import { alpine, debian, type Entry } from "../kit/entry";
 import { MIB } from "../kit/runtime";
 
@@ -7,7 +7,7 @@ const kubectl = { tags: "*", more: ["kubectl"], size: 20 * MIB } as const;
 export const KUBECTL_IMAGES: readonly Entry[] = [
   {
     ...kubectl,
-    // Beside a container that asks the API without a token of its own.
+    // A sidecar that lets a container call the API without its own token.
     names: "luksa/kubectl-proxy k8spatterns/kubeapi-proxy",
     base: [alpine],
     tools: "alpine with curl",

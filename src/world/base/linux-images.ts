@@ -1,4 +1,4 @@
-/** Images that people bring to look round with, or to run scripts in. */
+/** General-purpose Linux images for debugging and scripts. */
 import { alpine, busybox, debian, ordinary, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { behave, MIB, type Executable } from "../kit/runtime";

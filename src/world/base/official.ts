@@ -1,4 +1,4 @@
-/** Docker's official images of which nothing more is known here than that they exist, and where they listen. */
+/** Docker official images for which only the name and port are modeled. */
 export const OFFICIAL =
   "adminer:8080 aerospike alt amazoncorretto api-firewall arangodb:8529 backdrop bonita " +
   "buildpack-deps caddy:80 cassandra:9042 chronograf:8888 cirros clearlinux clefos clickhouse:8123 clojure " +

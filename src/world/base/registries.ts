@@ -1,6 +1,6 @@
 /**
- * The registries of the world. A name without a slash is one of Docker's official images or does not exist; a name
- * that is not in the catalogue runs as a stand-in, unless it is a slip of the pen for one that is.
+ * The simulated registries. A name without a slash must be a Docker official image. Other unknown names run as
+ * stand-ins, unless they are typos of a known name.
  */
 import { alpine, debian, type Entry, type InUnknownImages } from "../kit/entry";
 import { isNotPublic, isSlipOfHost } from "../kit/hosts";
@@ -35,7 +35,7 @@ const HOSTS = (
   "us-docker.pkg.dev"
 ).split(" ");
 
-/** Names that say that there is nothing behind them, and those that documents use for a registry of one's own. */
+/** Names that imply a nonexistent image, and documentation placeholders for a private registry. */
 const NOTHINGS =
   "does-?not-?exist|doesnt-?exist|not-?existing|non-?exist(?:ent|ing|ant)|no-?such|not-?found|invalid|wrong|bad|nope";
 const IS_NOTHING = new RegExp(`\\b(?:${NOTHINGS})(?:-?(?:image|repo|tag|app|name))?(?=[/:]|$)`);
@@ -89,7 +89,7 @@ const MOST_ANSWERS = 2000;
 
 export function registriesOf(products: readonly ImagesModule[]): Registries {
   const catalogue = catalogueOf(products);
-  // Finding slips takes a while, and names are asked for again and again.
+  // Typo detection is slow, and lookups repeat.
   const answers = new Map<string, Image | Absent>();
   return (reference) => {
     let answer = answers.get(reference.full);
@@ -101,7 +101,7 @@ export function registriesOf(products: readonly ImagesModule[]): Registries {
   };
 }
 
-/** Many images have a version that is made of Alpine Linux: its tags say so. */
+/** Selects an image's Alpine variant from its tag. */
 function variant(image: Image, tag: string): Image {
   const isAlpine = tag.includes("alpine") && image.tools.startsWith("debian");
   if (!isAlpine) return image;

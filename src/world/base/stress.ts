@@ -1,4 +1,4 @@
-/** Programs that use what they are told to: for lessons on requests, limits and autoscaling. */
+/** Load generators for lessons on requests, limits and autoscaling. */
 import { plain } from "../kit/answers";
 import { parseGoDuration, quantityProblem, value } from "../kit/api";
 import { alpine, ordinary, type Entry } from "../kit/entry";

@@ -1,4 +1,4 @@
-/** Where Kubernetes and the programs of its machines can be downloaded. */
+/** Download locations for Kubernetes and node binaries. */
 import { archiveAtGitHub, GITHUB, VERSION, type Release } from "../kit/releases";
 import { CNI_PLUGINS } from "../kit/shared";
 

@@ -1,4 +1,4 @@
-/** What Tigera's operator makes of an installation of Calico. */
+/** The Tigera operator, which installs Calico. */
 import { formatTime } from "../kit/api";
 import type { RestClient } from "../kit/client";
 import { define, definitionOf } from "../kit/custom-kinds";
@@ -65,7 +65,7 @@ const RIGHTS: DesiredState["others"] = [
 
 const NETWORK = { name: "k8s-pod-network", cniVersion: "0.3.1", plugins: [{ type: "calico" }] };
 
-/** The pod on each node first tells the runtime there of its network. */
+/** An init container writes the CNI configuration on each node. */
 const INSTALLER = {
   volumes: [{ name: "cni-net-dir", hostPath: { path: CNI_FOLDER } }],
   initContainers: [
@@ -130,7 +130,7 @@ export const CALICO_OPERATORS: readonly ManagedKind[] = [
   ),
 ];
 
-/** Defines Calico's kinds, installs what their objects ask for, and says of each part whether it is there. */
+/** Defines Calico's kinds, installs the requested components and reports their availability. */
 export function* tigera(client: RestClient, call: Call): Task {
   const column = (name: string, type: string, field: string, of = name) => ({
     name,

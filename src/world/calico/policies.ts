@@ -1,4 +1,4 @@
-/** What Calico's NetworkPolicies and GlobalNetworkPolicies mean, all of one tier. */
+/** Translates Calico NetworkPolicies and GlobalNetworkPolicies, as a single tier. */
 import { objectKey, type PluginPolicy, type PluginRule, type Pod } from "../kit/api";
 import { definitionOf } from "../kit/custom-kinds";
 import { addressesOf, labelsOfNamespace, rangesOf, type Plugin, type World } from "../kit/network-plugin";
@@ -10,7 +10,7 @@ const PREFIX = "projectcalico.org";
 /** The order that Kubernetes' own policies have among Calico's. */
 const OF_KUBERNETES = 1000;
 
-/** Which pods are meant by the selectors of a policy, or of one end of a rule. `home`: the policy's namespace. */
+/** Builds a pod predicate from the selectors of a policy or rule endpoint. `home` is the policy's namespace. */
 function chosen(by: unknown, home: string | undefined, world: World): (pod: Pod) => boolean {
   const [byPod, byNamespace] = [textIn(by, "selector"), textIn(by, "namespaceSelector")];
   const [ofPod, ofNamespace] = [calicoSelector(byPod), calicoSelector(byNamespace)];

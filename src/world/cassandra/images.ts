@@ -1,4 +1,4 @@
-/** Cassandra: a server, and what tells who belongs to its ring. */
+/** Cassandra: a server, and a tool that lists its ring members. */
 import { NO_HTTP } from "../kit/answers";
 import { debian, ordinary, type Entry } from "../kit/entry";
 import { SECOND } from "../kit/kernel";

@@ -1,4 +1,4 @@
-/** cert-manager's controller: makes the certificates that are asked for, where an Issuer can sign here. */
+/** cert-manager's controller: issues Certificates whose Issuer can sign within the simulation. */
 import {
   decodeBase64,
   defineResource,
@@ -72,7 +72,7 @@ type Certificate = ApiObject & {
 };
 type Wanted = Certificate & { spec: Spec };
 
-/** Who has installed the kind says whether it needs a `spec`. */
+/** The installed CRD may not require `spec`. */
 const isComplete = (asked: Certificate): asked is Wanted => asked.spec !== undefined;
 
 const CUSTOM = { group: "cert-manager.io", version: "v1" } as const;
@@ -112,7 +112,7 @@ function secondsIn(duration: string): number {
   return Math.floor((parseGoDuration(duration) ?? 0) / SECOND);
 }
 
-/** Seconds until a certificate is renewed: two thirds of its time, unless it says what can be done. */
+/** Seconds until renewal: two thirds of the duration, unless the spec sets a valid alternative. */
 function renewedAfter({ renewBefore, renewBeforePercentage = 0 }: Spec, lasts: number): number {
   const before = renewBefore === undefined ? (lasts * renewBeforePercentage) / 100 : secondsIn(renewBefore);
   return Math.floor(before > 0 && before < lasts ? lasts - before : (lasts * 2) / 3);
@@ -154,7 +154,7 @@ export class CertManager {
     reconcile(client, call, { for: ingresses, owns: [CERTIFICATES], reconcile: shim });
   }
 
-  /** Says of an Issuer whether it can sign. */
+  /** Updates an Issuer's Ready condition. */
   *#verify(def: (typeof ISSUERS)[number], issuer: Issuer): Task {
     const [signer, ...why] = yield* this.#signerOf(issuer);
     const conditions = setCondition(issuer.status?.conditions, this.#ready(issuer, !!signer, ...why));
@@ -193,7 +193,7 @@ export class CertManager {
     return message === undefined ? said : { ...said, message };
   }
 
-  /** Sees to it that there is a certificate, of what is asked for now, and with time left. */
+  /** Ensures that a certificate exists, matches the spec and is not due for renewal. */
   *#issue(wanted: Certificate): Task<Micros | void> {
     if (!isComplete(wanted)) return;
     const { metadata, spec, status = {} } = wanted;

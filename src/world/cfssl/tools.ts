@@ -1,4 +1,4 @@
-/** `cfssl` and `cfssljson`: an authority for certificates whose papers are JSON. */
+/** `cfssl` and `cfssljson`: a certificate authority with JSON input and output. */
 import {
   EPOCH_SECONDS,
   isIp,
@@ -30,7 +30,7 @@ import {
 } from "../kit/shared";
 import type { ShellIo, ShellProgram, Tool } from "../kit/shell";
 
-/** What the real program takes with these commands. Most of it changes nothing here. */
+/** The real CLI's flags for these commands. Most are ignored. */
 const FLAGS = `address= aki= authkey= ca-bundle= ca-key= ca= cert= cn= config= crl= csr= csv= db-config= disable=
   domain= expiry= family= flavor= hostname= initca int-bundle= int-dir= intermediates= interval= ip= key= label= list
   loglevel= max-hosts= metadata= min-tls-version= mutual-tls-ca= mutual-tls-client-cert= mutual-tls-client-key=
@@ -48,7 +48,7 @@ const CURVES: Readonly<Record<number, KeyKind>> = {
   521: "ec:secp521r1",
 };
 
-/** Ends a command: what it says of why. */
+/** Aborts a command with this message. */
 class Refusal extends Error {}
 
 class Paper {
@@ -126,7 +126,7 @@ interface Profile {
   readonly isAuthority: boolean;
 }
 
-/** What a configuration says of how to sign. */
+/** Reads the signing profile from the configuration. */
 function* profileOf(paper: Paper): Task<Profile> {
   const file = paper.flags.value("config");
   const { signing } = file === undefined ? {} : yield* paper.json(file);

@@ -1,4 +1,4 @@
-/** Cilium's programs: the operator defines its kinds, the agent enforces them, `cilium-dbg` says what that knows. */
+/** Cilium: the operator defines its kinds, the agent enforces them, and `cilium-dbg` shows the agent's state. */
 import { plain } from "../kit/answers";
 import {
   fitsRule,

@@ -1,4 +1,4 @@
-/** Cilium's agent and operator, and the space station of its first tutorial. */
+/** Cilium's agent and operator, and the Star Wars demo from its tutorial. */
 import { plain } from "../kit/answers";
 import { controllerImage } from "../kit/controller-image";
 import type { Entry } from "../kit/entry";

@@ -1,4 +1,4 @@
-/** A policy of Cilium as its agent lists it: labels have their source, and selectors their namespace. */
+/** Formats a policy as Cilium's agent lists it, with label sources and selector namespaces. */
 import type { Custom } from "../kit/operands";
 import { at, compareText, isRecord, listIn, recordsIn, textIn } from "../kit/shared";
 import { isOfNamespaces, NAMESPACE } from "./policies";

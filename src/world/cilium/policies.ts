@@ -1,4 +1,4 @@
-/** What CiliumNetworkPolicies mean: all that is denied is, and of the rest what any policy allows. */
+/** Translates CiliumNetworkPolicies. Deny rules take precedence, and allow rules are additive. */
 import {
   objectKey,
   type Addresses,

@@ -1,4 +1,4 @@
-/** cilium: installs the chart, as the real one does, and says how its pods fare. */
+/** The cilium CLI: installs the chart, like the real one, and reports pod status. */
 import { MINUTE, SECOND, type Task } from "../kit/kernel";
 import { archiveAtGitHub, type Release } from "../kit/releases";
 import { at, goFlags, readJson, recordsIn, textIn } from "../kit/shared";

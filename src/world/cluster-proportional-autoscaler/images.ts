@@ -1,4 +1,4 @@
-/** cluster-proportional-autoscaler: keeps as many replicas of the DNS, say, as the cluster's size asks for. */
+/** cluster-proportional-autoscaler: scales a workload, such as DNS, with the cluster's size. */
 import { configMaps, deployments, milliValue, nodes as NODES, replicaSets, statefulSets } from "../kit/api";
 import { isNotFound, resourcePath, type RestClient } from "../kit/client";
 import { controllerImage } from "../kit/controller-image";
@@ -12,7 +12,7 @@ export const PROPORTIONAL = "cluster-proportional-autoscaler";
 
 const KINDS = [deployments, replicaSets, statefulSets];
 
-/** How often it looks at the cluster and at what it is told. */
+/** Poll interval for the cluster size and configuration. */
 const INTERVAL = 10 * SECOND;
 
 function parsed(text: string | undefined): unknown {
@@ -31,7 +31,7 @@ function step(steps: unknown, size: number): number {
   }, 0);
 }
 
-/** How many there are to be; undefined: nobody says so in words that it knows. */
+/** Returns undefined if the configuration has no recognized mode. */
 function wanted(data: Readonly<Record<string, string>>, nodes: number, cores: number): number | undefined {
   const linear = parsed(data["linear"]);
   if (isRecord(linear)) {

@@ -1,4 +1,7 @@
-/** Consul: agents find each other, see who fails or leaves, and name a leader while most servers are there. */
+/**
+ * Consul: agents discover each other, detect failures and departures, and have a leader while a quorum of servers is
+ * up.
+ */
 import { json, later, plain } from "../kit/answers";
 import { formatTime, pods as PODS } from "../kit/api";
 import { alpine, type Entry } from "../kit/entry";
@@ -30,7 +33,7 @@ class Agent {
   readonly #call: Call;
   #self: Member;
   readonly #others = new Map<string, Member>();
-  /** Have as many servers been seen as it was told to expect? */
+  /** True once the expected number of servers has been seen. */
   #hasBegun = false;
 
   constructor(call: Call) {
@@ -79,7 +82,7 @@ class Agent {
     this.#others.set(one.Name, one);
   }
 
-  /** @returns who answered */
+  /** @returns the peer that responded */
   *#talk(host: string): Task<string | undefined> {
     const { process } = this.#call;
     const found = yield* resolve(process, host, namesOf(this.#call), SECOND);

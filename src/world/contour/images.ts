@@ -1,4 +1,4 @@
-/** The Envoy of Contour's quickstart. Upstream Contour tells it of Ingresses; here it watches them itself. */
+/** The Envoy from Contour's quickstart. Watches Ingresses directly instead of being configured by Contour. */
 import { envoyByFile, envoyWith } from "../envoy/static-config";
 import { Controller } from "../ingress-nginx/controller";
 import { IngressProxy } from "../ingress-nginx/pass";

@@ -1,4 +1,4 @@
-/** Pages that labs look at to see what their pod was given: settings, rights, a database. */
+/** Lab apps that display their pod's settings, permissions and database access. */
 import { html, later, plain } from "../kit/answers";
 import { pods as PODS, serviceAccounts as ACCOUNTS, type Status } from "../kit/api";
 import type { RestClient } from "../kit/client";
@@ -27,7 +27,7 @@ function settingsPage(call: Call): Answer {
   return html(page(...parts));
 }
 
-/** Fails for good after so many pages, if it is told to. */
+/** Optionally fails permanently after a configured number of requests. */
 const configurable: Executable = (call) => {
   let left = Number(call.variables.get("Configurable__FailAfterCallCount")) || Infinity;
   return serve(call, ({ path }) => {
@@ -42,7 +42,7 @@ const configurable: Executable = (call) => {
 const row = (...cells: readonly unknown[]): string =>
   `<tr>${cells.map((cell) => `<td>${String(cell)}</td>`).join("")}</tr>`;
 
-/** Only who develops it is told what went wrong. */
+/** Shows error details only in development mode. */
 function refused({ variables, out }: Call, { reason, message }: Status): Answer {
   const why = `HttpOperationException: Operation returned an invalid status code '${reason}'`;
   out(`fail: ${why}\n`);
@@ -73,7 +73,7 @@ function* explore(call: Call, client: RestClient, { path, query }: Asked): Task<
       return table("Service Accounts", rows);
     }
     case "/delete": {
-      // Without a name, all pods would be meant.
+      // An empty name would delete all pods.
       if (name === "") return plain("", 400);
       const gone = yield* client.delete(PODS, ns, name);
       return gone.ok ? table("Deleted", [row(name)]) : refused(call, gone.error);

@@ -1,4 +1,7 @@
-/** Stephen Grider's Fibonacci calculator: a server notes indexes in PostgreSQL and redis, a worker hears of them. */
+/**
+ * Stephen Grider's Fibonacci calculator: a server stores indexes in PostgreSQL and Redis, and a worker subscribes to
+ * them.
+ */
 import { nginxWith } from "../base/nginx/images";
 import { html, json, later, NO_HTTP } from "../kit/answers";
 import { runs, type Entry } from "../kit/entry";
@@ -43,7 +46,7 @@ function* values(asked: Asked, call: Call): Task<Answer> {
   const words = asked.path === "/values/current" ? yield* redis(call, "HGETALL", "values") : undefined;
   const found =
     all ?? (words && Object.fromEntries(words.flatMap((word, i) => (i % 2 ? [] : [[word, words[i + 1]]]))));
-  // Without its database it does not answer.
+  // Requests hang without the database.
   if (found === undefined) yield 2 * MINUTE;
   return found === undefined ? NO_HTTP : json(found);
 }
@@ -62,7 +65,7 @@ function* worker(call: Call): Task<number> {
         yield* redis(call, "HSET", "values", index, String(fib(Number.parseInt(index))));
 }
 
-/** It is the browser that asks the server, by way of the Ingress. */
+/** The browser calls the server through the Ingress. */
 const PAGE =
   form("/api/values", `<label>Enter your index: <input name="index"></label> ${button("do", "Submit")}`) +
   '\n<p><a href="/api/values/all">Indexes I have seen</a> <a href="/api/values/current">Calculated Values</a></p>';

@@ -1,4 +1,4 @@
-/** Small servers of well-known courses: the text that each shows is what its chapter looks for. */
+/** Small servers from well-known courses. Each serves the text that its chapter expects. */
 import { bodyOf, html, JSON_TYPE, plain } from "../kit/answers";
 import type { Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
@@ -20,7 +20,7 @@ const page = (title: string, text: string): Answer =>
     `<html>\n<head><title>${title}</title></head>\n<body>\n<h1>${title}</h1>\n<p>${text}</p>\n</body>\n</html>\n`,
   );
 
-/** httpbin: gives back what it is asked, as late and with the status that one wants. */
+/** httpbin: echoes the request, with an optional delay and status. */
 function httpbin(asked: Asked, call: Call): Answer {
   const { path, headers, query, method, ip } = asked;
   const [, first = "", second = ""] = path.split("/");
@@ -63,7 +63,7 @@ function httpbin(asked: Asked, call: Call): Answer {
   }
 }
 
-/** What the pages of a book's images say, by their tags. */
+/** Page text of a book's images, by tag. */
 const K8S_BOOK: Readonly<Record<string, string>> = {
   "text-dev": "Hello from the DEV Namespace!",
   "text-prod": "Hello from the PROD Namespace!",

@@ -1,4 +1,4 @@
-/** The applications of well-known video courses: pages that rest on a database, or on each other. */
+/** Apps from well-known video courses, which depend on a database or on each other. */
 import { nginxWith } from "../base/nginx/images";
 import { html, JSON_TYPE, later, NO_HTTP, plain } from "../kit/answers";
 import { alpine, debian, ordinary, type Entry } from "../kit/entry";
@@ -56,7 +56,7 @@ const demo: Executable = (call) => {
   return express(call, () => html(versionOf(call.context, "1") === "2" ? "Hello World v2!" : "Hello World!"));
 };
 
-/** Says its text, and after it that of the next one. */
+/** Responds with its own text followed by the next service's. */
 function chained(_: Asked, { variables }: Call): Answer {
   const [text = "", next = "", latency] = ["TEXT", "NEXT", "LATENCY"].map((name) => variables.get(name));
   const wait = (Number(latency) || 0) * SECOND;
@@ -77,7 +77,7 @@ const WORDS: Readonly<Record<string, readonly string[]>> = {
   adjective: ["a calm", "the blue", "a ready", "the old"],
 };
 
-/** Wordsmith: a page, which asks for words, which come from PostgreSQL. */
+/** Wordsmith: the page requests words from an API backed by PostgreSQL. */
 function word({ path }: Asked, call: Call): Answer {
   const some = own(WORDS, path.slice(1));
   if (some === undefined) return plain("Not Found", 404);

@@ -1,4 +1,4 @@
-/** The sample applications of courses and workshops: what their exercises ask of them. */
+/** Sample apps from courses and workshops, modeled as far as their exercises need. */
 import { nginxWith } from "../base/nginx/images";
 import { html, JSON_TYPE, plain } from "../kit/answers";
 import { busybox, type Entry } from "../kit/entry";
@@ -11,7 +11,7 @@ const podOf = ({ context }: Call): string => context.sandbox.name;
 const json = (value: unknown): Answer => ({ status: 200, headers: JSON_TYPE, body: JSON.stringify(value) });
 const missing = (path: string): Answer => plain(`Cannot GET ${path}\n`, 404);
 
-/** What a program was told, and how often it has greeted. */
+/** A process's greeting count and health toggles. */
 interface Mood {
   greeted: number;
   behaves: boolean;
@@ -35,7 +35,7 @@ const json500 = (path: string): Answer => ({
   status: 500,
 });
 
-/** Whether it is ready and alive can be switched; it fills its memory, asks another one, and says its settings. */
+/** Has endpoints to toggle readiness and liveness, exhaust memory, call another service and show settings. */
 function myboot({ path }: Asked, call: Call): Answer {
   const mood = moodOf(call);
   const set = (name: string, usual = "Default"): string => call.variables.get(name) ?? usual;

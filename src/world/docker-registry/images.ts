@@ -1,4 +1,4 @@
-/** The image `registry`: keeps the manifests that are pushed to it, and says which it has. It may want a login. */
+/** The `registry` image: stores and lists pushed manifests, with optional authentication. */
 import { bodyOf, JSON_TYPE, plain } from "../kit/answers";
 import { isLetIn } from "../kit/api";
 import { alpine, ordinary, type Entry } from "../kit/entry";

@@ -37,7 +37,7 @@ function vote(asked: Asked, { context, process, variables }: Call): Answer {
   const chosen = /(?:^|&)vote=(\w+)/.exec(bodyOf(asked))?.[1];
   if (chosen === undefined) return html("<h1>Bad Request</h1>\n", 400);
   const words = ["RPUSH", QUEUE, JSON.stringify({ voter_id: voter, vote: chosen })];
-  // redis answers with the length of its list.
+  // Redis replies with the list's length.
   const read = (reply: string): Answer =>
     typeof readJson(reply) === "number" ? answer : html("<h1>Internal Server Error</h1>\n", 500);
   return { ...answer, passes: { ...command("redis", words), read } };
@@ -66,7 +66,7 @@ const worker: Executable = function* (call) {
   }
 };
 
-/** Until one of the two does not answer. Who votes again changes their vote. */
+/** Runs until Redis or PostgreSQL stops responding. A repeat vote replaces the earlier one. */
 function* work(call: Call): Task {
   for (;;) {
     const taken = yield* askRedis(call, "redis", ["LPOP", QUEUE]);

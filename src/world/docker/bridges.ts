@@ -1,4 +1,4 @@
-/** The engine's networks: who has which address, who reaches whom, and who is found by name. */
+/** Docker networks: address allocation, reachability and name resolution. */
 import { Future, SECOND, type Exchange, type Host, type Process, type Task } from "../kit/kernel";
 import { shimsOf } from "../kit/runtime";
 import { isRecord, textIn } from "../kit/shared";
@@ -9,7 +9,7 @@ import { knownOn, type Known, type Link } from "./known";
 const KEPT = "docker/networks";
 const DAEMON = "dockerd";
 const DNS = 53;
-/** Where the daemon really listens for what containers ask 127.0.0.11. */
+/** The daemon's actual port for DNS queries sent to 127.0.0.11. */
 const RESOLVER_PORT = 41_053;
 
 export interface Bridge {

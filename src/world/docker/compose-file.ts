@@ -3,7 +3,7 @@ import { at, isRecord, listIn, quotedWords, resolvePath, textIn } from "../kit/s
 import { programs, type ShellIo } from "../kit/shell";
 
 const FILES = ["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"];
-/** Of these lists a later file adds to what an earlier one says, as it does of maps; the rest it replaces. */
+/** Later files extend these lists and all maps, and replace other values. */
 const LISTS = new Set(["ports", "expose", "volumes", "networks", "depends_on"]);
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -97,7 +97,10 @@ function merged(old: Fields | undefined, more: Fields): Fields {
   return all;
 }
 
-/** @param named none: the usual ones. @returns undefined: there is none; a text: what is wrong */
+/**
+ * @param named the files to read; empty for the defaults
+ * @returns undefined if there is no file, or an error message
+ */
 export function readCompose(io: ShellIo, named: readonly string[]): ComposeFile | string | undefined {
   const read = (file: string): string | undefined => io.files.read(resolvePath(io.cwd, file));
   const usual = (names: readonly string[]): string[] =>

@@ -1,4 +1,4 @@
-/** What the services of a compose file mean, in the words of `docker run`. */
+/** Translates Compose services to `docker run` arguments. */
 import { at, baseName, isRecord, listIn, textIn } from "../kit/shared";
 import { mountsOf, pairsOf, plain, portsOf, portTexts, wordsOf, type ComposeFile } from "./compose-file";
 

@@ -1,4 +1,4 @@
-/** Containers on the workstation: listed, looked into, ended. */
+/** Commands that list, inspect and stop containers on the workstation. */
 import type { CriClient } from "../kit/containerd";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import { conversed } from "../kit/kubectl";
@@ -44,7 +44,7 @@ function* written(io: ShellIo, cri: CriClient, known: Known, from: number, follo
   }
 }
 
-/** Shows what it writes until it ends; Ctrl+C asks it to. */
+/** Streams a container's output until it exits. Ctrl+C stops it. */
 export function* shown(io: ShellIo, cri: CriClient, known: Known): Task<number> {
   const { process } = io;
   io.onInterrupt(

@@ -1,4 +1,4 @@
-/** Dockerfiles as texts: their instructions, with the variables that are known while they are followed. */
+/** Parses Dockerfile instructions and expands their variables. */
 
 export interface Instruction {
   /** In capitals: FROM, RUN, … */

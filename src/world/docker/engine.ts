@@ -1,4 +1,4 @@
-/** The engine behind docker and podman: a container runtime on the workstation, and what it was told of containers. */
+/** The engine behind docker and podman: a container runtime on the workstation, plus container metadata. */
 import { containerdProgram, CriClient } from "../kit/containerd";
 import { MS, SECOND, type Host, type Task } from "../kit/kernel";
 import { shimsOf, type ContainerConfig, type ContainerStatus } from "../kit/runtime";
@@ -13,7 +13,7 @@ const NETWORK = "172.17.1.0/24";
 const NODE_PORTS = "docker/nodes";
 const NAMESPACE = "docker";
 
-/** The client of the runtime, which begins to run when somebody first asks for it. */
+/** Returns a runtime client, starting the runtime on first use. */
 export function* runtimeOf(io: ShellIo): Task<CriClient> {
   const { host } = io.process;
   if (!host.units.includes(RUNTIME))
@@ -31,7 +31,7 @@ export function* runtimeOf(io: ShellIo): Task<CriClient> {
   return cri;
 }
 
-/** What the runtime was told of a container. */
+/** A container's runtime configuration. */
 export const configOf = (host: Host, known: Known): ContainerConfig | undefined =>
   shimsOf(host).containers.get(known.id)?.config ?? known.config;
 
@@ -97,7 +97,7 @@ export function* swept(io: ShellIo, cri: CriClient): Task {
     if (known.passing && (yield* statusOf(cri, known))?.state === "EXITED") yield* removed(io, cri, known);
 }
 
-/** Makes a container, and starts it unless told not to. @returns its record, or why not */
+/** Creates a container and starts it if `starts`. @returns its record or an error */
 export function* started(
   cri: CriClient,
   host: Host,
@@ -161,7 +161,6 @@ export function* removed(io: ShellIo, cri: CriClient, known: Known): Task {
   yield* refreshPorts(io, cri);
 }
 
-/** What a container has when nobody says anything. */
 export const PLAIN: Omit<ContainerConfig, "name" | "image"> = {
   attempt: 0,
   command: [],

@@ -1,7 +1,7 @@
-/** `--filter status=exited`: what is shown. */
+/** List filters, such as `--filter status=exited`. */
 import { fits, wildcards } from "../kit/shared";
 
-/** What a filter asks of a thing, by the filter's name. */
+/** Predicates by filter name. */
 type Tests<T> = Readonly<Record<string, (thing: T, wanted: string) => boolean>>;
 
 /**

@@ -1,4 +1,4 @@
-/** What `go build` and `go install` leave in an image, where a program is one file. */
+/** Simulates the output of `go build` and `go install` in an image, with one file per program. */
 import { baseName, compiledFrom, resolvePath } from "../kit/shared";
 import type { Stage } from "./stage";
 

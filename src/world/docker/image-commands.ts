@@ -1,4 +1,4 @@
-/** Images of the workstation: listed, named, saved, pulled, and pushed to where clusters pull them from. */
+/** Commands that list, tag, save, pull and push the workstation's images. */
 import {
   imagesIn,
   imagesOn,
@@ -47,7 +47,7 @@ const PULL_PUSH_FLAGS = `all-tags,a arch= authfile= cert-dir= compress compressi
 export const UNNAMED = "untagged";
 export const isDangling = ({ reference }: ImageRecord): boolean => reference.endsWith(`/${UNNAMED}:latest`);
 
-/** As docker shows a name: without what goes without saying. */
+/** Omits the default registry and `library/`, as docker does. */
 export const shortName = (reference: string): string => reference.replace(/^docker\.io\/(?:library\/)?/, "");
 export const shortId = ({ id }: Pick<ImageRecord, "id">): string => id.replace(/^.*sha256:/, "").slice(0, 12);
 
@@ -226,7 +226,7 @@ export function* pull(io: ShellIo, cri: CriClient, args: readonly string[]): Tas
   return 0;
 }
 
-/** Who is logged in may push; a registry on the machine itself says whether it wants a login. */
+/** Pushing requires a login, except that a local registry decides for itself. */
 export function* push(io: ShellIo, args: readonly string[]): Task<number> {
   const [name = ""] = goFlags(args, PULL_PUSH_FLAGS).rest;
   const { host } = io.process;
@@ -242,13 +242,13 @@ export function* push(io: ShellIo, args: readonly string[]): Task<number> {
     io.err(`${answer}\n`);
     return 1;
   }
-  // Registries with a port of their own are those of labs, which ask for no login.
+  // Registries with an explicit port are assumed to be lab registries without authentication.
   const isOpen = isOwn || registry === "ttl.sh" || /:\d+$/.test(registry);
   if (!isOpen && (repository.startsWith("docker.io/library/") || loginAt(io, registry) === undefined)) {
     io.err("denied: requested access to the resource is denied\n");
     return 1;
   }
-  // By such a name a node would ask itself.
+  // On a node, a loopback name would refer to the node itself.
   if (!isLoopback(image.reference)) pushImage(host, image);
   io.out(
     `${image.reference.slice(repository.length + 1)}: digest: ${image.id.replace(/^.*@/, "")} size: 1234\n`,
@@ -332,7 +332,7 @@ export function loadOnNodes(io: ShellIo, names: readonly string[]): number {
   return 0;
 }
 
-/** What an image says of how it is run, and what a container of it was told instead. */
+/** An image's run settings, with a container's overrides applied. */
 export function settingsOf(image: Image | undefined, told?: ContainerConfig): object {
   const given = (told?.env ?? []).map(({ name, value }) => [name, value] as const);
   const variables = new Map([["PATH", PATH], ...Object.entries(image?.env ?? {}), ...given]);

@@ -1,4 +1,4 @@
-/** `docker inspect`: what is known of containers and images, as JSON or by a template of Go's. */
+/** `docker inspect`: container and image details, as JSON or through a Go template. */
 import type { CriClient } from "../kit/containerd";
 import type { Task } from "../kit/kernel";
 import { FUNCTIONS, nothingSpent, parseTemplates, runTemplate, TemplateError, type Fn } from "../kit/kubectl";
@@ -19,7 +19,7 @@ const DOCKERS: Readonly<Record<string, Fn>> = {
   upper: ([text]) => String(text).toUpperCase(),
 };
 
-/** Writes what was found: all as one list of JSON, or a line for each as a template says. */
+/** Prints a JSON array, or one templated line per item. */
 export function printFound(io: ShellIo, found: readonly object[], template: string | undefined): number {
   if (template === undefined || template === "json") {
     io.out(`${JSON.stringify(found, null, template === undefined ? 4 : 0)}\n`);

@@ -1,4 +1,4 @@
-/** kind's nodes are containers to docker. Here their names stand for machines, and ssh does what docker is asked. */
+/** Real kind nodes are Docker containers. Here their names map to machines, and docker commands run over ssh. */
 import type { Host, Task } from "../kit/kernel";
 import { baseName, isRecord, longHash, resolvePath, tryGoFlags } from "../kit/shared";
 import { quotedForShell, type ShellIo } from "../kit/shell";
@@ -33,7 +33,7 @@ const machineOf = ({ process }: ShellIo, wanted: string): string | undefined =>
       [node.name, node.machine].includes(wanted) || (wanted.length > 2 && idOf(node).startsWith(wanted)),
   )?.machine;
 
-/** Copies a file, or a folder with all that is in it, to a path on a machine. */
+/** Copies a file or folder recursively to a machine. */
 export function* copyTo(io: ShellIo, from: string, machine: string, to: string): Task<number> {
   const inside = io.files.list(resolvePath(io.cwd, from));
   const folder = inside === undefined ? to.slice(0, -baseName(to).length || undefined) : to;
@@ -44,7 +44,7 @@ export function* copyTo(io: ShellIo, from: string, machine: string, to: string):
   return code;
 }
 
-/** `docker exec` and `docker cp` for a node; undefined: none is meant. */
+/** Runs `docker exec` or `docker cp` on a node. Returns undefined if the target is not a node. */
 export function* atNode(io: ShellIo, verb: string, args: readonly string[]): Task<number | undefined> {
   const [first = "", ...rest] = tryGoFlags(args, "interactive,i tty,t", { stopsAtFirstArgument: true }).rest;
   if (verb === "exec") {

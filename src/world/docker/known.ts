@@ -1,4 +1,4 @@
-/** What the engine keeps of its containers. */
+/** The engine's stored container metadata. */
 import type { Host } from "../kit/kernel";
 import type { ContainerConfig } from "../kit/runtime";
 import { isRecord } from "../kit/shared";
@@ -18,7 +18,7 @@ export interface Port {
   readonly container: number;
 }
 
-/** What people said of a container beside what the runtime is told. */
+/** User settings for a container beyond its runtime configuration. */
 export interface Known {
   /** The runtime's: another after each start. */
   readonly id: string;

@@ -1,4 +1,4 @@
-/** A registry that runs on the workstation itself: images are sent there, and fetched from there, over HTTP. */
+/** HTTP client for a registry that runs on the workstation. */
 import { SECOND, type Task } from "../kit/kernel";
 import type { ImageRecord } from "../kit/runtime";
 import { readJson } from "../kit/shared";
@@ -13,7 +13,7 @@ export const isLoopback = (reference: string): boolean => /^(?:localhost:|127\.)
 export const isLocal = (io: ShellIo, reference: string): boolean =>
   LOCAL.test(reference) && (isLoopback(reference) || reference.startsWith(`${io.process.host.ip}:`));
 
-/** @returns its answer, or why there is none */
+/** @returns the response or an error */
 function* ask(io: ShellIo, registry: string, path: string, auth: string | undefined, sent?: ImageRecord) {
   const [host = "", port] = registry.split(":");
   const request = {
@@ -40,7 +40,7 @@ export function* refusalAt(io: ShellIo, registry: string, auth: string): Task<st
     : undefined;
 }
 
-/** Asks for an image's manifest, or sends one. @returns what the registry has answered, or why that is no good */
+/** Gets or puts an image's manifest. @returns the registry's response or an error message */
 export function* askLocal(
   io: ShellIo,
   reference: string,

@@ -1,4 +1,4 @@
-/** What `docker login` keeps. */
+/** Credentials stored by `docker login`. */
 import { at, isRecord, readJson, textIn } from "../kit/shared";
 import type { ShellIo } from "../kit/shell";
 

@@ -1,4 +1,4 @@
-/** `docker network`: bridges of one's own, and who is connected to them. */
+/** `docker network`: user-defined bridges and their containers. */
 import type { Host } from "../kit/kernel";
 import { shimsOf } from "../kit/runtime";
 import { compareText, ipNumber, ipText, longHash, tryGoFlags, type GoFlags } from "../kit/shared";
@@ -94,7 +94,7 @@ function connect(host: Host, bridge: Bridge, known: Known, aliases?: readonly st
   const links = [...known.links.filter((one) => one !== old), ...(link === undefined ? [] : [link])];
   const sandbox = shimsOf(host).sandboxes.get(known.sandboxId);
   if (old !== undefined && old.ip !== sandbox?.ip) host.removeAddress(old.ip);
-  // What runs in it asks the other name server from now on.
+  // Switch the running container to the new name server.
   Object.assign(sandbox?.config.dns ?? {}, dnsFor(links));
   keepKnown(
     host,

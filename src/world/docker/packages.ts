@@ -1,4 +1,4 @@
-/** Packages whose programs are modelled with an image: what they bring into one that is built. */
+/** Programs and files that a package adds to a build, taken from the image that models it. */
 import { imageOf, packagedImage, textsOf } from "../kit/runtime";
 import { toolsIn } from "../kit/shell";
 
@@ -9,7 +9,7 @@ const AVAILABLE = "/etc/nginx/sites-available/default";
 const ENABLED = "/etc/nginx/sites-enabled/default";
 const PAGES = "/usr/share/nginx/html";
 
-/** Debian serves /var/www/html; Alpine answers 404 until somebody says what to serve. */
+/** Debian serves /var/www/html. Alpine returns 404 until a site is configured. */
 function nginxFiles({ [SITE]: site = "", ...texts }: Texts, isAlpine: boolean): Texts {
   const sites = `/etc/nginx/${isAlpine ? "http.d" : "sites-enabled"}`;
   const main = (texts["/etc/nginx/nginx.conf"] ?? "").replace(
@@ -43,7 +43,7 @@ export function filesIn(name: string, isAlpine: boolean): Texts {
   return name === "nginx" ? nginxFiles(textsOf(imageOf({ image: name })), isAlpine) : {};
 }
 
-/** Debian's enabled site is a link, which images do not keep: unless it was changed, it says what the other does. */
+/** Images do not store symlinks, so Debian's enabled site mirrors the available one unless it was edited. */
 export function withLinkedSite(files: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
   const [enabled, available] = [files[ENABLED], files[AVAILABLE]];
   const isLinked =

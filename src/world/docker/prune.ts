@@ -1,4 +1,4 @@
-/** `docker system prune`, and that of each kind: what nobody uses goes. */
+/** `docker system prune` and the per-kind prune commands. */
 import { imagesOn, type CriClient } from "../kit/containerd";
 import type { Task } from "../kit/kernel";
 import { own, tryGoFlags } from "../kit/shared";
@@ -9,7 +9,7 @@ import { isDangling, shortName, sizeText, userOf } from "./image-commands";
 import { knownOn } from "./known";
 import { removeBridge } from "./networks";
 
-/** What each takes, as its warning says; nothing here has nameless volumes or a cache of builds. */
+/** Items listed in each command's warning. Anonymous volumes and the build cache are not simulated. */
 const TAKEN: Readonly<Record<string, (all: boolean) => readonly string[]>> = {
   container: () => ["all stopped containers"],
   image: (all) => [

@@ -1,4 +1,4 @@
-/** `docker run`: a container from an image, as its flags say. */
+/** `docker run`: creates and starts a container. */
 import type { CriClient } from "../kit/containerd";
 import type { Host, Task } from "../kit/kernel";
 import { conversed } from "../kit/kubectl";
@@ -129,7 +129,9 @@ function portIn(text: string, taken: readonly Port[]): Port {
   return { host: Number(host) || free, container: Number(container) };
 }
 
-/** `type=bind,src=a,target=/b,readonly` as `-v` says it; none where it lasts no longer than its container. */
+/**
+ * Converts `type=bind,src=a,target=/b,readonly` to `-v` syntax. Empty for mounts that do not outlive the container.
+ */
 function asVolumes(io: ShellIo, text: string): Result<readonly string[], string> {
   const valueOf = (names: string): string => new RegExp(`(?:^|,)(?:${names})=([^,]*)`).exec(text)?.[1] ?? "";
   const [from, to] = [valueOf("src|source"), valueOf("target|dst|destination")];

@@ -1,4 +1,4 @@
-/** Where `COPY` takes files from. */
+/** File sources for `COPY`. */
 import { fileTree, imageRoot, TreeFiles, type FileTree } from "../kit/runtime";
 import { resolvePath } from "../kit/shared";
 import type { Folders } from "../kit/shell";

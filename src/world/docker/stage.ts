@@ -1,4 +1,4 @@
-/** An image while it is built. */
+/** A build stage. */
 import type { Kernel } from "../kit/kernel";
 import { imageOf, keepBuilt, standInRecord, textsOf, type Image, type ImageRecord } from "../kit/runtime";
 import { longHash, parseImageReference } from "../kit/shared";
@@ -36,7 +36,7 @@ export class Stage {
   args: ReadonlyMap<string, string> = new Map();
   entrypoint: readonly string[] | undefined;
   cmd: readonly string[] | undefined;
-  /** This stage has said it itself. */
+  /** True if this stage set `CMD` rather than inheriting it. */
   hasOwnCmd = false;
   user: string | undefined;
   exposes: readonly number[];

@@ -1,4 +1,4 @@
-/** `RUN` and `COPY` of a Dockerfile: what becomes of an image's files. */
+/** Applies Dockerfile `RUN` and `COPY` instructions to an image's files. */
 import { loadImage, type CriClient } from "../kit/containerd";
 import { MS, type Task } from "../kit/kernel";
 import { shimsOf } from "../kit/runtime";
@@ -63,7 +63,7 @@ export function* runStep(io: ShellIo, cri: CriClient, stage: Stage, text: string
   const isLacking = (name: string): boolean =>
     LACKING.has(name) && !stage.installed.includes(name) && !(hasPython && /^(?:pip|python)/.test(name));
   const isBare = SYSTEM.test(stage.from) && !stage.isStrange;
-  // Of what is not there the shell says so itself.
+  // The shell itself reports missing commands.
   if (unknown.length > 0 && !(isBare && unknown.every(isLacking))) {
     stage.isStrange = true;
     for (const [name, ...args] of calls) if (name === "go") goBuild(stage, args);
@@ -116,7 +116,7 @@ function changedFiles(io: ShellIo, stage: Stage, files: Folders): Readonly<Recor
   return found;
 }
 
-/** Copies from a folder of the build, or of another image. @returns the name that is not there */
+/** Copies from the build context or another image. @returns the name of a missing source, if any */
 export function copyStep(
   files: Source,
   stage: Stage,

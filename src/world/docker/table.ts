@@ -10,7 +10,7 @@ const TITLES: Readonly<Record<string, string>> = {
   VolumeName: "VOLUME NAME",
 };
 
-/** A table under its titles, all or those that a template names (`table {{.Names}}`); else each row as that says. */
+/** Prints all columns, or those of a `table {{.Names}}` template. Other templates format each row without a header. */
 export function printTable(
   io: Pick<ShellIo, "out">,
   names: readonly string[],

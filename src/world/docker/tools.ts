@@ -1,4 +1,4 @@
-/** docker and podman on the workstation: images are built there, run there, and pushed to where clusters find them. */
+/** docker and podman on the workstation: build, run and push images for clusters to pull. */
 import type { CriClient } from "../kit/containerd";
 import type { Task } from "../kit/kernel";
 import { FlagError, own } from "../kit/shared";

@@ -1,4 +1,4 @@
-/** DockerCoins, of container.training: workers ask `rng` for bytes and `hasher` for their hash, and count in redis. */
+/** DockerCoins from container.training: workers get bytes from `rng`, hash them with `hasher`, and count in Redis. */
 import { bodyOf, html, JSON_TYPE, newId, plain } from "../kit/answers";
 import { utf8 } from "../kit/api";
 import { alpine, type Entry } from "../kit/entry";
@@ -75,7 +75,7 @@ function webui({ path }: Asked, { process }: Call): Answer {
   return { status: 200, body: "", passes: { ...command("redis", ["GET", "hashes"]), read } };
 }
 
-/** Works until somebody does not answer. @returns who */
+/** Runs until a service fails to respond. @returns that service */
 function* mine(call: Call): Task<string> {
   const { process, context } = call;
   const names = namesOf(call);

@@ -1,4 +1,4 @@
-/** The example driver for devices: says that its node has GPUs, and gives containers variables in their place. */
+/** The example DRA driver: advertises fake GPUs and exposes them to containers as environment variables. */
 import { controllerRef, klogLine, nodes, resourceSlices, type Severity } from "../kit/api";
 import type { RestClient } from "../kit/client";
 import { controllerImage } from "../kit/controller-image";

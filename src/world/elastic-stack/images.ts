@@ -1,4 +1,4 @@
-/** Elasticsearch without TLS and logins. For the other a stand-in runs. */
+/** Elasticsearch without TLS or authentication. With security enabled, a stand-in runs instead. */
 import { json, JSON_TYPE, later } from "../kit/answers";
 import { debian, type Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
@@ -16,7 +16,7 @@ const SETTINGS = /discovery\.(?:type|seed_hosts|seed_providers)|cluster\.initial
 /** Marks what one node has passed to another. */
 const PASSED = "x-elastic-passed";
 
-/** The addresses of the nodes of its cluster, as far as names tell. The first has all documents. */
+/** The cluster's node addresses, resolved from the seed hosts. The first holds all documents. */
 function* nodesOf(call: Call): Task<readonly string[]> {
   const all: string[] = [];
   for (const seed of call.variables.get("discovery.seed_hosts")?.match(/[a-z][\w.-]*/gi) ?? []) {

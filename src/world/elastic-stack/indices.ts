@@ -1,4 +1,4 @@
-/** What Elasticsearch does with documents: it takes them, counts them, and finds them by their words. */
+/** Elasticsearch indices: indexing, counting and word search. */
 import { bodyOf, json, plain } from "../kit/answers";
 import type { Answer, Asked } from "../kit/runtime";
 import { at, compareText, fits, isRecord, jsonOrText, textIn, textOrJson, wildcards } from "../kit/shared";
@@ -16,7 +16,7 @@ interface Hit {
 }
 
 interface Index {
-  /** How many ids it has made up. */
+  /** Number of generated ids. */
   made: number;
   hits: Hit[];
 }
@@ -52,7 +52,7 @@ function having(field: string, text: string): (hit: Hit) => boolean {
   return ({ _id, _source }) => (field === "_id" ? _id === text : valuesOf(_source, bare).some(isIt));
 }
 
-/** Which documents are asked for; undefined: it is another kind of query. */
+/** Builds a document predicate. Returns undefined for unsupported queries. */
 function soughtIn(q: string | undefined, query: unknown): ((hit: Hit) => boolean) | undefined {
   if (q !== undefined && q !== "*" && q !== "*:*") {
     const [, field = "", text] = /^(?:([\w.@]+):(?=\S*$))?([\p{L}\d_ ]*)$/u.exec(q) ?? [];
@@ -96,7 +96,7 @@ export class Indices {
     return this.#all.size === 0;
   }
 
-  /** `hasOthers`: there are nodes for copies. */
+  /** `hasOthers` is true if there are nodes to hold replicas. */
   answer(asked: Asked, hasOthers: boolean): Answer {
     const { method, path, query } = asked;
     const [name = "", verb, id] = path.split("/").filter((part) => part !== "");
@@ -134,7 +134,7 @@ export class Indices {
     return json({ acknowledged: true });
   }
 
-  /** Answers of the indices that are named: `logs-*,shop`. */
+  /** Builds a response from the indices that match `names`, e.g. `logs-*,shop`. */
   #with(names = "_all", answer: (indices: Named) => Answer): Answer {
     const wanted = names.replace(/^_all$/, "*").split(/,|%2C/i);
     const missing = wanted.find((one) => !one.includes("*") && !this.#all.has(one));

@@ -17,7 +17,7 @@ function serverOf({ variables, files }: Call): string | undefined {
   return /https?:\/\/[\w.:-]+/.exec(given)?.[0];
 }
 
-/** undefined: nobody answers. */
+/** Returns undefined if there is no response. */
 function* ask(call: Call, path: string): Task<unknown> {
   const url = parseUrl((serverOf(call) ?? "http://elasticsearch:9200") + path);
   const got = url && (yield* fetchUrl(call.process, { url }, { names: namesOf(call), timeout: 5 * SECOND }));
@@ -71,7 +71,7 @@ function* discover({ path, query: { index = "*", q = "" } }: Asked, call: Call):
   );
 }
 
-/** From version 8 on it logs in over TLS: a stand-in runs then, unless it is told of a server without. */
+/** From version 8, Kibana authenticates over TLS, so a stand-in runs unless a plain HTTP server is configured. */
 const isPlain = (call: Call): boolean =>
   serverOf(call)?.startsWith("http:") ?? Number.parseInt(versionOf(call.context, "9"), 10) < 8;
 

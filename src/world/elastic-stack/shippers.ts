@@ -129,7 +129,7 @@ const filebeat: Executable = (call) => {
   return shipping(call, { paths, server, index: `filebeat-${versionOf(call.context, "6.4.2")}`, documentOf });
 };
 
-/** It follows the logs of its node's containers, and takes them for Docker's JSON unless it is told otherwise. */
+/** Tails the node's container logs, parsing them as Docker JSON by default. */
 const fluentd: Executable = (call) => {
   const { variables, context } = call;
   const setting = (name: string): string | undefined => variables.get(`FLUENT_${name}`);

@@ -1,4 +1,4 @@
-/** The program behind a GatewayClass: makes a proxy for each Gateway of its classes, and tells it what to do. */
+/** A GatewayClass controller: creates and configures a proxy for each Gateway of its classes. */
 import { plain } from "../kit/answers";
 import {
   endpointSlices,
@@ -65,12 +65,12 @@ export class GatewayController {
   readonly #front: string | undefined;
   readonly #informers: InformerFactory;
   readonly #changed: Signal;
-  /** Proxies that listen to what they are told, by their Gateway. */
+  /** Subscribed proxies, by Gateway. */
   readonly #proxies = new Map<string, Set<Exchange>>();
   #tables: Translation["tables"] = new Map();
   #told = new Map<string, string>();
 
-  /** Of a mesh: is told what has been found, and tells the proxies itself. */
+  /** In a mesh, receives each translation and configures the proxies itself. */
   readonly #mesh: ((found: Translation) => void) | undefined;
 
   constructor(
@@ -111,7 +111,7 @@ export class GatewayController {
     }
   }
 
-  /** A proxy asks for the tables of its Gateway, and is told of each change from then on. */
+  /** Streams a Gateway's route tables and their updates to a proxy. */
   #subscribe(exchange: Exchange): void {
     const { gateway } = exchange.request as { readonly gateway: string };
     const known = this.#proxies.get(gateway) ?? new Set();

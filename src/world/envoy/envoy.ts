@@ -1,4 +1,4 @@
-/** The program `envoy`: a Gateway's proxy, which does what its controller tells it. */
+/** `envoy` as a Gateway's proxy, configured by its controller. */
 import { plain } from "../kit/answers";
 import { formatTime, type ServerCertificate } from "../kit/api";
 import { certificateFrom } from "../kit/certificates";
@@ -38,7 +38,7 @@ export const envoy: Executable = function* (call) {
   );
 };
 
-/** What a port proves to be, by the name that it is asked for and its table of that moment. */
+/** A port's certificate, selected by SNI name from its current table. */
 export function certificateOf(tableOf: () => PortTable | undefined): ServerCertificate | undefined {
   const first = tableOf()?.certificates?.[0];
   const own = first && certificateFrom(first.text);

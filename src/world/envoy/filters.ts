@@ -1,4 +1,4 @@
-/** What filters make of a request, and of its answer. */
+/** Applies route filters to requests and responses. */
 import type { Filter } from "../kit/api";
 import type { Asked } from "../kit/runtime";
 import type { Entry } from "./table";
@@ -47,7 +47,6 @@ export function filtered(entry: Entry, { text, path, headers }: Request): { text
   return { text: passed + query, headers: sent };
 }
 
-/** The headers of an answer that goes back through the filters. */
 export function answeredThrough({ filters }: Entry, headers: Headers): Headers {
   return filters.reduce(
     (all, { responseHeaderModifier: change }) => (change === undefined ? all : changed(all, change)),
@@ -55,7 +54,7 @@ export function answeredThrough({ filters }: Entry, headers: Headers): Headers {
   );
 }
 
-/** Where a rule sends those who ask; undefined: it answers itself. */
+/** The rule's redirect, if it has one. */
 export function redirection(
   entry: Entry,
   { text, path, headers }: Request,

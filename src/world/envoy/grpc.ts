@@ -1,4 +1,4 @@
-/** Calls of gRPC are requests for `/service/method`: a GRPCRoute is an HTTPRoute in other words. */
+/** Converts GRPCRoutes to HTTPRoutes, since gRPC calls are requests for `/service/method`. */
 import type { GrpcMatch, GrpcRoute, HttpRoute, RouteMatch } from "../kit/api";
 import { ordinary } from "../kit/entry";
 import { behave, MIB, type Answer, type Asked, type Executable } from "../kit/runtime";

@@ -15,7 +15,7 @@ export function covers(pattern: string, name: string): boolean {
   return pattern.startsWith("*.") && name.endsWith(pattern.slice(1)) && name !== pattern.slice(2);
 }
 
-/** The most exact of those that a name is among. */
+/** The most specific host pattern that matches `name`. */
 export function bestHost(hosts: Iterable<string>, name: string): string | undefined {
   let best: string | undefined;
   for (const host of hosts) {

@@ -30,7 +30,7 @@ const echoBasic: Executable = function* (call: Call) {
       service: variables.get("SERVICE_NAME") ?? "",
       pod: variables.get("POD_NAME") ?? "",
     };
-    // Who asks may wish for headers of the answer, and for it to come late.
+    // Clients can request response headers and a delay.
     const wished = [...(headers["x-echo-set-header"] ?? "").matchAll(/([\w-]+):\s*([^,]*)/g)];
     const added = Object.fromEntries(wished.map(([, name = "", value = ""]) => [name.toLowerCase(), value]));
     const wait = Math.max(0, parseGoDuration(query["delay"] ?? "") ?? 0);
@@ -40,7 +40,7 @@ const echoBasic: Executable = function* (call: Call) {
   return yield* behave(ordinary({ serving, memoryBytes: 10 * MIB }), call);
 };
 
-/** Envoy for a Gateway, or as a file says; nobody knows what it does for others. */
+/** Runs Envoy for a Gateway or from a configuration file. Other uses get a stand-in. */
 const proxy: Executable = (call) => {
   if (flagOf(call.words, "xds-server") !== undefined) return envoy(call);
   return call.files.isFile(configOf(call)) ? envoyByFile(call) : standIn(call);

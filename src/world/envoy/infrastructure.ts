@@ -13,7 +13,7 @@ import type { Task } from "../kit/kernel";
 import type { Result } from "../kit/shared";
 import type { Maker } from "./makers";
 
-/** Where the proxies ask for what they are to do. */
+/** The port from which proxies fetch their configuration. */
 export const XDS_PORT = 18_000;
 
 /** Ports below 1024 are another one inside the pod, which runs without rights. */

@@ -1,4 +1,4 @@
-/** Who makes proxies for Gateways, and what tells one from another. */
+/** Settings that distinguish Gateway API implementations. */
 import { digest, type ApiObject, type Container, type Gateway, type Service } from "../kit/api";
 
 export interface Maker {
@@ -6,7 +6,7 @@ export interface Maker {
   readonly controllerName: string;
   /** What it calls itself when it starts. */
   readonly title: string;
-  /** Its Service, which the proxies ask. */
+  /** The controller's Service, to which proxies connect. */
   readonly service: string;
   readonly container: string;
   readonly image: string;
@@ -22,7 +22,7 @@ export interface Maker {
     readonly container: Partial<Container>;
     readonly service: Service["spec"];
   };
-  /** What it says of conditions that hold, by `class`, `gateway`, `listener` or `route`, and their type. */
+  /** Messages for true conditions, keyed by `class`, `gateway`, `listener` or `route` and condition type. */
   readonly words?: Readonly<Record<string, string>>;
 }
 

@@ -1,4 +1,4 @@
-/** Envoy on its own, with a configuration in a file: passes what comes to a listener on to a cluster. */
+/** Standalone Envoy with a static configuration file: forwards each listener's requests to a cluster. */
 import { plain } from "../kit/answers";
 import { formatTime, readYaml } from "../kit/api";
 import { certificateFrom, selfSigned } from "../kit/certificates";
@@ -30,7 +30,7 @@ interface Listener {
 
 interface Setup {
   readonly admin: number | undefined;
-  /** The file that tells who asked there. */
+  /** Path of the admin access log. */
   readonly log: string;
   readonly listeners: readonly Listener[];
 }
@@ -65,7 +65,7 @@ function setupOf(text: string): Setup {
   return { admin: admin === undefined ? undefined : portIn(admin), log, listeners };
 }
 
-/** Those that somebody has told to be unwell. */
+/** Processes that were instructed to fail health checks. */
 const failing = new WeakSet<Process>();
 
 function adminPages({ path }: Asked, { process }: Call, version: string): Answer {
@@ -80,7 +80,7 @@ function adminPages({ path }: Asked, { process }: Call, version: string): Answer
   return path === "/server_info" ? plain(`{"version":"${version}","state":"LIVE"}\n`) : plain("");
 }
 
-/** As many lines as it keeps of those who asked its administration. */
+/** Number of admin access log lines retained. */
 const KEPT = 50;
 
 const CONFIG = "/etc/envoy/envoy.yaml";

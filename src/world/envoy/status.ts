@@ -1,4 +1,4 @@
-/** What the controller writes into the status of Gateways and routes; each says whether it could. */
+/** Writes the status of Gateways and routes. Each function returns whether it succeeded. */
 import {
   copyWith,
   deepEqual,
@@ -124,7 +124,7 @@ function programmed(isAddressed: boolean, ready: number): Verdict {
   return { type, holds: true, reason: type, message };
 }
 
-/** Writes what became of a route at each Gateway of ours; what other controllers say of it stays. */
+/** Writes a route's status for this controller's Gateways, preserving other controllers' entries. */
 export function* tellRoute<T extends HttpRoute | GrpcRoute>(
   client: RestClient,
   def: ResourceDefinition<T>,

@@ -1,4 +1,4 @@
-/** What a proxy is told of the routes of its Gateway, and what it does with a request by that. */
+/** A proxy's route table, and request matching against it. */
 import type { Luck } from "../ingress-nginx/choice";
 import type { Filter, RouteMatch } from "../kit/api";
 import type { Asked } from "../kit/runtime";

@@ -1,4 +1,4 @@
-/** From Gateways and their routes to what proxies are told, and to what is said of each in its status. */
+/** Translates Gateways and routes into proxy tables and status conditions. */
 import {
   compileLabelMap,
   decodeBase64,
@@ -19,7 +19,7 @@ import { endpointsOf, type Backends } from "../kit/endpoints";
 import { commonHost } from "./hosts";
 import { inOrder, type Entry, type PortTable, type Target } from "./table";
 
-/** What a condition says, without whom and when it is about. */
+/** A condition without its generation and timestamp. */
 export interface Verdict {
   readonly type: string;
   readonly holds: boolean;
@@ -152,7 +152,7 @@ function opened(world: World, gateway: Gateway, listener: Listener): Open {
   return { ...made, certificates: [{ host: hostname, text }], problem: undefined };
 }
 
-/** Whoever lives elsewhere must have been let in by a ReferenceGrant there. */
+/** A cross-namespace reference needs a ReferenceGrant in the target namespace. */
 function isGranted(
   grants: readonly ReferenceGrant[],
   from: { readonly kind: string; readonly namespace: string },
@@ -205,7 +205,7 @@ function targetsOf(
   return { targets, problem };
 }
 
-/** Puts a route on the listeners that it asks for, that let it in and share a host name with it. */
+/** Attaches a route to the referenced listeners that allow it and share a hostname with it. */
 function attach(
   world: World,
   route: HttpRoute,

@@ -1,4 +1,4 @@
-/** The sample applications of courses for the exams: CKAD-exercises, Benjamin Muschko, KodeKloud. */
+/** Sample apps from exam courses: CKAD-exercises, Benjamin Muschko, KodeKloud. */
 import { bodyOf, html, json, JSON_TYPE, later, plain } from "../kit/answers";
 import { formatTime, queryOf } from "../kit/api";
 import { alpine, type Entry } from "../kit/entry";
@@ -11,7 +11,7 @@ import { hello } from "../kit/web-app";
 import { METHOD } from "../sql-databases/server";
 import { WEBHOOKS } from "./webhooks";
 
-/** A program on Node.js that says one line when it listens. */
+/** A Node.js app that logs one line when it starts listening. */
 const onNode = (
   name: string,
   port: number,
@@ -36,7 +36,7 @@ const ERRNOS: Readonly<Partial<Record<HttpFailure, string>>> = {
   refused: "111 Connection refused",
 };
 
-/** Logs in at a MySQL server. `say` is given what went wrong, with its number and cause, or nothing. */
+/** Logs in to MySQL, then calls `say` with the error's number and cause, if any. */
 const loggingIn = (call: Call, host: string, login: object, say: (wrong?: string) => Answer): Answer =>
   later(function* () {
     const url = { scheme: "http", host, port: 3306, path: "/" } as const;
@@ -78,7 +78,7 @@ function webAppMysql(_: Asked, call: Call): Answer {
   );
 }
 
-/** Asks the API for the pods of `default`, with a token that is sent to `/test`, or with its own. */
+/** Lists the pods in `default`, using a token posted to `/test` or its own. */
 function podDashboard(asked: Asked, { files, variables }: Call): Answer {
   const isPage = asked.path === "/";
   if (!isPage && asked.path !== "/test") return html("<h1>Not Found</h1>\n", 404);
@@ -121,7 +121,7 @@ const [ALLOWED, WINDOW] = [5, 15 * MINUTE];
 /** When an ambassador has let requests pass. */
 const passed = new WeakMap<Process, readonly Micros[]>();
 
-/** What it passes requests on to is a site that answers with what it was asked. */
+/** Simulates proxying to an echo site. */
 function ambassador({ path }: Asked, { process }: Call): Answer {
   if (path !== "/test") return plain(`Cannot GET ${path}\n`, 404);
   const recent = (passed.get(process) ?? []).filter((at) => at > process.now - WINDOW);
@@ -171,7 +171,7 @@ function* throwDice({ process, out }: Call): Task<number> {
 
 const frozen = new WeakSet<Process>();
 
-/** Is not ready for `APP_START_DELAY` seconds, and can be told to hang. */
+/** Unready for `APP_START_DELAY` seconds. `/freeze` makes it hang. */
 function delayed({ path }: Asked, { process, variables, context }: Call): Answer {
   const from = `Message from ${context.sandbox.name} :`;
   if (path === "/freeze") frozen.add(process);
@@ -193,7 +193,7 @@ function* obstacleTo(call: Call, host: string, port: number): Task<string | unde
   return problem === "refused" ? "[Errno 111] Connection refused" : "timed out";
 }
 
-/** Tries whether it can connect to whom it is told: labs on NetworkPolicies ask it. */
+/** Tests a connection to the specified host, for NetworkPolicy labs. */
 function connectivityTest(asked: Asked, call: Call): Answer {
   if (asked.path === "/")
     return later(function* () {

@@ -1,4 +1,4 @@
-/** Small webhooks that courses use to show admission: one that keeps pods from root, and one that looks at images. */
+/** Sample admission webhooks from courses: one enforces non-root pods, the other checks images. */
 import { answerTo, reviewIn, type Change, type Judgement, type Review } from "../kit/admission-review";
 import { bodyOf, json, plain } from "../kit/answers";
 import type { ServerCertificate } from "../kit/api";
@@ -29,7 +29,7 @@ const setting = (name: string, value: unknown): Change => ({
   value,
 });
 
-/** A pod that does not say whether it may be root is not, unless it names root as its user. */
+/** Defaults an unset `runAsNonRoot` to true, unless the pod specifies root as its user. */
 function keptFromRoot({ namespace, resource, object }: Review): Judgement {
   if (namespace === "kube-system" || namespace === "kube-public" || resource.resource !== "pods") return {};
   const nonRoot = at(object, "spec.securityContext.runAsNonRoot");

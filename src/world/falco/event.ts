@@ -1,4 +1,4 @@
-/** What a syscall in a container is called in Falco's fields. */
+/** Maps a container's syscall to Falco fields. */
 import type { Syscall } from "../kit/runtime";
 import { baseName } from "../kit/shared";
 import { dateText, unixTime } from "../kit/shell";

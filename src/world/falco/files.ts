@@ -1,4 +1,4 @@
-/** What lies in /etc/falco: the rules that people look for most, by their names in Falco, and where they go. */
+/** Contents of /etc/falco: the most commonly used rules under their real names, and output settings. */
 
 const CONTAINER =
   "container_id=%container.id container_name=%container.name " +

@@ -1,4 +1,4 @@
-/** Rules as Falco reads them from its files: those of a name that came before are replaced. */
+/** Loads Falco rules. A later definition replaces an earlier one of the same name. */
 import { err, isRecord, ok, recordsIn, type Result } from "../kit/shared";
 import { programs, type Files } from "../kit/shell";
 import { ConditionError, readCondition, type Condition } from "./condition";
@@ -29,7 +29,7 @@ function pathsOf(files: Files, names: readonly string[]): readonly string[] {
   );
 }
 
-/** What files say, in their order; or what is wrong in one, as Falco puts it. */
+/** Reads rule files in order, or returns Falco's error message. */
 export function readRules(files: Files, names: readonly string[]): Result<readonly Rule[], string> {
   const macros = new Map<string, string>();
   const lists = new Map<string, readonly string[]>();

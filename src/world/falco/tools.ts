@@ -1,4 +1,4 @@
-/** Falco: says what programs in containers do that they should not. A service of each machine, and a program. */
+/** Falco: reports suspicious container activity, as a service on each machine or as a command. */
 import { CriClient } from "../kit/containerd";
 import {
   Future,
@@ -109,7 +109,7 @@ class Judge {
     return { syscall, now, id: "container", command, tty };
   }
 
-  /** The first rule that fits is told. */
+  /** Reports the first matching rule. */
   *look(seen: Seen): Task {
     const { sandbox, container } = seen.syscall;
     const rule = this.#rules.find(({ holds }) => holds((name) => fieldOf(seen, name)));
@@ -221,7 +221,7 @@ export function* falco(io: ShellIo): Task<number> {
 
 const USUAL_LINE = "%evt.time %container.name %proc.name %evt.dir %evt.type %fd.name";
 
-/** `sysdig -M 30 -p '%evt.time,%proc.name' container.name=web`: tells what Falco sees, by one rule. */
+/** `sysdig -M 30 -p '%evt.time,%proc.name' container.name=web`: prints Falco's events, filtered by one rule. */
 export function* sysdig(io: ShellIo): Task<number> {
   const given = options(io.args, {
     flags: "lA",

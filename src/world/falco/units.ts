@@ -1,4 +1,4 @@
-/** Falco is on every node, and waits for who wants it. */
+/** Falco is installed on every node, but runs only once started. */
 import { Late } from "../../shared/late";
 import type { Program } from "../kit/kernel";
 import type { InstalledUnit } from "../kit/shell";

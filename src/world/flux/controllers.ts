@@ -1,4 +1,4 @@
-/** Flux's controllers of sources, of kustomizations and of releases. Each fetches for itself what a source names. */
+/** Flux's source, kustomize and Helm controllers. Each fetches its sources directly. */
 import { resources, type ApiObject, type ResourceDefinition } from "../kit/api";
 import type { RestClient } from "../kit/client";
 import { definitionOf } from "../kit/custom-kinds";
@@ -160,7 +160,7 @@ class Flux {
     };
   }
 
-  /** Deletes what a kustomization has made, but for what is `kept`, if it says so. */
+  /** If `spec.prune` is set, deletes the Kustomization's objects other than `kept`. */
   *prune(object: Custom, kept: readonly string[] = []): Task {
     if (at(object.spec, "prune") !== true) return;
     for (const id of inventoryOf(object).filter((one) => !kept.includes(one))) {

@@ -1,4 +1,4 @@
-/** The kinds that `flux` knows: what it calls them, and what its flags make of them. */
+/** The kinds that `flux` supports, with their CLI names and flag mappings. */
 import { formatGoDuration, parseGoDuration } from "../kit/api";
 import type { GoFlags } from "../kit/shared";
 

@@ -1,4 +1,4 @@
-/** What Flux's controllers share: each object is looked at when it changes, when somebody asks, and at its interval. */
+/** Flux's shared reconcile loop. Syncs each object on change, on request and at its interval. */
 import { formatTime, parseGoDuration, type ResourceDefinition } from "../kit/api";
 import type { RestClient } from "../kit/client";
 import { MINUTE, SECOND, type Micros, type Task } from "../kit/kernel";
@@ -12,7 +12,7 @@ const ASKED = "reconcile.fluxcd.io/requestedAt";
 const FINALIZER = "finalizers.fluxcd.io";
 const SOON = 3 * SECOND;
 
-/** How a sync ended: the condition `Ready`, and what else the status is to say. "Unknown": it goes on soon. */
+/** The `Ready` condition and other status fields after a sync. "Unknown" requeues soon. */
 export interface Outcome {
   readonly ready: "True" | "False" | "Unknown";
   readonly reason: string;

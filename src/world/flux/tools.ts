@@ -1,4 +1,4 @@
-/** flux: installs its controllers, writes their objects, and says how these fare. */
+/** The flux CLI: installs the controllers, creates their objects and reports their status. */
 import { formatTime } from "../kit/api";
 import { MINUTE, SECOND, type Task } from "../kit/kernel";
 import { archiveAtGitHub, type Release } from "../kit/releases";
@@ -53,7 +53,7 @@ const change = ({ io, of, name, namespace }: Named, patch: object): Task<number>
     `${line(["patch", resourceOf(of), name, "-n", namespace, "--type=merge", "-p", JSON.stringify(patch)])} >/dev/null`,
   );
 
-/** Waits until its controller has seen an object as it is. `done`: what is said when that has gone well. */
+/** Waits until the object's current version is reconciled. Prints `done` on success. */
 function* settled(named: Named, done: readonly string[] = []): Task<number> {
   const { io, of } = named;
   say(io, `◎ waiting for ${of.kind} reconciliation`);
@@ -142,7 +142,7 @@ function* get(io: ShellIo, kinds: readonly Kind[], name: string, given: GoFlags)
   }
 }
 
-/** Says of each controller whether it is there. */
+/** Prints each controller's availability. */
 function* controllers(io: ShellIo): Task<boolean> {
   const all = recordsIn(at(yield* json(io, "get", "deployments", "-n", HOME), "items"));
   let isWell = all.length > 0;

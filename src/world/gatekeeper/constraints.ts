@@ -1,4 +1,4 @@
-/** What Gatekeeper's templates and constraints say of an object. */
+/** Evaluates Gatekeeper templates and constraints against an object. */
 import type { Review } from "../kit/admission-review";
 import {
   compileLabelSelector,

@@ -1,4 +1,4 @@
-/** Gatekeeper: makes kinds of its templates, changes and refuses what is written, and tells what is there already. */
+/** Gatekeeper: creates kinds from templates, mutates and validates writes, and audits existing objects. */
 import type { Judgement, Review } from "../kit/admission-review";
 import {
   customResourceDefinitions,
@@ -130,7 +130,7 @@ export class Gatekeeper implements PolicyEngine {
     });
   }
 
-  /** Says of a template that it is in force, as soon as it is. */
+  /** Updates a template's status once it is enforced. */
   *#updateStatus(template: Custom): Task<Micros | void> {
     const { name, uid, generation } = template.metadata;
     if (this.#kinds.get(name)?.made !== `${uid}/${generation}`) return INTERVAL;
@@ -295,7 +295,7 @@ function constraintKind(template: Custom, kind: string) {
   const validation = at(template.spec, "crd.spec.validation");
   const schema = at(validation, "openAPIV3Schema");
   const any = { type: "object", "x-kubernetes-preserve-unknown-fields": true };
-  // Older templates state schemas that say less than a kind has to.
+  // Older templates have schemas that are too incomplete for a CRD.
   const isWhole = isSchema(schema) && validateSchema(schema, "").length === 0;
   const spec = {
     type: "object",

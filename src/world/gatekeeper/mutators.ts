@@ -1,4 +1,4 @@
-/** What Gatekeeper's Assign, AssignMetadata and ModifySet do to an object. */
+/** Applies Gatekeeper's Assign, AssignMetadata and ModifySet mutators. */
 import type { Review } from "../kit/admission-review";
 import { deepEqual } from "../kit/api";
 import type { Custom } from "../kit/operands";

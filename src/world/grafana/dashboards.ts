@@ -1,4 +1,4 @@
-/** Grafana's dashboards, posted or in the folders of its providers. A panel is a table of its present values. */
+/** Grafana dashboards, posted or provisioned from folders. Each panel is a table of current values. */
 import { bodyOf, json } from "../kit/answers";
 import type { Task } from "../kit/kernel";
 import type { Answer, Asked, Call } from "../kit/runtime";
@@ -8,7 +8,7 @@ import { documentOf, wordAt } from "../prometheus/config";
 import { tag } from "../prometheus/serving";
 import { resultTable } from "../prometheus/web";
 
-/** Asks a data source, by its uid or name, or the "default". @returns the reply of Prometheus */
+/** Queries a data source by uid, name or "default". @returns the Prometheus response */
 type Query = (source: string, expression: string) => Task<unknown>;
 type Board = Readonly<Record<string, unknown>>;
 

@@ -1,4 +1,4 @@
-/** Grafana: its administrator, its data sources, and queries to those of Prometheus. */
+/** Grafana: the admin account, data sources and Prometheus queries. */
 import { json, JSON_TYPE, later, newId, plain } from "../kit/answers";
 import { decodeBase64, utf8 } from "../kit/api";
 import { SECOND, type Task } from "../kit/kernel";

@@ -1,4 +1,4 @@
-/** kiwigrid's k8s-sidecar: keeps the files of ConfigMaps with a label in a folder. */
+/** kiwigrid/k8s-sidecar: syncs the files of labeled ConfigMaps to a folder. */
 import { configMaps } from "../kit/api";
 import { SECOND } from "../kit/kernel";
 import { podClient } from "../kit/pod-client";

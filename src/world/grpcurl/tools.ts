@@ -1,12 +1,12 @@
-/** grpcurl. A call of gRPC is a request of HTTP here, `POST /service/method`, with JSON in both directions. */
+/** grpcurl. gRPC calls are simulated as `POST /service/method` with JSON bodies. */
 import { SECOND, type Task } from "../kit/kernel";
 import { readJson, tryGoFlags } from "../kit/shared";
 import { fetchUrl, misused, parseUrl, type ShellIo, type Tool } from "../kit/shell";
 
 const FLAGS = "plaintext insecure authority= d= H,rpc-header=";
-/** What a server is asked for its services. */
+/** The method that lists a server's services. */
 const REFLECTION = "grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo";
-/** What gRPC makes of the answers of those who speak HTTP alone. */
+/** gRPC codes for the statuses of plain HTTP servers. */
 const CODES: Readonly<Record<number, string>> = {
   401: "Unauthenticated",
   403: "PermissionDenied",

@@ -1,4 +1,4 @@
-/** HAProxy: listens where its configuration says, and passes requests on to the servers named there, in turn. */
+/** HAProxy: balances requests round-robin from its configured ports to its configured servers. */
 import { html } from "../kit/answers";
 import { debian, ordinary, type Entry } from "../kit/entry";
 import { MS, type Task } from "../kit/kernel";
@@ -46,7 +46,7 @@ function* haproxy(call: Call): Task<number> {
   }
   const sections = sectionsOf(text);
   const names = namesOf(call);
-  // Names are looked up when it starts, unless it is told to do so later.
+  // Names are resolved at startup, unless the configuration defers that.
   for (const line of sections.flatMap((section) => linesOf(section, "server"))) {
     const [, name = "", address = ""] = line;
     const [host = ""] = address.split(":");

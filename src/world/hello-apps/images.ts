@@ -1,4 +1,4 @@
-/** Small web programs that tutorials begin with: each says hello in its own way. */
+/** Hello-world web apps from tutorials. */
 import { html, JSON_TYPE, plain } from "../kit/answers";
 import { formatTime } from "../kit/api";
 import { ordinary, type Entry } from "../kit/entry";
@@ -97,7 +97,7 @@ const bootcamp = (names: string, tags: string): Entry =>
     image: { cmd: [], files: { "/server.js": BOOTCAMP } },
   });
 
-/** The status that each was told to have, with a POST to `/health`. */
+/** Each process's health status, as set by `POST /health`. */
 const healths = new WeakMap<Call["process"], number>();
 
 function whoami(asked: Asked, call: Call): Answer {
@@ -115,7 +115,7 @@ function whoami(asked: Asked, call: Call): Answer {
   );
 }
 
-/** The copy that Course Labs runs: it can be quiet, and when it is ill, all its pages are. */
+/** Course Labs' variant: has a quiet mode, and fails all paths when unhealthy. */
 function labsWhoami(asked: Asked, call: Call): Answer {
   const status = healths.get(call.process) ?? 200;
   if (asked.path !== "/health" && status !== 200) return plain("", status);
@@ -131,7 +131,7 @@ const LABS_WHOAMI: Hello = {
   more: { voice: { start: () => ["Starting up on port 80"] } },
 };
 
-/** Says the text that it was started with. */
+/** Serves the text from its flag or environment. */
 const httpEcho: Executable = (call) => {
   const text = flagOf(call.words, "text") ?? call.variables.get("ECHO_TEXT") ?? "";
   const port = Number(/\d+$/.exec(flagOf(call.words, "listen") ?? "")?.[0] ?? 5678);
@@ -158,7 +158,7 @@ const httpEcho: Executable = (call) => {
 /** How many requests each podinfo has had. */
 const served = new WeakMap<object, number>();
 
-/** `podcli check http localhost:9898/healthz`: podinfo's own way to ask it. */
+/** `podcli check http localhost:9898/healthz`: podinfo's health check client. */
 const podcli: Executable = function* ({ words, run, err }) {
   const code = yield* run(["wget", "-qO-", words.at(-1) ?? ""]);
   if (code !== 0) err("check failed\n");

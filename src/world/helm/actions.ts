@@ -1,4 +1,4 @@
-/** A release's life: installed, upgraded, rolled back, uninstalled. */
+/** Release actions: install, upgrade, rollback and uninstall. */
 import { formatMicroTime, KUBERNETES_VERSION, minorOf, resources, withoutFloats } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import {
@@ -29,7 +29,7 @@ export interface Rendered {
 
 type Cluster = Omit<Situation, "release">;
 
-/** Every cluster of this version, when none is asked. */
+/** Capabilities assumed when no cluster is queried. */
 export const ANY_CLUSTER: Cluster = {
   version: `v${minorOf(KUBERNETES_VERSION)}.0`,
   serves: (api) =>
@@ -47,7 +47,7 @@ function* clusterOf(context: Context): Task<Cluster> {
   };
 }
 
-/** A template wants to know something that the cluster has not been asked yet. */
+/** Thrown when a template looks up an object that has not been fetched yet. */
 class Unasked extends Error {}
 /** No chart that somebody means looks up more. */
 const MOST_LOOKUPS = 200;
@@ -212,7 +212,7 @@ export const deadlineOf = (context: Context): number =>
 
 const FORCING = ["force-conflicts", "force-replace", "force"];
 
-/** Has the cluster hold what a release says. `before`: all its earlier revisions. */
+/** Applies a release to the cluster. `before` lists all its earlier revisions. */
 export function* carryOut(
   context: Context,
   release: Release,

@@ -1,4 +1,4 @@
-/** Commands of Helm that change what runs in a cluster. */
+/** Helm commands that modify the cluster. */
 import { EPOCH_SECONDS, formatMicroTime } from "../kit/api";
 import { SECOND, type Task } from "../kit/kernel";
 import { fail, Failure, waitForObject, type Command, type Context, type Flag } from "../kit/kubectl";
@@ -68,7 +68,7 @@ function* chartOf(context: Context, path: string): Task<Chart> {
   return chart;
 }
 
-/** Does the work; where that fails and `--rollback-on-failure` is given, undoes what has become of the release. */
+/** Runs `work`, and undoes the release if it fails under `--rollback-on-failure`. */
 function* atomic(
   context: Context,
   { name, version }: Release,
@@ -90,7 +90,7 @@ function* atomic(
   }
 }
 
-/** Goes before what went wrong, as Helm says it. */
+/** Prefixes errors with the failed action, as Helm does. */
 function* named<T>(what: string, work: Task<T>): Task<T> {
   try {
     return yield* work;

@@ -1,4 +1,4 @@
-/** Charts as they lie on a disk: folders of templates, with their values and the charts that they bring along. */
+/** Loads charts from disk: templates, values and subcharts. */
 import { readYaml } from "../kit/api";
 import { bare, fail, resolvePath } from "../kit/kubectl";
 import { isRecord } from "../kit/shared";
@@ -29,7 +29,7 @@ export interface Chart {
 
 export const nameOf = (chart: Chart): string => textOf(chart.metadata["name"] ?? "");
 
-/** Here is no way to charts elsewhere; this says which way there is. */
+/** Error for unsupported chart sources, with the alternatives. */
 const NO_REPOSITORIES =
   "this cannot be had here: helm takes charts from repositories (helm repo add), and archives that end in .tgz.\n" +
   "Your own Helm works with this cluster: click the plug in the top bar, paste the line that it shows into your\n" +

@@ -1,4 +1,4 @@
-/** Commands of Helm that ask or write a disk: charts, and what is known of releases. */
+/** Helm commands that work on local charts or read release information. */
 import type { Task } from "../kit/kernel";
 import { fail, Failure, resolvePath, toYaml, type Command, type Context, type Flag } from "../kit/kubectl";
 import { compareText, compileExpression, ExpressionError, type Expression } from "../kit/shared";
@@ -192,7 +192,7 @@ function* problemOf(context: Context, path: string): Task<string | undefined> {
   }
 }
 
-/** What is asked for together; "pending" is each of `pending-install` and its like. */
+/** State filters, which can be combined. "pending" covers `pending-install` and similar states. */
 const STATES = ["deployed", "failed", "pending", "superseded", "uninstalled", "uninstalling"];
 
 function filterOf(pattern: string): Expression {

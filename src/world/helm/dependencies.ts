@@ -1,4 +1,4 @@
-/** `helm dependency` and `package`: the charts that `Chart.yaml` names come into `charts/`, and all into an archive. */
+/** `helm dependency` fetches the charts in `Chart.yaml` into `charts/`. `helm package` builds an archive. */
 import type { Task } from "../kit/kernel";
 import { fail, resolvePath, toYaml, type Command, type Context, type Flag } from "../kit/kubectl";
 import { recordsIn } from "../kit/shared";

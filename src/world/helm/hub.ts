@@ -1,4 +1,4 @@
-/** The repositories of charts that the simulated world has, by the names that people give them. */
+/** The simulated chart repositories, by conventional name. */
 export const HUB: Readonly<Record<string, string>> = {
   argo: "argoproj.github.io/argo-helm",
   bitnami: "charts.bitnami.com/bitnami",

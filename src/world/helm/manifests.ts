@@ -1,4 +1,4 @@
-/** What a chart became: objects in the order in which Helm makes them, and hooks, which have times of their own. */
+/** A rendered chart: objects in Helm's install order, and hooks, which run separately. */
 import { readYaml } from "../kit/api";
 import { fail, type AnyObject } from "../kit/kubectl";
 import { isRecord } from "../kit/shared";
@@ -32,7 +32,7 @@ const placeOf = ({ object }: Manifest): number => PLACES.get(object.kind ?? "") 
 const isObject = (value: unknown): value is AnyObject =>
   isRecord(value) && (value["metadata"] === undefined || isRecord(value["metadata"]));
 
-/** Objects of a text, in the order given. @throws Failure for what is no YAML */
+/** Parses YAML documents in order. @throws Failure on invalid YAML */
 export function readManifests(path: string, text: string): Manifest[] {
   return text
     .trim()

@@ -1,4 +1,4 @@
-/** What Helm does to the objects of a release: makes, changes and removes them, runs hooks, and waits. */
+/** Creates, updates, deletes and waits for a release's objects, and runs its hooks. */
 import type { Micros, Task } from "../kit/kernel";
 import {
   fail,
@@ -67,7 +67,7 @@ function mismatch(what: string, marks: Readonly<Record<string, string>>, key: st
   return `${what} validation error: ${found} "${key}": ${is}`;
 }
 
-/** Makes objects what the chart says. */
+/** Applies the chart's objects. */
 export function* applyAll(context: Context, infos: readonly Info[], release: string, force: boolean): Task {
   for (const { mapping, namespace, name, object } of infos) {
     const metadata = object?.metadata ?? {};

@@ -10,7 +10,7 @@ import { printRows } from "./report";
 import { readValues, type Values } from "./values";
 
 export const PLUGINS = "~/.local/share/helm/plugins";
-/** What the file of a plugin from the internet says in place of a command, where this Helm has its program. */
+/** Built-in models of downloadable plugins, by the name that `plugin.yaml` has in place of a command. */
 const MODELLED: Readonly<Record<string, Command>> = { diff };
 const FILE = "plugin.yaml";
 /** Plugins may call Helm, and so each other. This variable counts how deep they stand. */

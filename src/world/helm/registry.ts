@@ -1,4 +1,4 @@
-/** Charts in a registry that runs on the workstation: each is kept there as the manifest of its version. */
+/** Charts in a local registry on the workstation, each stored as its version's manifest. */
 import type { Task } from "../kit/kernel";
 import { fail, outputOf, resolvePath, type Command, type Flag } from "../kit/kubectl";
 import { at, baseName, bytesOfText, readJson, sha256, textsIn } from "../kit/shared";

@@ -1,4 +1,4 @@
-/** Releases as Helm keeps them: one Secret a revision, which any Helm reads. */
+/** Release storage, compatible with real Helm: one Secret per revision. */
 import { decodeBase64, decodeBytes, encodeBase64, encodeBytes, EPOCH_SECONDS, fromUtf8 } from "../kit/api";
 import { SECOND, type Task } from "../kit/kernel";
 import { fail, Failure, itemsOf, type AnyObject, type Context } from "../kit/kubectl";
@@ -136,7 +136,7 @@ export function* historyOf(context: Context, name: string): Task<readonly [Relea
   return [first, ...others];
 }
 
-/** One revision; the newest if none is asked for. */
+/** Finds a revision, by default the latest. */
 export function* findRelease(context: Context, name: string, revision = 0): Task<Release> {
   const all = yield* historyOf(context, name);
   const found = revision === 0 ? all.at(-1) : all.find(({ version }) => version === revision);

@@ -1,4 +1,4 @@
-/** Makes manifests of a chart: Go templates with the functions and values that Helm gives them. */
+/** Renders a chart's Go templates with Helm's functions and values. */
 import { encodeBase64, isGoMap, withFloats } from "../kit/api";
 import type { Process } from "../kit/kernel";
 import {
@@ -38,12 +38,12 @@ export interface Situation {
   readonly serves: (api: string) => boolean;
   /** Whose time and chance it is. */
   readonly process?: Process;
-  /** What the cluster has by version, kind, namespace and name; absent: none is asked. */
+  /** Looks up objects by version, kind, namespace and name. Absent when rendering offline. */
   readonly lookUp?: (wanted: readonly string[]) => unknown;
   readonly skipsSchemas?: boolean;
 }
 
-/** Functions that sprig has twice: those called `mustFirst` say what is wrong, as all do here. */
+/** Sprig functions with an error-reporting `must` variant (`mustFirst`). Here both variants report errors. */
 const MUST = (
   "append chunk compact deepCopy first fromJson has initial last merge mergeOverwrite prepend regexFind " +
   "regexFindAll regexMatch regexReplaceAll regexReplaceAllLiteral regexSplit rest reverse toJson toPrettyJson " +
@@ -199,10 +199,10 @@ function fileMethods(files: readonly ChartFile[]): Values {
 
 const EXECUTING = /^template: (\S+): executing ("(?:[^"\\]|\\.)*") at <(.*?)>: (.*)$/s;
 
-/** Of what includes itself again and again, one place says enough. */
+/** For infinite recursion, report only one location. */
 const ENDLESS = /(rendering template has a nested reference name: \S+)$/;
 
-/** As Helm tells what went wrong: each template on lines of its own. */
+/** Formats an error like Helm, with each template on separate lines. */
 function reshaped(message: string): string {
   const refusal = (REFUSAL.exec(message) ?? ENDLESS.exec(message))?.[1];
   const [, place] = EXECUTING.exec(message) ?? [];

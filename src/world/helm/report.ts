@@ -1,4 +1,4 @@
-/** What Helm prints of releases. */
+/** Formats Helm's release output. */
 import { DAY_NAMES, daysFromCivil, MONTH_NAMES, weekday } from "../kit/api";
 import { compactJson, fail, toYaml, type Context } from "../kit/kubectl";
 import { textOf } from "./functions/text";

@@ -1,4 +1,4 @@
-/** Chart repositories that a disk knows, and the charts that come from there. */
+/** Locally configured chart repositories and their charts. */
 import type { Task } from "../kit/kernel";
 import { fail, resolvePath, toYaml, type Context } from "../kit/kubectl";
 import { baseName, isRecord, recordsIn, textsIn } from "../kit/shared";
@@ -72,7 +72,7 @@ export function chartsOf(io: ProgramIo, name: string): readonly Values[] | undef
   return isRecord(entries) ? Object.values(entries).flatMap(recordsIn) : [];
 }
 
-/** The argument that finds the chart: another one where `--repo` says whose it is. */
+/** Resolves a chart argument, taking `--repo` into account. */
 export function* located(context: Context, argument: string): Task<string> {
   if (isInLocalRegistry(argument))
     return yield* fromRegistry(context.io, argument, context.flags.string("version"));
@@ -93,7 +93,7 @@ function* downloaded(io: ProgramIo, url: string): Task<string> {
   return path;
 }
 
-/** Fetches a version of `REPOSITORY/NAME` whose index says where it lies. @returns its file; undefined: none says so */
+/** Downloads a version of `REPOSITORY/NAME`. @returns its file, or undefined if the index has no URL for it */
 export function* archiveOf(io: ProgramIo, argument: string, version: string): Task<string | undefined> {
   const [repository = "", name = "", more] = argument.split("/");
   const all =
@@ -183,7 +183,7 @@ function inVersion(charts: readonly Values[], version: string): Values | undefin
 /** Kinds whose objects lie in no namespace, of those that charts have. */
 const CLUSTER_WIDE = /^kind: (?:Cluster|CustomResourceDefinition|IngressClass|\w+WebhookConfiguration)/m;
 
-/** A manifest brings its own namespace along, or leaves it to kubectl; a release is told one. */
+/** Adapts a manifest, which has its own namespace or kubectl's, to the release's namespace. */
 function inAnyNamespace(objects: readonly string[]): string {
   const its = objects.find((text) => /^kind: Namespace$/m.test(text));
   const name = /^ {2}name: (\S+)$/m.exec(its ?? "")?.[1];

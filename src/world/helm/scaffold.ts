@@ -1,4 +1,4 @@
-/** What `helm create` writes: a chart that runs nginx, with the names and values that people know. */
+/** The `helm create` scaffold: an nginx chart with the standard names and values. */
 import type { ChartFile } from "./chart";
 
 const CHART = `apiVersion: v2

@@ -1,4 +1,4 @@
-/** Holds values to the `values.schema.json` of their charts. */
+/** Validates values against each chart's `values.schema.json`. */
 import { deepEqual, withoutFloats } from "../kit/api";
 import { fail } from "../kit/kubectl";
 import { isRecord, own, readJson, recordsIn, textsIn } from "../kit/shared";
@@ -73,7 +73,7 @@ function problemsOf(values: unknown, root: unknown): readonly string[] {
     const here = (other: unknown): string[] => check(value, other, path, depth + 1);
     const { $ref, allOf, items, additionalProperties } = schema;
     const found = ownProblems(value, schema);
-    // That two fit where one may says nothing: `not`, `if` and `format`, which might tell them apart, are not read.
+    // Treat `oneOf` like `anyOf`, because `not`, `if` and `format`, which might exclude a second match, are ignored.
     for (const word of ["anyOf", "oneOf"])
       if (word in schema && recordsIn(schema[word]).every((one) => here(one).length > 0))
         found.push(`'${word}' failed`);

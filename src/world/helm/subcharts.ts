@@ -1,4 +1,4 @@
-/** Which of the charts within a chart take part, under which names, and with which values. */
+/** Resolves the enabled subcharts, their aliases and their values. */
 import { isGoMap } from "../kit/api";
 import { fail } from "../kit/kubectl";
 import { own, recordsIn, textsIn } from "../kit/shared";
@@ -36,10 +36,7 @@ function imported({ "import-values": wishes }: Values, values: Values): Values {
   }, {});
 }
 
-/**
- * A chart as it is rendered: with only those charts that are wanted, each once for each name that it is given.
- * Its values have theirs under these names.
- */
+/** Keeps only enabled subcharts, once per alias, and nests their values under those names. */
 export function assembled(chart: Chart, given: Values, outerTags?: Values, all = { charts: 0 }): Chart {
   if (++all.charts > MOST_CHARTS) throw fail(`Kubarium renders up to ${MOST_CHARTS} charts in one`);
   let values = coalesce(chart.values, given);

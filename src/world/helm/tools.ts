@@ -1,4 +1,4 @@
-/** Helm as a program of the workstation: from its arguments to its exit code. */
+/** Entry point of the workstation's `helm`. */
 import type { Task } from "../kit/kernel";
 import {
   commandPath,

@@ -1,4 +1,4 @@
-/** Values of charts: what `--set` and files say, over what the chart says. */
+/** Merges `--set` flags and values files over a chart's defaults. */
 import { isGoMap, readYaml } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import { fail, resolvePath, type Context } from "../kit/kubectl";
@@ -17,7 +17,7 @@ export function overlay(lower: Values, upper: Values): Values {
   return Object.fromEntries(made);
 }
 
-/** What users say over what a chart says: `null` takes a key away. */
+/** Merges user values over defaults. `null` removes a key. */
 export function coalesce(defaults: Values, given: Values): Values {
   const made = new Map(Object.entries(defaults));
   for (const [key, value] of Object.entries(given)) {
@@ -100,7 +100,7 @@ export function* fetched(io: ProgramIo, url: string): Task<string> {
   return answer.body;
 }
 
-/** What the files and flags of a command say, later ones over earlier ones. */
+/** Reads a command's values files and flags. Later ones take precedence. */
 export function* givenValues({ io, flags }: Context): Task<Values> {
   const textAt = (file: string): string => {
     const text = io.files.read(resolvePath(io, file));

@@ -1,4 +1,4 @@
-/** The Helm that this one is like, as that speaks of itself. Tests run the same release beside it. */
+/** Build info of the modeled Helm release. Tests compare against the same real release. */
 export const HELM_BUILD = {
   Version: "v4.2.3",
   GitCommit: "43e8b7feece8beb0fcba47059ec9b522fd929a64",

@@ -1,4 +1,4 @@
-/** What the annotations of an Ingress ask of nginx. */
+/** nginx settings parsed from an Ingress's annotations. */
 
 export interface Rules {
   /** Are its paths regular expressions? */
@@ -11,9 +11,9 @@ export interface Rules {
   /** Where the root of the site is. */
   readonly appRoot: string | undefined;
   readonly upstreamHost: string | undefined;
-  /** The name of the Secret with the passwords that it asks by, and what it says then. */
+  /** The Secret name and realm for basic authentication. */
   readonly auth: { readonly secret: string; readonly realm: string } | undefined;
-  /** Who is asked whether a request may pass. */
+  /** URL of an external authorization service. */
   readonly authUrl: string | undefined;
   /** Networks; none that are allowed: all are. */
   readonly allowed: readonly string[];
@@ -25,7 +25,7 @@ export interface Rules {
   readonly largestBody: number;
   /** The cookie that keeps somebody with one pod. */
   readonly sticky: { readonly name: string; readonly age: number } | undefined;
-  /** What answers are given for browsers at other sites. */
+  /** CORS response headers. */
   readonly cors: Readonly<Record<string, string>> | undefined;
   readonly backendScheme: "http" | "https";
   /** In seconds. */

@@ -1,5 +1,5 @@
 /**
- * `kube-webhook-certgen`: the Jobs of charts make a certificate for their webhook with it, and tell the API of it
+ * `kube-webhook-certgen`: chart Jobs use it to create a webhook certificate and register its CA
  * (`ingress-nginx/images/kube-webhook-certgen/rootfs/{cmd,pkg/k8s}`).
  */
 import {
@@ -66,7 +66,7 @@ function* create(call: Call, client: RestClient): Task<number> {
   return made.ok ? 0 : fatal(call, `failed creating secret: ${made.error.message}`);
 }
 
-/** Tells the API by which authority the webhooks are to be known. */
+/** Sets the CA bundle in the webhook configurations. */
 function* patch(call: Call, client: RestClient): Task<number> {
   const [namespace, name] = [flag(call, "namespace"), flag(call, "secret-name")];
   const secret = yield* client.get(secrets, namespace, name);

@@ -45,7 +45,7 @@ function ingress(
   } as unknown as Ingress;
 }
 
-/** `service path`, a redirection, or `404`. `luck` is what a die of a hundred sides says. */
+/** Returns `service path`, a redirect or `404`. `randomValue` is the canary draw out of 100. */
 function ask(
   ingresses: readonly Ingress[],
   url: string,

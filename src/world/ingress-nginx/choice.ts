@@ -1,4 +1,4 @@
-/** What nginx does with a request: which server, which place, whose backend, under which path. */
+/** Routes a request to a server, location, backend and rewritten path. */
 import type { Asked } from "../kit/runtime";
 import { compileExpression, ExpressionError, type Expression } from "../kit/shared";
 import type { Rules } from "./annotations";
@@ -94,7 +94,7 @@ export function choose(
   };
 }
 
-/** A header says it first, then a cookie, then luck. */
+/** Canary precedence: header, then cookie, then weight. */
 function isTaken({ rules }: Canary, headers: Request["headers"], luck: Luck): boolean {
   const { header, headerValue, cookie, weight, weightTotal } = rules;
   const given = header === undefined ? undefined : headers[header];
@@ -108,7 +108,7 @@ function isTaken({ rules }: Canary, headers: Request["headers"], luck: Luck): bo
   return weight > 0 && luck.below(weightTotal) < weight;
 }
 
-/** The whole path becomes what `rewrite-target` says; the query stays. */
+/** Replaces the whole path with `rewrite-target`, keeping the query. */
 function rewritten(pattern: string, { rewrite }: Rules, { path, text }: Request): string {
   const query = text.slice(path.length);
   const expression = rewrite === undefined || rewrite === pattern ? undefined : expressionOf(pattern);

@@ -1,4 +1,4 @@
-/** The program `nginx-ingress-controller`: from what the API says to what nginx does with requests. */
+/** `nginx-ingress-controller`: builds nginx's configuration from API objects. */
 import {
   configMaps,
   decodeBase64,
@@ -41,9 +41,9 @@ export interface Configuration {
   readonly upstreams: ReadonlyMap<string, readonly string[]>;
   /** By host; those that have none get the controller's own. */
   readonly certificates: ReadonlyMap<string, ServerCertificate>;
-  /** Lines of `NAME:HASH`, by the Ingress that asks for them. */
+  /** `NAME:HASH` lines, by Ingress. */
   readonly passwords: ReadonlyMap<string, string>;
-  /** Headers that its ConfigMap adds to requests, and to answers. */
+  /** Request and response headers added by the ConfigMap. */
   readonly toPods: Readonly<Record<string, string>>;
   readonly toClients: Readonly<Record<string, string>>;
 }
@@ -52,7 +52,7 @@ export interface Configuration {
 export const upstreamName = ({ namespace, service, port }: Backend): string =>
   `${namespace}-${service}-${port}`;
 
-/** What is wrong, in words, and the place in the source that says so. */
+/** Maps each warning to its upstream source location. */
 type Complaints = Map<string, string>;
 
 export interface ControllerOptions extends ClassOptions {
@@ -65,9 +65,9 @@ export interface ControllerOptions extends ClassOptions {
   readonly fallback?: string | undefined;
   /** Not EndpointSlices: the rights that came with it do not cover those. */
   readonly readsEndpoints?: boolean;
-  /** Is told each time that its servers change. */
+  /** Called whenever the servers change. */
   readonly reloaded?: (servers: readonly Server[]) => void;
-  /** Another program with the same duties: how it reads an Ingress, and what it obeys beside them. It says nothing. */
+  /** Adapts the controller to another ingress product: transforms each Ingress, adds more, and disables logging. */
   readonly other?: { readonly read: (ingress: Ingress) => Ingress; readonly more: () => readonly Ingress[] };
 }
 
@@ -86,7 +86,7 @@ export class Controller {
   readonly #changed: Signal;
   /** What is in force but for the addresses: these change without a reload. */
   #loaded = "";
-  /** Complaints are made once, until they change. */
+  /** Each warning is logged once, until it changes. */
   #complaints: Complaints = new Map();
 
   constructor(client: RestClient, options: ControllerOptions) {

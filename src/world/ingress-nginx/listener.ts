@@ -1,4 +1,4 @@
-/** Whom nginx turns away before it passes a request on. */
+/** Access checks that nginx applies before proxying a request. */
 import { addressBits, isLetIn, isWithin, parseCidr } from "../kit/api";
 import { SECOND, type Micros } from "../kit/kernel";
 import type { Asked } from "../kit/runtime";

@@ -1,4 +1,4 @@
-/** What a controller's proxy does with requests. */
+/** The data plane of an ingress controller. */
 import type { ServerCertificate } from "../kit/api";
 import { SECOND } from "../kit/kernel";
 import type { Answer, Asked, Call } from "../kit/runtime";
@@ -20,12 +20,12 @@ export interface Look {
   readonly error: (status: number) => Answer;
 }
 
-/** Passes requests on as a controller's configuration says. */
+/** Proxies requests according to the controller's configuration. */
 export class IngressProxy {
   readonly #call: Call;
   readonly #controller: Controller;
   readonly #look: Look;
-  /** What was done with the requests that are being answered. */
+  /** Routing decisions of requests in flight. */
   readonly choices = new WeakMap<Asked, Choice>();
   /** Whose turn it is behind each port of a Service. */
   readonly #turns = new Map<string, number>();

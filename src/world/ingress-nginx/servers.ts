@@ -1,4 +1,4 @@
-/** From Ingresses to what nginx is configured with: servers by host, and their places, as it looks through them. */
+/** Translates Ingresses into nginx servers by host, with locations in match order. */
 import { objectKey, type Ingress, type IngressBackend } from "../kit/api";
 import { compareCodePoints } from "../kit/shared";
 import { isPattern, rulesOf, type Rules } from "./annotations";
@@ -38,7 +38,7 @@ export interface Server {
 interface Draft {
   readonly host: string;
   locations: Location[];
-  /** The paths themselves of what is asked for with all that is below it: for whoever has no rule for just them. */
+  /** Exact locations implied by prefix paths, used unless an explicit exact rule exists. */
   readonly implied: Location[];
   tls: string | undefined;
 }

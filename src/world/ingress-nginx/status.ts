@@ -1,4 +1,4 @@
-/** One of the controller's pods leads, and writes into each Ingress at which address it can be reached. */
+/** The leading controller pod writes its addresses to each Ingress's status. */
 import {
   copyWith,
   deepEqual,
@@ -84,7 +84,7 @@ export function* updateStatus(
   }
 }
 
-/** Where people reach the controller; undefined: nobody says so now. */
+/** The controller's external addresses, or undefined if currently unknown. */
 function* addresses(
   client: RestClient,
   { namespace, pod, publishService }: Pick<StatusOptions, "namespace" | "pod" | "publishService">,

@@ -1,4 +1,4 @@
-/** ip-masq-agent: reads its file again and again, and tells its machine from whom pods are not to be hidden. */
+/** ip-masq-agent: polls its configuration file and sets the machine's non-masqueraded destinations. */
 import { addressBits, isWithin, klogLine, parseCidr, parseGoDuration } from "../kit/api";
 import { ordinary, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";

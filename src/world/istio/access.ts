@@ -1,9 +1,9 @@
-/** Whom a proxy lets in: PeerAuthentications and AuthorizationPolicies. */
+/** Evaluates PeerAuthentications and AuthorizationPolicies. */
 import { addressBits, isWithin, parseCidr, type ApiRequest } from "../kit/api";
 import { own } from "../kit/shared";
 import type { Config, Spec } from "./kinds";
 
-/** What is said there holds in all namespaces. */
+/** Policies in this namespace apply mesh-wide. */
 export const ROOT = "istio-system";
 
 /** A pod, as policies and routes choose it. */
@@ -15,7 +15,10 @@ export interface Workload {
 export const selects = (wanted: Workload["labels"] | undefined, { labels }: Workload): boolean =>
   Object.entries(wanted ?? {}).every(([name, value]) => labels[name] === value);
 
-/** `STRICT`, `PERMISSIVE` or `DISABLE`: the narrowest that says something of a port has it. The oldest come first. */
+/**
+ * A port's mode (`STRICT`, `PERMISSIVE` or `DISABLE`), from the narrowest policy that sets one. `all` is oldest
+ * first.
+ */
 export function modeOf(all: readonly Config<"PeerAuthentication">[], pod: Workload, port: number): string {
   const find = (namespace: string, isNarrow: boolean): Spec<"PeerAuthentication"> | undefined =>
     all.find((one) => {
@@ -79,7 +82,7 @@ function isAt(block: string, ip: string): boolean {
 type Texts = readonly string[] | undefined;
 type Rule = NonNullable<Policy["spec"]["rules"]>[number];
 
-/** A field of HTTP cannot be told of other protocols: who allows by it does not, who denies by it does. */
+/** On non-HTTP traffic, HTTP fields never match in ALLOW rules and always match in DENY rules. */
 function fits({ from = [], to = [], when = [] }: Rule, attempt: Attempt, policy: Policy): boolean {
   const { principal, ip, request } = attempt;
   const [, , namespace = "", , account = ""] = principal.split("/");

@@ -1,4 +1,4 @@
-/** `istioctl analyze`: namespaces and pods without proxies, and what VirtualServices name that is not there. */
+/** `istioctl analyze`: finds namespaces and pods without proxies, and dangling references in VirtualServices. */
 import type { Task } from "../kit/kernel";
 import { at, jsonOrText, recordsIn, textIn, textsIn, type GoFlags } from "../kit/shared";
 import { misused, type ShellIo } from "../kit/shell";

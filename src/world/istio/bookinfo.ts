@@ -1,4 +1,4 @@
-/** Istio's bookshop: its page asks for details and reviews, and two versions of the reviews ask for ratings. */
+/** Istio's Bookinfo: the product page calls details and reviews, and two versions of reviews call ratings. */
 import { bodyOf, html, json, later, plain } from "../kit/answers";
 import { decodeBase64, encodeBase64, queryOf } from "../kit/api";
 import type { Entry } from "../kit/entry";
@@ -23,7 +23,7 @@ interface Got {
   readonly value: unknown;
 }
 
-/** Asks one of the others about a book, with the headers that routes and traces go by. */
+/** Calls another Bookinfo service, propagating routing and tracing headers. */
 function* ask(call: Call, name: string, id: string, given: Asked["headers"], timeout: Micros): Task<Got> {
   const { variables, process } = call;
   const domain = variables.get("SERVICES_DOMAIN");
@@ -36,7 +36,7 @@ function* ask(call: Call, name: string, id: string, given: Asked["headers"], tim
   return { status: got.ok ? got.status : 500, value: { error } };
 }
 
-/** The page waits three seconds for each, and asks twice for reviews. */
+/** The page uses a 3 s timeout per call and tries reviews twice. */
 function* fetched(call: Call, name: string, id: string, user: string, asked: Asked): Task<Got> {
   const { "end-user": _, ...others } = asked.headers;
   const headers = user === "" ? others : { ...others, "end-user": user };
@@ -120,7 +120,7 @@ function productPage(asked: Asked, call: Call): Answer {
   });
 }
 
-/** One that answers `/NAME/ID`, and says how it is. */
+/** A service that handles `/NAME/ID` and `/health`. */
 const about =
   (name: string, answer: (id: number, asked: Asked, call: Call) => Answer) =>
   (asked: Asked, call: Call): Answer => {

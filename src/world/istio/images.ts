@@ -28,7 +28,7 @@ function validated({ kind: { kind }, object }: Review): Judgement {
   return { warnings: unheeded.map((path) => `${path}: unknown, or nothing acts on it in Kubarium`) };
 }
 
-/** What istiod answers the API server, which asks it of new pods and of Istio's own kinds. */
+/** istiod's admission webhooks: sidecar injection and validation of Istio's kinds. */
 function reviewed(asked: Asked, call: Call): Answer {
   const review = reviewIn(asked);
   if (review === undefined) return plain("");

@@ -1,4 +1,4 @@
-/** istiod: watches the API, tells each proxy what to do, and makes the proxies of Gateways. */
+/** istiod: watches the API, configures each proxy and creates Gateway proxies. */
 import { GatewayController } from "../envoy/controller";
 import type { Maker } from "../envoy/makers";
 import type { Translation } from "../envoy/translate";
@@ -75,7 +75,7 @@ export class Istiod {
   readonly #client: RestClient;
   readonly #informers: InformerFactory;
   readonly #changed: Signal;
-  /** The proxies that listen, and what each was told last. */
+  /** Subscribed proxies, with the configuration last sent to each. */
   readonly #proxies = new Map<Exchange, string>();
   #found: Translation | undefined;
 

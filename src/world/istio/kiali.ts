@@ -1,4 +1,4 @@
-/** Kiali: who has asked whom in the mesh, as Prometheus has counted it. Its graph is a table here. */
+/** Kiali: shows mesh traffic from Prometheus, as a table instead of a graph. */
 import { html, later, plain } from "../kit/answers";
 import type { Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";

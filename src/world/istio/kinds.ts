@@ -1,4 +1,4 @@
-/** Istio's kinds: the fields that are acted on here, and what is said of all others. */
+/** Istio's kinds: the supported fields, and messages for unsupported ones. */
 import { addressBits, parseCidr, parseGoDuration, type ApiObject } from "../kit/api";
 import { at, compileExpression, ExpressionError, isRecord, own, recordsIn } from "../kit/shared";
 
@@ -136,7 +136,7 @@ export interface Remarks {
   readonly unheeded: string[];
 }
 
-/** Conditions of an AuthorizationPolicy that can be told here. */
+/** Supported AuthorizationPolicy condition keys. */
 const KEY = /^(?:request\.headers\[[^\]]+\]|source\.(?:ip|namespace|principal)|destination\.port)$/;
 
 function isExpression(source: string): boolean {
@@ -166,7 +166,7 @@ const PLAIN: Readonly<Record<string, (value: unknown) => boolean>> = {
   "block of addresses": textThat((text) => (parseCidr(text) ?? addressBits(text)) !== undefined),
 };
 
-/** Keys of conditions that cannot be told, and paths with templates. */
+/** True for unsupported condition keys and templated paths. */
 const isBeyond = (path: string, text: string): boolean =>
   path.endsWith("].key") ? !KEY.test(text) : /paths\[\d+\]$/i.test(path) && text.includes("{*");
 

@@ -1,4 +1,4 @@
-/** What istiod tells one proxy, from all that it knows. */
+/** Computes the configuration that istiod sends to one proxy. */
 import { bestHost, commonHost, covers } from "../envoy/hosts";
 import type { PortTable } from "../envoy/table";
 import type { Translation } from "../envoy/translate";
@@ -34,7 +34,7 @@ export interface Orders {
   readonly peers: Readonly<Record<string, Peer>>;
   /** By `ip:port`. */
   readonly outbound: Readonly<Record<string, Outbound>>;
-  /** What ports of Services and of pods speak, by `ip:port`. Of others the first request tells. */
+  /** Protocols of Service and pod ports, by `ip:port`. Others are detected from the first request. */
   readonly protocols: Readonly<Record<string, "http" | "tcp">>;
   /** Of a gateway. */
   readonly listeners: readonly Listener[];
@@ -48,7 +48,7 @@ export interface World extends Pick<Backends, "slices"> {
   readonly peers: Orders["peers"];
   /** The oldest first. */
   readonly configs: { readonly [K in Kind]: readonly Config<K>[] };
-  /** What the kinds of the Gateway API say. */
+  /** The translated Gateway API objects. */
   readonly found: Translation | undefined;
   readonly logsRequests: boolean;
   secret(key: string): Secret | undefined;

@@ -1,4 +1,4 @@
-/** Istio's proxy: beside a pod's containers all their connections pass through it; alone it is a gateway. */
+/** Istio's proxy: a sidecar that intercepts all of a pod's connections, or a standalone gateway. */
 import { certificateOf } from "../envoy/envoy";
 import { entryFor } from "../envoy/table";
 import { newId, plain } from "../kit/answers";
@@ -42,7 +42,7 @@ class Mutual {
   }
 }
 
-/** The ports that connections from outside were meant for, which the kernel keeps for the proxy. */
+/** The original destination ports of redirected inbound connections. */
 const meantPorts = new WeakMap<Connection, number>();
 
 /** istio-init: from now on the pod's connections end at the proxy, whether that runs or not. */
@@ -54,7 +54,7 @@ export function divert({ process: { host, ip } }: Call): void {
     if (!incoming)
       return isProxy || connection.ip === ip || connection.ip.startsWith("127.") ? undefined : OUTBOUND;
     const isInside = source === ip && (!isProxy || connection.seenFrom === INSIDE);
-    // Upstream has the kubelet's probes go to a port of the proxy, which asks without its rules.
+    // Upstream redirects kubelet probes to a proxy port that bypasses the rules.
     if (isInside || OWN_PORTS.includes(port) || client === host.processes.get("kubelet")) return undefined;
     meantPorts.set(connection, port);
     return INBOUND;
@@ -249,7 +249,7 @@ export class Proxy {
     } else if (denied !== undefined || !isPassedOn(this.#process, exchange)) connection.abort();
   }
 
-  /** What it tells the next one of a request. */
+  /** Headers added to a forwarded request. */
   #added({ headers }: ApiRequest, { side, port }: Way, ip: string, principal: string): ApiRequest["headers"] {
     const before = headers["x-forwarded-for"];
     const scheme = this.#open.get(port) === true ? "https" : "http";

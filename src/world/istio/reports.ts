@@ -1,4 +1,4 @@
-/** What a proxy tells of its requests: lines of its log, and counts for Prometheus. */
+/** A proxy's access log lines and Prometheus counters. */
 import { formatMicroTime, type ApiRequest } from "../kit/api";
 import { MS, type Micros } from "../kit/kernel";
 import { ipOf, type Orders, type Peer } from "./orders";
@@ -9,7 +9,7 @@ export interface Done extends Outcome {
   readonly request: ApiRequest;
   readonly from: Micros;
   readonly took: Micros;
-  /** Who asked, for which `ip:port`, and by which route it went. */
+  /** The client address, original destination (`ip:port`) and route. */
   readonly ip: string;
   readonly meant: string;
   readonly route: string;

@@ -1,4 +1,4 @@
-/** A rule of a VirtualService as an entry in the table of a proxy. */
+/** Converts a VirtualService rule to a route table entry. */
 import type { Entry, Target } from "../envoy/table";
 import { parseGoDuration, type Filter, type RouteMatch } from "../kit/api";
 import type { HttpRule, Match, TextMatch } from "./kinds";
@@ -9,7 +9,7 @@ export interface Cluster extends Target {
   readonly name?: string;
   /** `DISABLE` or `ISTIO_MUTUAL`; undefined: as each pod can. */
   readonly tls?: string | undefined;
-  /** They are asked one after the other, and not by chance. */
+  /** Balance round-robin instead of randomly. */
   readonly inTurn?: boolean;
 }
 

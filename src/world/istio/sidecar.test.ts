@@ -24,7 +24,7 @@ it("Istio puts its proxy beside pods of the namespaces that want it", () => {
   ask(`kubectl apply -f - <<'EOF'${WEBHOOK}\nEOF`);
   ask("kubectl create namespace mesh && kubectl label namespace mesh istio-injection=enabled");
   ask("kubectl run web --image=nginx -n mesh; kubectl run web --image=nginx");
-  // This istiod tells its proxies nothing, so they wait.
+  // This istiod sends no configuration, so its proxies wait.
   expect(ask("sleep 20; kubectl get pod web -n mesh --no-headers")).toMatch(/^web +0\/2 +Init:1\/2 +0 /);
   expect(ask("kubectl get pod web --no-headers")).toMatch(/^web +1\/1 +Running +0 /);
   const image = "kubectl get pod web -n mesh -o jsonpath='{.spec.initContainers[1].image}'";

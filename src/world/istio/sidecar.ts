@@ -1,15 +1,14 @@
-/** What istiod and istioctl make of a pod: it gets a proxy beside its containers. */
+/** Sidecar injection, shared by istiod and istioctl. */
 import { at, isRecord, recordsIn, textIn } from "../kit/shared";
 
 type Fields = Readonly<Record<string, unknown>>;
 
 const INJECT = "sidecar.istio.io/inject";
 export const XDS_PORT = 15_012;
-/** Whom proxies ask, unless they are told otherwise. */
+/** The default discovery address. */
 export const ISTIOD = `istiod.istio-system.svc:${XDS_PORT}`;
 export const READY = { httpGet: { path: "/healthz/ready", port: 15_021 } };
 export const METRICS = { path: "/stats/prometheus", port: 15_020 };
-/** What tells Prometheus of that. */
 export const SCRAPED = {
   "prometheus.io/scrape": "true",
   "prometheus.io/path": METRICS.path,
@@ -44,7 +43,7 @@ function proxy(image: string, env: readonly object[]): readonly object[] {
 
 const fieldsOf = (value: unknown): Fields => (isRecord(value) ? value : {});
 
-/** A pod or a template as it is to be. Gateways have a container that is the proxy, and say so with its image. */
+/** Injects the proxy into a pod or template. A gateway already has a proxy container, marked by its image. */
 export function injected(
   pod: unknown,
   image: string,

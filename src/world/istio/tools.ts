@@ -1,4 +1,4 @@
-/** istioctl: puts the mesh into the cluster, and says how it fares there. */
+/** istioctl: installs the mesh and reports its status. */
 import type { Task } from "../kit/kernel";
 import { readObjects, readyIn } from "../kit/manifests";
 import { at, goFlags, isRecord, own, recordsIn, textIn, type GoFlags } from "../kit/shared";
@@ -6,7 +6,7 @@ import { misused, programs, type Child, type ShellIo, type Tool } from "../kit/s
 import { analyze } from "./analyze";
 import { injected } from "./sidecar";
 
-/** What the real program takes with these commands. Most of it changes nothing here. */
+/** The real CLI's flags for these commands. Most are ignored. */
 const FLAGS = `address= all-namespaces,A analyzer= as-group= as-uid= as= authority= browser cert-dir= charts= color
   context= ctrlz-port= dry-run failure-threshold= filename,f= force ignore-unknown injectConfigFile=
   injectConfigMapName= insecure istioNamespace,i= kubeclient-timeout= kubeconfig,c= list-analyzers,L log-as-json

@@ -1,4 +1,4 @@
-/** Jenkins: it makes itself a password, serves its pages, and its image can add plugins. */
+/** Jenkins: generates an admin password, serves its pages and supports installing plugins. */
 import { html } from "../kit/answers";
 import { debian, init, ordinary, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";

@@ -1,4 +1,4 @@
-/** KEDA: its operator measures, and its server hands that to the API as `external.metrics.k8s.io`. */
+/** KEDA: the operator collects metrics, and its server exposes them as `external.metrics.k8s.io`. */
 import { JSON_TYPE } from "../kit/answers";
 import { imageRunning } from "../kit/controller-image";
 import type { Entry } from "../kit/entry";
@@ -9,7 +9,7 @@ import { readJson } from "../kit/shared";
 import { standIn, standInThat } from "../kit/stand-in";
 import { EXTERNAL, Keda } from "./keda";
 
-/** Where the operator tells what it has measured. */
+/** The port on which the operator serves its metrics. */
 const MEASURES_PORT = 9666;
 
 const kedaOperator: Executable = function* (call) {

@@ -1,4 +1,4 @@
-/** KEDA's operator: an autoscaler for each ScaledObject, the metrics for it, and the step between 0 and 1. */
+/** KEDA's operator: creates an HPA per ScaledObject, supplies its metrics and scales between 0 and 1. */
 import { JSON_TYPE } from "../kit/answers";
 import {
   decodeBase64,
@@ -106,7 +106,7 @@ export class Keda {
     return yield* this.#operator.reconcile(row, SCALED, scaled);
   }
 
-  /** What its server of metrics asks for. */
+  /** Handles requests from KEDA's metrics server. */
   answer({ path, query }: Asked): Answer {
     const [, namespace, metric] = /\/namespaces\/([^/]+)\/([^/]+)$/.exec(path) ?? [];
     if (metric === undefined) return { status: 200, body: "ok" };

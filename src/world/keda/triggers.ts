@@ -1,4 +1,4 @@
-/** What KEDA's triggers measure, and what they call it. */
+/** KEDA triggers: their measurements and metric names. */
 import { findTimeZone, isPodTerminal, parseSchedule, pods } from "../kit/api";
 import type { RestClient } from "../kit/client";
 import { SECOND, type Task } from "../kit/kernel";
@@ -21,7 +21,7 @@ interface Trigger {
   readonly name: (settings: Settings, namespace: string) => string;
   /** How much one replica is to have. */
   readonly target: (settings: Settings) => string;
-  /** The setting that says up to which value nothing has to run. */
+  /** Name of the activation threshold setting. */
   readonly activation?: string;
   readonly measure: (settings: Settings, place: Place) => Task<Result<number, string>>;
 }

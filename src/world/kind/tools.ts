@@ -1,4 +1,4 @@
-/** kind, as tutorials begin with it: the cluster is there, and a context of kind's name leads to it. */
+/** kind, for tutorials: adds a kind-style context for the existing cluster instead of creating one. */
 import { keepNodePorts, refreshPorts, runtimeOf, type NodePort } from "../docker/engine";
 import { loadOnNodes } from "../docker/image-commands";
 import { copyTo, keepKindNodes, kindNodesOf } from "../docker/kind-nodes";
@@ -17,7 +17,7 @@ import {
 } from "../kit/shared";
 import { misused, programs, quotedForShell, readNamed, type ShellIo, type Tool } from "../kit/shell";
 
-/** What the real program takes with these commands. Most of it changes nothing here. */
+/** The real CLI's flags for these commands. Most are ignored. */
 const FLAGS = `all,all-clusters,A config= image= internal kubeconfig= loglevel= name,n= nodes= quiet,q retain
   verbosity,v= version wait=`;
 
@@ -100,7 +100,10 @@ const PATCHED = "/etc/kubernetes/kind.yaml";
 const AWAIT_API =
   "sleep 25; timeout 90 sh -c 'until kubectl get --raw /readyz; do sleep 2; done' 2> /dev/null";
 
-/** The masters' kubeadm writes the static pods anew of which patches speak. False: no API server answers then. */
+/**
+ * Regenerates the patched static pods with kubeadm on each master. Returns false if no API server responds
+ * afterwards.
+ */
 function* patchControlPlane(io: ShellIo, config: unknown, masters: readonly unknown[]): Task<boolean> {
   const { write } = programs.get().yaml;
   const patches = [config, ...recordsIn(at(config, "nodes"))]
@@ -120,7 +123,7 @@ function* patchControlPlane(io: ShellIo, config: unknown, masters: readonly unkn
   return (yield* io.output(AWAIT_API)).startsWith("ok");
 }
 
-/** Does what a configuration says to the machines that are there: labels, files, and the ports that lead to them. */
+/** Applies a configuration's labels, files and port mappings to the existing machines. */
 function* configure(io: ShellIo, file: string, config: unknown): Task<string> {
   const wanted = recordsIn(at(config, "nodes"));
   const nodes = yield* nodesOf(io);

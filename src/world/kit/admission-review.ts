@@ -1,4 +1,4 @@
-/** What the API server asks webhooks of a write, and what they answer (`admission.k8s.io/v1`). */
+/** Admission webhook requests and responses (`admission.k8s.io/v1`). */
 import { JSON_TYPE, plain } from "./answers";
 import { encodeBase64, type ApiObject } from "./api";
 import type { Answer, Asked } from "./runtime";
@@ -33,7 +33,7 @@ export interface Judgement {
 
 const isReview = (value: unknown): value is Review => isRecord(value) && isRecord(value["kind"]);
 
-/** The write that a request is about; undefined: it asks for something else. */
+/** Extracts the admission review from a request, if it has one. */
 export function reviewIn({ request }: Asked): Review | undefined {
   const body = isRecord(request) ? request["body"] : undefined;
   const review = isRecord(body) ? body["request"] : undefined;
@@ -52,7 +52,7 @@ export function answerTo({ uid }: Review, { refused, warnings = [], changes = []
   return { status: 200, headers: JSON_TYPE, body };
 }
 
-/** The answers of a webhook that changes what it is asked about. */
+/** Builds the handler of a mutating webhook. */
 export const mutating =
   (changesOf: (review: Review) => readonly Change[]) =>
   (asked: Asked): Answer => {

@@ -1,4 +1,4 @@
-/** How programs word their answers. */
+/** Helpers that build HTTP responses. */
 import type { Process, Task } from "./kernel";
 import type { Answer, Asked } from "./runtime";
 import { isRecord } from "./shared";
@@ -15,7 +15,7 @@ export const json = (value: unknown, status = 200): Answer => ({
   body: JSON.stringify(value),
 });
 
-/** An answer for which there is something to do first. */
+/** A response computed by a task. */
 export const later = (task: () => Task<Answer>): Answer => ({ status: 200, body: "", later: task });
 
 /** What somebody has sent, as text. */
@@ -31,10 +31,10 @@ export function newId({ kernel }: Process, use: string): string {
   return [8, 4, 4, 4, 12].map(part).join("-");
 }
 
-/** What programs say to HTTP that do not speak it. */
+/** A non-HTTP program's response to an HTTP request. */
 export const NO_HTTP: Answer = { status: 0, body: "" };
 
-/** An answer with what web servers say of themselves and of its length. */
+/** Adds the `Server` and `Content-Length` headers. */
 export function served(server: string, answer: Answer): Answer {
   const length = String(bytesIn(String(answer.body)));
   return { ...answer, headers: { server, ...answer.headers, "content-length": length } };

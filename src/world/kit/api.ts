@@ -1,4 +1,4 @@
-/** Handed on from the core: the Kubernetes API as data. */
+/** Re-exports from the core: Kubernetes API types and helpers. */
 export { celValue } from "../../sim/api/cel/cel";
 export { failuresOf, scopeOf, type CelPolicy } from "../../sim/api/cel/judge";
 export { copyWith } from "../../sim/api/copy";

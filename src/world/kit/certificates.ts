@@ -1,4 +1,4 @@
-/** What proxies prove to be, by the texts of their certificates. */
+/** Builds proxies' server certificates from PEM text. */
 import {
   decodeBase64,
   EPOCH_SECONDS,

@@ -1,4 +1,4 @@
-/** Handed on from the core: how components talk to the API. */
+/** Re-exports from the core: API clients and informers. */
 export { EventRecorder, objectRef } from "../../sim/client/event-recorder";
 export { Informer } from "../../sim/client/informer";
 export { InformerFactory } from "../../sim/client/informer-factory";

@@ -1,4 +1,4 @@
-/** Images of programs that work on the API. What else such a program does, a stand-in does. */
+/** Images that run a controller. A stand-in covers the program's other functions. */
 import type { RestClient } from "./client";
 import { debian, type Entry } from "./entry";
 import type { Task } from "./kernel";

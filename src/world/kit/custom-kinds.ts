@@ -1,4 +1,4 @@
-/** Kinds that somebody else has installed, for those whose programs know them. */
+/** Helpers for programs that use custom resources. */
 import { customResourceDefinitions, defineResource, type ApiObject, type ResourceDefinition } from "./api";
 import { Informer, type RestClient } from "./client";
 import { SECOND, type Task } from "./kernel";

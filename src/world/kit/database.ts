@@ -1,4 +1,4 @@
-/** Images of databases: they set themselves up by their environment, and serve. */
+/** Database images that initialize themselves from environment variables and then serve. */
 import { NO_HTTP } from "./answers";
 import { debian, ordinary, type Entry } from "./entry";
 import { gosu, standingIn, versioned } from "./helpers";
@@ -23,22 +23,22 @@ export interface Database {
   readonly program: string;
   /** Until it serves; the first time it takes as long again. */
   readonly startup: Micros;
-  /** A file that tells that it has been set up; undefined: it needs nothing for that. */
+  /** Path of the file that marks it as initialized. Absent if no initialization is needed. */
   readonly mark?: (call: Call) => string;
-  /** One of these variables must be there to set it up, or it says this and ends. */
+  /** Initialization requires one of these variables. Otherwise it prints the error and exits. */
   readonly needs?: { readonly variables: readonly string[]; readonly complaint: (call: Call) => string };
   readonly voice: Voice;
   /** It takes no UDP. */
   readonly onlyTcp?: boolean;
-  /** Runs the scripts that were given for its first start; false: one has failed. */
+  /** Runs the init scripts on first start. Returns false if one fails. */
   readonly runScripts?: (call: Call) => Task<boolean>;
-  /** Makes what is there at first, and answers: that of a database with a language of its own. */
+  /** Initial data and request handler, for databases with their own query language. */
   readonly first?: (call: Call) => void;
   readonly answer?: Serving["answer"];
   readonly clients?: Readonly<Record<string, Executable>>;
   /** Other names of its server. */
   readonly aliases?: readonly string[];
-  /** Its newest version, and what its programs say of theirs. */
+  /** The latest version, and the formatter for its programs' version output. */
   readonly version: readonly [newest: string, line: (name: string, version: string) => string];
   /** What else is in it. */
   readonly others?: string;

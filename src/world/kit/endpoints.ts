@@ -1,4 +1,4 @@
-/** Where the pods are that stand behind a port of a Service. */
+/** Resolves a Service port to its pod endpoints. */
 import { serviceOfSlice, type Endpoints, type EndpointSlice, type Service } from "./api";
 import type { Informer } from "./client";
 

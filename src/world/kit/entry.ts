@@ -15,7 +15,7 @@ export const debian: Layer = { id: "debian:trixie-slim", size: 29 * MIB };
 export const alpine: Layer = { id: "alpine:3.22", size: 3686 * KIB };
 export const busybox: Layer = { id: "busybox:1.37", size: 2150 * KIB };
 
-/** A program that is as most are but for what is said. */
+/** The default program behavior, with overrides. */
 export const ordinary = (more: Partial<Behaviour>): Behaviour => ({ ...ORDINARY, ...more });
 
 /** An image's first process, as `tini` and `dumb-init` are: starts what follows `--`. */

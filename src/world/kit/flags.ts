@@ -1,4 +1,4 @@
-/** How programs read their command lines. Servers get hundreds of flags from manifests, and refuse none. */
+/** Lenient flag lookup. Manifests pass hundreds of flags to servers, so none is rejected. */
 import { shellWord, type GoFlags } from "./shared";
 
 /** `--name=value` or `--name value`. */

@@ -1,4 +1,4 @@
-/** What applications with forms share: pages that work without scripts, and what is sent from them. */
+/** Helpers for script-free HTML forms and their submissions. */
 import { bodyOf, html } from "./answers";
 import { queryOf } from "./api";
 import type { Answer, Asked } from "./runtime";
@@ -6,7 +6,7 @@ import { escapedMarkup, isRecord, readJson } from "./shared";
 
 const isForm = ({ headers }: Asked): boolean => /urlencoded/.test(headers["content-type"] ?? "");
 
-/** What a form has sent; nothing, if the page was only asked for. */
+/** The submitted form fields. Empty unless the request is a POST. */
 export const sentIn = (asked: Asked): Readonly<Record<string, string>> =>
   asked.method === "POST" ? queryOf(bodyOf(asked)).query : {};
 
@@ -32,6 +32,6 @@ export const button = (name: string, value: string, label = value): string =>
 
 export const backTo = (location: string): Answer => ({ status: 302, headers: { location }, body: "" });
 
-/** What Express says where it has no route. */
+/** Express's response for an unknown route. */
 export const cannot = ({ method, path }: Asked): Answer =>
   html(`<pre>Cannot ${method} ${escapedMarkup(path)}</pre>\n`, 404);

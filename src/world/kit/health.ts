@@ -1,10 +1,10 @@
-/** How an object fares, as tools for GitOps judge it. */
+/** Object health, as assessed by GitOps tools. */
 import type { ApiObject } from "./api";
 import { at, recordsIn } from "./shared";
 
 export type Health = "Healthy" | "Progressing" | "Degraded" | "Missing";
 
-/** How an object fares, as Argo CD judges its kind. */
+/** Applies Argo CD's health check for the kind. */
 export function healthOf(kind: string, object: ApiObject): Health {
   const count = (path: string): number => Number(at(object, path) ?? 0);
   switch (kind) {

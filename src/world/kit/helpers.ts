@@ -1,4 +1,4 @@
-/** Small programs that many images have beside their own. */
+/** Helper programs shared by many images. */
 import { imageOf, versionOf, type Executable } from "./runtime";
 import { own } from "./shared";
 import { quotedForShell } from "./shell";
@@ -6,7 +6,7 @@ import { standIn } from "./stand-in";
 
 type Programs = Readonly<Record<string, Executable>>;
 
-/** Programs that the real image has and nobody models: a stand-in runs for each, and says so. */
+/** Stand-ins for the real image's unmodeled programs. Each identifies itself as a stand-in. */
 export const standingIn = (names: string): Programs =>
   Object.fromEntries(names.split(" ").map((name): [string, Executable] => [name, (call) => standIn(call)]));
 
@@ -15,9 +15,9 @@ export const gosu: Executable = ({ words: [, user = "", ...command], run }) =>
   run(["su", user.replace(/:.*/, ""), "-c", command.map(quotedForShell).join(" ")]);
 
 /**
- * The same programs, which say their version when they are asked for that alone.
- * @param line what one of them says then
- * @param flags by which they are asked
+ * Wraps programs so that they print their version when that is the only flag.
+ * @param line formats the version output
+ * @param flags matches the version flags
  */
 export function versioned(
   programs: Programs,
@@ -29,7 +29,7 @@ export function versioned(
     function* run(call) {
       const [, flag = "", more] = call.words;
       if (more !== undefined || !flags.test(flag)) return yield* program(call);
-      // In another image it came with a package, and the tag says nothing of it.
+      // In any other image the program came from a package, so the tag is not its version.
       const isHome = own(imageOf(call.context.container)?.programs, name) !== undefined;
       call.out(`${line(name, isHome ? versionOf(call.context, newest) : newest)}\n`);
       return 0;

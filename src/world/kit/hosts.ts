@@ -1,4 +1,4 @@
-/** Names of hosts that the internet does not have. */
+/** Detects hostnames that do not exist on the public internet. */
 import { compareText } from "./shared";
 import { isSlip } from "./typos";
 

@@ -1,4 +1,4 @@
-/** Handed on from the core: time, tasks, processes and the network. */
+/** Re-exports from the core: time, tasks, processes and networking. */
 export { Channel, type Connection, type Exchange } from "../../sim/kernel/connection";
 export { STREAM_END } from "../../sim/kernel/exchange";
 export { Future } from "../../sim/kernel/future";

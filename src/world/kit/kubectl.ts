@@ -1,4 +1,4 @@
-/** Handed on from the core: parts of kubectl and jq, for tools. They are large: images do without. */
+/** Re-exports from the core: parts of kubectl and jq. They are large, so only tools import them, not images. */
 export type { Command, Flag } from "../../sim/kubectl/cli/command";
 export { bare, fail, Failure } from "../../sim/kubectl/cli/failure";
 export { flagList } from "../../sim/kubectl/cli/help";

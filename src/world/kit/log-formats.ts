@@ -1,4 +1,4 @@
-/** How well-known programs write their logs. */
+/** Log formats of well-known programs. */
 import { formatTime, MONTH_NAMES } from "./api";
 import type { Micros } from "./kernel";
 import { versionOf, type Answered, type Asked, type Voice } from "./runtime";

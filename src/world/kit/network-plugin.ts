@@ -1,4 +1,4 @@
-/** What the pod of a network plugin does on each node: tells the firewall what its own kinds of policies mean there. */
+/** A network plugin's node agent: translates its own policy kinds into firewall rules. */
 import {
   isPodTerminal,
   namespaces,
@@ -30,12 +30,12 @@ export interface World {
 
 export interface Plugin {
   readonly kinds: readonly ResourceDefinition<Custom>[];
-  /** What policies mean for one pod, in the order in which they are asked. */
+  /** Translates the policies for one pod, in evaluation order. */
   readonly translate: (policies: readonly Custom[], pod: Pod, world: World) => readonly PluginPolicy[];
 }
 
 const LOOK = 500 * MS;
-/** The firewall forgets what it is not told again. */
+/** The firewall expires rules that are not resent. */
 const AGAIN = 10 * SECOND;
 
 export const hasAddress = (pod: Pod): boolean =>
@@ -56,9 +56,9 @@ export function rangesOf(port: unknown, among: readonly Pod[]): readonly (readon
 }
 
 /**
- * Other objects are watched only once there is a policy.
- * @param told is given what the firewall has taken
- * @param changed is called for each policy that comes, changes or goes
+ * Watches other objects only once a policy exists.
+ * @param onApplied receives the rules that the firewall accepted
+ * @param changed called when a policy is added, updated or deleted
  */
 export function* keepRules(
   client: RestClient,
@@ -96,7 +96,7 @@ export function* keepRules(
   }
 }
 
-/** An image with the file of a plugin, which its pod copies to the machine. */
+/** An image with a plugin binary, which its pod copies to the machine. */
 export const pluginImage = (names: string, path: string, plugin: string): Entry => ({
   ...UNKNOWN,
   names,

@@ -1,4 +1,4 @@
-/** Reads and writes within `reconcile`: one that fails ends the round, which is then retried. */
+/** API calls for use in `reconcile`. A failure aborts the round, which is then retried. */
 import { controllerRef, deepEqual, type ApiObject, type ResourceDefinition, type Status } from "./api";
 import { isNotFound, type RestClient } from "./client";
 import type { Task } from "./kernel";
@@ -22,7 +22,7 @@ export function* getObject<T extends ApiObject>(
   return orRetry(yield* client.get(def, namespace, name, { quiet: true }));
 }
 
-/** Those of all namespaces, or of `home` where it may not see more. undefined: the API has not answered. */
+/** Lists across all namespaces, or only in `home` if that is forbidden. Undefined if the API did not respond. */
 export function* listPermitted<T extends ApiObject>(
   client: RestClient,
   def: ResourceDefinition<T>,

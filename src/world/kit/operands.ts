@@ -1,12 +1,12 @@
-/** What operators make of their objects: pods of a kind with what leads to them, as data. */
+/** Declarative descriptions of the workloads and Services that operators create. */
 import { encodeBase64, type ApiObject, type StoredMeta } from "./api";
 import { ownedBy } from "./objects";
 import { at, longHash } from "./shared";
 
-/** An object of a kind that somebody has installed: nobody here knows more of it than what it says. */
+/** A custom resource with an unknown schema. */
 export type Custom = ApiObject & { readonly metadata: StoredMeta; readonly spec?: unknown };
 
-/** The objects of each kind that an operator has asked for. */
+/** The objects that an operator reads, by kind. */
 export type Read = ReadonlyMap<string, readonly Custom[]>;
 
 export type Labels = Readonly<Record<string, string>>;
@@ -27,7 +27,7 @@ export interface Workload {
   readonly containers: readonly DesiredContainer[];
   readonly resources?: unknown;
   readonly account?: unknown;
-  /** What else the spec of its pods says. */
+  /** Additional pod spec fields. */
   readonly more?: object;
   /** Each has a disk: its name, and how large it is. */
   readonly disk?: readonly [name: string, size: string] | undefined;

@@ -1,4 +1,4 @@
-/** What all operators do: see that what belongs to their objects is there, and say in their status how it fares. */
+/** A generic operator: creates each custom resource's dependents and reports their state in its status. */
 import {
   daemonSets,
   isControlledBy,
@@ -84,7 +84,7 @@ export class Operator {
     const wanted = workloads.reduce((sum, { replicas }) => sum + replicas, 0);
     if (row.report) yield* row.report(custom, ready >= wanted);
     const status = row.status?.(custom, ready, wanted);
-    // A schema may drop fields of it, so that the object alone does not tell whether it is written.
+    // The schema may prune status fields, so compare with the last write instead of the object.
     const text = JSON.stringify(status ?? {});
     if (status && this.#written.get(uid) !== text) yield* patchStatus(this.#client, def, custom, status);
     this.#written.set(uid, text);

@@ -1,4 +1,4 @@
-/** Parameters of templates, as workflows and pipelines have them. */
+/** Template parameters for workflows and pipelines. */
 import { goText } from "./api";
 import { isRecord, own, recordsIn, textIn } from "./shared";
 

@@ -1,4 +1,4 @@
-/** The API as programs in pods find it: by the variables and the token that every pod is given. */
+/** An in-cluster API client, configured from the pod's environment and service account token. */
 import { RestClient } from "./client";
 import type { Call } from "./runtime";
 

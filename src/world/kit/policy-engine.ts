@@ -1,4 +1,4 @@
-/** What policy engines have in common: they know objects of their own kinds, and judge writes by them. */
+/** Shared by policy engines, which evaluate writes against their custom resources. */
 import { answerTo, reviewIn, type Judgement, type Review } from "./admission-review";
 import { plain } from "./answers";
 import { resources, type ApiObject, type ResourceDefinition } from "./api";
@@ -12,9 +12,9 @@ import { textsIn } from "./shared";
 import { standIn, standInThat } from "./stand-in";
 
 export interface PolicyEngine {
-  /** What it does beside answering. */
+  /** Background work besides serving webhooks. */
   run(): Task;
-  /** @param path which of its webhooks is asked */
+  /** @param path identifies the webhook being called */
   judge(path: string, review: Review): Judgement;
 }
 

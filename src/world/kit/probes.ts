@@ -1,4 +1,4 @@
-/** Programs that only ask whether another is well. */
+/** Health check clients. */
 import { SECOND, type Task } from "./kernel";
 import type { Call } from "./runtime";
 import { fetchUrl } from "./shell";

@@ -1,4 +1,4 @@
-/** The loop of a controller, as controller-runtime has it: watch, queue a key, reconcile, retry or requeue. */
+/** A controller-runtime-style loop: watch, enqueue, reconcile, then retry or requeue. */
 import { deepEqual, objectKey, type ApiObject, type ResourceDefinition } from "./api";
 import { ExponentialLimiter, Informer, WorkQueue, type RestClient } from "./client";
 import { MS, SECOND, type Micros, type Task } from "./kernel";

@@ -1,4 +1,4 @@
-/** Programs that learners download: what stands for their files, archives of them, and checksums. */
+/** Downloadable programs: placeholder binaries, archives and checksums. */
 import { KUBERNETES_VERSION } from "./api";
 import { baseName, bytesOfText, programText, sha256, sha512, writeTar } from "./shared";
 

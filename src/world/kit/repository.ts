@@ -1,4 +1,4 @@
-/** What Argo CD's repo-server does: fetches a repository, and has its tools make manifests of what lies there. */
+/** Fetches a repository and renders its manifests, like Argo CD's repo-server. */
 import { isApiObject, readYaml, type ApiObject } from "./api";
 import type { Task } from "./kernel";
 import type { Call } from "./runtime";
@@ -17,7 +17,7 @@ export interface Source {
   readonly targetRevision: string;
   /** A chart of a repository of charts, in place of a path. */
   readonly chart: string;
-  /** What Helm is told beside that. */
+  /** Additional Helm options. */
   readonly helm: unknown;
   /** The release: the Application's name, and the namespace that it leads to. */
   readonly release: string;

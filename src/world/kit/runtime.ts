@@ -1,4 +1,4 @@
-/** Handed on from the core: what a program in a container has. */
+/** Re-exports from the core: the API for programs in containers. */
 export type { ContainerContext } from "../../sim/node/runtime/container-context";
 export { watchSyscalls, type Syscall } from "../../sim/node/runtime/cri/syscalls";
 export { fileTree, nodeAt, volumeAt, type FileTree } from "../../sim/node/runtime/cri/file-tree";

@@ -1,4 +1,4 @@
-/** Programs that make Secrets for which others wait, or people ask. What else most of them do, a stand-in does not. */
+/** Programs that create Secrets needed by other pods or by users. Most of their other behavior is not modeled. */
 import { encodeBase64, issue, makeAuthority, NO_NAMES, secrets as SECRETS } from "./api";
 import { isAlreadyExists } from "./client";
 import { imageRunning } from "./controller-image";

@@ -1,6 +1,6 @@
 import { imageOf, versionOf, type ContainerContext } from "./runtime";
 
-/** What `latest` is, of the servers that tell their version in more than one place. */
+/** The `latest` version of servers that report it in several places. */
 export const NEWEST = {
   apache: "2.4.66",
   mariadb: "12.1.2",
@@ -19,7 +19,7 @@ type Contained = Pick<ContainerContext, "container">;
 
 /** How the web servers call themselves. */
 export function nginxVersion(context: Contained): string {
-  // The tag of a system says nothing of its packages.
+  // A distribution's tag does not give the version of its packages.
   const isPackage = imageOf(context.container)?.more?.includes("nginx") === true;
   return `nginx/${isPackage ? NEWEST.nginx : withNginxPatch(versionOf(context, NEWEST.nginx))}`;
 }

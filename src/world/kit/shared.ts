@@ -1,4 +1,4 @@
-/** Handed on: the small helpers that the core uses, too. */
+/** Re-exports of utilities shared with the core. */
 export { bytesOfText, textOfBytes } from "../../shared/bytes-text";
 export { capital } from "../../shared/capital";
 export { compareCodePoints, compareText } from "../../shared/compare";

@@ -1,4 +1,4 @@
-/** Handed on from the core: files, the shell and its tools. */
+/** Re-exports from the core: files, the shell and its tools. */
 export { parseScript } from "../../sim/shell/parser";
 export type { Word } from "../../sim/shell/script";
 export { commandsOf } from "../../sim/shell/walk";

@@ -1,4 +1,4 @@
-/** The files that a web server shows. */
+/** Static file serving. */
 import { decoded, resolvePath } from "./shared";
 import { FileError, type Folders } from "./shell";
 
@@ -46,5 +46,5 @@ function read(files: Folders, path: string): Found {
   }
 }
 
-/** FastCGI travels as HTTP here. This header tells it apart, and names the file that is to be run. */
+/** FastCGI is simulated over HTTP. This header marks such a request and names its script. */
 export const SCRIPT_HEADER = "fastcgi-script-filename";

@@ -1,4 +1,4 @@
-/** What stands in for a program that nobody here knows: it fits its pod, listens where that says, and is well. */
+/** A stand-in for an unmodeled program: fits its pod's limits, listens on the declared ports and stays healthy. */
 import { ordinary } from "./entry";
 import { ANY_PORT, MS, SECOND, type Task } from "./kernel";
 import { grpcHealthProbe } from "./probes";
@@ -29,7 +29,7 @@ const PROGRAM = ordinary({
   voice: PLAIN,
 });
 
-/** As much memory as most programs take, where its pod gives it twice that. */
+/** The default memory usage, capped at half the container's limit. */
 function fitting({ resources: { memoryLimit } }: ContainerConfig): number {
   return Math.min(PROGRAM.memoryBytes, memoryLimit === 0 ? Infinity : Math.floor(memoryLimit / 2));
 }
@@ -80,14 +80,14 @@ export interface Facts {
   readonly memoryBytes?: number;
 }
 
-/** Runs whatever it is called. What somebody execs is done at once, went well, and says what it is. */
+/** Runs under any program name. An exec succeeds immediately and identifies itself as a stand-in. */
 export function standIn(call: Call, answer?: Serving["answer"], facts?: Facts): Task<number> {
-  // Most images have a command, and no entry point: `kubectl run -it NAME --image=… -- bash` takes its place.
+  // Most images have a command but no entrypoint, so `kubectl run -it NAME --image=… -- bash` replaces it.
   const [own, ...words] = call.words;
   return own === ENTRY && BY_HAND.test(words[0] ?? "") ? call.run(words) : standInThat(call, answer, facts);
 }
 
-/** Paths that say that no program has them: lessons on probes ask for such. */
+/** Paths that are clearly intended not to exist, as in lessons on probes. */
 const NO_PAGE = /does[-_/]?not[-_/]?exist|non-?exist|no-?such|not-?found|\b(?:wrong|invalid|404)\b/i;
 
 export const standInAnswer = ({ path }: Asked, { context: { sandbox, container } }: Call): Answer =>
@@ -95,7 +95,7 @@ export const standInAnswer = ({ path }: Asked, { context: { sandbox, container }
     ? { status: 404, body: "404 page not found\n" }
     : { status: 200, body: `${sandbox.name} ${container.image}\n` };
 
-/** The same, with answers of its own where there are any. */
+/** Runs a stand-in with an optional custom request handler. */
 export function* standInThat(call: Call, answer?: Serving["answer"], facts: Facts = {}): Task<number> {
   const { isMain, container } = call.context;
   // Who has a shell at the container's own terminal types one command after the other.
@@ -109,7 +109,7 @@ export function* standInThat(call: Call, answer?: Serving["answer"], facts: Fact
   if (container.mounts.some(({ readOnly }) => readOnly !== true)) call.process.spawn("logs", makeLogs(call));
   const { exposes = [] } = imageOf(container) ?? {};
   const named = facts.ports ?? [...new Set([...(expectedPorts(container) ?? []), ...exposes])];
-  // A Service may ask it on a port that its pod does not speak of.
+  // A Service may target a port that the pod does not declare.
   const isAlone = !call.context.sandbox.hostNetwork && expectedPorts(container) === undefined;
   const ports = isAlone && named.length === 0 ? [ANY_PORT] : named;
   if (ports.length === 0) return yield* behave(program, call);

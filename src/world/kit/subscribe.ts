@@ -1,9 +1,9 @@
-/** How a proxy learns what it is to do. */
+/** A proxy's configuration subscription. */
 import { SECOND, STREAM_END, type Task } from "./kernel";
 import { namesOf, type Call } from "./runtime";
 import { resolve } from "./shell";
 
-/** Asks `host:port`, again and again when the connection breaks. What it was told last stays in force. */
+/** Subscribes to `host:port`, reconnecting on failure. The last configuration stays in effect meanwhile. */
 export function* subscribe(call: Call, server: string, request: object, take: (item: unknown) => void): Task {
   const { process } = call;
   const [host = "", port] = server.split(":");

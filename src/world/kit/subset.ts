@@ -1,7 +1,7 @@
 import { deepEqual } from "./api";
 import { isRecord, listIn } from "./shared";
 
-/** Does an object have all that another one says? What it has beside that, defaults among it, does not matter. */
+/** True if `object` contains all of `subset`. Extra fields, such as defaults, are ignored. */
 export function hasSubset(object: unknown, subset: unknown): boolean {
   if (Array.isArray(subset)) {
     const items = listIn(object);

@@ -1,4 +1,4 @@
-/** Is one text the other with one letter too many, too few, another, or two that changed places? */
+/** True if two strings differ by one insertion, deletion, substitution or transposition. */
 export function isSlip(a: string, b: string): boolean {
   if (a === b || Math.abs(a.length - b.length) > 1) return false;
   let start = 0;

@@ -1,8 +1,11 @@
 /**
- * Which tags a repository has. The versions of an entry are written as `1.7-31 2.0-4/9`: of 1 the minor versions 7 to
- * 31, of 2 those to 4 with patches up to 9 (else up to 60); `8-25`: all of these major ones; `=v1 v2` names the tags
- * one by one; `*` is whatever looks like a version, `any` whatever there is. A `+` at the end: those before a
- * release, too, as `3.10.0a4` and `3.13.0rc1`.
+ * Matches tags against an entry's version spec:
+ * - `1.7-31`: 1.7 to 1.31, with patches up to 60
+ * - `2.0-4/9`: 2.0 to 2.4, with patches up to 9
+ * - `8-25`: major versions 8 to 25
+ * - `=v1 v2`: exactly these tags
+ * - `*`: any version-like tag; `any`: any tag
+ * - a trailing `+`: also prereleases, such as `3.10.0a4` and `3.13.0rc1`
  */
 
 const PATCHES = 60;

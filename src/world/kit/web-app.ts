@@ -24,9 +24,9 @@ export interface Hello {
   readonly tools?: Tools;
   readonly more?: Partial<Behaviour>;
   readonly image?: Partial<Image>;
-  /** A variable that says another port. */
+  /** Environment variable that overrides the port. */
   readonly portVariable?: string;
-  /** Another port, where something else says it. */
+  /** Overrides the port from another source. */
   readonly portOf?: (call: Call) => number | undefined;
   /** What else manifests call to start it. */
   readonly commands?: readonly string[];
@@ -60,7 +60,7 @@ export function hello(names: string, tags: string, given: Hello): Entry {
 
 interface Front {
   readonly port: number | ((call: Call) => readonly number[]);
-  /** A variable that says another port. */
+  /** Environment variable that overrides the port. */
   readonly portVariable?: string;
   /** What else manifests call to start it, and what else is in it. */
   readonly commands?: readonly string[];

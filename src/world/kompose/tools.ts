@@ -20,7 +20,7 @@ const CONTROLLERS = ["Deployment", "DaemonSet", "StatefulSet"];
 /** Flags of old, by their letters here. */
 const DEPRECATED = ["deployment", "daemon-set", "replication-controller"];
 
-/** What flags say of all services. */
+/** Flags that apply to all services. */
 interface Wishes {
   readonly controller: string | undefined;
   readonly replicas: number | undefined;

@@ -1,10 +1,10 @@
-/** krew, which installs plugins of kubectl. It has those whose programs are modelled here. */
+/** krew, the kubectl plugin manager. Offers only the plugins that are modeled. */
 import type { Task } from "../kit/kernel";
 import { GITHUB, type Release } from "../kit/releases";
 import { goFlags, KLOG_FLAGS, own } from "../kit/shared";
 import { misused, type ShellIo, type Tool } from "../kit/shell";
 
-/** What the real program takes with these commands. Most of it changes nothing here. */
+/** The real CLI's flags for these commands. Most are ignored. */
 const FLAGS = `archive= enable-netrc force manifest-url= manifest= netrc-file= no-update-index ${KLOG_FLAGS}`;
 
 /** What a plugin runs, and what it is for. */

@@ -1,15 +1,15 @@
 /**
- * The benchmark of the Center for Internet Security for Kubernetes, version 1.12, as kube-bench goes through it. A line
- * is a check: its number (`m`: a person has to judge), and what is asked. Its title and its remedy follow from that.
+ * The CIS Kubernetes Benchmark 1.12, as run by kube-bench. Each line has a check's number (`m` for manual) and its
+ * condition, from which the title and remediation are derived.
  *
- *     --flag=V      it is V; `?V`: or not set; `!V`: it is there, and has no V; `+V`: V is one of its values
- *     --a --b       all of them are set
- *     !--flag       it is not set
- *     600 PATH      nobody may do more with the file than that
- *     root PATH     it belongs to root
+ *     --flag=V      equals V; `?V`: or is unset; `!V`: is set, without V; `+V`: includes V
+ *     --a --b       all are set
+ *     !--flag       is not set
+ *     600 PATH      has at most these permissions
+ *     root PATH     is owned by root
  *
- * A kubelet's flag is followed by the field of its configuration. Behind `|` stands what the title calls it, or, where
- * nothing is asked, the title.
+ * A kubelet flag is followed by its configuration field. Text after `|` names the subject in the title, or is the
+ * whole title if there is no condition.
  */
 const MASTER = `
 1 Control Plane Security Configuration

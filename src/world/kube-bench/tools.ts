@@ -1,4 +1,4 @@
-/** kube-bench: holds the components of this machine to the CIS benchmark, by their command lines and files. */
+/** kube-bench: checks the command lines and files of this machine's components against the CIS benchmark. */
 import { goText } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import { archiveAtGitHub, type Release } from "../kit/releases";
@@ -6,7 +6,7 @@ import { at, goFlags, KLOG_FLAGS } from "../kit/shared";
 import { nameOf, programs, type ShellIo, type Tool } from "../kit/shell";
 import { check, TARGETS, type Check, type Facts } from "./benchmark";
 
-/** What the real program takes with these commands. Most of it changes nothing here. */
+/** The real CLI's flags for these commands. Most are ignored. */
 const FLAGS = `asff benchmark= check,c= config-dir,D= config= exit-code= group,g= include-test-output json junit
   noremediations noresults nosummary nototals outputfile= pgsql scored skip= targets,s= unscored version=
   ${KLOG_FLAGS}`;
@@ -98,7 +98,7 @@ function report(io: ShellIo, target: string, all: readonly Check[]): void {
   io.out(`\n== Summary ${target} ==\n${summary(all)}\n`);
 }
 
-/** On the workstation nothing of a cluster runs: a master has what is asked about. */
+/** The workstation runs no cluster components, so check a master instead. */
 function* elsewhere(io: ShellIo): Task<number> {
   const master = /\s(\S*master\S*)/.exec(io.files.read("/etc/hosts") ?? "")?.[1];
   if (io.known("ssh") === undefined || master === undefined)

@@ -1,4 +1,4 @@
-/** `kubectx` and `kubens`: choose a context, or a namespace, by a short word. */
+/** `kubectx` and `kubens`: switch the current context or namespace. */
 import type { Task } from "../kit/kernel";
 import { resolvePath } from "../kit/shared";
 import type { ShellIo, ShellProgram, Tool } from "../kit/shell";

@@ -1,4 +1,4 @@
-/** What the dashboard's forms ask of the API. */
+/** Turns the dashboard's form submissions into API requests. */
 import { findByName, findKind } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import { at, textIn } from "../kit/shared";

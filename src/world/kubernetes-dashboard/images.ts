@@ -1,6 +1,6 @@
 /**
- * The Kubernetes Dashboard. It asks the API with the token of whoever has signed in, or with its own where nobody has
- * to: so it shows what RBAC lets them see. Its pages are our own, and need no scripts.
+ * The Kubernetes Dashboard, with simplified script-free pages. Calls the API with the user's token, or its own if
+ * login is not required, so RBAC determines what it shows.
  */
 import { later } from "../kit/answers";
 import { selfSigned } from "../kit/certificates";
@@ -61,7 +61,7 @@ function tokenOf({ headers }: Asked, call: Call): string | undefined {
     /^Bearer (.+)/.exec(headers["authorization"] ?? "")?.[1] ??
     new RegExp(`(?:^|; )${COOKIE}=([^;]+)`).exec(headers["cookie"] ?? "")?.[1];
   if (given !== undefined && given !== SKIPPED) return given;
-  // Without TLS it has no login, unless it is told to.
+  // Without TLS, login is disabled by default.
   const asks = isSecure(call) || hasFlag(call, "enable-insecure-login");
   const isOwn = !asks || (given === SKIPPED && hasFlag(call, "enable-skip-login"));
   return isOwn ? (call.files.read(TOKEN) ?? "") : undefined;

@@ -1,4 +1,4 @@
-/** What the dashboard's pages are made of. */
+/** HTML helpers for the dashboard. */
 import { html } from "../kit/answers";
 import type { ResourceDefinition } from "../kit/api";
 import type { Task } from "../kit/kernel";
@@ -12,7 +12,7 @@ export type Api = (
   more?: { readonly body?: unknown; readonly type?: string; readonly accept?: string },
 ) => Task<{ readonly status: number; readonly text: string; readonly problem?: string }>;
 
-/** What an address or a form says. */
+/** Query or form parameters. */
 export type Fields = Readonly<Record<string, string>>;
 
 /** In the place of a namespace. */

@@ -1,4 +1,4 @@
-/** The dashboard's pages: lists as the API prints them, one object, a pod's log, and the forms that create. */
+/** Dashboard pages: resource tables, object details, pod logs and creation forms. */
 import { findByName, type ResourceDefinition } from "../kit/api";
 import { button, form } from "../kit/forms";
 import type { Task } from "../kit/kernel";

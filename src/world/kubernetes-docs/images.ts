@@ -1,4 +1,4 @@
-/** The guestbooks of the documentation. Their messages lie in redis: written to its leader, read from its followers. */
+/** Guestbooks from the Kubernetes docs. They write to the Redis leader and read from its followers. */
 import { html, JSON_TYPE, later, plain } from "../kit/answers";
 import type { Entry } from "../kit/entry";
 import { sentIn } from "../kit/forms";
@@ -8,7 +8,7 @@ import { escapedMarkup, jsonOrText } from "../kit/shared";
 import { front, page } from "../kit/web-app";
 import { askRedis, command } from "../redis/images";
 
-/** How the script of a page reads and writes. `read` gives undefined when redis does not answer. */
+/** A guestbook's storage. `read` returns undefined if Redis does not respond. */
 interface Book {
   read(): Task<readonly string[] | undefined>;
   add(messages: readonly string[], message: string): Task<unknown>;

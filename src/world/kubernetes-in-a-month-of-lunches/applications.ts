@@ -1,4 +1,4 @@
-/** The applications of "Learn Kubernetes in a Month of Lunches": what its exercises ask of them. */
+/** Apps from "Learn Kubernetes in a Month of Lunches", modeled as far as its exercises need. */
 import { nginxWith } from "../base/nginx/images";
 import { html, JSON_TYPE, plain } from "../kit/answers";
 import { formatTime } from "../kit/api";
@@ -33,7 +33,7 @@ export function settingsIn(
 export const settingsOf = (call: Call, ...sources: readonly string[]): ReadonlyMap<string, string> =>
   new Map(sources.flatMap((one) => settingsIn(call, one)).map(([key, value]) => [key.toLowerCase(), value]));
 
-/** @param said what it logs as it starts */
+/** @param said lines logged at startup */
 export function serve(
   call: Call,
   answer: (asked: Asked) => Answer,
@@ -63,7 +63,7 @@ export function dotnet(names: string, assembly: string, main: Executable, more: 
   return { names, ...common, entrypoint: ["dotnet", assembly], programs: { dotnet: run }, ...more, files };
 }
 
-/** Fails for good after so many numbers, if it is told to. */
+/** Optionally fails permanently after `FailAfterCallCount` calls. */
 const numbersApi: Executable = (call) => {
   const most = Number(call.variables.get("FailAfterCallCount")) || Infinity;
   let given = 0;
@@ -84,7 +84,7 @@ const numbersWeb: Executable = (call) => {
     html(page("<h1>KIAMOL Random Number Generator</h1>", ...lines));
   const told = (text: string): Answer => shown(`<p>${text}</p>`, `<p>(Using API at: ${url})</p>`);
   const proxy = call.variables.get("http_proxy");
-  // A proxy is asked for the path, and told the host.
+  // With a proxy, request the path from it and pass the original host.
   const [, host = "", path = "/"] = /^\w+:\/\/([^/]+)(.*)$/.exec(url) ?? [];
   const to = proxy === undefined ? url : proxy.replace(/\/$/, "") + path;
   const ask = (name: string, otherwise: () => Answer): Answer => {

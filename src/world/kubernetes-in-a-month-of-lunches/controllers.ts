@@ -1,4 +1,4 @@
-/** The controllers that "Learn Kubernetes in a Month of Lunches" writes for kinds of its own. */
+/** Custom controllers from "Learn Kubernetes in a Month of Lunches". */
 import {
   deployments,
   namespaces,
@@ -54,7 +54,7 @@ function controller(kind: string, added: Handler, deleted: Handler): Executable 
   };
 }
 
-/** Makes an object, and says how that went. */
+/** Creates an object and returns a message with the result. */
 function* make(client: RestClient, def: ResourceDefinition, object: Draft): Task<string> {
   const { name, namespace } = object.metadata;
   const made = yield* client.create(def, namespace, {

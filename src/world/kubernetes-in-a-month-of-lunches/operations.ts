@@ -1,4 +1,4 @@
-/** What "Learn Kubernetes in a Month of Lunches" runs in its chapters on proxies, limits, policies and users. */
+/** Apps from the proxy, limits, policy and user chapters of "Learn Kubernetes in a Month of Lunches". */
 import { html, json, plain } from "../kit/answers";
 import { alpine, ordinary, type Entry } from "../kit/entry";
 import { MS, SECOND, type Task } from "../kit/kernel";
@@ -15,7 +15,7 @@ import {
 import { fetchUrl, parseUrl } from "../kit/shell";
 import { dotnet, page, serve } from "./applications";
 
-/** Logs what the pod asks of others, and sends one address to another. */
+/** Logs the pod's outgoing requests and maps one URL to another. */
 const simpleProxy: Executable = (call) => {
   const set = (name: string): string | undefined => call.variables.get(`Proxy__${name}`);
   const port = Number(set("Port")) || 1080;
@@ -33,7 +33,7 @@ const simpleProxy: Executable = (call) => {
   return behave(ordinary({ memoryBytes: 30 * MIB, serving, voice }), call);
 };
 
-/** A program that does something again and again, until it is told to stop. */
+/** Runs `act` repeatedly until the container is stopped. */
 function repeating(call: Call, pause: number, act: (count: number) => Task | undefined): Task<number> {
   call.process.spawn(
     "work",
@@ -83,7 +83,7 @@ const PICTURE = {
   copyright: null,
 };
 
-/** The picture of the day: a page that asks one program for it, and has another note the visit. */
+/** The picture-of-the-day page, which calls an image API and an access log service. */
 const gallery: Executable = (call) => {
   const asks = [call.variables.get("IMAGE_API_URL") ?? "http://apod-api/image"];
   const url = call.variables.get("ACCESS_API_URL") ?? "http://apod-log/access-log";

@@ -1,4 +1,4 @@
-/** The to-do list of "Learn Kubernetes in a Month of Lunches": its items lie in a file, or in PostgreSQL. */
+/** The to-do app from "Learn Kubernetes in a Month of Lunches", backed by a file or PostgreSQL. */
 import { bodyOf, html, later, plain } from "../kit/answers";
 import type { Entry } from "../kit/entry";
 import type { Task } from "../kit/kernel";

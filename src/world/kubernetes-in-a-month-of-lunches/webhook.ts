@@ -1,4 +1,4 @@
-/** The admission webhook of "Learn Kubernetes in a Month of Lunches": pods without tokens, and without root. */
+/** The admission webhook from "Learn Kubernetes in a Month of Lunches": pods must not mount tokens or run as root. */
 import { answerTo, reviewIn } from "../kit/admission-review";
 import { plain } from "../kit/answers";
 import { certificateFrom } from "../kit/certificates";

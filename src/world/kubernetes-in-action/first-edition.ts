@@ -1,4 +1,4 @@
-/** The programs of well-known books and courses: what their chapters on probes, updates and volumes rest on. */
+/** Apps from well-known books and courses, for their chapters on probes, updates and volumes. */
 import { bodyOf, later, plain } from "../kit/answers";
 import { ordinary, runs, type Entry } from "../kit/entry";
 import { MINUTE, SECOND, type Process, type Task } from "../kit/kernel";
@@ -16,7 +16,6 @@ import {
 import { fetchUrl, question } from "../kit/shell";
 import { hello } from "../kit/web-app";
 
-/** How often each process has been asked. */
 const asked = new WeakMap<Process, number>();
 
 function count({ process }: Call): number {
@@ -65,7 +64,7 @@ function pet(request: Asked, call: Call): Answer {
   return plain(`You've hit ${podOf(call)}\nData stored on this pod: ${dataOf(call)}\n`);
 }
 
-/** Finds the other pets by the SRV records of their Service, and asks each. */
+/** Discovers peers through their Service's SRV records and queries each. */
 function* peers(call: Call): Task<Answer> {
   const { process, context } = call;
   const { dns } = context.sandbox;
@@ -93,7 +92,7 @@ const batch: Executable = function* (call) {
 
 const SAYINGS = ["A short saying oft contains much wisdom.", "Fortune favours the prepared."];
 
-/** Writes a new saying into the folder that a web server beside it shows. */
+/** Periodically writes a fortune to the folder that a sibling web server serves. */
 const fortune: Executable = function* (call) {
   const every = Number(call.words[1] ?? call.variables.get("INTERVAL") ?? 10) || 10;
   for (let at = 0; ; at++) {
@@ -104,7 +103,7 @@ const fortune: Executable = function* (call) {
   }
 };
 
-/** A whale says what follows `cowsay`. */
+/** Prints the arguments of `cowsay` in a whale's speech bubble. */
 const cowsay: Executable = function* (call) {
   const text = call.words.slice(1).join(" ");
   const edge = (sign: string): string => ` ${sign.repeat(text.length + 2)}\n`;

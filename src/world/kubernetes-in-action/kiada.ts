@@ -55,7 +55,7 @@ function question(body: string): string {
   return `${textIn(read, "text")}\n${answers.join("")}`;
 }
 
-/** Asks for a quote, then for a question, and shows both. */
+/** Fetches a quote and then a quiz question, and renders both. */
 function whole(asked: Asked, call: Call): Answer {
   const [quotes, quiz] = [
     set(call, "QUOTE_URL", "http://localhost/quote"),

@@ -1,4 +1,4 @@
-/** The random generator of "Kubernetes Patterns": healthy, ready and slow to start as its pod says. */
+/** The random generator from "Kubernetes Patterns", with configurable health, readiness and startup delay. */
 import { json, newId, plain } from "../kit/answers";
 import { formatTime } from "../kit/api";
 import { debian, ordinary, type Entry } from "../kit/entry";

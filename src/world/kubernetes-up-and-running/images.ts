@@ -1,4 +1,4 @@
-/** kuard, the program of "Kubernetes: Up and Running": probes that fail when told to, keys to generate, a queue. */
+/** kuard from "Kubernetes: Up and Running": controllable probes, a key generation workload and a queue. */
 import { bodyOf, html, JSON_TYPE, later, plain } from "../kit/answers";
 import { formatTime } from "../kit/api";
 import { certificateFrom } from "../kit/certificates";
@@ -108,7 +108,7 @@ function memory({ method, path, query }: Asked, { process, context }: Call): Ans
 
 const TYPES: readonly DnsType[] = ["A", "AAAA", "CNAME", "PTR", "SRV"];
 
-/** Asks the pod's name server, with each domain of its search list until there is an answer. */
+/** Queries the pod's name server with each search domain until one resolves. */
 function* lookUp(wanted: unknown, { process, context }: Call): Task<Answer> {
   const type = TYPES.find((one) => one === textIn(wanted, "type").toUpperCase());
   if (type === undefined) return plain(`Unknown DNS type: ${textIn(wanted, "type")}\n`, 400);
@@ -169,7 +169,7 @@ function memq({ queues }: State, asked: Asked, process: Process): Answer {
 }
 
 function answer(asked: Asked, call: Call): Answer {
-  // Three more copies of all pages show how an Ingress tells paths apart.
+  // All pages are also served under /a, /b and /c, to demonstrate Ingress path routing.
   const path = asked.path.replace(/^\/[abc](?=\/)/, "");
   const state = stateOf(call.process);
   const [, name, api] = /^\/(healthy|ready)(\/api)?$/.exec(path) ?? [];
@@ -199,7 +199,7 @@ function versionOf({ context: { container } }: Call): string {
   return `v0.10.0-${COLOURS[tag] ?? tag}`;
 }
 
-/** Generates keys, so many or those that a queue asks for, and ends the program if it is to. */
+/** Generates a fixed number of keys or works through a queue, then optionally exits. */
 function* generate(call: Call): Task {
   const { process, words } = call;
   const say = (text: string): void => call.out(`${slashed(process.wallTime)} ${text}\n`);

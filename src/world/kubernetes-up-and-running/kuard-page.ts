@@ -1,4 +1,4 @@
-/** kuard's page. Its tabs ask the program's own API, as the real one's script does. */
+/** kuard's page. Its tabs call kuard's API, as the real page's script does. */
 import { html } from "../kit/answers";
 import { queryOf } from "../kit/api";
 import { button, sentIn } from "../kit/forms";
@@ -75,8 +75,8 @@ const TABS: Readonly<Record<string, readonly [title: string, tab: Tab]>> = {
 };
 
 /**
- * @param head what stands above all tabs
- * @param answer the program itself
+ * @param head markup above the tabs
+ * @param handler kuard's request handler
  */
 export function* kuardPage(asked: Asked, head: string, answer: (asked: Asked) => Answer): Task<Answer> {
   const api: Api = function* (method, address, body) {

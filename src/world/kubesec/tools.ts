@@ -1,10 +1,10 @@
-/** kubesec: points for what a manifest does for the safety of its pods, and against it. */
+/** kubesec: scores the pod security settings of a manifest. */
 import type { Task } from "../kit/kernel";
 import { archiveAtGitHub, type Release } from "../kit/releases";
 import { at, goFlags, isRecord, recordsIn, textIn, textsIn } from "../kit/shared";
 import { misused, programs, readNamed, type ShellIo, type Tool } from "../kit/shell";
 
-/** What the real program takes with these commands. Most of it changes nothing here. */
+/** The real CLI's flags for these commands. Most are ignored. */
 const FLAGS = `absolute-path debug exit-code= format,f= kubernetes-version= output,o= rules,r= schema-location=
   template,t=`;
 
@@ -26,7 +26,7 @@ const has =
   (path: string) =>
   (_spec: unknown, container: unknown): boolean =>
     at(container, path) !== undefined;
-/** A container says it, or its pod for all. */
+/** Tests the container's setting, falling back to the pod's. */
 const either = (field: string, test: (value: unknown) => boolean) => (spec: unknown, container: unknown) =>
   test(security(container, field) ?? security(spec, field));
 const numberAbove = (limit: number) => (value: unknown) => typeof value === "number" && value > limit;

@@ -1,4 +1,4 @@
-/** kustomize as a program of its own: builds as kubectl does, and writes what it is told into a kustomization. */
+/** Standalone kustomize: builds like kubectl, and edits kustomization files. */
 import type { Task } from "../kit/kernel";
 import { archiveAtGitHub, type Release } from "../kit/releases";
 import { at, isRecord, listIn, recordsIn, resolvePath, tryGoFlags, type GoFlags } from "../kit/shared";
@@ -14,7 +14,7 @@ const FLAGS = `autodetect resources= namespace= nameprefix= namesuffix= from-lit
   patch= group= version= kind= name= label-selector= force,f without-selector include-templates`;
 
 type Fields = Readonly<Record<string, unknown>>;
-/** Gives the fields that change, or says what is wrong. */
+/** Returns the changed fields or an error message. */
 type Edit = (old: Fields, words: readonly string[], given: GoFlags) => Fields | string;
 
 /** Entries of a list, with these in the place of those that have their names. */
@@ -58,7 +58,7 @@ const listed =
   (field: string): Edit =>
   (old, words) => ({ [field]: [...new Set([...listIn(old[field]), ...words])] });
 
-/** Says in today's fields what those of old say. */
+/** Migrates deprecated fields. */
 const fixed: Edit = ({
   bases,
   resources,

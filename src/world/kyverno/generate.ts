@@ -1,4 +1,4 @@
-/** Objects that Kyverno makes because others are there. */
+/** Kyverno generate rules, which create objects for trigger objects. */
 import type { Namespace } from "../kit/api";
 import type { Informer, RestClient } from "../kit/client";
 import type { Task } from "../kit/kernel";

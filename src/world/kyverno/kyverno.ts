@@ -1,4 +1,4 @@
-/** Kyverno: its admission controller judges and changes writes, others make objects and write reports. */
+/** Kyverno: the admission controller validates and mutates writes; other controllers generate objects and reports. */
 import type { Change, Judgement, Review } from "../kit/admission-review";
 import {
   clusterRoles,
@@ -91,7 +91,7 @@ export class Kyverno implements PolicyEngine {
     }
   }
 
-  /** Has the API server ask about the kinds that policies speak of, and says of each that it is in force. */
+  /** Registers webhooks for the kinds that policies match, and marks each policy ready. */
   *#admit(): Task {
     this.#followParams();
     const speak = (part: string): readonly string[] =>

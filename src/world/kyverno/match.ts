@@ -1,4 +1,4 @@
-/** Which objects a rule of Kyverno's is about, and how it sees them. */
+/** Matches Kyverno rules to objects, and presents workloads to them as pods. */
 import type { Review } from "../kit/admission-review";
 import { compileLabelSelector, type ApiObject, type LabelSelector } from "../kit/api";
 import { at, fits, isRecord, recordsIn, textIn, textsIn, wildcards } from "../kit/shared";
@@ -21,7 +21,7 @@ export interface View {
   readonly path: readonly string[];
 }
 
-/** It has the name of what makes it, unless it says one. */
+/** A pod template's name defaults to its owner's. */
 const podIn = (object: ApiObject | null, path: readonly string[]): ApiObject | null => {
   const template = at(object, path.join("."));
   if (!isRecord(template)) return null;

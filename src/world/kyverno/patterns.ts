@@ -1,4 +1,4 @@
-/** Patterns of Kyverno's policies: an object as it has to be, with anchors for what may be missing. */
+/** Kyverno patterns: an object's required shape, with anchors for optional parts. */
 import { compareQuantities, parseGoDuration, quantityProblem } from "../kit/api";
 import { fits, isRecord, listIn, own, wildcards } from "../kit/shared";
 

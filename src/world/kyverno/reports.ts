@@ -1,4 +1,4 @@
-/** PolicyReports: for each object what the policies say of it. */
+/** PolicyReports with the policy results for each object. */
 import type { Review } from "../kit/admission-review";
 import { EPOCH_SECONDS, type ApiObject, type ResourceDefinition } from "../kit/api";
 import type { Informer, RestClient } from "../kit/client";

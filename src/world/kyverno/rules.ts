@@ -1,4 +1,4 @@
-/** What the rules of Kyverno's policies say of a write, and what they make of it. */
+/** Evaluates Kyverno's validate and mutate rules. */
 import type { Review } from "../kit/admission-review";
 import {
   applyJsonPatch,
@@ -118,7 +118,7 @@ const isPolicy = (value: unknown): value is CelPolicy => isRecord(value);
 /** Finds the object that an expression knows as `params`. */
 export type ParamFinder = (paramKind: unknown, reference: unknown, namespace: string) => unknown;
 
-/** What a policy says of a write. */
+/** Validates a write against a policy. */
 export function findingsOf(
   policy: Custom,
   review: Review,

@@ -1,4 +1,4 @@
-/** What stands between `{{` and `}}` in Kyverno's policies: JMESPath, as far as most of them need it. */
+/** Evaluates `{{ … }}` in Kyverno policies, with the commonly used subset of JMESPath. */
 import { isRecord, jsonOrText, listIn, own } from "../kit/shared";
 
 /** An expression that cannot be worked out. */
@@ -68,7 +68,7 @@ class Search {
     return true;
   }
 
-  /** The first that is something, and what is asked of it behind a bar. */
+  /** Evaluates `||` alternatives and `|` pipes. */
   #either(from: unknown): unknown {
     let value = this.#path(from);
     for (;;)

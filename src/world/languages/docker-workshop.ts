@@ -1,4 +1,7 @@
-/** The list of things to do from Docker's workshop. Its repository here asks Node for this in place of its code. */
+/**
+ * The to-do app from Docker's workshop. Its simulated repository requires this module instead of containing the
+ * code.
+ */
 import { json, later, newId, plain } from "../kit/answers";
 import { ordinary } from "../kit/entry";
 import { backTo, button, cannot, fieldsOf, form, sheet } from "../kit/forms";

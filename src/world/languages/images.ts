@@ -1,4 +1,4 @@
-/** Images with a language to run one's own programs in. Small ones in JavaScript, Python and Go are understood. */
+/** Language runtime images. Small JavaScript, Python and Go programs are interpreted. */
 import { HTML, html } from "../kit/answers";
 import { busybox, debian, ordinary, type Entry, type InUnknownImages } from "../kit/entry";
 import { flagOf } from "../kit/flags";
@@ -111,7 +111,7 @@ function digitsOfPi(digits: number): string {
   return `${text.charAt(0)}.${text.slice(1, digits)}`;
 }
 
-/** Far more than the lesson on Jobs asks for, which is 2000. */
+/** Well above the 2000 digits that the Jobs lesson computes. */
 const MOST_DIGITS = 10_000;
 
 /** The one program that everybody runs in it, in the lesson on Jobs, reckons π. */
@@ -164,7 +164,7 @@ const node: Executable = (call) => {
   });
 };
 
-/** `npm start` and `npm run NAME` do what `package.json` says; what is to be installed is taken as there. */
+/** `npm start` and `npm run NAME` run `package.json` scripts. Dependencies are assumed to be installed. */
 const npm: Executable = function* (call) {
   const [, verb = "", other = ""] = call.words;
   if (/^(?:install|i|ci)$/.test(verb)) return yield* installed(call);

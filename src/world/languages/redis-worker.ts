@@ -1,10 +1,10 @@
-/** The worker of the lesson on Jobs: takes piece after piece of work from a list in redis until that is empty. */
+/** The worker from the Jobs lesson: processes items from a Redis list until it is empty. */
 import { newId } from "../kit/answers";
 import { SECOND, type Task } from "../kit/kernel";
 import type { Call } from "../kit/runtime";
 import { askRedis } from "../redis/images";
 
-/** What a script asks of `rediswq`, the lesson's library; undefined: it is another script. */
+/** Extracts the settings of the lesson's `rediswq` library. Undefined if the script does not use it. */
 export function queueOf(script: string): { name: string; host: string; pause: number } | undefined {
   const [, args] = /\bRedisWQ\(([^)]*)\)/.exec(script) ?? [];
   if (args === undefined) return undefined;

@@ -1,4 +1,4 @@
-/** What Linkerd answers the API server, which asks it about new pods. */
+/** Linkerd's proxy injection webhook. */
 import { mutating, type Change, type Review } from "../kit/admission-review";
 import { imageRunning } from "../kit/controller-image";
 import type { Entry } from "../kit/entry";
@@ -7,7 +7,7 @@ import { standInThat } from "../kit/stand-in";
 
 const recordOf = (value: unknown): Readonly<Record<string, unknown>> => (isRecord(value) ? value : {});
 
-/** Linkerd's proxy comes into pods whose annotation asks for it. */
+/** Injects the proxy into annotated pods. */
 function linked({ object: pod }: Review): readonly Change[] {
   const annotations = recordOf(at(pod, "metadata.annotations"));
   const containers = recordsIn(at(pod, "spec.containers"));

@@ -1,10 +1,10 @@
-/** linkerd: puts the mesh into the cluster, and says how it fares there. */
+/** The linkerd CLI: installs the mesh and reports its status. */
 import type { Task } from "../kit/kernel";
 import { manifest, readObjects, readyIn } from "../kit/manifests";
 import { at, goFlags, isRecord, recordsIn, textIn } from "../kit/shared";
 import { misused, programs, type ShellIo, type Tool } from "../kit/shell";
 
-/** What the real program takes with these commands. Most of it changes nothing here. */
+/** The real CLI's flags for these commands. Most are ignored. */
 const FLAGS = `admin-port= api-addr= as-group= as= cli-version-override= client close-wait-timeout= cluster-domain=
   cni-namespace= context= control-plane-tracing control-plane-tracing-namespace= control-plane-version= control-port=
   controller-gid= controller-log-level= controller-replicas= controller-uid= crds default-inbound-policy=

@@ -1,4 +1,4 @@
-/** MetalLB: gives Services of type LoadBalancer addresses of its pools, and answers for them on one of the nodes. */
+/** MetalLB: assigns pool addresses to LoadBalancer Services and announces them from one node. */
 import {
   copyWith,
   defineResource,
@@ -104,7 +104,7 @@ function* assign(client: RestClient): Task {
 
 const prefixOf = (ip: string): string => ip.slice(0, ip.lastIndexOf(".") + 1);
 
-/** Of all nodes whose speaker is well, the first answers for the addresses that are to be announced. */
+/** The first node with a healthy speaker announces all advertised addresses. */
 function* announce(client: RestClient, { context: { host, sandbox } }: Call): Task {
   const own = new Set<string>();
   for (;;) {

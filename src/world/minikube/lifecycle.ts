@@ -1,21 +1,20 @@
-/** minikube's commands that begin, halt and end its cluster. They do that to the machines that are there. */
+/** minikube commands that start, stop and delete the cluster, applied to the existing machines. */
 import { SECOND, type Task } from "../kit/kernel";
 import { isRecord, readJson } from "../kit/shared";
 import { misused, type ShellIo } from "../kit/shell";
 
 export const MASTERS = "kubectl get nodes -l node-role.kubernetes.io/control-plane";
 const NAMES = "-o jsonpath='{.items[*].metadata.name}'";
-/** How long it waits for the API to answer again, in seconds. */
 const PATIENCE = 180;
 
-/** The variable in which commands are told the name of the cluster. */
+/** Environment variable with the cluster's name. */
 export const PROFILE = "MINIKUBE_PROFILE";
 export const nameOf = ({ env }: ShellIo): string => env.get(PROFILE) ?? "minikube";
 
-/** The usual name leads to the cluster whichever it is given. */
+/** The default name always works, whatever the profile is called. */
 export const namesOf = (io: ShellIo): readonly string[] => [...new Set(["minikube", nameOf(io)])];
 
-/** Has what it did, and the machines that it did that to: nobody can be asked for them while they are halted. */
+/** File that records the halt action and its machines, because the API cannot list them while halted. */
 const haltedAt = ({ env }: ShellIo): string => `${env.get("HOME")}/.minikube/halted`;
 const haltedOf = (io: ShellIo): readonly string[] => io.files.read(haltedAt(io))?.split(" ") ?? [];
 const counted = (n: number, what: string): string => `${n} ${what}${n === 1 ? "" : "s"}`;

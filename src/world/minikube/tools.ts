@@ -1,4 +1,4 @@
-/** minikube, as tutorials begin with it: the cluster is there, and its commands do the same here by kubectl. */
+/** minikube, for tutorials: implements its commands with kubectl on the existing cluster. */
 import type { Task } from "../kit/kernel";
 import { binaryAtGitHub, type Release } from "../kit/releases";
 import {
@@ -15,7 +15,7 @@ import {
 import { misused, paddedCells, type ShellIo, type Tool } from "../kit/shell";
 import { config, halt, MASTERS, nameOf, namesOf, PROFILE, remove, resume, status } from "./lifecycle";
 
-/** What the real program takes with these commands. Most of it changes nothing here. */
+/** The real CLI's flags for these commands. Most are ignored. */
 const FLAGS = `all all-namespaces,A audit bind-address= bootstrapper,b= build-env= build-opt= cancel-scheduled
   cleanup,c components config-file= daemon detailed,d docs file,f= force format= https images= interval=
   keep-context-active last-start-only layout,l= length= namespaces= native-ssh no-proxy node,n= output,o= overwrite
@@ -156,7 +156,7 @@ const COMMANDS: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<nu
   },
 };
 
-/** Flags that may stand before a command, and say which cluster is meant: there is one. */
+/** Strips the profile flags, since there is only one cluster. */
 const withoutProfile = (args: readonly string[]): readonly string[] =>
   args.filter(
     (arg, i) => !/^(?:-p|--profile)(?:=|$)/.test(arg) && !/^(?:-p|--profile)$/.test(args[i - 1] ?? ""),

@@ -1,4 +1,4 @@
-/** Applications of courses that rest on MongoDB: mongo-express, and the profile page of a crash course. */
+/** Course apps backed by MongoDB: mongo-express, and a crash course's profile page. */
 import { json, plain } from "../kit/answers";
 import { decodeBase64 } from "../kit/api";
 import { backTo, cannot, fieldsOf, form, sheet } from "../kit/forms";
@@ -9,7 +9,7 @@ import { documentsIn, METHOD, MONGO } from "./server";
 const quoted = JSON.stringify;
 
 /**
- * What asks the server at an address: a line of its shell, and what is made of the reply.
+ * Creates a client that sends a shell command and transforms the reply.
  * @param address `USER:PASSWORD@HOST:PORT`
  */
 function clientOf(address: string, failed: (why: string) => Answer) {
@@ -80,7 +80,7 @@ export function mongoExpress(asked: Asked, { variables }: Call): Answer {
 
 const PROFILE = { name: "Anna Smith", email: "anna.smith@example.com", interests: "coding" };
 
-/** The page has at once what its script would ask for. As the real program, it ends when MongoDB fails it. */
+/** Renders the data that the real page's script would fetch. Like the real app, exits on a MongoDB error. */
 export function profile(asked: Asked, { variables, process, err }: Call): Answer {
   const [user, password, host] = ["USER_NAME", "USER_PWD", "DB_URL"].map((name) => variables.get(name));
   const ask = clientOf(`${user}:${password}@${host}`, (why) => {

@@ -39,7 +39,7 @@ function fits(value: Value, wanted: Value): boolean {
   });
 }
 
-/** Is a document what a filter asks for? */
+/** True if a document matches a filter. */
 export function matches(document: Document, filter: Value): boolean {
   return Object.entries(isRecord(filter) ? filter : {}).every(([key, wanted]) => {
     if (key === "$and") return recordsIn(wanted).every((one) => matches(document, one));
@@ -59,7 +59,7 @@ export function sorted(documents: readonly Document[], by: Value): readonly Docu
   });
 }
 
-/** Only the fields that somebody asks for, or all but those that he does not want. */
+/** Applies an inclusion or exclusion projection. */
 export function projected(document: Document, fields: Value): Document {
   if (!isRecord(fields) || Object.keys(fields).length === 0) return document;
   const wants = Object.entries(fields).some(([key, value]) => key !== "_id" && Boolean(value));

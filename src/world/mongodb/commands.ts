@@ -1,4 +1,4 @@
-/** What a chain of MongoDB's shell does, such as `db.pets.find({ … }).sort({ … })`. */
+/** Evaluates MongoDB shell call chains, such as `db.pets.find({ … }).sort({ … })`. */
 import { formatTime } from "../kit/api";
 import type { Process } from "../kit/kernel";
 import { isRecord, listIn, own, recordsIn, textIn } from "../kit/shared";
@@ -27,7 +27,7 @@ export class Cursor {
   }
 }
 
-/** What the old shell says of a write. */
+/** A write's result in the legacy shell. */
 export class WriteResult {
   readonly name: string;
   readonly count: number;
@@ -40,7 +40,7 @@ export class WriteResult {
   }
 }
 
-/** Copies of one another: the first member takes all writes. */
+/** A replica set. The first member is the primary. */
 export interface Replicas {
   readonly name: string;
   readonly members: readonly string[];
@@ -55,7 +55,7 @@ export interface Place {
   /** undefined: it was started on its own; without members: nobody has made it part of a set yet. */
   readonly replicas: Replicas | undefined;
   readonly setReplicas: (members: readonly string[]) => void;
-  /** Tells the others that a collection is another one now. */
+  /** Notifies the other members that a collection changed. */
   readonly changed: (database: string, name: string) => void;
   readonly print: (text: string) => void;
   readonly show: (value: Value) => string;
@@ -206,7 +206,7 @@ const METHODS: Readonly<Record<string, Method>> = {
   },
 };
 
-/** What can be asked of documents that were found. */
+/** Cursor methods. */
 function ofCursor(place: Place, cursor: Cursor, { name, args = [] }: Link): Value {
   const { documents, wanted } = cursor;
   switch (name) {
@@ -243,7 +243,7 @@ const hello = (place: Place): Document => ({
   ok: 1,
 });
 
-/** What can be asked of a database. */
+/** Database methods. */
 function ofDatabase(place: Place, database: string, { name, args = [] }: Link): Value {
   const { store } = place;
   const [first] = args;

@@ -1,4 +1,4 @@
-/** mongosh, and `mongo`, which came before it. */
+/** mongosh and the legacy `mongo` shell. */
 import { SECOND, type Task } from "../kit/kernel";
 import type { Call, Executable } from "../kit/runtime";
 import { decoded, isRecord, readJson } from "../kit/shared";

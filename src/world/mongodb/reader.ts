@@ -1,4 +1,4 @@
-/** Reads what is typed into MongoDB's shell: chains of calls, whose arguments are values as JavaScript writes them. */
+/** Parses MongoDB shell input: call chains with JavaScript literals as arguments. */
 import { EPOCH_SECONDS, formatTime } from "../kit/api";
 import { SECOND, type Process } from "../kit/kernel";
 import { MongoError, type Value } from "./values";

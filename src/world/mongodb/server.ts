@@ -1,4 +1,4 @@
-/** mongod: who may ask, what copies know of each other, and what a line that somebody typed is answered with. */
+/** mongod: authentication, replication and command handling. */
 import { NO_HTTP, plain } from "../kit/answers";
 import { flagOf } from "../kit/flags";
 import { SECOND } from "../kit/kernel";
@@ -14,7 +14,6 @@ export const MONGO = 27_017;
 /** The method of requests that are lines of its shell: MongoDB does not speak HTTP. */
 export const METHOD = "MONGO";
 
-/** What a client is told. */
 export interface Reply {
   readonly out?: string;
   readonly error?: string;

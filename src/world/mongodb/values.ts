@@ -1,10 +1,9 @@
-/** What MongoDB keeps: documents as JSON, with its own kinds of values as `{ $oid }` and `{ $date }`. */
+/** MongoDB documents as JSON, with `{ $oid }` and `{ $date }` for its own types. */
 import { isRecord } from "../kit/shared";
 
 export type Value = unknown;
 export type Document = Readonly<Record<string, Value>>;
 
-/** What MongoDB says is wrong. */
 export class MongoError extends Error {
   readonly kind: string;
 
@@ -33,7 +32,7 @@ function depth(value: Value): number {
   return 1 + Math.max(0, ...Object.values(value).map(depth));
 }
 
-/** Longest that a line may be, and most levels that may stand in one. */
+/** Maximum width and nesting depth of a value printed on one line. */
 const WIDTH = 80;
 const LEVELS = 3;
 

@@ -1,4 +1,4 @@
-/** Servers of NFS in containers: nodes mount the folder that they share. */
+/** Containerized NFS servers whose exports nodes can mount. */
 import { controllerImage } from "../kit/controller-image";
 import { alpine, ordinary, type Entry } from "../kit/entry";
 import type { Exchange } from "../kit/kernel";
@@ -32,7 +32,7 @@ function shared({ context, files }: Call, folder: string): FileTree {
   return own;
 }
 
-/** Images say in a variable of their own which folder they share; clients may leave its name out. */
+/** Each image names its export in a different variable. Clients may omit that path. */
 const server: Executable = function* (call) {
   const { variables, process } = call;
   const named =

@@ -1,4 +1,4 @@
-/** nfs-subdir-external-provisioner: a volume is a folder of one that its pod has mounted from a server. */
+/** nfs-subdir-external-provisioner: each volume is a subfolder of the export that its pod mounts. */
 import { storageClasses } from "../kit/api";
 import {
   EventRecorder,

@@ -1,4 +1,4 @@
-/** NGINX Gateway Fabric: the controller and the proxy of Envoy Gateway, under its own names. */
+/** NGINX Gateway Fabric, modeled by Envoy Gateway's controller and proxy under different names. */
 import { gatewayMaker } from "../envoy/controller";
 import { envoy } from "../envoy/envoy";
 import type { Maker } from "../envoy/makers";

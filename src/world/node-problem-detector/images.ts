@@ -1,4 +1,4 @@
-/** The Node Problem Detector: tells the API what its monitors find, as Events and as conditions of its Node. */
+/** Node Problem Detector: reports its monitors' findings as Events and Node conditions. */
 import { formatTime, klogLine, nodes, type Severity } from "../kit/api";
 import { EventRecorder, type RestClient } from "../kit/client";
 import { debian, ordinary, type Entry } from "../kit/entry";

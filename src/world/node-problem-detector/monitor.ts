@@ -1,4 +1,4 @@
-/** A monitor of the Node Problem Detector: follows one log, and holds its lines against rules. */
+/** A Node Problem Detector monitor: tails one log and matches its lines against rules. */
 import { parseGoDuration } from "../kit/api";
 import type { Micros } from "../kit/kernel";
 import type { Call } from "../kit/runtime";

@@ -1,4 +1,4 @@
-/** OAuth2 Proxy: it ends at the two mistakes that are made most. Else a stand-in runs, which asks for no login. */
+/** OAuth2 Proxy: exits on the two most common misconfigurations. Otherwise runs a stand-in that requires no login. */
 import { utf8 } from "../kit/api";
 import type { Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
@@ -25,7 +25,7 @@ function secretProblem(secret: string): string | undefined {
   return `cookie_secret must be 16, 24, or 32 bytes to create an AES cipher, but is ${length} bytes`;
 }
 
-/** Issuers on the internet are taken to answer; the name of any other must be known. */
+/** Public issuers are assumed reachable. Any other issuer's name must resolve. */
 function* issuerProblem(call: Call): Task<string | undefined> {
   const issuer = settingOf(call, "oidc-issuer-url") ?? "";
   const address = `${issuer.replace(/\/$/, "")}/.well-known/openid-configuration`;

@@ -1,4 +1,4 @@
-/** The front end of Online Boutique, and whom it asks. The other services stand in. */
+/** Online Boutique's frontend and the services that it calls. The others are stand-ins. */
 import { debian, type Entry } from "../kit/entry";
 import { MIB } from "../kit/runtime";
 import { standIn, UNKNOWN } from "../kit/stand-in";

@@ -1,4 +1,4 @@
-/** Online Boutique: its pages, its catalogue and its cart. Calls of gRPC travel as JSON; the products are our own. */
+/** Online Boutique's pages, catalog and cart. gRPC calls are simulated as JSON, and the products are invented. */
 import { bodyOf, json, later, newId, plain } from "../kit/answers";
 import { backTo, button, fieldsOf, form, sheet } from "../kit/forms";
 import { SECOND, type Process, type Task } from "../kit/kernel";

@@ -1,4 +1,4 @@
-/** `opa`, on a machine or in its image: a server, and a look at whether policies can be read. */
+/** `opa`, on a machine or in its image: runs a server or checks policy syntax. */
 import { formatTime } from "../kit/api";
 import { keyPairAt } from "../kit/certificates";
 import { Future, type RequestHandler, type Task } from "../kit/kernel";
@@ -12,7 +12,7 @@ type Io = Pick<Call, "process" | "cwd" | "files" | "out" | "err">;
 
 const NEWEST = "1.12.1";
 const FLAGS = "server,s v0-compatible addr,a= tls-cert-file= tls-private-key-file=";
-/** These change what it logs, and no answer. */
+/** Flags that affect only logging. */
 const LOGGING = /^(?:-v|--log-\w+=.*|--set=\w+\.console=.*)$/;
 
 const fail = (io: Io, why: string): number => (io.err(`${why}\n`), 1);
@@ -50,7 +50,10 @@ function* serve(io: Io, store: Store, given: GoFlags, usual: string, end: Future
   return 0;
 }
 
-/** Its exit code; undefined: what is asked for is not modelled. @param end when a server stops */
+/**
+ * @param end stops the server
+ * @returns the exit code, or undefined if the command is not modeled
+ */
 export function* opa(
   io: Io,
   args: readonly string[],

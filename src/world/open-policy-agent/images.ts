@@ -1,4 +1,4 @@
-/** Open Policy Agent, and the program that fills it from a cluster. */
+/** Images of Open Policy Agent and kube-mgmt. */
 import { ordinary, type Entry } from "../kit/entry";
 import { podClient } from "../kit/pod-client";
 import { behave, MIB, versionOf, type Executable } from "../kit/runtime";

@@ -1,4 +1,4 @@
-/** kube-mgmt: hands the OPA beside it the policies in ConfigMaps, and copies of objects of the cluster. */
+/** kube-mgmt: loads ConfigMap policies and replicates cluster objects into the OPA in its pod. */
 import { configMaps, objectKey, resources, type ApiObject, type ConfigMap } from "../kit/api";
 import { Informer, type RestClient } from "../kit/client";
 import { follow } from "../kit/custom-kinds";
@@ -10,7 +10,7 @@ import { fetchUrl, parseUrl } from "../kit/shell";
 
 const PREFIX = "openpolicyagent.org";
 
-/** What a flag says that may be given several times, or with commas. */
+/** Values of a repeatable, comma-separated flag. */
 const listed = ({ words }: Call, flag: string): readonly string[] =>
   words.flatMap(
     (word, i) => flagOf([word, words[i + 1]?.replace(/^-.*/s, "") ?? ""], flag)?.split(",") ?? [],
@@ -32,7 +32,7 @@ export function* manage(client: RestClient, call: Call): Task {
     .map((def) => follow(client, def));
   const [base = "http://localhost:8181/v1"] = listed(call, "opa-url");
   const [home = "kubernetes"] = listed(call, "replicate-path");
-  /** What OPA was given, by its path, and what it had against that. */
+  /** The content last sent to OPA and any resulting error, by path. */
   const sent = new Map<string, { readonly what: unknown; readonly error: unknown }>();
   const noted = new WeakSet<ConfigMap>();
   function* send(path: string, what: string | ApiObject | undefined): Task {

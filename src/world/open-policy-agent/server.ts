@@ -1,4 +1,4 @@
-/** What Open Policy Agent knows, and what its server answers (openpolicyagent.org, "REST API"). */
+/** Open Policy Agent's store and server (openpolicyagent.org, "REST API"). */
 import type { ApiRequest } from "../kit/api";
 import { at, readJson, textOrJson } from "../kit/shared";
 import { Policy, RegoError } from "./rego/evaluate";
@@ -16,10 +16,9 @@ export interface Store {
 /** How many parts a path may have. */
 const DEEPEST = 100;
 
-/** A status, and what is said with it. */
 type Said = readonly [status: number, body?: unknown];
 
-/** Takes a policy, or says why not. */
+/** Stores a policy, or returns its syntax error. */
 export function addPolicy(store: Store, id: string, raw: string): RegoSyntaxError | undefined {
   try {
     store.policies.set(id, { raw, module: readModule(raw, store.isStrict) });
@@ -90,7 +89,7 @@ export function answer(store: Store, { method = "GET", path = "/", body = "" }: 
     return [400, { code: "invalid_parameter", message: "body contains malformed input document" }];
   try {
     if (route === "v1/data") return ofData(store, method, rest, sent);
-    // For webhooks: what is sent is the input, and the document is the answer.
+    // For webhooks, the request body is the input and the document is the response.
     const main = documentAt(store, ["system", "main"], sent);
     const message = "document missing or undefined: data.system.main";
     return main === undefined ? [404, { code: "undefined_document", message }] : [200, main];

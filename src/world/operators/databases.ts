@@ -1,4 +1,4 @@
-/** What operators of databases make of their clusters. */
+/** Models of database operators. */
 import { condition, numberAt, textAt, type Custom, type Labels, type Workload } from "../kit/operands";
 import type { ManagedKind } from "../kit/operator";
 import { at, recordsIn } from "../kit/shared";

@@ -1,4 +1,4 @@
-/** What operators of queues, searches and pages make of their objects. */
+/** Models of operators for message queues, search and web UIs. */
 import { condition, numberAt, textAt, type Custom } from "../kit/operands";
 import type { ManagedKind } from "../kit/operator";
 import { at, baseName, recordsIn } from "../kit/shared";

@@ -1,4 +1,4 @@
-/** PHP: behind Apache, behind FastCGI, and at a command line. All else in its images stands in. */
+/** PHP under Apache, FastCGI and the CLI. The images' other programs are stand-ins. */
 import { apachePage, apachePorts } from "../apache-httpd/images";
 import { later, NO_HTTP, plain, served } from "../kit/answers";
 import { debian, ordinary, type Entry } from "../kit/entry";
@@ -74,7 +74,7 @@ const php: Executable = function* (call) {
 const HTML_FOLDER = "/var/www/html";
 const apache = site(`Apache/${NEWEST.apache} (Debian)`, HTML_FOLDER);
 
-/** Its tag says what it starts. */
+/** The tag selects the default program. */
 const byTag: Executable = (call) => {
   const { image, runs = image } = call.context.container;
   const [, ...words] = call.words;

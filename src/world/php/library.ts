@@ -1,4 +1,4 @@
-/** What pages of PHP call: who and where they are, and whether their database lets them in. */
+/** PHP built-ins for host and request information and database logins. */
 import { plain } from "../kit/answers";
 import type { Task } from "../kit/kernel";
 import { hostnameOf, versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
@@ -36,7 +36,7 @@ class Page implements Run {
 
   constructor(call: Call, asked: Asked | undefined) {
     this.#call = call;
-    // Tags of other images do not say the version of PHP.
+    // Only the tag of a `php` image gives the PHP version.
     this.version = /^(?:.*\/)?php:/.test(call.context.container.runs ?? call.context.container.image)
       ? versionOf(call.context, NEWEST)
       : NEWEST;
@@ -122,7 +122,7 @@ function beyond(): never {
   throw new Beyond();
 }
 
-/** What a page answers. undefined: it is not understood. */
+/** Returns undefined if the page uses unsupported features. */
 export function* answerOfPage(
   call: Call,
   text: string,

@@ -1,4 +1,4 @@
-/** Pages of PHP as first exercises have them: variables, texts, `if`, and calls. No loops, no own functions. */
+/** Interprets introductory PHP: variables, strings, `if` and calls. No loops or user functions. */
 import type { Task } from "../kit/kernel";
 import { own } from "../kit/shared";
 

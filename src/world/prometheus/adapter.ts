@@ -1,6 +1,6 @@
 /**
- * prometheus-adapter: serves `custom.metrics.k8s.io`. The real one asks Prometheus; this one asks the pods that are
- * marked for Prometheus itself. As by its usual rules, a counter `X_total` becomes the rate `X`.
+ * prometheus-adapter: serves `custom.metrics.k8s.io`. Scrapes annotated pods directly instead of querying
+ * Prometheus. As in the default rules, a counter `X_total` becomes the rate `X`.
  */
 import { JSON_TYPE } from "../kit/answers";
 import {
@@ -28,7 +28,7 @@ const INTERVAL: Micros = 15 * SECOND;
 interface Sample {
   readonly pod: Pod;
   readonly at: Micros;
-  /** As the pod said them, summed over their labels. */
+  /** Scraped values, summed over labels. */
   readonly said: ReadonlyMap<string, number>;
   /** As they are served. */
   readonly values: ReadonlyMap<string, number>;

@@ -1,4 +1,4 @@
-/** What the functions, aggregations and operators of PromQL do to numbers and vectors. */
+/** PromQL functions, aggregations and operators. */
 import { SECOND, type Micros } from "../kit/kernel";
 import { own } from "../kit/shared";
 import { Beyond, Refusal, textOf, tidy, type Labels, type Point, type Sample } from "./store";

@@ -1,4 +1,4 @@
-/** prometheus.yml: its jobs, and how they rewrite labels. */
+/** Parses prometheus.yml: scrape jobs and relabeling. */
 import { readYaml } from "../kit/api";
 import { SECOND, type Micros } from "../kit/kernel";
 import { at, isRecord, listIn, own, recordsIn, textsIn } from "../kit/shared";
@@ -12,7 +12,7 @@ export interface Job {
   readonly name: string;
   /** As it was written. */
   readonly said: Readonly<Record<string, unknown>>;
-  /** What its targets have unless they say otherwise. */
+  /** Default labels for the job's targets. */
   readonly usual: Labels;
   readonly relabel: Relabel;
   readonly relabelSamples: Relabel;
@@ -23,7 +23,7 @@ export interface Config {
   readonly jobs: readonly Job[];
   readonly ruleFiles: readonly string[];
   readonly ruleInterval: string;
-  /** What it asks for that is not done here. */
+  /** Settings that are not simulated. */
   readonly unheeded: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-/** Where targets come from: lists, and what the pod's own account may see of the API (`discovery/kubernetes`). */
+/** Target discovery from static lists and from the API, using the pod's service account (`discovery/kubernetes`). */
 import {
   endpoints,
   endpointSlices,

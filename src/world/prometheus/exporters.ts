@@ -1,4 +1,4 @@
-/** What stands beside Prometheus: node-exporter, kube-state-metrics, and what has it read its files anew. */
+/** node-exporter, kube-state-metrics and the config reloader. */
 import { plain } from "../kit/answers";
 import { deployments, milliValue, nodes, pods, type ApiObject } from "../kit/api";
 import { follow } from "../kit/custom-kinds";

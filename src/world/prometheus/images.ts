@@ -1,4 +1,4 @@
-/** The images of Prometheus, and of what it asks. */
+/** Images of Prometheus and its exporters. */
 import type { Entry } from "../kit/entry";
 import { METRICS_ADAPTER } from "./adapter";
 import { nodeExporter, reloader, stateMetrics } from "./exporters";

@@ -1,4 +1,4 @@
-/** `--kubelet-service` of Prometheus' operator: a Service that leads to all kubelets, for monitors to find. */
+/** The Prometheus operator's `--kubelet-service`: a Service through which monitors discover all kubelets. */
 import { endpoints, nodes, PORTS, services } from "../kit/api";
 import type { RestClient } from "../kit/client";
 import { follow } from "../kit/custom-kinds";

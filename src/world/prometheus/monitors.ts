@@ -1,4 +1,4 @@
-/** What Prometheus' operator makes of monitors and rules: the files of a Prometheus, and a pod that reads them. */
+/** Generates Prometheus's configuration files and pod from the operator's monitors and rules. */
 import { compileLabelSelector, decodeBase64, encodeBase64, readYaml, SelectorError } from "../kit/api";
 import { textAt, type Custom, type DesiredState, type Read } from "../kit/operands";
 import { at, isRecord, listIn, recordsIn, remembered, textsIn } from "../kit/shared";
@@ -77,7 +77,7 @@ const test = (action: string, regex: string, ...from: readonly string[]): object
   regex,
 });
 
-/** What endpoints of monitors and ScrapeConfigs say alike. */
+/** Settings shared by monitor endpoints and ScrapeConfigs. */
 const common = (said: unknown, first: readonly object[]): object => ({
   scrape_interval: at(said, "interval") ?? at(said, "scrapeInterval"),
   scrape_timeout: at(said, "scrapeTimeout"),
@@ -146,7 +146,7 @@ function jobsOf({ spec, metadata: { namespace, name } }: Custom, of: "service" |
 const jobOf = ({ spec, metadata: { namespace, name } }: Custom): object => ({
   job_name: `scrapeConfig/${namespace}/${name}`,
   static_configs: at(spec, "staticConfigs"),
-  // Prometheus says which of these it does not have.
+  // Prometheus itself reports unsupported discovery types.
   ...Object.fromEntries(
     entriesAt({ spec }, "spec")
       .filter(([key]) => key.endsWith("SDConfigs"))
@@ -168,7 +168,7 @@ function moreJobs({ spec, metadata }: Custom, read: Read): readonly object[] {
   return jobs.ok ? recordsIn(jobs.value) : [];
 }
 
-/** What Prometheus would say against a file; "": nothing. */
+/** Prometheus's error for a file, or "" if it is valid. */
 const faultOf = remembered(200, (text: string): string => {
   try {
     if (text.startsWith('{"groups"')) readRules("", text, "30s");

@@ -1,4 +1,4 @@
-/** How Prometheus reads and writes durations, numbers, patterns and pages of metrics. */
+/** Parses and formats Prometheus durations, numbers, patterns and metrics pages. */
 import { EPOCH_SECONDS } from "../kit/api";
 import { MS, SECOND, type Micros } from "../kit/kernel";
 import { compileExpression, ExpressionError, remembered } from "../kit/shared";

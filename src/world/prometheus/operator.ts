@@ -1,4 +1,4 @@
-/** What Prometheus' operator makes of its objects. */
+/** Model of the Prometheus operator. */
 import { controllerImage } from "../kit/controller-image";
 import type { Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";

@@ -1,4 +1,4 @@
-/** Prometheus at work: it keeps its targets and rules as its files and the cluster say. */
+/** The Prometheus server: keeps targets and rules in sync with its files and the cluster. */
 import { formatMicroTime } from "../kit/api";
 import { MS, SECOND, type Micros, type Process } from "../kit/kernel";
 import type { Call } from "../kit/runtime";
@@ -12,7 +12,7 @@ import { Target } from "./target";
 /** Changes of the cluster are taken in so often. */
 const DISCOVERY: Micros = 5 * SECOND;
 
-/** Does something at intervals while it says true. It is quiet, as heartbeats are. */
+/** Calls `act` periodically while it returns true. The events are quiet, like heartbeats. */
 export function repeat(process: Process, first: Micros, interval: Micros, act: () => boolean): void {
   const again = (): void => void (act() && process.after(interval, again, undefined, true));
   process.after(first, again, undefined, true);

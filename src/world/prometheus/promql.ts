@@ -1,4 +1,4 @@
-/** Answers PromQL at one instant, along the tree that Prometheus' own grammar makes of it. */
+/** Evaluates instant PromQL queries over the parse tree from Prometheus's own grammar. */
 import { parser } from "@prometheus-io/lezer-promql";
 import { SECOND, type Micros } from "../kit/kernel";
 import { own, remembered } from "../kit/shared";

@@ -1,4 +1,4 @@
-/** Rules that record what a query gives, and those that raise alerts. */
+/** Recording and alerting rules. */
 import type { Micros } from "../kit/kernel";
 import { own, recordsIn } from "../kit/shared";
 import { nameless, type Vector } from "./arithmetic";
@@ -7,7 +7,7 @@ import { durationOf, numberText } from "./notation";
 import { evaluate, isMatrix, readQuery } from "./promql";
 import { Beyond, bounded, Refusal, textOf, tidy, type Labels, type Sample, type Store } from "./store";
 
-/** Rules that ask for ALERTS can double these each time. */
+/** Rules that query ALERTS can double the alert count on each evaluation. */
 const MOST_ALERTS = 1000;
 
 interface Alert extends Sample {

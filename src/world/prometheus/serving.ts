@@ -1,4 +1,4 @@
-/** What the programs of this folder share: their flags, their server, and plain pages. */
+/** Flag, server and HTML helpers shared by this folder's programs. */
 import { bodyOf, html, plain } from "../kit/answers";
 import { queryOf } from "../kit/api";
 import { busybox, ordinary, type Entry } from "../kit/entry";
@@ -32,7 +32,7 @@ export function serve(
   return behave(ordinary({ serving, memoryBytes: mebibytes * MIB }), call);
 }
 
-/** What a request says in its address, and in a form or in JSON. */
+/** Merges a request's query parameters with its form or JSON body. */
 export function fieldsOf(asked: Asked): Labels {
   const body = isRecord(asked.request) ? asked.request["body"] : undefined;
   return { ...asked.query, ...(isRecord(body) ? labelsIn(body) : queryOf(bodyOf(asked)).query) };

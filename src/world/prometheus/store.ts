@@ -1,4 +1,4 @@
-/** What Prometheus remembers. A series notes changes alone: its other samples follow from when it was measured. */
+/** Time series storage. A series stores only changes; other samples are derived from the scrape times. */
 import { MINUTE, type Micros } from "../kit/kernel";
 import { compareText } from "../kit/shared";
 

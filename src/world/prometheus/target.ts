@@ -1,4 +1,4 @@
-/** One address that Prometheus asks for its metrics, again and again. */
+/** A scrape target. */
 import { reasonOf } from "../kit/answers";
 import { SECOND, type Micros, type Task } from "../kit/kernel";
 import { namesOf, type Call } from "../kit/runtime";
@@ -10,7 +10,7 @@ import { Beyond, Refusal, textOf, tidy, type Labels, type Sample, type Store } f
 
 const MOST_SAMPLES = 20_000;
 
-/** Why Go has no answer. */
+/** Go's error message for a failed request. */
 export function failureText(url: string, failure: HttpFailure): string {
   const { host, port } = parseUrl(url) ?? {};
   const unknown = "tls: failed to verify certificate: x509: certificate signed by unknown authority";

@@ -161,7 +161,7 @@ function replyOf(
   }
 }
 
-/** What the API has answered to a query, for people. */
+/** Renders a query response as HTML. */
 export function resultTable(reply: unknown): string {
   if (at(reply, "status") !== "success")
     return tag("p", `Error executing query: ${wordAt(reply, "error", "no answer of Prometheus")}`);

@@ -1,4 +1,4 @@
-/** RabbitMQ: queues of messages, each of which one consumer gets. */
+/** RabbitMQ: queues that deliver each message to one consumer. */
 import { NO_HTTP, plain } from "../kit/answers";
 import { SECOND } from "../kit/kernel";
 import { isOpen } from "../kit/probes";
@@ -11,7 +11,7 @@ interface Message {
   readonly queue: string;
   readonly body: string;
   readonly tag: string;
-  /** When its consumer was last heard of; 0: it has none. */
+  /** Time of its consumer's last heartbeat, or 0 if it has no consumer. */
   readonly heard: number;
 }
 
@@ -44,7 +44,7 @@ const refusal =
   "logging in to AMQP server: server connection error 403, message: ACCESS_REFUSED - Login was refused using " +
   "authentication mechanism PLAIN. For details see the broker logfile.";
 
-/** What a verb makes of the queues, and what it is answered with. */
+/** Returns the new broker state and the reply. */
 function done(broker: Broker, words: readonly string[], now: number): readonly [Broker, object] {
   const [verb, name = "", body = ""] = words;
   const { queues, messages, count } = broker;
@@ -61,7 +61,7 @@ function done(broker: Broker, words: readonly string[], now: number): readonly [
       return [changed, { count: messages.length - left.length }];
     }
     case "publish": {
-      // Nobody is told that there is no such queue.
+      // Messages to a missing queue are dropped silently.
       if (!queues.includes(name)) return [broker, {}];
       const message = { queue: name, body, tag: String(count + 1), heard: 0 };
       return [{ ...broker, messages: [...messages, message], count: count + 1 }, {}];
@@ -103,9 +103,9 @@ export function answerAmqp({ method, headers, request }: Asked, call: Call): Ans
   return plain(JSON.stringify(reply));
 }
 
-/** What probes and hooks ask: all of it is so as long as the broker answers. */
+/** Commands used by probes and hooks. All succeed while the broker responds. */
 const CHECKS = /^(?:ping|status|cluster_status|node_health_check|await_startup|wait|is_running|check_\w+)$/;
-/** Of its command line tools, where the node does not answer. */
+/** The CLI's exit code when the node is unreachable. */
 const UNAVAILABLE = 69;
 
 /** `rabbitmqctl list_queues`, `rabbitmq-diagnostics -q ping` */

@@ -1,4 +1,4 @@
-/** `amqp-tools`: what puts messages into the queues of a broker, and what takes them out. */
+/** `amqp-tools`: publish and consume messages. */
 import { SECOND, type Task } from "../kit/kernel";
 import { isRecord, readJson, textIn } from "../kit/shared";
 import {
@@ -14,7 +14,7 @@ import {
 
 /** The method of requests to a broker, which does not speak HTTP. */
 export const AMQP = "AMQP";
-/** So often a consumer tells that it still works: what it took goes to another one when it does not. */
+/** Consumer heartbeat interval. Without heartbeats, the message is redelivered to another consumer. */
 export const HEARTBEAT = 10 * SECOND;
 export const AMQP_PORT = 5672;
 
@@ -34,7 +34,7 @@ const long = {
 
 type Reply = Readonly<Record<string, unknown>>;
 
-/** Asks the broker that the options name; says what went wrong. */
+/** Sends a command to the broker named in the options, printing any error. */
 function* ask(io: ShellIo, given: Options, words: readonly string[]): Task<Reply | undefined> {
   const [, user = "guest:guest", server = "localhost"] =
     /^(?:amqps?:\/\/)?(?:([^@/]*)@)?([^/]*)/.exec(given.value("u") ?? given.value("s") ?? "") ?? [];

@@ -1,4 +1,4 @@
-/** What redis does with its commands, as far as people type them in lessons. */
+/** The Redis commands that lessons use. */
 import type { Micros } from "../kit/kernel";
 import { fits, own, wildcards } from "../kit/shared";
 
@@ -22,9 +22,9 @@ export interface Store {
   changed: boolean;
   /** Characters of the commands that have changed something. */
   offset: number;
-  /** Ports of those who follow it, by their addresses, and when they last asked. */
+  /** Each follower's port and last sync time, by address. */
   readonly followers: Map<string, { readonly port: string; readonly at: Micros }>;
-  /** Does it hear from its leader? */
+  /** True while the leader is reachable. */
   linked: boolean;
 }
 
@@ -32,7 +32,7 @@ export interface Store {
 export const leaderOf = ({ settings }: Store): string | undefined =>
   settings.get("replicaof") ?? settings.get("slaveof");
 
-/** Commands that only a leader takes, and those that ask for what it knows. */
+/** Write commands, which only a leader accepts, and read commands. */
 export const WRITES = new Set(
   "set append incr decr incrby rpush lpush rpop lpop rpoplpush lrem hset del flushall".split(" "),
 );

@@ -1,4 +1,4 @@
-/** redis: its server, its client, and what they say to each other. */
+/** The Redis server, client and protocol. */
 import { NO_HTTP, plain } from "../kit/answers";
 import { debian, ordinary, type Entry, type InUnknownImages } from "../kit/entry";
 import { standingIn, versioned } from "../kit/helpers";
@@ -105,7 +105,7 @@ function* server(call: Call): Task<number> {
   return code;
 }
 
-/** How often a follower asks (repl-ping-replica-period). */
+/** A follower's poll interval (repl-ping-replica-period). */
 const PERIOD = 10 * SECOND;
 
 /** What a text means that anybody may have written; undefined: nothing. */
@@ -129,7 +129,7 @@ function replyTo(call: Call, store: Store, { ip }: Asked, words: readonly string
   return copyFor(store, { ip, port, now: call.process.now });
 }
 
-/** What a follower is given: how far this is, and all that it knows. */
+/** Returns the replication offset and all data to a follower. */
 function copyFor(
   { followers, offset, values }: Store,
   { ip, port, now }: { readonly ip: string; readonly port: string; readonly now: Micros },
@@ -138,16 +138,16 @@ function copyFor(
   return [offset, JSON.stringify([...values])];
 }
 
-/** Followers that have not asked for long are gone. */
+/** Drops followers and listeners that have stopped polling. */
 function forget({ followers, listeners }: Store, now: Micros): void {
   for (const [ip, { at }] of listeners) if (now - at > 3 * SECOND) listeners.delete(ip);
   for (const [ip, { at }] of followers) if (now - at > 3 * PERIOD) followers.delete(ip);
 }
 
-/** How a follower asks for a copy. */
+/** A follower's snapshot request. */
 const psync = ({ settings }: Store): readonly string[] => ["PSYNC", settings.get("port") ?? String(PORT)];
 
-/** Asks its leader for what that knows, for as long as it has one. */
+/** Polls the leader for as long as there is one. */
 function* replicate(call: Call, store: Store): Task {
   for (;;) {
     const leader = leaderOf(store);
@@ -160,7 +160,7 @@ function* replicate(call: Call, store: Store): Task {
   }
 }
 
-/** Makes the copy that a leader has sent its own, if it still follows that one. */
+/** Applies a snapshot, unless the leader has changed. */
 function take(store: Store, leader: string, reply: unknown): void {
   if (leaderOf(store) !== leader) return;
   const [offset, text] = isList(reply) ? reply : [];
@@ -173,8 +173,8 @@ function take(store: Store, leader: string, reply: unknown): void {
 }
 
 /**
- * A follower answers from its own copy, which it brings up to date first: real ones hear of each change at once. Its
- * leader gives that copy without asking anybody, so servers may follow each other, or themselves.
+ * Syncs before responding, because real followers receive changes immediately. The leader does not sync in turn, so
+ * replication cycles are safe.
  */
 function refreshed(store: Store, leader: string, answer: () => Answer): Answer {
   const [host = "", port = PORT] = leader.split(" ");
@@ -236,7 +236,7 @@ function printed(reply: Reply, tty: boolean): string {
   return error === undefined ? (status ?? "") : `${tty ? "(error) " : ""}${error}`;
 }
 
-/** What the client was told by options, and the command that follows them. */
+/** Splits the client's arguments into options and the command. */
 function optionsOf(words: readonly string[]): {
   host: string;
   port: number;
@@ -255,7 +255,7 @@ function optionsOf(words: readonly string[]): {
   return { host, port, password, rest: words.slice(at) };
 }
 
-/** What a server answers to a program of a pod; undefined: it cannot be reached. */
+/** Sends a command from a pod's program. Returns undefined if the server is unreachable. */
 export function* askRedis(
   call: Call,
   host: string,
@@ -285,7 +285,7 @@ export function* redisCli(call: Call): Task<number> {
   }
 }
 
-/** The first byte of an answer in HTTP is none that redis begins with. */
+/** The error for an HTTP response, whose first byte is not a Redis reply type. */
 const NO_REDIS = 'Error: Protocol error, got "H" as reply type byte';
 
 function* send(
@@ -314,7 +314,7 @@ const entrypoint: Executable = function* (call) {
   return yield* call.run(isServers ? ["redis-server", first, ...rest] : [first, ...rest]);
 };
 
-/** Bitnami's image wants a password, or to be told that there is none. */
+/** Bitnami's image requires a password or `ALLOW_EMPTY_PASSWORD`. */
 const guarded: Executable = function* (call) {
   const password = call.variables.get("REDIS_PASSWORD") ?? "";
   if (password !== "" || /^(?:yes|true|1)$/i.test(call.variables.get("ALLOW_EMPTY_PASSWORD") ?? ""))

@@ -1,4 +1,4 @@
-/** Reloader: rolls workloads out anew when a ConfigMap or a Secret that they use has changed. */
+/** Reloader: restarts workloads when a ConfigMap or Secret that they use changes. */
 import {
   configMaps,
   daemonSets,
@@ -48,7 +48,7 @@ const reload: Controller = (client, call) => {
     reconcile<ApiObject>(client, call, { for: def, reconcile: (source) => sync(word, source) });
 };
 
-/** By its annotations a workload says whether it goes by all that it uses, or by some that it names. */
+/** A workload's annotations select either all sources that it references or named ones. */
 function uses(workload: ApiObject, word: string, source: ApiObject): boolean {
   const { name = "", namespace } = source.metadata;
   if (workload.metadata.namespace !== namespace) return false;
@@ -72,7 +72,7 @@ function uses(workload: ApiObject, word: string, source: ApiObject): boolean {
   );
 }
 
-/** A variable that says the new content makes another template of it. */
+/** Changes the pod template by setting a variable derived from the new content. */
 function* roll(client: RestClient, def: ResourceDefinition, workload: ApiObject, env: object[]): Task {
   const [container] = recordsIn(at(workload, "spec.template.spec.containers"));
   const spec = { template: { spec: { containers: [{ name: textIn(container, "name"), env }] } } };

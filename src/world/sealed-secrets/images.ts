@@ -1,4 +1,4 @@
-/** The controller of SealedSecrets: keeps a key, shows its certificate, and makes Secrets of what is sealed with it. */
+/** The SealedSecrets controller: holds a key, serves its certificate and unseals Secrets. */
 import { plain } from "../kit/answers";
 import {
   decodeBase64,

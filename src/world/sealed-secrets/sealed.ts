@@ -1,9 +1,9 @@
-/** Values as kubeseal seals them: they open for one key and one name alone. Real in form only, as all keys here. */
+/** kubeseal's sealed values, bound to one key and one name. Realistic in format only, like all simulated keys. */
 import { decodeBytes, encodeBytes } from "../kit/api";
 import { bytesOfText, sha256, textIn, textOfBytes } from "../kit/shared";
 
 export const SEALED = "sealedsecrets.bitnami.com";
-/** With zeros before it, a value is as long as a sealed one, and tells whether it was opened rightly. */
+/** Zero padding that gives a realistic length and verifies unsealing. */
 const HEAD = 96;
 
 /** What a value is bound to, by the metadata of its object. */

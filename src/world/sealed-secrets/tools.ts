@@ -16,7 +16,7 @@ function failed(io: ShellIo, why: string): number {
   return 1;
 }
 
-/** @returns undefined once it is said why there is none */
+/** @returns undefined after printing an error */
 function* certificateOf(io: ShellIo, given: GoFlags): Task<string | undefined> {
   const file = given.value("cert");
   if (file !== undefined) return readNamed(io, file);

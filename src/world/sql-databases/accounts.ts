@@ -1,4 +1,4 @@
-/** Who may ask a SQL server, and the statements that change that. Rights go by database, never by table or verb. */
+/** SQL accounts and the statements that manage them. Privileges are per database, not per table or operation. */
 import type { Reply } from "./place";
 
 export interface Account {
@@ -10,7 +10,7 @@ export interface Account {
 
 /** What every account of MySQL may look at. */
 const OPEN = "information_schema";
-/** By then a statement has said whom it is about. */
+/** A statement names its account within this many characters. */
 const LONGEST_HEAD = 1000;
 const NAME = String.raw`["'\x60]?([\w.$-]+)["'\x60]?(?:@\S+)?`;
 const CHANGE = new RegExp(

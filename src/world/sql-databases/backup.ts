@@ -1,4 +1,4 @@
-/** Percona XtraBackup, and what carries its backups from one pod to another: a stream of files over a port. */
+/** Percona XtraBackup, and the tools that stream its backups between pods. */
 import { plain } from "../kit/answers";
 import { debian, type Entry } from "../kit/entry";
 import { SECOND } from "../kit/kernel";
@@ -17,7 +17,7 @@ const xtrabackup: Executable = function* (call) {
   if (call.words.includes("--backup")) {
     const files = copyOf(call.files, DATA);
     files["xtrabackup_binlog_info"] = "mysql-bin.000003\t154\n";
-    // Who copies a copy goes on with whom that one copies.
+    // A clone of a replica replicates from that replica's source.
     if (sourceOf(call.files, DATA) !== undefined)
       files["xtrabackup_slave_info"] = `CHANGE MASTER TO ${BEGIN};\n`;
     call.out(`${JSON.stringify(files)}\n`);
@@ -40,7 +40,7 @@ const xbstream: Executable = function* ({ words, files, input, err }) {
 
 const SPOKEN = "/tmp/ncat";
 
-/** `ncat HOST PORT` shows what is said there; `ncat --listen PORT -c COMMAND` says what a command writes. */
+/** `ncat HOST PORT` prints the received data. `ncat --listen PORT -c COMMAND` serves a command's output. */
 const ncat: Executable = function* (call) {
   const { process, words, files } = call;
   const long = {

@@ -1,4 +1,4 @@
-/** pg_basebackup: copies the data of a PostgreSQL server, with which another can begin as its standby. */
+/** pg_basebackup: copies a PostgreSQL server's data to initialize a standby. */
 import type { Executable } from "../kit/runtime";
 import { resolvePath } from "../kit/shared";
 import { options, type Folders } from "../kit/shell";

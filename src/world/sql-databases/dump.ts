@@ -1,4 +1,4 @@
-/** mysqldump, pg_dump and their like: a database as the statements that make it. */
+/** mysqldump, pg_dump and related tools: export a database as SQL. */
 import { formatTime } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import { versionOf, type Call, type Executable } from "../kit/runtime";
@@ -61,7 +61,7 @@ function* dumped(
   return written;
 }
 
-/** Writes what `read` gives, or says why it cannot. */
+/** Prints the result of `read`, or its error. */
 const writer = (code: number, read: (call: Call) => Task<string>): Executable =>
   function* write(call) {
     try {
@@ -242,7 +242,7 @@ const postgresDump = (isWhole: boolean): Executable =>
     return "";
   });
 
-/** Does what a dump says, and is silent. */
+/** Executes a dump without output. */
 const pgRestore: Executable = function* restore(call) {
   const given = options(call.words.slice(1), POSTGRES_RULES);
   const login = ["U", "h", "p", "d"].flatMap((letter) => {

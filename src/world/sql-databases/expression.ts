@@ -1,4 +1,4 @@
-/** What stands in SQL for a value. */
+/** SQL expressions. */
 import { fits, own } from "../kit/shared";
 import type { Reader } from "./reader";
 import { SqlError } from "./trouble";
@@ -22,7 +22,7 @@ export interface World {
 
 export const isTrue = (value: Value): boolean => value !== null && value !== "" && Number(value) !== 0;
 
-/** MySQL does not tell large letters from small ones, and has what is unknown first. */
+/** MySQL compares case-insensitively and sorts NULL first. */
 export function order(a: Value, b: Value, isMysql: boolean): number {
   if (a === null || b === null) return (Number(b === null) - Number(a === null)) * (isMysql ? 1 : -1);
   if (typeof a !== "string" || typeof b !== "string") return Number(a) - Number(b);
@@ -40,7 +40,7 @@ function like(value: Value, pattern: Value, isMysql: boolean): boolean {
   return fits(text ?? "", signs);
 }
 
-/** Those that bind least come first. */
+/** Operators by ascending precedence. */
 const LEVELS: readonly Readonly<Record<string, Operator>>[] = [
   { or: (a, b) => isTrue(a) || isTrue(b) },
   { and: (a, b) => isTrue(a) && isTrue(b) },
@@ -89,7 +89,7 @@ export function expression(reader: Reader, world: World, level = 0): Expression 
   return joined(reader, world, level);
 }
 
-/** What is asked of a value in words of its own: `IS NULL`, `BETWEEN`, `IN`. */
+/** Parses keyword predicates: `IS NULL`, `BETWEEN`, `IN`. */
 function tested(reader: Reader, world: World, a: Expression): Expression | undefined {
   const { isMysql } = reader;
   if (reader.takes("is")) {

@@ -24,7 +24,7 @@ function hostOf(words: readonly string[], usual: string): string {
   return usual;
 }
 
-/** A client that finds out whether its server is there, and says so in its own words. */
+/** Builds a client that reports whether its server is reachable. */
 const client = (
   port: number,
   yes: (host: string) => string,
@@ -49,7 +49,7 @@ const mysqlAdmin = client(
   1,
 );
 
-/** What MariaDB's image has for probes: it says nothing. */
+/** The MariaDB image's silent health check. */
 const healthcheck: Executable = function* (call) {
   return (yield* isOpen(call, "localhost", MYSQL)) ? 0 : 1;
 };

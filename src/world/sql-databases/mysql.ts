@@ -65,7 +65,7 @@ function below({ columns = [], rows = [] }: Reply): string {
   return rows.map((row, i) => `${stars} ${i + 1}. row ${stars}\n${lines(row)}`).join("");
 }
 
-/** What is said of a result to whoever types. */
+/** The result summary shown in interactive mode. */
 function summary(reply: Reply, time: string): string {
   const { rows, changed = 0, more = "", database } = reply;
   const count = rows?.length ?? changed;
@@ -76,7 +76,7 @@ function summary(reply: Reply, time: string): string {
   return `Query OK, ${some} affected (${time})\n${more === "" ? "" : `${more}\n`}\n`;
 }
 
-/** Says who wants to be let in; undefined for the password: it is asked for. */
+/** Builds the login from the options, prompting for the password if needed. */
 export function* loginToMysql(call: Call, given: Options, isMaria: boolean, program = "mysql"): Task<Login> {
   let password = given.value("p") ?? call.variables.get("MYSQL_PWD");
   if (given.has("p") && password === "") {
@@ -130,7 +130,7 @@ export const mysql = (isMaria: boolean): Executable =>
       for (const one of statementsIn(`${text};`).whole) if (!(yield* act(one))) return 1;
       return 0;
     }
-    // Whoever is not let in is told before anything is typed.
+    // Report a failed login before the first prompt.
     if (!(yield* act({ text: "", line: 1, vertical: false }))) return 1;
     if (isTyped)
       call.out(`Welcome to the ${isMaria ? "MariaDB" : "MySQL"} monitor.  Commands end with ; or \\g.\n\n`);

@@ -1,4 +1,4 @@
-/** Where a statement is carried out, and what comes of it. */
+/** A statement's execution context and result. */
 import type { World } from "./expression";
 import type { Reader } from "./reader";
 import type { Table, Tables } from "./tables";
@@ -22,7 +22,7 @@ export interface Reply {
   readonly footer?: string;
   /** PostgreSQL's word for what was done. */
   readonly tag?: string;
-  /** How many rows were changed, and what MySQL says besides. */
+  /** The number of affected rows, and MySQL's additional info line. */
   readonly changed?: number;
   readonly more?: string;
   /** The database that is used from now on. */

@@ -1,4 +1,4 @@
-/** Reads SQL word by word. */
+/** SQL tokenizer. */
 import { SqlError } from "./trouble";
 
 interface Token {

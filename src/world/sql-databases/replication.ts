@@ -1,17 +1,17 @@
 /**
- * SQL servers that copy another. Upstream sends each change on as it is written; here a copy asks for what there
- * is when somebody reads from it, to the same effect.
+ * SQL replication. Real servers stream each change; here a replica fetches the data on each read, with the same
+ * effect.
  */
 import type { Call } from "../kit/runtime";
 import { isRecord, readJson, textIn } from "../kit/shared";
 import type { Folders } from "../kit/shell";
 import type { Reply } from "./place";
 
-/** Where a server notes whom it copies. */
+/** File that records a replica's source. */
 const NOTE = "replication.json";
 const SETTINGS = "/etc/mysql/conf.d";
 
-/** What the settings of a server say, its command line first. */
+/** A server's settings as text, command line first. */
 export function settingsOf({ words, files }: Pick<Call, "words" | "files">): string {
   const texts = (files.list(SETTINGS) ?? []).map((name) => files.read(`${SETTINGS}/${name}`) ?? "");
   return [...words, ...texts].join("\n");
@@ -21,11 +21,11 @@ export interface Source {
   readonly host: string;
   readonly user: string;
   readonly password: string;
-  /** It was told to begin. */
+  /** True once replication has been started. */
   readonly runs: boolean;
 }
 
-/** Whom the server of a folder copies. */
+/** The replication source recorded in a data folder. */
 export function sourceOf(files: Folders, folder: string): Source | undefined {
   const kept = readJson(files.read(`${folder}/${NOTE}`) ?? "");
   if (!isRecord(kept)) return undefined;
@@ -66,7 +66,7 @@ export function takeCopy(files: Folders, folder: string, text: string): void {
 const WRITES = /^\s*(?:insert|update|delete|replace|create|drop|alter|truncate)\b/i;
 const READ_ONLY = /^\s*super[-_]read[-_]only\b(?!\s*=\s*(?:0|off))/im;
 
-/** What a standby of PostgreSQL says: it takes no writes until it is promoted. undefined: what any server says. */
+/** A PostgreSQL standby rejects writes until promoted. Returns undefined for statements that run normally. */
 export function standBy({ files }: Call, folder: string, statement: string): Reply | undefined {
   const source = sourceOf(files, folder);
   if (source?.runs !== true) return undefined;

@@ -1,4 +1,4 @@
-/** What a SQL server does beside statements: who may ask, what is there at first, what it knows of itself. */
+/** A SQL server's authentication, initial data and system variables. */
 import { NO_HTTP, plain } from "../kit/answers";
 import { formatTime } from "../kit/api";
 import { SECOND, type Process, type Task } from "../kit/kernel";
@@ -56,7 +56,7 @@ function accountsFrom(call: Call, product: Product): readonly Account[] {
 
 const accountFile = (call: Call, product: Product): string => `${dataOf(call, product)}/accounts.json`;
 
-/** Who was named when the data was made: what the pod says later changes nothing. */
+/** Accounts are stored at initialization. Later changes to the pod's environment have no effect. */
 function accountsOf(call: Call, product: Product): readonly Account[] {
   const kept = readJson(call.files.read(accountFile(call, product)) ?? "");
   if (kept === undefined) return accountsFrom(call, product);
@@ -68,7 +68,7 @@ function accountsOf(call: Call, product: Product): readonly Account[] {
 
 const SCRIPTS = "/docker-entrypoint-initdb.d";
 
-/** While a server is set up, it answers the scripts that do so, and nobody else. */
+/** An initializing server serves only its init scripts. */
 export const beingSetUp = new WeakMap<Process, (wish: unknown) => Reply>();
 
 /** Makes what is there at first: accounts, a database, and what scripts make; false: one of these fails. */
@@ -112,7 +112,7 @@ interface Wish {
   readonly ip: string;
 }
 
-/** The number that tells servers apart which copy each other: of the command line, or of a file. */
+/** The replication `server-id`, from the command line or a configuration file. */
 const serverId = (call: Call): number => Number(/server[-_]id\s*=\s*(\d+)/.exec(settingsOf(call))?.[1] ?? 1);
 
 function constants(
@@ -211,7 +211,7 @@ function refusal(call: Call, product: Product, wish: Wish, password: string | un
   return isThere ? undefined : `1049 (42000): Unknown database '${database}'`;
 }
 
-/** What a client is told that has sent a statement, with a name and a password. */
+/** Authenticates a client and runs its statement. */
 function replyTo(call: Call, product: Product, asked: unknown, ip: string): Reply {
   const [user = "", database = "", statement = ""] = ["user", "database", "statement"].map((name) =>
     textIn(asked, name),
@@ -227,7 +227,7 @@ function replyTo(call: Call, product: Product, asked: unknown, ip: string): Repl
 /** What looks at tables. */
 const READS = /\b(?:from|show|describe|desc|use)\b|^\\/i;
 
-/** Answers one statement, or gives all its files to a server that copies it. */
+/** Runs one statement, or sends all data files to a replica. */
 export const answerSql =
   (product: Product) =>
   ({ method, request, ip, port }: Asked, call: Call): Answer => {

@@ -1,4 +1,4 @@
-/** What there is: `SHOW` and `DESCRIBE` of MySQL, and the commands of psql that begin with a backslash. */
+/** Schema introspection: MySQL's `SHOW` and `DESCRIBE`, and psql's backslash commands. */
 import { compareText } from "../kit/shared";
 import { open, type Place, type Reply } from "./place";
 import type { Column, Table } from "./tables";
@@ -111,7 +111,7 @@ export function meta(place: Place): Reply {
       tag: `You are now connected to database "${name}" as user "${place.constants.current_user}".`,
     };
   }
-  // No command of psql's: pg_dump asks the server's own tables.
+  // Not a real psql command. It replaces pg_dump's catalog queries.
   if (reader.takes("create")) return definition(place);
   const isList = reader.takes("dt");
   if (!isList && !reader.takes("d")) throw new SqlError("unsupported", [`\\${reader.next.text}`]);

@@ -1,4 +1,4 @@
-/** What SQL servers do with a statement. */
+/** Executes SQL statements. */
 import { own } from "../kit/shared";
 import { create } from "./definitions";
 import { expression, isTrue, order, type Expression, type Row, type Value, type World } from "./expression";

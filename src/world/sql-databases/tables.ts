@@ -1,4 +1,4 @@
-/** Databases are folders in a server's data, tables are files in these. */
+/** Stores each database as a folder and each table as a file. */
 import { isRecord, listIn, readJson } from "../kit/shared";
 import { FileError, type Folders } from "../kit/shell";
 import type { Row, Value } from "./expression";
@@ -10,7 +10,7 @@ export interface Column {
   readonly nullable: boolean;
   /** It counts by itself. */
   readonly counts: boolean;
-  /** What it is when nobody says, in SQL. */
+  /** The default value, as SQL. */
   readonly usual?: string | undefined;
 }
 
@@ -60,7 +60,7 @@ export class Tables {
 
   make(database: string): void {
     this.#files.mkdir(this.#path(database));
-    // Copies of a server are made of files: an empty folder would be lost.
+    // Replication transfers only files, so an empty folder would be lost.
     this.#files.write(`${this.#path(database)}/.made`, "");
   }
 

@@ -1,4 +1,4 @@
-/** How clients of SQL servers speak to these, and to whoever types. */
+/** Shared by SQL clients: server requests and the interactive loop. */
 import { SECOND, type Task } from "../kit/kernel";
 import type { Call } from "../kit/runtime";
 import { isRecord, readJson } from "../kit/shared";
@@ -18,8 +18,8 @@ export interface Login {
 const isReply = (value: unknown): value is Reply => isRecord(value);
 
 /**
- * Has a statement carried out; a text: why no server answers.
- * @param copies it asks for all files of the server instead
+ * Runs a statement on a server. Returns a string if the connection fails.
+ * @param wantsSnapshot request all of the server's files instead
  */
 export function* ask(
   call: Call,
@@ -48,7 +48,7 @@ export function* ask(
   return reply;
 }
 
-/** How wide columns must be; `least` says so of each beside what is in it. */
+/** Column widths that fit the content, and are at least `minWidths`. */
 export const widthsOf = (rows: readonly (readonly string[])[], least: readonly number[]): readonly number[] =>
   least.map((width, i) => rows.reduce((most, row) => Math.max(most, row[i]?.length ?? 0), width));
 

@@ -1,4 +1,4 @@
-/** What SQL servers say is wrong: MySQL with its codes, then PostgreSQL. */
+/** SQL error messages, in pairs: MySQL (with codes) and PostgreSQL. */
 type Words = (one: string, two: string, three: string) => string;
 
 const WORDS = {

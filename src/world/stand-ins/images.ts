@@ -1,4 +1,4 @@
-/** Products of which little is modelled: a first page, a port, or a Secret that others wait for. */
+/** Minimally modeled products: a front page, a port, or a Secret that other pods wait for. */
 import { html } from "../kit/answers";
 import { database } from "../kit/database";
 import { debian, type Entry } from "../kit/entry";

@@ -1,4 +1,4 @@
-/** stern: the logs of all pods whose names fit an expression, as they are written. */
+/** stern: tails the logs of all pods whose names match a pattern. */
 import type { Task } from "../kit/kernel";
 import { shellWord, tryGoFlags } from "../kit/shared";
 import { misused, type ShellIo, type Tool } from "../kit/shell";

@@ -1,4 +1,4 @@
-/** Tekton: a TaskRun is a pod whose steps run one after the other, and a PipelineRun makes TaskRuns in their order. */
+/** Tekton: runs a TaskRun as a pod with sequential steps, and a PipelineRun as ordered TaskRuns. */
 import { formatTime, goText, pods, type Pod } from "../kit/api";
 import type { RestClient } from "../kit/client";
 import type { Controller } from "../kit/controller-image";

@@ -1,10 +1,10 @@
-/** tkn: starts Tekton's tasks and pipelines, and shows what their steps have written. */
+/** tkn: starts Tekton tasks and pipelines and shows their logs. */
 import { namespaceOption } from "../kit/flags";
 import type { Task } from "../kit/kernel";
 import { at, goFlags, readJson, recordsIn, textIn, type GoFlags } from "../kit/shared";
 import { misused, type ShellIo, type Tool } from "../kit/shell";
 
-/** What the real program takes with these commands. Most of it changes nothing here. */
+/** The real CLI's flags for these commands. Most are ignored. */
 const FLAGS = `all,a all-namespaces,A allow-missing-template-keys check component= context,c= dry-run
   exit-with-pipelinerun-error,E filename,f= finally-timeout= fzf,F image,i= kubeconfig,k= label= labels,l= last,L
   limit= log-failed long namespace,n= no-color,C no-headers output,o= param,p= pipeline-timeout= pod-template= prefix

@@ -1,4 +1,4 @@
-/** Tomcat: shows the pages that lie in its folder of applications. Those that are programs it does not run. */
+/** Tomcat: serves static pages from `webapps`. Does not execute dynamic pages. */
 import { html } from "../kit/answers";
 import { debian, ordinary, type Entry } from "../kit/entry";
 import { SECOND } from "../kit/kernel";
@@ -56,7 +56,7 @@ const catalina: Executable = (call) => {
   );
 };
 
-/** @param welcome the folder that has its first page: since 8.5 that lies aside, and a new server says 404 */
+/** @param welcome the folder with the welcome page; since 8.5 it is outside `webapps`, so a new server returns 404 */
 const tomcat = (tags: string, welcome: string): Entry => ({
   names: "tomcat",
   tags,

@@ -1,4 +1,4 @@
-/** Tracee: what the programs of a machine's other containers ask of the kernel, as far as they tell it. */
+/** Tracee: traces the system calls that a machine's other containers report. */
 import { formatMicroTime } from "../kit/api";
 import { alpine, type Entry } from "../kit/entry";
 import { MS } from "../kit/kernel";
@@ -56,7 +56,7 @@ const tracee: Executable = function* ({ process, context, words, out, err }) {
   const seen = new WeakMap<ContainerConfig, { readonly program: string; readonly syscall: Syscall }>();
   /** Lines are made later: a container's process has no number yet as it starts. */
   const lines: (() => string)[] = [];
-  /** The newest first. Each says the end of its program if that has come. */
+  /** Newest first. Each callback reports its program's exit, if it has exited. */
   let running: (() => boolean)[] = [];
   const noteEnds = (): void => void (running = running.filter((hasEnded) => !hasEnded()));
   const stop = watchSyscalls(host, (syscall) => {
@@ -69,7 +69,7 @@ const tracee: Executable = function* ({ process, context, words, out, err }) {
     // What is read before its start and after its end, the runtime reads.
     if (program === undefined || shim.exit !== undefined) return;
     seen.set(container, { program, syscall });
-    // A call such as mkdir is told once more, as a write.
+    // Calls such as mkdir are also reported as a write. Skip the duplicate.
     if (
       !allows(/^comm=/, program) ||
       (last?.syscall.kind === "call" && last.syscall.path === syscall.path && syscall.kind === "write")

@@ -1,4 +1,4 @@
-/** Traefik: obeys Ingresses and its own IngressRoutes, at the entry points that its command line names. */
+/** Traefik: serves Ingresses and IngressRoutes on the entry points from its command line. */
 import { Controller } from "../ingress-nginx/controller";
 import { IngressProxy } from "../ingress-nginx/pass";
 import { updateStatus } from "../ingress-nginx/status";
@@ -44,7 +44,7 @@ function entryPoints(words: readonly string[]): ReadonlyMap<string, number> {
   ]);
 }
 
-/** An IngressRoute as the Ingress that says the same: rules of hosts and paths, and the first Service of each. */
+/** Converts an IngressRoute to an Ingress: host and path rules, each with its first Service. */
 function ingressOf({ metadata, spec }: Route): Ingress {
   const routes = recordsIn(isRecord(spec) ? spec["routes"] : undefined);
   const rules = routes.flatMap(({ match, services }) => {
@@ -67,7 +67,7 @@ function ingressOf({ metadata, spec }: Route): Ingress {
   return { apiVersion: "networking.k8s.io/v1", kind: "Ingress", metadata, spec: { rules }, status: {} };
 }
 
-/** What annotations ask of nginx is nothing to it, and it sends nobody to HTTPS by itself. */
+/** Traefik ignores nginx annotations and does not redirect to HTTPS by default. */
 export const read = (ingress: Ingress): Ingress => ({
   ...ingress,
   metadata: { ...ingress.metadata, annotations: { "nginx.ingress.kubernetes.io/ssl-redirect": "false" } },

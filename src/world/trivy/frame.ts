@@ -1,4 +1,4 @@
-/** A table with lines round its cells; the first row is its head. */
+/** Draws a bordered table. The first row is the header. */
 export function frame(rows: readonly (readonly string[])[]): string {
   const widths = (rows[0] ?? []).map((_, i) => Math.max(...rows.map((row) => (row[i] ?? "").length)));
   const line = (left: string, between: string, right: string): string =>

@@ -1,4 +1,4 @@
-/** What a program on a machine finds when it looks for an image without pulling it. */
+/** The reason that an image is unavailable to a machine, if any, determined without pulling it. */
 import { imagesOn, isPushed } from "../kit/containerd";
 import type { Host } from "../kit/kernel";
 import { askRegistry, type Absent } from "../kit/runtime";

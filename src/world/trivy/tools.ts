@@ -1,4 +1,4 @@
-/** trivy: what is known to be wrong with images, with those that a cluster runs, and with what an image consists of. */
+/** trivy: scans images, a cluster's images and SBOMs for known vulnerabilities. */
 import type { Task } from "../kit/kernel";
 import { archiveAtGitHub, type Release } from "../kit/releases";
 import {
@@ -17,7 +17,7 @@ import { frame } from "./frame";
 import { absenceOf } from "./image-absence";
 import { scan, type Scanned, type Vulnerability } from "./vulnerabilities";
 
-/** What the real program takes with these commands. Most of it changes nothing here. */
+/** The real CLI's flags for these commands. Most are ignored. */
 const FLAGS = `all-namespaces,A ansible-extra-vars= ansible-inventory= ansible-playbook= burst= cacert=
   cache-backend= cache-dir= cache-ttl= check-namespaces= checks-bundle-repository= clear-cache compliance= config,c=
   config-check= config-data= config-file-schemas= config-policy= context= custom-headers= data= db-repository=
@@ -52,7 +52,7 @@ const noticeOf = (image: string): string =>
     ? `Kubarium: a teaching sample, not a real scan. ${image} is not known to it, and may be unsafe.`
     : SAMPLE;
 
-/** Those that are asked for: by severity, and whether there is a cure. */
+/** Filters vulnerabilities by severity and availability of a fix. */
 function wanted(scanned: Scanned | undefined, flags: GoFlags): readonly Vulnerability[] {
   const severities = flags.value("severity")?.toUpperCase().split(",");
   return (scanned?.found ?? []).filter(
@@ -171,7 +171,7 @@ function scanOne(io: ShellIo, image: string, flags: GoFlags): number {
       ? `${JSON.stringify(asJson(image, scanned, found), null, 2)}\n`
       : `${report(image, scanned, found, flags)}${notice}\n`;
   give(io, text, flags, notice);
-  // Who asks for an exit code takes 0 for clean.
+  // With `--exit-code`, 0 means clean, so an unscanned image must not return it.
   return scanned === undefined || found.length > 0 ? Number(flags.value("exit-code") ?? 0) : 0;
 }
 

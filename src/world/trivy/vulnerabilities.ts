@@ -1,6 +1,6 @@
 /**
- * A teaching sample of vulnerabilities, from public databases. An image has what was mended after it was last built:
- * its age and its system are guessed from its name and its version.
+ * A teaching sample of vulnerabilities from public databases. An image has those fixed after its last build. Its age
+ * and OS are inferred from its name and version.
  */
 import { own, parseImageReference } from "../kit/shared";
 
@@ -85,7 +85,7 @@ const BUILT: Readonly<Record<string, string>> = {
   ),
 };
 
-/** Where nothing has been built since a month, whatever its tag says. */
+/** The month (YYMM) of each repository's last build, regardless of tag. */
 const GIVEN_UP: readonly (readonly [RegExp, number])[] = [
   [/^(?:gcr\.io\/google[-_]containers|(?:registry\.k8s|k8s\.gcr)\.io)\/(?:nginx|redis|echoserver)\b/, 1712],
   [/^gcr\.io\/google[-_]containers\//, 2007],

@@ -1,4 +1,4 @@
-/** `vault agent`: logs in by its pod's ServiceAccount, and keeps files as templates say, with secrets in them. */
+/** `vault agent`: logs in with the pod's ServiceAccount and renders secrets into files from templates. */
 import { SECOND, type Task } from "../kit/kernel";
 import { FUNCTIONS, nothingSpent, parseTemplates, runTemplate, TemplateError } from "../kit/kubectl";
 import { at, readJson, recordsIn, textIn } from "../kit/shared";

@@ -46,7 +46,7 @@ function sealStatus(call: Call): Data {
   };
 }
 
-/** What anybody may ask, also while it is sealed. */
+/** Endpoints that need no token and work while sealed. */
 function openly(path: string, body: Data, call: Call): Answer | undefined {
   if (path === "sys/seal-status") return said(sealStatus(call));
   if (path === "sys/health") {

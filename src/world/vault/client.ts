@@ -1,4 +1,4 @@
-/** How programs ask a Vault: in the name of a token, at the address that a variable says. */
+/** A Vault HTTP client that authenticates with a token and reads the address from the environment. */
 import { SECOND, type Task } from "../kit/kernel";
 import { isRecord, readJson, textsIn } from "../kit/shared";
 import { fetchUrl, parseUrl, type ShellIo } from "../kit/shell";
@@ -9,10 +9,10 @@ export const tokenFile = ({ env }: ShellIo): string => `${env.get("HOME") ?? "/r
 export type Data = Readonly<Record<string, unknown>>;
 
 export interface Said {
-  /** 0: nobody has answered. */
+  /** 0 if there was no response. */
   readonly status: number;
   readonly body: Data;
-  /** What the program says when that is not what was wanted. */
+  /** The error message to print if the request failed. */
   readonly problem: string;
 }
 
@@ -54,6 +54,6 @@ export function* ask(io: ShellIo, path: string, { method = "GET", body, ...who }
   };
 }
 
-/** What is under `data` in an answer. */
+/** A response's `data` field. */
 export const dataOf = ({ body }: Said): Data => (isRecord(body["data"]) ? body["data"] : {});
 export const isFine = ({ status }: Said): boolean => status >= 200 && status < 300;

@@ -1,4 +1,4 @@
-/** HashiCorp's Vault: a server that is sealed until somebody has opened it. Its clients are those of any machine. */
+/** The HashiCorp Vault server, which starts sealed. Its clients are the same as on machines. */
 import { alpine, ordinary, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { behave, MIB, type Executable } from "../kit/runtime";

@@ -1,4 +1,4 @@
-/** Vault's agent injector: pods that ask for it by annotations get an agent beside them, which writes their secrets. */
+/** Vault's agent injector: adds a sidecar to annotated pods that writes their secrets. */
 import { answerTo, reviewIn, type Change } from "../kit/admission-review";
 import { plain } from "../kit/answers";
 import { encodeBase64, goText } from "../kit/api";

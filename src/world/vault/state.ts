@@ -1,4 +1,4 @@
-/** What a Vault knows. It lies on its disk, but for the keys that it was given since it started, or in its memory. */
+/** Vault's state, on disk or (in dev mode) in memory. Submitted unseal keys do not survive a restart. */
 import { encodeBase64 } from "../kit/api";
 import type { Call } from "../kit/runtime";
 import { isRecord, longHash, readJson } from "../kit/shared";

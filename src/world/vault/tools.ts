@@ -7,7 +7,7 @@ import { inColumns, readNamed, type ShellIo, type ShellProgram, type Tool } from
 import { agent } from "./agent";
 import { ask, dataOf, isFine, tokenFile, type Data, type Said } from "./client";
 
-/** What the real program takes with these commands. Most of it changes nothing here. */
+/** The real CLI's flags for these commands. Most are ignored. */
 const FLAGS = `accessor address= agent-address= allowed-managed-keys= allowed-response-headers=
   audit-non-hmac-request-keys= audit-non-hmac-response-keys= ca-cert= ca-path= cas= client-cert= client-key=
   consul-auto consul-service= default-lease-ttl= delegated-auth-accessors= description= detailed disable-redirects
@@ -43,7 +43,7 @@ function failed(io: ShellIo, what: string, said: Said): number {
   return 2;
 }
 
-/** Shows an answer as it was asked for: as a table, as JSON, or one field of it. */
+/** Prints a response as a table, JSON or a single field. */
 function show(io: ShellIo, flags: GoFlags, all: Data, whole: unknown, table: string): number {
   const field = flags.value("field");
   if (field !== undefined) {
@@ -124,7 +124,7 @@ function* pathOf(io: ShellIo, name: string): Task<string> {
   const mounts = dataOf(yield* ask(io, "sys/mounts"));
   const isSecond = (mount: string): boolean => textIn(mounts[mount], "type") === "kv-v2";
   const known = Object.keys(mounts).find((mount) => `${name}/`.startsWith(mount));
-  // Who may not list the mounts is taken to mean the usual one.
+  // If the token cannot list mounts, assume the default layout (KV version 2).
   const mount = known ?? `${name.split("/")[0]}/`;
   return known === undefined || isSecond(known)
     ? `${mount}data/${name.slice(mount.length)}`.replace(/\/$/, "")

@@ -1,6 +1,6 @@
 /**
- * The Vertical Pod Autoscaler: a recommender says what containers should ask for, an updater evicts pods that ask for
- * something else, and an admission controller writes it into new ones.
+ * The Vertical Pod Autoscaler: a recommender computes requests, an updater evicts pods that deviate, and an
+ * admission controller applies the requests to new pods.
  */
 import type { Change, Review } from "../kit/admission-review";
 import {
@@ -30,7 +30,7 @@ import { at, isRecord, recordsIn, textIn } from "../kit/shared";
 const VPAS = definitionOf("autoscaling.k8s.io/v1", "VerticalPodAutoscaler", "verticalpodautoscalers", true);
 const METRICS = definitionOf("metrics.k8s.io/v1beta1", "PodMetrics", "pods", true);
 const WORKLOADS: readonly ResourceDefinition[] = [deployments, statefulSets, daemonSets, replicaSets];
-/** What is given beyond what was used. */
+/** Safety margin over observed usage. */
 const MARGIN = 1.15;
 /** Samples of a day: no more are kept. */
 const DAY = 1440;
@@ -181,7 +181,7 @@ function resourcesFor(vpa: Custom, container: unknown): object | undefined {
   return { requests, limits };
 }
 
-/** Does a container ask for less than the lower bound, or for more than the upper one? */
+/** True if any of a container's requests is outside the recommended bounds. */
 const isAstray = (vpa: Custom, container: unknown): boolean =>
   RESOURCES.some((resource) => {
     const advised = adviceFor(vpa, container);
@@ -219,7 +219,7 @@ function* renew(client: RestClient, vpa: Custom, pod: Pod): Task {
   });
 }
 
-/** One pod of each autoscaler a minute, and none of a workload that has too few to spare one. */
+/** Updates at most one pod per autoscaler per minute, skipping workloads with too few replicas. */
 function* update(client: RestClient, targets: Targets): Task {
   const all = follow(client, pods);
   for (;;) {

@@ -1,4 +1,4 @@
-/** WordPress, as far as its installation goes: the site's title lies in its database. */
+/** WordPress, modeled up to installation. The site title is stored in its database. */
 import { apachePorts } from "../apache-httpd/images";
 import { html } from "../kit/answers";
 import type { Entry } from "../kit/entry";
@@ -15,7 +15,7 @@ const FORM =
   'Welcome\n<form method="post"><label>Site Title <input name="weblog_title" required></label> ' +
   "<button>Install WordPress</button></form>";
 
-/** Each can be given in a file, too. */
+/** Each setting also has a `_FILE` variant. */
 function setting({ variables, files }: Call, name: string): string | undefined {
   const file = variables.get(`WORDPRESS_DB_${name}_FILE`);
   return file === undefined ? variables.get(`WORDPRESS_DB_${name}`) : files.read(file)?.trimEnd();
@@ -39,7 +39,7 @@ function* site(asked: Asked, call: Call): Task<Answer> {
   if (isOld)
     yield* ask(call, { ...login, database: "" }, `CREATE DATABASE IF NOT EXISTS \`${login.database}\``);
   const kept = yield* ask(call, login, "SELECT option_value FROM wp_options");
-  // Who answers at that port without speaking SQL stands in for a database.
+  // A server on that port that does not speak SQL counts as a stand-in database.
   if (typeof kept !== "string" && kept.refused === true) return NO_DATABASE;
   // With this variable Bitnami's chart has it installed from the start.
   const title =

@@ -69,7 +69,7 @@ it("follows WordPress and its database from a machine that died to another one",
   const pending = Object.values(scene.snapshot().pods).find(
     (pod) => pod.name.startsWith("mysql") && pod.node !== host,
   );
-  // Nobody can say that the dead machine has let go of its disk.
+  // The cluster cannot confirm that the dead machine has released its disk.
   expect(pending?.look).not.toBe("ready");
   expect(views()[0]).toMatchObject({ state: "attaching", node: host });
   const { why } = inspect(world.cluster, { kind: "pod", uid: pending?.uid ?? "" });

@@ -1,4 +1,4 @@
-/** yq: what jq does, for YAML. Its own functions beyond jq's are not there. */
+/** yq: jq for YAML. Functions specific to yq are not supported. */
 import { readYaml, splitDocuments } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import { jq, toYaml } from "../kit/kubectl";
@@ -43,7 +43,7 @@ export function* yq(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** What jq makes of a value; undefined: it has said what is wrong. */
+/** Returns jq's output, or undefined after printing an error. */
 function* asked(io: ShellIo, expression: string, value: unknown): Task<readonly string[] | undefined> {
   let found = "";
   let problem = "";

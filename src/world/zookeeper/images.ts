@@ -1,4 +1,4 @@
-/** ZooKeeper: servers that know each other by the names of a StatefulSet's pods, and all have what one is told. */
+/** ZooKeeper: servers find each other by StatefulSet pod name and replicate every write. */
 import { NO_HTTP, plain } from "../kit/answers";
 import { debian, ordinary, type Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
@@ -50,7 +50,7 @@ function* ask(call: Call, host: string, wish: Wish): Task<string | undefined> {
   return outcome.ok && outcome.status === 200 ? outcome.body : undefined;
 }
 
-/** What it says to the words that probes and people send by `nc`. */
+/** Replies to the four-letter commands that probes and users send with `nc`. */
 const WORDS: ReadonlyMap<string, string> = new Map([
   ["ruok", "imok"],
   ["isro", "rw"],
@@ -86,7 +86,7 @@ interface Place {
   readonly file: string;
 }
 
-/** Writes down what its flags say, and who it is by the number of its pod. */
+/** Writes the configuration from the flags, and the server id from the pod's ordinal. */
 function settled({ words, files, context }: Call): Place {
   const given = (name: string, usual: string): string =>
     words.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3) ?? usual;
@@ -126,7 +126,7 @@ class Nodes {
     return this.#place.peers.filter((peer) => peer !== this.#place.self);
   }
 
-  /** Asks the others for what was written while it was away. */
+  /** Fetches missed writes from peers. */
   *catchUp(): Task {
     for (const peer of this.#others)
       this.#learn(yield* ask(this.#call, peer, { verb: "all", path: "/", data: "" }));

@@ -1,4 +1,4 @@
-/** kubernetes/sample-apiserver: an extension API server, which leaves it to the cluster to say who may do what. */
+/** kubernetes/sample-apiserver: an extension API server that delegates authorization to the cluster. */
 import {
   badRequest,
   configMaps,

@@ -1,4 +1,4 @@
-/** The kinds of kubernetes/sample-apiserver, and what can be done with their objects. */
+/** Kinds and storage of kubernetes/sample-apiserver. */
 import { newId } from "../../kit/answers";
 import {
   formatTime,
@@ -63,7 +63,7 @@ export class Store {
     this.#process = process;
   }
 
-  /** The body of the answer: an object, a list, a table or a Status. */
+  /** Returns the response body: an object, list, table or Status. */
   answer(info: RequestInfo, { body, headers, query }: ApiRequest): object {
     const { verb, resource, namespace, nameInPath: name } = info;
     const { kind } = KINDS.find((one) => one.name === resource) ?? {};

@@ -1,4 +1,4 @@
-/** `proxy_cache`: answers are kept in files, so they last as long as the folder that they lie in. */
+/** `proxy_cache`: responses are stored in files, so they last as long as the cache folder. */
 import { utf8 } from "../../kit/api";
 import { SECOND, type Micros } from "../../kit/kernel";
 import type { Answer, Call } from "../../kit/runtime";
@@ -14,7 +14,7 @@ export interface Slot {
   /** `$upstream_cache_status`. */
   readonly status: "HIT" | "MISS" | "EXPIRED";
   readonly kept: Answer | undefined;
-  /** Keeps an answer as long as one of the `proxy_cache_valid` says. */
+  /** Caches a response according to the matching `proxy_cache_valid`. */
   readonly keep: (answer: Answer, valid: readonly Directive[]) => void;
 }
 
@@ -37,7 +37,7 @@ export function slotOf(call: Call, http: readonly Directive[], zone: string, key
     try {
       files.write(path, `${process.now + life}\nKEY: ${key}\n${JSON.stringify({ status, headers, body })}\n`);
     } catch (e) {
-      // The answer goes out all the same.
+      // A failed cache write does not fail the response.
       if (!(e instanceof FileError)) throw e;
     }
   };

@@ -1,4 +1,4 @@
-/** nginx's configuration as far as it is read here: its grammar, and what may stand where. */
+/** Parses the supported subset of nginx configuration and validates directive contexts. */
 import { compareText, own } from "../../kit/shared";
 import type { Folders } from "../../kit/shell";
 import { isSlip } from "../../kit/typos";
@@ -7,7 +7,7 @@ export interface Directive {
   readonly name: string;
   readonly args: readonly string[];
   readonly block?: readonly Directive[];
-  /** `file:line`, as complaints name it. */
+  /** `file:line`, for error messages. */
   readonly at: string;
 }
 

@@ -1,4 +1,4 @@
-/** What nginx's image brings. */
+/** Files in the nginx image. */
 import { TYPES } from "../../kit/site";
 import { ACCESS_LOG, ERROR_LOG } from "./logs";
 
@@ -81,7 +81,7 @@ const MIME_TYPES = `types {\n${Object.entries(TYPES)
 
 const SCRIPT = "fastcgi_param  SCRIPT_FILENAME $document_root$fastcgi_script_name;\n";
 
-/** What is told to a program behind it, under the name of its protocol. */
+/** The parameters passed to a backend, prefixed with its protocol. */
 const parameters = (protocol: string): string =>
   [
     "QUERY_STRING $query_string",

@@ -37,7 +37,7 @@ const image = {
   worker: { title: "nginx: worker process", user: "101" },
 } as const;
 
-/** nginx with files of somebody's own, as most images of courses are. */
+/** An nginx image with custom files, like most course images. */
 export const nginxWith = (names: string, tags: string, files: Readonly<Record<string, string>>): Entry => ({
   ...image,
   names,

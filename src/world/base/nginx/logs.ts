@@ -1,4 +1,4 @@
-/** Where nginx writes its logs. In its image they are links to the container's output; a volume there has files. */
+/** nginx log files. The image links them to the container's output; on a volume they are regular files. */
 import { isMounted, type Call } from "../../kit/runtime";
 import { FileError } from "../../kit/shell";
 

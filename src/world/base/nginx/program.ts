@@ -1,4 +1,4 @@
-/** The program `nginx`, and the script that its image begins with. */
+/** The `nginx` program and its image's entrypoint script. */
 import { certificateFrom } from "../../kit/certificates";
 import { ordinary } from "../../kit/entry";
 import { MS, SECOND, type Process, type Task } from "../../kit/kernel";
@@ -168,7 +168,7 @@ export const nginx: Executable = function* (call) {
             return (
               shown && {
                 ...shown,
-                // Asked at each handshake, as a reload changes it.
+                // Evaluated per handshake, because a reload can change it.
                 get refusesOldTls() {
                   return refusesOldTls(state.site, port);
                 },
@@ -216,7 +216,7 @@ function signalled(call: Call, signal: string, site: Site): number {
 
 const TEMPLATES = "/etc/nginx/templates";
 
-/** Prepares what nginx needs, and becomes what it was given. */
+/** Prepares nginx, then execs its arguments. */
 export const dockerEntrypoint: Executable = function* (call) {
   const words = call.words.slice(1);
   if (words[0] === "nginx") {

@@ -1,4 +1,4 @@
-/** What nginx answers by its configuration: which server, which location, and what that says. */
+/** nginx request routing: selects a server and location, and applies their directives. */
 import { HTML, reasonOf, served } from "../../kit/answers";
 import type { Answer, Asked, Call } from "../../kit/runtime";
 import { baseName, compileExpression, ExpressionError } from "../../kit/shared";
@@ -24,7 +24,7 @@ export interface Site {
   turn: number;
 }
 
-/** Blocks from the innermost outward: what a block does not say, the one round it does. */
+/** Blocks from innermost to outermost. Directives are inherited from enclosing blocks. */
 type Chain = readonly (readonly Directive[])[];
 
 const named = (block: readonly Directive[], name: string): readonly Directive[] =>
@@ -45,7 +45,7 @@ export const portsOf = (server: Directive): readonly number[] => {
   return ports.length === 0 ? [80] : ports;
 };
 
-/** What a directive says for the server that speaks TLS on a port; undefined: nothing, or there is none. */
+/** A directive's arguments for the TLS server on a port, if both exist. */
 function tlsSetting({ http, servers }: Site, port: number, name: string): readonly string[] | undefined {
   const server = servers.find(({ block = [] }) =>
     named(block, "listen").some(({ args }) => portOf(args[0] ?? "") === port && args.includes("ssl")),
@@ -186,7 +186,7 @@ function within(site: Site, request: Request, chain: Chain, location: Directive 
         const program = scripted(site, request, path.endsWith("/") ? path + baseName(found.path) : path);
         if (program !== undefined) return program;
         const type = found.type ?? argsOf(chain, "default_type")?.[0] ?? "text/plain";
-        // Texts are never packed here, and a real browser would believe it: only who asks for no body is told.
+        // Bodies are never compressed, and a real browser would trust the header, so only HEAD responses claim gzip.
         const isPacked =
           asked.method === "HEAD" &&
           argsOf(chain, "gzip")?.[0] === "on" &&
@@ -201,7 +201,7 @@ function within(site: Site, request: Request, chain: Chain, location: Directive 
       }
       case "slash": {
         const moved = errorPage(301, site.version);
-        // It names the port at which it listens, not the one that was asked for.
+        // nginx redirects to its listening port, not the port that the client used.
         const location = `http://${hostOf(asked)}${asked.port === 80 ? "" : `:${asked.port}`}${path}/`;
         return { ...moved, headers: { ...moved.headers, location } };
       }
@@ -222,7 +222,7 @@ function within(site: Site, request: Request, chain: Chain, location: Directive 
   return errorPage(404, site.version);
 }
 
-/** Where an index or the last of `try_files` leads to a location of FastCGI, that one answers. */
+/** Delegates to a FastCGI location if an index or the `try_files` fallback leads to one. */
 function scripted(site: Site, request: Request, path: string): Answer | undefined {
   const own = request.server.block ?? [];
   const location = locationOf(own, path);

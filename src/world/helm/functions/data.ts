@@ -1,4 +1,4 @@
-/** Functions of templates for numbers, lists, maps and what is missing, by the names that sprig gave them. */
+/** Sprig template functions for numbers, lists, maps and defaults. */
 import { deepEqual, GoFloat, isGoMap, readYaml, withFloats, withoutFloats } from "../../kit/api";
 import {
   compactJson,
@@ -247,7 +247,7 @@ function numbersTo([to]: readonly unknown[]): number[] {
   return counted(0, end, end < 0 ? -1 : 1);
 }
 
-/** Values are data alone: what a copy shares with them would be changed by `set`. */
+/** Clones plain data, so that `set` on the clone leaves the original unchanged. */
 function structuredCopy(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(structuredCopy);
   return isGoMap(value)

@@ -1,4 +1,4 @@
-/** Functions of templates for paths, addresses and TOML. */
+/** Template functions for paths, URLs and TOML. */
 import { isGoMap, withoutFloats } from "../../kit/api";
 import { compactJson, finite, sortedKeys, type Fn } from "../../kit/kubectl";
 import { baseName, resolvePath } from "../../kit/shared";
@@ -7,7 +7,7 @@ import { textOf, texts } from "./text";
 
 const withoutEnd = (path: string): string => path.replace(/(?<=.)\/+$/, "");
 
-/** Without what says nothing: `a//b/../c/` is `a/c`. */
+/** Normalizes a path: `a//b/../c/` becomes `a/c`. */
 function clean(path: string): string {
   if (path.startsWith("/")) return resolvePath("/", path);
   const parts: string[] = [];

@@ -1,4 +1,4 @@
-/** Functions of templates that give something new each time: passwords, certificates, the time. */
+/** Template functions whose result varies per call: passwords, certificates and time. */
 import {
   apr1,
   encodeBase64,

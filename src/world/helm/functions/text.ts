@@ -1,4 +1,4 @@
-/** Functions of templates that make texts of texts, by the names that sprig gave them. */
+/** Sprig template functions for strings. */
 import { decodeBase64, encodeBase64, GoFloat, utf8 } from "../../kit/api";
 import { finiteText, goQuote, TemplateError, type Fn } from "../../kit/kubectl";
 import {

@@ -1,10 +1,10 @@
-/** Versions as Semantic Versioning orders them, and the ranges that charts write: `>=1.21-0`, `^1.2`, `~1.4 || 2.x`. */
+/** SemVer ordering and chart version ranges: `>=1.21-0`, `^1.2`, `~1.4 || 2.x`. */
 import { isGoMap } from "../../kit/api";
 import { compareText } from "../../kit/shared";
 
 interface Version {
   readonly numbers: readonly [major: number, minor: number, patch: number];
-  /** How many of the numbers were given. */
+  /** Number of components specified. */
   readonly given: number;
   readonly pre: string;
 }

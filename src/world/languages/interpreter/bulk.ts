@@ -1,4 +1,4 @@
-/** What small programs make to fill the memory. Of it only the size is known. */
+/** Large values that programs allocate to fill memory. Only their size is stored. */
 import { BEYOND, isList, Thing, type Scope, type Value } from "./values";
 
 /** From so many bytes on a text is not made. */

@@ -1,4 +1,4 @@
-/** Expressions of JavaScript, Python and Go, which are much alike: each is read into what works it out. */
+/** A shared expression parser for JavaScript, Python and Go. Compiles each expression to a closure. */
 import { own } from "../../kit/shared";
 import { Bulk, repeated } from "./bulk";
 import { Tokens } from "./tokens";

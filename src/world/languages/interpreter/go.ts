@@ -1,4 +1,4 @@
-/** Small programs in Go: their statements, and the packages that a first server needs. Types are read past. */
+/** Interprets small Go programs, with the packages that a basic server needs. Types are skipped. */
 import { plain, TEXT } from "../../kit/answers";
 import { slashed } from "../../kit/log-formats";
 import type { Answer, Asked } from "../../kit/runtime";

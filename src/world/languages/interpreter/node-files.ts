@@ -29,7 +29,7 @@ export function nodeFiles(world: World): Thing {
   const read: Act = ([path]) => world.read(path);
   const write: Act = ([path, text]) => world.write(path, text, false);
   const append: Act = ([path, text]) => world.write(path, text, true);
-  /** Its last argument hears what came of it. */
+  /** Wraps a function to pass its result to a trailing callback. */
   const callingBack =
     (act: Act): Act =>
     (args, named) => {

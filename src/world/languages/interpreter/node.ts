@@ -1,4 +1,4 @@
-/** What Node gives a small program: its own modules, and Express. */
+/** Node's built-in modules and Express, for interpreted programs. */
 import { html, JSON_TYPE } from "../../kit/answers";
 import { queryOf } from "../../kit/api";
 import { SECOND } from "../../kit/kernel";
@@ -29,7 +29,7 @@ import { Exit, routeFor, SERVES, type Route, type World } from "./world";
 export const NEWEST_NODE = "24.12.0";
 const HTML = "text/html; charset=utf-8";
 
-/** Has a handler answer a request; one that leaves it open is not understood. */
+/** Runs a request handler. Handlers that leave the response open are unsupported. */
 function handle(
   world: World,
   handler: Value,
@@ -133,7 +133,7 @@ function express(world: World): Thing {
   });
 }
 
-/** What `new URL` and `url.parse` say of the path and the query of a request. */
+/** Path and query fields for `new URL` and `url.parse`. */
 function address(text: Value, isQueryRead?: Value): Thing {
   const [, pathname, search = ""] = /^(?:\w+:\/\/[^/]*)?(\/[^?#]*)(?:\?([^#]*))?/.exec(textOf(text)) ?? [];
   if (pathname === undefined) throw BEYOND;
@@ -220,7 +220,7 @@ export function nodeNames(world: World, folder: string): Thing {
     JSON: thing({ stringify: ([value]) => jsonOf(value) }),
     Date: thing({ now: () => Math.floor(unixTime(world.now) * 1000) }, date),
     [FOREVER]([body]) {
-      // A real one would answer nobody from here on.
+      // A real server would block its event loop from here on.
       if (world.pause === undefined || !isOver()) throw BEYOND;
       const turn = (): number => (invoke(body, []), 0);
       world.turns.push({ first: turn(), turn });

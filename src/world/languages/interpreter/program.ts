@@ -1,4 +1,4 @@
-/** Runs a small program that somebody has written, in JavaScript, Python or Go, if all of it is understood. */
+/** Runs a small user-written JavaScript, Python or Go program, if all of it is supported. */
 import { NO_HTTP, plain } from "../../kit/answers";
 import { ordinary } from "../../kit/entry";
 import { MS, SECOND, TIMED_OUT, within, type Micros, type Task, type Thread } from "../../kit/kernel";
@@ -28,7 +28,7 @@ export interface Source {
   readonly text: string;
   readonly path: string;
   readonly language: "JavaScript" | "Python" | "Go";
-  /** Is it all that somebody wants to run, even if it says nothing? */
+  /** True if the source is the complete program, even if it prints nothing. */
   readonly isWhole?: boolean;
   /** A server loads it, and runs the application that it has under this name. */
   readonly served?: { readonly name: string; readonly host: string; readonly port: number };
@@ -57,7 +57,7 @@ const complaint = (e: FileError | Raised): string =>
     ? `Error: ${e.message}: '${e.path}'\n`
     : `Traceback (most recent call last):\n${e.message}\n`;
 
-/** @returns whether it was told to stop meanwhile, which the first process of a container does not hear */
+/** @returns whether the stop signal arrived while waiting; a container's PID 1 ignores it */
 function* isStoppedIn({ context }: Call, length: Micros): Task<boolean> {
   if (!context.isMain) return (yield* within(context.term, length)) !== TIMED_OUT;
   yield length;
@@ -161,7 +161,7 @@ function* live(call: Run, { text, path, language, isWhole = false, served }: Sou
   });
   const { server, turns } = world;
   const stays = server !== undefined || turns.length > 0;
-  // Of a file that says and does nothing, an application may be all that somebody wants to see.
+  // A file with no output or effect may be a placeholder for an application, so run a stand-in.
   const isIdle = outcome === undefined && !stays && said === "" && world.ahead === 0;
   if (outcome === BEYOND || (isIdle && !isWhole)) return yield* standIn(call);
   world.pause = undefined;
@@ -179,7 +179,7 @@ function* live(call: Run, { text, path, language, isWhole = false, served }: Sou
   if (outcome instanceof Exit) return outcome.code;
   if (isFault(outcome) || !stays) return Number(outcome !== undefined);
   for (const one of turns) call.timers.push(call.process.spawn("timer", repeat(call, scope, one)));
-  // The first process of a container hears the stop signal only if it listens for it.
+  // A container's PID 1 receives the stop signal only if it has a handler.
   const hears = world.onTerm !== undefined || served !== undefined || !call.context.isMain;
   const onTerm: OnTerm = isGo
     ? { kind: "exit", code: 2 }

@@ -1,4 +1,4 @@
-/** What Python gives a small program: some of its own modules, and Flask. */
+/** Parts of Python's standard library and Flask, for interpreted programs. */
 import { html } from "../../kit/answers";
 import type { Answer, Asked } from "../../kit/runtime";
 import { own } from "../../kit/shared";
@@ -91,7 +91,7 @@ function flask(world: World): Thing {
   });
 }
 
-/** Has an object of a handler's class answer a request. */
+/** Dispatches a request to the handler class's `do_METHOD`. */
 function handle(handler: Value, asked: Asked): Answer {
   if (!(handler instanceof Thing)) throw BEYOND;
   const method = handler.fields.get(`do_${asked.method}`);

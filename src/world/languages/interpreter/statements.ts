@@ -1,4 +1,4 @@
-/** Statements of JavaScript and of Python, as far as small servers use them. */
+/** The subset of JavaScript and Python statements that small servers use. */
 import { FileError } from "../../kit/shell";
 import { Expressions, functionOf, inOrder, scoped, type Code, type Statement } from "./expressions";
 import { Tokens } from "./tokens";

@@ -1,4 +1,4 @@
-/** The words of a program in JavaScript or Python. */
+/** Tokenizer for interpreted programs. */
 import { own } from "../../kit/shared";
 import { BEYOND } from "./values";
 

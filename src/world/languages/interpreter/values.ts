@@ -1,4 +1,4 @@
-/** What small programs in JavaScript and Python reckon with. Nothing of it leads to the page's own objects. */
+/** Runtime values of interpreted programs. None gives access to the page's own objects. */
 
 /** Thrown where a program is more than is understood here: then something stands in for it. */
 export const BEYOND = new Error("more than a small program");
@@ -92,7 +92,7 @@ export const replaced = (text: string, places: RegExp, by: (found: string) => st
     "",
   );
 
-/** Of a list or a map with nothing in it, the languages say different things. */
+/** Empty lists and maps are unsupported, because their truthiness differs between languages. */
 export function isTrue(value: Value): boolean {
   if (isList(value) ? value.length === 0 : value instanceof Thing && value.isData && value.fields.size === 0)
     throw BEYOND;

@@ -1,4 +1,4 @@
-/** What a small program has round it, in any language: files, a clock, a port with routes. */
+/** The language-independent environment of an interpreted program: files, a clock and a port with routes. */
 import { formatTime } from "../../kit/api";
 import { SECOND, type Micros } from "../../kit/kernel";
 import { hostnameOf, type Answer, type Asked, type Call } from "../../kit/runtime";
@@ -35,7 +35,7 @@ export class World {
   readonly soon: Value[] = [];
   /** What it does again and again; each gives the pause before the next time, in seconds. */
   readonly turns: { readonly first: number; readonly turn: () => number }[] = [];
-  /** What it does when it is told to stop. */
+  /** The stop signal handler. */
   onTerm: Value;
   /** Makes a pause on the way to its last line; undefined: that is done. */
   pause: ((length: Micros) => void) | undefined;

@@ -1,4 +1,4 @@
-/** What a policy in Rego says: every way in which its rules hold, found by trying. */
+/** Evaluates Rego by backtracking over all solutions of its rules. */
 import { lengthOf, own, spend, withBudget, WorkBudget } from "../../kit/shared";
 import { FUNCTIONS, SIGNS } from "./functions";
 import { pathOf, type Body, type Line, type Module, type Rule, type Term } from "./syntax";
@@ -42,7 +42,7 @@ function made<T>(value: T): T {
   return value;
 }
 
-/** Answers questions about one input. */
+/** Evaluates rules against one input. */
 export class Policy {
   readonly #modules: ReadonlyMap<string, Module>;
   readonly #input: unknown;
@@ -405,7 +405,7 @@ export class Policy {
   }
 }
 
-/** What a function or a sign is given. */
+/** The arguments of a function call or operator. */
 function argumentsOf(term: Term): readonly Term[] | undefined {
   if (term.kind === "call") return term.args;
   return term.kind === "pair" && !["=", ":=", "=="].includes(term.sign) ? [term.left, term.right] : undefined;

@@ -1,4 +1,4 @@
-/** What Rego brings along (openpolicyagent.org, "Built-in Functions"); undefined: not for these values. */
+/** Rego built-ins (openpolicyagent.org, "Built-in Functions"). They return undefined for invalid arguments. */
 import { milliValue, quantityProblem } from "../../kit/api";
 import { compileExpression, ExpressionError, fits, isRecord, listIn, wildcards } from "../../kit/shared";
 import { compare, isSame, jsonOf, partsOf, RegoSet, textOf, typeOf } from "./values";

@@ -1,4 +1,4 @@
-/** Reads modules of Rego, those of version 1 (`if`, `contains`) and older ones. */
+/** Parses Rego modules in v1 (`if`, `contains`) and older syntax. */
 import { RegoSyntaxError, type Body, type Line, type Module, type Rule, type Term } from "./syntax";
 
 interface Token {
@@ -11,7 +11,7 @@ interface Token {
 
 /** How far terms may lie in each other. */
 const DEEPEST = 100;
-/** How many items, lines and signs may lead to a term: each takes room while it is evaluated. */
+/** Limit on the items, lines and operators before a term, since each uses stack space during evaluation. */
 const LONGEST = 500;
 const END: Token = { kind: "end", text: "", row: 0, apart: true };
 const TOKEN = new RegExp(
@@ -106,7 +106,7 @@ class Reader {
     throw new RegoSyntaxError(`unexpected ${kind === "end" ? "eof " : `${text} `}token`, row);
   }
 
-  /** Reads a row of things; `more` is told of each. */
+  /** Parses a sequence. `read` must call `more` for each item. */
   #row<T>(read: (more: () => void) => T): T {
     const before = this.#length;
     const found = read(() => {

@@ -1,4 +1,4 @@
-/** What a module of Rego is once it has been read (openpolicyagent.org, "Policy Language"). */
+/** The syntax tree of a Rego module (openpolicyagent.org, "Policy Language"). */
 
 export type Term =
   | { readonly kind: "value"; readonly value: string | number | boolean | null }
@@ -20,7 +20,7 @@ export type Term =
 /** One of the things that have to hold. */
 export type Line =
   | { readonly kind: "holds" | "not"; readonly term: Term }
-  /** Names that mean nothing of what they meant outside. */
+  /** Declares local variables that shadow outer ones. */
   | { readonly kind: "some"; readonly names: readonly string[] }
   | {
       readonly kind: "every";

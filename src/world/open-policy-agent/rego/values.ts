@@ -66,7 +66,7 @@ export function partOf(whole: unknown, key: unknown): unknown {
   return isRecord(whole) && typeof key === "string" ? own(whole, key) : undefined;
 }
 
-/** A copy that has something else at a path; undefined: nothing. */
+/** Returns `whole` with `value` at a path, without mutating it. Undefined removes the entry. */
 export function withPart(whole: unknown, [key, ...rest]: readonly string[], value: unknown): unknown {
   if (key === undefined) return value;
   if (Array.isArray(whole) && key === "-" && value !== undefined)
@@ -103,7 +103,7 @@ function extentOf(value: unknown, room: number): readonly [size: number, depth: 
   return [size, depth];
 }
 
-/** Would it take too long, or too much room, to print or to compare it? */
+/** True if a value is too large or deep to print or compare. */
 export function isTooLarge(value: unknown): boolean {
   const [size, depth] = extentOf(value, DEEPEST);
   return size > LARGEST || depth > DEEPEST;
