@@ -12,7 +12,7 @@ import { sites } from "./.ci/sites.mjs";
 
 /** Packages whose code is in the bundles. */
 const libraries = new Set<string>();
-/** What is in the page of these comes by other ways than imports. */
+/** Packages whose content reaches the page other than through imports. */
 const OTHERS = [
   "@fontsource-variable/inter",
   "@fontsource-variable/jetbrains-mono",
@@ -21,28 +21,28 @@ const OTHERS = [
 ];
 
 const testsIn = (...folders: string[]): string[] => folders.map((folder) => `src/${folder}/**/*.test.ts`);
-/** They run with the base images alone. */
+/** These tests run with only the base images. */
 const CORE = testsIn("sim", "scene");
 const SIMULATION = testsIn("world", "futures", "shared", "exercises", "worker", "server", "check", "twin");
-/** They run the real kubectl, Helm and client libraries. */
+/** These tests run the real kubectl, Helm and client libraries. */
 const CLIENTS = testsIn("server/clients");
-/** What the page teaches: each lesson is played. */
+/** These tests play every lesson. */
 const LESSONS = [...testsIn("lessons"), "src/ui/testing/play.test.ts"];
 
-/** V8 optimizes code and collects garbage on cores that it takes to be idle. Tests leave none idle. */
+/** V8 assumes idle cores for optimization and garbage collection, but the tests use every core. */
 const V8_FLAGS = [
   "--single-threaded-gc",
   "--min-semi-space-size=32",
   "--max-semi-space-size=32",
   "--initial-old-space-size=500",
   "--max-inlined-bytecode-size-cumulative=100",
-  // Later versions do not know it.
+  // Later Node versions lack this flag.
   ...(process.version.startsWith("v20.") ? ["--interrupt-budget=700000"] : []),
 ];
 
 /**
- * Tests that run clusters. Many clusters live in one program anyway and share nothing, so files share the loaded
- * simulation: that is large, and fast only once it has run for a while.
+ * A project of tests that run clusters. Clusters share no state, so test files can share the loaded simulation,
+ * which is large and slow until the JIT has warmed up.
  */
 function simulated(name: string, include: string[], exclude: string[] = []): TestProjectConfiguration {
   const setupFiles = [include === CORE ? "src/late/base.ts" : "src/late/whole.ts"];
@@ -50,7 +50,7 @@ function simulated(name: string, include: string[], exclude: string[] = []): Tes
 }
 
 export default defineConfig({
-  // Any folder of any host will do.
+  // Relative URLs let the build be served from any path.
   base: "./",
   plugins: [
     react(),
@@ -66,7 +66,7 @@ export default defineConfig({
   ],
   worker: {
     format: "es",
-    // As for the page: one file is smaller, and none waits for another.
+    // As for the page, one chunk is smaller and avoids a request waterfall.
     rolldownOptions: { output: { codeSplitting: { groups: [{ name: "engine", tags: ["$initial"] }] } } },
     plugins: () => [kubernetesSchemas(), sites(), engine(), noteLibraries(libraries)],
   },
@@ -75,7 +75,7 @@ export default defineConfig({
     rolldownOptions: {
       input: { index: "index.html", "service-worker": "src/ui/app/service-worker.ts" },
       output: {
-        // What is needed at once comes as one file: many small ones wait for each other on a slow line.
+        // Bundle all startup code in one chunk, since many small ones load serially on a slow connection.
         codeSplitting: {
           groups: [{ name: "page", tags: ["$initial"], test: /^(?!.*\/service-worker\.ts$)/ }],
         },
@@ -85,7 +85,7 @@ export default defineConfig({
   },
   test: {
     environment: "node",
-    // What is slow is measured elsewhere: a busy machine fails no test.
+    // Generous, so a busy machine fails no test. Performance is measured elsewhere.
     testTimeout: 240_000,
     hookTimeout: 240_000,
     expect: { poll: { timeout: 60_000 } },
@@ -97,7 +97,7 @@ export default defineConfig({
       simulated("simulation", SIMULATION, CLIENTS),
       simulated("clients", CLIENTS),
       simulated("lessons", LESSONS),
-      // Each file has modules of its own here: the page keeps its state in them, and tests put others in their place.
+      // Isolated per file, since the page keeps state in modules and tests mock them.
       {
         extends: true,
         test: {

@@ -14,9 +14,9 @@ import "./ui/theme/main.css";
 
 window.kubarium = automation;
 const isConsole = new URLSearchParams(location.search).has("console");
-/** A teacher's console and students follow the cluster of another page; there is none of their own at first. */
+/** Consoles and student pages follow another page's cluster, and start without their own. */
 const follows = isConsole || followsClass();
-/** Loads this page again once it can be had: without a network the browser would show its own error for good. */
+/** Waits until the page is reachable: reloading offline would leave the browser stuck on its error page. */
 async function loadAgain(): Promise<void> {
   let there = false;
   while (!there) {
@@ -37,33 +37,33 @@ const FollowingPage = lazy(async () => {
     beginFollowing();
     return { default: Page };
   } catch {
-    // Forty devices join at once, and some network drops one of them.
+    // Chunk requests can fail when a whole class joins at once.
     void loadAgain();
     return new Promise(() => {});
   }
 });
 
 function beginStage(): void {
-  // A failure to start reaches the store as `fatal`, and the page says so.
+  // A startup failure reaches the store as `fatal`, which the page displays.
   startSession(DEFAULT_CONFIG).catch(() => undefined);
   window.addEventListener("focus", claimClients);
   window.addEventListener("hashchange", () => void joinBridge());
   window.addEventListener("storage", () => void joinBridge());
   awaitConsole();
   void begun.then(() => import("./ui/keep/begin")).then(({ beginKeeping }) => beginKeeping());
-  // The stage comes first. Where nothing may be kept, the page goes on without.
+  // Cache for offline use after the stage has opened. The page also works if storage is denied.
   void begun.then(keepForOffline).catch(() => undefined);
 }
 if (!follows) beginStage();
 
-/** Another language draws everything anew: what must outlast that lives in the stores. */
+/** Changing the language remounts everything, so lasting state belongs in the stores. */
 function Page(): ReactNode {
   const language = useLanguage((state) => state.language);
   return follows ? <FollowingPage key={language} /> : <App key={language} />;
 }
 
 const root = createRoot(assertDefined(document.getElementById("root"), "index.html has no #root"));
-// In slices: the page is large, and a phone slow.
+// Render in a transition, so that the large first render does not block slow phones.
 void beginLanguage().then(() =>
   startTransition(() =>
     root.render(
