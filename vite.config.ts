@@ -4,9 +4,9 @@ import { defineConfig, type TestProjectConfiguration } from "vitest/config";
 import { engine } from "./.ci/engine.mjs";
 import { pageHtml } from "./.ci/html.mjs";
 import { LongestFirst } from "./.ci/longest-first.mjs";
-import { noteLibraries, notices } from "./.ci/notices.mjs";
+import { collectLibraries, notices } from "./.ci/notices.mjs";
 import { offline } from "./.ci/offline.mjs";
-import { ready } from "./.ci/ready.mjs";
+import { prebuiltSimulation } from "./.ci/ready.mjs";
 import { kubernetesSchemas } from "./.ci/schemas.mjs";
 import { sites } from "./.ci/sites.mjs";
 
@@ -59,16 +59,16 @@ export default defineConfig({
     kubernetesSchemas(),
     sites(),
     engine(),
-    noteLibraries(libraries),
+    collectLibraries(libraries),
     notices(libraries, OTHERS),
     offline(),
-    ready(),
+    prebuiltSimulation(),
   ],
   worker: {
     format: "es",
     // As for the page, one chunk is smaller and avoids a request waterfall.
     rolldownOptions: { output: { codeSplitting: { groups: [{ name: "engine", tags: ["$initial"] }] } } },
-    plugins: () => [kubernetesSchemas(), sites(), engine(), noteLibraries(libraries)],
+    plugins: () => [kubernetesSchemas(), sites(), engine(), collectLibraries(libraries)],
   },
   build: {
     target: "es2022",

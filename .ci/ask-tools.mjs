@@ -30,13 +30,13 @@ const [root = "/"] = process.argv.slice(2);
 const { readAnswers, writeAnswers } = await load("src/sim/testing/answers.ts");
 
 /** @param {string} line */
-function ask(line) {
+function runCommand(line) {
   const home = path.join(root, HOME);
   rmSync(home, { recursive: true, force: true });
   mkdirSync(path.dirname(home), { recursive: true });
   cpSync(path.join(data, "home"), home, { recursive: true });
-  const words = ["env", "-i", "-C", HOME, ...ENV, "bash", "-c", line];
-  const [program = "", ...args] = root === "/" ? words : ["chroot", root, ...words];
+  const argv = ["env", "-i", "-C", HOME, ...ENV, "bash", "-c", line];
+  const [program = "", ...args] = root === "/" ? argv : ["chroot", root, ...argv];
   const { stdout, stderr, status, error } = spawnSync(program, args, { encoding: "utf8", timeout: 20_000 });
   if (error) throw new Error(`${line}: ${error.message}`);
   return { out: stdout, err: stderr, code: status ?? -1 };
@@ -44,5 +44,5 @@ function ask(line) {
 
 const items = readAnswers(readFileSync(file, "utf8"));
 for (const [i, item] of items.entries())
-  if (typeof item !== "string") items[i] = { ...item, ...ask(item.line) };
+  if (typeof item !== "string") items[i] = { ...item, ...runCommand(item.line) };
 writeFileSync(file, writeAnswers(items));

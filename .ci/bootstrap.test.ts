@@ -16,7 +16,7 @@ it.each([
 });
 
 /** True if a version satisfies a range such as `^20.19.0 || >=22.12`. */
-function isIn(version: string, range: string): boolean {
+function satisfiesRange(version: string, range: string): boolean {
   const numbersOf = (text: string): number[] =>
     text.split(".").map((part) => (part === "x" ? 0 : Number(part)));
   const [major = 0, minor = 0, patch = 0] = numbersOf(version);
@@ -38,7 +38,7 @@ it("every dependency accepts the oldest supported Node versions", () => {
   const tooNew = Object.entries(lock.packages).filter(([path, { engines: own }]) => {
     // WebAssembly fallbacks are only installed on platforms without a native build.
     if (path.includes("wasm")) return false;
-    return !promised.every((version) => isIn(version, own?.node ?? ">=0"));
+    return !promised.every((version) => satisfiesRange(version, own?.node ?? ">=0"));
   });
   expect(tooNew.map(([path]) => path)).toEqual([]);
 });

@@ -182,7 +182,7 @@ export function check(table) {
       if (target && !edge.typeOnly) values.push(target);
     }
   }
-  return [...problems, ...cycles(graph).map((circle) => `circle: ${circle}`)];
+  return [...problems, ...cycles(graph).map((cycle) => `circle: ${cycle}`)];
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

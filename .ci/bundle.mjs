@@ -7,7 +7,7 @@
 import process from "node:process";
 import { build } from "vite";
 import { engine } from "./engine.mjs";
-import { noteLibraries, notices } from "./notices.mjs";
+import { collectLibraries, notices } from "./notices.mjs";
 import { kubernetesSchemas } from "./schemas.mjs";
 import { sites } from "./sites.mjs";
 
@@ -19,7 +19,7 @@ if (!entry || !outDir) throw new Error("usage: bundle.mjs [--whole | --bare] ENT
 /** @type {Set<string>} */
 const libraries = new Set();
 const withPackages = {
-  plugins: [noteLibraries(libraries), notices(libraries, ["@kubernetes/client-node"])],
+  plugins: [collectLibraries(libraries), notices(libraries, ["@kubernetes/client-node"])],
   ssr: {
     noExternal: /** @type {const} */ (true),
     ...(bare ? { target: /** @type {const} */ ("webworker") } : {}),

@@ -18,14 +18,14 @@ const ID = "virtual:engine";
 const DIGITS = 12;
 
 /** @param {string} file relative to the root, with forward slashes @returns {boolean} */
-export function isOfEngine(file) {
+export function isEngineFile(file) {
   if (FILES.includes(file) || /^src\/world\/[^/]+\/sites\//.test(file)) return true;
   if (!FOLDERS.some((folder) => file.startsWith(`${folder}/`))) return false;
   return /(?<!\.test|\.d)\.ts$/.test(file) && !file.startsWith("src/sim/testing/");
 }
 
 /** @param {Iterable<readonly [string, string]>} sources names and contents @returns {string} */
-export function engineOf(sources) {
+export function hashSources(sources) {
   const hash = createHash("sha256");
   for (const [name, text] of sources) {
     const plain = text.replaceAll("\r\n", "\n");
@@ -39,7 +39,7 @@ export function enginePackages() {
   /** @type {{ zones: { path: string, packages?: string[] }[] }} */
   const { zones } = JSON.parse(readFileSync(path.join(ROOT, ".ci/boundaries.json"), "utf8"));
   const names = zones
-    .filter((zone) => !zone.path.endsWith(".test") && isOfEngine(`${zone.path}/any.ts`))
+    .filter((zone) => !zone.path.endsWith(".test") && isEngineFile(`${zone.path}/any.ts`))
     .flatMap((zone) => zone.packages ?? [])
     .filter((name) => !name.endsWith(":"));
   return [...new Set([SCHEMA_PACKAGE, ...names])].sort((a, b) => (a < b ? -1 : 1));
@@ -52,7 +52,7 @@ function sources() {
       .filter((entry) => entry.isFile())
       .map((entry) => path.relative(ROOT, path.join(entry.parentPath, entry.name)).replaceAll(path.sep, "/")),
   );
-  const files = [...inFolders, ...FILES].filter(isOfEngine).sort((a, b) => (a < b ? -1 : 1));
+  const files = [...inFolders, ...FILES].filter(isEngineFile).sort((a, b) => (a < b ? -1 : 1));
   /** @type {{ devDependencies: Record<string, string> }} */
   const { devDependencies } = JSON.parse(readFileSync(path.join(ROOT, "package.json"), "utf8"));
   const versions = enginePackages().map((name) => `${name} ${devDependencies[name]}`);
@@ -65,16 +65,16 @@ function sources() {
 }
 
 /** @returns {string} the engine hash of the working tree */
-export const engineHere = () => engineOf(sources());
+export const currentEngineHash = () => hashSources(sources());
 
 /** @returns {import("vite").Plugin} */
 export function engine() {
   return {
     name: "kubarium:engine",
     resolveId: (id) => (id === ID ? `\0${ID}` : undefined),
-    load: (id) => (id === `\0${ID}` ? `export default ${JSON.stringify(engineHere())};` : undefined),
+    load: (id) => (id === `\0${ID}` ? `export default ${JSON.stringify(currentEngineHash())};` : undefined),
     hotUpdate({ file, modules }) {
-      if (!isOfEngine(path.relative(ROOT, file).replaceAll(path.sep, "/"))) return undefined;
+      if (!isEngineFile(path.relative(ROOT, file).replaceAll(path.sep, "/"))) return undefined;
       const own = this.environment.moduleGraph.getModuleById(`\0${ID}`);
       return own === undefined ? undefined : [...modules, own];
     },

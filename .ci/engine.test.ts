@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { engineOf, enginePackages, isOfEngine } from "./engine.mjs";
+import { hashSources, enginePackages, isEngineFile } from "./engine.mjs";
 
 it("includes only files that affect a run", () => {
   const files = [
@@ -13,15 +13,15 @@ it("includes only files that affect a run", () => {
     "src/sim/testing/world.ts",
     "src/ui/app/app.ts",
   ];
-  expect(files.filter(isOfEngine)).toEqual(files.slice(0, 5));
+  expect(files.filter(isEngineFile)).toEqual(files.slice(0, 5));
 });
 
 it("hashes equal sources alike, regardless of line endings", () => {
-  const id = engineOf([["a", "one\ntwo\n"]]);
+  const id = hashSources([["a", "one\ntwo\n"]]);
   expect(id).toMatch(/^[0-9a-f]{12}$/);
-  expect(engineOf([["a", "one\r\ntwo\r\n"]])).toBe(id);
-  expect(engineOf([["a", "one\ntwo"]])).not.toBe(id);
-  expect(engineOf([["b", "one\ntwo\n"]])).not.toBe(id);
+  expect(hashSources([["a", "one\r\ntwo\r\n"]])).toBe(id);
+  expect(hashSources([["a", "one\ntwo"]])).not.toBe(id);
+  expect(hashSources([["b", "one\ntwo\n"]])).not.toBe(id);
 });
 
 it("includes the simulation's packages, but not those of tests or the UI", () => {

@@ -21,13 +21,13 @@ export const jscPath = () => onPath("jsc");
 
 /** @param {import("node:child_process").ChildProcess} child @returns {Promise<string>} its BiDi WebSocket URL */
 async function addressOf(child) {
-  let said = "";
+  let stderr = "";
   for await (const chunk of child.stderr?.iterator({ destroyOnReturn: false }) ?? []) {
-    said += String(chunk);
-    const found = /WebDriver BiDi listening on (ws:\S+)/.exec(said)?.[1];
+    stderr += String(chunk);
+    const found = /WebDriver BiDi listening on (ws:\S+)/.exec(stderr)?.[1];
     if (found) return found;
   }
-  throw new Error(`Firefox ended: ${said}`);
+  throw new Error(`Firefox ended: ${stderr}`);
 }
 
 /**
@@ -63,10 +63,10 @@ export async function startFirefox(program) {
       new Promise((resolve, reject) => {
         const id = ++last;
         socket.once("close", () => reject(new Error(`${method}: Firefox has ended`)));
-        socket.on("message", function hear(/** @type {Buffer} */ data) {
+        socket.on("message", function onMessage(/** @type {Buffer} */ data) {
           const message = JSON.parse(data.toString("utf8"));
           if (message.id !== id) return;
-          socket.off("message", hear);
+          socket.off("message", onMessage);
           if (message.type === "error") reject(new Error(`${method}: ${message.message}`));
           else resolve(message.result);
         });

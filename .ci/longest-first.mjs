@@ -6,7 +6,7 @@
 import path from "node:path";
 
 /** Slowest first. */
-export const LONG = [
+export const SLOW_TESTS = [
   "src/sim/testing/swarm/swarm.test.ts",
   ...["add-ons", "tutorials", "machines", "exams"].map((name) => `src/exercises/${name}/exercises.test.ts`),
   "src/ui/testing/play.test.ts",
@@ -25,24 +25,24 @@ export class LongestFirst {
   }
 
   /** Imported lazily, because builds also load the config. */
-  async #usual() {
+  async #defaultSequencer() {
     const { BaseSequencer } = await import("vitest/node");
     return new BaseSequencer(this.#vitest);
   }
 
   /** @param {File[]} files */
   async shard(files) {
-    return (await this.#usual()).shard(files);
+    return (await this.#defaultSequencer()).shard(files);
   }
 
   /** @param {File[]} files @returns {Promise<File[]>} grouped by project, whose files share loaded modules */
   async sort(files) {
-    const sorted = await (await this.#usual()).sort(files);
+    const sorted = await (await this.#defaultSequencer()).sort(files);
     const { root } = this.#vitest.config;
     /** @param {File} file */
     const place = ({ moduleId }) => {
-      const at = LONG.indexOf(path.relative(root, moduleId).replaceAll(path.sep, "/"));
-      return at < 0 ? LONG.length : at;
+      const at = SLOW_TESTS.indexOf(path.relative(root, moduleId).replaceAll(path.sep, "/"));
+      return at < 0 ? SLOW_TESTS.length : at;
     };
     return [...new Set(sorted.map(({ project }) => project))].flatMap((project) =>
       sorted.filter((file) => file.project === project).sort((a, b) => place(a) - place(b)),

@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs";
 import { expect, it } from "vitest";
-import { LONG, LongestFirst } from "./longest-first.mjs";
+import { SLOW_TESTS, LongestFirst } from "./longest-first.mjs";
 
 it("starts each project with its slow tests, regardless of file size", async () => {
-  expect(LONG.filter((file) => !existsSync(file))).toEqual([]);
+  expect(SLOW_TESTS.filter((file) => !existsSync(file))).toEqual([]);
 
   const project = (name: string) => ({ name, config: { sequence: { groupOrder: 0 }, isolate: false } });
   const [page, simulation] = [project("page"), project("simulation")];
@@ -21,13 +21,13 @@ it("starts each project with its slow tests, regardless of file size", async () 
     },
   };
   const files = [
-    file(LONG[1]!, simulation),
+    file(SLOW_TESTS[1]!, simulation),
     file("c.test.ts", simulation),
     file("b.test.ts", page),
-    file(LONG[0]!, simulation),
+    file(SLOW_TESTS[0]!, simulation),
     file("a.test.ts", page),
   ];
   const sorted = await new LongestFirst(vitest as never).sort(files as never);
   const names = sorted.map(({ moduleId }) => moduleId.slice("/repository/".length));
-  expect(names).toEqual(["a.test.ts", "b.test.ts", LONG[0], LONG[1], "c.test.ts"]);
+  expect(names).toEqual(["a.test.ts", "b.test.ts", SLOW_TESTS[0], SLOW_TESTS[1], "c.test.ts"]);
 });

@@ -37,7 +37,7 @@ function licenceIn(folder) {
  * Collects the packages in a bundle. Each worker is a separate bundle.
  * @param {Set<string>} found @returns {import("vite").Plugin}
  */
-export function noteLibraries(found) {
+export function collectLibraries(found) {
   return {
     name: "kubarium:libraries",
     apply: "build",

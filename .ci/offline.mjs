@@ -8,7 +8,7 @@ import { brotliCompress, constants } from "node:zlib";
 
 const WORKER = "service-worker.js";
 /** Files that are not needed offline. */
-const NOT_KEPT = /^(?:service-worker\.js|index\.html|notices\.txt|preview\.png)$|\.br$/;
+const NOT_CACHED = /^(?:service-worker\.js|index\.html|notices\.txt|preview\.png)$|\.br$/;
 const COMPRESSED = /\.(?:js|css|json|svg|txt)$/;
 
 /** @param {string} folder @returns {string[]} */
@@ -22,9 +22,9 @@ const filesIn = (folder) =>
  * Embeds the build ID and file list in the service worker, so that browsers update it when any file changes.
  * @param {string} folder of the built page
  */
-function nameFiles(folder) {
+function injectBuildManifest(folder) {
   const read = (/** @type {string} */ file) => readFileSync(path.join(folder, file));
-  const files = filesIn(folder).filter((file) => !NOT_KEPT.test(file));
+  const files = filesIn(folder).filter((file) => !NOT_CACHED.test(file));
   const hash = createHash("sha256").update(read("index.html"));
   for (const file of files) hash.update(`\n${file}\n`).update(read(file));
   const entry = /<script type="module"[^>]* src="\.\/([^"]+)"/.exec(read("index.html").toString())?.[1];
@@ -59,7 +59,7 @@ export function offline() {
       order: "post",
       async handler(error) {
         if (error) return;
-        nameFiles(folder);
+        injectBuildManifest(folder);
         await compressFiles(folder);
       },
     },

@@ -17,7 +17,7 @@ import {
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "vite";
-import { engine, engineHere } from "./engine.mjs";
+import { engine, currentEngineHash } from "./engine.mjs";
 import { kubernetesSchemas } from "./schemas.mjs";
 import { sites } from "./sites.mjs";
 
@@ -43,7 +43,7 @@ export const modules = () => FOLDERS.flatMap((folder) => filesIn(`src/${folder}`
 
 /** @param {readonly string[]} files @returns {Promise<string>} the folder of their build */
 async function buildOf(files) {
-  const hash = createHash("sha256").update(engineHere());
+  const hash = createHash("sha256").update(currentEngineHash());
   for (const file of ["package-lock.json", ...filesIn(".ci", /\.mjs$/), ...files])
     hash.update(`${file}\n`).update(readFileSync(`${ROOT}/${file}`));
   const folder = `${BUILDS}/${hash.digest("hex").slice(0, 16)}`;
@@ -53,7 +53,7 @@ async function buildOf(files) {
     if (statSync(`${BUILDS}/${name}`).mtimeMs < Date.now() - KEEP_MS)
       rmSync(`${BUILDS}/${name}`, { recursive: true, force: true });
   // Two projects of one process may build at the same time.
-  const own = mkdtempSync(`${folder}-`);
+  const tempDir = mkdtempSync(`${folder}-`);
   await build({
     configFile: false,
     root: ROOT,
@@ -62,7 +62,7 @@ async function buildOf(files) {
     plugins: [kubernetesSchemas(), sites(), engine()],
     build: {
       ssr: true,
-      outDir: own,
+      outDir: tempDir,
       target: "node20",
       minify: false,
       sourcemap: true,
@@ -75,16 +75,16 @@ async function buildOf(files) {
     },
   });
   try {
-    renameSync(own, folder);
+    renameSync(tempDir, folder);
   } catch {
     // A concurrent run finished first.
-    rmSync(own, { recursive: true, force: true });
+    rmSync(tempDir, { recursive: true, force: true });
   }
   return folder;
 }
 
 /** Resolves imports of the simulation to the prebuilt modules. Watch mode uses the sources. */
-export function ready() {
+export function prebuiltSimulation() {
   /** @type {Set<string>} */
   let files = new Set();
   /** @type {Promise<string> | undefined} */

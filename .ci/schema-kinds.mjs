@@ -77,7 +77,7 @@ export const PACKAGES = {
  * Types with a custom serialization, each with its one-letter code, schema name and description.
  * @type {Readonly<Record<string, readonly [letter: string, schema: string, description: string]>>}
  */
-export const SPECIAL = {
+export const SPECIAL_TYPES = {
   Time: [
     "T",
     "io.k8s.apimachinery.pkg.apis.meta.v1.Time",
@@ -134,7 +134,7 @@ export const SPECIAL = {
 };
 
 /** Folders of types that are referenced from another folder and are newer than `kubernetes-types`. */
-export const MOVED = { FieldSelectorRequirement: "meta/v1" };
+export const FOLDER_OVERRIDES = { FieldSelectorRequirement: "meta/v1" };
 
 /** Type and field descriptions that the packages lack. */
 export const ADDED_DESCRIPTIONS = {

@@ -12,7 +12,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
-import { ADDED_DESCRIPTIONS, KINDS, MOVED, PACKAGES, SPECIAL } from "./schema-kinds.mjs";
+import { ADDED_DESCRIPTIONS, KINDS, FOLDER_OVERRIDES, PACKAGES, SPECIAL_TYPES } from "./schema-kinds.mjs";
 
 /**
  * @typedef {{ type: string, required: boolean, description: string, facts: string[] }} Field
@@ -48,8 +48,8 @@ function readDeclarations() {
       const fields = new Map();
       const members =
         /(?:\/\*\*((?:(?!\*\/)[\s\S])*)\*\/\s*)?^ {4}(?:readonly )?"?([\w$-]+)"?\??: ([\s\S]+?);$(?! {8})/gm;
-      for (const [, said = "", field = "", type = ""] of body.matchAll(members)) {
-        fields.set(field, { type, description: prose(said) });
+      for (const [, docs = "", field = "", type = ""] of body.matchAll(members)) {
+        fields.set(field, { type, description: prose(docs) });
       }
       types.set(name, { description: prose(description), fields });
     }
@@ -67,8 +67,8 @@ function readModel(model) {
   /** @type {Map<string, { optional: boolean, description: string }>} */
   const members = new Map();
   const pattern = /(?:\/\*\*((?:(?!\*\/)[\s\S])*)\*\/\s*)?^ {4}'([^']+)'(\??): /gm;
-  for (const [, said = "", name = "", mark] of declaration.matchAll(pattern)) {
-    members.set(name, { optional: mark === "?", description: prose(said.replaceAll(/^\s*\*/gm, "")) });
+  for (const [, docs = "", name = "", mark] of declaration.matchAll(pattern)) {
+    members.set(name, { optional: mark === "?", description: prose(docs.replaceAll(/^\s*\*/gm, "")) });
   }
   const about = /\/\*\*((?:(?!\*\/)[\s\S])*)\*\/\s*export declare class/.exec(declaration)?.[1] ?? "";
   return { attributes, members, description: prose(about.replaceAll(/^\s*\*/gm, "")) };
@@ -87,7 +87,7 @@ function modelOfGroup(folder, name) {
 }
 
 /** Collects all structs reachable from the kinds, keyed by `folder.Name`. */
-class Reader {
+class StructReader {
   /** @type {Map<string, Struct>} */
   structs = new Map();
   #declared = readDeclarations();
@@ -117,7 +117,7 @@ class Reader {
 
   /** Resolves the folder of a type referenced in the folder `from`. @param {string} name @param {string} from */
   #folderOf(name, from) {
-    const moved = /** @type {Record<string, string>} */ (MOVED)[name];
+    const moved = /** @type {Record<string, string>} */ (FOLDER_OVERRIDES)[name];
     if (moved) return moved;
     const candidates = [from, "meta/v1", "core/v1"];
     return candidates.find((folder) => this.#declared.get(folder)?.has(name)) ?? from;
@@ -137,11 +137,11 @@ class Reader {
     this.structs.set(key, { folder, name, description, atomic: false, fields });
     for (const { name: member, baseName, type, format } of read.attributes) {
       const known = declared?.fields.get(baseName);
-      const said = read.members.get(member);
+      const docs = read.members.get(member);
       fields.set(baseName, {
         type: this.#type(type, format, known?.type ?? "", folder),
-        required: said?.optional === false,
-        description: said?.description || (known?.description ?? ""),
+        required: docs?.optional === false,
+        description: docs?.description || (known?.description ?? ""),
         facts: [],
       });
     }
@@ -177,9 +177,9 @@ function scalar(type, format, declared) {
     case "Date":
       return "T";
     case "any":
-      return SPECIAL[/\w+$/.exec(declared)?.[0] ?? ""]?.[0] ?? "R";
+      return SPECIAL_TYPES[/\w+$/.exec(declared)?.[0] ?? ""]?.[0] ?? "R";
     default:
-      return /Micro/.test(type) ? "M" : SPECIAL[plainName(type)]?.[0];
+      return /Micro/.test(type) ? "M" : SPECIAL_TYPES[plainName(type)]?.[0];
   }
 }
 
@@ -240,7 +240,7 @@ function addFact(struct, fact) {
 
 /** All structs with their facts, sorted by key. */
 export function readStructs(facts = readFileSync(FACTS, "utf8")) {
-  const reader = new Reader();
+  const reader = new StructReader();
   reader.readKinds();
   applyFacts(reader.structs, facts);
   return new Map([...reader.structs].sort(([a], [b]) => (a < b ? -1 : 1)));
@@ -254,7 +254,7 @@ export function structureText(structs) {
   const index = new Map([...structs.keys()].map((key, i) => [key, i.toString(36)]));
   const folders = Object.keys(PACKAGES);
   const head = Object.entries(PACKAGES).map(([folder, { name, group }]) => `${folder} ${name} ${group}`);
-  const special = Object.values(SPECIAL).map(([letter, schema]) => `${letter} ${schema}`);
+  const special = Object.values(SPECIAL_TYPES).map(([letter, schema]) => `${letter} ${schema}`);
   const lines = [...structs.values()].map(({ folder, name, atomic, fields }) => {
     const members = [...fields].map(([field, { type, required, facts }]) => {
       const short = type.replace(/@(.+)$/, (_all, key) => {
@@ -276,21 +276,21 @@ export function structureText(structs) {
 export function descriptionsOf(structs) {
   /** @type {Record<string, Record<string, string>>} */
   const table = {};
-  for (const [, schema, description] of Object.values(SPECIAL)) table[schema] = { "": description };
+  for (const [, schema, description] of Object.values(SPECIAL_TYPES)) table[schema] = { "": description };
   const packages = /** @type {Record<string, { name: string }>} */ (PACKAGES);
   for (const { folder, name, description, fields } of structs.values()) {
     /** @type {Record<string, string>} */
-    const said = { "": description };
+    const docs = { "": description };
     for (const [field, { description }] of fields) {
       const text = description || (field === "metadata" ? STANDARD_METADATA : "");
-      if (text) said[field] = text;
+      if (text) docs[field] = text;
     }
-    table[`${packages[folder]?.name}.${name}`] = said;
+    table[`${packages[folder]?.name}.${name}`] = docs;
   }
   for (const [key, text] of Object.entries(ADDED_DESCRIPTIONS)) {
     const [, folder = "", name = "", field = ""] = /^([^.]+)\.(\w+)\.?(\w*)$/.exec(key) ?? [];
-    const said = (table[`${packages[folder]?.name}.${name}`] ??= {});
-    said[field] ||= text;
+    const docs = (table[`${packages[folder]?.name}.${name}`] ??= {});
+    docs[field] ||= text;
   }
   return table;
 }

@@ -20,7 +20,7 @@ describe("readStructs", () => {
 
   it("includes the upstream descriptions of types and fields", () => {
     const table = descriptionsOf(structs);
-    for (const said of Object.values(table)) expect(said).toHaveProperty([""]);
+    for (const docs of Object.values(table)) expect(docs).toHaveProperty([""]);
     expect(table["io.k8s.api.core.v1.Pod"]?.["spec"]).toMatch(
       /^Specification of the desired behavior of the pod/,
     );
@@ -43,28 +43,28 @@ describe("applyFacts", () => {
     ]);
 
   it("extends, changes and creates types", () => {
-    const made = structs();
-    applyFacts(made, "# a comment\n\ncore/v1.X !atomic a?;a b!:[s;s c:Q\ncore/v1.Y d:@core/v1.X\n");
-    const x = made.get("core/v1.X");
+    const result = structs();
+    applyFacts(result, "# a comment\n\ncore/v1.X !atomic a?;a b!:[s;s c:Q\ncore/v1.Y d:@core/v1.X\n");
+    const x = result.get("core/v1.X");
     expect(x?.atomic).toBe(true);
     expect(x?.fields.get("a")).toMatchObject({ type: "s", required: false, facts: ["a"] });
     expect(x?.fields.get("b")).toMatchObject({ type: "[s", required: true, facts: ["s"] });
-    expect(made.get("core/v1.Y")?.fields.get("d")?.type).toBe("@core/v1.X");
-    applyFacts(made, "core/v1.X a:-");
-    expect(made.get("core/v1.X")?.fields.has("a")).toBe(false);
+    expect(result.get("core/v1.Y")?.fields.get("d")?.type).toBe("@core/v1.X");
+    applyFacts(result, "core/v1.X a:-");
+    expect(result.get("core/v1.X")?.fields.has("a")).toBe(false);
   });
 
   it("adds the common fields to a kind that the packages lack", () => {
-    const made = structs();
-    addKind(made, "core/v1", "Greeting");
-    applyFacts(made, "core/v1.Greeting metadata;d={} text:s");
-    expect([...(made.get("core/v1.Greeting")?.fields.keys() ?? [])]).toEqual([
+    const result = structs();
+    addKind(result, "core/v1", "Greeting");
+    applyFacts(result, "core/v1.Greeting metadata;d={} text:s");
+    expect([...(result.get("core/v1.Greeting")?.fields.keys() ?? [])]).toEqual([
       "apiVersion",
       "kind",
       "metadata",
       "text",
     ]);
-    expect(made.get("core/v1.GreetingList")?.fields.get("items")).toMatchObject({
+    expect(result.get("core/v1.GreetingList")?.fields.get("items")).toMatchObject({
       type: "[@core/v1.Greeting",
       required: true,
     });
@@ -75,8 +75,8 @@ describe("applyFacts", () => {
   });
 
   it("rejects a reference to an unknown type", () => {
-    const made = structs();
-    applyFacts(made, "core/v1.X b:@core/v1.Z");
-    expect(() => structureText(made)).toThrow("core/v1.X.b: no type core/v1.Z");
+    const result = structs();
+    applyFacts(result, "core/v1.X b:@core/v1.Z");
+    expect(() => structureText(result)).toThrow("core/v1.X.b: no type core/v1.Z");
   });
 });

@@ -16,8 +16,8 @@ function siteFiles() {
   const files = new Map();
   for (const entry of readdirSync(FOLDER, { recursive: true, withFileTypes: true })) {
     const file = path.join(entry.parentPath, entry.name);
-    const [, room, ...rest] = path.relative(FOLDER, file).split(path.sep);
-    if (room !== "sites" || !entry.isFile()) continue;
+    const [, subfolder, ...rest] = path.relative(FOLDER, file).split(path.sep);
+    if (subfolder !== "sites" || !entry.isFile()) continue;
     // Code on these sites has a `.txt` suffix, so that the repository's tools ignore it.
     const address = rest.join("/").replace(/(?<=\.js|\.json)\.txt$/, "");
     if (files.has(address)) throw new Error(`two products have a text at ${address}`);

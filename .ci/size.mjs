@@ -12,14 +12,14 @@ import { gzipSync } from "node:zlib";
 
 const FIRST_LOAD_KIB = 284;
 /** Phones skip this chunk; all other devices fetch it immediately. */
-const LARGE_STAGE = "stage";
+const DESKTOP_STAGE_CHUNK = "stage";
 /**
  * Covers everything needed to run a cluster on the stage. The headroom is for behaviour that needs no input: code
  * triggered by a request or shell command belongs in `src/late/parts`.
  */
 const WORKER_KIB = 370;
 /** Budgets of the chunks that the worker fetches after the stage opens, by entry module. */
-const LATER_KIB = new Map([
+const LAZY_KIB = new Map([
   ["programs", 330],
   ["machines", 57],
   ["guards", 22],
@@ -40,8 +40,8 @@ const LATER_KIB = new Map([
 ]);
 
 /** Strings that survive minification and must appear on one side only. */
-const ONLY_PAGE = ["react.transitional.element", "react-flow__"];
-const ONLY_WORKER = ["Operation cannot be fulfilled on", "too old resource version"];
+const PAGE_MARKERS = ["react.transitional.element", "react-flow__"];
+const WORKER_MARKERS = ["Operation cannot be fulfilled on", "too old resource version"];
 
 /** Marks the worker's preload link, which has its own budget. */
 export const FOR_WORKER = "data-worker";
@@ -97,9 +97,9 @@ function closure(entry, seen = new Set()) {
  * Measures the chunks that these files load lazily. Shared code counts towards its first user in `LAZY_KIB`.
  * @param {string[]} files @returns {{ name: string, kib: number, limit: number }[]}
  */
-function laterSizes(files) {
+function lazyChunkSizes(files) {
   const seen = new Set(files);
-  const names = [...LATER_KIB.keys()];
+  const names = [...LAZY_KIB.keys()];
   const found = files
     .flatMap((file) =>
       dynamicImports(readFileSync(file, "utf8")).map((url) => path.join(path.dirname(file), url)),
@@ -107,10 +107,10 @@ function laterSizes(files) {
     .sort((a, b) => names.indexOf(chunkName(a)) - names.indexOf(chunkName(b)));
   const sizes = [...new Set(found)].map((file) => {
     const name = chunkName(file);
-    return { name, kib: gzipKib(closure(file, seen)), limit: LATER_KIB.get(name) ?? 0 };
+    return { name, kib: gzipKib(closure(file, seen)), limit: LAZY_KIB.get(name) ?? 0 };
   });
   // Fail if a chunk was merged into the worker or renamed.
-  for (const name of LATER_KIB.keys())
+  for (const name of LAZY_KIB.keys())
     if (!sizes.some((s) => s.name === name)) sizes.push({ name: `${name} (not found)`, kib: 1, limit: 0 });
   return sizes.map((s) => ({ ...s, name: `worker, later: ${s.name}` }));
 }
@@ -128,7 +128,7 @@ function check(dist) {
     .flatMap((file) =>
       dynamicImports(readFileSync(file, "utf8")).map((url) => path.join(path.dirname(file), url)),
     )
-    .filter((file) => chunkName(file) === LARGE_STAGE)
+    .filter((file) => chunkName(file) === DESKTOP_STAGE_CHUNK)
     .flatMap((file) => closure(file, begun));
   const page = [...first, ...stages];
   const scripts = page.filter((file) => file.endsWith(".js"));
@@ -141,15 +141,15 @@ function check(dist) {
     { name: "first load on a phone", kib: gzipKib(first), limit: FIRST_LOAD_KIB - 64 },
     { name: "first load", kib: gzipKib(page), limit: FIRST_LOAD_KIB },
     { name: "worker", kib: gzipKib(worker), limit: WORKER_KIB },
-    ...laterSizes(worker),
+    ...lazyChunkSizes(worker),
   ];
   for (const { name, kib, limit } of sizes) {
     console.log(`${name}: ${kib.toFixed(1)} KiB gzip of ${limit}, ${(limit - kib).toFixed(1)} free`);
     if (kib > limit) problems.push(`${name} is ${(kib - limit).toFixed(1)} KiB over its budget`);
   }
   for (const [name, files, foreign, own] of /** @type {const} */ ([
-    ["worker", worker, ONLY_PAGE, ONLY_WORKER],
-    ["page", scripts, ONLY_WORKER, ONLY_PAGE],
+    ["worker", worker, PAGE_MARKERS, WORKER_MARKERS],
+    ["page", scripts, WORKER_MARKERS, PAGE_MARKERS],
   ])) {
     const code = files.map((file) => readFileSync(file, "utf8")).join("\n");
     for (const text of foreign) if (code.includes(text)) problems.push(`the ${name} holds "${text}"`);

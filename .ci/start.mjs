@@ -15,10 +15,10 @@ const NO_BUILD = "--no-build";
 const BUILD = ["node_modules/vite/bin/vite.js", "build", "--logLevel", "error"];
 const root = fileURLToPath(new URL("..", import.meta.url));
 const args = process.argv.slice(2);
-const { INIT_CWD: place = process.cwd(), npm_lifecycle_event: script } = process.env;
+const { INIT_CWD: userCwd = process.cwd(), npm_lifecycle_event: script } = process.env;
 // npm runs scripts in the package root, but these two take paths relative to the user's directory.
-if (script === "try" || script === "twin") process.chdir(place);
-const subcommand = npmScripts(root, place);
+if (script === "try" || script === "twin") process.chdir(userCwd);
+const subcommand = npmScripts(root, userCwd);
 /** @type {typeof import("../src/server/kubarium")} */
 const { kubarium } = await load("src/server/kubarium.ts");
 kubarium(

@@ -84,8 +84,8 @@ describe("from a git URL", () => {
   });
 
   it("runs with the commands in the README", () => {
-    const said = `npx --allow-git=root ${address} try\n`;
-    expect(linesIn("README.md").map((line) => sh(`${line} try`))).toEqual([said, said]);
+    const expected = `npx --allow-git=root ${address} try\n`;
+    expect(linesIn("README.md").map((line) => sh(`${line} try`))).toEqual([expected, expected]);
   });
 
   it("installs with the command in the manual", () => {

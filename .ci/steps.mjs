@@ -14,7 +14,11 @@ import {
 const E2E_REPORT = "reports/playwright.json";
 
 /** Prerequisites that npm does not install, and the script that fetches each. */
-export const NEEDS = { browser: "ensure-browser.mjs", clients: "ensure-clients.mjs", nats: "nats.mjs" };
+export const PREREQUISITES = {
+  browser: "ensure-browser.mjs",
+  clients: "ensure-clients.mjs",
+  nats: "nats.mjs",
+};
 
 /**
  * @typedef {object} Told parsers for a step's report
@@ -29,7 +33,7 @@ export const NEEDS = { browser: "ensure-browser.mjs", clients: "ensure-clients.m
  * @property {string} command
  * @property {string[]} args
  * @property {string[]} [after] earlier steps that must finish first
- * @property {(keyof typeof NEEDS)[]} [needs]
+ * @property {(keyof typeof PREREQUISITES)[]} [needs]
  * @property {Record<string, string>} [env]
  * @property {Told} [report]
  */

@@ -76,15 +76,15 @@ export function timeLines(all) {
   return all.map(({ name, seconds }) => `${seconds.toFixed(1).padStart(8)} s  ${name}`);
 }
 
-/** @param {readonly Timed[]} all @param {number} [most] @returns {Timed[]} slowest first */
-export function slowest(all, most = 10) {
-  return all.toSorted((a, b) => b.seconds - a.seconds).slice(0, most);
+/** @param {readonly Timed[]} all @param {number} [limit] @returns {Timed[]} slowest first */
+export function slowest(all, limit = 10) {
+  return all.toSorted((a, b) => b.seconds - a.seconds).slice(0, limit);
 }
 
 /** @param {string} where @param {string | undefined} message @returns {string} */
 function failure(where, message = "") {
-  const said = message.split("\n", 6).join("\n    ");
-  return `${where}\n    ${said}`;
+  const excerpt = message.split("\n", 6).join("\n    ");
+  return `${where}\n    ${excerpt}`;
 }
 
 /**

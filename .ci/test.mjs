@@ -11,27 +11,28 @@ import { once } from "node:events";
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
-import { CHECKS, NEEDS, testsIn } from "./steps.mjs";
+import { CHECKS, PREREQUISITES, testsIn } from "./steps.mjs";
 import { slowest, summaryLine, timeLines, total } from "./summary.mjs";
 
 const HELP = new Set(["help", "--help", "-h"]);
 
 /** A second step uses the CPU while another waits for browsers or servers. */
-const AT_A_TIME = 2;
+const CONCURRENCY = 2;
 
 /**
  * @param {string} command @param {readonly string[]} args @param {Record<string, string>} [env]
- * @param {(text: string) => void} [hear] receives the output, which is otherwise printed directly
+ * @param {(text: string) => void} [onOutput] receives the output, which is otherwise printed directly
  * @returns {Promise<boolean>} whether it succeeded
  */
-async function succeeds(command, args, env, hear) {
-  const output = hear ? "pipe" : "inherit";
+async function succeeds(command, args, env, onOutput) {
+  const output = onOutput ? "pipe" : "inherit";
   const child = spawn(command, args, {
     stdio: ["inherit", output, output],
     env: { ...process.env, PATH: `node_modules/.bin${path.delimiter}${process.env["PATH"]}`, ...env },
     shell: process.platform === "win32",
   });
-  if (hear) for (const stream of [child.stdout, child.stderr]) stream?.setEncoding("utf8").on("data", hear);
+  if (onOutput)
+    for (const stream of [child.stdout, child.stderr]) stream?.setEncoding("utf8").on("data", onOutput);
   const [status] = await once(child, "close").catch(() => []);
   return status === 0;
 }
@@ -40,20 +41,21 @@ async function succeeds(command, args, env, hear) {
 async function run({ name, command, args, report, env }, alone) {
   const title = `\n== ${name}: ${path.basename(command)} ${args.join(" ")}`;
   console.log(alone ? title : `${name} begins`);
-  let said = "";
+  let captured = "";
   const started = Date.now();
-  const ok = await succeeds(command, args, env, alone ? undefined : (text) => void (said += text));
+  const ok = await succeeds(command, args, env, alone ? undefined : (text) => void (captured += text));
   const seconds = (Date.now() - started) / 1000;
-  if (!alone) console.log(`${title}\n${said.trimEnd()}`);
+  if (!alone) console.log(`${title}\n${captured.trimEnd()}`);
   console.log(`== ${name}: ${ok ? "ok" : "FAILED"} (${seconds.toFixed(1)} s)`);
-  const told = report && existsSync(report.file) ? JSON.parse(readFileSync(report.file, "utf8")) : undefined;
+  const parsed =
+    report && existsSync(report.file) ? JSON.parse(readFileSync(report.file, "utf8")) : undefined;
   return {
     name,
     ok,
     seconds,
-    count: told && report?.count(told),
-    failed: (told && report?.failures(told)) ?? [],
-    files: (told && report?.times(told)) ?? [],
+    count: parsed && report?.count(parsed),
+    failed: (parsed && report?.failures(parsed)) ?? [],
+    files: (parsed && report?.times(parsed)) ?? [],
   };
 }
 
@@ -70,21 +72,21 @@ async function runAll(checks) {
     await Promise.all((check.after ?? []).map(async (name) => void (await begun.get(name))));
     return run(check, checks.length === 1);
   };
-  const goOn = async () => {
+  const drainQueue = async () => {
     for (let check = left.shift(); check; check = left.shift()) {
       const step = runInTurn(check);
       begun.set(check.name, step);
       await step;
     }
   };
-  await Promise.all(Array.from({ length: AT_A_TIME }, goOn));
+  await Promise.all(Array.from({ length: CONCURRENCY }, drainQueue));
   return Promise.all(begun.values());
 }
 
 /** @param {readonly import("./steps.mjs").Check[]} checks @returns {Promise<boolean>} */
 async function prepare(checks) {
   const needed = new Set(checks.flatMap(({ needs = [] }) => needs));
-  const programs = ["bootstrap.mjs", ...[...needed].map((need) => NEEDS[need])];
+  const programs = ["bootstrap.mjs", ...[...needed].map((need) => PREREQUISITES[need])];
   for (const program of programs) if (!(await succeeds(process.execPath, [`.ci/${program}`]))) return false;
   return true;
 }
@@ -111,12 +113,12 @@ const wanted = process.argv.slice(2);
 const list = [...CHECKS, { name: "FOLDER", about: "only the tests of a folder below src, such as sim/etcd" }]
   .map(({ name, about }) => `  ${name.padEnd(12)}${about}`)
   .join("\n");
-/** @param {string} word with or without `src/` */
-const folderOf = (word) =>
-  path.posix.join("src", word.replaceAll("\\", "/").replace(/^(?:\.\/)?src\//, ""), "/");
+/** @param {string} arg with or without `src/` */
+const folderOf = (arg) =>
+  path.posix.join("src", arg.replaceAll("\\", "/").replace(/^(?:\.\/)?src\//, ""), "/");
 const others = wanted.filter((name) => !CHECKS.some((check) => check.name === name));
-const unknown = others.filter((word) => !existsSync(folderOf(word)));
-if (wanted.some((word) => HELP.has(word))) {
+const unknown = others.filter((arg) => !existsSync(folderOf(arg)));
+if (wanted.some((arg) => HELP.has(arg))) {
   console.log(`npm test runs all of these steps, npm test -- unit e2e some of them:\n${list}`);
 } else if (unknown.length > 0) {
   console.error(`No such step: ${unknown.join(", ")}. There are:\n${list}`);
