@@ -1,14 +1,14 @@
 import { Cluster } from "../late/whole";
 import { SECOND } from "../sim/kernel/time";
-import { booted, config, createDeployment, scaleDeployment, untilReady } from "./drive";
-import { futuresCase } from "./futures";
+import { bootBenchCluster, config, createDeployment, scaleDeployment, untilReady } from "./drive";
+import { scenariosCase } from "./futures";
 import { tryCase } from "./try";
 import { twinCase } from "./twin";
 import { gapCase } from "./gap";
 import { hourCase } from "./hour";
 import { createsCase, loadCase, tableCase } from "./http";
 import { busyKernel } from "./kernel";
-import { cost, heapMb, type Measurement } from "./measure";
+import { measureCost, heapMb, type Measurement } from "./measure";
 import { objectsCase } from "./objects";
 import { crowdCase, insideCase, pageCase, timeCase } from "./page";
 import { sequenceCase } from "./sequence";
@@ -20,16 +20,16 @@ export interface Case {
 }
 
 /** Adds the heap size, keeping the measured object reachable until then. */
-function withHeap(name: string, alive: unknown, figures: Measurement[]): Measurement[] {
+function withHeap(name: string, retained: unknown, figures: Measurement[]): Measurement[] {
   const value = heapMb();
-  return alive === undefined ? figures : [...figures, { name: `${name}.heap_mb`, value, unit: "MB" }];
+  return retained === undefined ? figures : [...figures, { name: `${name}.heap_mb`, value, unit: "MB" }];
 }
 
 function kernelCase(): Measurement[] {
   const kernel = busyKernel();
   kernel.runUntil(1 * SECOND);
   const from = kernel.executed;
-  const { wallMs } = cost(() => kernel.runUntil(kernel.now + 2 * SECOND));
+  const { wallMs } = measureCost(() => kernel.runUntil(kernel.now + 2 * SECOND));
   const value = ((kernel.executed - from) / wallMs) * 1000;
   return withHeap("kernel", kernel, [{ name: "kernel.events_per_s", value, unit: "events/s" }]);
 }
@@ -47,7 +47,7 @@ function replayCase(): Measurement[] {
   const until = session.kernel.now + 600 * SECOND;
   session.kernel.runUntil(until);
   let replayed: Cluster | undefined;
-  const { wallMs } = cost(() => {
+  const { wallMs } = measureCost(() => {
     replayed = Cluster.replay(session.history, until);
   });
   if (replayed?.hash() !== session.hash()) throw new Error("the replay is not what was");
@@ -57,8 +57,8 @@ function replayCase(): Measurement[] {
 
 /** Measures the time from creating a Deployment until all its pods are Ready. */
 function deploy(replicas: number): { cluster: Cluster; wallMs: number; cpuMs: number } {
-  const cluster = booted(config({ workers: Math.max(3, Math.ceil(replicas / 20)) }));
-  const spent = cost(() => {
+  const cluster = bootBenchCluster(config({ workers: Math.max(3, Math.ceil(replicas / 20)) }));
+  const spent = measureCost(() => {
     createDeployment(cluster, "web", replicas);
     untilReady(cluster, "web", replicas);
   });
@@ -78,12 +78,12 @@ function deployCase(replicas: number): Measurement[] {
 }
 
 function idleCase(pods: number): Measurement[] {
-  const cluster = booted(config({ workers: Math.ceil(pods / 20) }));
+  const cluster = bootBenchCluster(config({ workers: Math.ceil(pods / 20) }));
   createDeployment(cluster, "web", pods);
   untilReady(cluster, "web", pods);
   cluster.kernel.runUntil(cluster.kernel.now + 60 * SECOND);
   const seconds = 300;
-  const { cpuMs } = cost(() => cluster.kernel.runUntil(cluster.kernel.now + seconds * SECOND));
+  const { cpuMs } = measureCost(() => cluster.kernel.runUntil(cluster.kernel.now + seconds * SECOND));
   const name = `idle.${pods}`;
   return withHeap(name, cluster, [
     { name: `${name}.cpu_ms_per_virtual_s`, value: cpuMs / seconds, unit: "ms/s" },
@@ -92,8 +92,8 @@ function idleCase(pods: number): Measurement[] {
 
 function nodesCase(nodes: number): Measurement[] {
   let cluster: Cluster | undefined;
-  const { wallMs } = cost(() => {
-    cluster = booted(config({ workers: nodes, cloud: false }));
+  const { wallMs } = measureCost(() => {
+    cluster = bootBenchCluster(config({ workers: nodes, cloud: false }));
   });
   const name = `scale.nodes.${nodes}`;
   return withHeap(name, cluster, [{ name: `${name}.wall_ms`, value: wallMs, unit: "ms" }]);
@@ -101,7 +101,7 @@ function nodesCase(nodes: number): Measurement[] {
 
 /** Checks that repeated scaling does not leak memory. */
 function churnCase(): Measurement[] {
-  const cluster = booted(config({ workers: 3 }));
+  const cluster = bootBenchCluster(config({ workers: 3 }));
   createDeployment(cluster, "web", 0);
   const rounds = (n: number): number => {
     for (let i = 0; i < n; i++) {
@@ -127,7 +127,7 @@ export const CASES: readonly Case[] = [
   { name: "kernel", run: kernelCase },
   { name: "replay", run: replayCase },
   { name: "replay.hour", run: hourCase },
-  { name: "futures", run: futuresCase },
+  { name: "futures", run: scenariosCase },
   { name: "try", run: tryCase },
   // Six machines with 183 pods, and 500 with 5,000. Each worker adds two DaemonSet pods.
   twinCase("twin.183", { masters: 3, workers: 3, pods: 172 }),

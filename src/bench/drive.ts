@@ -10,7 +10,7 @@ export function config(of: Partial<ClusterConfig>): ClusterConfig {
 }
 
 /** Boots a cluster until all nodes are Ready. */
-export function booted(of: ClusterConfig): Cluster {
+export function bootBenchCluster(of: ClusterConfig): Cluster {
   const cluster = new Cluster(of);
   const nodes = of.masters + of.workers;
   const ready = (): boolean => cluster.recorded.nodesReady() >= nodes;
@@ -38,12 +38,12 @@ export function runUntil(
 /** Sends a request as the operator and waits for the response. Throws unless it is 2xx. */
 export function request(cluster: Cluster, spec: HttpRequestSpec): void {
   const id = `bench-${cluster.kernel.now}`;
-  const answers: number[] = [];
-  cluster.onAnswer(id, (answer) => answers.push(answer.status));
-  const given = cluster.apply({ type: "http", id, request: spec });
-  if (!given.ok) throw new Error(given.error);
-  runUntil(cluster, 120 * SECOND, `${spec.method} ${spec.path} is answered`, () => answers.length > 0);
-  const status = answers[0] ?? 0;
+  const statuses: number[] = [];
+  cluster.onAnswer(id, (response) => statuses.push(response.status));
+  const applied = cluster.apply({ type: "http", id, request: spec });
+  if (!applied.ok) throw new Error(applied.error);
+  runUntil(cluster, 120 * SECOND, `${spec.method} ${spec.path} is answered`, () => statuses.length > 0);
+  const status = statuses[0] ?? 0;
   if (status < 200 || status > 299) throw new Error(`${spec.method} ${spec.path}: ${status}`);
 }
 

@@ -1,10 +1,11 @@
 /** Benchmarks the Gap chart after an hour with twelve actions and a workload that keeps restarting. */
 import type { Measurement } from "./measure";
-import { anHour, inBrowser, longestTaskMs, type Handle } from "./page";
+import { simulateHour, inBrowser, longestTaskMs, type BenchPageHandle } from "./page";
 
-declare const kubarium: Handle;
+declare const kubarium: BenchPageHandle;
 
-const RESTLESS = "kubectl create deployment restless --image=busybox --replicas=20 -- sleep 60";
+const CREATE_RESTARTING_WORKLOAD =
+  "kubectl create deployment restless --image=busybox --replicas=20 -- sleep 60";
 
 export const gapCase = (): Promise<Measurement[]> =>
   inBrowser(async (page, url) => {
@@ -12,8 +13,8 @@ export const gapCase = (): Promise<Measurement[]> =>
     await page.evaluate(async (line) => {
       await kubarium.ready;
       await kubarium.run({ type: "shell", id: "restless", session: "bench", line, width: 80 });
-    }, RESTLESS);
-    await anHour(page);
+    }, CREATE_RESTARTING_WORKLOAD);
+    await simulateHour(page);
     const button = page.getByRole("button", { name: "Gap", exact: true });
     await button.click();
     await page.locator("[data-gap]").waitFor();

@@ -2,7 +2,7 @@ import { Cluster } from "../late/whole";
 import type { Command, HttpRequestSpec } from "../sim/cluster/commands";
 import { MINUTE, SECOND } from "../sim/kernel/time";
 import { config, createDeployment, scaleDeployment } from "./drive";
-import { cost, type Measurement } from "./measure";
+import { measureCost, type Measurement } from "./measure";
 
 const HOUR = 3600 * SECOND;
 
@@ -54,7 +54,7 @@ function hour(): Cluster {
 export function hourCase(): Measurement[] {
   const session = hour();
   let replayed: Cluster | undefined;
-  const { cpuMs } = cost(() => {
+  const { cpuMs } = measureCost(() => {
     replayed = Cluster.replay(session.history, HOUR, { rounds: true });
   });
   if (replayed?.hash() !== session.hash()) throw new Error("the replay is not what was");

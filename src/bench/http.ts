@@ -21,14 +21,18 @@ async function open(workers: number, speed: number): Promise<Client> {
   return { server, agent: new Agent({ keepAlive: true }) };
 }
 
-interface Sent {
+interface RequestOptions {
   readonly method?: string;
   readonly accept?: string;
   readonly body?: string;
 }
 
 /** @returns the size of the response body in bytes */
-function send({ server, agent }: Client, path: string, { method = "GET", accept, body }: Sent = {}) {
+function send(
+  { server, agent }: Client,
+  path: string,
+  { method = "GET", accept, body }: RequestOptions = {},
+) {
   return new Promise<number>((resolve, reject) => {
     const headers = { authorization: `Bearer ${server.token}`, ...(accept === undefined ? {} : { accept }) };
     const r = httpRequest(server.url + path, { method, agent, headers }, (response) => {
@@ -103,29 +107,29 @@ export async function loadCase(): Promise<Measurement[]> {
   let events = 0;
   const watches = Array.from({ length: 50 }, () => watch(client, () => events++));
   let failed = 0;
-  let answered = 0;
+  let succeeded = 0;
   let writes = 0;
   const before = heapMb();
   const began = performance.now();
   for (let i = 0; i < seconds * 500; i++) {
-    const late = (performance.now() - began) / 2 - i;
-    if (late < 0) await new Promise((resolve) => setTimeout(resolve, 1));
+    const lag = (performance.now() - began) / 2 - i;
+    if (lag < 0) await new Promise((resolve) => setTimeout(resolve, 1));
     const write = i % 50 === 0;
     if (write) writes++;
     const body = JSON.stringify({ data: { key: String(i) } });
     const sent = write ? patch(client, `${MAPS}/hot`, body) : send(client, `${MAPS}/hot`);
     void sent.then(
-      () => answered++,
+      () => succeeded++,
       () => failed++,
     );
   }
-  while (answered + failed < seconds * 500) await new Promise((resolve) => setTimeout(resolve, 10));
+  while (succeeded + failed < seconds * 500) await new Promise((resolve) => setTimeout(resolve, 10));
   const wall = (performance.now() - began) / 1000;
   for (const stop of watches) stop();
   const after = heapMb();
   await client.server.close();
   return [
-    { name: "http.load.requests_per_s", value: answered / wall, unit: "requests/s" },
+    { name: "http.load.requests_per_s", value: succeeded / wall, unit: "requests/s" },
     { name: "http.load.failed", value: failed, unit: "requests" },
     { name: "http.load.events_per_write_and_watcher", value: events / writes / 50, unit: "events" },
     { name: "http.load.heap_growth_mb", value: after - before, unit: "MB" },

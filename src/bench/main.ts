@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { CASES } from "./cases";
 import type { Measurement } from "./measure";
-import { givenTwinCase } from "./twin";
+import { twinDumpCase } from "./twin";
 
 const USAGE = `usage: npm run bench -- [--json] [--only CASE]… | --twin PLACE
 
@@ -43,7 +43,7 @@ function parseOptions(): Options {
   return { json, only, twin, run, help };
 }
 
-function chosen(only: readonly string[]): string[] {
+function selectCases(only: readonly string[]): string[] {
   const names = CASES.map((c) => c.name);
   for (const wanted of only) {
     if (!names.some((name) => matches(name, wanted))) throw new Error(`there is no case ${wanted}`);
@@ -56,7 +56,7 @@ function matches(name: string, wanted: string): boolean {
 }
 
 /** @returns the measurements of a case, or undefined if it failed (the child prints the error) */
-function measured(name: string): Measurement[] | undefined {
+function runCase(name: string): Measurement[] | undefined {
   const child = spawnSync(process.execPath, [HEAP_FLAG, fileURLToPath(import.meta.url), "--run", name], {
     encoding: "utf8",
     stdio: ["ignore", "pipe", "inherit"],
@@ -79,7 +79,7 @@ async function main(): Promise<void> {
     return;
   }
   if (options.twin !== undefined) {
-    for (const m of await givenTwinCase(options.twin)) show(m, options.json);
+    for (const m of await twinDumpCase(options.twin)) show(m, options.json);
     return;
   }
   if (options.run !== undefined) {
@@ -87,8 +87,8 @@ async function main(): Promise<void> {
     for (const m of figures) console.log(JSON.stringify(m));
     return;
   }
-  for (const name of chosen(options.only)) {
-    const figures = measured(name);
+  for (const name of selectCases(options.only)) {
+    const figures = runCase(name);
     if (figures === undefined) {
       console.error(`${name} failed`);
       process.exitCode = 1;

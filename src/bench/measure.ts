@@ -14,7 +14,7 @@ export interface Cost {
   readonly cpuMs: number;
 }
 
-export function cost(work: () => void): Cost {
+export function measureCost(work: () => void): Cost {
   const cpu = process.cpuUsage();
   const began = performance.now();
   work();
@@ -24,7 +24,7 @@ export function cost(work: () => void): Cost {
 }
 
 /** Total CPU time of this process so far. */
-export function spent(): number {
+export function cpuTimeMs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1000;
 }

@@ -1,7 +1,7 @@
 /** Benchmarks the Objects view with 12 workloads and 500 pods. */
 import type { Page } from "@playwright/test";
 import type { Measurement } from "./measure";
-import { inBrowser, longestTaskMs, openWith } from "./page";
+import { inBrowser, longestTaskMs, openWithWorkers } from "./page";
 
 declare const kubarium: {
   request(request: object): Promise<unknown>;
@@ -46,7 +46,7 @@ const switchMs = (page: Page): Promise<number[]> =>
 
 export const objectsCase = (): Promise<Measurement[]> =>
   inBrowser(async (page, url) => {
-    await openWith(page, url, 6);
+    await openWithWorkers(page, url, 6);
     for (const [at, replicas] of REPLICAS.entries()) await addWorkload(page, `app-${at}`, replicas);
     await page.evaluate(() => kubarium.runUntil(kubarium.scene().time + 120e6));
     await switchMs(page);

@@ -16,13 +16,13 @@ const ACTIONS: readonly Command[] = [
   { type: "heal", a: "worker-1", b: "*" },
   { type: "set-traffic", requestsPerSecond: 20 },
 ];
-const TWELVE = [...ACTIONS, ...ACTIONS];
+const HOUR_ACTIONS = [...ACTIONS, ...ACTIONS];
 /** Number of samples for a median. */
-const TIMES = 5;
-const LOOKS = 200;
+const REPETITIONS = 5;
+const SCRUB_SAMPLES = 200;
 
 /** The subset of `window.kubarium` that the benchmarks use. */
-export interface Handle {
+export interface BenchPageHandle {
   readonly ready: Promise<void>;
   scene(): { readonly time: number; readonly openedAt: number };
   run(command: Command): Promise<unknown>;
@@ -34,7 +34,7 @@ export interface Handle {
   open(text: string): Promise<unknown>;
 }
 
-declare const kubarium: Handle;
+declare const kubarium: BenchPageHandle;
 
 /** Builds the page, serves it and opens a browser; `work` gets an empty tab and the address. */
 export async function inBrowser<T>(work: (page: Page, url: string) => Promise<T>): Promise<T> {
@@ -53,7 +53,7 @@ export async function inBrowser<T>(work: (page: Page, url: string) => Promise<T>
   }
 }
 
-const middle = (values: readonly number[], share = 0.5): number =>
+const percentile = (values: readonly number[], share = 0.5): number =>
   values.toSorted((a, b) => a - b)[Math.floor(values.length * share)] ?? 0;
 
 /** The page's heap usage after garbage collection, excluding the worker. */
@@ -68,7 +68,7 @@ async function pageHeapMb(page: Page): Promise<number> {
 const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Runs one virtual hour with twelve actions. */
-export async function anHour(page: Page): Promise<void> {
+export async function simulateHour(page: Page): Promise<void> {
   await page.evaluate(
     async ({ actions, hour }) => {
       const opened = kubarium.scene().openedAt;
@@ -78,7 +78,7 @@ export async function anHour(page: Page): Promise<void> {
       }
       await kubarium.runUntil(opened + hour);
     },
-    { actions: TWELVE, hour: HOUR * SECOND },
+    { actions: HOUR_ACTIONS, hour: HOUR * SECOND },
   );
 }
 
@@ -96,10 +96,10 @@ export const timeCase = (): Promise<Measurement[]> =>
     await page.goto(url);
     await page.evaluate(() => kubarium.ready);
     const before = await pageHeapMb(page);
-    await anHour(page);
+    await simulateHour(page);
     const kept = (await pageHeapMb(page)) - before;
 
-    const looks = await page.evaluate(async (count) => {
+    const scrubTimes = await page.evaluate(async (count) => {
       const frame = (): Promise<number> => new Promise((resolve) => requestAnimationFrame(resolve));
       const { openedAt, time } = kubarium.scene();
       const took: number[] = [];
@@ -118,10 +118,10 @@ export const timeCase = (): Promise<Measurement[]> =>
       }
       await kubarium.goTo(time);
       return took;
-    }, LOOKS);
+    }, SCRUB_SAMPLES);
 
     const last: number[] = [];
-    for (let i = 0; i < TIMES; i++) {
+    for (let i = 0; i < REPETITIONS; i++) {
       await page.evaluate((host) => kubarium.run({ type: "power-off", host }), "worker-3");
       // User think time.
       await wait(5000);
@@ -130,9 +130,9 @@ export const timeCase = (): Promise<Measurement[]> =>
     // No standby replay is ready right after an undo.
     const hour = await undoMs(page);
     return [
-      { name: "back.last_ms", value: middle(last), unit: "ms" },
+      { name: "back.last_ms", value: percentile(last), unit: "ms" },
       { name: "back.hour_ms", value: hour, unit: "ms" },
-      { name: "scrub.p95_ms", value: middle(looks, 0.95), unit: "ms" },
+      { name: "scrub.p95_ms", value: percentile(scrubTimes, 0.95), unit: "ms" },
       { name: "record.mb_per_hour", value: kept, unit: "MB" },
     ];
   });
@@ -168,7 +168,7 @@ export async function longestTaskMs(page: Page, work: () => Promise<unknown>): P
 }
 
 /** Simulates a short user session. */
-async function use(page: Page): Promise<void> {
+async function interact(page: Page): Promise<void> {
   await page.keyboard.press("k");
   for (let i = 0; i < 10; i++) await page.getByRole("button", { name: "One more web" }).click();
   await wait(15_000);
@@ -187,7 +187,7 @@ export const pageCase = (): Promise<Measurement[]> =>
     await page.locator("section[data-host=worker-1].selected").waitFor();
     const firstClick = performance.now() - began;
     await wait(3000);
-    const used = await longestTaskMs(page, () => use(page));
+    const used = await longestTaskMs(page, () => interact(page));
     const opened = await longestTaskMs(page, async () => {
       await page.reload();
       await page.evaluate(() => kubarium.ready);
@@ -200,7 +200,7 @@ export const pageCase = (): Promise<Measurement[]> =>
     ];
   });
 
-export async function openWith(page: Page, url: string, workers: number): Promise<void> {
+export async function openWithWorkers(page: Page, url: string, workers: number): Promise<void> {
   await page.goto(url);
   await page.evaluate(async (count) => {
     await kubarium.ready;
@@ -213,9 +213,11 @@ export async function openWith(page: Page, url: string, workers: number): Promis
 /** The same user session with 20 workers. */
 export const crowdCase = (): Promise<Measurement[]> =>
   inBrowser(async (page, url) => {
-    await openWith(page, url, 20);
+    await openWithWorkers(page, url, 20);
     await page.locator("section[data-host=worker-1] .name").click();
-    return [{ name: "crowd.longest_task_ms", value: await longestTaskMs(page, () => use(page)), unit: "ms" }];
+    return [
+      { name: "crowd.longest_task_ms", value: await longestTaskMs(page, () => interact(page)), unit: "ms" },
+    ];
   });
 
 /** Time from the key press until the view is rendered. */
@@ -230,7 +232,7 @@ const openingMs = (page: Page): Promise<number> =>
 /** Follows a scale-up through all components in a cluster of 500 workers. */
 export const insideCase = (): Promise<Measurement[]> =>
   inBrowser(async (page, url) => {
-    await openWith(page, url, 500);
+    await openWithWorkers(page, url, 500);
     await page.keyboard.press("+");
     await wait(1000);
     await page.evaluate((span) => kubarium.runUntil(kubarium.scene().time + span), 15 * SECOND);

@@ -1,8 +1,8 @@
 /** Benchmarks the Sequence view with 2,000 messages. */
 import type { Measurement } from "./measure";
-import { inBrowser, longestTaskMs, type Handle } from "./page";
+import { inBrowser, longestTaskMs, type BenchPageHandle } from "./page";
 
-declare const kubarium: Handle;
+declare const kubarium: BenchPageHandle;
 
 /** Time from the click until the diagram is rendered. */
 async function openingMs(): Promise<number> {

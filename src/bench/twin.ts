@@ -7,9 +7,9 @@ import { madeUpCluster, type Size } from "../twin/made-up";
 import { readTwin } from "../twin/read-twin";
 import { MINUTE } from "../sim/kernel/time";
 import type { ClusterConfig } from "../sim/cluster/commands";
-import { type Measurement, spent } from "./measure";
+import { type Measurement, cpuTimeMs } from "./measure";
 
-async function madeUp(size: Size): Promise<ClusterConfig> {
+async function syntheticConfig(size: Size): Promise<ClusterConfig> {
   const text = JSON.stringify({ apiVersion: "v1", kind: "List", items: madeUpCluster(size) });
   const bytes = new TextEncoder().encode(text);
   const twin = await readTwin([{ path: "cluster.json", bytes: () => bytes }], "made up");
@@ -19,23 +19,26 @@ async function madeUp(size: Size): Promise<ClusterConfig> {
 }
 
 /** Measures the CPU time to read a dump, boot its twin, and run it for ten minutes. */
-async function lived(name: string, read: () => Promise<ClusterConfig>): Promise<Measurement[]> {
-  const begun = spent();
+async function measureTwin(name: string, read: () => Promise<ClusterConfig>): Promise<Measurement[]> {
+  const begun = cpuTimeMs();
   const config = await read();
-  const isRead = spent();
+  const afterRead = cpuTimeMs();
   const cluster = new Cluster(config);
   cluster.boot();
-  const stands = spent();
+  const afterBoot = cpuTimeMs();
   cluster.kernel.runUntil(cluster.kernel.now + 10 * MINUTE);
   return [
-    { name: `${name}.read_ms`, value: isRead - begun, unit: "ms" },
-    { name: `${name}.boot_ms`, value: stands - isRead, unit: "ms" },
-    { name: `${name}.ten_minutes_ms`, value: spent() - stands, unit: "ms" },
+    { name: `${name}.read_ms`, value: afterRead - begun, unit: "ms" },
+    { name: `${name}.boot_ms`, value: afterBoot - afterRead, unit: "ms" },
+    { name: `${name}.ten_minutes_ms`, value: cpuTimeMs() - afterBoot, unit: "ms" },
   ];
 }
 
-export const twinCase = (name: string, size: Size) => ({ name, run: () => lived(name, () => madeUp(size)) });
+export const twinCase = (name: string, size: Size) => ({
+  name,
+  run: () => measureTwin(name, () => syntheticConfig(size)),
+});
 
 /** @param place file or folder of a real cluster's dump */
-export const givenTwinCase = (place: string): Promise<Measurement[]> =>
-  lived("twin", () => configOfTwin(place, DEFAULT_CLUSTER));
+export const twinDumpCase = (place: string): Promise<Measurement[]> =>
+  measureTwin("twin", () => configOfTwin(place, DEFAULT_CLUSTER));
