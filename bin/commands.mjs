@@ -8,11 +8,11 @@ const quoted = (word) => (/^[\w@%+=:,./#-]+$/.test(word) ? word : `"${word}"`);
 
 /**
  * @param {string} root of the checkout
- * @param {string} place the user's working directory
+ * @param {string} cwd the user's working directory
  * @returns {(script: string) => string}
  */
-export function npmScripts(root, place) {
-  const isInside = `${path.resolve(place)}${path.sep}`.startsWith(`${path.resolve(root)}${path.sep}`);
+export function npmScripts(root, cwd) {
+  const isInside = `${path.resolve(cwd)}${path.sep}`.startsWith(`${path.resolve(root)}${path.sep}`);
   const npm = isInside ? "npm" : `npm --prefix ${quoted(path.resolve(root))}`;
   return (script) => (script === "start" ? `${npm} start --` : `${npm} run -s ${script} --`);
 }

@@ -29,8 +29,8 @@ if (existsSync(program) || build()) {
   const { kubarium } = await import(program.href);
   const folder = fileURLToPath(new URL("../dist", import.meta.url));
   const subcommand = npmScripts(root, process.cwd());
-  const words = isCheckout
+  const invocation = isCheckout
     ? { command: `${subcommand("start")} --open`, subcommand }
     : { command: installedCommand(root) };
-  kubarium(process.argv.slice(2), { ...words, folder, open: true });
+  kubarium(process.argv.slice(2), { ...invocation, folder, open: true });
 } else process.exitCode = 1;
