@@ -1,28 +1,29 @@
 import { expect, it } from "vitest";
-import { onConsole, ringStage, turnAway } from "./bell";
+import { onConsole, announceConsole, announceOtherLeader } from "./bell";
 
 it("notifies stages that are already open, and those opened later", async () => {
-  const heard: string[] = [];
-  const stage = (name: string): Promise<unknown> => new Promise<void>(onConsole).then(() => heard.push(name));
+  const notified: string[] = [];
+  const stage = (name: string): Promise<unknown> =>
+    new Promise<void>(onConsole).then(() => notified.push(name));
   const early = [stage("one"), stage("other")];
-  const end = ringStage();
+  const end = announceConsole();
   await Promise.all(early);
   await stage("late");
   end();
-  expect(heard).toEqual(["one", "other", "late"]);
+  expect(notified).toEqual(["one", "other", "late"]);
 });
 
 it("notifies current and later consoles that another stage leads", async () => {
   const turnedAway: string[] = [];
   const waits = (name: string): Promise<() => void> =>
-    new Promise((heard) => {
-      const end = ringStage(() => heard(end));
+    new Promise((notified) => {
+      const end = announceConsole(() => notified(end));
     }).then((end) => {
       turnedAway.push(name);
       return end as () => void;
     });
   const early = waits("early");
-  const stop = turnAway();
+  const stop = announceOtherLeader();
   for (const end of [await early, await waits("late")]) end();
   stop();
   expect(turnedAway).toEqual(["early", "late"]);

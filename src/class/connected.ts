@@ -1,27 +1,27 @@
 /** An observable connection flag. */
-export class Connected {
-  readonly #tellers = new Set<(connected: boolean) => void>();
-  #is = false;
+export class ConnectionState {
+  readonly #listeners = new Set<(connected: boolean) => void>();
+  #isConnected = false;
 
-  get is(): boolean {
-    return this.#is;
+  get isConnected(): boolean {
+    return this.#isConnected;
   }
 
   /** Calls the listener immediately and on each change. @returns an unsubscribe function */
-  listen(tell: (connected: boolean) => void): () => void {
-    this.#tellers.add(tell);
-    tell(this.#is);
-    return () => void this.#tellers.delete(tell);
+  listen(listener: (connected: boolean) => void): () => void {
+    this.#listeners.add(listener);
+    listener(this.#isConnected);
+    return () => void this.#listeners.delete(listener);
   }
 
   set(is: boolean): void {
-    if (is === this.#is) return;
-    this.#is = is;
-    for (const tell of this.#tellers) tell(is);
+    if (is === this.#isConnected) return;
+    this.#isConnected = is;
+    for (const listener of this.#listeners) listener(is);
   }
 
   /** Removes all listeners. */
   close(): void {
-    this.#tellers.clear();
+    this.#listeners.clear();
   }
 }

@@ -58,12 +58,12 @@ export interface StudentEntry {
 }
 
 /** Messages between the stage and the teacher's console. */
-export type DeskEntry =
-  | { readonly t: "desk"; readonly desk: Desk }
-  | { readonly t: "do"; readonly deed: DeskDeed };
+export type ConsoleEntry =
+  | { readonly t: "desk"; readonly desk: TeacherConsoleState }
+  | { readonly t: "do"; readonly deed: ConsoleAction };
 
 /** State shown only to the teacher. */
-export interface Desk {
+export interface TeacherConsoleState {
   /** Speaker notes in Markdown; "" for none. */
   readonly say: string;
   /** Index of the correct answer, even before it is revealed. */
@@ -90,7 +90,7 @@ export interface Desk {
 }
 
 /** Remote-control actions that a console sends to the stage, matching the presenter's keys and clicks. */
-export type DeskDeed =
+export type ConsoleAction =
   | "play"
   | "pause"
   | "next-beat"
@@ -108,11 +108,11 @@ export type DeskDeed =
   | "show-me";
 
 /** Compaction rule of each log: late joiners skip superseded entries. See `Replaces`. */
-export const REPLACED = {
+export const COMPACTION_KEYS = {
   class: ({ t }: ClassEntry) => (t === "begin" ? "all" : t === "history" ? undefined : t),
   students: ({ who }: StudentEntry) => `who ${who}`,
   // Actions must not run again when the stage is reopened.
-  desk: ({ t }: DeskEntry) => (t === "do" ? "passing" : t),
+  desk: ({ t }: ConsoleEntry) => (t === "do" ? "passing" : t),
 } as const;
 
-export type LogName = keyof typeof REPLACED;
+export type LogName = keyof typeof COMPACTION_KEYS;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { KeptLog, Refused } from "./kept-log";
+import { MemoryLog, AppendRefusedError } from "./kept-log";
 
-const reader = (log: KeptLog<string>, from = 0): string[] => {
+const reader = (log: MemoryLog<string>, from = 0): string[] => {
   const heard: string[] = [];
   log.read(from, (entry, number) => heard.push(`${number} ${entry}`));
   return heard;
@@ -9,7 +9,7 @@ const reader = (log: KeptLog<string>, from = 0): string[] => {
 
 describe("MemoryLog", () => {
   it("delivers past and new entries to every reader in the same order", async () => {
-    const log = new KeptLog<string>();
+    const log = new MemoryLog<string>();
     await log.append("a");
     const early = reader(log);
     await log.append("b");
@@ -19,14 +19,14 @@ describe("MemoryLog", () => {
   });
 
   it("refuses an entry whose writer has not read the last one", async () => {
-    const log = new KeptLog<string>();
+    const log = new MemoryLog<string>();
     await log.append("a", 0);
-    await expect(log.append("other", 0)).rejects.toThrow(Refused);
+    await expect(log.append("other", 0)).rejects.toThrow(AppendRefusedError);
     expect(reader(log)).toEqual(["1 a"]);
   });
 
   it("compacts superseded entries for late joiners", async () => {
-    const log = new KeptLog<string>((entry) =>
+    const log = new MemoryLog<string>((entry) =>
       entry === "begin" ? "all" : entry.startsWith("stand") ? "stand" : undefined,
     );
     for (const entry of ["begin", "x", "begin", "stand 1", "done", "stand 2"]) await log.append(entry);
@@ -34,7 +34,7 @@ describe("MemoryLog", () => {
   });
 
   it("retains neither transient nor forgotten entries", async () => {
-    const log = new KeptLog<string>((entry) => (entry === "click" ? "passing" : entry));
+    const log = new MemoryLog<string>((entry) => (entry === "click" ? "passing" : entry));
     const present = reader(log);
     for (const entry of ["state", "click", "other"]) await log.append(entry);
     expect(present).toEqual(["1 state", "2 click", "3 other"]);

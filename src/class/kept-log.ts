@@ -2,30 +2,30 @@
 import type { Log } from "./log";
 
 /** An append failed because of a concurrent append or missing permission. */
-export class Refused extends Error {}
+export class AppendRefusedError extends Error {}
 
 /**
  * Returns an entry's compaction key. An entry supersedes the previous one with the same key. `all` supersedes all
  * earlier entries; `passing` is delivered to current readers but not stored.
  */
-export type Replaces<Entry> = (entry: Entry) => "all" | "passing" | string | undefined;
+export type CompactionKeyOf<Entry> = (entry: Entry) => "all" | "passing" | string | undefined;
 
-export interface Kept<Entry> {
+export interface NumberedEntry<Entry> {
   readonly number: number;
   readonly entry: Entry;
 }
 
-export class KeptLog<Entry> implements Log<Entry> {
-  readonly #replaces: Replaces<Entry>;
+export class MemoryLog<Entry> implements Log<Entry> {
+  readonly #keyOf: CompactionKeyOf<Entry>;
   /** By sequence number, in order. */
-  readonly #kept = new Map<number, Entry>();
+  readonly #entries = new Map<number, Entry>();
   /** Sequence number of the latest entry for each key. */
-  readonly #words = new Map<string, number>();
+  readonly #lastByKey = new Map<string, number>();
   readonly #readers = new Set<(entry: Entry, number: number) => void>();
   #last = 0;
 
-  constructor(replaces: Replaces<Entry> = () => undefined) {
-    this.#replaces = replaces;
+  constructor(keyOf: CompactionKeyOf<Entry> = () => undefined) {
+    this.#keyOf = keyOf;
   }
 
   /** The number of the last entry; 0 before the first. */
@@ -35,38 +35,38 @@ export class KeptLog<Entry> implements Log<Entry> {
 
   /** The number of entries that a late joiner receives. */
   get size(): number {
-    return this.#kept.size;
+    return this.#entries.size;
   }
 
   // oxlint-disable-next-line typescript/promise-function-async
   append(entry: Entry, after?: number): Promise<number> {
     if (after !== undefined && after !== this.#last)
-      return Promise.reject(new Refused("somebody else leads this class"));
-    const word = this.#replaces(entry);
+      return Promise.reject(new AppendRefusedError("somebody else leads this class"));
+    const key = this.#keyOf(entry);
     this.#last++;
-    if (word === "all") {
-      this.#kept.clear();
-      this.#words.clear();
-    } else if (word !== undefined && word !== "passing") {
-      this.#kept.delete(this.#words.get(word) ?? 0);
-      this.#words.set(word, this.#last);
+    if (key === "all") {
+      this.#entries.clear();
+      this.#lastByKey.clear();
+    } else if (key !== undefined && key !== "passing") {
+      this.#entries.delete(this.#lastByKey.get(key) ?? 0);
+      this.#lastByKey.set(key, this.#last);
     }
-    if (word !== "passing") this.#kept.set(this.#last, entry);
-    for (const heard of this.#readers) heard(entry, this.#last);
+    if (key !== "passing") this.#entries.set(this.#last, entry);
+    for (const listener of this.#readers) listener(entry, this.#last);
     return Promise.resolve(this.#last);
   }
 
   /** Drops an entry that late joiners no longer need. */
   forget(number: number): void {
-    const entry = this.#kept.get(number);
+    const entry = this.#entries.get(number);
     if (entry === undefined) return;
-    this.#kept.delete(number);
-    this.#words.delete(this.#replaces(entry) ?? "");
+    this.#entries.delete(number);
+    this.#lastByKey.delete(this.#keyOf(entry) ?? "");
   }
 
-  read(from: number, heard: (entry: Entry, number: number) => void): () => void {
-    for (const [number, entry] of this.#kept) if (number > from) heard(entry, number);
-    this.#readers.add(heard);
-    return () => void this.#readers.delete(heard);
+  read(from: number, listener: (entry: Entry, number: number) => void): () => void {
+    for (const [number, entry] of this.#entries) if (number > from) listener(entry, number);
+    this.#readers.add(listener);
+    return () => void this.#readers.delete(listener);
   }
 }

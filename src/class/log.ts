@@ -1,5 +1,5 @@
 /** A totally ordered log of a class, independent of the transport. */
-import type { ClassEntry, DeskEntry, StudentEntry } from "./entry";
+import type { ClassEntry, ConsoleEntry, StudentEntry } from "./entry";
 
 export interface Log<Entry> {
   /**
@@ -11,7 +11,7 @@ export interface Log<Entry> {
    * Delivers existing and new entries after `from` in order, until the returned function is called. 0 starts at the
    * latest `begin`. Reconnects automatically, without gaps.
    */
-  read(from: number, heard: (entry: Entry, number: number) => void): () => void;
+  read(from: number, listener: (entry: Entry, number: number) => void): () => void;
 }
 
 /** The logs of a class. The transport enforces read and write permissions. */
@@ -21,8 +21,8 @@ export interface ClassLogs {
   /** Students write, the teacher reads. Only each device's last entry counts. */
   readonly students: Log<StudentEntry>;
   /** Between the stage and the teacher's console. */
-  readonly desk: Log<DeskEntry>;
+  readonly desk: Log<ConsoleEntry>;
   /** Reports the connection state immediately and on each change. @returns an unsubscribe function */
-  onConnected(tell: (connected: boolean) => void): () => void;
+  onConnected(listener: (connected: boolean) => void): () => void;
   close(): void;
 }

@@ -4,18 +4,18 @@
  */
 import { jetstream, jetstreamManager, type ConsumerMessages, type JetStreamClient } from "@nats-io/jetstream";
 import { headers, wsconnect, type NatsConnection, type Subscription } from "@nats-io/nats-core";
-import { REPLACED, type ClassEntry, type StudentEntry } from "./entry";
-import { Refused } from "./kept-log";
+import { COMPACTION_KEYS, type ClassEntry, type StudentEntry } from "./entry";
+import { AppendRefusedError } from "./kept-log";
 import type { NatsOffer } from "./offer";
-import { studentEntry } from "./student-entry";
+import { parseStudentEntry } from "./student-entry";
 
 const RETRY_MS = 1000;
 /** Frees space on a shared server. No class lasts longer. */
 const MAX_AGE_MS = 24 * 3600 * 1000;
 /** Window for deduplicating entries that are resent after a lost acknowledgement. */
-const KNOWN_MS = 120_000;
+const DUPLICATE_WINDOW_MS = 120_000;
 /** A leading page may be busy for seconds. After this long without a response it is considered suspended. */
-export const SILENT_MS = 20_000;
+export const LEADER_TIMEOUT_MS = 20_000;
 /** After this many "JetStream not enabled" errors, the stream is considered gone. */
 const MAX_MISSED = 10;
 /** JetStream's error code for a mismatch of the expected last sequence number. */
@@ -26,13 +26,13 @@ const HAND_OVER = "hand-over";
 const BATCH = 200;
 
 /** Backoff with jitter, so that a whole class does not retry at once. */
-const later = (tries = 1): Promise<void> =>
+const backoff = (tries = 1): Promise<void> =>
   new Promise((resolve) => setTimeout(resolve, RETRY_MS * Math.min(tries, 5) * (0.5 + Math.random())));
 
 export async function connectNats(
   server: string,
   { room, user, password }: NatsOffer,
-  tell: (connected: boolean) => void,
+  onConnected: (connected: boolean) => void,
 ): Promise<NatsClient> {
   const connection = await wsconnect({
     servers: server,
@@ -49,7 +49,7 @@ export async function connectNats(
     pingInterval: 10_000,
     maxPingOut: 2,
   });
-  return new NatsClient(connection, room, tell);
+  return new NatsClient(connection, room, onConnected);
 }
 
 export class NatsClient {
@@ -58,21 +58,21 @@ export class NatsClient {
   readonly #stream: string;
   /** Subject prefix of this class. */
   readonly #subject: string;
-  readonly #tell: (connected: boolean) => void;
+  readonly #onConnected: (connected: boolean) => void;
   #online: Promise<void> = Promise.resolve();
   /** Responds to other candidates while this page leads. */
-  #leads: Subscription | undefined;
-  readonly #handOver = new Set<() => void>();
+  #leaderSubscription: Subscription | undefined;
+  readonly #handOverListeners = new Set<() => void>();
   /** Sequence number of the latest entry for each compaction key. */
   readonly #newest = new Map<string, number>();
 
-  constructor(connection: NatsConnection, room: string, tell: (connected: boolean) => void) {
+  constructor(connection: NatsConnection, room: string, onConnected: (connected: boolean) => void) {
     this.#connection = connection;
     this.#js = jetstream(connection);
     this.#stream = `kubarium-${room}`;
     this.#subject = `kubarium.${room}`;
-    this.#tell = tell;
-    tell(true);
+    this.#onConnected = onConnected;
+    onConnected(true);
     void this.#watch();
   }
 
@@ -82,7 +82,7 @@ export class NatsClient {
 
   async appendToClass(entry: ClassEntry, after?: number): Promise<number> {
     if (after === undefined) await this.#takeLead();
-    const replaced = REPLACED.class(entry);
+    const replaced = COMPACTION_KEYS.class(entry);
     const options = {
       msgID: crypto.getRandomValues(new Uint32Array(4)).join("-"),
       headers: headers(),
@@ -100,41 +100,41 @@ export class NatsClient {
         const { name, code } = error as { name: string; code?: number };
         if (name === "JetStreamNotEnabled") missed++;
         if (code === WRONG_LAST_SEQUENCE || missed === MAX_MISSED) {
-          this.#leads?.unsubscribe();
-          this.#leads = undefined;
-          throw new Refused("somebody else leads this class", { cause: error });
+          this.#leaderSubscription?.unsubscribe();
+          this.#leaderSubscription = undefined;
+          throw new AppendRefusedError("somebody else leads this class", { cause: error });
         }
         // Not retryable: the entry is too large, for example.
         if (name === "JetStreamApiError" || name === "InvalidArgumentError") throw error;
         if (this.#connection.isClosed()) throw error;
-        await later();
+        await backoff();
       }
     }
   }
 
   /** Resumes after any failure, including a recreated stream. */
-  readClass(from: number, heard: (entry: ClassEntry, number: number) => void): () => void {
+  readClass(from: number, listener: (entry: ClassEntry, number: number) => void): () => void {
     let messages: ConsumerMessages | undefined;
     let open = true;
     let last = from;
-    let life = "";
+    let epoch = "";
     const read = async (): Promise<void> => {
       const { created } = (await (await this.#manager()).streams.info(this.#stream)) as { created: string };
-      if (life !== "" && life !== created) last = 0;
-      life = created;
+      if (epoch !== "" && epoch !== created) last = 0;
+      epoch = created;
       const consumer = await this.#js.consumers.get(this.#stream, { opt_start_seq: last + 1 });
       messages = await consumer.consume({ max_messages: BATCH, abort_on_missing_resource: true });
       for await (const message of messages) {
         if (!open) return;
         last = message.seq;
-        heard(message.json(), last);
+        listener(message.json(), last);
       }
     };
     void (async () => {
       // Until the class begins there is no stream.
       for (let tries = 1; open && !this.#connection.isClosed(); tries++) {
         await read().catch(() => undefined);
-        await later(tries);
+        await backoff(tries);
       }
     })();
     return () => {
@@ -149,27 +149,27 @@ export class NatsClient {
     return 0;
   }
 
-  readStudents(heard: (entry: StudentEntry, number: number) => void): () => void {
+  readStudents(listener: (entry: StudentEntry, number: number) => void): () => void {
     let number = 0;
     const subscription = this.#connection.subscribe(`${this.#subject}.students`, {
       callback(error, message) {
         // Permission errors arrive here.
-        const entry = error ? undefined : entryIn(message.string());
-        if (entry) heard(entry, ++number);
+        const entry = error ? undefined : decodeStudentEntry(message.string());
+        if (entry) listener(entry, ++number);
       },
     });
     return () => subscription.unsubscribe();
   }
 
   /** Asks the leader to step down, even if its page came from another server. */
-  askToHandOver(): void {
+  requestHandOver(): void {
     this.#connection.publish(`${this.#subject}.lead`, HAND_OVER);
   }
 
   /** Subscribes to requests for this page to step down. */
-  onHandOver(asked: () => void): () => void {
-    this.#handOver.add(asked);
-    return () => void this.#handOver.delete(asked);
+  onHandOver(listener: () => void): () => void {
+    this.#handOverListeners.add(listener);
+    return () => void this.#handOverListeners.delete(listener);
   }
 
   async #manager() {
@@ -190,32 +190,32 @@ export class NatsClient {
     for await (const { type } of this.#connection.status()) {
       if (type === "reconnect") back();
       else if (type === "disconnect") this.#online = new Promise((resolve) => (back = resolve));
-      if (type === "reconnect" || type === "disconnect") this.#tell(type === "reconnect");
+      if (type === "reconnect" || type === "disconnect") this.#onConnected(type === "reconnect");
     }
-    this.#tell(false);
+    this.#onConnected(false);
   }
 
   /**
    * NATS fails a request immediately if there are no responders. Retries, as the leader may leave without replying.
    */
-  async #isAnswered(subject: string): Promise<boolean> {
+  async #hasResponder(subject: string): Promise<boolean> {
     let again: ReturnType<typeof setInterval> | undefined;
     return new Promise<boolean>((resolve) => {
-      const ask = (): void =>
-        void this.#connection.request(subject, "", { timeout: SILENT_MS }).then(
+      const probe = (): void =>
+        void this.#connection.request(subject, "", { timeout: LEADER_TIMEOUT_MS }).then(
           () => resolve(true),
           () => resolve(false),
         );
-      again = setInterval(ask, RETRY_MS);
-      ask();
+      again = setInterval(probe, RETRY_MS);
+      probe();
     }).finally(() => clearInterval(again));
   }
 
   /** Rejects if another page leads. */
   async #takeLead(): Promise<void> {
-    if (this.#leads) return;
+    if (this.#leaderSubscription) return;
     const subject = `${this.#subject}.lead`;
-    if (await this.#isAnswered(subject)) throw new Refused("somebody else leads this class");
+    if (await this.#hasResponder(subject)) throw new AppendRefusedError("somebody else leads this class");
     await (
       await this.#manager()
     ).streams.add({
@@ -223,21 +223,21 @@ export class NatsClient {
       subjects: [`${this.#subject}.class.*`],
       allow_rollup_hdrs: true,
       max_age: MAX_AGE_MS * 1e6,
-      duplicate_window: KNOWN_MS * 1e6,
+      duplicate_window: DUPLICATE_WINDOW_MS * 1e6,
     });
-    this.#leads = this.#connection.subscribe(subject, {
+    this.#leaderSubscription = this.#connection.subscribe(subject, {
       callback: (error, message) => {
         if (error) return;
-        if (message.string() === HAND_OVER) for (const asked of this.#handOver) asked();
+        if (message.string() === HAND_OVER) for (const listener of this.#handOverListeners) listener();
         else message.respond();
       },
     });
   }
 }
 
-function entryIn(text: string): StudentEntry | undefined {
+function decodeStudentEntry(text: string): StudentEntry | undefined {
   try {
-    return studentEntry(JSON.parse(text));
+    return parseStudentEntry(JSON.parse(text));
   } catch {
     return undefined;
   }

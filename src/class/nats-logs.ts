@@ -2,9 +2,9 @@
  * Class logs in NATS, proxied by the page's server. The console log stays on that server, like the teacher's
  * console. Leadership is decided in NATS, since a class may have several servers. The NATS client is loaded lazily.
  */
-import { Connected } from "./connected";
+import { ConnectionState } from "./connected";
 import type { ClassEntry, StudentEntry } from "./entry";
-import { Refused } from "./kept-log";
+import { AppendRefusedError } from "./kept-log";
 import type { ClassLogs, Log } from "./log";
 import type { NatsClient } from "./nats-client";
 import type { NatsOffer } from "./offer";
@@ -15,48 +15,48 @@ import { NATS_PATH } from "./wire";
 const RETRY_MS = 1000;
 const RETRY_MAX_MS = 10_000;
 
-const NO_DESK: ClassLogs["desk"] = {
-  append: async () => Promise.reject(new Refused("only the teacher writes this")),
+const NO_CONSOLE_LOG: ClassLogs["desk"] = {
+  append: async () => Promise.reject(new AppendRefusedError("only the teacher writes this")),
   read: () => () => {},
 };
 
 export class NatsLogs implements ClassLogs {
   readonly class: Log<ClassEntry> = {
     append: async (entry, after) => (await this.#client).appendToClass(entry, after),
-    read: (from, heard) => this.#reading((client) => client.readClass(from, heard)),
+    read: (from, listener) => this.#subscribe((client) => client.readClass(from, listener)),
   };
   readonly students: Log<StudentEntry> = {
     append: async (entry) => (await this.#client).appendToStudents(entry),
-    read: (_from, heard) => this.#reading((client) => client.readStudents(heard)),
+    read: (_from, listener) => this.#subscribe((client) => client.readStudents(listener)),
   };
   readonly desk: ClassLogs["desk"];
 
-  readonly #own: ServerLogs | undefined;
+  readonly #serverLogs: ServerLogs | undefined;
   readonly #client: Promise<NatsClient>;
-  readonly #connected = new Connected();
+  readonly #connected = new ConnectionState();
   #reachesNats = false;
-  #reachesOwn = false;
+  #reachesServer = false;
   #closed = false;
 
   /** @param token the teacher's token, for the console log */
   constructor(origin: string, offer: NatsOffer, token?: string) {
-    this.#own = token === undefined ? undefined : new ServerLogs(origin, token);
-    this.desk = this.#own ? this.#deskOf(this.#own) : NO_DESK;
-    this.#own?.onConnected((connected) => {
-      this.#reachesOwn = connected;
-      this.#tell();
+    this.#serverLogs = token === undefined ? undefined : new ServerLogs(origin, token);
+    this.desk = this.#serverLogs ? this.#consoleLogOf(this.#serverLogs) : NO_CONSOLE_LOG;
+    this.#serverLogs?.onConnected((connected) => {
+      this.#reachesServer = connected;
+      this.#updateConnected();
     });
     this.#client = this.#connect(origin.replace(/^http/, "ws") + NATS_PATH, offer);
   }
 
-  onConnected(tell: (connected: boolean) => void): () => void {
-    return this.#connected.listen(tell);
+  onConnected(listener: (connected: boolean) => void): () => void {
+    return this.#connected.listen(listener);
   }
 
   close(): void {
     this.#closed = true;
     this.#connected.close();
-    this.#own?.close();
+    this.#serverLogs?.close();
     void this.#client.then(async (client) => client.close());
   }
 
@@ -66,7 +66,7 @@ export class NatsLogs implements ClassLogs {
         const { connectNats } = await import("./nats-client");
         return await connectNats(server, offer, (connected) => {
           this.#reachesNats = connected;
-          this.#tell();
+          this.#updateConnected();
         });
       } catch {
         // Jitter keeps a whole class from reconnecting at once.
@@ -78,28 +78,28 @@ export class NatsLogs implements ClassLogs {
   }
 
   /** Requires both connections: a restarted server no longer knows its teacher, even if NATS is reachable. */
-  #tell(): void {
-    this.#connected.set(this.#reachesNats && (this.#own === undefined || this.#reachesOwn));
+  #updateConnected(): void {
+    this.#connected.set(this.#reachesNats && (this.#serverLogs === undefined || this.#reachesServer));
   }
 
-  #deskOf({ desk }: ServerLogs): ClassLogs["desk"] {
+  #consoleLogOf({ desk }: ServerLogs): ClassLogs["desk"] {
     return {
       append: async (entry) => {
         if (entry.t !== "do" || entry.deed !== "hand-over") return desk.append(entry);
-        (await this.#client).askToHandOver();
+        (await this.#client).requestHandOver();
         return 0;
       },
-      read: (from, heard) => {
+      read: (from, listener) => {
         const ends = [
-          desk.read(from, heard),
-          this.#reading((client) => client.onHandOver(() => heard({ t: "do", deed: "hand-over" }, 0))),
+          desk.read(from, listener),
+          this.#subscribe((client) => client.onHandOver(() => listener({ t: "do", deed: "hand-over" }, 0))),
         ];
         return () => ends.forEach((end) => end());
       },
     };
   }
 
-  #reading(read: (client: NatsClient) => () => void): () => void {
+  #subscribe(read: (client: NatsClient) => () => void): () => void {
     const stop = this.#client.then(read);
     return () => void stop.then((end) => end());
   }

@@ -16,7 +16,7 @@ export function openLogs(offer?: ClassOffer): ClassLogs {
  * Requests this page's role from the class server: console with a key, otherwise student. Rejects if the server is
  * unreachable, or with its message if the key is wrong.
  */
-export async function askOffer(key?: string): Promise<ClassOffer> {
+export async function fetchClassOffer(key?: string): Promise<ClassOffer> {
   const headers = key === undefined ? {} : { [CLASS_KEY_HEADER]: key };
   const response = await fetch(CLASS_PATH, { headers, cache: "no-store" });
   if (!response.ok) throw new Error((await response.text()).trim());

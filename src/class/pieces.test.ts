@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { ClassEntry } from "./entry";
-import { piecesOf } from "./pieces";
+import { splitClassEntry } from "./pieces";
 
 const history = (kept: number, lengths: readonly number[]): Extract<ClassEntry, { t: "history" }> => ({
   t: "history",
@@ -10,7 +10,7 @@ const history = (kept: number, lengths: readonly number[]): Extract<ClassEntry, 
 
 it("splits a long history into consecutive chunks", () => {
   const entry = history(3, [10, 200_000, 200_000, 10, 900_000, 10]);
-  const pieces = piecesOf(entry) as (typeof entry)[];
+  const pieces = splitClassEntry(entry) as (typeof entry)[];
   expect(pieces.map(({ kept, entries }) => [kept, entries.length])).toEqual([
     [3, 2],
     [5, 2],
@@ -23,6 +23,6 @@ it("splits a long history into consecutive chunks", () => {
 it.each([history(3, []), history(0, [5, 5]), { t: "begin" } as ClassEntry])(
   "leaves other entries unchanged",
   (entry) => {
-    expect(piecesOf(entry)).toEqual([entry]);
+    expect(splitClassEntry(entry)).toEqual([entry]);
   },
 );

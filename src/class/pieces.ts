@@ -4,19 +4,19 @@ import type { ClassEntry } from "./entry";
 const MAX_LENGTH = 256 * 1024;
 
 /** Splits a long history entry, such as that of an opened file, into chunks that fit any transport. */
-export function piecesOf(entry: ClassEntry): readonly ClassEntry[] {
+export function splitClassEntry(entry: ClassEntry): readonly ClassEntry[] {
   if (entry.t !== "history" || entry.entries.length < 2) return [entry];
   const pieces: ClassEntry[] = [];
   let begin = 0;
   let length = 0;
-  for (const [i, one] of entry.entries.entries()) {
-    const more = JSON.stringify(one).length;
-    if (i > begin && length + more > MAX_LENGTH) {
+  for (const [i, item] of entry.entries.entries()) {
+    const itemLength = JSON.stringify(item).length;
+    if (i > begin && length + itemLength > MAX_LENGTH) {
       pieces.push({ t: "history", kept: entry.kept + begin, entries: entry.entries.slice(begin, i) });
       begin = i;
       length = 0;
     }
-    length += more;
+    length += itemLength;
   }
   return [...pieces, { t: "history", kept: entry.kept + begin, entries: entry.entries.slice(begin) }];
 }

@@ -1,12 +1,12 @@
 import { afterEach, describe, expect, it } from "vitest";
 import type { ClassEntry } from "./entry";
-import { Refused } from "./kept-log";
+import { AppendRefusedError } from "./kept-log";
 import type { ClassLogs } from "./log";
 import { openTabLogs } from "./tab-logs";
 
 const windows: ClassLogs[] = [];
 /** Opens the logs as a new browser window would. */
-function opened(): ClassLogs {
+function openWindow(): ClassLogs {
   const logs = openTabLogs();
   windows.push(logs);
   return logs;
@@ -21,18 +21,18 @@ const history = (kept: number): ClassEntry => ({ t: "history", kept, entries: []
 
 /** Collects the engine of each `begin` entry and the `kept` count of each `history` entry. */
 function readClass({ class: log }: ClassLogs): string[] {
-  const heard: string[] = [];
+  const received: string[] = [];
   log.read(0, (entry) => {
-    if (entry.t === "begin") heard.push(entry.engine);
-    if (entry.t === "history") heard.push(`${entry.kept}`);
+    if (entry.t === "begin") received.push(entry.engine);
+    if (entry.t === "history") received.push(`${entry.kept}`);
   });
-  return heard;
+  return received;
 }
 
-function readDeeds({ desk }: ClassLogs): string[] {
-  const heard: string[] = [];
-  desk.read(0, (entry) => entry.t === "do" && heard.push(entry.deed));
-  return heard;
+function readActions({ desk }: ClassLogs): string[] {
+  const received: string[] = [];
+  desk.read(0, (entry) => entry.t === "do" && received.push(entry.deed));
+  return received;
 }
 
 const connected = (logs: ClassLogs): Promise<void> =>
@@ -40,58 +40,58 @@ const connected = (logs: ClassLogs): Promise<void> =>
 
 describe("TabLogs", () => {
   it("delivers all entries to early and late readers", async () => {
-    const early = readClass(opened());
-    const stage = opened();
+    const early = readClass(openWindow());
+    const stage = openWindow();
     let last = await stage.class.append(begin("a"));
     for (const kept of [1, 2]) last = await stage.class.append(history(kept), last);
-    const late = readClass(opened());
-    for (const heard of [early, late]) await expect.poll(() => heard).toEqual(["a", "1", "2"]);
+    const late = readClass(openWindow());
+    for (const received of [early, late]) await expect.poll(() => received).toEqual(["a", "1", "2"]);
   });
 
   it("restarts readers when the leading window reloads", async () => {
-    const heard = readClass(opened());
-    const stage = opened();
+    const received = readClass(openWindow());
+    const stage = openWindow();
     await stage.class.append(history(1), await stage.class.append(begin("old")));
-    await expect.poll(() => heard).toEqual(["old", "1"]);
+    await expect.poll(() => received).toEqual(["old", "1"]);
     stage.close();
-    const again = opened();
+    const again = openWindow();
     await again.class.append(history(2), await again.class.append(begin("new")));
-    await expect.poll(() => heard).toEqual(["old", "1", "new", "2"]);
+    await expect.poll(() => received).toEqual(["old", "1", "new", "2"]);
   });
 
   it("rejects a second leader, and class entries from a follower", async () => {
-    const stage = opened();
+    const stage = openWindow();
     await stage.class.append(begin("a"));
-    const other = opened();
-    await expect(other.class.append(history(1), 1)).rejects.toThrow(Refused);
-    await expect(other.class.append(begin("b"))).rejects.toThrow(Refused);
+    const other = openWindow();
+    await expect(other.class.append(history(1), 1)).rejects.toThrow(AppendRefusedError);
+    await expect(other.class.append(begin("b"))).rejects.toThrow(AppendRefusedError);
   });
 
   it("delivers actions to the current stage, but not to one opened later", async () => {
-    const desk = opened();
+    const desk = openWindow();
     await expect(desk.desk.append({ t: "do", deed: "undo" })).rejects.toThrow("no window leads");
-    const stage = opened();
-    const deeds = readDeeds(stage);
+    const stage = openWindow();
+    const actions = readActions(stage);
     await stage.class.append(begin("a"));
     await connected(desk);
     await desk.desk.append({ t: "do", deed: "play" });
-    await expect.poll(() => deeds).toEqual(["play"]);
+    await expect.poll(() => actions).toEqual(["play"]);
   });
 
   it("queues student entries until there is a leader", async () => {
-    const said = opened().students.append({ who: "x", alone: false });
-    const stage = opened();
-    const heard: string[] = [];
-    stage.students.read(0, ({ who }) => heard.push(who));
+    const appended = openWindow().students.append({ who: "x", alone: false });
+    const stage = openWindow();
+    const received: string[] = [];
+    stage.students.read(0, ({ who }) => received.push(who));
     await stage.class.append(begin("a"));
-    await said;
-    await expect.poll(() => heard).toEqual(["x"]);
+    await appended;
+    await expect.poll(() => received).toEqual(["x"]);
   });
 
   it("reports a disconnect when the leader closes", async () => {
     const states: boolean[] = [];
-    opened().onConnected((is) => states.push(is));
-    const stage = opened();
+    openWindow().onConnected((is) => states.push(is));
+    const stage = openWindow();
     await stage.class.append(begin("a"));
     await expect.poll(() => states).toEqual([false, true]);
     stage.close();

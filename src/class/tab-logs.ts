@@ -2,18 +2,18 @@
  * Class logs shared between the windows of one browser. The leading window hosts them, and the others poll it every
  * second for missed entries, so windows can open, reload and close in any order.
  */
-import { Connected } from "./connected";
-import type { ClassEntry, DeskEntry, LogName, StudentEntry } from "./entry";
-import { Refused } from "./kept-log";
+import { ConnectionState } from "./connected";
+import type { ClassEntry, ConsoleEntry, LogName, StudentEntry } from "./entry";
+import { AppendRefusedError } from "./kept-log";
 import type { ClassLogs, Log } from "./log";
-import { isPassing, Keeper, type Message } from "./tab-keeper";
+import { isTransientAppend, TabLeader, type TabMessage } from "./tab-keeper";
 
 const CHANNEL = "kubarium.class";
-const ASK_MS = 1000;
+const POLL_MS = 1000;
 /** Missed polls until the leader is considered gone. Not a timeout, because hidden windows poll rarely. */
-const PATIENCE = 3;
+const MAX_MISSED_POLLS = 3;
 /** Time for an existing leader to respond. Randomized to break ties between simultaneous candidates. */
-const BEFORE_LEADING_MS = 200;
+const ELECTION_DELAY_MS = 200;
 
 interface Reader {
   readonly log: LogName;
@@ -24,8 +24,8 @@ interface Reader {
 }
 
 /** An append that the leader has not acknowledged. */
-interface Adding {
-  readonly message: Extract<Message, { t: "add" }>;
+interface PendingAppend {
+  readonly message: Extract<TabMessage, { t: "add" }>;
   readonly added: (number: number) => void;
   readonly failed: (error: Error) => void;
 }
@@ -33,38 +33,39 @@ interface Adding {
 class TabLogs implements ClassLogs {
   readonly class: Log<ClassEntry> = {
     append: (entry, after) => this.#lead(entry, after),
-    read: (from, heard) => this.#read("class", from, heard as Reader["heard"]),
+    read: (from, listener) => this.#read("class", from, listener as Reader["heard"]),
   };
   readonly students: Log<StudentEntry> = {
     append: (entry) => this.#add("students", entry),
-    read: (from, heard) => this.#read("students", from, heard as Reader["heard"]),
+    read: (from, listener) => this.#read("students", from, listener as Reader["heard"]),
   };
-  readonly desk: Log<DeskEntry> = {
+  readonly desk: Log<ConsoleEntry> = {
     append: (entry) => this.#add("desk", entry),
-    read: (from, heard) => this.#read("desk", from, heard as Reader["heard"]),
+    read: (from, listener) => this.#read("desk", from, listener as Reader["heard"]),
   };
 
   #channel: BroadcastChannel | null = new BroadcastChannel(CHANNEL);
-  readonly #timer = setInterval(() => this.#pulse(), ASK_MS);
-  readonly #othersSpoke = new Promise<void>((resolve) => {
-    setTimeout(resolve, BEFORE_LEADING_MS * (1 + Math.random()));
+  readonly #timer = setInterval(() => this.#tick(), POLL_MS);
+  readonly #electionDelay = new Promise<void>((resolve) => {
+    setTimeout(resolve, ELECTION_DELAY_MS * (1 + Math.random()));
   });
   readonly #readers = new Set<Reader>();
-  readonly #adding = new Map<string, Adding>();
-  readonly #connected = new Connected();
+  readonly #pending = new Map<string, PendingAppend>();
+  readonly #connected = new ConnectionState();
   /** ID of the known leader; 0 for none. */
   #leader = 0;
-  #unanswered = 0;
+  #missedPolls = 0;
   /** Set while this window leads. */
-  #keeper: Keeper | undefined;
+  #localLeader: TabLeader | undefined;
 
   constructor() {
-    if (this.#channel) this.#channel.onmessage = ({ data }: MessageEvent<Message>) => this.#hear(data);
-    this.#ask();
+    if (this.#channel)
+      this.#channel.onmessage = ({ data }: MessageEvent<TabMessage>) => this.#handleMessage(data);
+    this.#poll();
   }
 
-  onConnected(tell: (connected: boolean) => void): () => void {
-    return this.#connected.listen(tell);
+  onConnected(listener: (connected: boolean) => void): () => void {
+    return this.#connected.listen(listener);
   }
 
   close(): void {
@@ -72,93 +73,93 @@ class TabLogs implements ClassLogs {
     this.#channel?.close();
     this.#channel = null;
     this.#readers.clear();
-    this.#keeper = undefined;
-    this.#giveUp(() => true);
+    this.#localLeader = undefined;
+    this.#rejectPending(() => true);
   }
 
   async #lead(entry: ClassEntry, after?: number): Promise<number> {
-    if (this.#keeper === undefined) {
+    if (this.#localLeader === undefined) {
       const begins = entry.t === "begin" && after === undefined;
-      if (begins) await this.#othersSpoke;
-      if (!begins || this.#leader !== 0) throw new Refused("another window leads this class");
-      this.#keeper ??= new Keeper((message) => this.#post(message));
-      this.#follow(this.#keeper.leader);
+      if (begins) await this.#electionDelay;
+      if (!begins || this.#leader !== 0) throw new AppendRefusedError("another window leads this class");
+      this.#localLeader ??= new TabLeader((message) => this.#post(message));
+      this.#follow(this.#localLeader.leader);
     }
-    return this.#keeper.logs.class.append(entry, after);
+    return this.#localLeader.logs.class.append(entry, after);
   }
 
   #add(log: LogName, entry: unknown): Promise<number> {
     return new Promise((added, failed) => {
       const message = { t: "add", id: `${Math.random()}`, log, entry } as const;
-      this.#adding.set(message.id, { message, added, failed });
+      this.#pending.set(message.id, { message, added, failed });
       if (this.#leader !== 0) this.#post(message);
-      else this.#giveUp(isPassing);
+      else this.#rejectPending(isTransientAppend);
     });
   }
 
   /** Rejects the matching appends as undeliverable. */
-  #giveUp(which: (message: Adding["message"]) => boolean): void {
-    for (const [id, { message, failed }] of this.#adding) {
+  #rejectPending(which: (message: PendingAppend["message"]) => boolean): void {
+    for (const [id, { message, failed }] of this.#pending) {
       if (!which(message)) continue;
-      this.#adding.delete(id);
+      this.#pending.delete(id);
       failed(new Error("no window leads a class"));
     }
   }
 
-  #read(log: LogName, from: number, heard: Reader["heard"]): () => void {
-    const reader = { log, heard, leader: from === 0 ? 0 : this.#leader, last: from };
+  #read(log: LogName, from: number, listener: Reader["heard"]): () => void {
+    const reader = { log, heard: listener, leader: from === 0 ? 0 : this.#leader, last: from };
     this.#readers.add(reader);
-    this.#ask();
+    this.#poll();
     return () => void this.#readers.delete(reader);
   }
 
   /** Broadcasts to all windows, including this one. */
-  #post(message: Message): void {
+  #post(message: TabMessage): void {
     this.#channel?.postMessage(message);
-    queueMicrotask(() => this.#hear(message));
+    queueMicrotask(() => this.#handleMessage(message));
   }
 
-  #ask(): void {
+  #poll(): void {
     const from: Partial<Record<LogName, number>> = {};
     for (const { log, leader, last } of this.#readers)
       from[log] = Math.min(from[log] ?? Infinity, leader === this.#leader ? last : 0);
     this.#post({ t: "ask", leader: this.#leader, from });
   }
 
-  #pulse(): void {
-    if (this.#unanswered++ === PATIENCE) this.#follow(0);
-    this.#ask();
+  #tick(): void {
+    if (this.#missedPolls++ === MAX_MISSED_POLLS) this.#follow(0);
+    this.#poll();
   }
 
-  #hear(message: Message): void {
+  #handleMessage(message: TabMessage): void {
     if (this.#channel === null) return;
-    if (message.t === "ask") this.#keeper?.answer(message);
-    else if (message.t === "add") void this.#keeper?.add(message);
+    if (message.t === "ask") this.#localLeader?.handlePoll(message);
+    else if (message.t === "add") void this.#localLeader?.add(message);
     else if (message.t === "added") {
-      this.#adding.get(message.id)?.added(message.number);
-      this.#adding.delete(message.id);
+      this.#pending.get(message.id)?.added(message.number);
+      this.#pending.delete(message.id);
     } else if (message.leader >= this.#leader) {
       // If two windows lead, the newer one wins.
       this.#follow(message.leader);
-      if (message.t === "told") this.#tell(message);
+      if (message.t === "told") this.#deliver(message);
     }
   }
 
   #follow(leader: number): void {
-    if (leader !== 0) this.#unanswered = 0;
+    if (leader !== 0) this.#missedPolls = 0;
     if (leader === this.#leader) return;
     this.#leader = leader;
-    if (this.#keeper?.leader !== leader) this.#keeper = undefined;
+    if (this.#localLeader?.leader !== leader) this.#localLeader = undefined;
     // A new leader must not run actions that were sent to its predecessor.
-    this.#giveUp(isPassing);
+    this.#rejectPending(isTransientAppend);
     if (leader !== 0) {
-      this.#ask();
-      for (const { message } of this.#adding.values()) this.#post(message);
+      this.#poll();
+      for (const { message } of this.#pending.values()) this.#post(message);
     }
     this.#connected.set(leader !== 0);
   }
 
-  #tell({ leader, log, from, to, entries }: Extract<Message, { t: "told" }>): void {
+  #deliver({ leader, log, from, to, entries }: Extract<TabMessage, { t: "told" }>): void {
     for (const reader of this.#readers) {
       if (reader.log !== log) continue;
       // Earlier entries are missing; the next poll fetches them too.

@@ -8,7 +8,7 @@ export const NATS_PATH = `${CLASS_PATH}/nats`;
 /** The WebSocket subprotocol. A token is sent as a second one, since browsers cannot set handshake headers. */
 export const LOG_PROTOCOL = "kubarium.class";
 /** Interval of the server's heartbeats. */
-export const BEAT_MS = 10_000;
+export const LOG_HEARTBEAT_MS = 10_000;
 
 export type ToServer =
   /** Subscribes to existing and new entries after `from`. `id` identifies the reader. */

@@ -7,7 +7,7 @@ import { fc } from "../../sim/testing/property";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { WebSocket } from "ws";
 import type { ClassEntry, StudentEntry } from "../../class/entry";
-import { Refused } from "../../class/kept-log";
+import { AppendRefusedError } from "../../class/kept-log";
 import type { Log } from "../../class/log";
 import { CLASS_KEY_HEADER, type ClassOffer } from "../../class/offer";
 import { ServerLogs } from "../../class/server-logs";
@@ -121,7 +121,7 @@ describe("the log of a class", () => {
     await room.close();
     room = await serveClass({ dir, host: "127.0.0.1", port });
     const after = phone();
-    await expect(after.class.append(history(0), last)).rejects.toThrow(Refused);
+    await expect(after.class.append(history(0), last)).rejects.toThrow(AppendRefusedError);
     await after.class.append(BEGIN);
     await expect.poll(() => numbers(heard)).toEqual([1, 1]);
   });
@@ -131,7 +131,7 @@ describe("the log of a class", () => {
     const last = await first.class.append(BEGIN);
     const second = teacher();
     await expect(second.class.append(BEGIN)).rejects.toThrow("somebody else leads this class");
-    await expect(second.class.append(history(0), 0)).rejects.toThrow(Refused);
+    await expect(second.class.append(history(0), 0)).rejects.toThrow(AppendRefusedError);
     expect(await first.class.append(history(0), last)).toBe(last + 1);
     first.close();
     await expect.poll(() => second.class.append(BEGIN)).toBe(last + 2);

@@ -3,7 +3,7 @@ import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
 import { WebSocketServer, type WebSocket } from "ws";
 import type { Role } from "../../class/offer";
-import { BEAT_MS } from "../../class/wire";
+import { LOG_HEARTBEAT_MS } from "../../class/wire";
 import { Places } from "./limits";
 import { Member } from "./member";
 import { Shelf } from "./shelf";
@@ -28,7 +28,7 @@ export class LogServer {
   readonly #studentPlaces: Places;
   readonly #teacherPlaces = new Places(MAX_TEACHERS, MAX_TEACHERS);
   readonly #missed = new WeakMap<WebSocket, number>();
-  readonly #heartbeat = setInterval(() => this.#beat(), BEAT_MS);
+  readonly #heartbeat = setInterval(() => this.#beat(), LOG_HEARTBEAT_MS);
 
   /** @param isProxied whether all clients connect through one proxy or tunnel */
   constructor(isBehind: boolean) {

@@ -1,9 +1,9 @@
 /** One page's connection to a class, with its permissions and rate limit. */
 import type { WebSocket } from "ws";
-import { REPLACED, type LogName } from "../../class/entry";
-import type { Replaces } from "../../class/kept-log";
+import { COMPACTION_KEYS, type LogName } from "../../class/entry";
+import type { CompactionKeyOf } from "../../class/kept-log";
 import type { Role } from "../../class/offer";
-import { studentEntry } from "../../class/student-entry";
+import { parseStudentEntry } from "../../class/student-entry";
 import type { ToPage, ToServer } from "../../class/wire";
 import { Allowance } from "./limits";
 import { Reading, type Line } from "./reading";
@@ -98,7 +98,7 @@ export class Member {
 
   /** A connection may use only one student id. */
   #lineOfStudent(value: unknown): Line | undefined {
-    const entry = studentEntry(value);
+    const entry = parseStudentEntry(value);
     if (entry === undefined || (this.#who !== "" && this.#who !== entry.who)) return undefined;
     this.#who = entry.who;
     return lineOf("students", entry);
@@ -108,11 +108,12 @@ export class Member {
 function lineOf(log: LogName, entry: unknown): Line {
   return {
     bytes: Buffer.from(`${JSON.stringify(entry)}}`),
-    word: (REPLACED[log] as Replaces<unknown>)(entry),
+    word: (COMPACTION_KEYS[log] as CompactionKeyOf<unknown>)(entry),
   };
 }
 
-const isLog = (name: unknown): name is LogName => typeof name === "string" && Object.hasOwn(REPLACED, name);
+const isLog = (name: unknown): name is LogName =>
+  typeof name === "string" && Object.hasOwn(COMPACTION_KEYS, name);
 const isNumber = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
 
 /** @returns undefined for an invalid message */

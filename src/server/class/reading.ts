@@ -1,5 +1,5 @@
 import type { WebSocket } from "ws";
-import type { KeptLog } from "../../class/kept-log";
+import type { MemoryLog } from "../../class/kept-log";
 
 /** A serialized log entry, which the server never parses again. */
 export interface Line {
@@ -17,7 +17,7 @@ const MAX_BACKLOG_BYTES = 256 * 1024;
  * replaced meanwhile.
  */
 export class Reading {
-  readonly #log: KeptLog<Line>;
+  readonly #log: MemoryLog<Line>;
   readonly #id: number;
   readonly #socket: WebSocket;
   readonly #gather: number;
@@ -27,7 +27,7 @@ export class Reading {
   #ended = false;
 
   /** @param id the page's id for this subscription */
-  constructor(log: KeptLog<Line>, from: number, id: number, socket: WebSocket, gather = 0) {
+  constructor(log: MemoryLog<Line>, from: number, id: number, socket: WebSocket, gather = 0) {
     this.#log = log;
     this.#sent = from;
     this.#id = id;

@@ -1,6 +1,6 @@
 /** In-memory store for a class's three logs. */
 import type { LogName } from "../../class/entry";
-import { KeptLog } from "../../class/kept-log";
+import { MemoryLog } from "../../class/kept-log";
 import { err, ok, type Result } from "../../shared/result";
 import { secret } from "../guard";
 import type { Line } from "./reading";
@@ -18,10 +18,10 @@ export interface Writer {
 export class Shelf {
   /** Distinguishes these logs from those of another or a restarted server. */
   readonly life = secret();
-  readonly logs: Readonly<Record<LogName, KeptLog<Line>>> = {
-    class: new KeptLog((line) => line.word),
-    students: new KeptLog((line) => line.word),
-    desk: new KeptLog((line) => line.word),
+  readonly logs: Readonly<Record<LogName, MemoryLog<Line>>> = {
+    class: new MemoryLog((line) => line.word),
+    students: new MemoryLog((line) => line.word),
+    desk: new MemoryLog((line) => line.word),
   };
   #leader: Writer | undefined;
   /** The latest append to the class log. */

@@ -7,9 +7,9 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest
 import { WebSocket } from "ws";
 import { NATS_USERS, natsServerPath, startNats } from "../../../.ci/nats.mjs";
 import type { ClassEntry } from "../../class/entry";
-import { Refused } from "../../class/kept-log";
+import { AppendRefusedError } from "../../class/kept-log";
 import type { Log } from "../../class/log";
-import { SILENT_MS } from "../../class/nats-client";
+import { LEADER_TIMEOUT_MS } from "../../class/nats-client";
 import { NatsLogs } from "../../class/nats-logs";
 import { natsProblem, type NatsUser } from "../class/nats-check";
 import { serveClass, type RunningClass } from "../class/serve";
@@ -115,8 +115,8 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
   it("has one teacher at a time", async () => {
     const [first, second] = [logsOf(TEACHER, "one"), logsOf(TEACHER, "one")];
     const last = await first.class.append(BEGIN);
-    await expect(second.class.append(BEGIN)).rejects.toThrow(Refused);
-    await expect(second.class.append(history(0), last - 1)).rejects.toThrow(Refused);
+    await expect(second.class.append(BEGIN)).rejects.toThrow(AppendRefusedError);
+    await expect(second.class.append(history(0), last - 1)).rejects.toThrow(AppendRefusedError);
     expect(await first.class.append(history(0), last)).toBe(last + 1);
     first.close();
     await expect.poll(() => second.class.append(BEGIN)).toBe(last + 2);
@@ -134,7 +134,7 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
       then();
       return asked;
     };
-    expect(await askWhileBusy(() => socket?.resume())).toBeInstanceOf(Refused);
+    expect(await askWhileBusy(() => socket?.resume())).toBeInstanceOf(AppendRefusedError);
     expect(await first.class.append(history(0), last)).toBe(last + 1);
     const began = performance.now();
     const leave = (): void => {
@@ -143,7 +143,7 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
     };
     expect(await askWhileBusy(leave)).toBe(last + 2);
     // Takeover does not wait for the request to the departed teacher to time out.
-    expect(performance.now() - began).toBeLessThan(SILENT_MS);
+    expect(performance.now() - began).toBeLessThan(LEADER_TIMEOUT_MS);
   });
 
   it("delivers answers to the teacher, and denies students everything else", async () => {

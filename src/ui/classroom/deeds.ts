@@ -1,5 +1,5 @@
 /** Performs the teacher console's actions on the stage, as a key or click there would. */
-import type { DeskDeed } from "../../class/entry";
+import type { ConsoleAction } from "../../class/entry";
 import { togglePlay, undoAction } from "../actions/global-actions";
 import { stepBack } from "../actions/present";
 import { perform } from "../actions/registry";
@@ -15,7 +15,7 @@ function letPlay(playing: boolean): void {
   if (flowOf(useCluster.getState()).playing !== playing) togglePlay();
 }
 
-type StageDeed = Exclude<DeskDeed, "hand-over">;
+type StageDeed = Exclude<ConsoleAction, "hand-over">;
 
 const DEEDS: Readonly<Record<StageDeed, () => void>> = {
   play: () => letPlay(true),

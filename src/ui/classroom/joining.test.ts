@@ -16,7 +16,7 @@ const LOG: ClassEntry[] = [
 vi.mock("../store/session", () => ({}));
 vi.mock("./seat", () => ({ keepSeat: (_: unknown, enter: () => void) => enter() }));
 vi.mock("../../class/open-logs", () => ({
-  askOffer: undefined,
+  fetchClassOffer: undefined,
   openLogs: () => ({
     onConnected: () => undefined,
     class: { read: (_: number, hear: (entry: ClassEntry) => void) => LOG.map((entry) => hear(entry)) },

@@ -1,11 +1,11 @@
 /** A student's device: replays the teacher's cluster, reports answers, and can detach to work alone. */
 import { create } from "zustand";
 import type { Board } from "../../class/board";
-import { REPLACED, type ClassEntry, type ClusterEntry, type StudentEntry } from "../../class/entry";
-import { KeptLog } from "../../class/kept-log";
+import { COMPACTION_KEYS, type ClassEntry, type ClusterEntry, type StudentEntry } from "../../class/entry";
+import { MemoryLog } from "../../class/kept-log";
 import type { ClassLogs } from "../../class/log";
 import type { ClassOffer } from "../../class/offer";
-import { askOffer, openLogs } from "../../class/open-logs";
+import { fetchClassOffer, openLogs } from "../../class/open-logs";
 import { DEFAULT_VIEW } from "../../shared/views";
 import { useCluster } from "../store/cluster-store";
 import { leaveInside, moveInside } from "../store/inside";
@@ -61,7 +61,7 @@ const set = useJoining.setState;
 export const useClassTime = create<{ readonly time: number }>()(() => ({ time: 0 }));
 
 /** A local copy of the class log, for rejoining. */
-const told = new KeptLog<ClassEntry>(REPLACED.class);
+const told = new MemoryLog<ClassEntry>(COMPACTION_KEYS.class);
 let silentSeconds = 0;
 /** Ids of the `come-back` entries already handled. */
 const calls = new Set<string>();
@@ -208,5 +208,5 @@ export async function join(): Promise<void> {
   noticeOtherBuild();
   beginReporting();
   listenForSilence();
-  await keepSeat(askOffer, enter);
+  await keepSeat(fetchClassOffer, enter);
 }

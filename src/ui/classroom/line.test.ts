@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { REPLACED, type ClassEntry } from "../../class/entry";
-import { KeptLog, Refused } from "../../class/kept-log";
+import { COMPACTION_KEYS, type ClassEntry } from "../../class/entry";
+import { MemoryLog, AppendRefusedError } from "../../class/kept-log";
 import type { Log } from "../../class/log";
 import { Line, type Standing } from "./line";
 
@@ -11,10 +11,11 @@ const begin = { t: "begin", format: 1, engine: "e", config: {} } as ClassEntry;
 
 /** A class log that rejects long histories, like the server's when it is full. */
 function fullLog(): { readonly log: Log<ClassEntry>; readonly begins: () => number } {
-  const log = new KeptLog<ClassEntry>(REPLACED.class);
+  const log = new MemoryLog<ClassEntry>(COMPACTION_KEYS.class);
   let begins = 0;
   const append = (entry: ClassEntry, after?: number): Promise<number> => {
-    if (entry.t === "history") return Promise.reject(new Refused("this class has lasted too long"));
+    if (entry.t === "history")
+      return Promise.reject(new AppendRefusedError("this class has lasted too long"));
     if (entry.t === "begin") begins++;
     return log.append(entry, after);
   };
@@ -22,7 +23,7 @@ function fullLog(): { readonly log: Log<ClassEntry>; readonly begins: () => numb
 }
 
 it("does not restart the class forever when an entry is always rejected", async () => {
-  const told = new KeptLog<ClassEntry>(REPLACED.class);
+  const told = new MemoryLog<ClassEntry>(COMPACTION_KEYS.class);
   void told.append(begin);
   void told.append({ t: "history", kept: 0, entries: [] });
   const { log, begins } = fullLog();
@@ -34,7 +35,7 @@ it("does not restart the class forever when an entry is always rejected", async 
 });
 
 it("reports why an entry was rejected, and resumes on retry or with a new cluster", async () => {
-  const told = new KeptLog<ClassEntry>(REPLACED.class);
+  const told = new MemoryLog<ClassEntry>(COMPACTION_KEYS.class);
   void told.append(begin);
   void told.append({ t: "history", kept: 0, entries: [] });
   const { log, begins } = fullLog();

@@ -1,6 +1,6 @@
 /** Publishes the stage's log to a class, entry by entry. Only one stage can publish at a time. */
 import type { ClassEntry } from "../../class/entry";
-import { Refused, type Kept, type KeptLog } from "../../class/kept-log";
+import { AppendRefusedError, type NumberedEntry, type MemoryLog } from "../../class/kept-log";
 import type { Log } from "../../class/log";
 
 /** After a reload, the old page may still count as the leader for a while, so retry. */
@@ -16,7 +16,7 @@ export type Standing =
   | { readonly t: "stuck"; readonly why: string };
 
 export class Line {
-  readonly #told: KeptLog<ClassEntry>;
+  readonly #told: MemoryLog<ClassEntry>;
   readonly #to: Log<ClassEntry>;
   readonly #tell: (standing: Standing) => void;
   readonly #stop: () => void;
@@ -31,7 +31,7 @@ export class Line {
   #open = true;
 
   /** `source` holds all that a late joiner needs, starting with `begin`. */
-  constructor(told: KeptLog<ClassEntry>, to: Log<ClassEntry>, tell: (standing: Standing) => void) {
+  constructor(told: MemoryLog<ClassEntry>, to: Log<ClassEntry>, tell: (standing: Standing) => void) {
     this.#told = told;
     this.#to = to;
     this.#tell = tell;
@@ -57,8 +57,8 @@ export class Line {
   }
 
   /** The next unpublished entry. The log keeps only the last of entries that supersede each other. */
-  #next(): Kept<ClassEntry> | undefined {
-    let next: Kept<ClassEntry> | undefined;
+  #next(): NumberedEntry<ClassEntry> | undefined {
+    let next: NumberedEntry<ClassEntry> | undefined;
     this.#told.read(this.#copied, (entry, number) => (next ??= { entry, number }))();
     return next;
   }
@@ -77,7 +77,7 @@ export class Line {
       } catch (error) {
         if (begins ? this.#isElsewhere(error) : this.#isStuck(error, next.number)) break;
         // Either the log was reset or another stage leads. Publishing from `begin` again shows which.
-        if (error instanceof Refused) this.#copied = 0;
+        if (error instanceof AppendRefusedError) this.#copied = 0;
         await new Promise((resolve) => setTimeout(resolve, AGAIN_MS));
       }
     }
@@ -85,7 +85,7 @@ export class Line {
   }
 
   #isElsewhere(error: unknown): boolean {
-    if (!(error instanceof Refused)) return false;
+    if (!(error instanceof AppendRefusedError)) return false;
     this.#tries -= 1;
     if (this.#tries === 0) this.close();
     this.#tell({ t: this.#tries > 0 ? "refused" : "elsewhere" });

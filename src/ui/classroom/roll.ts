@@ -1,6 +1,6 @@
 /** Anonymously counts a class: followers, students who work alone, and answers. */
-import type { Desk, StudentEntry } from "../../class/entry";
-import { studentEntry } from "../../class/student-entry";
+import type { TeacherConsoleState, StudentEntry } from "../../class/entry";
+import { parseStudentEntry } from "../../class/student-entry";
 
 /** Devices report every ten seconds. One that is silent this long has left. */
 const GONE_MS = 25_000;
@@ -9,7 +9,7 @@ const MOST_DEVICES = 20_000;
 /** Minimum time between prunes while the device table is full. */
 const TIDY_MS = 1000;
 
-export type Count = Pick<Desk, "follow" | "alone" | "answered" | "counts"> & {
+export type Count = Pick<TeacherConsoleState, "follow" | "alone" | "answered" | "counts"> & {
   readonly met: readonly number[];
   readonly solved: number;
 };
@@ -45,7 +45,7 @@ export class Roll {
 
   /** Records a device's report, unless it is malformed. `now` is this page's monotonic time in ms. */
   hear(said: unknown, now: number): void {
-    const entry = studentEntry(said);
+    const entry = parseStudentEntry(said);
     if (entry === undefined) return;
     const { who, alone, answer, met } = entry;
     if (!this.#devices.has(who) && this.#devices.size >= MOST_DEVICES) this.#forgetGone(now);

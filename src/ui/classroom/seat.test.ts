@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { KeptLog } from "../../class/kept-log";
+import { MemoryLog } from "../../class/kept-log";
 import type { ClassLogs } from "../../class/log";
 import type { ClassOffer } from "../../class/offer";
 import { keepSeat } from "./seat";
@@ -16,9 +16,9 @@ it("opens new logs if the server has another class after a reconnect", async () 
   const enter = ({ nats }: ClassOffer): ClassLogs => {
     said.push(`opens ${nats?.room}`);
     return {
-      class: new KeptLog(),
-      students: new KeptLog(),
-      desk: new KeptLog(),
+      class: new MemoryLog(),
+      students: new MemoryLog(),
+      desk: new MemoryLog(),
       onConnected(heard) {
         tell = heard;
         heard(true);

@@ -1,6 +1,6 @@
 /** The teacher's state and actions for a class. */
 import { create } from "zustand";
-import type { Desk } from "../../class/entry";
+import type { TeacherConsoleState } from "../../class/entry";
 import { useBoard } from "../store/board";
 import { useClasses } from "../store/classes";
 import { useUi } from "../store/ui-store";
@@ -78,7 +78,7 @@ export const invite = (inviting: boolean): void =>
   useTeaching.setState({ inviting: inviting && useClasses.getState().offer !== null });
 
 /** The state that the teacher's console shows. */
-export function deskNow(): Desk {
+export function deskNow(): TeacherConsoleState {
   const { follow, alone, answered, counts, met, solved, inviting } = useTeaching.getState();
   const { say, right, tally } = useBoard.getState();
   const { present, blackout } = useUi.getState();

@@ -1,18 +1,19 @@
 /** The stage's outgoing log: all that a late joiner needs, kept so that it can be republished. */
-import { REPLACED, type ClassEntry } from "../../class/entry";
-import { KeptLog } from "../../class/kept-log";
-import { piecesOf } from "../../class/pieces";
+import { COMPACTION_KEYS, type ClassEntry } from "../../class/entry";
+import { MemoryLog } from "../../class/kept-log";
+import { splitClassEntry } from "../../class/pieces";
 import { useBoard } from "../store/board";
 import { useInside } from "../store/inside";
 import { lead } from "../store/lockstep";
 import { useUi, type UiState } from "../store/ui-store";
 import { useViewState } from "../store/view";
 
-export const told = new KeptLog<ClassEntry>(REPLACED.class);
+export const told = new MemoryLog<ClassEntry>(COMPACTION_KEYS.class);
 
 function tell(entry: ClassEntry): void {
   // Entries before the cluster's `begin` have nothing to refer to.
-  if (entry.t === "begin" || told.size > 0) for (const piece of piecesOf(entry)) void told.append(piece);
+  if (entry.t === "begin" || told.size > 0)
+    for (const piece of splitClassEntry(entry)) void told.append(piece);
 }
 
 function tellTally(): void {

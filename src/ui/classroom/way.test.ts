@@ -1,21 +1,27 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { REPLACED, type ClassEntry, type Desk, type DeskEntry, type StudentEntry } from "../../class/entry";
-import { KeptLog, Refused } from "../../class/kept-log";
+import {
+  COMPACTION_KEYS,
+  type ClassEntry,
+  type TeacherConsoleState,
+  type ConsoleEntry,
+  type StudentEntry,
+} from "../../class/entry";
+import { MemoryLog, AppendRefusedError } from "../../class/kept-log";
 import type { ClassLogs } from "../../class/log";
 import { Way } from "./way";
 
 /** A class server. The first page to send `begin` leads until it disconnects. */
 class Room {
-  log = new KeptLog<ClassEntry>(REPLACED.class);
-  readonly students = new KeptLog<StudentEntry>(REPLACED.students);
-  readonly desk = new KeptLog<DeskEntry>(REPLACED.desk);
+  log = new MemoryLog<ClassEntry>(COMPACTION_KEYS.class);
+  readonly students = new MemoryLog<StudentEntry>(COMPACTION_KEYS.students);
+  readonly desk = new MemoryLog<ConsoleEntry>(COMPACTION_KEYS.desk);
   #leader: ClassLogs | undefined;
 
   open(): ClassLogs {
     const append = (entry: ClassEntry, after?: number): Promise<number> => {
       const begins = entry.t === "begin" && after === undefined;
       if (begins ? (this.#leader ?? logs) !== logs : this.#leader !== logs)
-        return Promise.reject(new Refused("somebody else leads"));
+        return Promise.reject(new AppendRefusedError("somebody else leads"));
       this.#leader = logs;
       return this.log.append(entry, after);
     };
@@ -36,7 +42,7 @@ class Room {
 
   restart(): void {
     this.#leader = undefined;
-    this.log = new KeptLog<ClassEntry>(REPLACED.class);
+    this.log = new MemoryLog<ClassEntry>(COMPACTION_KEYS.class);
   }
 
   get said(): string[] {
@@ -51,12 +57,12 @@ const history = (kept: number): ClassEntry => ({ t: "history", kept, entries: []
 const board: ClassEntry = { t: "board", board: null };
 
 function stage(room: Room, ...entries: readonly ClassEntry[]) {
-  const told = new KeptLog<ClassEntry>(REPLACED.class);
+  const told = new MemoryLog<ClassEntry>(COMPACTION_KEYS.class);
   for (const entry of entries) void told.append(entry);
   const heard: string[] = [];
   const way = new Way(() => room.open(), {
     told,
-    desk: () => ({ say: "" }) as Desk,
+    desk: () => ({ say: "" }) as TeacherConsoleState,
     hearStudent: (entry) => heard.push((entry as StudentEntry).who),
     carryOut: (deed) => heard.push(deed),
     connected: () => {},

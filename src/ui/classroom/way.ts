@@ -1,6 +1,6 @@
 /** One channel from this stage to remote viewers. Only one of the stages on a channel leads. */
-import type { ClassEntry, Desk, DeskDeed, DeskEntry } from "../../class/entry";
-import type { KeptLog } from "../../class/kept-log";
+import type { ClassEntry, TeacherConsoleState, ConsoleAction, ConsoleEntry } from "../../class/entry";
+import type { MemoryLog } from "../../class/kept-log";
 import type { ClassLogs } from "../../class/log";
 import { Line } from "./line";
 import { Newest } from "./newest";
@@ -14,10 +14,10 @@ const WANTED_MS = 30_000;
 /** The stage's interface to its channels. */
 export interface Teller {
   /** The outgoing log, with all that a late joiner needs. */
-  readonly told: KeptLog<ClassEntry>;
-  readonly desk: () => Desk;
+  readonly told: MemoryLog<ClassEntry>;
+  readonly desk: () => TeacherConsoleState;
   readonly hearStudent: (entry: unknown) => void;
-  readonly carryOut: (deed: Exclude<DeskDeed, "hand-over">) => void;
+  readonly carryOut: (deed: Exclude<ConsoleAction, "hand-over">) => void;
   readonly connected: (connected: boolean) => void;
   /** Called when leadership changes, or the class log rejects an entry. */
   readonly changed: () => void;
@@ -28,7 +28,7 @@ export class Way {
   readonly #teller: Teller;
   #logs: ClassLogs | undefined;
   #line: Line | undefined;
-  #desk: Newest<DeskEntry> | undefined;
+  #desk: Newest<ConsoleEntry> | undefined;
   #stuck = "";
   /** End of the takeover window, in wall time, which advances while a device sleeps. */
   #insteadUntil = 0;

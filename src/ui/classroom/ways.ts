@@ -3,7 +3,7 @@
  * each.
  */
 import { create } from "zustand";
-import { turnAway } from "../../class/bell";
+import { announceOtherLeader } from "../../class/bell";
 import type { ClassLogs } from "../../class/log";
 import { openLogs } from "../../class/open-logs";
 import { useBoard } from "../store/board";
@@ -64,7 +64,7 @@ let stopTurningAway: (() => void) | undefined;
 /** While another stage leads, a console in this browser would wait for this one forever. */
 function answerWhoWaits(): void {
   const inVain = useClasses.getState().console && ways.get("class")?.state === "elsewhere";
-  if (inVain) stopTurningAway ??= turnAway();
+  if (inVain) stopTurningAway ??= announceOtherLeader();
   else {
     stopTurningAway?.();
     stopTurningAway = undefined;

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import type { Desk } from "../../class/entry";
+import type { TeacherConsoleState } from "../../class/entry";
 import { lastedText } from "./clocks";
 import { beganAt, hearDesk, useDesk } from "./desk";
 import { untilText } from "./story";
@@ -38,7 +38,7 @@ describe("stage heartbeat", () => {
   beforeEach(() => void vi.useFakeTimers());
   afterEach(() => void vi.useRealTimers());
 
-  const DESK: Desk = {
+  const DESK: TeacherConsoleState = {
     ...{ say: "", right: null, follow: 1, alone: 0, answered: 0, counts: [], met: [], solved: 0 },
     ...{ shown: false, elapsed: 0, dark: false, address: "", inviting: false },
   };

@@ -11,7 +11,7 @@ import {
 } from "lucide-react";
 import type { LucideIcon } from "lucide-react";
 import type { ReactNode } from "react";
-import type { DeskDeed } from "../../class/entry";
+import type { ConsoleAction } from "../../class/entry";
 import { isOff } from "../actions/keys";
 import { text } from "../i18n/text";
 import { keyText } from "../i18n/views";
@@ -48,7 +48,7 @@ function Control({ icon: Icon, label, keys, pressed, main, disabled, onClick }: 
   );
 }
 
-const asks = (deed: DeskDeed) => (): void => ask(deed);
+const asks = (deed: ConsoleAction) => (): void => ask(deed);
 
 export function Controls(): ReactNode {
   const { connected, playing } = useDesk();

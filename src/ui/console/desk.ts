@@ -1,9 +1,9 @@
 /** State of the teacher's console. Subscribes to the class logs and sends commands to the stage. */
 import { create } from "zustand";
-import { ringStage } from "../../class/bell";
-import { askOffer, openLogs } from "../../class/open-logs";
+import { announceConsole } from "../../class/bell";
+import { fetchClassOffer, openLogs } from "../../class/open-logs";
 import type { Board } from "../../class/board";
-import type { ClassEntry, Desk, DeskDeed, DeskEntry } from "../../class/entry";
+import type { ClassEntry, TeacherConsoleState, ConsoleAction, ConsoleEntry } from "../../class/entry";
 import type { ClassLogs } from "../../class/log";
 import { readKey } from "../store/bridge";
 import { follow } from "../store/lockstep";
@@ -19,7 +19,7 @@ export interface DeskState {
   /** There is a stage in this browser, but another one leads the class. */
   readonly elsewhere: boolean;
   /** Null until the stage sends its first status. */
-  readonly desk: Desk | null;
+  readonly desk: TeacherConsoleState | null;
   readonly board: Board | null;
   /** Whether the stage is playing. */
   readonly playing: boolean;
@@ -62,7 +62,7 @@ function hearClass(entry: ClassEntry): void {
 const SILENT_MS = 25_000;
 let silence: ReturnType<typeof setTimeout> | undefined;
 
-export function hearDesk(entry: DeskEntry): void {
+export function hearDesk(entry: ConsoleEntry): void {
   if (entry.t !== "desk") return;
   const { desk } = entry;
   clearTimeout(silence);
@@ -80,12 +80,12 @@ const AGAIN_MS = 3000;
 /** On another device the URL carries a key. Without one, the stage is another window of this browser. */
 async function findLogs(key: string | undefined): Promise<ClassLogs> {
   if (key === undefined) {
-    ringStage((elsewhere) => useDesk.setState({ elsewhere }));
+    announceConsole((elsewhere) => useDesk.setState({ elsewhere }));
     return openLogs();
   }
   for (;;) {
     try {
-      return openLogs(await askOffer(key));
+      return openLogs(await fetchClassOffer(key));
     } catch (error) {
       // `fetch` reports network failures as `TypeError`.
       if (!(error instanceof TypeError)) throw error;
@@ -107,7 +107,7 @@ export async function sitDown(): Promise<void> {
 }
 
 /** Sends a command that the stage executes as if it were local input. */
-export function ask(deed: DeskDeed, failed: () => void = () => undefined): void {
+export function ask(deed: ConsoleAction, failed: () => void = () => undefined): void {
   const asked = logs?.desk.append({ t: "do", deed }) ?? Promise.reject(new Error("no stage"));
   asked.catch(() => {
     failed();

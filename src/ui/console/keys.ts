@@ -1,9 +1,9 @@
 /** Console shortcuts: the stage's presenter keys and those sent by a presentation clicker. */
-import type { DeskDeed } from "../../class/entry";
+import type { ConsoleAction } from "../../class/entry";
 import { isOff } from "../actions/keys";
 import { ask, askPlay } from "./desk";
 
-const KEYS: Readonly<Record<string, DeskDeed | undefined>> = {
+const KEYS: Readonly<Record<string, ConsoleAction | undefined>> = {
   PageDown: "next-beat",
   ArrowRight: "next-beat",
   PageUp: "previous-beat",

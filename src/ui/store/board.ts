@@ -1,7 +1,7 @@
 /** The current lesson step and the class's votes, for components outside the lesson player. */
 import { create } from "zustand";
 import type { Board } from "../../class/board";
-import type { DeskDeed } from "../../class/entry";
+import type { ConsoleAction } from "../../class/entry";
 
 export interface BoardState {
   readonly board: Board | null;
@@ -26,7 +26,7 @@ export const useBoard = create<BoardState>()(() => ({
 }));
 
 /** Actions that the teacher's console can trigger. `click` advances to whatever is next; `close` ends the lesson. */
-type LessonDeed = Extract<DeskDeed, "next-step" | "show-me"> | "click" | "close";
+type LessonDeed = Extract<ConsoleAction, "next-step" | "show-me"> | "click" | "close";
 
 /** A handler returns false to leave the action to other handlers. */
 type Deeds = Readonly<Record<LessonDeed, () => unknown>>;
