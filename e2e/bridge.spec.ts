@@ -31,7 +31,9 @@ async function call(method: string, path: string, body?: unknown): Promise<{ sta
 const map = (name: string) => ({ apiVersion: "v1", kind: "ConfigMap", metadata: { name } });
 
 /** Sends a request and waits for "100 Continue", which the server sends just before forwarding it to the tab. */
-async function askUntilTaken(path: string): Promise<{ answer: Promise<{ status: number; body: any }> }> {
+async function requestUntilAccepted(
+  path: string,
+): Promise<{ answer: Promise<{ status: number; body: any }> }> {
   const asked = request(server.api + path, { headers: { expect: "100-continue" } });
   const answer = once(asked, "response").then(async ([response]: IncomingMessage[]) => ({
     status: response!.statusCode!,
@@ -210,7 +212,7 @@ test("ends what was asked of a simulation that hangs when it is stopped, and ser
   const events = follow(`${MAPS}?watch=true`);
   await events.next();
   await hang(page);
-  const { answer } = await askUntilTaken(MAPS);
+  const { answer } = await requestUntilAccepted(MAPS);
   await page.clock.runFor(12_000);
   await page.getByRole("button", { name: "Stop it and start afresh" }).click();
   const { status, body } = await answer;

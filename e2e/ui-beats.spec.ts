@@ -4,7 +4,7 @@ import type { Locator, Page } from "@playwright/test";
 import { test } from "./fixtures/tab";
 import { places, unseen } from "./fixtures/unseen";
 
-const told = (page: Page, key: string): Locator => page.locator(`[data-caption="${key}"]`);
+const captionFor = (page: Page, key: string): Locator => page.locator(`[data-caption="${key}"]`);
 
 /** Each is read out as well, for those who do not see the stage. */
 const spoken = (page: Page): Locator => page.locator("[aria-live=polite]");
@@ -12,7 +12,7 @@ const spoken = (page: Page): Locator => page.locator("[aria-live=polite]");
 test("the death of a worker reads like a comic, from one click on", async ({ page }) => {
   await page.goto("/");
   await page.getByRole("button", { name: /^Pull the plug of worker-/ }).click();
-  await expect(told(page, "power-lost")).toContainText("lost its power");
+  await expect(captionFor(page, "power-lost")).toContainText("lost its power");
   // Who is away is lit, and the others are not.
   await expect(page.locator("section[data-lit]")).toHaveCount(1);
   // The Service still sends to the dead pod.
@@ -21,7 +21,7 @@ test("the death of a worker reads like a comic, from one click on", async ({ pag
   await page.keyboard.press("p");
   let first: readonly string[] | undefined;
   for (const key of ["node-silent", "pods-evicted", "pods-created", "pods-placed", "deployments-done"]) {
-    await expect(told(page, key)).toBeVisible();
+    await expect(captionFor(page, key)).toBeVisible();
     await expect(spoken(page)).not.toBeEmpty();
     expect(await unseen(page), key).toEqual([]);
     expect(await places(page), key).toEqual((first ??= await places(page)));
@@ -51,16 +51,16 @@ test("on a phone the same is told, and a thumb is enough", async ({ page }) => {
   const worker = page.locator("section[data-host=worker-2]");
   await worker.getByRole("button", { name: /^worker-2/ }).click();
   await page.getByRole("button", { name: "Power off" }).click();
-  await expect(told(page, "power-lost")).toContainText("worker-2 lost its power");
+  await expect(captionFor(page, "power-lost")).toContainText("worker-2 lost its power");
   await expect(worker).toHaveAttribute("data-actual", "off");
   await expect(worker).toHaveAttribute("data-lit", "");
   for (const key of ["node-silent", "pods-evicted", "pods-created", "pods-placed"])
-    await expect(told(page, key)).toBeVisible();
+    await expect(captionFor(page, key)).toBeVisible();
   await page.getByRole("button", { name: "Story" }).click();
   await expect(page.getByRole("tabpanel", { name: "Story" })).toContainText("worker-2 lost its power");
   await page.getByRole("button", { name: /^Undo the last action/ }).click();
   await expect(worker).toHaveAttribute("data-actual", "on");
-  await expect(told(page, "")).toContainText("You asked for 3 copies of web");
+  await expect(captionFor(page, "")).toContainText("You asked for 3 copies of web");
 });
 
 test("a situation begins with what goes wrong, says who decided it, and opens its controllers", async ({
@@ -70,7 +70,9 @@ test("a situation begins with what goes wrong, says who decided it, and opens it
   await page.evaluate(() => window.kubarium.ready);
   await page.getByRole("button", { name: /^Scenario/ }).click();
   await page.getByRole("button", { name: /^A Service that finds no pods/ }).click();
-  await expect(told(page, "service-empty")).toContainText("The Service web has no pod for its requests");
+  await expect(captionFor(page, "service-empty")).toContainText(
+    "The Service web has no pod for its requests",
+  );
   await expect(page.locator(".compared")).toContainText(/want 0 \w+.* have 3 \w+/);
   await page.locator("[data-process$=kube-controller-manager][data-role=leading]").click();
   await page.keyboard.press("i");

@@ -48,13 +48,13 @@ const STORIES: Readonly<Record<string, Story>> = {
   },
 };
 
-interface Told {
+interface ShownCaption {
   readonly key: string;
   readonly said: string;
 }
 
 /** Waits for the next caption. */
-async function nextAfter(page: Page, { said: before }: Told): Promise<Told> {
+async function nextAfter(page: Page, { said: before }: ShownCaption): Promise<ShownCaption> {
   const told = await page.waitForFunction((last) => {
     const caption = document.querySelector<HTMLElement>("#stage .caption");
     const said = caption?.querySelector(".said")?.textContent ?? "";
@@ -72,7 +72,7 @@ for (const [name, { begin, beats, end }] of Object.entries(STORIES)) {
     await begin(page);
     const wanted = new Set(beats);
     let first: readonly string[] | undefined;
-    for (let now: Told = { key: "", said: "" }; wanted.size > 0;) {
+    for (let now: ShownCaption = { key: "", said: "" }; wanted.size > 0;) {
       now = await nextAfter(page, now);
       expect(await unseen(page), now.said).toEqual([]);
       expect(await places(page), now.said).toEqual((first ??= await places(page)));
@@ -85,14 +85,14 @@ for (const [name, { begin, beats, end }] of Object.entries(STORIES)) {
 }
 
 /** The first task of each lesson, and the button that performs it. */
-const ASKED = [
+const FIRST_TASKS = [
   ["01-want-three-have-three", '[data-pod^="default/web-"]', "Delete pod"],
   ["03-who-told-whom", "", "Type it"],
   ["16-five-minutes-of-nothing", "section[data-host=worker-2] .name", "Power off"],
   ["21-two-of-three-masters-die", "section[data-host=master-1] .name", "Power off"],
 ] as const;
 
-for (const [lesson, thing, button] of ASKED) {
+for (const [lesson, thing, button] of FIRST_TASKS) {
   test(`nobody scrolls in lesson ${lesson}`, async ({ page }) => {
     await page.goto(`/?present=1&lesson=${lesson}`);
     const panel = page.locator(".lesson");
