@@ -4,16 +4,16 @@ import { PageTerminal, type TypedLine } from "../sim/testing/page-terminal";
 import type { Exercise, Moment, Step } from "./exercise";
 
 /** The maximum wait for output, in virtual seconds. */
-const PATIENCE = 300;
+const TIMEOUT_SECONDS = 300;
 /** The pause between reading output and typing the next command. */
-const BREATH = 1;
+const TYPING_PAUSE = 1;
 /** Between looking and looking again. */
 const PAUSE = 3;
 
 const plain = (line: string): string => line.replaceAll(/\s+/g, " ").trim();
 
 /** Whether a line is the one that was expected: white space counts once, `…` stands for anything. */
-function isAnswer(line: string, expected: string): boolean {
+function matchesExpected(line: string, expected: string): boolean {
   const parts = plain(expected).split("…");
   const pattern = parts.map((part) => part.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`)).join(".*");
   return new RegExp(`^${pattern}$`, "s").test(plain(line));
@@ -31,7 +31,7 @@ class Reader {
   /** Searches for the expected line below the previous match. */
   finds(expected: string): boolean {
     const lines = this.#typed.screen.split("\n");
-    const at = lines.findIndex((line, i) => i >= this.#next && isAnswer(line, expected));
+    const at = lines.findIndex((line, i) => i >= this.#next && matchesExpected(line, expected));
     if (at >= 0) this.#next = at + 1;
     return at >= 0;
   }
@@ -64,10 +64,10 @@ export class Learner {
   }
 
   #take(terminal: PageTerminal, step: Step): void {
-    const end = this.#now + PATIENCE * SECOND;
+    const end = this.#now + TIMEOUT_SECONDS * SECOND;
     for (;;) {
       const { wrong, screen } = this.#try(terminal, step);
-      this.#wait(BREATH);
+      this.#wait(TYPING_PAUSE);
       if (wrong === undefined) return;
       if (!step.again || this.#now > end) throw new Error(`$ ${step.line}\n${screen}\n=> ${wrong}`);
       this.#wait(PAUSE);
@@ -77,10 +77,14 @@ export class Learner {
   #try(terminal: PageTerminal, { line, again, moments, never }: Step): { wrong?: string; screen: string } {
     const typed = terminal.type(line);
     const reader = new Reader(typed);
-    const missing = moments.find((moment) => !this.#meets(typed, reader, moment, again ? PAUSE : PATIENCE));
-    const ended = typed.finish(missing === undefined ? PATIENCE : 0);
+    const missing = moments.find(
+      (moment) => !this.#meets(typed, reader, moment, again ? PAUSE : TIMEOUT_SECONDS),
+    );
+    const ended = typed.finish(missing === undefined ? TIMEOUT_SECONDS : 0);
     const { screen, code } = typed;
-    const forbidden = never.find((text) => screen.split("\n").some((row) => isAnswer(row, `…${text}…`)));
+    const forbidden = never.find((text) =>
+      screen.split("\n").some((row) => matchesExpected(row, `…${text}…`)),
+    );
     if (missing?.kind === "answer") return { wrong: `no line "${missing.text}"`, screen };
     if (missing !== undefined) return { wrong: "it had ended before all was typed", screen };
     if (forbidden !== undefined) return { wrong: `a line with "${forbidden}"`, screen };
@@ -100,7 +104,7 @@ export class Learner {
       }, patience);
       return found;
     }
-    this.#wait(BREATH);
+    this.#wait(TYPING_PAUSE);
     if (!typed.until(() => typed.waits || moment.kind === "key", patience) || typed.code !== undefined)
       return false;
     if (moment.kind === "key")
