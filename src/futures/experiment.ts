@@ -4,10 +4,10 @@ import type { TwinFault } from "../scene/twin-faults";
 import type { Reason } from "../scene/why/reasons";
 
 /** Replaced by a unique ID when the command is applied. */
-export const UNNAMED = "what-if";
+export const PLACEHOLDER_COMMAND_ID = "what-if";
 
 /** In microseconds. */
-export const LENGTH = 600e6;
+export const DEFAULT_SCENARIO_DURATION = 600e6;
 
 /** Workload settings that an experiment can vary, by API field name, in display order. */
 export const KNOBS = [
@@ -22,17 +22,17 @@ export const KNOBS = [
 export type Knob = (typeof KNOBS)[number];
 
 /** Knobs that affect how long requests fail, rather than the replica count. */
-export const ABOUT_ANSWERS: ReadonlySet<Knob> = new Set(["periodSeconds", "averageUtilization"]);
+export const REQUEST_FAILURE_KNOBS: ReadonlySet<Knob> = new Set(["periodSeconds", "averageUtilization"]);
 
 /** `value` is in the API's unit, and in percent for `maxUnavailable`. */
-export interface Setting {
+export interface KnobSetting {
   readonly knob: Knob;
   readonly workload: string;
   readonly value: number;
 }
 
 /** A fault to inject into a workload. */
-export type Fate =
+export type WorkloadFault =
   /** The machine with most of its pods loses power. */
   | "lost"
   /** A rollout replaces all its pods. */
@@ -45,7 +45,7 @@ export type Fate =
   | "rushed";
 
 /** Describes a scenario for labels and reports. */
-export type What =
+export type ScenarioDescription =
   /** The hosts lose power or freeze. */
   | { readonly key: "lose"; readonly hosts: readonly string[]; readonly zone?: string }
   | { readonly key: "drain"; readonly host: string }
@@ -56,60 +56,67 @@ export type What =
   /** A free-text description. */
   | { readonly key: "told"; readonly text: string }
   /** Without a value, the setting is unchanged. */
-  | ({ readonly key: "set"; readonly value?: number; readonly fate: Fate } & Omit<Setting, "value">);
+  | ({ readonly key: "set"; readonly value?: number; readonly fate: WorkloadFault } & Omit<
+      KnobSetting,
+      "value"
+    >);
 
 /** A sequence of steps applied after replaying the shared history. */
-export interface Variation {
+export interface Scenario {
   /** Unique within an experiment, such as `lose worker-1`. */
   readonly id: string;
-  readonly what: What;
+  readonly what: ScenarioDescription;
   /** The workloads to evaluate. Defaults to all non-system workloads. */
   readonly only?: readonly string[];
   /** Marks the baseline, which changes no setting. */
   readonly isNow?: true;
   /** A setting that is applied and allowed to settle before the scenario starts. */
-  readonly first?: Setting;
+  readonly first?: KnobSetting;
   /** Overrides the default duration (µs). */
   readonly length?: number;
   /** The steps in order, each with its offset from the scenario's start (µs). */
-  readonly steps: readonly Step[];
+  readonly steps: readonly ScenarioStep[];
 }
 
-export type Step = { readonly after: number } & (
+export type ScenarioStep = { readonly after: number } & (
   | { readonly command: Command }
-  | { readonly befalls: string; readonly fate: Fate }
+  | { readonly befalls: string; readonly fate: WorkloadFault }
 );
 
 /** A workload's availability to clients, from best to worst. Based on actual state, not reported status. */
-export const FARES = ["declared", "fewer", "failing", "gone"] as const;
-export type Fare = (typeof FARES)[number];
+export const AVAILABILITY_LEVELS = ["declared", "fewer", "failing", "gone"] as const;
+export type Availability = (typeof AVAILABILITY_LEVELS)[number];
 
 /** The availability starting at `from` (µs since the scenario began). */
-export interface Stretch {
+export interface AvailabilitySpan {
   readonly from: number;
-  readonly fare: Fare;
+  readonly fare: Availability;
 }
 
 /** Elapsed time (µs) and availability timeline of a running scenario. */
-export interface Progress {
+export interface ScenarioProgress {
   readonly lived: number;
-  readonly strip: readonly Stretch[];
+  readonly strip: readonly AvailabilitySpan[];
 }
 
 /** Workload IDs such as `Deployment/default/web`, worst affected first. */
-export interface Named {
+export interface AffectedWorkloads {
   readonly names: readonly string[];
 }
 
 /** The possible headline results of a scenario. Times are in µs. */
 export interface Findings {
   /** `after` is the time since the scenario began. */
-  readonly "gone-for-good": Named & { readonly after: number };
-  readonly gone: Named & { readonly time: number };
+  readonly "gone-for-good": AffectedWorkloads & { readonly after: number };
+  readonly gone: AffectedWorkloads & { readonly time: number };
   /** One in `every` requests fails for `time`. `after` is set if they still fail that long after the start. */
-  readonly fails: Named & { readonly time: number; readonly every: number; readonly after?: number };
-  readonly "short-for-good": Named & { readonly missing: number; readonly after: number };
-  readonly short: Named & { readonly missing: number; readonly time: number };
+  readonly fails: AffectedWorkloads & {
+    readonly time: number;
+    readonly every: number;
+    readonly after?: number;
+  };
+  readonly "short-for-good": AffectedWorkloads & { readonly missing: number; readonly after: number };
+  readonly short: AffectedWorkloads & { readonly missing: number; readonly time: number };
   /** A drain did not finish. */
   readonly stuck: object;
   /** kubectl refused to start the drain. */
@@ -126,7 +133,7 @@ export interface Findings {
 }
 
 /** Explanations and additional notes for a finding. */
-export interface Grounds {
+export interface FindingReasons {
   /** The workload has a single replica. */
   readonly "one-copy": object;
   /** All replicas ran on the lost machines. */
@@ -144,7 +151,7 @@ export interface Grounds {
   /** Other workloads are degraded too. */
   readonly others: { readonly count: number };
   /** System workloads are unavailable. `time` is undefined if they never recovered. */
-  readonly helpers: Named & { readonly time?: number };
+  readonly helpers: AffectedWorkloads & { readonly time?: number };
   /** One in `every` requests fails for `time`. */
   readonly fails: { readonly time: number; readonly every: number };
   /** Initial and peak replica counts. */
@@ -162,9 +169,9 @@ export interface Grounds {
   /** A twin's scheduler or controllers never acquired leadership. */
   readonly "no-leader": object;
   /** These workloads had ready pods in the dump that do not work in the twin. */
-  readonly "not-started": Named;
+  readonly "not-started": AffectedWorkloads;
   /** These workloads were already down when the scenario began. */
-  readonly "was-down": Named;
+  readonly "was-down": AffectedWorkloads;
   /** The API, kubectl or the simulation rejected a command, with this message. */
   readonly "command-failed": { readonly text: string };
   readonly "no-response": object;
@@ -188,11 +195,11 @@ export interface Grounds {
   readonly said: { readonly text: string };
 }
 
-type Told<T> = { readonly [K in keyof T]: { readonly key: K; readonly values: T[K] } }[keyof T];
-export type Finding = Told<Findings>;
-export type Ground = Told<Grounds>;
+type KeyedValues<T> = { readonly [K in keyof T]: { readonly key: K; readonly values: T[K] } }[keyof T];
+export type Finding = KeyedValues<Findings>;
+export type FindingReason = KeyedValues<FindingReasons>;
 
-export interface Future {
+export interface ScenarioResult {
   readonly id: string;
   /** Start offset from the end of the shared history (µs). A setting may have been applied in between. */
   readonly begins: number;
@@ -201,9 +208,9 @@ export interface Future {
   /** The time at which the cluster was stable and the run stopped early. */
   readonly restsFrom?: number;
   /** Timeline of the worst availability among non-system workloads, from 0. Empty without a verdict. */
-  readonly strip: readonly Stretch[];
+  readonly strip: readonly AvailabilitySpan[];
   readonly finding: Finding;
-  readonly grounds: readonly Ground[];
+  readonly grounds: readonly FindingReason[];
   /** Failures of a twin's self-check, if any. */
   readonly faults?: readonly TwinFault[];
   /** Set if a drain was refused, or a drain or rollout did not finish, regardless of the finding. */
@@ -211,9 +218,9 @@ export interface Future {
   /** Minimum number of serving replicas, for each workload that fell below its desired count. */
   readonly least: Readonly<Record<string, number>>;
   /** The individual verdict for each of those workloads. */
-  readonly byWorkload?: Readonly<Record<string, Pick<Future, "finding" | "grounds">>>;
+  readonly byWorkload?: Readonly<Record<string, Pick<ScenarioResult, "finding" | "grounds">>>;
   /** If `undone` is set: the blocking workloads, with reasons. */
-  readonly blockers?: Readonly<Record<string, readonly Ground[]>>;
+  readonly blockers?: Readonly<Record<string, readonly FindingReason[]>>;
   /** The time of the worst availability (µs since the start). */
   readonly worstAt: number;
   /** The run's full history, including the shared part. Replaying it reproduces the result. */

@@ -1,8 +1,8 @@
 /** Parameter sweeps: builds one scenario for each value of a workload setting, such as its replica count. */
 import type { Scene, WorkloadView } from "../scene/types";
-import type { Fate, Knob, Variation } from "./experiment";
+import type { WorkloadFault, Knob, Scenario } from "./experiment";
 
-interface Ask {
+interface KnobSpec {
   /** Whether the knob applies to a workload. */
   readonly of: (workload: WorkloadView) => boolean;
   /** The current value, if known. */
@@ -10,7 +10,7 @@ interface Ask {
   /** Representative values to try. `want` is the desired replica count. */
   readonly values: (want: number) => readonly number[];
   /** The fault to inject. */
-  readonly fate: Fate;
+  readonly fate: WorkloadFault;
   /** Number of injections, 30 seconds apart. Defaults to 1. */
   readonly times?: number;
   /** Overrides the default duration (µs). Use one minute or a multiple of five, for round axis labels. */
@@ -19,7 +19,7 @@ interface Ask {
 
 const MINUTE = 60e6;
 
-const hasCopies = ({ kind }: WorkloadView): boolean => kind === "Deployment" || kind === "StatefulSet";
+const hasReplicas = ({ kind }: WorkloadView): boolean => kind === "Deployment" || kind === "StatefulSet";
 
 /** All counts up to `want`; above five, only 0, 1, half and the top three. */
 const upTo = (want: number): readonly number[] =>
@@ -28,14 +28,18 @@ const upTo = (want: number): readonly number[] =>
     : [0, 1, Math.floor(want / 2), want - 2, want - 1, want];
 
 /** Reads the current value from the view. The knob does not apply to workloads without the field. */
-const given = (knob: keyof NonNullable<WorkloadView["given"]>): Pick<Ask, "of" | "now"> => ({
+const fromInputField = (knob: keyof NonNullable<WorkloadView["given"]>): Pick<KnobSpec, "of" | "now"> => ({
   of: (workload) => workload.given?.[knob] !== undefined,
   now: (workload) => workload.given?.[knob],
 });
 
-const ASKS: Readonly<Record<Knob, Ask>> = {
-  replicas: { of: hasCopies, now: ({ want }) => want, values: () => [1, 2, 3, 4, 6, 8], fate: "lost" },
-  tolerationSeconds: { ...given("tolerationSeconds"), values: () => [0, 30, 60, 120, 600], fate: "lost" },
+const KNOB_SPECS: Readonly<Record<Knob, KnobSpec>> = {
+  replicas: { of: hasReplicas, now: ({ want }) => want, values: () => [1, 2, 3, 4, 6, 8], fate: "lost" },
+  tolerationSeconds: {
+    ...fromInputField("tolerationSeconds"),
+    values: () => [0, 30, 60, 120, 600],
+    fate: "lost",
+  },
   // A rollout finishes within a minute.
   maxUnavailable: {
     of: ({ kind }) => kind === "Deployment",
@@ -44,7 +48,7 @@ const ASKS: Readonly<Record<Knob, Ask>> = {
     length: () => MINUTE,
   },
   minAvailable: {
-    of: hasCopies,
+    of: hasReplicas,
     now: (workload) => workload.given?.minAvailable,
     values: upTo,
     fate: "replaced",
@@ -52,19 +56,19 @@ const ASKS: Readonly<Record<Knob, Ask>> = {
     length: (want) => (want <= 5 ? MINUTE : Math.ceil(want / 25) * 5 * MINUTE),
   },
   periodSeconds: {
-    ...given("periodSeconds"),
+    ...fromInputField("periodSeconds"),
     values: () => [1, 5, 10, 30, 60],
     fate: "hung",
     length: () => 5 * MINUTE,
   },
   terminationGracePeriodSeconds: {
-    ...given("terminationGracePeriodSeconds"),
+    ...fromInputField("terminationGracePeriodSeconds"),
     values: () => [1, 10, 30, 60, 120],
     fate: "hung",
     length: () => 5 * MINUTE,
   },
   averageUtilization: {
-    ...given("averageUtilization"),
+    ...fromInputField("averageUtilization"),
     values: () => [20, 40, 60, 80, 95],
     fate: "rushed",
     times: 6,
@@ -75,17 +79,17 @@ const ASKS: Readonly<Record<Knob, Ask>> = {
 /** Lists the workloads that a knob applies to, user workloads first. */
 export function workloadsWith(knob: Knob, workloads: Scene["workloads"]): readonly string[] {
   return Object.values(workloads)
-    .filter((workload) => ASKS[knob].of(workload) && workload.reallyReady > 0)
+    .filter((workload) => KNOB_SPECS[knob].of(workload) && workload.reallyReady > 0)
     .sort((a, b) => Number(a.system) - Number(b.system) || (a.id < b.id ? -1 : 1))
     .map(({ id }) => id);
 }
 
 /** Returns one scenario per value, in order, plus the unchanged baseline. `view` is the workload in the scene. */
-export function turning(knob: Knob, workload: string, view?: WorkloadView): readonly Variation[] {
-  const { values, fate, times = 1, length } = ASKS[knob];
-  const now = view && ASKS[knob].now?.(view);
+export function knobScenarios(knob: Knob, workload: string, view?: WorkloadView): readonly Scenario[] {
+  const { values, fate, times = 1, length } = KNOB_SPECS[knob];
+  const now = view && KNOB_SPECS[knob].now?.(view);
   const want = view?.want ?? 1;
-  const one = (value: number | undefined): Variation => ({
+  const scenarioFor = (value: number | undefined): Scenario => ({
     id: `${knob} ${value ?? "now"}`,
     what: { key: "set", knob, workload, fate, ...(value !== undefined && { value }) },
     only: [workload],
@@ -93,6 +97,6 @@ export function turning(knob: Knob, workload: string, view?: WorkloadView): read
     ...(length !== undefined && { length: length(want) }),
     steps: Array.from({ length: times }, (_, i) => ({ after: (i * MINUTE) / 2, befalls: workload, fate })),
   });
-  if (now === undefined) return [one(undefined), ...values(want).map(one)];
-  return [...new Set([...values(want), now])].sort((a, b) => a - b).map(one);
+  if (now === undefined) return [scenarioFor(undefined), ...values(want).map(scenarioFor)];
+  return [...new Set([...values(want), now])].sort((a, b) => a - b).map(scenarioFor);
 }

@@ -1,5 +1,5 @@
 /** Ranks scenario results by severity. */
-import type { Finding, Findings, Future } from "./experiment";
+import type { Finding, Findings, ScenarioResult } from "./experiment";
 
 /** The worst first. */
 const ORDER: readonly (keyof Findings)[] = [
@@ -21,5 +21,5 @@ const timeOf = ({ values }: Finding): number => ("time" in values ? (values.time
 const countOf = ({ values }: Finding): number => ("names" in values ? values.names.length : 0);
 
 /** A comparator that puts the worst result first, and keeps the order of ties. */
-export const byHarm = ({ finding: a }: Future, { finding: b }: Future): number =>
+export const byHarm = ({ finding: a }: ScenarioResult, { finding: b }: ScenarioResult): number =>
   ORDER.indexOf(a.key) - ORDER.indexOf(b.key) || timeOf(b) - timeOf(a) || countOf(b) - countOf(a) || 0;

@@ -1,7 +1,7 @@
 /** Applies manifests to a cluster and reports which workloads start. */
 import { Cluster } from "../../late/whole";
-import type { Past } from "../../futures/living/live";
-import { isHelper, Watch } from "../../futures/living/watch";
+import type { BranchPoint } from "../../futures/living/live";
+import { isKubeSystemWorkload, AvailabilityMonitor } from "../../futures/living/watch";
 import { SceneBuilder } from "../../scene/scene-builder";
 import { twinFaultsOf } from "../../scene/twin-check";
 import type { TwinFault } from "../../scene/twin-faults";
@@ -37,7 +37,7 @@ import { mergeFailures } from "./missing-objects";
 
 /** The state from which all scenarios start. */
 export interface Deployed {
-  readonly past: Past;
+  readonly past: BranchPoint;
   /** Objects that fail without any injected fault. */
   readonly troubles: readonly StartupFailure[];
   /** Ready replicas of each evaluated workload. */
@@ -113,10 +113,11 @@ function deploy(
   const unlabelled = selfLabelled(cluster, all);
   const ids = all.filter((id) => !unlabelled.includes(id));
   const { unready, cronJobRuns } = startWorkloads(cluster, ids, stubbedBy(stubs));
-  const isTried = (id: string): boolean => (manifests.length === 0 ? !isHelper(id) : ids.includes(id));
+  const isTried = (id: string): boolean =>
+    manifests.length === 0 ? !isKubeSystemWorkload(id) : ids.includes(id);
   const faults = twinFaultsOf(cluster);
   const unjudged = faults.map(({ id }) => id).filter((id) => manifests.length === 0 || isTried(id));
-  const watch = new Watch(cluster);
+  const watch = new AvailabilityMonitor(cluster);
   const { idle, isEmpty } = idleOf(cluster.recorded, ids);
   const past = { history: cluster.history, time: cluster.kernel.now };
   const scene = new SceneBuilder(cluster).snapshot();

@@ -1,5 +1,5 @@
 /** Decides whether a run could have reproduced a baseline entry. */
-import { variationsFor, type Asked, type Question } from "../../futures/questions";
+import { scenariosFor, type QuestionScene, type Question } from "../../futures/questions";
 import type { ScenarioKind, Violation } from "./findings";
 
 const QUESTION_OF: Readonly<Record<Exclude<ScenarioKind, "apply">, Question>> = {
@@ -17,13 +17,13 @@ const QUESTION_OF: Readonly<Record<Exclude<ScenarioKind, "apply">, Question>> = 
  */
 export function coveredEntries(
   baseline: readonly Violation[],
-  scene: Asked,
+  scene: QuestionScene,
   ran: readonly string[],
   skipped: readonly string[],
 ): readonly Violation[] {
   return baseline.filter(({ workload, future }) => {
     if (future === "apply") return true;
-    const all = variationsFor(QUESTION_OF[future], scene);
+    const all = scenariosFor(QUESTION_OF[future], scene);
     const relevant = all.filter(({ what }) => !("workload" in what) || what.workload === workload);
     return (
       !skipped.includes(workload) &&

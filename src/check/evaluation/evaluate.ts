@@ -1,6 +1,12 @@
 /** Evaluates scenario results against the policy. */
-import type { Finding, Future, Ground, Variation, What } from "../../futures/experiment";
-import { isRefused } from "../../futures/living/verdict";
+import type {
+  Finding,
+  ScenarioResult,
+  FindingReason,
+  Scenario,
+  ScenarioDescription,
+} from "../../futures/experiment";
+import { isReplacementBlocked } from "../../futures/living/verdict";
 import { byHarm } from "../../futures/rank";
 import { groupBy } from "../../shared/group-by";
 import { findingText, groundText } from "../../ui/i18n/futures";
@@ -19,7 +25,7 @@ export interface Policy {
 
 export interface EvaluatedScenario {
   readonly what: string;
-  readonly future: Future;
+  readonly future: ScenarioResult;
   readonly holds: boolean;
   /** The outcome and its reasons. */
   readonly sentences: readonly string[];
@@ -40,7 +46,7 @@ export function evaluateStartupFailure({ id, reasons }: StartupFailure, policy: 
   };
 }
 
-function kindOf(what: What): ScenarioKind {
+function kindOf(what: ScenarioDescription): ScenarioKind {
   if (what.key === "drain" || what.key === "restart" || what.key === "lose-pod") return what.key;
   return what.key === "lose" && what.zone !== undefined ? "lose-zone" : "lose";
 }
@@ -48,12 +54,12 @@ function kindOf(what: What): ScenarioKind {
 interface ExplainedViolation extends Omit<Violation, "future"> {
   /** Absent if the workload was unaffected, but had too few replicas from the start. */
   readonly finding?: Finding;
-  readonly grounds: readonly Ground[];
+  readonly grounds: readonly FindingReason[];
 }
 
 function* violationsIn(
-  what: What,
-  future: Future,
+  what: ScenarioDescription,
+  future: ScenarioResult,
   copies: ReadonlyMap<string, number>,
   policy: Policy,
 ): Generator<ExplainedViolation> {
@@ -83,7 +89,7 @@ function replicasAtEnd(ready: number, finding: Finding | undefined): number {
 /** The workload id for failures that no pod causes, such as an unreachable API. */
 const CLUSTER = "Cluster/kube-system/control-plane";
 
-function* blocking(what: What, future: Future): Generator<ExplainedViolation> {
+function* blocking(what: ScenarioDescription, future: ScenarioResult): Generator<ExplainedViolation> {
   const isRollout = what.key === "restart";
   const key = isRollout ? "halted" : future.finding.key === "refused" ? "refused" : "stuck";
   const blockers = Object.entries(future.blockers ?? {});
@@ -105,8 +111,8 @@ export interface SkippedScenario {
 
 /** Evaluates the scenarios that ran, and lists the others with the reason. */
 export function evaluateScenarios(
-  variations: readonly Variation[],
-  results: readonly (Future | undefined)[],
+  variations: readonly Scenario[],
+  results: readonly (ScenarioResult | undefined)[],
   copies: ReadonlyMap<string, number>,
   policy: Policy,
 ): { readonly evaluated: readonly EvaluatedScenario[]; readonly skipped: readonly SkippedScenario[] } {
@@ -123,8 +129,8 @@ export function evaluateScenarios(
 }
 
 function evaluateScenario(
-  { what }: Variation,
-  future: Future,
+  { what }: Scenario,
+  future: ScenarioResult,
   copies: ReadonlyMap<string, number>,
   policy: Policy,
 ): EvaluatedScenario {
@@ -168,10 +174,10 @@ function evaluateScenario(
 }
 
 /** Omits kube-system workloads, which are not under test. */
-const sentencesOf = (finding: Finding, grounds: readonly Ground[]): readonly string[] =>
+const sentencesOf = (finding: Finding, grounds: readonly FindingReason[]): readonly string[] =>
   [findingText(finding), ...grounds.filter(({ key }) => key !== "helpers").map(groundText)].map(asSentence);
 
-export function scenarioTitle(what: What): string {
+export function scenarioTitle(what: ScenarioDescription): string {
   switch (what.key) {
     case "lose":
       return `without ${what.zone ?? what.hosts.join(", ")}`;
@@ -192,9 +198,9 @@ export function scenarioTitle(what: What): string {
 
 export const asSentence = (text: string): string => (/[.!?”]$/.test(text) ? text : `${text}.`);
 
-const lacksCapacity = ({ finding, grounds }: Pick<Future, "finding" | "grounds">): boolean =>
+const lacksCapacity = ({ finding, grounds }: Pick<ScenarioResult, "finding" | "grounds">): boolean =>
   finding.key === "short-for-good" &&
-  grounds.some((ground) => ground.key === "why" && isRefused(ground.values.reason));
+  grounds.some((ground) => ground.key === "why" && isReplacementBlocked(ground.values.reason));
 
 /** Comparator: failed scenarios first, then by severity. */
 export const byVerdict = (a: EvaluatedScenario, b: EvaluatedScenario): number =>

@@ -1,5 +1,5 @@
 /** The usual fix for each finding, and the fields that it changes. The texts contain no user input. */
-import type { Ground } from "../../futures/experiment";
+import type { FindingReason } from "../../futures/experiment";
 import type { ReasonKey } from "../../scene/why/reasons";
 import type { Violation, WorkloadFinding } from "./findings";
 
@@ -73,7 +73,7 @@ const BUDGET = fix(
 /** @param hasSpare the workload has more replicas than its minimum */
 export function fixFor(
   { workload, future, kind }: Violation,
-  causes: readonly Ground[],
+  causes: readonly FindingReason[],
   hasSpare: boolean,
 ): Fix {
   const [type = ""] = workload.split("/");

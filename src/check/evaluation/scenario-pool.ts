@@ -1,10 +1,10 @@
 /** Runs scenarios in parallel, on the main thread and in worker threads. */
 import { fileURLToPath } from "node:url";
 import { isMainThread, parentPort, Worker, workerData } from "node:worker_threads";
-import { liveRollouts } from "../../futures/living/rollouts";
+import { runRolloutScenarios } from "../../futures/living/rollouts";
 import "../../late/whole";
-import type { Future, Variation } from "../../futures/experiment";
-import { liveFuture, type Past } from "../../futures/living/live";
+import type { ScenarioResult, Scenario } from "../../futures/experiment";
+import { runScenario, type BranchPoint } from "../../futures/living/live";
 import { isRecord } from "../../shared/record";
 import { keepTwin, twinNamed } from "../../sim/cluster/twin/twins";
 import { reportFault } from "../../worker/report-fault";
@@ -17,8 +17,8 @@ const TASK = "run scenarios";
 /** The input that all threads share. */
 interface Task {
   readonly task: typeof TASK;
-  readonly past: Past;
-  readonly variations: readonly Variation[];
+  readonly past: BranchPoint;
+  readonly variations: readonly Scenario[];
   /** Shared counters: claimed batches, and finished scenarios. */
   readonly counters: Int32Array;
   readonly twin: unknown;
@@ -27,7 +27,7 @@ interface Task {
 /** The result of the scenario with index `i`. */
 interface ThreadMessage {
   readonly i: number;
-  readonly future: Future;
+  readonly future: ScenarioResult;
 }
 
 function finish<T>(run: Generator<unknown, T, undefined>): T {
@@ -37,10 +37,10 @@ function finish<T>(run: Generator<unknown, T, undefined>): T {
   }
 }
 
-const isRollout = ({ what }: Variation): boolean => what.key === "restart";
+const isRollout = ({ what }: Scenario): boolean => what.key === "restart";
 
 /** A batch is the unit of work: all rollouts, or one other scenario. */
-const batchesOf = (variations: readonly Variation[]): readonly (readonly Variation[])[] =>
+const batchesOf = (variations: readonly Scenario[]): readonly (readonly Scenario[])[] =>
   [variations.filter(isRollout), ...variations.filter((one) => !isRollout(one)).map((one) => [one])].filter(
     (batch) => batch.length > 0,
   );
@@ -49,7 +49,7 @@ const batchesOf = (variations: readonly Variation[]): readonly (readonly Variati
 function runBatches({ past, variations, counters }: Task, emit: (message: ThreadMessage) => void): void {
   const batches = batchesOf(variations);
   const options = { onFault: reportFault };
-  const done = (future: Future, variation: Variation): void => {
+  const done = (future: ScenarioResult, variation: Scenario): void => {
     Atomics.add(counters, 1, 1);
     emit({ i: variations.indexOf(variation), future });
   };
@@ -58,8 +58,8 @@ function runBatches({ past, variations, counters }: Task, emit: (message: Thread
       const batch = batches[Atomics.add(counters, 0, 1)] ?? [];
       const [first] = batch;
       if (first === undefined) return;
-      if (isRollout(first)) finish(liveRollouts(past, batch, done, options));
-      else done(finish(liveFuture(past, first, undefined, options)), first);
+      if (isRollout(first)) finish(runRolloutScenarios(past, batch, done, options));
+      else done(finish(runScenario(past, first, undefined, options)), first);
     }
   } catch (error) {
     Atomics.store(counters, 0, variations.length);
@@ -73,12 +73,12 @@ function runBatches({ past, variations, counters }: Task, emit: (message: Thread
  * @returns the results in the order of the variations; undefined where a thread delivered none
  */
 export async function runScenarios(
-  past: Past,
-  variations: readonly Variation[],
+  past: BranchPoint,
+  variations: readonly Scenario[],
   threads: number,
   onProgress?: (started: number) => void,
-): Promise<readonly (Future | undefined)[]> {
-  const results: Future[] = [];
+): Promise<readonly (ScenarioResult | undefined)[]> {
+  const results: ScenarioResult[] = [];
   const collect = ({ i, future }: ThreadMessage): void => void (results[i] = future);
   const counters = new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT));
   const task: Task = {

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { draining } from "../../futures/questions";
+import { drainScenario } from "../../futures/questions";
 import { minimumOf } from "../input/min-replicas";
 import { parseTryOptions } from "../input/options";
 import { runCheck } from "../program";
@@ -30,7 +30,7 @@ it.each([
 
 it("lists a scenario without a result as not tried", () => {
   const policy: Policy = { minimumOf: (id) => minimumOf(id, []), baseline: [] };
-  expect(evaluateScenarios([draining("a")], [], new Map(), policy)).toMatchObject({
+  expect(evaluateScenarios([drainScenario("a")], [], new Map(), policy)).toMatchObject({
     evaluated: [],
     skipped: [{ what: "a drained" }],
   });

@@ -1,6 +1,12 @@
 /** Selects the scenarios that the flags request. */
-import type { Variation } from "../../futures/experiment";
-import { canLosePod, draining, losing, variationsFor, type Question } from "../../futures/questions";
+import type { Scenario } from "../../futures/experiment";
+import {
+  canLosePod,
+  drainScenario,
+  powerLossScenario,
+  scenariosFor,
+  type Question,
+} from "../../futures/questions";
 import { err, ok, type Result } from "../../shared/result";
 import type { TryOptions } from "../input/options";
 import type { Deployed } from "../environment/deploy";
@@ -16,7 +22,7 @@ const LOSSES: Readonly<Record<string, Question>> = {
 type Flags = Pick<TryOptions, "lose" | "drain" | "restart">;
 
 interface Selection {
-  readonly variations: readonly Variation[];
+  readonly variations: readonly Scenario[];
   readonly skipped: readonly SkippedScenario[];
 }
 
@@ -34,7 +40,7 @@ export function selectScenarios(deployed: Deployed, flags: Flags): Result<Select
   }
   if (!requested.ok) return requested;
   const broken = troubles.map(({ id }) => id);
-  const isBroken = ({ what }: Variation): boolean => "workload" in what && broken.includes(what.workload);
+  const isBroken = ({ what }: Scenario): boolean => "workload" in what && broken.includes(what.workload);
   const skipped = requested.value.filter(isBroken).map(({ what }) => what);
   if (flags.lose.includes("each-pod"))
     for (const workload of broken) {
@@ -54,20 +60,20 @@ export function selectScenarios(deployed: Deployed, flags: Flags): Result<Select
 function requestedScenarios(
   { scene, copies, isTried, troubles }: Deployed,
   { lose, drain, restart }: Flags,
-): Result<readonly Variation[], string> {
+): Result<readonly Scenario[], string> {
   const hosts = Object.values(scene.hosts).filter(({ kind }) => kind === "master" || kind === "worker");
-  const found: Variation[] = [];
+  const found: Scenario[] = [];
   for (const name of lose) {
     const question = Object.hasOwn(LOSSES, name) ? LOSSES[name] : undefined;
     const inZone = hosts.filter(({ zone }) => zone === name).map(({ id }) => id);
     if (question !== undefined) {
-      const all = variationsFor(question, scene).filter(
+      const all = scenariosFor(question, scene).filter(
         ({ what }) => what.key !== "lose-pod" || copies.has(what.workload),
       );
       if (all.length === 0) return err(`--lose ${name}: there is nothing of that kind in the cluster`);
       found.push(...all);
-    } else if (hosts.some(({ id }) => id === name)) found.push(losing([name]));
-    else if (inZone.length > 0) found.push(losing(inZone, name));
+    } else if (hosts.some(({ id }) => id === name)) found.push(powerLossScenario([name]));
+    else if (inZone.length > 0) found.push(powerLossScenario(inZone, name));
     else
       return err(
         `--lose ${name}: there is no such machine or zone, only ${hosts.map(({ id }) => id).join(", ")}`,
@@ -75,15 +81,15 @@ function requestedScenarios(
   }
   for (const name of drain) {
     if (name === "each") {
-      const all = variationsFor("drain worker", scene);
+      const all = scenariosFor("drain worker", scene);
       if (all.length === 0) return err("--drain each: there is no worker in the cluster");
       found.push(...all);
-    } else if (hosts.some(({ id }) => id === name)) found.push(draining(name));
+    } else if (hosts.some(({ id }) => id === name)) found.push(drainScenario(name));
     else
       return err(`--drain ${name}: there is no such machine, only ${hosts.map(({ id }) => id).join(", ")}`);
   }
   for (const name of restart) {
-    const all = variationsFor("restart workload", scene).filter(
+    const all = scenariosFor("restart workload", scene).filter(
       ({ what }) =>
         what.key === "restart" &&
         isTried(what.workload) &&

@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import type { Future } from "../../futures/experiment";
-import { liveFuture } from "../../futures/living/live";
-import { applicable, losing } from "../../futures/questions";
+import type { ScenarioResult } from "../../futures/experiment";
+import { runScenario } from "../../futures/living/live";
+import { applicableQuestion, powerLossScenario } from "../../futures/questions";
 import { Cluster } from "../../late/whole";
 import { SceneBuilder } from "../../scene/scene-builder";
 import { twinFaultsOf } from "../../scene/twin-check";
@@ -76,8 +76,8 @@ function booted(twin: Twin): Cluster {
   return cluster;
 }
 
-function without(host: string, { history, kernel }: Cluster): Future {
-  const life = liveFuture({ history, time: kernel.now }, losing([host]), 5 * SECOND);
+function without(host: string, { history, kernel }: Cluster): ScenarioResult {
+  const life = runScenario({ history, time: kernel.now }, powerLossScenario([host]), 5 * SECOND);
   for (;;) {
     const { done, value } = life.next();
     if (done === true) return value;
@@ -225,5 +225,5 @@ describe("what did not run", () => {
 
 it("a cluster without workers is asked about its masters", async () => {
   const scene = new SceneBuilder(booted(await twinOf(node("a", MASTER), pod("shop")))).snapshot();
-  expect(applicable("lose worker", scene)).toBe("lose master");
+  expect(applicableQuestion("lose worker", scene)).toBe("lose master");
 });

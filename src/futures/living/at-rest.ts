@@ -16,7 +16,8 @@ function mayRestart(cluster: Cluster, pod: Pod): boolean {
   const readyFor =
     cluster.kernel.now - changedAt(cluster, pod, podCondition(pod, "Ready")?.lastTransitionTime);
   return spec.containers.some(({ name, livenessProbe: probe }) => {
-    const { restartCount, state } = status.containerStatuses?.find((one) => one.name === name) ?? {};
+    const { restartCount, state } =
+      status.containerStatuses?.find((container) => container.name === name) ?? {};
     if (state?.running === undefined || restartCount !== 0) return true;
     if (probe === undefined) return false;
     const { initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3, timeoutSeconds = 1 } = probe;
@@ -34,12 +35,12 @@ export function memoryInUse({ kernel }: Cluster): number {
 }
 
 /** @param deadline when the scenario would end; later timers cannot affect it */
-export function isAtRest(cluster: Cluster, deadline: Micros): boolean {
+export function isSteadyState(cluster: Cluster, deadline: Micros): boolean {
   const { recorded, kernel } = cluster;
   if (kernel.faults.active.length > 0) return false;
-  const standing = standingOf(cluster);
+  const health = standingOf(cluster);
   const hosts = [...kernel.network.hosts.values()];
-  if (hosts.some((host) => silenceTimer(cluster, host, standing) !== undefined)) return false;
+  if (hosts.some((host) => silenceTimer(cluster, host, health) !== undefined)) return false;
   return [...recorded.pods.values()].every((pod) => {
     if (isMachinePart(pod) || isPodTerminal(pod)) return true;
     const node = pod.spec.nodeName ?? "";

@@ -6,9 +6,14 @@ import { restartLine } from "../../shared/kubectl-rollout";
 import { podCondition } from "../../sim/api/objects/meta";
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
-import { LENGTH, type Future, type Ground, type Variation } from "../experiment";
-import { typing } from "../questions";
-import { liveOn, type LifeOptions } from "./live";
+import {
+  DEFAULT_SCENARIO_DURATION,
+  type ScenarioResult,
+  type FindingReason,
+  type Scenario,
+} from "../experiment";
+import { scenarioShellCommand } from "../questions";
+import { runScenarioOn, type ScenarioRunOptions } from "./live";
 import { rolloutStateOf } from "./rollout-state";
 
 const hasSingleNodeDisk = ({ recorded }: Cluster, { metadata, spec }: Pod): boolean =>
@@ -21,7 +26,7 @@ const hasSingleNodeDisk = ({ recorded }: Cluster, { metadata, spec }: Pod): bool
   });
 
 /** The nodes that hold ReadWriteOnce disks of a Deployment whose new pods start before its old ones stop. */
-export function nodesToCordon(cluster: Cluster, { what }: Variation): readonly string[] {
+export function nodesToCordon(cluster: Cluster, { what }: Scenario): readonly string[] {
   if (what.key !== "restart") return [];
   const [kind, namespace, name] = what.workload.split("/");
   const { strategy, replicas } = cluster.recorded.deployments.get(`${namespace}/${name}`)?.spec ?? {};
@@ -34,14 +39,14 @@ export function nodesToCordon(cluster: Cluster, { what }: Variation): readonly s
 /** Returns the result only if the rollout hangs although its new pods were scheduled. */
 export function* runCordoned(
   cluster: Cluster,
-  variation: Variation,
+  variation: Scenario,
   hosts: readonly string[],
-  options?: LifeOptions,
-): Generator<Cluster, Future | undefined, undefined> {
-  const { what, length = LENGTH } = variation;
+  options?: ScenarioRunOptions,
+): Generator<Cluster, ScenarioResult | undefined, undefined> {
+  const { what, length = DEFAULT_SCENARIO_DURATION } = variation;
   if (what.key !== "restart") return undefined;
-  const command = typing(`kubectl cordon ${hosts.join(" ")} && ${restartLine(what.workload)}`);
-  const run = liveOn(
+  const command = scenarioShellCommand(`kubectl cordon ${hosts.join(" ")} && ${restartLine(what.workload)}`);
+  const run = runScenarioOn(
     cluster,
     cluster.kernel.now,
     { ...variation, steps: [{ after: 0, command }] },
@@ -56,7 +61,7 @@ export function* runCordoned(
     yield cluster;
   }
   const { undone, grounds, blockers } = step.value;
-  const note: Ground = { key: "cordoned", values: { hosts } };
+  const note: FindingReason = { key: "cordoned", values: { hosts } };
   const reasons = [...(blockers?.[what.workload] ?? []), note];
   return undone && { ...step.value, grounds: [...grounds, note], blockers: { [what.workload]: reasons } };
 }

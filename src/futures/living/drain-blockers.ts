@@ -8,7 +8,7 @@ import { workloadOf } from "../../scene/workload-views";
 import { controllerOf, isPodTerminal } from "../../sim/api/objects/meta";
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
-import type { Ground } from "../experiment";
+import type { FindingReason } from "../experiment";
 import { hasFailed, type CommandLog, type ShellRun } from "./command-log";
 
 export type DrainLog = Pick<CommandLog, "refusedEvictions"> & { readonly lines: readonly ShellRun[] };
@@ -24,7 +24,7 @@ const workloadsWith = ({ recorded }: Cluster, is: (pod: Pod) => boolean): Readon
   new Set([...recorded.pods.values()].filter(is).map((pod) => workloadOf(recorded, pod)));
 
 /** True if a drain is merely slow. A budget may hold a pod until another of the same workload has terminated. */
-export function waitsForGrace(cluster: Cluster, host: string, log: DrainLog): boolean {
+export function drainWaitsForGrace(cluster: Cluster, host: string, log: DrainLog): boolean {
   const ending = workloadsWith(cluster, (pod) => pod.spec.nodeName === host && isInGrace(cluster, pod));
   // An unschedulable replacement never frees the budget.
   const unplaced = workloadsWith(cluster, (pod) => !pod.spec.nodeName);
@@ -33,7 +33,7 @@ export function waitsForGrace(cluster: Cluster, host: string, log: DrainLog): bo
 }
 
 /** True if a rollout is merely slow: these kinds create the new pod only after the old one has terminated. */
-export const rollsAfterGrace = (cluster: Cluster, id: string): boolean =>
+export const rolloutWaitsForGrace = (cluster: Cluster, id: string): boolean =>
   /^(?:StatefulSet|DaemonSet)\//.test(id) && workloadsWith(cluster, (pod) => isInGrace(cluster, pod)).has(id);
 
 /** Without --force, kubectl evicts nothing from a node with such a pod. */
@@ -65,9 +65,9 @@ export function drainBlockers(
   cluster: Cluster,
   host: string,
   log: DrainLog,
-): Readonly<Record<string, readonly Ground[]>> {
+): Readonly<Record<string, readonly FindingReason[]>> {
   const source = sourceOf(cluster, undefined);
-  const found: Record<string, readonly Ground[]> = {};
+  const found: Record<string, readonly FindingReason[]> = {};
   for (const pod of cluster.recorded.pods.values()) {
     if (pod.spec.nodeName !== host) continue;
     const id = workloadOf(cluster.recorded, pod);

@@ -7,17 +7,17 @@ import { compareText } from "../../shared/compare";
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Command } from "../../sim/cluster/commands";
-import type { Fate, Step, What } from "../experiment";
+import type { WorkloadFault, ScenarioStep, ScenarioDescription } from "../experiment";
 import { deletePodCommand, drainCommand } from "../questions";
 import { RESTARTED_AT, rolloutStateOf } from "./rollout-state";
-import { change } from "./settings";
+import { patchWorkloadCommand } from "./settings";
 
 /** Increment and cap, in requests per second. */
-const MORE = 50;
+const TRAFFIC_STEP = 50;
 export const MAX_REQUEST_RATE = 1000;
 
 /** The workload's pods that are actually ready, sorted by name. */
-function working({ recorded, kernel: { network } }: Cluster, workload: string): readonly Pod[] {
+function readyPods({ recorded, kernel: { network } }: Cluster, workload: string): readonly Pod[] {
   const works = (pod: Pod): boolean => {
     const host = network.hosts.get(pod.spec.nodeName ?? "");
     return host !== undefined && actualOf(actualPods(host).get(hostUid(pod)), pod) === "ready";
@@ -28,8 +28,8 @@ function working({ recorded, kernel: { network } }: Cluster, workload: string): 
 }
 
 /** @returns no commands if the workload has no ready pod */
-function fateCommands(cluster: Cluster, workload: string, fate: Fate): readonly Command[] {
-  const pods = working(cluster, workload);
+function workloadFaultCommands(cluster: Cluster, workload: string, fault: WorkloadFault): readonly Command[] {
+  const pods = readyPods(cluster, workload);
   const count = new Map<string, number>();
   for (const { spec } of pods) count.set(spec.nodeName ?? "", (count.get(spec.nodeName ?? "") ?? 0) + 1);
   const hosts = [...count]
@@ -38,14 +38,14 @@ function fateCommands(cluster: Cluster, workload: string, fate: Fate): readonly 
   const [pod] = pods;
   const [host] = hosts;
   if (pod === undefined || host === undefined) return [];
-  switch (fate) {
+  switch (fault) {
     case "lost":
       return [{ type: "power-off", host }];
     case "renewed": {
       // The value must differ from that of an earlier scenario, or the template stays the same.
       const isRepeated = rolloutStateOf(cluster, workload).restartedAt?.startsWith("what-if") === true;
       const annotations = { [RESTARTED_AT]: isRepeated ? `what-if-${cluster.kernel.now}` : "what-if" };
-      return [change(workload, { template: { metadata: { annotations } } })];
+      return [patchWorkloadCommand(workload, { template: { metadata: { annotations } } })];
     }
     case "replaced":
       return [...hosts.map((): Command => ({ type: "add-worker" })), ...hosts.map(drainCommand)];
@@ -56,17 +56,24 @@ function fateCommands(cluster: Cluster, workload: string, fate: Fate): readonly 
     case "rushed": {
       const { requestsPerSecond } = cluster.machines.users.control;
       return [
-        { type: "set-traffic", requestsPerSecond: Math.min(MAX_REQUEST_RATE, requestsPerSecond + MORE) },
+        {
+          type: "set-traffic",
+          requestsPerSecond: Math.min(MAX_REQUEST_RATE, requestsPerSecond + TRAFFIC_STEP),
+        },
       ];
     }
   }
 }
 
-export function stepCommands(cluster: Cluster, what: What, step: Step): readonly Command[] {
-  if (!("command" in step)) return fateCommands(cluster, step.befalls, step.fate);
+export function stepCommands(
+  cluster: Cluster,
+  what: ScenarioDescription,
+  step: ScenarioStep,
+): readonly Command[] {
+  if (!("command" in step)) return workloadFaultCommands(cluster, step.befalls, step.fate);
   if (what.key !== "lose-pod") return [step.command];
   // With another seed, pods have other names.
-  const pods = working(cluster, what.workload);
+  const pods = readyPods(cluster, what.workload);
   const pod = pods.find(({ metadata }) => metadata.name === what.pod) ?? pods[0];
   return pod === undefined ? [] : [deletePodCommand(pod.metadata)];
 }

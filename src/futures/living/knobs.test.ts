@@ -3,33 +3,33 @@ import { expect, it } from "vitest";
 import { SceneBuilder } from "../../scene/scene-builder";
 import { SECOND } from "../../sim/kernel/time";
 import { World } from "../../sim/testing/world";
-import { KNOBS, type Future, type Knob } from "../experiment";
-import { turning, workloadsWith } from "../knobs";
-import { liveFuture } from "./live";
+import { KNOBS, type ScenarioResult, type Knob } from "../experiment";
+import { knobScenarios, workloadsWith } from "../knobs";
+import { runScenario } from "./live";
 
 const WEB = "Deployment/default/web";
 const world = new World({ masters: 1 });
 const scene = () => new SceneBuilder(world.cluster).snapshot();
 
 /** Runs a knob's first and last scenario. */
-function ends(knob: Knob): readonly Future[] {
+function runExtremes(knob: Knob): readonly ScenarioResult[] {
   const past = { history: world.cluster.history, time: world.now };
-  const variations = turning(knob, WEB, scene().workloads[WEB]);
+  const scenarios = knobScenarios(knob, WEB, scene().workloads[WEB]);
   // The autoscaler overwrites fewer than three replicas.
-  const first = knob === "replicas" ? variations.findIndex(({ id }) => id === "replicas 3") : 0;
+  const first = knob === "replicas" ? scenarios.findIndex(({ id }) => id === "replicas 3") : 0;
   return [first, -1].flatMap((at) => {
-    const variation = variations.at(at);
-    const life = variation && liveFuture(past, variation);
+    const variation = scenarios.at(at);
+    const life = variation && runScenario(past, variation);
     for (let step = life?.next(); step !== undefined; step = life?.next()) if (step.done) return step.value;
     return [];
   });
 }
 
 it("offers a knob only for workloads that have the setting", () => {
-  const askable = (): readonly Knob[] =>
+  const applicable = (): readonly Knob[] =>
     KNOBS.filter((knob) => workloadsWith(knob, scene().workloads).includes(WEB));
   // A hung replica is never restarted here, so its grace period has no effect.
-  expect(KNOBS.filter((knob) => !askable().includes(knob))).toEqual([
+  expect(KNOBS.filter((knob) => !applicable().includes(knob))).toEqual([
     "terminationGracePeriodSeconds",
     "averageUtilization",
   ]);
@@ -53,14 +53,14 @@ it("offers a knob only for workloads that have the setting", () => {
   const all = "/apis/autoscaling/v1/namespaces/default/horizontalpodautoscalers";
   expect(world.request({ method: "POST", path: all, body: autoscaler }).status).toBe(201);
   world.run(60 * SECOND);
-  expect(askable()).toEqual(KNOBS);
+  expect(applicable()).toEqual(KNOBS);
 });
 
 it.each(KNOBS)("%s changes the finding", (knob) => {
-  const [least, most] = ends(knob);
-  expect(least).toBeDefined();
-  expect([least?.finding.key, most?.finding.key]).not.toContain("not-run");
-  expect(least?.finding).not.toEqual(most?.finding);
+  const [lowest, highest] = runExtremes(knob);
+  expect(lowest).toBeDefined();
+  expect([lowest?.finding.key, highest?.finding.key]).not.toContain("not-run");
+  expect(lowest?.finding).not.toEqual(highest?.finding);
 });
 
 it("documents every knob in the README", () => {
@@ -71,6 +71,6 @@ it("documents every knob in the README", () => {
 
 it("includes exactly one baseline scenario per knob", () => {
   const view = scene().workloads[WEB];
-  const nows = KNOBS.map((knob) => turning(knob, WEB, view).filter(({ isNow }) => isNow).length);
+  const nows = KNOBS.map((knob) => knobScenarios(knob, WEB, view).filter(({ isNow }) => isNow).length);
   expect(nows).toEqual(KNOBS.map(() => 1));
 });

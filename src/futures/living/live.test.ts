@@ -5,17 +5,17 @@ import { SceneBuilder } from "../../scene/scene-builder";
 import { DEFAULT_CONFIG } from "../../sim/cluster/config";
 import { SECOND } from "../../sim/kernel/time";
 import { PageTerminal } from "../../sim/testing/page-terminal";
-import { LENGTH, type Future, type Variation } from "../experiment";
-import { turning } from "../knobs";
-import { variationsFor, type Question } from "../questions";
-import { liveFuture, type Past } from "./live";
-import { liveRollouts } from "./rollouts";
-import { isRefused } from "./verdict";
+import { DEFAULT_SCENARIO_DURATION, type ScenarioResult, type Scenario } from "../experiment";
+import { knobScenarios } from "../knobs";
+import { scenariosFor, type Question } from "../questions";
+import { runScenario, type BranchPoint } from "./live";
+import { runRolloutScenarios } from "./rollouts";
+import { isReplacementBlocked } from "./verdict";
 
 /** Runs the commands in a small cluster and lets it settle. */
 function after(...lines: readonly string[]): {
-  readonly past: Past;
-  readonly ask: (q: Question) => readonly Variation[];
+  readonly past: BranchPoint;
+  readonly ask: (q: Question) => readonly Scenario[];
 } {
   const cluster = new Cluster({ ...DEFAULT_CONFIG, masters: 1, workers: 2, workload: "none", traffic: 0 });
   cluster.boot();
@@ -29,13 +29,13 @@ function after(...lines: readonly string[]): {
   const scene = new SceneBuilder(cluster).snapshot();
   return {
     past: { history: cluster.history, time: cluster.kernel.now },
-    ask: (question) => variationsFor(question, scene),
+    ask: (question) => scenariosFor(question, scene),
   };
 }
 
-function live(past: Past, variation: Variation | undefined, length?: number): Future {
-  if (variation === undefined) throw new Error("there is no such future");
-  const life = liveFuture(past, variation, length);
+function simulate(past: BranchPoint, scenario: Scenario | undefined, length?: number): ScenarioResult {
+  if (scenario === undefined) throw new Error("there is no such future");
+  const life = runScenario(past, scenario, length);
   for (;;) {
     const { done, value } = life.next();
     if (done === true) return value;
@@ -43,7 +43,7 @@ function live(past: Past, variation: Variation | undefined, length?: number): Fu
 }
 
 /** Reduces a result to its non-numeric parts. */
-const told = ({ strip, finding, grounds }: Future): unknown => ({
+const summarize = ({ strip, finding, grounds }: ScenarioResult): unknown => ({
   fares: strip.map(({ fare }) => fare),
   finding: finding.key,
   names: "names" in finding.values ? finding.values.names : undefined,
@@ -76,18 +76,18 @@ it("reports which workloads a machine failure affects, for how long and why", ()
     "kubectl create deployment two --image=nginx --port=80 --replicas=2",
     "kubectl expose deployment two",
   );
-  const futures = ask("lose worker").map((variation) => live(past, variation));
-  const hasOne = futures.find(({ least }) => least[one] === 0);
-  const hasNot = futures.find((future) => future !== hasOne);
+  const results = ask("lose worker").map((scenario) => simulate(past, scenario));
+  const hasOne = results.find(({ least }) => least[one] === 0);
+  const hasNot = results.find((result) => result !== hasOne);
   expect(hasOne?.least).toMatchObject({ [one]: 0, [two]: 1 });
   // Requests still go to the lost pod until the node is marked unreachable.
-  expect(hasOne && told(hasOne)).toEqual({
+  expect(hasOne && summarize(hasOne)).toEqual({
     fares: ["declared", "gone", "declared"],
     finding: "gone",
     names: [one],
     grounds: expect.arrayContaining(["one-copy", "others"]),
   });
-  expect(hasNot && told(hasNot)).toEqual({
+  expect(hasNot && summarize(hasNot)).toEqual({
     fares: ["declared", "failing", "fewer", "declared"],
     finding: "short",
     names: [two],
@@ -95,7 +95,9 @@ it("reports which workloads a machine failure affects, for how long and why", ()
   });
 
   // A shorter toleration brings a replacement sooner.
-  const [later, atOnce] = turning("tolerationSeconds", one).map((variation) => () => live(past, variation));
+  const [later, atOnce] = knobScenarios("tolerationSeconds", one).map(
+    (scenario) => () => simulate(past, scenario),
+  );
   const ends = [atOnce, later].map((lived) => lived?.().strip.at(-1));
   expect(ends).toEqual([
     { fare: "declared", from: expect.any(Number) },
@@ -104,7 +106,7 @@ it("reports which workloads a machine failure affects, for how long and why", ()
   expect((ends[1]?.from ?? 0) - (ends[0]?.from ?? 0)).toBeGreaterThan(20 * SECOND);
 
   // Replaying the history gives the same hash.
-  const { entries = [], hash, restsFrom = LENGTH } = hasOne ?? {};
+  const { entries = [], hash, restsFrom = DEFAULT_SCENARIO_DURATION } = hasOne ?? {};
   const again = Cluster.replay({ ...past.history, entries, checkpoints: [] }, past.time + restsFrom);
   expect(again.hash()).toBe(hash);
 });
@@ -115,14 +117,14 @@ it("reports drain blockers and pods that are not replaced", () => {
     "kubectl create poddisruptionbudget all --selector=app=two --min-available=2",
     "kubectl run alone --image=nginx",
   );
-  const drains = ask("drain worker").map((variation) => live(past, variation, 60 * SECOND));
+  const drains = ask("drain worker").map((scenario) => simulate(past, scenario, 60 * SECOND));
   const said = drains.map(({ finding: { key }, grounds: [ground] }) => [key, JSON.stringify(ground)]);
   expect(said.toSorted(([a = ""], [b = ""]) => compareText(a, b))).toEqual([
     ["refused", expect.stringContaining("declare no controller")],
     ["stuck", expect.stringContaining("disruption budget")],
   ]);
 
-  const deaths = ask("lose worker").map((variation) => told(live(past, variation)));
+  const deaths = ask("lose worker").map((scenario) => summarize(simulate(past, scenario)));
   const lost = { finding: "gone-for-good", names: ["Pod/default/alone"] };
   expect(deaths).toContainEqual(
     expect.objectContaining({ ...lost, grounds: expect.arrayContaining(["unkept"]) }),
@@ -130,10 +132,16 @@ it("reports drain blockers and pods that are not replaced", () => {
 
   // A system workload becomes the headline finding when it is the scenario's target.
   const helper = ask("lose-pod workload").find(({ id }) => id.endsWith("/metrics-server"));
-  expect(told(live(past, helper, 60 * SECOND))).toMatchObject({ finding: "gone", grounds: ["one-copy"] });
+  expect(summarize(simulate(past, helper, 60 * SECOND))).toMatchObject({
+    finding: "gone",
+    grounds: ["one-copy"],
+  });
 
   const [master] = ask("lose master");
-  expect(told(live(past, master, 60 * SECOND))).toMatchObject({ fares: ["declared"], finding: "frozen" });
+  expect(summarize(simulate(past, master, 60 * SECOND))).toMatchObject({
+    fares: ["declared"],
+    finding: "frozen",
+  });
 });
 
 it("loses a single replica for minutes on a frozen machine, and for seconds on a full disk", () => {
@@ -142,12 +150,16 @@ it("loses a single replica for minutes on a frozen machine, and for seconds on a
     "kubectl create deployment shop --image=nginx:1.27 && kubectl rollout status deployment shop",
     "kubectl uncordon worker-2",
   );
-  const missed = ({ finding }: Future): number => (finding.key === "gone" ? finding.values.time / SECOND : 0);
+  const missed = ({ finding }: ScenarioResult): number =>
+    finding.key === "gone" ? finding.values.time / SECOND : 0;
   const [worker, , master] = ask("freeze machine");
-  expect(missed(live(past, worker, 420 * SECOND))).toBeGreaterThan(300);
-  expect(told(live(past, master, 60 * SECOND))).toMatchObject({ fares: ["declared"], finding: "frozen" });
-  const evicted = live(past, ask("fill-disk machine")[0], 180 * SECOND);
-  expect(told(evicted)).toMatchObject({ fares: ["declared", "gone", "declared"] });
+  expect(missed(simulate(past, worker, 420 * SECOND))).toBeGreaterThan(300);
+  expect(summarize(simulate(past, master, 60 * SECOND))).toMatchObject({
+    fares: ["declared"],
+    finding: "frozen",
+  });
+  const evicted = simulate(past, ask("fill-disk machine")[0], 180 * SECOND);
+  expect(summarize(evicted)).toMatchObject({ fares: ["declared", "gone", "declared"] });
   expect(missed(evicted)).toBeLessThan(60);
 });
 
@@ -155,9 +167,9 @@ it("explains why losing one of three masters has no effect", () => {
   const cluster = new Cluster({ ...DEFAULT_CONFIG, masters: 3, workers: 1, workload: "none", traffic: 0 });
   cluster.boot();
   cluster.kernel.runUntil(60 * SECOND);
-  const [master] = variationsFor("lose master", new SceneBuilder(cluster).snapshot());
-  const future = live({ history: cluster.history, time: cluster.kernel.now }, master, 60 * SECOND);
-  expect(told(future)).toMatchObject({ finding: "nothing", grounds: ["other-masters"] });
+  const [master] = scenariosFor("lose master", new SceneBuilder(cluster).snapshot());
+  const result = simulate({ history: cluster.history, time: cluster.kernel.now }, master, 60 * SECOND);
+  expect(summarize(result)).toMatchObject({ finding: "nothing", grounds: ["other-masters"] });
 });
 
 it("does not blame a machine for self-failing replicas, and names the pod that blocks a drain", () => {
@@ -170,11 +182,11 @@ it("does not blame a machine for self-failing replicas, and names the pod that b
     "kubectl create deployment slow --image=busybox --replicas=2 -- sleep 1d",
     patch("slow", { terminationGracePeriodSeconds: 900 }),
   );
-  expect(live(past, ask("lose worker")[0], 60 * SECOND)).toMatchObject({
+  expect(simulate(past, ask("lose worker")[0], 60 * SECOND)).toMatchObject({
     finding: { key: "gone-for-good", values: { names: ["Deployment/default/tired"] } },
   });
   const [drain] = ask("drain worker").map((one) => ({ ...one, only: ["Deployment/default/slow"] }));
-  expect(live(past, drain, 60 * SECOND)).toMatchObject({
+  expect(simulate(past, drain, 60 * SECOND)).toMatchObject({
     finding: { key: "nothing" },
     grounds: [
       { key: "drains-on" },
@@ -188,7 +200,7 @@ it("reports co-located replicas only if they were co-located", () => {
     "kubectl create deployment frail --image=busybox --replicas=2 -- sh -c 'sleep 100; exit 1'",
   );
   const [lost] = ask("lose worker");
-  const { finding, grounds } = live(past, lost, 180 * SECOND);
+  const { finding, grounds } = simulate(past, lost, 180 * SECOND);
   expect([finding.key, grounds.some(({ key }) => key === "together")]).toEqual(["gone", false]);
 });
 
@@ -198,7 +210,7 @@ it("counts only the replicas still missing at the end", () => {
     // Three pods are lost with the machine, but still count against the quota.
     "kubectl create quota few --hard=count/pods=8",
   );
-  const { finding } = live(past, ask("lose worker")[0]);
+  const { finding } = simulate(past, ask("lose worker")[0]);
   expect(finding).toMatchObject({ key: "short-for-good", values: { missing: 1 } });
 });
 
@@ -235,17 +247,17 @@ it("reports rollouts that stall or cause downtime", () => {
     "kubectl create deployment held --image=nginx",
     "kubectl rollout pause deployment held",
   );
-  const futures = ask("restart workload")
+  const results = ask("restart workload")
     .filter(({ id }) => id.includes("/default/"))
-    .map((variation) => live(past, variation, 120 * SECOND));
-  const found = futures.map(({ id, finding, grounds }) => [id, finding.key, grounds[0]?.key]);
+    .map((scenario) => simulate(past, scenario, 120 * SECOND));
+  const found = results.map(({ id, finding, grounds }) => [id, finding.key, grounds[0]?.key]);
   expect(found.toSorted(([a = ""], [b = ""]) => compareText(a, b))).toEqual([
     ["restart Deployment/default/apart", "halted", "why"],
     ["restart Deployment/default/held", "not-run", "paused"],
     ["restart Deployment/default/swapped", "gone", "ended-first"],
     ["restart StatefulSet/default/fine", "short", "fails"],
   ]);
-  const halted = futures.filter(({ undone }) => undone);
+  const halted = results.filter(({ undone }) => undone);
   expect(halted.map(({ id }) => id)).toEqual([found[0]?.[0]]);
   // The waiting pod is visible by then.
   expect(halted[0]?.worstAt).toBeGreaterThan(5 * SECOND);
@@ -276,22 +288,22 @@ it("gives rollouts the same verdicts in a shared run as in separate runs", () =>
     workload("StatefulSet", "peers", { replicas: 2 }),
     `kubectl patch service peers -p '{"spec":{"publishNotReadyAddresses":true}}'`,
   );
-  const variations = ask("restart workload").filter(({ id }) => id.includes("/default/"));
-  const futures: Future[] = [];
-  Array.from(liveRollouts(past, variations, (future) => futures.push(future)));
-  const verdict = ({ finding, least, undone }: Future) => [finding.key, least, undone];
-  expect(futures.map(verdict)).toEqual(variations.map((variation) => verdict(live(past, variation))));
-  const of = (name: string): Future => futures.find(({ id }) => id.endsWith(name))!;
+  const scenarios = ask("restart workload").filter(({ id }) => id.includes("/default/"));
+  const results: ScenarioResult[] = [];
+  Array.from(runRolloutScenarios(past, scenarios, (result) => results.push(result)));
+  const verdict = ({ finding, least, undone }: ScenarioResult) => [finding.key, least, undone];
+  expect(results.map(verdict)).toEqual(scenarios.map((scenario) => verdict(simulate(past, scenario))));
+  const of = (name: string): ScenarioResult => results.find(({ id }) => id.endsWith(name))!;
   for (const name of ["edge", "two"]) expect(of(name)).toMatchObject({ finding: { key: "gone" }, begins: 0 });
-  expect(told(of("peers"))).toMatchObject({ finding: "short", grounds: [] });
-  expect(futures.some(({ begins }) => begins > 0)).toBe(true);
+  expect(summarize(of("peers"))).toMatchObject({ finding: "short", grounds: [] });
+  expect(results.some(({ begins }) => begins > 0)).toBe(true);
   expect(of("one").restsFrom).toBeLessThan(120 * SECOND);
 });
 
 it("does not stop early while a delayed liveness probe may still fail", () => {
   const livenessProbe = { tcpSocket: { port: 81 }, initialDelaySeconds: 120 };
   const { past, ask } = after(workload("Deployment", "one", {}, {}, { livenessProbe }));
-  expect(live(past, ask("restart workload")[0], 200 * SECOND).restsFrom).toBeUndefined();
+  expect(simulate(past, ask("restart workload")[0], 200 * SECOND).restsFrom).toBeUndefined();
 });
 
 it("distinguishes a slow drain from a stuck one, and reports an unschedulable replica", () => {
@@ -302,10 +314,12 @@ it("distinguishes a slow drain from a stuck one, and reports an unschedulable re
     workload("Deployment", "one", { replicas: 2 }, { terminationGracePeriodSeconds: 900 }, { lifecycle }),
     workload("Deployment", "two", { replicas: 2 }, { topologySpreadConstraints }),
   );
-  const { undone, grounds } = live(past, ask("drain worker")[0], 60 * SECOND);
+  const { undone, grounds } = simulate(past, ask("drain worker")[0], 60 * SECOND);
   expect(undone).toBeUndefined();
   expect(grounds.map(({ key }) => key)).toContain("drains-on");
-  expect(grounds.some((ground) => ground.key === "why" && isRefused(ground.values.reason))).toBe(true);
+  expect(grounds.some((ground) => ground.key === "why" && isReplacementBlocked(ground.values.reason))).toBe(
+    true,
+  );
 });
 
 it("accepts a rollout slowed by a grace period, but not a permanently blocking budget", () => {
@@ -317,9 +331,9 @@ it("accepts a rollout slowed by a grace period, but not a permanently blocking b
     "kubectl create pdb one --selector=app=one --max-unavailable=1",
     workload("StatefulSet", "store", { replicas: 2 }, slow, { lifecycle }),
   );
-  expect(Object.keys(live(past, ask("drain worker")[0], 30 * SECOND).blockers ?? {})).toEqual([one]);
+  expect(Object.keys(simulate(past, ask("drain worker")[0], 30 * SECOND).blockers ?? {})).toEqual([one]);
   const rollout = ask("restart workload").find(({ id }) => id.endsWith("store"));
-  expect(live(past, rollout, 30 * SECOND).undone).toBeUndefined();
+  expect(simulate(past, rollout, 30 * SECOND).undone).toBeUndefined();
 });
 
 it.each([
@@ -328,5 +342,5 @@ it.each([
 ])("stops early only without a pending timer: %s", (script, stopsEarly) => {
   const command = ["sh", "-c", `nginx -g "daemon off;" & ${script}`];
   const { past, ask } = after(workload("Deployment", "one", {}, {}, { command }));
-  expect(live(past, ask("restart workload")[0], 170 * SECOND).restsFrom !== undefined).toBe(stopsEarly);
+  expect(simulate(past, ask("restart workload")[0], 170 * SECOND).restsFrom !== undefined).toBe(stopsEarly);
 });

@@ -4,10 +4,16 @@ import { SceneBuilder } from "../../scene/scene-builder";
 import { DEFAULT_CONFIG } from "../../sim/cluster/config";
 import { SECOND } from "../../sim/kernel/time";
 import { PageTerminal } from "../../sim/testing/page-terminal";
-import type { Future, Knob, Variation } from "../experiment";
-import { turning } from "../knobs";
-import { draining, losing, typing, variationsFor, type Question } from "../questions";
-import { liveOn } from "./live";
+import type { ScenarioResult, Knob, Scenario } from "../experiment";
+import { knobScenarios } from "../knobs";
+import {
+  drainScenario,
+  powerLossScenario,
+  scenarioShellCommand,
+  scenariosFor,
+  type Question,
+} from "../questions";
+import { runScenarioOn } from "./live";
 
 // The tests share one cluster, and run in order.
 const cluster = new Cluster({ ...DEFAULT_CONFIG, workload: "none", traffic: 0, masters: 1, workers: 2 });
@@ -47,20 +53,20 @@ function denying(operation: string, resource: string, body: () => void): void {
   shell("kubectl delete validatingadmissionpolicy,validatingadmissionpolicybinding deny");
 }
 
-function run(variation: Variation): Future {
-  const steps = liveOn(cluster, cluster.kernel.now, variation, 30 * SECOND);
+function run(variation: Scenario): ScenarioResult {
+  const steps = runScenarioOn(cluster, cluster.kernel.now, variation, 30 * SECOND);
   for (let step = steps.next(); ; step = steps.next()) if (step.done) return step.value;
 }
 
-function reasonOf(variation: Variation): string {
+function reasonOf(variation: Scenario): string {
   const { finding, grounds } = run(variation);
   return finding.key === "not-run" ? grounds[0]!.key : "ran";
 }
 
-const scenario = (question: Question, target: string): Variation =>
-  variationsFor(question, new SceneBuilder(cluster).snapshot()).find(({ id }) => id.endsWith(target))!;
-const restart = (id: string): Variation => scenario("restart workload", id);
-const setting = (knob: Knob, id: string): Variation => turning(knob, id)[1]!;
+const scenario = (question: Question, target: string): Scenario =>
+  scenariosFor(question, new SceneBuilder(cluster).snapshot()).find(({ id }) => id.endsWith(target))!;
+const restart = (id: string): Scenario => scenario("restart workload", id);
+const setting = (knob: Knob, id: string): Scenario => knobScenarios(knob, id)[1]!;
 const web = workload("Deployment", "web", { replicas: 2 });
 
 describe("rollouts", () => {
@@ -88,7 +94,7 @@ describe("rollouts", () => {
   });
 
   it("renews the same Deployment twice", () => {
-    const renew = turning("maxUnavailable", web)[0]!;
+    const renew = knobScenarios("maxUnavailable", web)[0]!;
     expect([reasonOf(renew), reasonOf(renew)]).toEqual(["ran", "ran"]);
   });
 
@@ -96,7 +102,7 @@ describe("rollouts", () => {
     const id = workload("Deployment", "brief", { progressDeadlineSeconds: 10 });
     denying("CREATE", "pods", () => {
       expect(run(restart(id)).finding.key).toBe("halted");
-      expect(reasonOf(turning("maxUnavailable", id)[0]!)).toBe("none-replaced");
+      expect(reasonOf(knobScenarios("maxUnavailable", id)[0]!)).toBe("none-replaced");
     });
   });
 });
@@ -124,13 +130,13 @@ it("skips a replica count that an autoscaler overwrites", () => {
 });
 
 it("skips a lesson's command that fails", () => {
-  const steps = [{ after: 0, command: typing("kubectl delete deployment absent") }];
+  const steps = [{ after: 0, command: scenarioShellCommand("kubectl delete deployment absent") }];
   expect(reasonOf({ id: "lesson", what: { key: "told", text: "" }, steps })).toBe("command-failed");
 });
 
 it("skips a drain whose cordon is refused", () => {
   denying("UPDATE", "nodes", () =>
-    expect(reasonOf({ ...draining("worker-1"), only: [] })).toBe("not-cordoned"),
+    expect(reasonOf({ ...drainScenario("worker-1"), only: [] })).toBe("not-cordoned"),
   );
 });
 
@@ -139,7 +145,7 @@ it("gives each workload that blocks a drain its own refusal", () => {
   const [tight, twice] = [workload("Deployment", "tight"), workload("Deployment", "twice")];
   for (const [i, app] of ["tight", "twice", "twice"].entries())
     shell(`kubectl create pdb budget-${i} --selector=app=${app} --min-available=1`);
-  expect(run(draining("worker-1")).blockers).toEqual({
+  expect(run(drainScenario("worker-1")).blockers).toEqual({
     [tight]: [{ key: "said", values: { text: expect.stringMatching(/^Cannot evict pod/) } }],
     [twice]: [{ key: "said", values: { text: expect.stringContaining("more than one") } }],
   });
@@ -147,7 +153,7 @@ it("gives each workload that blocks a drain its own refusal", () => {
 
 it("skips a fault that is already in effect, and a restart without an API server", () => {
   const rollout = restart(web);
-  for (const fault of [scenario("fill-disk machine", "worker-1"), losing(["master-1"])])
+  for (const fault of [scenario("fill-disk machine", "worker-1"), powerLossScenario(["master-1"])])
     expect([reasonOf(fault), reasonOf(fault)]).toEqual(["ran", "already-so"]);
   expect(run(rollout).finding.key).toBe("not-run");
 });

@@ -1,13 +1,21 @@
 /** Detects scenarios whose setting or fault did not take effect. Their availability proves nothing. */
 import type { Cluster } from "../../sim/cluster/cluster";
-import type { Future, Ground, Knob, Setting, Step, Variation, What } from "../experiment";
+import type {
+  ScenarioResult,
+  FindingReason,
+  Knob,
+  KnobSetting,
+  ScenarioStep,
+  Scenario,
+  ScenarioDescription,
+} from "../experiment";
 import { hasFailed, type CommandLog } from "./command-log";
 import { MAX_REQUEST_RATE } from "./fates";
 import { replacedCount, rolloutStateOf, type RolloutState } from "./rollout-state";
 
-type Verdict = Pick<Future, "strip" | "finding" | "grounds" | "least" | "worstAt" | "undone">;
+type Verdict = Pick<ScenarioResult, "strip" | "finding" | "grounds" | "least" | "worstAt" | "undone">;
 
-export const notRun = (reason: Ground): Verdict => ({
+export const notRun = (reason: FindingReason): Verdict => ({
   strip: [],
   finding: { key: "not-run", values: {} },
   grounds: [reason],
@@ -22,18 +30,23 @@ const TEMPLATE_KNOBS: ReadonlySet<Knob> = new Set([
   "terminationGracePeriodSeconds",
 ]);
 
-function requestFailure({ errors: [text], pendingRequests, applied }: CommandLog): Ground | undefined {
+function requestFailure({ errors: [text], pendingRequests, applied }: CommandLog): FindingReason | undefined {
   if (text !== undefined) return { key: "command-failed", values: { text } };
   if (pendingRequests > 0) return { key: "no-response", values: {} };
   return applied === 0 ? { key: "no-target", values: {} } : undefined;
 }
 
-function shellFailure({ lines }: CommandLog): Ground | undefined {
+function shellFailure({ lines }: CommandLog): FindingReason | undefined {
   const line = lines.find(hasFailed);
   return line && { key: "command-failed", values: { text: line.lastError || `exit ${line.code}` } };
 }
 
-function strategyBlock({ isPaused, isOnDelete, partition, replicas = 1 }: RolloutState): Ground | undefined {
+function strategyBlock({
+  isPaused,
+  isOnDelete,
+  partition,
+  replicas = 1,
+}: RolloutState): FindingReason | undefined {
   if (isPaused) return { key: "paused", values: {} };
   if (isOnDelete) return { key: "on-delete", values: {} };
   return partition > 0 && partition >= replicas ? { key: "partition", values: { partition } } : undefined;
@@ -41,11 +54,11 @@ function strategyBlock({ isPaused, isOnDelete, partition, replicas = 1 }: Rollou
 
 /** Returns why a setting is not in effect after it has had time to settle. */
 export function settingFailure(
-  { knob, value }: Setting,
+  { knob, value }: KnobSetting,
   log: CommandLog,
   before: RolloutState,
   after: RolloutState,
-): Ground | undefined {
+): FindingReason | undefined {
   const { replicas = value, partition } = after;
   const failure = requestFailure(log);
   if (failure !== undefined) return failure;
@@ -59,10 +72,10 @@ export function settingFailure(
 }
 
 /** The workload whose pods the scenario replaces, if any. */
-export const rolloutTarget = (what: What): string | undefined =>
+export const rolloutTarget = (what: ScenarioDescription): string | undefined =>
   what.key === "restart" || (what.key === "set" && what.fate === "renewed") ? what.workload : undefined;
 
-function isInEffect({ kernel, machines }: Cluster, step: Step): boolean {
+function isInEffect({ kernel, machines }: Cluster, step: ScenarioStep): boolean {
   if (!("command" in step))
     return step.fate === "rushed" && machines.users.control.requestsPerSecond >= MAX_REQUEST_RATE;
   const { command } = step;
@@ -77,9 +90,9 @@ function isInEffect({ kernel, machines }: Cluster, step: Step): boolean {
 /** Returns why a scenario cannot run, if that is known before it starts. */
 export function preconditionFailure(
   cluster: Cluster,
-  { steps }: Variation,
+  { steps }: Scenario,
   rollout: RolloutState | undefined,
-): Ground | undefined {
+): FindingReason | undefined {
   if (steps.length > 0 && steps.every((step) => isInEffect(cluster, step)))
     return { key: "already-so", values: {} };
   return rollout && strategyBlock(rollout);
@@ -90,7 +103,7 @@ function rolloutFailure(
   before: RolloutState,
   after: RolloutState,
   verdict: Verdict,
-): Ground | undefined {
+): FindingReason | undefined {
   const isRunning = log.lines.some(({ code }) => code === undefined);
   if (after.restartedAt === before.restartedAt)
     return shellFailure(log) ?? { key: isRunning ? "no-response" : "none-replaced", values: {} };
@@ -103,11 +116,11 @@ function rolloutFailure(
 /** Returns why a finished scenario did not inject its fault. `before` is the initial state of its rollout target. */
 export function injectionFailure(
   cluster: Cluster,
-  { what, steps }: Variation,
+  { what, steps }: Scenario,
   log: CommandLog,
   before: RolloutState | undefined,
   verdict: Verdict,
-): Ground | undefined {
+): FindingReason | undefined {
   if (steps.length === 0) return undefined;
   // A lesson's command may fail because of the damage that an earlier one did.
   if (what.key === "told")

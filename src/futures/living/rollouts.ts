@@ -3,12 +3,12 @@ import { SceneBuilder } from "../../scene/scene-builder";
 import { workloadOf } from "../../scene/workload-views";
 import type { Pod } from "../../sim/api/types";
 import { Cluster } from "../../sim/cluster/cluster";
-import { LENGTH, type Future, type Variation } from "../experiment";
+import { DEFAULT_SCENARIO_DURATION, type ScenarioResult, type Scenario } from "../experiment";
 import { nodesToCordon, runCordoned } from "./cordoned-rollout";
-import { liveOn, type LifeOptions, type Past } from "./live";
+import { runScenarioOn, type ScenarioRunOptions, type BranchPoint } from "./live";
 
 /** True if the pod's result depends on pod placement, which earlier rollouts change. */
-const dependsOnPlace = ({ spec }: Pod): boolean =>
+const dependsOnPlacement = ({ spec }: Pod): boolean =>
   (spec.volumes ?? []).some((volume) => volume.persistentVolumeClaim ?? volume.ephemeral) ||
   spec.containers.some(({ ports = [] }) => ports.some(({ hostPort }) => hostPort)) ||
   (spec.topologySpreadConstraints ?? []).some(
@@ -20,7 +20,7 @@ const dependsOnPlace = ({ spec }: Pod): boolean =>
   );
 
 /** Once a worker is more than half full, placement matters for every workload. */
-const hasRoom = (cluster: Cluster): boolean =>
+const hasSpareCapacity = (cluster: Cluster): boolean =>
   Object.values(new SceneBuilder(cluster).snapshot().hosts).every(
     ({ kind, node, cpuMilli, memoryBytes }) =>
       kind !== "worker" ||
@@ -28,11 +28,11 @@ const hasRoom = (cluster: Cluster): boolean =>
       (2 * node.cpuRequestedMilli <= cpuMilli && 2 * node.memoryRequestedBytes <= memoryBytes),
   );
 
-export function* liveRollouts(
-  past: Past,
-  variations: readonly Variation[],
-  tell: (future: Future, variation: Variation) => void,
-  options?: LifeOptions,
+export function* runRolloutScenarios(
+  past: BranchPoint,
+  scenarios: readonly Scenario[],
+  onResult: (result: ScenarioResult, scenario: Scenario) => void,
+  options?: ScenarioRunOptions,
 ): Generator<Cluster, void, undefined> {
   const initial = yield* Cluster.relive(past.history, past.time, options);
   const unused = [initial];
@@ -42,23 +42,29 @@ export function* liveRollouts(
   let shared: Cluster | undefined;
   const { recorded } = initial;
   recorded.refresh();
-  const isRoomy = variations.length > 1 && hasRoom(initial);
-  const plans = variations.map((variation) => ({ variation, cordon: nodesToCordon(initial, variation) }));
+  const hasCapacity = scenarios.length > 1 && hasSpareCapacity(initial);
+  const plans = scenarios.map((scenario) => ({
+    variation: scenario,
+    cordon: nodesToCordon(initial, scenario),
+  }));
   const placed = new Set(
-    [...recorded.pods.values()].filter(dependsOnPlace).map((pod) => workloadOf(recorded, pod)),
+    [...recorded.pods.values()].filter(dependsOnPlacement).map((pod) => workloadOf(recorded, pod)),
   );
-  for (const { variation, cordon } of plans) {
-    const { what, length = LENGTH } = variation;
-    let future: Future | undefined;
-    if (cordon.length > 0) future = yield* runCordoned(yield* freshCluster(), variation, cordon, options);
-    else if (isRoomy && what.key === "restart" && !placed.has(what.workload)) {
+  for (const { variation: scenario, cordon } of plans) {
+    const { what, length = DEFAULT_SCENARIO_DURATION } = scenario;
+    let result: ScenarioResult | undefined;
+    if (cordon.length > 0) result = yield* runCordoned(yield* freshCluster(), scenario, cordon, options);
+    else if (hasCapacity && what.key === "restart" && !placed.has(what.workload)) {
       shared ??= yield* freshCluster();
-      future = yield* liveOn(shared, past.time, variation, length, options);
-      if (future.restsFrom === undefined) shared = undefined;
+      result = yield* runScenarioOn(shared, past.time, scenario, length, options);
+      if (result.restsFrom === undefined) shared = undefined;
       // Rerun a failing scenario in isolation, so that its saved history contains nothing else.
-      const isWell = !future.undone && ["nothing", "short", "not-run"].includes(future.finding.key);
-      if (!isWell && future.begins > 0) future = undefined;
+      const passed = !result.undone && ["nothing", "short", "not-run"].includes(result.finding.key);
+      if (!passed && result.begins > 0) result = undefined;
     }
-    tell(future ?? (yield* liveOn(yield* freshCluster(), past.time, variation, length, options)), variation);
+    onResult(
+      result ?? (yield* runScenarioOn(yield* freshCluster(), past.time, scenario, length, options)),
+      scenario,
+    );
   }
 }

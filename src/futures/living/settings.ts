@@ -3,12 +3,12 @@ import { autoscalerOf, budgetOf } from "../../scene/given";
 import type { Container, Deployment, Probe, StatefulSet, Toleration } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Command, HttpRequestSpec } from "../../sim/cluster/commands";
-import { UNNAMED, type Setting } from "../experiment";
+import { PLACEHOLDER_COMMAND_ID, type KnobSetting } from "../experiment";
 
 /** Every pod tolerates these taints for a limited time. */
-const GONE = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"];
+const NODE_FAILURE_TAINTS = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"];
 
-const http = (request: HttpRequestSpec): Command => ({ type: "http", id: UNNAMED, request });
+const http = (request: HttpRequestSpec): Command => ({ type: "http", id: PLACEHOLDER_COMMAND_ID, request });
 
 const patch = (path: string, spec: object): Command =>
   http({
@@ -19,18 +19,18 @@ const patch = (path: string, spec: object): Command =>
   });
 
 /** Changes the spec of a workload. */
-export function change(workload: string, spec: object): Command {
+export function patchWorkloadCommand(workload: string, spec: object): Command {
   const [kind = "", namespace = "", name = ""] = workload.split("/");
   return patch(`/apis/apps/v1/namespaces/${namespace}/${kind.toLowerCase()}s/${name}`, spec);
 }
 
-function keeperOf({ recorded }: Cluster, workload: string): Deployment | StatefulSet | undefined {
+function findWorkload({ recorded }: Cluster, workload: string): Deployment | StatefulSet | undefined {
   const key = workload.slice(workload.indexOf("/") + 1);
   return workload.startsWith("StatefulSet/") ? recorded.statefulSets.get(key) : recorded.deployments.get(key);
 }
 
 /** Sets the period of all readiness and liveness probes. */
-function probing(containers: readonly Container[], periodSeconds: number): readonly Container[] {
+function withProbePeriod(containers: readonly Container[], periodSeconds: number): readonly Container[] {
   const often = (probe: Probe): Probe => ({ ...probe, periodSeconds });
   return containers.map(({ readinessProbe, livenessProbe, ...container }) => ({
     ...container,
@@ -40,12 +40,12 @@ function probing(containers: readonly Container[], periodSeconds: number): reado
 }
 
 /** Sets `minAvailable` on the workload's PodDisruptionBudget, creating one if needed. */
-function budgeting(cluster: Cluster, workload: string, minAvailable: number): Command | undefined {
-  const keeper = keeperOf(cluster, workload);
-  if (keeper === undefined) return undefined;
-  const { namespace, name } = keeper.metadata;
+function budgetCommand(cluster: Cluster, workload: string, minAvailable: number): Command | undefined {
+  const owner = findWorkload(cluster, workload);
+  if (owner === undefined) return undefined;
+  const { namespace, name } = owner.metadata;
   const path = `/apis/policy/v1/namespaces/${namespace}/poddisruptionbudgets`;
-  const budget = budgetOf(cluster.recorded, keeper);
+  const budget = budgetOf(cluster.recorded, owner);
   if (budget !== undefined)
     return patch(`${path}/${budget.metadata.name}`, { minAvailable, maxUnavailable: null });
   // A budget with this name may already cover other pods.
@@ -55,51 +55,60 @@ function budgeting(cluster: Cluster, workload: string, minAvailable: number): Co
     apiVersion: "policy/v1",
     kind: "PodDisruptionBudget",
     metadata: { name: free, namespace },
-    spec: { minAvailable, selector: keeper.spec.selector },
+    spec: { minAvailable, selector: owner.spec.selector },
   };
   return http({ method: "POST", path, headers: { "content-type": "application/json" }, body });
 }
 
 /** Sets the target CPU utilization of the workload's autoscaler. */
-function aiming(cluster: Cluster, workload: string, averageUtilization: number): Command | undefined {
-  const keeper = keeperOf(cluster, workload);
-  const autoscaler = keeper && autoscalerOf(cluster.recorded, keeper);
+function autoscalerCommand(
+  cluster: Cluster,
+  workload: string,
+  averageUtilization: number,
+): Command | undefined {
+  const owner = findWorkload(cluster, workload);
+  const autoscaler = owner && autoscalerOf(cluster.recorded, owner);
   if (autoscaler === undefined) return undefined;
   const { metadata, spec } = autoscaler;
   const resource = { name: "cpu", target: { type: "Utilization", averageUtilization } };
-  const metrics = spec.metrics?.map((one) => (one.resource?.name === "cpu" ? { ...one, resource } : one));
+  const metrics = spec.metrics?.map((metric) =>
+    metric.resource?.name === "cpu" ? { ...metric, resource } : metric,
+  );
   const path = `/apis/autoscaling/v2/namespaces/${metadata.namespace}/horizontalpodautoscalers`;
   return patch(`${path}/${metadata.name}`, { metrics });
 }
 
 /** @returns undefined if the object to change does not exist */
-export function settingCommand(cluster: Cluster, { knob, workload, value }: Setting): Command | undefined {
-  const pods = keeperOf(cluster, workload)?.spec.template.spec;
-  const podsWith = (spec: object): Command => change(workload, { template: { spec } });
+export function settingCommand(
+  cluster: Cluster,
+  { knob, workload, value }: KnobSetting,
+): Command | undefined {
+  const pods = findWorkload(cluster, workload)?.spec.template.spec;
+  const podsWith = (spec: object): Command => patchWorkloadCommand(workload, { template: { spec } });
   switch (knob) {
     case "replicas":
-      return change(workload, { replicas: value });
+      return patchWorkloadCommand(workload, { replicas: value });
     case "tolerationSeconds": {
-      const own = GONE.map((key) => ({
+      const own = NODE_FAILURE_TAINTS.map((key) => ({
         key,
         operator: "Exists",
         effect: "NoExecute",
         tolerationSeconds: value,
       }));
-      const isOther = ({ key = "" }: Toleration): boolean => !GONE.includes(key);
+      const isOther = ({ key = "" }: Toleration): boolean => !NODE_FAILURE_TAINTS.includes(key);
       return podsWith({ tolerations: [...(pods?.tolerations ?? []).filter(isOther), ...own] });
     }
     case "maxUnavailable": {
       const rollingUpdate = { maxUnavailable: `${value}%`, maxSurge: value === 0 ? 1 : 0 };
-      return change(workload, { strategy: { type: "RollingUpdate", rollingUpdate } });
+      return patchWorkloadCommand(workload, { strategy: { type: "RollingUpdate", rollingUpdate } });
     }
     case "minAvailable":
-      return budgeting(cluster, workload, value);
+      return budgetCommand(cluster, workload, value);
     case "periodSeconds":
-      return podsWith({ containers: probing(pods?.containers ?? [], value) });
+      return podsWith({ containers: withProbePeriod(pods?.containers ?? [], value) });
     case "terminationGracePeriodSeconds":
       return podsWith({ terminationGracePeriodSeconds: value });
     case "averageUtilization":
-      return aiming(cluster, workload, value);
+      return autoscalerCommand(cluster, workload, value);
   }
 }

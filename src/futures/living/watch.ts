@@ -9,11 +9,16 @@ import { isPodReady, isPodTerminal } from "../../sim/api/objects/meta";
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { SECOND, type Micros } from "../../sim/kernel/time";
-import { FARES, type Fare, type Stretch, type What } from "../experiment";
+import {
+  AVAILABILITY_LEVELS,
+  type Availability,
+  type AvailabilitySpan,
+  type ScenarioDescription,
+} from "../experiment";
 
 /** The availability of one workload at an instant. */
-export interface Look {
-  readonly fare: Fare;
+export interface AvailabilitySample {
+  readonly fare: Availability;
   /** Replicas that actually work, out of `want`. */
   readonly ready: number;
   readonly want: number;
@@ -25,26 +30,27 @@ export interface Look {
 }
 
 /** A sample that holds starting at `from` (µs since monitoring began). */
-export interface Since extends Look {
+export interface TimedSample extends AvailabilitySample {
   readonly from: Micros;
 }
 
-interface Count {
+interface PodCounts {
   ready: number;
   endpoints: number;
   dead: number;
   believed: boolean;
 }
 
-const NONE: Count = { ready: 0, endpoints: 0, dead: 0, believed: false };
+const NONE: PodCounts = { ready: 0, endpoints: 0, dead: 0, believed: false };
 
 /** Programs need up to this long to start. Without a probe they are reported ready immediately. */
-const BEGINNING: Micros = 10 * SECOND;
+const MAX_STARTUP_TIME: Micros = 10 * SECOND;
 
-export const worse = (a: Fare, b: Fare): Fare => (FARES.indexOf(a) > FARES.indexOf(b) ? a : b);
+export const worseAvailability = (a: Availability, b: Availability): Availability =>
+  AVAILABILITY_LEVELS.indexOf(a) > AVAILABILITY_LEVELS.indexOf(b) ? a : b;
 
 /** Pods to which some Service sends requests, by `namespace/name`. */
-function served({ recorded }: Cluster): ReadonlySet<string> {
+function servedPods({ recorded }: Cluster): ReadonlySet<string> {
   const pods = new Set<string>();
   for (const { metadata, endpoints } of recorded.endpointSlices.values()) {
     const service = recorded.services.get(
@@ -59,7 +65,7 @@ function served({ recorded }: Cluster): ReadonlySet<string> {
   return pods;
 }
 
-function declared({ recorded }: Cluster): ReadonlyMap<string, number> {
+function desiredReplicas({ recorded }: Cluster): ReadonlyMap<string, number> {
   const { deployments, statefulSets, replicaSets, replicationControllers } = recorded;
   const wanted = new Map<string, number>();
   const kinds = {
@@ -79,68 +85,76 @@ function declared({ recorded }: Cluster): ReadonlyMap<string, number> {
 }
 
 /** The failure rate is rounded to a fraction with this denominator. */
-const PARTS = 20;
+const FAILURE_RATE_STEPS = 20;
 
-const DECLARED = new Set(["Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController"]);
+const REPLICATED_KINDS = new Set([
+  "Deployment",
+  "StatefulSet",
+  "DaemonSet",
+  "ReplicaSet",
+  "ReplicationController",
+]);
 /** Pods of these kinds are tied to a machine, or run to completion. */
-const UNCOUNTED = new Set(["Job", "CronJob", "Node"]);
+const IGNORED_KINDS = new Set(["Job", "CronJob", "Node"]);
 const kindOf = (workload: string): string => workload.slice(0, workload.indexOf("/"));
 
 /** False for bare pods, and for kinds whose controller is not simulated. */
-export const hasNumber = (workload: string): boolean => DECLARED.has(kindOf(workload));
+export const hasReplicaCount = (workload: string): boolean => REPLICATED_KINDS.has(kindOf(workload));
 
-export const isHelper = (workload: string): boolean => workload.split("/")[1] === "kube-system";
+export const isKubeSystemWorkload = (workload: string): boolean => workload.split("/")[1] === "kube-system";
 
 /**
  * Samples the availability of a cluster's workloads without changing the cluster. Degradation that existed when
  * monitoring began does not count.
  */
-export class Watch {
+export class AvailabilityMonitor {
   readonly #cluster: Cluster;
   readonly #only: ReadonlySet<string> | undefined;
-  readonly #byPeople: boolean;
-  readonly #about: string | undefined;
+  readonly #includesUserTraffic: boolean;
+  readonly #target: string | undefined;
   readonly #begun: Micros;
-  readonly #workloads = new Map<string, Since[]>();
+  readonly #workloads = new Map<string, TimedSample[]>();
   /** The first sample of each workload. */
-  readonly #before = new Map<string, Look>();
+  readonly #baseline = new Map<string, AvailabilitySample>();
   /** Caches each pod's workload ID. */
   readonly #owners = new WeakMap<Pod, string>();
   /** Pod placement when monitoring began. */
-  readonly #places: readonly { readonly workload: string; readonly host: string }[];
+  readonly #placements: readonly { readonly workload: string; readonly host: string }[];
   readonly #down: readonly string[];
   readonly #frozen: { readonly from: Micros; readonly is: boolean }[] = [];
 
   /** `only` lists the workloads to evaluate, by default all. `what` is the scenario about to run. */
-  constructor(cluster: Cluster, only?: readonly string[], what?: What) {
+  constructor(cluster: Cluster, only?: readonly string[], what?: ScenarioDescription) {
     // Also count the responses to external users.
-    this.#byPeople = what?.key === "set" && what.fate === "rushed";
-    this.#about = what !== undefined && "workload" in what ? what.workload : undefined;
+    this.#includesUserTraffic = what?.key === "set" && what.fate === "rushed";
+    this.#target = what !== undefined && "workload" in what ? what.workload : undefined;
     this.#cluster = cluster;
     this.#only = only && new Set(only);
     this.#begun = cluster.kernel.now;
-    this.look();
+    this.sample();
     const unfinished = new Set(
       [...cluster.recorded.pods.values()]
         .filter((pod) => !isPodTerminal(pod))
         .map((pod) => this.#owners.get(pod)),
     );
-    this.#down = [...this.#before]
-      .filter(([id, { ready, want }]) => ready === 0 && want > 0 && (hasNumber(id) || unfinished.has(id)))
+    this.#down = [...this.#baseline]
+      .filter(
+        ([id, { ready, want }]) => ready === 0 && want > 0 && (hasReplicaCount(id) || unfinished.has(id)),
+      )
       .map(([id]) => id);
-    this.#places = [...cluster.recorded.pods.values()]
+    this.#placements = [...cluster.recorded.pods.values()]
       .map((pod) => ({ workload: workloadOf(cluster.recorded, pod), host: pod.spec.nodeName ?? "" }))
       .filter(({ workload, host }) => host !== "" && this.#workloads.has(workload));
   }
 
   /** The machines that initially ran a workload, or any workload if `id` is omitted. */
   hostsOf(id?: string): readonly string[] {
-    const places = this.#places.filter(({ workload }) => id === undefined || workload === id);
+    const places = this.#placements.filter(({ workload }) => id === undefined || workload === id);
     return [...new Set(places.map(({ host }) => host))];
   }
 
   /** Samples by workload ID. */
-  get workloads(): ReadonlyMap<string, readonly Since[]> {
+  get workloads(): ReadonlyMap<string, readonly TimedSample[]> {
     return this.#workloads;
   }
 
@@ -155,62 +169,62 @@ export class Watch {
   }
 
   /** The time since which all workloads are healthy and writes succeed; undefined if they do not. */
-  get wellSince(): Micros | undefined {
-    const last = [...this.#workloads.values()].flatMap((looks) => looks.slice(-1));
+  get healthySince(): Micros | undefined {
+    const last = [...this.#workloads.values()].flatMap((samples) => samples.slice(-1));
     const frozen = this.#frozen.at(-1);
     if (frozen?.is !== false || last.some(({ fare }) => fare !== "declared")) return undefined;
     return last.reduce((since, { from }) => Math.max(since, from), frozen.from);
   }
 
   /** True for user workloads, and for those that the scenario targets explicitly. */
-  isAsked(workload: string): boolean {
-    return this.#only !== undefined || workload === this.#about || !isHelper(workload);
+  isEvaluated(workload: string): boolean {
+    return this.#only !== undefined || workload === this.#target || !isKubeSystemWorkload(workload);
   }
 
   /** Call frequently: changes between two samples are missed. */
-  look(): void {
+  sample(): void {
     const { recorded, kernel } = this.#cluster;
     recorded.refresh();
     const from = kernel.now - this.#begun;
     const counts = this.#count();
-    const wanted = declared(this.#cluster);
+    const wanted = desiredReplicas(this.#cluster);
     for (const id of new Set([...this.#workloads.keys(), ...wanted.keys(), ...counts.keys()])) {
-      if (this.#only?.has(id) === false || UNCOUNTED.has(kindOf(id))) continue;
+      if (this.#only?.has(id) === false || IGNORED_KINDS.has(kindOf(id))) continue;
       // A DaemonSet without a Service only matters to its own machine.
       if (kindOf(id) === "DaemonSet" && !this.#workloads.has(id) && !counts.get(id)?.endpoints) continue;
       // For unmanaged pods, the initial count is the desired count.
-      const want = wanted.get(id) ?? (hasNumber(id) ? 0 : Infinity);
-      const look = this.#judge(id, want, counts.get(id) ?? NONE);
+      const want = wanted.get(id) ?? (hasReplicaCount(id) ? 0 : Infinity);
+      const sample = this.#classify(id, want, counts.get(id) ?? NONE);
       const known = this.#workloads.get(id);
-      if (known === undefined) this.#workloads.set(id, [{ ...look, from }]);
-      else if (!isSame(known.at(-1), look)) {
-        if (look.fare !== "gone") forgive(known, from);
-        known.push({ ...look, from });
+      if (known === undefined) this.#workloads.set(id, [{ ...sample, from }]);
+      else if (!isSame(known.at(-1), sample)) {
+        if (sample.fare !== "gone") downgradeStartupGap(known, from);
+        known.push({ ...sample, from });
       }
     }
-    const standing = standingOf(this.#cluster);
-    const is = !hasQuorum(standing) || !standing.api || isEtcdFull(standing);
+    const health = standingOf(this.#cluster);
+    const is = !hasQuorum(health) || !health.api || isEtcdFull(health);
     if (this.#frozen.at(-1)?.is !== is) this.#frozen.push({ from, is });
   }
 
   /** The timeline of the worst availability among the evaluated workloads. */
-  strip(): readonly Stretch[] {
-    const own = [...this.#workloads].filter(([id]) => this.isAsked(id)).map(([, looks]) => looks);
+  strip(): readonly AvailabilitySpan[] {
+    const own = [...this.#workloads].filter(([id]) => this.isEvaluated(id)).map(([, samples]) => samples);
     const turns = [...new Set([0, ...own.flat().map(({ from }) => from)])];
-    const strip: Stretch[] = [];
+    const strip: AvailabilitySpan[] = [];
     for (const from of turns.sort((a, b) => a - b)) {
-      let fare: Fare = "declared";
-      for (const looks of own)
-        fare = worse(fare, looks.findLast((look) => look.from <= from)?.fare ?? "declared");
+      let fare: Availability = "declared";
+      for (const samples of own)
+        fare = worseAvailability(fare, samples.findLast((sample) => sample.from <= from)?.fare ?? "declared");
       if (strip.at(-1)?.fare !== fare) strip.push({ from, fare });
     }
     return strip;
   }
 
-  #count(): ReadonlyMap<string, Count> {
+  #count(): ReadonlyMap<string, PodCounts> {
     const { recorded, kernel } = this.#cluster;
-    const counts = new Map<string, Count>();
-    const endpoints = served(this.#cluster);
+    const counts = new Map<string, PodCounts>();
+    const endpoints = servedPods(this.#cluster);
     for (const pod of recorded.pods.values()) {
       if (isMachinePart(pod)) continue;
       let id = this.#owners.get(pod);
@@ -230,32 +244,43 @@ export class Watch {
   }
 
   /** Adds failed user requests: an overloaded workload responds late or not at all. */
-  #asAnswered(look: Look): Look {
-    const { total, ok } = this.#byPeople ? this.#cluster.machines.users.outcomes() : { total: 0, ok: 0 };
-    if (ok === total) return look;
-    const dead = Math.max(1, Math.round(PARTS * (1 - ok / total)));
-    return { ...look, fare: worse(look.fare, ok === 0 ? "gone" : "failing"), dead, endpoints: PARTS };
+  #withUserFailures(sample: AvailabilitySample): AvailabilitySample {
+    const { total, ok } = this.#includesUserTraffic
+      ? this.#cluster.machines.users.outcomes()
+      : { total: 0, ok: 0 };
+    if (ok === total) return sample;
+    const dead = Math.max(1, Math.round(FAILURE_RATE_STEPS * (1 - ok / total)));
+    return {
+      ...sample,
+      fare: worseAvailability(sample.fare, ok === 0 ? "gone" : "failing"),
+      dead,
+      endpoints: FAILURE_RATE_STEPS,
+    };
   }
 
-  #judge(id: string, declaredNow: number, { ready, endpoints, dead, believed }: Count): Look {
-    const before = this.#before.get(id);
+  #classify(
+    id: string,
+    declaredNow: number,
+    { ready, endpoints, dead, believed }: PodCounts,
+  ): AvailabilitySample {
+    const before = this.#baseline.get(id);
     const want = before === undefined ? declaredNow : Math.min(declaredNow, before.ready);
     const hasService = (before?.endpoints ?? endpoints) > 0;
-    const answering = hasService ? endpoints - dead : ready;
+    const serving = hasService ? endpoints - dead : ready;
     // Zero replicas may be intended, but are still an outage for the Service's clients.
     const isWanted = want > 0 || (hasService && (before?.ready ?? 0) > 0);
-    let fare: Fare = "declared";
-    if (isWanted && answering <= 0) fare = "gone";
+    let fare: Availability = "declared";
+    if (isWanted && serving <= 0) fare = "gone";
     else if (isWanted && dead > 0) fare = "failing";
     else if (ready < want) fare = "fewer";
-    const look = this.#asAnswered({ fare, ready, want, dead, endpoints, believed });
-    if (before !== undefined) return look;
-    this.#before.set(id, look);
-    return { ...look, want: Math.min(want, ready), fare: "declared" };
+    const sample = this.#withUserFailures({ fare, ready, want, dead, endpoints, believed });
+    if (before !== undefined) return sample;
+    this.#baseline.set(id, sample);
+    return { ...sample, want: Math.min(want, ready), fare: "declared" };
   }
 }
 
-const isSame = (a: Look | undefined, b: Look): boolean =>
+const isSame = (a: AvailabilitySample | undefined, b: AvailabilitySample): boolean =>
   a !== undefined &&
   a.fare === b.fare &&
   a.ready === b.ready &&
@@ -268,12 +293,17 @@ const isSame = (a: Look | undefined, b: Look): boolean =>
  * Called when a workload responds again. A short outage in which replicas were only starting counts as failing
  * requests, since clients are served soon.
  */
-function forgive(looks: Since[], now: Micros): void {
-  const begun = looks.findLastIndex(({ fare }) => fare !== "gone") + 1;
-  const gone = looks.slice(begun);
-  const isShort = now - (gone[0]?.from ?? now) < BEGINNING;
+function downgradeStartupGap(samples: TimedSample[], now: Micros): void {
+  const begun = samples.findLastIndex(({ fare }) => fare !== "gone") + 1;
+  const gone = samples.slice(begun);
+  const isShort = now - (gone[0]?.from ?? now) < MAX_STARTUP_TIME;
   if (isShort && gone.every(({ believed }) => believed))
-    looks.splice(begun, gone.length, ...gone.map(asFailing));
+    samples.splice(begun, gone.length, ...gone.map(asFailing));
 }
 
-const asFailing = (look: Since): Since => ({ ...look, fare: "failing", dead: 1, endpoints: 1 });
+const asFailing = (sample: TimedSample): TimedSample => ({
+  ...sample,
+  fare: "failing",
+  dead: 1,
+  endpoints: 1,
+});

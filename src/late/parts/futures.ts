@@ -1,4 +1,4 @@
-import { futureLife } from "../../futures/life";
-import { liveFuture } from "../../futures/living/live";
+import { lazyScenarioRunner } from "../../futures/life";
+import { runScenario } from "../../futures/living/live";
 
-futureLife.provide(liveFuture);
+lazyScenarioRunner.provide(runScenario);

@@ -1,5 +1,5 @@
 /** Parses moves, one per line: shell commands (`$ kubectl …`) and stage actions (`power off worker-2`). */
-import { UNNAMED } from "../../futures/experiment";
+import { PLACEHOLDER_COMMAND_ID } from "../../futures/experiment";
 import { LOSSY_LINK, SLOW_DISK, SLOW_LINK, VERY_SLOW_DISK, type FaultName } from "../../shared/faults";
 import type { Command } from "../../worker/protocol/protocol";
 import { readCondition, readValue, type Condition, type Value } from "./condition";
@@ -23,7 +23,7 @@ const HOST = String.raw`([\w{}-]+)`;
 
 const scale: Maker = (name, replicas) => ({
   type: "http",
-  id: UNNAMED,
+  id: PLACEHOLDER_COMMAND_ID,
   request: {
     method: "PATCH",
     path: `/apis/apps/v1/namespaces/default/deployments/${name}/scale`,
@@ -34,7 +34,7 @@ const scale: Maker = (name, replicas) => ({
 
 const bind: Maker = (name, node) => ({
   type: "http",
-  id: UNNAMED,
+  id: PLACEHOLDER_COMMAND_ID,
   request: {
     method: "POST",
     path: `/api/v1/namespaces/default/pods/${name}/binding`,

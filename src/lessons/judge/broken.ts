@@ -1,6 +1,6 @@
 /** Converts an answer to a `break` question into a scenario that runs separately from the stage. */
-import type { Step, Variation } from "../../futures/experiment";
-import { typing } from "../../futures/questions";
+import type { ScenarioStep, Scenario } from "../../futures/experiment";
+import { scenarioShellCommand } from "../../futures/questions";
 import { commandOf, type Move } from "../format/move";
 import { withNames, type Names } from "./judge";
 
@@ -9,12 +9,13 @@ const SECOND = 1_000_000;
 const BEFORE = 30 * SECOND;
 
 /** @param text a plain description of the moves */
-export function brokenBy(moves: readonly Move[], id: string, text: string, names: Names): Variation {
-  const steps: Step[] = [];
+export function brokenBy(moves: readonly Move[], id: string, text: string, names: Names): Scenario {
+  const steps: ScenarioStep[] = [];
   let after = BEFORE;
   for (const move of moves) {
     if (move.kind === "wait") after += move.seconds * SECOND;
-    else if (move.kind === "typed") steps.push({ after, command: typing(withNames(move.line, names)) });
+    else if (move.kind === "typed")
+      steps.push({ after, command: scenarioShellCommand(withNames(move.line, names)) });
     const command = move.kind === "done" ? commandOf(withNames(move.text, names)) : undefined;
     if (command !== undefined) steps.push({ after, command });
   }

@@ -1,5 +1,5 @@
 /** The "What if" actions. The scenario store is loaded lazily. */
-import type { Knob, Variation } from "../../futures/experiment";
+import type { Knob, Scenario } from "../../futures/experiment";
 import type { Question } from "../../futures/questions";
 import { ROLLED_OUT } from "../../shared/kubectl-rollout";
 import { text } from "../i18n/text";
@@ -24,7 +24,7 @@ export const askWhatIf = (subject: Question | Knob, workload?: string): void =>
  */
 export const askToBreak = (
   breaking: Breaking,
-  variations: readonly Variation[],
+  variations: readonly Scenario[],
   isWanted: () => boolean,
 ): void =>
   attempt(

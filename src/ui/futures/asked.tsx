@@ -3,7 +3,7 @@ import { ChevronDown } from "lucide-react";
 import type { ReactNode } from "react";
 import { KNOBS, type Knob } from "../../futures/experiment";
 import { workloadsWith } from "../../futures/knobs";
-import { QUESTIONS, variationsFor } from "../../futures/questions";
+import { QUESTIONS, scenariosFor } from "../../futures/questions";
 import { Button } from "../components/button";
 import { Choice, Drop } from "../components/menu";
 import { futureWords } from "../i18n/futures";
@@ -47,7 +47,7 @@ export function Asked(): ReactNode {
   };
   const isSystem = (knob: Knob): boolean | undefined => scene.workloads[whose(knob)]?.system;
   const subjects: readonly Subject[] = [
-    ...QUESTIONS.filter((one) => one === subject || variationsFor(one, scene).length > 0),
+    ...QUESTIONS.filter((one) => one === subject || scenariosFor(one, scene).length > 0),
     // If user workloads exist, omit settings that apply only to system workloads.
     ...KNOBS.filter(
       (knob) => knob === subject || (whose(knob) !== "" && isSystem(knob) === isSystem("replicas")),

@@ -1,6 +1,11 @@
 /** Lets the user predict the recovery time before the scenarios run, then shows the actual time. */
 import type { ReactNode } from "react";
-import { ABOUT_ANSWERS, FARES, LENGTH, type Stretch } from "../../futures/experiment";
+import {
+  REQUEST_FAILURE_KNOBS,
+  AVAILABILITY_LEVELS,
+  DEFAULT_SCENARIO_DURATION,
+  type AvailabilitySpan,
+} from "../../futures/experiment";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { intoView } from "../hooks/into-view";
@@ -11,18 +16,20 @@ import { nameOf } from "./asked";
 import { Hours } from "./hours";
 import { momentOf, TimeLine } from "./time-line";
 
-const isAboutAnswers = (subject: Subject): boolean => isKnob(subject) && ABOUT_ANSWERS.has(subject);
+const isAboutAnswers = (subject: Subject): boolean => isKnob(subject) && REQUEST_FAILURE_KNOBS.has(subject);
 
 /** Time at which the workload recovers (µs), or undefined if it never does. */
-function endOf(strip: readonly Stretch[], subject: Subject): number | undefined {
-  const good = isAboutAnswers(subject) ? FARES.indexOf("fewer") : FARES.indexOf("declared");
-  const bad = strip.findLastIndex(({ fare }) => FARES.indexOf(fare) > good);
+function endOf(strip: readonly AvailabilitySpan[], subject: Subject): number | undefined {
+  const good = isAboutAnswers(subject)
+    ? AVAILABILITY_LEVELS.indexOf("fewer")
+    : AVAILABILITY_LEVELS.indexOf("declared");
+  const bad = strip.findLastIndex(({ fare }) => AVAILABILITY_LEVELS.indexOf(fare) > good);
   return bad < 0 ? 0 : strip[bad + 1]?.from;
 }
 
 export function Guess(): ReactNode {
   const { subject, workload, past, variations } = useFutures();
-  const length = variations[0]?.length ?? LENGTH;
+  const length = variations[0]?.length ?? DEFAULT_SCENARIO_DURATION;
   const words = futureWords();
   const guess = (time: number | undefined): void => attempt(words.title, guessEnd(time));
   if (past === null) return null;
@@ -55,6 +62,9 @@ export function Guessed(): ReactNode {
   const strip = futures.find(({ id }) => id === now?.id && !batch.has(id))?.strip;
   if (guess === null || guess === undefined || strip === undefined || strip.length === 0) return null;
   const end = endOf(strip, subject);
-  const real = end === undefined ? words.never(exactSpanText(now?.length ?? LENGTH)) : exactSpanText(end);
+  const real =
+    end === undefined
+      ? words.never(exactSpanText(now?.length ?? DEFAULT_SCENARIO_DURATION))
+      : exactSpanText(end);
   return <p className="from">{words.guessed(exactSpanText(guess), real)}</p>;
 }

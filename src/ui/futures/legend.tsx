@@ -1,11 +1,11 @@
 import type { ReactNode } from "react";
-import { FARES } from "../../futures/experiment";
+import { AVAILABILITY_LEVELS } from "../../futures/experiment";
 import { futureWords } from "../i18n/futures";
 
 /** Legend for the strips' colours and patterns. */
 export const Legend = (): ReactNode => (
   <ul className="future-legend">
-    {FARES.map((fare) => (
+    {AVAILABILITY_LEVELS.map((fare) => (
       <li key={fare}>
         <i data-fare={fare} />
         {futureWords().fares[fare]}

@@ -1,11 +1,11 @@
-import type { Future, Variation } from "../../futures/experiment";
+import type { ScenarioResult, Scenario } from "../../futures/experiment";
 import { byHarm } from "../../futures/rank";
 import { isKnob, type Wondering } from "../store/futures";
 
 export interface FutureRow {
-  readonly variation: Variation;
+  readonly variation: Scenario;
   /** Undefined until the scenario has run. */
-  readonly future: Future | undefined;
+  readonly future: ScenarioResult | undefined;
 }
 
 type Known = Pick<Wondering, "subject" | "variations" | "futures" | "batch">;

@@ -1,12 +1,12 @@
 /** Timeline of a scenario. Each segment shows its worst availability by colour and pattern. */
 import { Flag } from "lucide-react";
 import type { ReactNode } from "react";
-import { LENGTH, type Future, type Variation } from "../../futures/experiment";
+import { DEFAULT_SCENARIO_DURATION, type ScenarioResult, type Scenario } from "../../futures/experiment";
 import { futureWords } from "../i18n/futures";
 import { useProgress } from "../store/futures";
 import { momentOf, TimeLine } from "./time-line";
 
-function Stretches({ strip, length }: Pick<Future, "strip" | "length">): ReactNode {
+function Stretches({ strip, length }: Pick<ScenarioResult, "strip" | "length">): ReactNode {
   if (strip.length === 0) return <i data-fare="none" style={{ flexGrow: 1 }} />;
   return strip.map(({ from, fare }, i) => (
     <i
@@ -18,8 +18,8 @@ function Stretches({ strip, length }: Pick<Future, "strip" | "length">): ReactNo
 }
 
 /** Partial timeline of a running scenario, which cannot be opened yet. */
-export function GrowingStrip({ variation }: { readonly variation: Variation }): ReactNode {
-  const { id, length = LENGTH } = variation;
+export function GrowingStrip({ variation }: { readonly variation: Scenario }): ReactNode {
+  const { id, length = DEFAULT_SCENARIO_DURATION } = variation;
   const progress = useProgress((all) => all[id]);
   const left = 1 - (progress?.lived ?? 0) / length;
   return (
@@ -32,7 +32,7 @@ export function GrowingStrip({ variation }: { readonly variation: Variation }): 
 }
 
 interface StripProps {
-  readonly future: Future;
+  readonly future: ScenarioResult;
   readonly label: string;
   /** The recovery time that the user predicted (µs). */
   readonly guess?: number | undefined;

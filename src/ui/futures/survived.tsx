@@ -1,7 +1,7 @@
 /** Results of the faults that a class voted for, one strip per answer. Replaces the stage. */
 import { X } from "lucide-react";
 import type { ReactNode } from "react";
-import type { Variation } from "../../futures/experiment";
+import type { Scenario } from "../../futures/experiment";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { findingText, futureWords, lostText } from "../i18n/futures";
@@ -14,7 +14,7 @@ import "./futures.css";
 import "./survived.css";
 
 interface RowProps {
-  readonly variation: Variation;
+  readonly variation: Scenario;
   /** Number of votes, or undefined if there was no poll. */
   readonly count: number | undefined;
 }
@@ -58,7 +58,7 @@ export function Survived(): ReactNode {
   const words = futureWords();
   const answered = tally?.reduce((sum, count) => sum + count, 0) ?? 0;
   const isClass = answered > 0;
-  const countOf = (variation: Variation): number => tally?.[variations.indexOf(variation)] ?? 0;
+  const countOf = (variation: Scenario): number => tally?.[variations.indexOf(variation)] ?? 0;
   const chosen = chosenOf(variations);
   const rows = variations
     .filter((one) => chosen.includes(one) || futures.some(({ id }) => id === one.id))

@@ -2,7 +2,7 @@
 import { X } from "lucide-react";
 import { useEffect, useRef, useState } from "react";
 import type { ReactNode } from "react";
-import { LENGTH } from "../../futures/experiment";
+import { DEFAULT_SCENARIO_DURATION } from "../../futures/experiment";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { TwinFaultList } from "../components/twin-fault-list";
@@ -88,7 +88,7 @@ function Row({ variation, future }: FutureRow): ReactNode {
 function Rows({ rows }: { readonly rows: readonly FutureRow[] }): ReactNode {
   const { subject, variations, batch } = useFutures();
   const list = useReorderAnimation(batch);
-  const length = variations[0]?.length ?? LENGTH;
+  const length = variations[0]?.length ?? DEFAULT_SCENARIO_DURATION;
   const words = futureWords();
   return (
     <>
@@ -151,7 +151,7 @@ export function WhatIf(): ReactNode {
         </span>
         <p className="from">
           {what?.key === "set" && `${words.fates[what.fate](nameOf(workload))} `}
-          {words.from(clockText(time - opened), spanText(variations[0]?.length ?? LENGTH))}
+          {words.from(clockText(time - opened), spanText(variations[0]?.length ?? DEFAULT_SCENARIO_DURATION))}
         </p>
         <Guessed />
       </header>

@@ -1,5 +1,12 @@
 /** Formats "What if" scenarios and their results. */
-import type { Finding, Findings, Future, Ground, Grounds, What } from "../../futures/experiment";
+import type {
+  Finding,
+  Findings,
+  ScenarioResult,
+  FindingReason,
+  FindingReasons,
+  ScenarioDescription,
+} from "../../futures/experiment";
 import { byHarm } from "../../futures/rank";
 import { futures as english } from "./en/futures";
 import type { FutureWords } from "./en/futures";
@@ -14,15 +21,17 @@ export function findingText({ key, values }: Finding): string {
   return sentence(values);
 }
 
-export function groundText(ground: Ground): string {
+export function groundText(ground: FindingReason): string {
   if (ground.key === "why") return reasonText(ground.values.reason);
   // As above.
-  const sentence = futureWords().grounds[ground.key] as (given: Grounds[keyof Grounds]) => string;
+  const sentence = futureWords().grounds[ground.key] as (
+    given: FindingReasons[keyof FindingReasons],
+  ) => string;
   return sentence(ground.values);
 }
 
 /** Reports how many runs had this finding, and the worst differing one. Empty if there was only one run. */
-export function chanceText(future: Future, others: readonly Future[]): string {
+export function chanceText(future: ScenarioResult, others: readonly ScenarioResult[]): string {
   const runs = others.filter(({ id }) => id === future.id);
   if (runs.length === 0) return "";
   const another = runs.filter(({ finding }) => finding.key !== future.finding.key).sort(byHarm);
@@ -31,7 +40,7 @@ export function chanceText(future: Future, others: readonly Future[]): string {
 }
 
 /** Returns a scenario's name and its detail, which may be empty. */
-export function lostText(what: What): readonly [name: string, more: string] {
+export function lostText(what: ScenarioDescription): readonly [name: string, more: string] {
   switch (what.key) {
     case "lose":
       return what.zone === undefined

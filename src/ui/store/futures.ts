@@ -2,14 +2,14 @@
 import { create } from "zustand";
 import {
   KNOBS,
-  type Future,
+  type ScenarioResult,
   type Knob,
-  type Progress,
-  type Variation,
-  type What,
+  type ScenarioProgress,
+  type Scenario,
+  type ScenarioDescription,
 } from "../../futures/experiment";
-import { turning, workloadsWith } from "../../futures/knobs";
-import { applicable, variationsFor, type Question } from "../../futures/questions";
+import { knobScenarios, workloadsWith } from "../../futures/knobs";
+import { applicableQuestion, scenariosFor, type Question } from "../../futures/questions";
 import { liveFutures, type Life, type Living } from "../../worker/client/futures";
 import { useBoard } from "./board";
 import { currentScene, useCluster } from "./cluster-store";
@@ -52,12 +52,12 @@ export interface Wondering {
   /** The user's guess of the recovery time (µs); null while prompting, undefined if there is no prompt. */
   readonly guess: number | null | undefined;
   readonly past: Past | null;
-  readonly variations: readonly Variation[];
-  readonly futures: readonly Future[];
+  readonly variations: readonly Scenario[];
+  readonly futures: readonly ScenarioResult[];
   /** Ids of the scenarios in the current batch, finished or not. */
   readonly batch: ReadonlySet<string>;
   /** Results with other seeds. */
-  readonly others: readonly Future[];
+  readonly others: readonly ScenarioResult[];
   /** Total and completed runs of the batch. */
   readonly wanted: number;
   readonly done: number;
@@ -88,9 +88,9 @@ const NOTHING: Wondering = {
 export const useFutures = create<Wondering>()(() => NOTHING);
 
 /** Progress by scenario id. A separate store, since it changes often and only the strips subscribe. */
-export const useProgress = create<Readonly<Record<string, Progress>>>()(() => ({}));
+export const useProgress = create<Readonly<Record<string, ScenarioProgress>>>()(() => ({}));
 
-const batchOf = (variations: readonly Variation[]): ReadonlySet<string> =>
+const batchOf = (variations: readonly Scenario[]): ReadonlySet<string> =>
   new Set(variations.map(({ id }) => id));
 
 let living: Living | undefined;
@@ -113,11 +113,11 @@ function begin(subject: Subject, workload: string | undefined): Partial<Wonderin
   const scene = currentScene();
   if (scene === null) return { subject };
   if (!isKnob(subject)) {
-    const question = applicable(subject, scene);
-    return { subject: question, variations: variationsFor(question, scene) };
+    const question = applicableQuestion(subject, scene);
+    return { subject: question, variations: scenariosFor(question, scene) };
   }
   const whose = workload ?? workloadsWith(subject, scene.workloads)[0] ?? "";
-  const variations = turning(subject, whose, scene.workloads[whose]);
+  const variations = knobScenarios(subject, whose, scene.workloads[whose]);
   return { subject, workload: whose, guess: null, variations };
 }
 
@@ -157,7 +157,7 @@ async function consider(what: Partial<Wondering>): Promise<void> {
 let broken: { readonly session: number; readonly found: Wondering } | undefined;
 
 /** Shows the result of each answer to a lesson's question about what to break. */
-export async function breakEach(breaking: Breaking, variations: readonly Variation[]): Promise<void> {
+export async function breakEach(breaking: Breaking, variations: readonly Scenario[]): Promise<void> {
   const { session } = useCluster.getState();
   // The lesson was only waiting for the answer, so resume afterwards.
   plays = true;
@@ -170,7 +170,7 @@ export async function breakEach(breaking: Breaking, variations: readonly Variati
 }
 
 /** The scenarios that the class voted for, or all of them if there are no votes. */
-export function chosenOf(variations: readonly Variation[]): readonly Variation[] {
+export function chosenOf(variations: readonly Scenario[]): readonly Scenario[] {
   const { tally } = useBoard.getState();
   const chosen = variations.filter((_, i) => (tally?.[i] ?? 0) > 0);
   return chosen.length > 0 ? chosen : variations;
@@ -197,7 +197,7 @@ export function guessEnd(guess: number | undefined): Promise<void> {
 }
 
 /** Runs the scenarios that have no result yet. */
-async function live(wanted: readonly Variation[]): Promise<void> {
+async function live(wanted: readonly Scenario[]): Promise<void> {
   const known = new Set(useFutures.getState().futures.map(({ id }) => id));
   const next = wanted.filter(({ id }) => !known.has(id));
 
@@ -217,7 +217,7 @@ async function liveThose(lives: readonly Life[], list: "futures" | "others"): Pr
   const batch = batchOf(list === "futures" ? lives.map(({ variation }) => variation) : []);
   useProgress.setState({}, true);
   useFutures.setState({ busy: true, batch, wanted: lives.length, done: 0 });
-  const hear = (future: Future): void => {
+  const hear = (future: ScenarioResult): void => {
     if (mine !== asked) return;
     useFutures.setState((known) => ({
       [list]: [...known[list], future],
@@ -290,13 +290,13 @@ useUi.subscribe(({ wondering }, before) => {
 });
 
 /** The scenario's target host, if it has exactly one. */
-function hostIn(what: What | undefined): string | undefined {
+function hostIn(what: ScenarioDescription | undefined): string | undefined {
   if (what !== undefined && "host" in what) return what.host;
   return what?.key === "lose" && what.hosts.length === 1 ? what.hosts[0] : undefined;
 }
 
 /** Opens a scenario as a new branch, `after` µs from its start. */
-export async function enter(future: Future, after: number): Promise<void> {
+export async function enter(future: ScenarioResult, after: number): Promise<void> {
   const { past, breaking, variations } = useFutures.getState();
   if (past === null) return;
   const host = hostIn(variations.find(({ id }) => id === future.id)?.what);

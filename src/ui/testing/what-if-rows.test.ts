@@ -1,6 +1,6 @@
 import { beforeEach, expect, it, vi } from "vitest";
 import { liveFutures } from "../../worker/client/futures";
-import type { Future } from "../../worker/protocol/protocol";
+import type { ScenarioResult } from "../../worker/protocol/protocol";
 import { DEFAULT_CONFIG } from "../store/cluster-store";
 import { guessEnd, liveAll, stopLiving, tryChance, useFutures, wonder } from "../store/futures";
 import { startSession } from "../store/session";
@@ -12,7 +12,7 @@ vi.mock("../../worker/client/futures");
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 
-type Finding = Future["finding"];
+type Finding = ScenarioResult["finding"];
 const FINE: Finding = { key: "nothing", values: {} };
 const BAD: Finding = { key: "stuck", values: {} };
 const REST = { begins: 0, length: 1, strip: [], grounds: [], least: {}, worstAt: 0, entries: [], hash: "" };

@@ -1,5 +1,11 @@
 /** Runs scenarios in a pool of workers, so the stage's cluster is not blocked. */
-import type { Future, FromWorker, PageRequest, Progress, ToWorker } from "../protocol/protocol";
+import type {
+  ScenarioResult,
+  FromWorker,
+  PageRequest,
+  ScenarioProgress,
+  ToWorker,
+} from "../protocol/protocol";
 import { startWorker } from "./start-worker";
 
 /** A scenario request without the session text. */
@@ -32,9 +38,9 @@ function rest(worker: Worker): void {
 export function liveFutures(
   text: string,
   lives: readonly Life[],
-  hear: (future: Future) => void,
+  hear: (future: ScenarioResult) => void,
   most: number,
-  onProgress?: (id: string, progress: Progress) => void,
+  onProgress?: (id: string, progress: ScenarioProgress) => void,
 ): Living {
   const left = [...lives];
   const workers = new Set<Worker>();
@@ -73,7 +79,7 @@ export function liveFutures(
         if (data.t === "fatal" || (data.t === "reply" && !data.ok)) fail(data.error);
         if (data.t !== "reply" || !data.ok) return;
         // The response to a scenario request has this type.
-        hear(data.value as Future);
+        hear(data.value as ScenarioResult);
         next(worker);
       };
       next(worker);

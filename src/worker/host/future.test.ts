@@ -1,12 +1,18 @@
 import { expect, it } from "vitest";
 import { DEFAULT_CONFIG } from "../../sim/cluster/config";
 import { SECOND } from "../../sim/kernel/time";
-import type { Future, HistoryAnswer, PageRequest, Progress, Variation } from "../protocol/protocol";
+import type {
+  ScenarioResult,
+  HistoryAnswer,
+  PageRequest,
+  ScenarioProgress,
+  Scenario,
+} from "../protocol/protocol";
 import { Session } from "./session";
 
 const LENGTH = 60 * SECOND;
 const HOST = "worker-2";
-const variation: Variation = {
+const variation: Scenario = {
   id: "lose",
   what: { key: "lose", hosts: [HOST] },
   steps: [{ after: 0, command: { type: "power-off", host: HOST } }],
@@ -14,7 +20,7 @@ const variation: Variation = {
 
 it("runs a scenario of a saved session, which the cluster can enter at any time and leave", () => {
   let wall = 0;
-  const told: Progress[] = [];
+  const told: ScenarioProgress[] = [];
   const session = new Session(
     () => (wall += 10),
     (news) => news.t === "progress" && told.push(news.progress),
@@ -28,7 +34,7 @@ it("runs a scenario of a saved session, which the cluster can enter at any time 
   ask({ t: "init", config });
   const before: HistoryAnswer = ask({ t: "history" });
   const text: string = ask({ t: "save", brief: true });
-  const future: Future = ask({ t: "future", text, variation, length: LENGTH });
+  const future: ScenarioResult = ask({ t: "future", text, variation, length: LENGTH });
   expect(future.strip.length).toBeGreaterThan(1);
   // Progress is throttled, and each report is a prefix of the final strip.
   expect(told.length).toBeGreaterThan(2);
@@ -46,6 +52,6 @@ it("runs a scenario of a saved session, which the cluster can enter at any time 
   expect(ask({ t: "history" }).hash).toBe(before.hash);
 
   // Another seed gives a different run, in which other machines may matter.
-  const chance: Future = ask({ t: "future", text, variation, length: LENGTH, seed: 7 });
+  const chance: ScenarioResult = ask({ t: "future", text, variation, length: LENGTH, seed: 7 });
   expect(chance.hash).not.toBe(future.hash);
 });

@@ -1,7 +1,7 @@
-import { futureLife } from "../../futures/life";
+import { lazyScenarioRunner } from "../../futures/life";
 import { historyOf, sessionReader } from "../../sim/cluster/saved";
 import { reportFault } from "../report-fault";
-import type { FromWorker, Future, PageRequest } from "../protocol/protocol";
+import type { FromWorker, ScenarioResult, PageRequest } from "../protocol/protocol";
 import { RequestError } from "./request-error";
 
 export type FutureRequest = Extract<PageRequest, { t: "future" }>;
@@ -14,7 +14,7 @@ export function liveWhole(
   { text, from, variation, length, seed }: FutureRequest,
   clock: () => number,
   post: (news: Extract<FromWorker, { t: "progress" }>) => void,
-): Future {
+): ScenarioResult {
   const read = sessionReader.get()(text);
   if (!read.ok) throw new RequestError(read.error);
   const { lines, current } = read.value;
@@ -27,7 +27,7 @@ export function liveWhole(
     time: from?.time ?? lines[current]?.time ?? 0,
   };
   let told = -Infinity;
-  const life = futureLife.get()(past, variation, length, {
+  const life = lazyScenarioRunner.get()(past, variation, length, {
     onFault: reportFault,
     onProgress: (lived, strip) => {
       if (clock() - told < PROGRESS_MS) return;

@@ -12,7 +12,7 @@ import type { Part } from "./pieces";
 import type { TwinFault } from "../../scene/twin-faults";
 import type { Twin } from "../../shared/twin";
 import type { ClusterConfig, Command, History, HistoryEntry } from "../../sim/cluster/commands";
-import type { Future, Progress, Variation } from "../../futures/experiment";
+import type { ScenarioResult, ScenarioProgress, Scenario } from "../../futures/experiment";
 import type { BridgeOffer, BridgeState } from "./bridge";
 import type { Deed } from "../../scene/deeds";
 import type { InsideQuery } from "../../scene/inside/types";
@@ -35,7 +35,7 @@ export type { InsideView } from "../../scene/inside/types";
 export type * from "../../scene/inspect-types";
 export type * from "../../scene/why/reasons";
 export type { BridgeState } from "./bridge";
-export type { Future, Progress, Variation };
+export type { ScenarioResult, ScenarioProgress, Scenario };
 
 /**
  * The mapping of wall time to virtual time. `speed` is virtual seconds per wall second (0.001 …); `max` is
@@ -174,7 +174,7 @@ export type PageRequest =
       readonly text: string;
       /** The starting instant. Defaults to the end of the session's current branch. */
       readonly from?: { readonly done: number; readonly time: number };
-      readonly variation: Variation;
+      readonly variation: Scenario;
       readonly length?: number;
       /** Overrides the session's seed. */
       readonly seed?: number;
@@ -413,6 +413,6 @@ export type FromWorker =
   /** The upcoming beats up to `until`, in order, assuming no user action. */
   | { readonly t: "foreseen"; readonly beats: readonly CaptionView[]; readonly until: number }
   /** Progress of the scenario with this id. */
-  | { readonly t: "progress"; readonly id: string; readonly progress: Progress }
+  | { readonly t: "progress"; readonly id: string; readonly progress: ScenarioProgress }
   /** The simulation crashed because of a bug. */
   | { readonly t: "fatal"; readonly error: string };

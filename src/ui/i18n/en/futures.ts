@@ -1,5 +1,11 @@
 /** English messages for "What if" scenarios. */
-import type { Fare, Fate, Findings, Grounds, Knob } from "../../../futures/experiment";
+import type {
+  Availability,
+  WorkloadFault,
+  Findings,
+  FindingReasons,
+  Knob,
+} from "../../../futures/experiment";
 import type { Question } from "../../../futures/questions";
 import { exactSpanText as span } from "../units";
 import { plural } from "./plural";
@@ -47,7 +53,7 @@ export const futures = {
     hung: (workload: string) =>
       `At the beginning, one replica of ${workload} hangs: it runs, but answers nobody.`,
     rushed: (workload: string) => `Every half minute, more users send requests to ${workload}.`,
-  } satisfies Record<Fate, unknown>,
+  } satisfies Record<WorkloadFault, unknown>,
   /** A value of such a number. */
   values: {
     replicas: (value: number) => plural(value, "replica", "replicas"),
@@ -128,7 +134,7 @@ export const futures = {
     fewer: "fewer replicas than desired",
     failing: "some requests fail",
     gone: "all requests fail",
-  } satisfies Record<Fare, string>,
+  } satisfies Record<Availability, string>,
   findings: {
     "gone-for-good": ({ names, after }) =>
       `${who(names)} ${is(names)} gone, and not back after ${span(after)}`,
@@ -202,7 +208,7 @@ export const futures = {
     cordoned: ({ hosts }) =>
       `Tried with ${hosts.join(", ")} cordoned, as a new pod may land on another machine.`,
     said: ({ text }) => text,
-  } satisfies Words<Omit<Grounds, "why">>,
+  } satisfies Words<Omit<FindingReasons, "why">>,
 };
 
 export type FutureWords = typeof futures;
