@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { FILES, isNode, isProduct, textOf, walk } from "./code";
 
 /** A ratchet for casts (`x as T`) in product code. Lower it as casts are removed; never raise it. */
-const MOST_CASTS = 1434;
+const MAX_CASTS = 1434;
 
 /** `as const` is type-safe, so it does not count. */
 function castsIn(file: string, source: string): number {
@@ -20,7 +20,7 @@ it("does not exceed the cast limit", () => {
   const count = FILES.filter(isProduct).reduce((sum, file) => sum + castsIn(file, textOf(file)), 0);
   const advice =
     "a cast hides mistakes from the compiler: give the value its type where it is made, or narrow it";
-  expect(count, advice).toBeLessThanOrEqual(MOST_CASTS);
+  expect(count, advice).toBeLessThanOrEqual(MAX_CASTS);
 });
 
 it.each([

@@ -33,7 +33,7 @@ function membersOf(file: string, source: string): Member[] {
 }
 
 /** Collects destructured names: `const { name } = …`. */
-function noteTaken(file: string, source: string, names: Set<string>): void {
+function collectDestructured(file: string, source: string, names: Set<string>): void {
   walk(parseSync(file, source).program, (node) => {
     if (node.type !== "ObjectPattern" || !Array.isArray(node["properties"])) return;
     for (const property of node["properties"].filter(isNode)) names.add(nameIn(property["key"]) ?? "");
@@ -49,7 +49,7 @@ function deadIn(sources: readonly (readonly [file: string, source: string])[]): 
   const left = members.filter(({ name }) => !read.has(name));
   const words = new RegExp(`\\b(?:${left.map(({ name }) => name).join("|")})\\b`);
   if (left.length > 0)
-    for (const [file, source] of sources) if (words.test(source)) noteTaken(file, source, read);
+    for (const [file, source] of sources) if (words.test(source)) collectDestructured(file, source, read);
   return left.filter(({ name }) => !read.has(name)).map(({ place }) => place);
 }
 

@@ -13,7 +13,7 @@ import { FILES, isProduct, textOf } from "./code";
  * value: free text, fields read only by real drivers and machines, or fields whose feature gate is off in Kubernetes
  * v1.36. Device and expression fields are listed because they are not validated yet.
  */
-const FREE = `
+const UNVALIDATED_FIELDS = `
 v1.AWSElasticBlockStoreVolumeSource fsType readOnly
 v1.AllocatedDeviceStatus networkData shareID
 v1.AllocationResult allocationTimestamp
@@ -158,7 +158,7 @@ function withField(shape: Shape, path: readonly string[]): unknown {
 }
 
 /** Records the fields that are read by name. Copying or comparing whole objects does not count. */
-function watched(value: unknown, shape: Shape, read: Set<string>): unknown {
+function trackReads(value: unknown, shape: Shape, read: Set<string>): unknown {
   if (typeof value !== "object" || value === null || typeof shape === "string") return value;
   let listed: string | symbol | undefined;
   return new Proxy(value, {
@@ -171,12 +171,12 @@ function watched(value: unknown, shape: Shape, read: Set<string>): unknown {
       const wasListed = listed === key;
       listed = undefined;
       if (typeof key === "symbol") return found;
-      if ("list" in shape) return watched(found, typeof found === "function" ? "any" : shape.list, read);
-      if ("map" in shape) return watched(found, shape.map, read);
+      if ("list" in shape) return trackReads(found, typeof found === "function" ? "any" : shape.list, read);
+      if ("map" in shape) return trackReads(found, shape.map, read);
       const inner = shape.fields[key];
       if (inner === undefined) return found;
       if (!wasListed) read.add(`${shape.version}.${shape.struct} ${key}`);
-      return watched(found, inner, read);
+      return trackReads(found, inner, read);
     },
   });
 }
@@ -189,7 +189,7 @@ function ask(kind: ResourceDefinition, shape: StructShape, path: readonly string
     kind: kind.kind,
     metadata: { ...body.metadata, name: "x" },
   };
-  const watch = (object: ApiObject): ApiObject => watched(object, shape, read) as ApiObject;
+  const watch = (object: ApiObject): ApiObject => trackReads(object, shape, read) as ApiObject;
   const attempts = [
     () => kind.applyDefaults(watch(whole)),
     () => {
@@ -210,7 +210,7 @@ function ask(kind: ResourceDefinition, shape: StructShape, path: readonly string
 }
 
 /** The fields that no validation rule reads from an object that has them. */
-function unasked(
+function unreadFields(
   known: ReadonlyMap<string, Field>,
   fields: readonly (readonly [ResourceDefinition, string])[],
 ): string[] {
@@ -247,8 +247,8 @@ it("validates, uses or explicitly exempts every field", () => {
     const isPlain = count.get(name) === 1 || path.length === 1 || name === "kind";
     return name === "apiVersion" || words.some((set) => set.has(name) && (isPlain || set.has(parent)));
   };
-  const left = unasked(known, fields).filter((key) => !isUsed(known.get(key) as Field));
-  const free = FREE.trim()
+  const left = unreadFields(known, fields).filter((key) => !isUsed(known.get(key) as Field));
+  const free = UNVALIDATED_FIELDS.trim()
     .split("\n")
     .flatMap((line) => {
       const [type, ...names] = line.split(" ");

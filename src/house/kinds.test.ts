@@ -33,7 +33,7 @@ const RIGHTS: Readonly<Record<string, readonly [reads: Role, writes: Role, why: 
 };
 
 /** Clients never send these as protobuf: their schemas contain JSON of varying shape. */
-const WITHOUT_NUMBERS: ReadonlySet<string> = new Set(["CustomResourceDefinition.apiextensions.k8s.io"]);
+const WITHOUT_PROTOBUF: ReadonlySet<string> = new Set(["CustomResourceDefinition.apiextensions.k8s.io"]);
 
 /** The real kubectl also uses the generic describer for these. */
 const WITHOUT_DESCRIBER: ReadonlySet<string> = new Set([
@@ -93,7 +93,7 @@ const ROLES_OF_CONTROLLERS: Readonly<Record<string, string>> = {
 const WITHOUT_ROLE = new Set(["serviceaccount-token-controller"]);
 
 /** The least privileged role that allows the verb on a kind. */
-function firstThatMay(verb: string, { group, resource }: ResourceDefinition): Role {
+function lowestRoleFor(verb: string, { group, resource }: ResourceDefinition): Role {
   const found = ROLES.find((role) =>
     BOOTSTRAP_ROLES.filter(({ labels }) => labels?.[`rbac.authorization.k8s.io/aggregate-to-${role}`])
       .flatMap(({ rules }) => rules)
@@ -106,16 +106,16 @@ function firstThatMay(verb: string, { group, resource }: ResourceDefinition): Ro
 }
 
 /** Lists the missing parts of a kind's implementation, and where to add them. */
-function lacksOf(kind: ResourceDefinition): string[] {
+function missingSupport(kind: ResourceDefinition): string[] {
   const { apiVersion, virtual, namespaced } = kind;
   const name = `${kind.kind}.${kind.group}`;
   const hasNumbers = messageOf(messageName(apiVersion, kind.kind)) !== undefined;
   const isDescribed = virtual || describerOf(apiVersion, kind.kind) !== undefined;
   const [reads, writes] = RIGHTS[name] ?? (namespaced ? ["view", "edit"] : ["nobody", "nobody"]);
-  const rights = `${firstThatMay("get", kind)} reads, ${firstThatMay("create", kind)} writes`;
+  const rights = `${lowestRoleFor("get", kind)} reads, ${lowestRoleFor("create", kind)} writes`;
   const lacks: readonly (readonly [is: boolean, what: string])[] = [
     [shapeOf(apiVersion, kind.kind) === undefined, "a schema: .ci/schema-kinds.mjs"],
-    [hasNumbers === WITHOUT_NUMBERS.has(name), "numbers of fields: server/protobuf/messages.ts"],
+    [hasNumbers === WITHOUT_PROTOBUF.has(name), "numbers of fields: server/protobuf/messages.ts"],
     [isDescribed === WITHOUT_DESCRIBER.has(name), "a describer: sim/kubectl/describe/describe.ts"],
     [!virtual && !KINDS.includes(kind.kind), "its name in Help: ui/i18n/kinds.ts"],
     [
@@ -129,12 +129,12 @@ function lacksOf(kind: ResourceDefinition): string[] {
 describe("API kinds", () => {
   it.each(resources.map((kind) => [`${kind.kind} ${kind.apiVersion}`, kind] as const))(
     "%s is fully implemented or exempted here",
-    (_name, kind) => expect(lacksOf(kind)).toEqual([]),
+    (_name, kind) => expect(missingSupport(kind)).toEqual([]),
   );
 
   it("lists only existing kinds here and in Help", () => {
     const names = new Set(resources.map(({ kind, group }) => `${kind}.${group}`));
-    const listed = [...Object.keys(RIGHTS), ...WITHOUT_NUMBERS, ...WITHOUT_DESCRIBER];
+    const listed = [...Object.keys(RIGHTS), ...WITHOUT_PROTOBUF, ...WITHOUT_DESCRIBER];
     const kinds = new Set(resources.map(({ kind }) => kind));
     expect(listed.filter((name) => !names.has(name))).toEqual([]);
     expect(KINDS.filter((kind) => !kinds.has(kind))).toEqual([]);

@@ -75,10 +75,10 @@ it("names files in kebab-case and has no barrels", () => {
 });
 
 it("has a README for each simulation module", () => {
-  const rooms = readdirSync("src/sim", { withFileTypes: true }).filter((entry) => entry.isDirectory());
-  expect(rooms.map((room) => `src/sim/${room.name}/README.md`).filter((file) => !existsSync(file))).toEqual(
-    [],
-  );
+  const modules = readdirSync("src/sim", { withFileTypes: true }).filter((entry) => entry.isDirectory());
+  expect(
+    modules.map((folder) => `src/sim/${folder.name}/README.md`).filter((file) => !existsSync(file)),
+  ).toEqual([]);
 });
 
 describe("the checks themselves", () => {

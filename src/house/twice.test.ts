@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { FILES, isNode, isProduct, placeOf, textOf, walk, type SyntaxNode } from "./code";
 
 /** Shorter functions are too trivial to count as duplicates. */
-const LEAST = 40;
+const MIN_FUNCTION_LENGTH = 40;
 
 interface Found {
   /** The code, normalized to ignore the names of the function and its parameters. */
@@ -38,13 +38,13 @@ function functionsOf(file: string, source: string): Found[] {
         sense = sense.replaceAll(new RegExp(`(?<![.\\w$])${name}\\b`, "g"), `$${i}`);
       else sense += source.slice(parameter.start, parameter["end"] as number).replace(/:.*$/s, "");
     }
-    if (sense.length >= LEAST) found.push({ sense, file, start: node.start });
+    if (sense.length >= MIN_FUNCTION_LENGTH) found.push({ sense, file, start: node.start });
   });
   return found;
 }
 
 /** Groups functions with the same normalized code. */
-function repeated(functions: readonly Found[]): Found[][] {
+function duplicateGroups(functions: readonly Found[]): Found[][] {
   const groups = new Map<string, Found[]>();
   for (const found of functions) {
     const group = groups.get(found.sense);
@@ -58,7 +58,7 @@ describe("duplicate functions", () => {
   it("do not exist: shared code belongs in src/shared or the lowest common module", () => {
     const functions = FILES.filter(isProduct).flatMap((file) => functionsOf(file, textOf(file)));
     expect(functions.length).toBeGreaterThan(1000);
-    const places = repeated(functions).map((group) =>
+    const places = duplicateGroups(functions).map((group) =>
       group.map(({ file, start }) => placeOf(file, textOf(file), start)).join(" ~ "),
     );
     expect(places).toEqual([]);
@@ -70,6 +70,6 @@ describe("duplicate functions", () => {
     const same = "const grand = (o: Order) =>\n  o.spec.amount > o.spec.least * 2 + 1000;";
     const other = "const small = (o: Order) => o.spec.amount < o.spec.least * 2 && o.spec.least > 0;";
     const found = [one, same, other].flatMap((source, i) => functionsOf(`${i}.ts`, source));
-    expect(repeated(found).map((group) => group.map(({ file }) => file))).toEqual([["0.ts", "1.ts"]]);
+    expect(duplicateGroups(found).map((group) => group.map(({ file }) => file))).toEqual([["0.ts", "1.ts"]]);
   });
 });

@@ -6,11 +6,11 @@ import { shapeOf } from "../sim/api/schema/shapes";
 import { FILES, isProduct, textOf } from "./code";
 
 /** Modules that validate, default, print or describe fields without acting on them. */
-const IDLE_ROOMS =
+const PASSIVE_MODULES =
   /^src\/sim\/(?:api\/(?:defaults|patch|printing|rules|schema|types|validation|warnings)|apiserver\/admission\/pod-security|kubectl|terminal)\b/;
 
 /** Types and fields that need no implementation, by reason. */
-const NOTHING_TO_DO: Readonly<Record<string, string>> = {
+const EXEMPTIONS: Readonly<Record<string, string>> = {
   "a warning is given for every object":
     "MutatingWebhook ValidatingWebhook ValidatingAdmissionPolicySpec ValidatingAdmissionPolicyBindingSpec " +
     "WebhookConversion APIServiceSpec",
@@ -60,12 +60,12 @@ const NOTHING_TO_DO: Readonly<Record<string, string>> = {
     "FieldSelectorAttributes.rawSelector LabelSelectorAttributes.rawSelector",
 };
 
-const excused = new Set(Object.values(NOTHING_TO_DO).flatMap((names) => names.split(" ")));
+const excused = new Set(Object.values(EXEMPTIONS).flatMap((names) => names.split(" ")));
 
 /** All tokens in the code that can act on a field. */
 const words = new Set(
   FILES.filter(
-    (file) => /^src\/(?:sim|world)\//.test(file) && isProduct(file) && !IDLE_ROOMS.test(file),
+    (file) => /^src\/(?:sim|world)\//.test(file) && isProduct(file) && !PASSIVE_MODULES.test(file),
   ).flatMap((file) => textOf(file).match(/[$\w-]+/g) ?? []),
 );
 

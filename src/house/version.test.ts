@@ -5,7 +5,7 @@ import { FILES, isProduct, placeOf, textOf, walk } from "./code";
 
 const RELEASE = minorOf(KUBERNETES_VERSION);
 /** Matches the full version, or the minor release in a user agent. Other programs may share the release number. */
-const STATED = new RegExp(
+const VERSION_PATTERN = new RegExp(
   `(?:^|[^\\d.])v?${KUBERNETES_VERSION.slice(1).replaceAll(".", "\\.")}(?!\\d)|kube[\\w-]*/v?${RELEASE}`,
 );
 
@@ -16,7 +16,7 @@ function literals(file: string, source: string): string[] {
   walk(parseSync(file, source).program, (node) => {
     const { value } = node;
     const text = node.type === "TemplateElement" ? (value as { raw: string }).raw : value;
-    if (typeof text === "string" && STATED.test(text)) found.push(placeOf(file, source, node.start));
+    if (typeof text === "string" && VERSION_PATTERN.test(text)) found.push(placeOf(file, source, node.start));
   });
   return found;
 }
@@ -37,10 +37,10 @@ describe("the version of Kubernetes", () => {
   });
 
   it("matches comments, docs and Help", () => {
-    const said = FILES.filter(
+    const files = FILES.filter(
       (file) => !/^src\/(?:exercises|world\/[^/]+\/(?:sites|exercises))\//.test(file),
     );
-    expect(["README.md", ...said].flatMap((file) => outdated(file, textOf(file)))).toEqual([]);
+    expect(["README.md", ...files].flatMap((file) => outdated(file, textOf(file)))).toEqual([]);
   });
 
   it("is detected in any string literal", () => {
