@@ -4,13 +4,13 @@ import { Cluster } from "../sim/cluster/cluster";
 import type { Command } from "../sim/cluster/commands";
 import { DEFAULT_CONFIG } from "../sim/cluster/config";
 import { SECOND } from "../sim/kernel/time";
-import { loadParts } from "./load";
+import { loadLazyModules } from "./load";
 
 /** The command types that `mayNeedParts` selects. */
-type Said = "fault" | `${"http" | "shell"}${string}`;
+type LazyCommandType = "fault" | `${"http" | "shell"}${string}`;
 
 /** One of each command that needs no request or shell line, and the commands that undo them. */
-const BEFALLS: Readonly<Record<Exclude<Command["type"], Said>, readonly Command[]>> = {
+const EAGER_COMMANDS: Readonly<Record<Exclude<Command["type"], LazyCommandType>, readonly Command[]>> = {
   "power-off": [{ type: "power-off", host: "worker-1" }],
   "crash-container": [{ type: "crash-container", namespace: "kube-system", pod: "etcd-master-2" }],
   "crash-process": [{ type: "crash-process", host: "master-1", process: "etcd" }],
@@ -58,7 +58,7 @@ it("gives the same run with lazy and eager loading", async () => {
       scene.snapshot();
     }
   };
-  for (const command of Object.values(BEFALLS).flat()) {
+  for (const command of Object.values(EAGER_COMMANDS).flat()) {
     expect([command, cluster.apply(command)]).toMatchObject([command, { ok: true }]);
     pass(30);
   }
@@ -67,7 +67,7 @@ it("gives the same run with lazy and eager loading", async () => {
   // None of these commands needed a lazy module.
   expect(faults).toEqual([]);
 
-  expect(await loadParts()).toEqual([]);
+  expect(await loadLazyModules()).toEqual([]);
   const codes: number[] = [];
   for (const [i, line] of LINES.entries()) {
     const id = `line-${i}`;

@@ -78,7 +78,7 @@ afterAll(() => faults.mockRestore());
 it("needs no lazy module for requests that do not wait for them", () => {
   let wall = 0;
   const session = new Session(() => wall++);
-  const ask = (request: Asked): void => {
+  const send = (request: Asked): void => {
     const reply = vi.fn<(value: unknown) => void>();
     session.handle(request, reply);
     for (let frame = 0; frame < 5 || (reply.mock.calls.length === 0 && session.busy); frame++) {
@@ -87,8 +87,8 @@ it("needs no lazy module for requests that do not wait for them", () => {
     }
     expect(reply, request.t).toHaveBeenCalledOnce();
   };
-  ask({ t: "init", config, spare: true });
+  send({ t: "init", config, spare: true });
   for (const request of Object.values(examples(session.now ?? 0)).flat())
-    if (!mayNeedParts(request)) ask(request);
+    if (!mayNeedParts(request)) send(request);
   expect(faults).not.toHaveBeenCalled();
 });

@@ -2,7 +2,7 @@
  * The worker's entry point: handles the page's requests, advances time and posts frames. Nothing runs while the
  * cluster is paused and no request is pending.
  */
-import { loadParts } from "../../late/load";
+import { loadLazyModules } from "../../late/load";
 import { inPieces } from "../protocol/pieces";
 import type { Ack, FromWorker, PageRequest, Ping, ToWorker } from "../protocol/protocol";
 import { startBridge, type Bridge } from "./bridge";
@@ -16,7 +16,7 @@ const FRAME_MS = 16;
 const begin = (): Session => new Session(() => performance.now(), post);
 
 let session = begin();
-const parts = new LateParts(loadParts);
+const parts = new LateParts(loadLazyModules);
 let seq = 0;
 let acked = 0;
 let last = performance.now();
