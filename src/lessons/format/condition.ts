@@ -4,16 +4,16 @@
  */
 import { own } from "../../shared/own";
 import { nearest } from "./nearest";
-import { plainText } from "./plain-file";
-import type { Findings } from "./problem";
+import { normalizeTypography } from "./plain-file";
+import type { ProblemCollector } from "./problem";
 import {
   nearestProperty,
   propertiesOf,
   SUBJECTS,
   subjectsOf,
-  takesOf,
+  propertyTypeOf,
   type Subject,
-  type Takes,
+  type PropertyType,
 } from "./properties";
 import { readSpan } from "./span";
 
@@ -67,7 +67,7 @@ export interface Condition {
 }
 
 const WHEN = /^(?:(?<word>always|first|then)|(?<timed>within|for) (?<span>[\d.]+ ?[a-z]+))[:,]? /;
-const TIMES = ["always", "first", "then", "within", "for"];
+const TIMING_KEYWORDS = ["always", "first", "then", "within", "for"];
 const COMPARISONS: readonly Comparison[] = [
   "is not",
   "is",
@@ -79,12 +79,12 @@ const COMPARISONS: readonly Comparison[] = [
   "prints",
   "does not print",
 ];
-const PARTS: ReadonlySet<string> = new Set(["has", "prints", "does not print"]);
+const SUBSTRING_COMPARISONS: ReadonlySet<string> = new Set(["has", "prints", "does not print"]);
 const COMPARED = new RegExp(`^(?<left>.+?) (?<comparison>${COMPARISONS.join("|")}) (?<right>.+)$`);
 const NUMBER = /^(?<number>-?\d+(?:\.\d+)?) ?(?<unit>%)?$/;
 const READ = /^(?:(?<kind>[a-z]+) )?(?<name>[\w{}][\w{}/-]*)\.(?<property>[a-z-]+)$/i;
 
-const SIGNS: readonly (readonly [RegExp, string])[] = [
+const OPERATOR_ALIASES: readonly (readonly [RegExp, string])[] = [
   [/ (?:!=|≠) /, " is not "],
   [/ (?:>=|=>|≥) /, " at least "],
   [/ (?:<=|=<|≤) /, " at most "],
@@ -95,54 +95,72 @@ const SIGNS: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Longer conditions are truncated to bound the parsing time. */
-const LONGEST = 1000;
+const MAX_LENGTH = 1000;
 
-export function readCondition(text: string, line: number, findings: Findings): Condition | undefined {
-  const said = plainText(text).trim().slice(0, LONGEST);
-  const isLine = /^(?:(?:always|first|then|(?:within|for) [^:,]+)[:,]? )?kubectl /.test(said);
-  let rest = isLine ? said : SIGNS.reduce((all, [sign, words]) => all.replace(sign, words), said);
+export function readCondition(text: string, line: number, findings: ProblemCollector): Condition | undefined {
+  const input = normalizeTypography(text).trim().slice(0, MAX_LENGTH);
+  const isLine = /^(?:(?:always|first|then|(?:within|for) [^:,]+)[:,]? )?kubectl /.test(input);
+  let rest = isLine
+    ? input
+    : OPERATOR_ALIASES.reduce((all, [sign, words]) => all.replace(sign, words), input);
   const { word, timed, span = "" } = WHEN.exec(rest)?.groups ?? {};
   const seconds = readSpan(span);
   if (timed === "for" && seconds === undefined)
-    return findings.add(line, "wrong-condition", { text: said, at: span, near: "for 2 min" });
+    return findings.add(line, "wrong-condition", { text: input, at: span, near: "for 2 min" });
   const when = whenOf(word, timed, seconds);
   rest = rest.replace(WHEN, "");
   const { left = "", comparison = "", right = "" } = COMPARED.exec(rest)?.groups ?? {};
   if (comparison === "")
-    return findings.add(line, "wrong-condition", { text: said, at: rest, near: nearComparison(rest) });
-  const a = readValue(left, line, findings, said);
+    return findings.add(line, "wrong-condition", { text: input, at: rest, near: nearComparison(rest) });
+  const a = readValue(left, line, findings, input);
   // Output is always compared as text.
-  const b: Value | undefined = PARTS.has(comparison)
+  const b: Value | undefined = SUBSTRING_COMPARISONS.has(comparison)
     ? { kind: "plain", value: right.replace(/^"(.*)"$/, "$1") }
-    : readValue(right, line, findings, said);
-  if (a === undefined || b === undefined || !isAsked(a, said, left, line, findings)) return undefined;
-  const takes = misfit(a, comparison as Comparison, b);
-  if (takes !== undefined) return findings.add(line, "wrong-value", { text: said, value: right, takes });
-  return { text: said, when, left: a, comparison: comparison as Comparison, right: b };
+    : readValue(right, line, findings, input);
+  if (a === undefined || b === undefined || !validateLeftSide(a, input, left, line, findings))
+    return undefined;
+  const takes = typeMismatch(a, comparison as Comparison, b);
+  if (takes !== undefined) return findings.add(line, "wrong-value", { text: input, value: right, takes });
+  return { text: input, when, left: a, comparison: comparison as Comparison, right: b };
 }
 
 /** Rejects a constant left side: `web is 3` could never be true. */
-function isAsked(left: Value, text: string, at: string, line: number, findings: Findings): boolean {
-  if (left.kind === "read" || left.kind === "line" || (left.kind === "plain" && isOpen(left.value)))
+function validateLeftSide(
+  left: Value,
+  text: string,
+  at: string,
+  line: number,
+  findings: ProblemCollector,
+): boolean {
+  if (left.kind === "read" || left.kind === "line" || (left.kind === "plain" && hasPlaceholder(left.value)))
     return true;
   findings.add(line, "wrong-condition", { text, at, near: "" });
   return false;
 }
 
 /** Placeholders are only resolved while the lesson runs. */
-const isOpen = (value: string | number | boolean): boolean => String(value).includes("{");
+const hasPlaceholder = (value: string | number | boolean): boolean => String(value).includes("{");
 
-const GIVEN: Readonly<Record<string, Takes>> = { number: "number", boolean: "yes or no" };
-const ORDERS: ReadonlySet<Comparison> = new Set(["at least", "at most", "more than", "less than"]);
+const LITERAL_TYPES: Readonly<Record<string, PropertyType>> = { number: "number", boolean: "yes or no" };
+const ORDERING_COMPARISONS: ReadonlySet<Comparison> = new Set([
+  "at least",
+  "at most",
+  "more than",
+  "less than",
+]);
 
 /** Returns the expected type if the two sides can never match. */
-function misfit(left: Value, comparison: Comparison, right: Value): Takes | "no order" | undefined {
-  if (left.kind !== "read" || PARTS.has(comparison)) return undefined;
-  const takes = left.subjects.map((subject) => takesOf(subject, left.property));
-  if (ORDERS.has(comparison) && !takes.includes("number")) return "no order";
-  if (right.kind !== "plain" || isOpen(right.value)) return undefined;
-  const given = GIVEN[typeof right.value] ?? "text";
-  return takes.includes("text") || takes.includes(given) ? undefined : takes[0];
+function typeMismatch(
+  left: Value,
+  comparison: Comparison,
+  right: Value,
+): PropertyType | "no order" | undefined {
+  if (left.kind !== "read" || SUBSTRING_COMPARISONS.has(comparison)) return undefined;
+  const takes = left.subjects.map((subject) => propertyTypeOf(subject, left.property));
+  if (ORDERING_COMPARISONS.has(comparison) && !takes.includes("number")) return "no order";
+  if (right.kind !== "plain" || hasPlaceholder(right.value)) return undefined;
+  const literalType = LITERAL_TYPES[typeof right.value] ?? "text";
+  return takes.includes("text") || takes.includes(literalType) ? undefined : takes[0];
 }
 
 function whenOf(word: string | undefined, timed: string | undefined, seconds: number | undefined): When {
@@ -154,37 +172,42 @@ function whenOf(word: string | undefined, timed: string | undefined, seconds: nu
 function nearComparison(text: string): string {
   const words = text.split(" ").slice(1);
   const pairs = words.map((word, i) => `${word} ${words[i + 1] ?? ""}`);
-  return [...pairs, ...words].map((said) => nearest(said, COMPARISONS)).find(Boolean) ?? "";
+  return [...pairs, ...words].map((input) => nearest(input, COMPARISONS)).find(Boolean) ?? "";
 }
 
-const WORDS: Readonly<Record<string, boolean>> = { yes: true, no: false, true: true, false: false };
+const BOOLEAN_WORDS: Readonly<Record<string, boolean>> = { yes: true, no: false, true: true, false: false };
 
-export function readValue(text: string, line: number, findings: Findings, whole = text): Value | undefined {
-  const said = text.trim();
-  if (said === "before") return { kind: "before" };
-  if (said.startsWith("kubectl ")) return { kind: "line", line: said };
-  const { number } = NUMBER.exec(said)?.groups ?? {};
+export function readValue(
+  text: string,
+  line: number,
+  findings: ProblemCollector,
+  whole = text,
+): Value | undefined {
+  const input = text.trim();
+  if (input === "before") return { kind: "before" };
+  if (input.startsWith("kubectl ")) return { kind: "line", line: input };
+  const { number } = NUMBER.exec(input)?.groups ?? {};
   if (number !== undefined) return { kind: "plain", value: Number(number) };
-  const word = own(WORDS, said);
+  const word = own(BOOLEAN_WORDS, input);
   if (word !== undefined) return { kind: "plain", value: word };
-  const read = READ.exec(said)?.groups;
+  const read = READ.exec(input)?.groups;
   if (read === undefined) {
     // One word, or several in quotes.
-    const quoted = /^"(?<inside>.*)"$|^(?<word>[\w{}][\w{}/.:-]*)$/.exec(said)?.groups;
+    const quoted = /^"(?<inside>.*)"$|^(?<word>[\w{}][\w{}/.:-]*)$/.exec(input)?.groups;
     const value = quoted?.["inside"] ?? quoted?.["word"];
     return value === undefined
-      ? findings.add(line, "wrong-condition", { text: whole, at: said, near: "" })
+      ? findings.add(line, "wrong-condition", { text: whole, at: input, near: "" })
       : { kind: "plain", value };
   }
   const { kind, name = "", property = "" } = read;
   const all = subjectsOf(kind, name);
-  const subjects = all.filter((one) => propertiesOf(one).includes(property));
+  const subjects = all.filter((subject) => propertiesOf(subject).includes(property));
   if (subjects.length > 0) return { kind: "read", subjects, name, property };
   if (kind !== undefined && all.length === 0)
     return findings.add(line, "wrong-condition", {
       text: whole,
       at: kind,
-      near: nearest(kind, [...TIMES, ...SUBJECTS]),
+      near: nearest(kind, [...TIMING_KEYWORDS, ...SUBJECTS]),
     });
   const known = [...new Set(all.flatMap(propertiesOf))];
   const near = nearest(property, known) || nearestProperty(name, property);

@@ -6,24 +6,24 @@ import { isTooDeep, shallowYamlTokens, TOO_DEEP } from "../../shared/max-depth";
 import { shown } from "../../shared/shown";
 import type { ClusterConfig } from "../../worker/protocol/protocol";
 import type { Course, Lesson } from "./lesson";
-import { FORMAT } from "./lesson";
+import { LESSON_FORMAT } from "./lesson";
 import { nearest } from "./nearest";
-import type { Findings } from "./problem";
+import type { ProblemCollector } from "./problem";
 
-export type Head = Omit<Lesson, "steps">;
+export type FrontMatter = Omit<Lesson, "steps">;
 
 /** A learner cannot keep track of more. */
-const MOST_WORKERS = 20;
+const MAX_WORKERS = 20;
 
 const FIELDS = ["format", "title", "minutes", "course", "cures", "cluster", "subject", "kind"];
 
 /** In characters; the rest is ignored. */
-const LONGEST = 4000;
+const MAX_LENGTH = 4000;
 
 /** Returns the parsed value, or the parser's error message. */
 function readYaml(text: string): unknown {
   try {
-    const head = text.slice(0, LONGEST);
+    const head = text.slice(0, MAX_LENGTH);
     shallowYamlTokens(new Lexer().lex(head), new Parser());
     const document = parseDocument(head);
     const content: unknown =
@@ -40,18 +40,18 @@ const PLAIN =
   /^(title|subject|cures):[ \t]+(?!["'|>[{&*!%@`#])(\S.*?)(?:[ \t]+#[ \t].*)?[ \t]*$(?!\n[ \t]+\S)/gm;
 
 const quoted = (text: string): string =>
-  text.replaceAll(PLAIN, (_, field: string, said: string) => `${field}: ${JSON.stringify(said)}`);
+  text.replaceAll(PLAIN, (_, field: string, matched: string) => `${field}: ${JSON.stringify(matched)}`);
 
 const MINUTES = /^\s*(\d+(?:\.\d+)?)(?:\s*min(?:utes)?)?\s*$/;
 
 /** Converts any YAML value to a string. */
-function textOf(given: unknown): string {
-  if (typeof given === "string") return given;
-  return given === undefined || given === null ? "" : shown(given);
+function textOf(input: unknown): string {
+  if (typeof input === "string") return input;
+  return input === undefined || input === null ? "" : shown(input);
 }
 
 /** `text` starts on the line after the opening `---`, and is undefined without front matter. */
-export function readHead(text: string | undefined, findings: Findings): Head {
+export function readFrontMatter(text: string | undefined, findings: ProblemCollector): FrontMatter {
   const content = text === undefined ? "" : readYaml(quoted(text));
   if (text === undefined || typeof content !== "object" || content === null) {
     findings.add(1, "no-front-matter", { said: typeof content === "string" ? content.slice(0, 200) : "" });
@@ -60,16 +60,21 @@ export function readHead(text: string | undefined, findings: Findings): Head {
   const fields = content as Record<string, unknown>;
   const lineOf = (field: string): number =>
     2 + text.split("\n").findIndex((row) => row.trimStart().startsWith(`${field}:`));
-  const strange = Object.keys(fields).filter((field) => !FIELDS.includes(field));
-  const meant = strange.map((field) => nearest(field, FIELDS));
-  for (const [i, field] of strange.entries())
-    findings.add(lineOf(field), "unknown-field", { field, near: meant[i] ?? "", known: FIELDS.join(", ") });
+  const unknownFields = Object.keys(fields).filter((field) => !FIELDS.includes(field));
+  const suggestions = unknownFields.map((field) => nearest(field, FIELDS));
+  for (const [i, field] of unknownFields.entries())
+    findings.add(lineOf(field), "unknown-field", {
+      field,
+      near: suggestions[i] ?? "",
+      known: FIELDS.join(", "),
+    });
   for (const field of ["format", "title", "minutes"])
-    if (fields[field] === undefined && !meant.includes(field)) findings.add(1, "missing-field", { field });
+    if (fields[field] === undefined && !suggestions.includes(field))
+      findings.add(1, "missing-field", { field });
   const { format, title, subject, course = [], cures = "", cluster = {} } = fields;
-  const said = MINUTES.exec(textOf(fields["minutes"]))?.[1];
-  const minutes = said === undefined ? fields["minutes"] : Number(said);
-  if (format !== undefined && format !== FORMAT)
+  const matched = MINUTES.exec(textOf(fields["minutes"]))?.[1];
+  const minutes = matched === undefined ? fields["minutes"] : Number(matched);
+  if (format !== undefined && format !== LESSON_FORMAT)
     findings.add(lineOf("format"), "other-format", { format: shown(format) });
   if (minutes !== undefined && typeof minutes !== "number")
     findings.add(lineOf("minutes"), "wrong-field", { field: "minutes", takes: "a number" });
@@ -80,13 +85,13 @@ export function readHead(text: string | undefined, findings: Findings): Head {
     minutes: Number.isFinite(minutes) ? (minutes as number) : 0,
     cures: textOf(cures),
     courses: (Array.isArray(course) ? course : textOf(course).split(","))
-      .map((one) => readCourse(textOf(one)))
+      .map((entry) => readCourse(textOf(entry)))
       .filter(({ name }) => name !== ""),
     cluster: readCluster(cluster, lineOf, findings),
   };
 }
 
-function readKind(kind: unknown, line: number, findings: Findings): Pick<Head, "kind"> {
+function readKind(kind: unknown, line: number, findings: ProblemCollector): Pick<FrontMatter, "kind"> {
   if (kind === "incident") return { kind };
   if (kind !== undefined && kind !== "lesson")
     findings.add(line, "wrong-field", { field: "kind", takes: "lesson, incident" });
@@ -99,8 +104,12 @@ function readCourse(text: string): Course {
   return { name: name.trim(), part: part.join("/").trim() };
 }
 
-function readCluster(given: unknown, lineOf: (field: string) => number, findings: Findings): ClusterConfig {
-  const { config, faults } = readConfig(given, MOST_WORKERS);
+function readCluster(
+  input: unknown,
+  lineOf: (field: string) => number,
+  findings: ProblemCollector,
+): ClusterConfig {
+  const { config, faults } = readConfig(input, MAX_WORKERS);
   for (const { field, what, takes, known = [] } of faults)
     if (takes !== undefined) findings.add(lineOf(field), "wrong-field", { field: what, takes });
     else

@@ -23,9 +23,9 @@ export const INSIDE_NAMES: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** The returned host may still be a `{name}` placeholder. */
-export function readInside(said: string): InsidePlace | undefined {
-  const words = said.split(/\s+/).join(" ");
-  const [, name = "", host] = /^inside (?:the )?(.+?)(?: on (\S+))?$/i.exec(words) ?? [];
+export function readInside(text: string): InsidePlace | undefined {
+  const normalized = text.split(/\s+/).join(" ");
+  const [, name = "", host] = /^inside (?:the )?(.+?)(?: on (\S+))?$/i.exec(normalized) ?? [];
   const place = placeOfPath(INSIDE_NAMES.get(name.toLowerCase()) ?? name);
   return place ? { ...place, host: host ?? place.host } : undefined;
 }

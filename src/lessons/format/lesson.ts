@@ -7,7 +7,7 @@ import type { Condition } from "./condition";
 import type { Move } from "./move";
 
 /** The newest supported version of the lesson format. */
-export const FORMAT = 1;
+export const LESSON_FORMAT = 1;
 
 export interface Answer {
   /** Markdown. */
@@ -25,7 +25,8 @@ export interface Question {
 }
 
 /** True if the question asks what to break. Each answer then runs as its own scenario. */
-export const isToBreak = ({ answers }: Question): boolean => answers.some(({ moves }) => moves !== undefined);
+export const isBreakQuestion = ({ answers }: Question): boolean =>
+  answers.some(({ moves }) => moves !== undefined);
 
 export interface Check {
   /** The learner-facing label, in Markdown. */
@@ -34,7 +35,7 @@ export interface Check {
 }
 
 /** A common attempt that does not resolve an incident. */
-export interface WrongWay {
+export interface FailedApproach {
   /** Markdown, for the debrief. */
   readonly text: string;
   readonly moves: readonly Move[];
@@ -48,21 +49,21 @@ export interface Wait {
 }
 
 /** A workload setting whose effect the learner predicts, and then sees for each value. */
-export interface Asked {
+export interface KnobQuestion {
   readonly knob: Knob;
   /** For example `Deployment/default/web`. */
   readonly workload: string;
 }
 
 /** The row of machines that a step highlights. `hands` highlights both. */
-export const SHOWN = ["masters", "workers", "hands"] as const;
-export type Shown = (typeof SHOWN)[number];
+export const HIGHLIGHTED_ROWS = ["masters", "workers", "hands"] as const;
+export type HighlightedRow = (typeof HIGHLIGHTED_ROWS)[number];
 
 /** A step of a lesson: observe, predict, act, watch, explain. Texts are Markdown; "" for none. */
 export interface Step {
   readonly title: string;
   /** The stage's initial focus: a row of machines, the inside of a component, or another view. */
-  readonly show: Shown | undefined;
+  readonly show: HighlightedRow | undefined;
   readonly inside: InsidePlace | undefined;
   readonly view: ViewState | "gap" | undefined;
   /** Applied when the step begins. */
@@ -75,9 +76,9 @@ export interface Step {
   readonly checks: readonly Check[];
   /** Anticipated mistakes, with their feedback. */
   readonly mistakes: readonly Check[];
-  readonly wrongWays: readonly WrongWay[];
+  readonly wrongWays: readonly FailedApproach[];
   readonly wait: Wait | undefined;
-  readonly ask: Asked | undefined;
+  readonly ask: KnobQuestion | undefined;
   readonly hint: string;
   /** The reference solution, shown on request. */
   readonly moves: readonly Move[];

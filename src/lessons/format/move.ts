@@ -4,8 +4,8 @@ import { LOSSY_LINK, SLOW_DISK, SLOW_LINK, VERY_SLOW_DISK, type FaultName } from
 import type { Command } from "../../worker/protocol/protocol";
 import { readCondition, readValue, type Condition, type Value } from "./condition";
 import { nearest } from "./nearest";
-import { plainCode, plainText } from "./plain-file";
-import type { Findings } from "./problem";
+import { normalizeCode, normalizeTypography } from "./plain-file";
+import type { ProblemCollector } from "./problem";
 import { readSpan } from "./span";
 
 export type Move =
@@ -17,11 +17,11 @@ export type Move =
   /** Binds `{name}` to the current value. */
   | { readonly kind: "let"; readonly name: string; readonly value: Value };
 
-type Maker = (first: string, second: string) => Command;
+type CommandFactory = (first: string, second: string) => Command;
 
 const HOST = String.raw`([\w{}-]+)`;
 
-const scale: Maker = (name, replicas) => ({
+const scale: CommandFactory = (name, replicas) => ({
   type: "http",
   id: PLACEHOLDER_COMMAND_ID,
   request: {
@@ -32,7 +32,7 @@ const scale: Maker = (name, replicas) => ({
   },
 });
 
-const bind: Maker = (name, node) => ({
+const bind: CommandFactory = (name, node) => ({
   type: "http",
   id: PLACEHOLDER_COMMAND_ID,
   request: {
@@ -42,7 +42,7 @@ const bind: Maker = (name, node) => ({
   },
 });
 
-const sendRequest: Maker = (service, host) => ({
+const sendRequest: CommandFactory = (service, host) => ({
   type: "send-request",
   namespace: "default",
   service: service || "web",
@@ -63,7 +63,7 @@ const FAULTS: readonly (readonly [FaultName, on: string, off?: string])[] = [
 ];
 
 const faultMaker =
-  (fault: FaultName, on: boolean): Maker =>
+  (fault: FaultName, on: boolean): CommandFactory =>
   (name, host) => ({
     type: "fault",
     fault,
@@ -72,7 +72,7 @@ const faultMaker =
   });
 
 /** Stage actions, worded like the stage's menus. */
-const DEEDS: readonly (readonly [string, Maker])[] = [
+const STAGE_ACTIONS: readonly (readonly [string, CommandFactory])[] = [
   [`power off ${HOST}`, (host) => ({ type: "power-off", host })],
   [`power on ${HOST}`, (host) => ({ type: "power-on", host })],
   [`crash ${HOST} on ${HOST}`, (process, host) => ({ type: "crash-process", host, process })],
@@ -96,7 +96,7 @@ const DEEDS: readonly (readonly [string, Maker])[] = [
   [`bind ${HOST} to ${HOST}`, bind],
   [`send one request(?: to ${HOST})?(?: on ${HOST})?`, sendRequest],
 ];
-const PATTERNS = DEEDS.map(([pattern, make]) => ({ pattern: new RegExp(`^${pattern}$`), make }));
+const PATTERNS = STAGE_ACTIONS.map(([pattern, make]) => ({ pattern: new RegExp(`^${pattern}$`), make }));
 
 /** Builds the command of a stage action whose placeholders are resolved. */
 export function commandOf(text: string): Command | undefined {
@@ -110,9 +110,13 @@ export function commandOf(text: string): Command | undefined {
 /** Opens a here-document: lines up to its delimiter belong to the command. */
 const HERE_DOCUMENT = /<<-?\s*["']?(?<word>\w+)/;
 /** The valid first words of a move. */
-const VERBS = ["wait", "let", ...new Set(DEEDS.map(([pattern]) => pattern.split(" ", 1)[0] as string))];
+const VERBS = [
+  "wait",
+  "let",
+  ...new Set(STAGE_ACTIONS.map(([pattern]) => pattern.split(" ", 1)[0] as string)),
+];
 
-export function readMoves(text: string, first: number, findings: Findings): readonly Move[] {
+export function readMoves(text: string, first: number, findings: ProblemCollector): readonly Move[] {
   const moves: Move[] = [];
   const rows = text.split("\n");
   for (let i = 0; i < rows.length; i++) {
@@ -123,16 +127,16 @@ export function readMoves(text: string, first: number, findings: Findings): read
       const from = i;
       if (word !== undefined) while (i + 1 < rows.length && rows[i] !== word) i++;
       const line = [row.slice(2), ...rows.slice(from + 1, i + 1)].join("\n");
-      moves.push({ kind: "typed", line: plainCode(line) });
+      moves.push({ kind: "typed", line: normalizeCode(line) });
       continue;
     }
-    const move = readMove(plainText(row), first + i, findings);
+    const move = readMove(normalizeTypography(row), first + i, findings);
     if (move !== undefined) moves.push(move);
   }
   return moves;
 }
 
-function readMove(row: string, line: number, findings: Findings): Move | undefined {
+function readMove(row: string, line: number, findings: ProblemCollector): Move | undefined {
   // Moves are lowercase, but authors often capitalize a line.
   const text = row.charAt(0).toLowerCase() + row.slice(1);
   const seconds = text.startsWith("wait ") ? readSpan(text.slice("wait ".length)) : undefined;

@@ -13,12 +13,12 @@ export function nearest(word: string, known: Iterable<string>): string {
   const lower = word.toLowerCase();
   let best = "";
   // Allow fewer edits in short words.
-  let least = Math.min(2, Math.floor(lower.length / 3)) + 1;
+  let minEdits = Math.min(2, Math.floor(lower.length / 3)) + 1;
   if (lower.length > 40) return best;
-  for (const one of known) {
-    const other = one.toLowerCase();
+  for (const candidate of known) {
+    const other = candidate.toLowerCase();
     const edits = isSwapped(lower, other) ? 1 : editDistance(lower, other);
-    if (edits < least) [best, least] = [one, edits];
+    if (edits < minEdits) [best, minEdits] = [candidate, edits];
   }
   return best;
 }

@@ -1,6 +1,6 @@
 /** Splits a lesson into steps by heading, and each step into prose and fenced blocks. */
 import { nearest } from "./nearest";
-import type { Findings } from "./problem";
+import type { ProblemCollector } from "./problem";
 
 export interface Part {
   /** The word after the opening fence; "" for text between blocks. */
@@ -20,7 +20,7 @@ const HEADING = /^ {0,3}(?:#{1,2}[ \t]+|##(?=[^#\s]))(?<title>.*)$/;
 const FENCE = /^ {0,3}(?<ticks>`{3,}|~{3,})[ \t]*(?<word>[^`]*)$/;
 
 /** Language tags allowed on display-only code blocks. */
-const SHOWN: ReadonlySet<string> = new Set([
+const DISPLAY_LANGUAGES: ReadonlySet<string> = new Set([
   "",
   "text",
   "txt",
@@ -47,31 +47,31 @@ interface Fenced {
 class Outline {
   readonly sections: Section[] = [];
   readonly #blocks: readonly string[];
-  readonly #findings: Findings;
+  readonly #findings: ProblemCollector;
   #fenced: Fenced | undefined;
   #prose: { readonly line: number; readonly rows: string[] } | undefined;
 
-  constructor(blocks: readonly string[], findings: Findings) {
+  constructor(blocks: readonly string[], findings: ProblemCollector) {
     this.#blocks = blocks;
     this.#findings = findings;
   }
 
   read(row: string, line: number): void {
     const { ticks, word = "" } = FENCE.exec(row)?.groups ?? {};
-    const said = word.trim().toLowerCase();
+    const tag = word.trim().toLowerCase();
     const fenced = this.#fenced;
     if (fenced !== undefined) {
-      if (ticks?.startsWith(fenced.ticks) && said === "") this.#close();
-      else if (ticks !== undefined && this.#blocks.includes(said)) {
+      if (ticks?.startsWith(fenced.ticks) && tag === "") this.#close();
+      else if (ticks !== undefined && this.#blocks.includes(tag)) {
         // Another lesson block starts here, so the current one lacks its closing fence.
         this.end();
-        this.#fenced = { ticks, word: said, line, rows: [] };
+        this.#fenced = { ticks, word: tag, line, rows: [] };
       } else fenced.rows.push(row);
       return;
     }
     const title = HEADING.exec(row)?.groups?.["title"];
-    if (ticks !== undefined) this.#open({ ticks, word: said, line, rows: [] });
-    else if (title === undefined) this.#say(row, line);
+    if (ticks !== undefined) this.#open({ ticks, word: tag, line, rows: [] });
+    else if (title === undefined) this.#appendProse(row, line);
     else {
       this.#endProse();
       this.sections.push({ title: title.replace(/\s#+\s*$/, "").trim(), line, parts: [] });
@@ -91,7 +91,7 @@ class Outline {
     const { word, line } = fenced;
     const isKnown = this.#blocks.includes(word);
     if (isKnown) this.#endProse();
-    else if (!SHOWN.has(word)) {
+    else if (!DISPLAY_LANGUAGES.has(word)) {
       const known = this.#blocks.join(", ");
       this.#findings.add(line, "unknown-block", { block: word, near: nearest(word, this.#blocks), known });
     }
@@ -103,10 +103,10 @@ class Outline {
     const { ticks, word, line, rows } = this.#fenced;
     this.#fenced = undefined;
     if (this.#blocks.includes(word)) this.#add({ block: word, text: rows.join("\n"), line: line + 1 });
-    else for (const [i, row] of [ticks, ...rows, ticks].entries()) this.#say(row, line + i);
+    else for (const [i, row] of [ticks, ...rows, ticks].entries()) this.#appendProse(row, line + i);
   }
 
-  #say(row: string, line: number): void {
+  #appendProse(row: string, line: number): void {
     if (this.#prose !== undefined) this.#prose.rows.push(row);
     else if (row.trim() !== "") this.#prose = { line, rows: [row] };
   }
@@ -132,7 +132,7 @@ export function readOutline(
   rows: readonly string[],
   first: number,
   blocks: readonly string[],
-  findings: Findings,
+  findings: ProblemCollector,
 ): readonly Section[] {
   const outline = new Outline(blocks, findings);
   for (const [i, row] of rows.entries()) outline.read(row, first + i);

@@ -4,15 +4,15 @@
  */
 
 /** Replaces typographic spaces and quotes with ASCII. */
-export const plainText = (text: string): string =>
+export const normalizeTypography = (text: string): string =>
   text
     .replaceAll(/[\u00A0\u2007\u2009\u202F]/g, " ")
     .replaceAll(/[“”„‟«»]/g, '"')
     .replaceAll(/[‘’‚‛]/g, "'");
 
 /** For shell commands, also turns a long dash back into two hyphens. */
-export const plainCode = (text: string): string =>
-  plainText(text)
+export const normalizeCode = (text: string): string =>
+  normalizeTypography(text)
     .replaceAll(/(^|\s)[–—](?=[a-z])/gi, "$1--")
     .replaceAll(/[‐‑–]/g, "-");
 
@@ -23,22 +23,22 @@ const FENCE =
 const SIGN = /^[ \t\u00A0]*(?<sign>#{1,6}|[-*+]|\d{1,3}[.)])[ \t\u00A0]+/;
 const BULLET = /^[ \t\u00A0]*[•·▪◦‣●○][ \t\u00A0]*/;
 
-function plainRow(row: string): string {
+function normalizeRow(row: string): string {
   // Most rows are plain already.
   if (!/[^ -~]|^\s*["'~]|\t/.test(row)) return row;
   const { ticks, word = "" } = FENCE.exec(row)?.groups ?? {};
   if (ticks !== undefined) return (/^[`~]/.test(ticks) ? ticks : "```") + word;
   return row
     .replace(BULLET, "- ")
-    .replace(SIGN, (all) => plainText(all).replaceAll("\t", " "))
-    .replaceAll(/`[^`]+`/g, plainCode);
+    .replace(SIGN, (all) => normalizeTypography(all).replaceAll("\t", " "))
+    .replaceAll(/`[^`]+`/g, normalizeCode);
 }
 
 /** The front matter is YAML, which forbids tabs for indentation. */
-const plainHead = (row: string): string =>
+const normalizeIndent = (row: string): string =>
   row.replace(/^[ \t\u00A0]+/, (blanks) => blanks.replaceAll("\t", "  ").replaceAll("\u00A0", " "));
 
-export interface PlainFile {
+export interface NormalizedLessonFile {
   /** The front matter, if any. */
   readonly head: string | undefined;
   /** The line number at which the body starts. */
@@ -46,13 +46,13 @@ export interface PlainFile {
   readonly rows: readonly string[];
 }
 
-export function plainFile(file: string): PlainFile {
+export function normalizeLessonFile(file: string): NormalizedLessonFile {
   const rows = file.replace(/^\uFEFF/, "").split(/\r\n|[\n\r\u2028]/);
   const begin = rows.findIndex((row) => row.trim() !== "");
   const end = rows.findIndex((row, i) => i > begin && DASHES.test(row));
   if (begin < 0 || end < 0 || !DASHES.test(rows[begin] as string))
-    return { head: undefined, first: 1, rows: rows.map(plainRow) };
+    return { head: undefined, first: 1, rows: rows.map(normalizeRow) };
   // Keep leading blank lines, to preserve line numbers.
-  const head = [...rows.slice(0, begin).map(() => ""), ...rows.slice(begin + 1, end).map(plainHead)];
-  return { head: head.join("\n"), first: end + 2, rows: rows.slice(end + 1).map(plainRow) };
+  const head = [...rows.slice(0, begin).map(() => ""), ...rows.slice(begin + 1, end).map(normalizeIndent)];
+  return { head: head.join("\n"), first: end + 2, rows: rows.slice(end + 1).map(normalizeRow) };
 }

@@ -1,5 +1,5 @@
 /** Errors in a lesson file, with the details that its author needs. The UI has a message for each key. */
-import type { Takes } from "./properties";
+import type { PropertyType } from "./properties";
 
 export interface Problems {
   /** The file does not start with `---`, or the YAML is invalid; `said` is the parser's error. */
@@ -28,7 +28,7 @@ export interface Problems {
   readonly "wrong-value": {
     readonly text: string;
     readonly value: string;
-    readonly takes: Takes | "no order";
+    readonly takes: PropertyType | "no order";
   };
   readonly "unknown-move": { readonly text: string; readonly near: string };
   readonly "wrong-wait": { readonly text: string };
@@ -45,7 +45,7 @@ export type Problem = {
 }[keyof Problems];
 
 /** Collects problems, so that one pass reports them all. */
-export class Findings {
+export class ProblemCollector {
   readonly problems: Problem[] = [];
 
   add<K extends keyof Problems>(line: number, key: K, values: Problems[K]): undefined {

@@ -2,7 +2,7 @@
 import { own } from "../../shared/own";
 import { nearest } from "./nearest";
 
-export type Takes = "number" | "yes or no" | "text";
+export type PropertyType = "number" | "yes or no" | "text";
 
 export const PROPERTIES = {
   workload: {
@@ -68,25 +68,25 @@ export const PROPERTIES = {
     /** Single requests sent to a Service. */
     requests: "number",
   },
-} as const satisfies Readonly<Record<string, Readonly<Record<string, Takes>>>>;
+} as const satisfies Readonly<Record<string, Readonly<Record<string, PropertyType>>>>;
 
 export type Subject = keyof typeof PROPERTIES;
 
 const isSubject = (name: string): name is Subject => Object.hasOwn(PROPERTIES, name);
 
 /** The existence check, available on every named subject. */
-export const THERE = "there";
+export const EXISTS_PROPERTY = "there";
 const NAMED: ReadonlySet<Subject> = new Set(["workload", "pod", "machine", "service"]);
 
 export const hasName = (subject: Subject): boolean => NAMED.has(subject);
 
 export const propertiesOf = (subject: Subject): readonly string[] => [
-  ...(hasName(subject) ? [THERE] : []),
+  ...(hasName(subject) ? [EXISTS_PROPERTY] : []),
   ...Object.keys(PROPERTIES[subject]),
 ];
 
-export const takesOf = (subject: Subject, property: string): Takes | undefined =>
-  property === THERE ? "yes or no" : own<Takes>(PROPERTIES[subject], property);
+export const propertyTypeOf = (subject: Subject, property: string): PropertyType | undefined =>
+  property === EXISTS_PROPERTY ? "yes or no" : own<PropertyType>(PROPERTIES[subject], property);
 
 /** The kinds that can qualify a name. */
 export const SUBJECTS: readonly string[] = [...NAMED];

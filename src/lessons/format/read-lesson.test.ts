@@ -186,11 +186,11 @@ it.each<[string, string, string, object]>([
   expect(readLesson(changed)).toMatchObject({ ok: false, problems: [problem] });
 });
 
-const LONGEST = 100_000;
+const MAX_FILE_LENGTH = 100_000;
 
 /** Repeats `part` up to the maximum file length. */
 const fullOf = (part: string, before: string, after = ""): string =>
-  (before + part.repeat(LONGEST)).slice(0, LONGEST - after.length) + after;
+  (before + part.repeat(MAX_FILE_LENGTH)).slice(0, MAX_FILE_LENGTH - after.length) + after;
 
 const firstProblem = (file: string): string | undefined => {
   const reading = readLesson(file);
@@ -220,7 +220,7 @@ it.each<[string, string | undefined, string]>([
 });
 
 it("rejects a file above the maximum length", () => {
-  expect(readLesson("a".repeat(LONGEST + 1))).toMatchObject({ problems: [{ key: "long-file" }] });
+  expect(readLesson("a".repeat(MAX_FILE_LENGTH + 1))).toMatchObject({ problems: [{ key: "long-file" }] });
 });
 
 it.each([

@@ -2,76 +2,76 @@
 import { KNOBS } from "../../futures/experiment";
 import { viewOfPath, VIEWS } from "../../shared/views";
 import { readCondition } from "./condition";
-import { readHead, type Head } from "./front-matter";
+import { readFrontMatter, type FrontMatter } from "./front-matter";
 import { INSIDE_NAMES, readInside } from "./inside";
 import {
   EMPTY_STEP,
-  SHOWN,
+  HIGHLIGHTED_ROWS,
   type Answer,
-  type Asked,
+  type KnobQuestion,
   type Check,
   type Lesson,
   type Question,
   type Step,
   type Wait,
-  type WrongWay,
+  type FailedApproach,
 } from "./lesson";
 import { readList } from "./list";
 import { readMoves } from "./move";
 import { readOutline, type Part, type Section } from "./outline";
-import { plainFile } from "./plain-file";
-import { Findings, type Problem } from "./problem";
+import { normalizeLessonFile } from "./plain-file";
+import { ProblemCollector, type Problem } from "./problem";
 import { readSpan } from "./span";
 
-export type Reading =
+export type LessonParseResult =
   | { readonly ok: true; readonly lesson: Lesson }
   | { readonly ok: false; readonly problems: readonly Problem[] };
 
 /** In characters. More cannot be read in a few minutes, and the limits bound the parsers' work. */
-const LONGEST_FILE = 100_000;
-const LONGEST_TEXT = 8000;
+const MAX_FILE_LENGTH = 100_000;
+const MAX_TEXT_LENGTH = 8000;
 
 type Draft = { -readonly [K in keyof Step]: Step[K] };
 
 /** Parsers by block type. Each type may appear once per step. */
 const BLOCKS = {
-  setup: (step: Draft, { text, line }: Part, findings: Findings) =>
+  setup: (step: Draft, { text, line }: Part, findings: ProblemCollector) =>
     void (step.setup = readMoves(text, line, findings)),
-  question: (step: Draft, { text, line }: Part, findings: Findings) =>
+  question: (step: Draft, { text, line }: Part, findings: ProblemCollector) =>
     void (step.question = readQuestion(text, line, findings)),
-  break: (step: Draft, { text, line }: Part, findings: Findings) =>
+  break: (step: Draft, { text, line }: Part, findings: ProblemCollector) =>
     void (step.question = readBreak(text, line, findings)),
-  check: (step: Draft, { text, line }: Part, findings: Findings) =>
+  check: (step: Draft, { text, line }: Part, findings: ProblemCollector) =>
     void (step.checks = readChecks(text, line, findings)),
-  mistake: (step: Draft, { text, line }: Part, findings: Findings) =>
+  mistake: (step: Draft, { text, line }: Part, findings: ProblemCollector) =>
     void (step.mistakes = readChecks(text, line, findings)),
-  wait: (step: Draft, { text, line }: Part, findings: Findings) =>
+  wait: (step: Draft, { text, line }: Part, findings: ProblemCollector) =>
     void (step.wait = readWait(text, line, findings)),
-  ask: (step: Draft, { text, line }: Part, findings: Findings) =>
-    void (step.ask = readAsked(text, line, findings)),
-  wrong: (step: Draft, { text, line }: Part, findings: Findings) =>
-    void (step.wrongWays = readWrongWays(text, line, findings)),
+  ask: (step: Draft, { text, line }: Part, findings: ProblemCollector) =>
+    void (step.ask = readKnobQuestion(text, line, findings)),
+  wrong: (step: Draft, { text, line }: Part, findings: ProblemCollector) =>
+    void (step.wrongWays = readFailedApproaches(text, line, findings)),
   hint: (step: Draft, { text }: Part) => void (step.hint = text),
-  do: (step: Draft, { text, line }: Part, findings: Findings) =>
+  do: (step: Draft, { text, line }: Part, findings: ProblemCollector) =>
     void (step.moves = readMoves(text, line, findings)),
   why: (step: Draft, { text }: Part) => void (step.why = text),
   say: (step: Draft, { text }: Part) => void (step.say = text),
 };
 /** Mutually exclusive within a step. */
-const ASKS: ReadonlySet<string> = new Set(["question", "break"]);
+const QUESTION_BLOCKS: ReadonlySet<string> = new Set(["question", "break"]);
 type Block = keyof typeof BLOCKS;
 const NAMES = Object.keys(BLOCKS) as readonly Block[];
 const LESSON_BLOCKS = NAMES.filter((name) => name !== "wrong");
-const INCIDENT_BLOCKS = NAMES.filter((name) => !ASKS.has(name) && name !== "ask");
+const INCIDENT_BLOCKS = NAMES.filter((name) => !QUESTION_BLOCKS.has(name) && name !== "ask");
 
-export function readLesson(file: string): Reading {
-  const findings = new Findings();
-  if (file.length > LONGEST_FILE) {
-    findings.add(1, "long-file", { length: file.length, most: LONGEST_FILE });
+export function readLesson(file: string): LessonParseResult {
+  const findings = new ProblemCollector();
+  if (file.length > MAX_FILE_LENGTH) {
+    findings.add(1, "long-file", { length: file.length, most: MAX_FILE_LENGTH });
     return { ok: false, problems: findings.problems };
   }
-  const { head, first, rows } = plainFile(file);
-  const about = readHead(head, findings);
+  const { head, first, rows } = normalizeLessonFile(file);
+  const about = readFrontMatter(head, findings);
   const isIncident = about.kind === "incident";
   const sections = readOutline(rows, first, isIncident ? INCIDENT_BLOCKS : LESSON_BLOCKS, findings);
   const steps = sections.map((section) => readStep(section, findings));
@@ -83,23 +83,24 @@ export function readLesson(file: string): Reading {
 }
 
 /** Parses only the front matter, for lesson lists. Five times as fast as a full parse. */
-export const headOf = (file: string): Head => readHead(plainFile(file).head, new Findings());
+export const frontMatterOf = (file: string): FrontMatter =>
+  readFrontMatter(normalizeLessonFile(file).head, new ProblemCollector());
 
-function readStep({ title, parts }: Section, findings: Findings): Step {
+function readStep({ title, parts }: Section, findings: ProblemCollector): Step {
   const step: Draft = { ...EMPTY_STEP, title };
   const taken = new Set<string>();
   for (const part of parts) {
     const { block, text, line } = part;
-    if (text.length > LONGEST_TEXT)
-      findings.add(line, "long-text", { length: text.length, most: LONGEST_TEXT });
+    if (text.length > MAX_TEXT_LENGTH)
+      findings.add(line, "long-text", { length: text.length, most: MAX_TEXT_LENGTH });
     else if (block === "") {
-      const rest = taken.size === 0 ? readShown(step, part, findings) : text;
+      const rest = taken.size === 0 ? readShowDirective(step, part, findings) : text;
       // Text after the question is shown once it is answered.
       const place = ["question", "break", "check", "do", "wait", "ask"].some((name) => taken.has(name))
         ? "task"
         : "see";
       step[place] = `${step[place]}\n\n${rest}`.trim();
-    } else if (taken.has(block) || (ASKS.has(block) && step.question !== undefined))
+    } else if (taken.has(block) || (QUESTION_BLOCKS.has(block) && step.question !== undefined))
       findings.add(line - 1, "second-block", { block });
     else BLOCKS[block as Block](step, part, findings);
     taken.add(block);
@@ -110,37 +111,39 @@ function readStep({ title, parts }: Section, findings: Findings): Step {
 const SHOW = /^show:(?<what>.*)(?:\n|$)/;
 
 /** A step can begin with `show: masters`. @returns the text after it */
-function readShown(step: Draft, { text, line }: Part, findings: Findings): string {
-  const said = SHOW.exec(text)?.groups?.["what"]?.trim();
-  if (said === undefined) return text;
-  step.show = SHOWN.find((one) => one === said);
-  step.inside = readInside(said);
-  step.view = said === "gap" ? said : viewOfPath(said);
+function readShowDirective(step: Draft, { text, line }: Part, findings: ProblemCollector): string {
+  const input = SHOW.exec(text)?.groups?.["what"]?.trim();
+  if (input === undefined) return text;
+  step.show = HIGHLIGHTED_ROWS.find((candidate) => candidate === input);
+  step.inside = readInside(input);
+  step.view = input === "gap" ? input : viewOfPath(input);
   if ((step.show ?? step.inside ?? step.view) === undefined) {
-    const isInside = /^inside\b/i.test(said);
-    const takes = (isInside ? [...INSIDE_NAMES.keys()] : [...SHOWN, ...VIEWS, "gap", "inside …"]).join(", ");
+    const isInside = /^inside\b/i.test(input);
+    const takes = (
+      isInside ? [...INSIDE_NAMES.keys()] : [...HIGHLIGHTED_ROWS, ...VIEWS, "gap", "inside …"]
+    ).join(", ");
     findings.add(line, "wrong-field", { field: isInside ? "show: inside" : "show", takes });
   }
   return text.replace(SHOW, "").trim();
 }
 
-function readQuestion(text: string, line: number, findings: Findings): Question | undefined {
+function readQuestion(text: string, line: number, findings: ProblemCollector): Question | undefined {
   const { before, items } = readList(text, line);
   const answers = items.map(({ text: answer, ticked }): Answer => ({ text: answer, right: ticked ?? false }));
   if (answers.length < 2) return findings.add(line, "no-answers", {});
   const count = answers.filter(({ right }) => right).length;
   if (count !== 1) return findings.add(line, "right-answers", { count });
-  return isTwice(answers, line, findings) ? undefined : { text: before, answers };
+  return hasDuplicateAnswer(answers, line, findings) ? undefined : { text: before, answers };
 }
 
-function isTwice(answers: readonly Answer[], line: number, findings: Findings): boolean {
-  const again = answers.find(({ text }, i) => answers.findIndex((one) => one.text === text) < i);
+function hasDuplicateAnswer(answers: readonly Answer[], line: number, findings: ProblemCollector): boolean {
+  const again = answers.find(({ text }, i) => answers.findIndex((candidate) => candidate.text === text) < i);
   if (again !== undefined) findings.add(line, "same-answer", { text: again.text });
   return again !== undefined;
 }
 
 /** Each answer is followed by its moves. */
-function readBreak(text: string, line: number, findings: Findings): Question | undefined {
+function readBreak(text: string, line: number, findings: ProblemCollector): Question | undefined {
   const { before, items } = readList(text, line);
   const answers = items.map(({ text: item, line: at }): Answer => {
     const [answer = "", ...rows] = item.split("\n");
@@ -151,33 +154,37 @@ function readBreak(text: string, line: number, findings: Findings): Question | u
     return { text: answer, right: false, moves };
   });
   if (answers.length < 2) return findings.add(line, "no-answers", {});
-  return isTwice(answers, line, findings) ? undefined : { text: before, answers };
+  return hasDuplicateAnswer(answers, line, findings) ? undefined : { text: before, answers };
 }
 
 /** Each item is a sentence followed by its moves. */
-function readWrongWays(text: string, line: number, findings: Findings): readonly WrongWay[] {
+function readFailedApproaches(
+  text: string,
+  line: number,
+  findings: ProblemCollector,
+): readonly FailedApproach[] {
   const { before, items } = readList(text, line);
   const misfit = { field: "wrong", takes: "- TEXT, $ kubectl …" };
   if (before !== "") findings.add(line, "wrong-field", misfit);
   return items.map(({ text: item, line: at }) => {
-    const [said = "", ...rows] = item.split("\n");
+    const [input = "", ...rows] = item.split("\n");
     if (rows.length === 0) findings.add(at, "wrong-field", misfit);
-    return { text: said, moves: readMoves(rows.join("\n"), at + 1, findings) };
+    return { text: input, moves: readMoves(rows.join("\n"), at + 1, findings) };
   });
 }
 
-function readWait(text: string, line: number, findings: Findings): Wait | undefined {
-  const said = text.trim();
-  const isMost = said.startsWith("up to ");
-  const seconds = readSpan(isMost ? said.slice("up to ".length) : said);
-  return seconds === undefined ? findings.add(line, "wrong-wait", { text: said }) : { seconds, isMost };
+function readWait(text: string, line: number, findings: ProblemCollector): Wait | undefined {
+  const input = text.trim();
+  const isMost = input.startsWith("up to ");
+  const seconds = readSpan(isMost ? input.slice("up to ".length) : input);
+  return seconds === undefined ? findings.add(line, "wrong-wait", { text: input }) : { seconds, isMost };
 }
 
 /** `replicas of web`, `replicas of shop/web`. */
-function readAsked(text: string, line: number, findings: Findings): Asked | undefined {
+function readKnobQuestion(text: string, line: number, findings: ProblemCollector): KnobQuestion | undefined {
   const [, number = "", namespace = "default", name = ""] =
     /^(\w+) of (?:([\w.-]+)\/)?([\w.-]+)$/.exec(text.trim()) ?? [];
-  const knob = KNOBS.find((one) => one === number);
+  const knob = KNOBS.find((candidate) => candidate === number);
   if (knob === undefined || name === "")
     return findings.add(line, "wrong-field", { field: "ask", takes: `${KNOBS.join(", ")} of NAME` });
   return { knob, workload: `Deployment/${namespace}/${name}` };
@@ -192,7 +199,7 @@ function splitCheck(item: string): { readonly text: string; readonly condition: 
   return { text: text.slice(0, begin).trim(), condition: text.slice(begin + 1, end) };
 }
 
-function readChecks(text: string, first: number, findings: Findings): readonly Check[] {
+function readChecks(text: string, first: number, findings: ProblemCollector): readonly Check[] {
   const { items } = readList(text, first);
   if (items.length === 0) findings.add(first, "no-condition", { text });
   return items.flatMap(({ text: item, line }): Check[] => {

@@ -6,12 +6,12 @@ import { withNames, type Names } from "./judge";
 
 const SECOND = 1_000_000;
 /** Shows the healthy state before the fault. */
-const BEFORE = 30 * SECOND;
+const LEAD_IN = 30 * SECOND;
 
 /** @param text a plain description of the moves */
-export function brokenBy(moves: readonly Move[], id: string, text: string, names: Names): Scenario {
+export function breakScenario(moves: readonly Move[], id: string, text: string, names: Names): Scenario {
   const steps: ScenarioStep[] = [];
-  let after = BEFORE;
+  let after = LEAD_IN;
   for (const move of moves) {
     if (move.kind === "wait") after += move.seconds * SECOND;
     else if (move.kind === "typed")

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import type { Scene } from "../../worker/protocol/protocol";
 import { readCondition, type Condition } from "../format/condition";
-import { Findings } from "../format/problem";
-import { addName, holds, Judge, withNames } from "./judge";
+import { ProblemCollector } from "../format/problem";
+import { addName, holds, CheckEvaluator, withNames } from "./judge";
 
 const SECOND = 1_000_000;
 
@@ -19,7 +19,7 @@ function scene(seconds: number, ready: number): Scene {
 }
 
 function read(text: string): Condition {
-  const findings = new Findings();
+  const findings = new ProblemCollector();
   const condition = readCondition(text, 1, findings);
   expect(findings.problems).toEqual([]);
   return condition as Condition;
@@ -27,13 +27,13 @@ function read(text: string): Condition {
 
 /** Evaluates once a second. The learner starts acting at the first sample. */
 function metAfter(texts: readonly string[], ready: readonly number[]): readonly boolean[] {
-  const judge = new Judge(texts.map(read));
+  const judge = new CheckEvaluator(texts.map(read));
   const begin = scene(0, ready[0] ?? 0);
-  const look = (count: number, at: number) =>
-    judge.look({ begin, scene: scene(at, count), names: {}, ask: () => undefined }, 0);
+  const evaluate = (count: number, at: number) =>
+    judge.evaluate({ begin, scene: scene(at, count), names: {}, ask: () => undefined }, 0);
   return (
     ready
-      .map(look)
+      .map(evaluate)
       .at(-1)
       ?.map(({ met }) => met) ?? []
   );
@@ -67,21 +67,21 @@ it("counts a `then` only after the `first` was met", () => {
 });
 
 it("discards later observations after a rewind", () => {
-  const judge = new Judge([read("always web.ready at least 3")]);
-  const look = (at: number, ready: number) =>
-    judge.look({ begin: scene(0, 3), scene: scene(at, ready), names: {}, ask: () => undefined }, 0)[0];
-  expect(look(2, 2)).toMatchObject({ met: false, lost: true });
+  const judge = new CheckEvaluator([read("always web.ready at least 3")]);
+  const evaluate = (at: number, ready: number) =>
+    judge.evaluate({ begin: scene(0, 3), scene: scene(at, ready), names: {}, ask: () => undefined }, 0)[0];
+  expect(evaluate(2, 2)).toMatchObject({ met: false, lost: true });
   judge.forgetFrom(SECOND);
-  expect(look(1, 3)).toMatchObject({ met: true, lost: false });
+  expect(evaluate(1, 3)).toMatchObject({ met: true, lost: false });
 });
 
 it("does not treat pending command output as a mismatch", () => {
-  const judge = new Judge([read("always kubectl get pods prints web")]);
-  const look = (at: number, printed: string | undefined) =>
-    judge.look({ begin: scene(0, 3), scene: scene(at, 3), names: {}, ask: () => printed }, 0)[0];
-  expect(look(1, undefined)).toMatchObject({ met: false, lost: false });
-  expect(look(2, "web-1")).toMatchObject({ met: true, lost: false });
-  expect(look(3, "none")).toMatchObject({ met: false, lost: true });
+  const judge = new CheckEvaluator([read("always kubectl get pods prints web")]);
+  const evaluate = (at: number, printed: string | undefined) =>
+    judge.evaluate({ begin: scene(0, 3), scene: scene(at, 3), names: {}, ask: () => printed }, 0)[0];
+  expect(evaluate(1, undefined)).toMatchObject({ met: false, lost: false });
+  expect(evaluate(2, "web-1")).toMatchObject({ met: true, lost: false });
+  expect(evaluate(3, "none")).toMatchObject({ met: false, lost: true });
 });
 
 it("substitutes only defined names", () => {
@@ -101,12 +101,12 @@ it.each([
 });
 
 it("discards an interruption of a `for` after rewinding past it", () => {
-  const judge = new Judge([read("for 5 s web.ready is 3")]);
-  const look = (at: number, ready: number) =>
-    judge.look({ begin: scene(0, 3), scene: scene(at, ready), names: {}, ask: () => undefined }, 0)[0];
-  look(1, 3);
-  look(3, 2);
-  expect(look(6, 3)).toMatchObject({ met: false, heldSince: 6 * SECOND });
+  const judge = new CheckEvaluator([read("for 5 s web.ready is 3")]);
+  const evaluate = (at: number, ready: number) =>
+    judge.evaluate({ begin: scene(0, 3), scene: scene(at, ready), names: {}, ask: () => undefined }, 0)[0];
+  evaluate(1, 3);
+  evaluate(3, 2);
+  expect(evaluate(6, 3)).toMatchObject({ met: false, heldSince: 6 * SECOND });
   judge.forgetFrom(2 * SECOND);
-  expect(look(6, 3)).toMatchObject({ met: true, heldSince: SECOND });
+  expect(evaluate(6, 3)).toMatchObject({ met: true, heldSince: SECOND });
 });

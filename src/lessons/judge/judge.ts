@@ -5,16 +5,19 @@
 import type { HistoryEntry, Scene } from "../../worker/protocol/protocol";
 import type { Comparison, Condition, Value } from "../format/condition";
 import type { Wait } from "../format/lesson";
-import { readProperty, type Plain } from "./read-property";
+import { readProperty, type PropertyValue } from "./read-property";
 
 /** Virtual time is in microseconds. */
 const SECOND = 1_000_000;
 
 /** Values of the `{name}` placeholders. */
-export type Names = Readonly<Record<string, Plain>>;
+export type Names = Readonly<Record<string, PropertyValue>>;
 
 /** Any word is a valid name, including properties of `Object.prototype`. */
-export const addName = (names: Names, name: string, value: Plain): Names => ({ ...names, [name]: value });
+export const addName = (names: Names, name: string, value: PropertyValue): Names => ({
+  ...names,
+  [name]: value,
+});
 
 export const withNames = (text: string, names: Names): string =>
   text.replaceAll(/\{(\w+)\}/g, (whole, name: string) =>
@@ -22,32 +25,32 @@ export const withNames = (text: string, names: Names): string =>
   );
 
 /** Returns a shell command's output, or undefined while it is pending. */
-export type AskLine = (line: string) => string | undefined;
+export type CommandOutputLookup = (line: string) => string | undefined;
 
-export interface Sight {
+export interface CheckContext {
   /** The scene at the start of the step. */
   readonly begin: Scene;
   readonly scene: Scene;
   readonly names: Names;
-  readonly ask: AskLine;
+  readonly ask: CommandOutputLookup;
   /** The history since the step began. */
   readonly entries?: readonly HistoryEntry[];
 }
 
-export function valueOf(value: Value, sight: Sight, left?: Value): Plain {
+export function valueOf(value: Value, context: CheckContext, left?: Value): PropertyValue {
   switch (value.kind) {
     case "plain":
-      return typeof value.value === "string" ? withNames(value.value, sight.names) : value.value;
+      return typeof value.value === "string" ? withNames(value.value, context.names) : value.value;
     case "read":
-      return readProperty(value.subjects, withNames(value.name, sight.names), value.property, sight);
+      return readProperty(value.subjects, withNames(value.name, context.names), value.property, context);
     case "before":
-      return left === undefined ? undefined : valueOf(left, { ...sight, scene: sight.begin });
+      return left === undefined ? undefined : valueOf(left, { ...context, scene: context.begin });
     case "line":
-      return sight.ask(withNames(value.line, sight.names));
+      return context.ask(withNames(value.line, context.names));
   }
 }
 
-const COMPARE: Readonly<Record<Comparison, (a: Plain, b: Plain) => boolean>> = {
+const COMPARE: Readonly<Record<Comparison, (a: PropertyValue, b: PropertyValue) => boolean>> = {
   is: (a, b) => String(a) === String(b),
   "is not": (a, b) => a !== undefined && String(a) !== String(b),
   "at least": (a, b) => Number(a) >= Number(b),
@@ -60,15 +63,15 @@ const COMPARE: Readonly<Record<Comparison, (a: Plain, b: Plain) => boolean>> = {
 };
 
 /** Evaluates a condition in this scene, ignoring its timing. */
-export function holds({ left, comparison, right }: Condition, sight: Sight): boolean {
-  return COMPARE[comparison](valueOf(left, sight), valueOf(right, sight, left));
+export function holds({ left, comparison, right }: Condition, context: CheckContext): boolean {
+  return COMPARE[comparison](valueOf(left, context), valueOf(right, context, left));
 }
 
 /** Pending command output does not interrupt an `always` or `for` condition. */
-const isKnown = ({ when, left }: Condition, sight: Sight): boolean =>
+const isKnown = ({ when, left }: Condition, context: CheckContext): boolean =>
   (when.kind !== "always" && when.kind !== "for") ||
   left.kind !== "line" ||
-  valueOf(left, sight) !== undefined;
+  valueOf(left, context) !== undefined;
 
 /** True if the step's minimum wait has passed since the learner's first action. */
 export const hasWaited = (wait: Wait | undefined, since: number | undefined, time: number): boolean =>
@@ -79,28 +82,28 @@ export interface Verdict {
   /** True if only a rewind can help: an `always` was violated, or a deadline has passed. */
   readonly lost: boolean;
   /** The current value of the left side. */
-  readonly now: Plain;
+  readonly now: PropertyValue;
   /** The time since which a `for` condition has held, if it holds now. */
   readonly heldSince?: number | undefined;
 }
 
 /** These only count once all preceding `first` and `then` conditions were met. */
-const FOLLOWS: ReadonlySet<string> = new Set(["then", "within"]);
+const SEQUENCED_KINDS: ReadonlySet<string> = new Set(["then", "within"]);
 
 /** The times at which a condition was first true, and first false. */
-interface Seen {
+interface ConditionHistory {
   so: number;
   not: number;
   /** For a `for` condition: the times at which it alternately became true and false. */
   changes: number[];
 }
 
-const heldSinceOf = ({ changes }: Seen): number | undefined =>
+const heldSinceOf = ({ changes }: ConditionHistory): number | undefined =>
   changes.length % 2 === 1 ? changes.at(-1) : undefined;
 
-export class Judge {
+export class CheckEvaluator {
   readonly #conditions: readonly Condition[];
-  readonly #seen: Seen[];
+  readonly #seen: ConditionHistory[];
 
   constructor(conditions: readonly Condition[]) {
     this.#conditions = conditions;
@@ -108,19 +111,20 @@ export class Judge {
   }
 
   /** `since` is the time of the learner's first action, if any. */
-  look(sight: Sight, since: number | undefined): readonly Verdict[] {
-    const { time } = sight.scene;
+  evaluate(context: CheckContext, since: number | undefined): readonly Verdict[] {
+    const { time } = context.scene;
     for (const [i, condition] of this.#conditions.entries()) {
-      const seen = this.#seen[i] as Seen;
-      const isSo = holds(condition, sight);
+      const seen = this.#seen[i] as ConditionHistory;
+      const isTrue = holds(condition, context);
       if (condition.when.kind === "for") {
-        if (isKnown(condition, sight) && isSo !== (heldSinceOf(seen) !== undefined)) seen.changes.push(time);
-      } else if (!isSo) {
-        if (isKnown(condition, sight)) seen.not = Math.min(seen.not, time);
-      } else if (!FOLLOWS.has(condition.when.kind) || this.#reached(i) <= time)
+        if (isKnown(condition, context) && isTrue !== (heldSinceOf(seen) !== undefined))
+          seen.changes.push(time);
+      } else if (!isTrue) {
+        if (isKnown(condition, context)) seen.not = Math.min(seen.not, time);
+      } else if (!SEQUENCED_KINDS.has(condition.when.kind) || this.#prerequisitesMetAt(i) <= time)
         seen.so = Math.min(seen.so, time);
     }
-    return this.#conditions.map((condition, i) => this.#verdict(condition, i, sight, since));
+    return this.#conditions.map((condition, i) => this.#verdict(condition, i, context, since));
   }
 
   /** Discards observations at or after `time`, following a rewind. */
@@ -133,23 +137,23 @@ export class Judge {
   }
 
   /** The time by which all preceding `first` and `then` conditions were met. */
-  #reached(follower: number): number {
+  #prerequisitesMetAt(follower: number): number {
     const earlier = this.#conditions
       .slice(0, follower)
       .flatMap(({ when }, i) =>
-        when.kind === "first" || when.kind === "then" ? [(this.#seen[i] as Seen).so] : [],
+        when.kind === "first" || when.kind === "then" ? [(this.#seen[i] as ConditionHistory).so] : [],
       );
     return Math.max(0, ...earlier);
   }
 
-  #verdict(condition: Condition, i: number, sight: Sight, since: number | undefined): Verdict {
-    const seen = this.#seen[i] as Seen;
+  #verdict(condition: Condition, i: number, context: CheckContext, since: number | undefined): Verdict {
+    const seen = this.#seen[i] as ConditionHistory;
     const { so, not } = seen;
-    const now = valueOf(condition.left, sight);
+    const now = valueOf(condition.left, context);
     const { when } = condition;
     switch (when.kind) {
       case "now":
-        return { met: holds(condition, sight), lost: false, now };
+        return { met: holds(condition, context), lost: false, now };
       case "always":
         return {
           met: since !== undefined && so !== Infinity && not === Infinity,
@@ -161,12 +165,12 @@ export class Judge {
         return { met: so !== Infinity, lost: false, now };
       case "for": {
         const heldSince = heldSinceOf(seen);
-        const met = sight.scene.time - (heldSince ?? Infinity) >= when.seconds * SECOND;
+        const met = context.scene.time - (heldSince ?? Infinity) >= when.seconds * SECOND;
         return { met, lost: false, now, heldSince };
       }
       case "within": {
         const end = (since ?? Infinity) + when.seconds * SECOND;
-        return { met: since !== undefined && so <= end, lost: so > end && sight.scene.time > end, now };
+        return { met: since !== undefined && so <= end, lost: so > end && context.scene.time > end, now };
       }
     }
   }

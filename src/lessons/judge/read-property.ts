@@ -9,12 +9,12 @@ import type {
   WorkloadView,
 } from "../../worker/protocol/protocol";
 import { nearest } from "../format/nearest";
-import { hasName, THERE, type PROPERTIES, type Subject } from "../format/properties";
+import { hasName, EXISTS_PROPERTY, type PROPERTIES, type Subject } from "../format/properties";
 
-export type Plain = string | number | boolean | undefined;
+export type PropertyValue = string | number | boolean | undefined;
 
 /** The current scene, and the one at the start of the step. */
-interface Sight {
+interface ReadContext {
   readonly scene: Scene;
   readonly begin: Scene;
   readonly entries?: readonly HistoryEntry[];
@@ -31,7 +31,7 @@ type Properties<S extends Subject> = (typeof PROPERTIES)[S];
 type Readings<S extends Subject, T> = {
   readonly [P in keyof Properties<S>]: (
     thing: T,
-    sight: Sight,
+    context: ReadContext,
   ) => Values[Properties<S>[P] & keyof Values] | undefined;
 };
 
@@ -189,7 +189,7 @@ const YOU: Kind<"you", object> = {
 /** A type-erased `Kind`: `find` always returns the type that `read` expects. */
 interface AnyKind {
   readonly find: (scene: Scene, name: string) => object | undefined;
-  readonly read: Readonly<Record<string, (thing: never, sight: Sight) => Plain>>;
+  readonly read: Readonly<Record<string, (thing: never, context: ReadContext) => PropertyValue>>;
 }
 
 const KINDS: Readonly<Record<Subject, AnyKind>> = {
@@ -209,14 +209,15 @@ export function readProperty(
   subjects: readonly Subject[],
   name: string,
   property: string,
-  sight: Sight,
-): Plain {
+  context: ReadContext,
+): PropertyValue {
   for (const subject of subjects) {
     const { find, read } = KINDS[subject];
-    const thing = find(sight.scene, name);
-    if (thing !== undefined) return property === THERE || own(read, property)?.(thing as never, sight);
+    const thing = find(context.scene, name);
+    if (thing !== undefined)
+      return property === EXISTS_PROPERTY || own(read, property)?.(thing as never, context);
   }
-  return property === THERE ? false : undefined;
+  return property === EXISTS_PROPERTY ? false : undefined;
 }
 
 interface Named {
@@ -232,21 +233,30 @@ const listOf = (subject: Subject, { workloads, pods, services }: Scene): Readonl
   own<Readonly<Record<string, Named>>>({ workload: workloads, pod: pods, service: services }, subject) ?? {};
 
 /** Suggests a similar name for a missing object, or "". Returns undefined if the object exists. */
-export function missingName(subjects: readonly Subject[], name: string, sight: Sight): string | undefined {
-  if (!subjects.some(hasName) || readProperty(subjects, name, THERE, sight) === true) return undefined;
+export function suggestMissingName(
+  subjects: readonly Subject[],
+  name: string,
+  context: ReadContext,
+): string | undefined {
+  if (!subjects.some(hasName) || readProperty(subjects, name, EXISTS_PROPERTY, context) === true)
+    return undefined;
   const namesOf = (subject: Subject): readonly string[] =>
     subject === "machine"
-      ? Object.keys(sight.scene.hosts)
-      : Object.values(listOf(subject, sight.scene)).map(nameOf);
+      ? Object.keys(context.scene.hosts)
+      : Object.values(listOf(subject, context.scene)).map(nameOf);
   return nearest(name, subjects.flatMap(namesOf));
 }
 
 /** If the object is missing, lists others of its kind created since the step began. */
-export function comeInstead(subjects: readonly Subject[], name: string, sight: Sight): readonly Named[] {
-  if (missingName(subjects, name, sight) === undefined) return [];
+export function createdInstead(
+  subjects: readonly Subject[],
+  name: string,
+  context: ReadContext,
+): readonly Named[] {
+  if (suggestMissingName(subjects, name, context) === undefined) return [];
   return subjects.flatMap((subject) => {
-    const before = listOf(subject, sight.begin);
-    return Object.entries(listOf(subject, sight.scene)).flatMap(([id, thing]) =>
+    const before = listOf(subject, context.begin);
+    return Object.entries(listOf(subject, context.scene)).flatMap(([id, thing]) =>
       Object.hasOwn(before, id) ? [] : [thing],
     );
   });

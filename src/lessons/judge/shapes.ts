@@ -4,7 +4,7 @@ import type { Move } from "../format/move";
 import { withNames, type Names } from "./judge";
 
 /** By the property that the placeholder is bound to. */
-const SHAPES: Readonly<Record<string, (of: string) => string>> = {
+const PREVIEWS: Readonly<Record<string, (of: string) => string>> = {
   node: () => "worker-?",
   leader: () => "master-?",
   pod: (workload) => `${workload}-?`,
@@ -12,17 +12,17 @@ const SHAPES: Readonly<Record<string, (of: string) => string>> = {
 
 type Let = Extract<Move, { readonly kind: "let" }>;
 
-function shapeOf({ name, value }: Let): string {
+function previewOf({ name, value }: Let): string {
   if (value.kind === "plain") return String(value.value);
-  const shape = value.kind === "read" ? SHAPES[value.property]?.(value.name) : undefined;
+  const preview = value.kind === "read" ? PREVIEWS[value.property]?.(value.name) : undefined;
   // Otherwise the author's name for the placeholder is the most informative.
-  return shape ?? name;
+  return preview ?? name;
 }
 
-export function withShapes(text: string, { steps }: Lesson): string {
+export function withPlaceholderPreviews(text: string, { steps }: Lesson): string {
   const lets = steps.flatMap(({ setup, moves }) =>
     [...setup, ...moves].filter((move) => move.kind === "let"),
   );
-  const shapes: Names = Object.fromEntries(lets.map((one) => [one.name, shapeOf(one)]));
-  return withNames(text, shapes);
+  const previews: Names = Object.fromEntries(lets.map((binding) => [binding.name, previewOf(binding)]));
+  return withNames(text, previews);
 }

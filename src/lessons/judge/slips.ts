@@ -8,10 +8,10 @@ import type { Value } from "../format/condition";
 import type { Step } from "../format/lesson";
 import type { Move } from "../format/move";
 import { nearest } from "../format/nearest";
-import { holds, withNames, type Sight } from "./judge";
-import { comeInstead } from "./read-property";
+import { holds, withNames, type CheckContext } from "./judge";
+import { createdInstead } from "./read-property";
 
-export type Slip =
+export type LearnerMistake =
   /** Declared by the lesson's author. */
   | { readonly key: "foreseen"; readonly text: string }
   /** There is no such image. */
@@ -25,7 +25,7 @@ export type Slip =
   | { readonly key: "name"; readonly is: string; readonly wanted: string };
 
 /** The actions since the step began, and the output of the learner's last command. */
-export interface Doing {
+export interface LearnerActivity {
   readonly deeds: readonly MarkView[];
   readonly printed: string;
 }
@@ -37,7 +37,7 @@ const NO_IMAGE: ReadonlySet<string> = new Set(["ErrImagePull", "ImagePullBackOff
 const IMAGE = /(?:\bimage[=:] *|\bset image \S+(?: \S+)? [\w*-]+=)["']?([^\s"']+)/g;
 
 /** Detects a new pod that cannot pull an image which the step does not mention. */
-function wrongImage({ setup, moves }: Step, { scene, begin }: Sight): Slip | undefined {
+function wrongImage({ setup, moves }: Step, { scene, begin }: CheckContext): LearnerMistake | undefined {
   const named = linesOf([...setup, ...moves]).flatMap((line) =>
     [...line.matchAll(IMAGE)].map(([, image = ""]) => image),
   );
@@ -59,19 +59,19 @@ const VERBS: readonly (readonly [Verb, RegExp])[] = [
   ["off", /^power off\b/],
 ];
 
-interface Aimed {
+interface TargetedAction {
   readonly verb: Verb;
   /** Tokens, one of which is the target's name. */
   readonly words: readonly string[];
 }
 
-function aimedBy(line: string): Aimed | undefined {
+function targetOfLine(line: string): TargetedAction | undefined {
   const [verb] = VERBS.find(([, pattern]) => pattern.test(line)) ?? [];
   return verb && { verb, words: line.split(/[\s/]+/) };
 }
 
-function aimOf({ deed: { key, values } }: MarkView): Aimed | undefined {
-  if (key === "typed") return aimedBy(values.line);
+function targetOfMark({ deed: { key, values } }: MarkView): TargetedAction | undefined {
+  if (key === "typed") return targetOfLine(values.line);
   if (key === "power-off") return { verb: "off", words: [values.host] };
   if (key === "crash") return { verb: "crash", words: values.what.split("/") };
   const isPod = key === "delete" && values.object.startsWith("pods/");
@@ -89,12 +89,16 @@ const letIn = (moves: readonly Move[], name: string): Value | undefined =>
   moves.flatMap((move) => (move.kind === "let" && move.name === name ? [move.value] : []))[0];
 
 /** Detects that the last action had the right verb but the wrong target. */
-function otherThing({ moves }: Step, { begin, names }: Sight, { deeds }: Doing): Slip | undefined {
-  const last = deeds.map(aimOf).findLast((aim) => aim !== undefined);
+function wrongTarget(
+  { moves }: Step,
+  { begin, names }: CheckContext,
+  { deeds }: LearnerActivity,
+): LearnerMistake | undefined {
+  const last = deeds.map(targetOfMark).findLast((aim) => aim !== undefined);
   const is = last && familyOf(last.words, begin);
   if (is === undefined) return undefined;
   const wanted = linesOf(moves).flatMap((line) => {
-    const aim = aimedBy(withNames(line, names));
+    const aim = targetOfLine(withNames(line, names));
     if (aim?.verb !== last?.verb) return [];
     const open = /\{(\w+)\}/.exec(withNames(line, names))?.[1];
     const from = open === undefined ? undefined : letIn(moves, open);
@@ -107,32 +111,36 @@ function otherThing({ moves }: Step, { begin, names }: Sight, { deeds }: Doing):
 }
 
 /** Detects that a required object was created in this step with the wrong name or namespace. */
-function misplaced({ checks }: Step, sight: Sight): Slip | undefined {
+function misplaced({ checks }: Step, context: CheckContext): LearnerMistake | undefined {
   for (const { condition } of checks) {
     const { left } = condition;
-    if (left.kind !== "read" || holds(condition, sight)) continue;
-    const asked = withNames(left.name, sight.names);
-    const [name = "", namespace = "default"] = asked.split("/").toReversed();
-    const made = comeInstead(left.subjects, asked, sight);
-    const same = made.find((thing) => thing.name === name);
+    if (left.kind !== "read" || holds(condition, context)) continue;
+    const expectedName = withNames(left.name, context.names);
+    const [name = "", namespace = "default"] = expectedName.split("/").toReversed();
+    const found = createdInstead(left.subjects, expectedName, context);
+    const same = found.find((thing) => thing.name === name);
     if (same) return { key: "namespace", name, is: same.namespace, wanted: namespace };
     const near = nearest(
       name,
-      made.flatMap((thing) => (thing.namespace === namespace ? [thing.name] : [])),
+      found.flatMap((thing) => (thing.namespace === namespace ? [thing.name] : [])),
     );
     if (near !== "") return { key: "name", is: near, wanted: name };
   }
   return undefined;
 }
 
-function foreseen({ mistakes }: Step, sight: Sight): Slip | undefined {
-  const made = mistakes.find(({ condition }) => holds(condition, sight));
-  return made && { key: "foreseen", text: made.text };
+function anticipatedMistake({ mistakes }: Step, context: CheckContext): LearnerMistake | undefined {
+  const found = mistakes.find(({ condition }) => holds(condition, context));
+  return found && { key: "foreseen", text: found.text };
 }
 
-export const slipIn = (step: Step, sight: Sight, doing: Doing): Slip | undefined =>
-  foreseen(step, sight) ??
-  meantPod(doing.printed, Object.values(sight.scene.pods)) ??
-  wrongImage(step, sight) ??
-  misplaced(step, sight) ??
-  otherThing(step, sight, doing);
+export const findLearnerMistake = (
+  step: Step,
+  context: CheckContext,
+  activity: LearnerActivity,
+): LearnerMistake | undefined =>
+  anticipatedMistake(step, context) ??
+  meantPod(activity.printed, Object.values(context.scene.pods)) ??
+  wrongImage(step, context) ??
+  misplaced(step, context) ??
+  wrongTarget(step, context, activity);

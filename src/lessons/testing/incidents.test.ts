@@ -1,8 +1,8 @@
-/** Tests which fixes resolve each incident. The reference solution (`do`) is tested through the page. */
+/** Tests which fixes resolve each incident. The reference solution (`solve`) is tested through the page. */
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { readMoves, type Move } from "../format/move";
-import { Findings } from "../format/problem";
+import { ProblemCollector } from "../format/problem";
 import { readLesson } from "../format/read-lesson";
 import { Student } from "./student";
 
@@ -18,7 +18,7 @@ const incidents = readdirSync(FOLDER)
 const SCALE = "wait 2 min\n$ kubectl scale deployment web --replicas=5";
 
 /** A valid fix that the lesson file does not list, by incident number. */
-const OTHER_WAYS: Readonly<Record<string, string>> = {
+const ALTERNATIVE_FIXES: Readonly<Record<string, string>> = {
   51: `$ kubectl delete pdb web && kubectl create pdb shop --selector=app=web --min-available=2
     $ kubectl drain worker-2 --ignore-daemonsets`,
   52: "$ ssh worker-3 sudo truncate -s 0 /var/log/export-debug.log",
@@ -31,12 +31,12 @@ const OTHER_WAYS: Readonly<Record<string, string>> = {
 };
 
 it("has an alternative fix for each incident", () => {
-  expect(incidents.map(({ file }) => file.slice(0, 2))).toEqual(Object.keys(OTHER_WAYS));
+  expect(incidents.map(({ file }) => file.slice(0, 2))).toEqual(Object.keys(ALTERNATIVE_FIXES));
 });
 
 describe.each(incidents)("$file", ({ file, lesson }) => {
   const step = lesson.steps[0]!;
-  const isEndedBy = (moves: readonly Move[]): boolean => new Student(lesson).do({ ...step, moves });
+  const isResolvedBy = (moves: readonly Move[]): boolean => new Student(lesson).solve({ ...step, moves });
 
   it("does not reveal its cause at the start", () => {
     const { title, subject, cures } = lesson;
@@ -47,11 +47,15 @@ describe.each(incidents)("$file", ({ file, lesson }) => {
   it.each([{ text: "doing nothing", moves: [] }, ...step.wrongWays])(
     "is not resolved by $text",
     ({ moves }) => {
-      expect(isEndedBy(moves)).toBe(false);
+      expect(isResolvedBy(moves)).toBe(false);
     },
   );
 
   it("is resolved by the alternative fix after a long delay", () => {
-    expect(isEndedBy(readMoves(`wait 8 min\n${OTHER_WAYS[file.slice(0, 2)]}`, 1, new Findings()))).toBe(true);
+    expect(
+      isResolvedBy(
+        readMoves(`wait 8 min\n${ALTERNATIVE_FIXES[file.slice(0, 2)]}`, 1, new ProblemCollector()),
+      ),
+    ).toBe(true);
   });
 });

@@ -9,13 +9,13 @@ import type { ToldRun } from "../../sim/testing/told-run";
 const FOLDER = "node_modules/.cache/runs";
 const fileOf = (name: string): string => `${FOLDER}/${name}.json`;
 
-export function keepRun(run: ToldRun): void {
+export function cacheRun(run: ToldRun): void {
   mkdirSync(FOLDER, { recursive: true });
   writeFileSync(fileOf(run.name), JSON.stringify(run));
 }
 
 /** @returns the cached run as JSON, if any */
-export function keptRun(name: string): string | undefined {
+export function readCachedRun(name: string): string | undefined {
   let text: string;
   try {
     text = readFileSync(fileOf(name), "utf8");

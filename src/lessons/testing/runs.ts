@@ -7,7 +7,7 @@ import process from "node:process";
 import { randomRun } from "../../sim/testing/random-run";
 import { ToldRun } from "../../sim/testing/told-run";
 import { readLesson } from "../format/read-lesson";
-import { keptRun } from "./kept-runs";
+import { readCachedRun } from "./kept-runs";
 import { Student } from "./student";
 
 const FOLDER = "src/lessons";
@@ -19,12 +19,12 @@ function lessonRun(file: string): ToldRun {
   const { cluster, steps } = reading.lesson;
   const run = new ToldRun(file, cluster);
   const student = new Student(reading.lesson, (now) => run.look(now));
-  for (const step of steps) if (!student.do(step)) throw new Error(`${file}: ${step.title}: not solved`);
+  for (const step of steps) if (!student.solve(step)) throw new Error(`${file}: ${step.title}: not solved`);
   return run;
 }
 
 const print = (line: string): unknown => process.stdout.write(`${line}\n`);
 
 for (const file of readdirSync(FOLDER).filter((name) => /^\d+-.*\.md$/.test(name)))
-  print(keptRun(file) ?? JSON.stringify(lessonRun(file)));
+  print(readCachedRun(file) ?? JSON.stringify(lessonRun(file)));
 for (const seed of SEEDS) print(JSON.stringify(randomRun(seed)));

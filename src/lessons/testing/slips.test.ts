@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import type { PodView, Scene } from "../../scene/types";
 import type { Lesson } from "../format/lesson";
 import { readLesson } from "../format/read-lesson";
-import type { Slip } from "../judge/slips";
+import type { LearnerMistake } from "../judge/slips";
 import { Student } from "./student";
 
 const ONE = "01-want-three-have-three";
@@ -19,9 +19,9 @@ function lessonIn(text: string): Lesson {
 const fileOf = (id: string): string => readFileSync(`${import.meta.dirname}/../${id}.md`, "utf8");
 
 /** Returns the mistake detected after typing these lines in the first step. */
-function told(text: string, lines: (scene: Scene) => readonly string[]): Slip | undefined {
+function mistakeAfter(text: string, lines: (scene: Scene) => readonly string[]): LearnerMistake | undefined {
   const lesson = lessonIn(text);
-  return new Student(lesson).err(lesson.steps[0]!, lines);
+  return new Student(lesson).makeMistake(lesson.steps[0]!, lines);
 }
 
 const podOf = (name: string, { pods }: Scene): PodView =>
@@ -68,15 +68,15 @@ const CASES: readonly (readonly [string, string, (scene: Scene) => readonly stri
     ["nothing wrong", ONE, (scene) => [`kubectl delete pod ${podOf("web", scene).name}`], undefined],
   ];
 
-it.each(CASES)("gives the expected feedback for %s", (_, id, lines, slip) => {
-  const said = told(fileOf(id), lines);
-  if (slip === undefined) expect(said).toBeUndefined();
-  else expect(said).toMatchObject(slip);
+it.each(CASES)("gives the expected feedback for %s", (_, id, lines, expected) => {
+  const detected = mistakeAfter(fileOf(id), lines);
+  if (expected === undefined) expect(detected).toBeUndefined();
+  else expect(detected).toMatchObject(expected);
 });
 
 it("reports a mistake declared by the author", () => {
   const block = "```mistake\n- Four are too many. `web.wanted more than 3`\n```\n\n```do";
   const text = fileOf(ONE).replace("```do", block);
-  const said = told(text, () => ["kubectl scale deployment web --replicas=4"]);
-  expect(said).toEqual({ key: "foreseen", text: "Four are too many." });
+  const detected = mistakeAfter(text, () => ["kubectl scale deployment web --replicas=4"]);
+  expect(detected).toEqual({ key: "foreseen", text: "Four are too many." });
 });

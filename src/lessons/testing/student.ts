@@ -6,34 +6,43 @@ import { SECOND } from "../../sim/kernel/time";
 import { PageTerminal } from "../../sim/testing/page-terminal";
 import type { Lesson, Step } from "../format/lesson";
 import { commandOf, type Move } from "../format/move";
-import { slipIn, type Doing, type Slip } from "../judge/slips";
-import { addName, hasWaited, holds, Judge, valueOf, withNames, type Names, type Sight } from "../judge/judge";
+import { findLearnerMistake, type LearnerActivity, type LearnerMistake } from "../judge/slips";
+import {
+  addName,
+  hasWaited,
+  holds,
+  CheckEvaluator,
+  valueOf,
+  withNames,
+  type Names,
+  type CheckContext,
+} from "../judge/judge";
 
 /** Incidents are polled less often, since their checks hold for minutes. */
-const LOOK_EVERY = { lesson: SECOND / 2, incident: 10 * SECOND };
+const POLL_INTERVAL = { lesson: SECOND / 2, incident: 10 * SECOND };
 
 /** Maximum age of cached kubectl output, as in the page. */
-const ASK_EVERY = 3 * SECOND;
+const OUTPUT_CACHE_TTL = 3 * SECOND;
 
 /** No wait in a lesson takes longer. */
-const PATIENCE = 20 * 60 * SECOND;
+const DEFAULT_TIMEOUT = 20 * 60 * SECOND;
 
 export class Student {
   readonly #cluster: Cluster;
   readonly #builder: SceneBuilder;
   readonly #terminal: PageTerminal;
-  readonly #looked: (cluster: Cluster) => void;
-  readonly #lookEvery: number;
+  readonly #onPoll: (cluster: Cluster) => void;
+  readonly #pollInterval: number;
   #names: Names = {};
   #begin: Scene;
   #entriesBefore = 0;
   /** The latest output of each command. */
-  readonly #answers = new Map<string, { readonly text: string; readonly at: number }>();
+  readonly #outputCache = new Map<string, { readonly text: string; readonly at: number }>();
 
   /** The callback receives the cluster after each move and poll. */
-  constructor({ cluster, kind }: Lesson, looked: (cluster: Cluster) => void = () => undefined) {
-    this.#looked = looked;
-    this.#lookEvery = LOOK_EVERY[kind ?? "lesson"];
+  constructor({ cluster, kind }: Lesson, onPoll: (cluster: Cluster) => void = () => undefined) {
+    this.#onPoll = onPoll;
+    this.#pollInterval = POLL_INTERVAL[kind ?? "lesson"];
     this.#cluster = new Cluster(cluster);
     this.#cluster.boot();
     this.#builder = new SceneBuilder(this.#cluster);
@@ -42,39 +51,39 @@ export class Student {
     this.#until(({ scene: { health } }) => health.podsReady === health.podsWanted);
   }
 
-  get #sight(): Sight {
+  get #context(): CheckContext {
     const scene = this.#builder.snapshot();
     const entries = this.#cluster.history.entries.slice(this.#entriesBefore);
-    return { begin: this.#begin, scene, entries, names: this.#names, ask: (line) => this.#ask(line) };
+    return { begin: this.#begin, scene, entries, names: this.#names, ask: (line) => this.#outputOf(line) };
   }
 
-  #ask(line: string): string {
+  #outputOf(line: string): string {
     const { now } = this.#cluster.kernel;
-    const known = this.#answers.get(line);
-    if (known !== undefined && now < known.at + ASK_EVERY) return known.text;
+    const known = this.#outputCache.get(line);
+    if (known !== undefined && now < known.at + OUTPUT_CACHE_TTL) return known.text;
     const typed = this.#terminal.type(line);
     typed.finish(60);
-    this.#answers.set(line, { text: typed.screen, at: now });
+    this.#outputCache.set(line, { text: typed.screen, at: now });
     return typed.screen;
   }
 
-  #until(reached: (sight: Sight) => boolean, patience = PATIENCE): boolean {
+  #until(reached: (context: CheckContext) => boolean, timeout = DEFAULT_TIMEOUT): boolean {
     const { kernel } = this.#cluster;
-    const end = kernel.now + patience;
-    while (!reached(this.#sight)) {
+    const end = kernel.now + timeout;
+    while (!reached(this.#context)) {
       if (kernel.now >= end) return false;
-      kernel.runUntil(kernel.now + this.#lookEvery);
-      this.#looked(this.#cluster);
+      kernel.runUntil(kernel.now + this.#pollInterval);
+      this.#onPoll(this.#cluster);
     }
     return true;
   }
 
   #move(move: Move): void {
-    this.#carryOut(move);
-    this.#looked(this.#cluster);
+    this.#execute(move);
+    this.#onPoll(this.#cluster);
   }
 
-  #carryOut(move: Move): void {
+  #execute(move: Move): void {
     switch (move.kind) {
       case "typed": {
         const line = withNames(move.line, this.#names);
@@ -92,19 +101,19 @@ export class Student {
         this.#cluster.kernel.runUntil(this.#cluster.kernel.now + move.seconds * SECOND);
         return;
       case "until":
-        if (!this.#until((sight) => holds(move.condition, sight)))
+        if (!this.#until((context) => holds(move.condition, context)))
           throw new Error(`never: ${move.condition.text}`);
         return;
       case "let":
-        this.#names = addName(this.#names, move.name, valueOf(move.value, this.#sight));
+        this.#names = addName(this.#names, move.name, valueOf(move.value, this.#context));
     }
   }
 
   /** Types these lines instead of the step's solution. @returns the mistake that the page would report */
-  err(step: Step, lines: (scene: Scene) => readonly string[]): Slip | undefined {
+  makeMistake(step: Step, lines: (scene: Scene) => readonly string[]): LearnerMistake | undefined {
     for (const move of step.setup) this.#move(move);
     this.#begin = this.#builder.snapshot();
-    const deeds: Doing["deeds"][number][] = [];
+    const deeds: LearnerActivity["deeds"][number][] = [];
     let printed = "";
     for (const line of lines(this.#begin)) {
       const typed = this.#terminal.type(line);
@@ -113,25 +122,25 @@ export class Student {
       printed = typed.screen;
     }
     this.#until(() => false, 20 * SECOND);
-    return deeds.length > 0 ? slipIn(step, this.#sight, { deeds, printed }) : undefined;
+    return deeds.length > 0 ? findLearnerMistake(step, this.#context, { deeds, printed }) : undefined;
   }
 
   /** Plays a step's moves. @returns whether its checks are met */
-  do(step: Step): boolean {
+  solve(step: Step): boolean {
     for (const move of step.setup) this.#move(move);
     this.#begin = this.#builder.snapshot();
     this.#entriesBefore = this.#cluster.history.entries.length;
-    this.#answers.clear();
-    const judge = new Judge(step.checks.map(({ condition }) => condition));
+    this.#outputCache.clear();
+    const judge = new CheckEvaluator(step.checks.map(({ condition }) => condition));
     const since = this.#cluster.kernel.now;
     let isMet = false;
-    const look = (sight: Sight): boolean => {
-      isMet = judge.look(sight, since).every(({ met }) => met);
-      return isMet && hasWaited(step.wait, since, sight.scene.time);
+    const evaluate = (context: CheckContext): boolean => {
+      isMet = judge.evaluate(context, since).every(({ met }) => met);
+      return isMet && hasWaited(step.wait, since, context.scene.time);
     };
-    look(this.#sight);
+    evaluate(this.#context);
     for (const move of step.moves) this.#move(move);
-    this.#until(look, step.wait?.isMost ? step.wait.seconds * SECOND : PATIENCE);
+    this.#until(evaluate, step.wait?.isMost ? step.wait.seconds * SECOND : DEFAULT_TIMEOUT);
     return isMet;
   }
 }

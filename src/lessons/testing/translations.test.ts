@@ -14,7 +14,7 @@ function lessonIn(path: string): Lesson {
 }
 
 /** The language-independent part of a step: moves, conditions, and which texts exist. */
-const wordless = ({
+const structureOf = ({
   title,
   see,
   task,
@@ -41,7 +41,7 @@ for (const language of LANGUAGES)
     (file) => {
       const [original, translated] = [FOLDER, `${FOLDER}/${language}`].map((folder) => {
         const { kind, minutes, courses, cluster, steps } = lessonIn(`${folder}/${file}`);
-        return { kind, minutes, courses, cluster, steps: steps.map(wordless) };
+        return { kind, minutes, courses, cluster, steps: steps.map(structureOf) };
       });
       expect(translated).toEqual(original);
     },

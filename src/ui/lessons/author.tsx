@@ -3,8 +3,8 @@ import { Check, Download, Link, X } from "lucide-react";
 import { useState, type ReactNode } from "react";
 import template from "../../lessons/template.md?raw";
 import type { Condition } from "../../lessons/format/condition";
-import { missingName } from "../../lessons/judge/read-property";
-import { holds, valueOf, withNames, type Sight } from "../../lessons/judge/judge";
+import { suggestMissingName } from "../../lessons/judge/read-property";
+import { holds, valueOf, withNames, type CheckContext } from "../../lessons/judge/judge";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { copyText } from "../components/copy-text";
@@ -29,19 +29,25 @@ export function Template(): ReactNode {
 }
 
 /** Describes a condition's current value. Points out names that match nothing, since they may be typos. */
-function standing(condition: Condition, sight: Sight): string {
+function standing(condition: Condition, sight: CheckContext): string {
   const { now, nothing, absent } = words();
   const { left, right } = condition;
   for (const value of holds(condition, sight) ? [] : [left, right]) {
     if (value.kind !== "read") continue;
     const name = withNames(value.name, sight.names);
-    const near = missingName(value.subjects, name, sight);
+    const near = suggestMissingName(value.subjects, name, sight);
     if (near !== undefined) return absent(name, near);
   }
   return now(sayValue(valueOf(left, sight), left) || nothing);
 }
 
-function Asked({ condition, sight }: { readonly condition: Condition; readonly sight: Sight }): ReactNode {
+function Asked({
+  condition,
+  sight,
+}: {
+  readonly condition: Condition;
+  readonly sight: CheckContext;
+}): ReactNode {
   const is = holds(condition, sight);
   const { met, missing } = words();
   return (

@@ -1,6 +1,6 @@
 /** Shows a scenario for each answer to "What do you break?" in place of the stage. */
-import { isToBreak } from "../../lessons/format/lesson";
-import { brokenBy } from "../../lessons/judge/broken";
+import { isBreakQuestion } from "../../lessons/format/lesson";
+import { breakScenario } from "../../lessons/judge/broken";
 import { withNames } from "../../lessons/judge/judge";
 import { askToBreak } from "../actions/what-if";
 import { plainWords } from "../components/plain-words";
@@ -11,11 +11,11 @@ export function showBroken(): boolean {
   const state = usePlayer.getState();
   const { names, asked, answer } = state;
   const question = stepNow(state)?.question;
-  if (question === undefined || !isToBreak(question)) return false;
+  if (question === undefined || !isBreakQuestion(question)) return false;
   askToBreak(
     { question: asked, own: answer === null ? undefined : String(answer) },
     question.answers.map(({ text, moves = [] }, i) =>
-      brokenBy(moves, String(i), plainWords(withNames(text, names)), names),
+      breakScenario(moves, String(i), plainWords(withNames(text, names)), names),
     ),
     () => {
       const now = usePlayer.getState();

@@ -4,7 +4,7 @@ import { useEffect, useState, type ReactNode } from "react";
 import type { Goals } from "../../class/board";
 import { readCondition } from "../../lessons/format/condition";
 import { EMPTY_STEP } from "../../lessons/format/lesson";
-import { Findings } from "../../lessons/format/problem";
+import { ProblemCollector } from "../../lessons/format/problem";
 import { Markdown } from "../components/markdown";
 import { useCluster } from "../store/cluster-store";
 import { witness } from "../store/picture";
@@ -15,7 +15,7 @@ import { words } from "./words";
 /** Watches the goals from the current state on. Undefined if this build cannot parse a condition. */
 function watchOf({ checks, names, waits }: Goals): StepWatch | undefined {
   const conditions = checks.flatMap(({ text, condition }) => {
-    const read = readCondition(condition, 0, new Findings());
+    const read = readCondition(condition, 0, new ProblemCollector());
     return read ? [{ text, condition: read }] : [];
   });
   if (conditions.length < checks.length) return undefined;

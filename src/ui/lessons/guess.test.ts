@@ -23,7 +23,7 @@ const cluster = vi.hoisted(() => ({ isAsWanted: false, time: 0 }));
 vi.mock("../../lessons/judge/judge", async (original) => ({
   ...(await original<object>()),
   hasWaited: () => cluster.isAsWanted,
-  Judge: class {
+  CheckEvaluator: class {
     readonly #conditions: readonly unknown[];
     constructor(conditions: readonly unknown[]) {
       this.#conditions = conditions;

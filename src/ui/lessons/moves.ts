@@ -1,7 +1,7 @@
 /** Executes a lesson's scripted moves in the page, through its own shell session and the stage's commands. */
 import type { Condition } from "../../lessons/format/condition";
 import { commandOf, type Move } from "../../lessons/format/move";
-import type { Plain } from "../../lessons/judge/read-property";
+import type { PropertyValue } from "../../lessons/judge/read-property";
 import { addName, holds, valueOf, withNames, type Names } from "../../lessons/judge/judge";
 import type { Command } from "../../worker/protocol/protocol";
 import { currentScene, useCluster } from "../store/cluster-store";
@@ -43,7 +43,7 @@ export type Mishap =
   /** `said` is the terminal output or the cluster's error message. */
   | { readonly kind: "failed"; readonly move: string; readonly said: string }
   /** Timed out waiting for a condition. */
-  | { readonly kind: "vain"; readonly condition: Condition; readonly now: Plain }
+  | { readonly kind: "vain"; readonly condition: Condition; readonly now: PropertyValue }
   /** A `let` found no value to bind. */
   | { readonly kind: "nameless"; readonly name: string };
 

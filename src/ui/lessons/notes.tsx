@@ -1,6 +1,6 @@
 /** Notices for the learner: recognized mistakes, failed moves, and work that was moved to another branch. */
 import type { ReactNode } from "react";
-import type { Slip } from "../../lessons/judge/slips";
+import type { LearnerMistake } from "../../lessons/judge/slips";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { Markdown } from "../components/markdown";
@@ -26,7 +26,7 @@ function sayMishap(mishap: Mishap): string {
   }
 }
 
-function saySlip(slip: Exclude<Slip, { readonly key: "foreseen" }>): string {
+function saySlip(slip: Exclude<LearnerMistake, { readonly key: "foreseen" }>): string {
   const { image, other, name } = words().slips;
   switch (slip.key) {
     case "image":

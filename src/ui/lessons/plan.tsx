@@ -2,8 +2,8 @@
 import { Printer } from "lucide-react";
 import { useEffect, useState, type ReactNode } from "react";
 import { createPortal } from "react-dom";
-import { isToBreak, type Lesson, type Question, type Step } from "../../lessons/format/lesson";
-import { withShapes } from "../../lessons/judge/shapes";
+import { isBreakQuestion, type Lesson, type Question, type Step } from "../../lessons/format/lesson";
+import { withPlaceholderPreviews } from "../../lessons/judge/shapes";
 import { Button } from "../components/button";
 import { Markdown } from "../components/markdown";
 import { lessonsOf, type Shelved } from "./shelf";
@@ -16,7 +16,9 @@ interface SaidProps {
 }
 
 /** Uses placeholders for variables, which have values only in a running cluster. */
-const Said = ({ text, lesson }: SaidProps): ReactNode => <Markdown text={withShapes(text, lesson)} />;
+const Said = ({ text, lesson }: SaidProps): ReactNode => (
+  <Markdown text={withPlaceholderPreviews(text, lesson)} />
+);
 
 interface AskedProps {
   readonly question: Question;
@@ -24,7 +26,7 @@ interface AskedProps {
 }
 
 function Asked({ question, lesson }: AskedProps): ReactNode {
-  const sign = (right: boolean): string => (isToBreak(question) ? "•" : right ? "☑" : "☐");
+  const sign = (right: boolean): string => (isBreakQuestion(question) ? "•" : right ? "☑" : "☐");
   return (
     <>
       <Said text={question.text} lesson={lesson} />

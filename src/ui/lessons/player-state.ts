@@ -2,7 +2,7 @@
 import { create } from "zustand";
 import type { Step } from "../../lessons/format/lesson";
 import type { Names, Verdict } from "../../lessons/judge/judge";
-import type { Slip } from "../../lessons/judge/slips";
+import type { LearnerMistake } from "../../lessons/judge/slips";
 import type { Pace } from "../../worker/protocol/protocol";
 import type { Mishap } from "./moves";
 import { ALL, type Fault, type Shelved } from "./shelf";
@@ -27,7 +27,7 @@ export interface PlayerState {
   readonly names: Names;
   readonly verdicts: readonly Verdict[];
   /** A common mistake that the learner made, for which there is a hint. */
-  readonly slip: Slip | null;
+  readonly slip: LearnerMistake | null;
   /** Whether the learner has acted in this step. */
   readonly acted: boolean;
   readonly hint: boolean;

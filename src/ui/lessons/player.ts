@@ -3,8 +3,8 @@
  * goals. It uses only actions that are also available to users.
  */
 import { shallow } from "zustand/shallow";
-import { withNames, type Sight, type Verdict } from "../../lessons/judge/judge";
-import type { Slip } from "../../lessons/judge/slips";
+import { withNames, type CheckContext, type Verdict } from "../../lessons/judge/judge";
+import type { LearnerMistake } from "../../lessons/judge/slips";
 import type { MarkView } from "../../worker/protocol/protocol";
 import { attempt } from "../actions/requests";
 import { takeLessonDeeds } from "../store/board";
@@ -124,7 +124,7 @@ export async function changeLesson(shelved: Shelved): Promise<void> {
 export const rememberWay = (): (() => void) => noteLeaving(() => road?.milestones ?? []);
 
 /** The context in which the current step's conditions are evaluated. */
-export const sightNow = (): Sight | undefined => road?.watch?.sight(sceneNow());
+export const sightNow = (): CheckContext | undefined => road?.watch?.sight(sceneNow());
 
 function rememberPlace(): void {
   const { playing, step } = get();
@@ -344,7 +344,7 @@ const isSame = (a: readonly Verdict[], b: readonly Verdict[]): boolean =>
   a.length === b.length && a.every((one, i) => shallow(one, b[i]));
 
 /** Built-in hints for mistakes reveal the solution, so incidents show only their author's hints. */
-const tellable = (slip: Slip | undefined, { lesson }: Shelved): Slip | null =>
+const tellable = (slip: LearnerMistake | undefined, { lesson }: Shelved): LearnerMistake | null =>
   slip && (lesson.kind !== "incident" || slip.key === "foreseen") ? slip : null;
 
 function look(scene: LiveScene): void {

@@ -1,6 +1,6 @@
 /** A step's quiz question, which blocks the run until it is answered, and its collapsed form. */
 import { useState, type ReactNode } from "react";
-import { isToBreak, type Question } from "../../lessons/format/lesson";
+import { isBreakQuestion, type Question } from "../../lessons/format/lesson";
 import { Button } from "../components/button";
 import { Votes } from "../components/votes";
 import { useBoard } from "../store/board";
@@ -13,7 +13,7 @@ export function Ask({ question }: { readonly question: Question }): ReactNode {
   const [chosen, setChosen] = useState<number | null>(null);
   const { tally, devices } = useBoard();
   const { guess, breakIt } = words();
-  const breaks = isToBreak(question);
+  const breaks = isBreakQuestion(question);
   // With a class voting, the teacher need not pick an answer.
   const isReady = chosen !== null || (breaks && devices > 0);
   return (
@@ -52,14 +52,15 @@ const isNamed = ({ question, state }: GuessProps): boolean =>
 function Summary(guess: GuessProps): ReactNode {
   const { question, state } = guess;
   const { right, wrong, broke, answered } = words();
-  const isSeen = state.phase === "why" && !isToBreak(question);
+  const isSeen = state.phase === "why" && !isBreakQuestion(question);
   const chosen = question.answers[state.answer ?? -1];
   const happened = question.answers.find((answer) => answer.right);
   return (
     <summary data-seen={isSeen}>
       {chosen && (
         <span data-right={isSeen ? chosen.right : undefined}>
-          {isToBreak(question) ? broke : isSeen && chosen.right ? right : wrong} <Told text={chosen.text} />
+          {isBreakQuestion(question) ? broke : isSeen && chosen.right ? right : wrong}{" "}
+          <Told text={chosen.text} />
         </span>
       )}
       {isNamed(guess) && <Told text={question.text} />}

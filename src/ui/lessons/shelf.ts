@@ -1,6 +1,6 @@
 /** The lesson catalog: built-in lessons, translated where possible, and parsing of custom lessons. */
 import type { Lesson } from "../../lessons/format/lesson";
-import { headOf, readLesson } from "../../lessons/format/read-lesson";
+import { frontMatterOf, readLesson } from "../../lessons/format/read-lesson";
 import { compareText } from "../../shared/compare";
 import { useLanguage } from "../actions/language";
 import { foreign } from "../i18n/text";
@@ -49,7 +49,7 @@ export function readOwn(name: string, source: string): Shelved | readonly Fault[
 function read(id: string, text: string, isForeign: boolean): Shelved {
   let steps: Lesson["steps"] | undefined;
   const lesson = {
-    ...headOf(text),
+    ...frontMatterOf(text),
     get steps() {
       steps ??= stepsIn(id, text);
       return steps;

@@ -1,7 +1,13 @@
 /** Evaluates a step's checks on every frame from the start of the step. */
 import type { Step } from "../../lessons/format/lesson";
-import { hasWaited, Judge, type Names, type Sight, type Verdict } from "../../lessons/judge/judge";
-import { slipIn, type Slip } from "../../lessons/judge/slips";
+import {
+  hasWaited,
+  CheckEvaluator,
+  type Names,
+  type CheckContext,
+  type Verdict,
+} from "../../lessons/judge/judge";
+import { findLearnerMistake, type LearnerMistake } from "../../lessons/judge/slips";
 import type { MarkView } from "../../worker/protocol/protocol";
 import { useCluster } from "../store/cluster-store";
 import type { LiveScene } from "../store/fold";
@@ -18,7 +24,7 @@ export class StepWatch {
   readonly done: number;
   verdicts: readonly Verdict[] = [];
   isSolved = false;
-  readonly #judge: Judge;
+  readonly #judge: CheckEvaluator;
   #last = 0;
   /** The timeline's actions as last observed. */
   #marks: readonly MarkView[] = [];
@@ -28,7 +34,7 @@ export class StepWatch {
     this.names = names;
     this.begin = begin;
     this.done = done;
-    this.#judge = new Judge(step.checks.map(({ condition }) => condition));
+    this.#judge = new CheckEvaluator(step.checks.map(({ condition }) => condition));
   }
 
   /** Returns a fresh watch for `step` with the same starting point. */
@@ -59,7 +65,7 @@ export class StepWatch {
     return useCluster.getState().clock.marks.filter(({ done }) => done >= this.done);
   }
 
-  sight(scene: LiveScene): Sight {
+  sight(scene: LiveScene): CheckContext {
     const { begin, names } = this;
     const entries = knownHistory()
       .slice(this.done)
@@ -68,11 +74,11 @@ export class StepWatch {
   }
 
   /** Detects a common mistake that the learner has just made. */
-  slip(scene: LiveScene): Slip | undefined {
+  slip(scene: LiveScene): LearnerMistake | undefined {
     const { deeds } = this;
     return deeds.length === 0
       ? undefined
-      : slipIn(this.step, this.sight(scene), { deeds, printed: printedLast() });
+      : findLearnerMistake(this.step, this.sight(scene), { deeds, printed: printedLast() });
   }
 
   /**
@@ -96,7 +102,7 @@ export class StepWatch {
   look(scene: LiveScene): void {
     this.#goBackTo(scene.time);
     const { since, step } = this;
-    this.verdicts = this.#judge.look(this.sight(scene), since);
+    this.verdicts = this.#judge.evaluate(this.sight(scene), since);
     this.isSolved =
       (step.checks.length > 0 || since !== undefined) &&
       this.verdicts.every(({ met }) => met) &&

@@ -1,6 +1,6 @@
 /** Publishes the lesson's current content to the board store, for display on other screens. */
 import type { Board, Goals } from "../../class/board";
-import { isToBreak, type Step } from "../../lessons/format/lesson";
+import { isBreakQuestion, type Step } from "../../lessons/format/lesson";
 import { withNames } from "../../lessons/judge/judge";
 import { useBoard, type BoardState } from "../store/board";
 import { stepNow, usePlayer, type PlayerState } from "./player-state";
@@ -25,7 +25,7 @@ function said(state: PlayerState): Said {
   // Variables are not all bound until the cluster is ready.
   const full = (text: string): string => (ready ? withNames(text, names).trim() : "");
   const { question } = step;
-  const breaks = question !== undefined && isToBreak(question);
+  const breaks = question !== undefined && isBreakQuestion(question);
   const right = breaks ? null : (question?.answers.findIndex((answer) => answer.right) ?? null);
   const board: Board = {
     lesson: playing.lesson.title,

@@ -3,7 +3,7 @@ import { useMemo } from "react";
 import type { ReactNode } from "react";
 import { hintsIn } from "../../lessons/format/list";
 import { withNames } from "../../lessons/judge/judge";
-import { withShapes } from "../../lessons/judge/shapes";
+import { withPlaceholderPreviews } from "../../lessons/judge/shapes";
 import { Markdown, type Pen } from "../components/markdown";
 import { writeAtPrompt } from "../store/typing";
 import { usePens } from "../words/explained";
@@ -38,7 +38,7 @@ export function Told({ text, typed = false }: ToldProps): ReactNode {
   const full = usePlayer(({ names, ready, playing }) => {
     const known = withNames(text, names);
     // Some variables are unbound during setup.
-    return ready || !playing ? known : withShapes(known, playing.lesson);
+    return ready || !playing ? known : withPlaceholderPreviews(known, playing.lesson);
   });
   const above = usePlayer((state) => readAbove(text, state));
   const pens = usePens();

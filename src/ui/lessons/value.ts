@@ -1,11 +1,11 @@
 /** Formats the current values shown beside a lesson's conditions. */
 import type { Condition, Value } from "../../lessons/format/condition";
-import type { Plain } from "../../lessons/judge/read-property";
-import { holds, valueOf, type Sight } from "../../lessons/judge/judge";
+import type { PropertyValue } from "../../lessons/judge/read-property";
+import { holds, valueOf, type CheckContext } from "../../lessons/judge/judge";
 import { words } from "./words";
 
 /** Returns "" for a missing value. */
-export function sayValue(value: Plain, of: Value): string {
+export function sayValue(value: PropertyValue, of: Value): string {
   if (value === true) return words().yes;
   if (value === false) return words().no;
   if (value === undefined) return "";
@@ -15,7 +15,7 @@ export function sayValue(value: Plain, of: Value): string {
 }
 
 /** The current value, or "" if the condition holds or the value adds nothing to "not yet". */
-export function sayProgress(condition: Condition, sight: Sight): string {
+export function sayProgress(condition: Condition, sight: CheckContext): string {
   const { left, right } = condition;
   // Command output is a table or a yes/no, neither of which shows progress.
   if (left.kind === "line" || holds(condition, sight)) return "";

@@ -2,9 +2,9 @@ import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it, vi } from "vitest";
 import { readCondition, type Condition } from "../../lessons/format/condition";
-import { Findings } from "../../lessons/format/problem";
-import { missingName } from "../../lessons/judge/read-property";
-import type { Sight } from "../../lessons/judge/judge";
+import { ProblemCollector } from "../../lessons/format/problem";
+import { suggestMissingName } from "../../lessons/judge/read-property";
+import type { CheckContext } from "../../lessons/judge/judge";
 import { Notes } from "./notes";
 import { usePlayer } from "./player-state";
 import { allLessons } from "./shelf";
@@ -26,7 +26,7 @@ const web = {
   rolling: false,
 };
 const scene = { workloads: { web }, pods: {}, services: {}, hosts: {}, traffic: { okShare: 0.853 } };
-const sight = { begin: scene, scene, names: {}, ask: () => "no" } as unknown as Sight;
+const sight = { begin: scene, scene, names: {}, ask: () => "no" } as unknown as CheckContext;
 
 it.each([
   ["web.ready is 9", "8"],
@@ -40,7 +40,7 @@ it.each([
   ["web.rolling is yes", ""],
   ["kubectl auth can-i list pods prints yes", ""],
 ])("shows progress only where it is informative: %s", (text, told) => {
-  expect(sayProgress(readCondition(text, 1, new Findings()) as Condition, sight)).toBe(told);
+  expect(sayProgress(readCondition(text, 1, new ProblemCollector()) as Condition, sight)).toBe(told);
 });
 
 it("marks no check as met before the first action", () => {
@@ -54,13 +54,13 @@ it("marks no check as met before the first action", () => {
 });
 
 it("suggests a similar name for an unknown one", () => {
-  const near = (name: string): string | undefined => missingName(["workload"], name, sight);
+  const near = (name: string): string | undefined => suggestMissingName(["workload"], name, sight);
   expect(["wbe", "wab", "hello", "web"].map(near)).toEqual(["web", "web", "", undefined]);
 });
 
 it("shows the failed lesson command and its output", () => {
   const failed = { kind: "failed", move: "kubectl create ns shop", said: "AlreadyExists" } as const;
-  const condition = readCondition("web.ready is 9", 1, new Findings()) as Condition;
+  const condition = readCondition("web.ready is 9", 1, new ProblemCollector()) as Condition;
   const state = {
     ...usePlayer.getInitialState(),
     mishaps: [failed, { kind: "vain", condition, now: 3 }],

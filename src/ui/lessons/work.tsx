@@ -1,7 +1,7 @@
 /** The task phase of a step: instructions, checks and optional help. */
 import { Check, Circle, FastForward, Split, Square, X } from "lucide-react";
 import { useEffect, useRef, useState, type ReactNode } from "react";
-import { isToBreak, type Asked, type Step } from "../../lessons/format/lesson";
+import { isBreakQuestion, type KnobQuestion, type Step } from "../../lessons/format/lesson";
 import type { Verdict } from "../../lessons/judge/judge";
 import { attempt } from "../actions/requests";
 import { askWhatIf } from "../actions/what-if";
@@ -93,7 +93,7 @@ export function Hurry({ from, until }: { readonly from: number; readonly until: 
 }
 
 /** Opens "What if" for all values of a setting. */
-function Ask({ knob, workload }: Asked): ReactNode {
+function Ask({ knob, workload }: KnobQuestion): ReactNode {
   return (
     <div className="lesson-hurry">
       <Button tone="primary" onClick={() => askWhatIf(knob, workload)}>
@@ -106,7 +106,7 @@ function Ask({ knob, workload }: Asked): ReactNode {
 /** Reopens the results of the fault poll. */
 function Broken({ step: { question } }: { readonly step: Step }): ReactNode {
   const shown = useUi((ui) => ui.wondering);
-  if (question === undefined || !isToBreak(question)) return null;
+  if (question === undefined || !isBreakQuestion(question)) return null;
   return (
     <div className="lesson-hurry">
       <Button tone="primary" disabled={shown} onClick={showBroken}>

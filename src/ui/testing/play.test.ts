@@ -2,7 +2,7 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { Step } from "../../lessons/format/lesson";
 import template from "../../lessons/template.md?raw";
-import { keepRun } from "../../lessons/testing/kept-runs";
+import { cacheRun } from "../../lessons/testing/kept-runs";
 import { ToldRun } from "../../sim/testing/told-run";
 import { carryOut } from "../lessons/moves";
 import { giveUp, openLesson, predict, showMe, takeUp, toStep } from "../lessons/player";
@@ -70,7 +70,7 @@ async function play(shelved: Shelved): Promise<void> {
   }
   // Check the spy, not the player's state: the player rewinds and retries a failed move.
   expect(vi.mocked(carryOut).mock.settledResults.flatMap(({ value }) => value.mishaps)).toEqual([]);
-  keepRun(run);
+  cacheRun(run);
 }
 
 it.each(allLessons())("$id is solved by its own solution, and not by waiting", play);
