@@ -17,11 +17,11 @@ const isConsole = new URLSearchParams(location.search).has("console");
 /** Consoles and student pages follow another page's cluster, and start without their own. */
 const follows = isConsole || followsClass();
 /** Waits until the page is reachable: reloading offline would leave the browser stuck on its error page. */
-async function loadAgain(): Promise<void> {
-  let there = false;
-  while (!there) {
+async function reloadWhenOnline(): Promise<void> {
+  let reachable = false;
+  while (!reachable) {
     await new Promise((resolve) => setTimeout(resolve, 3000));
-    there = await fetch(location.href, { cache: "no-store" }).then(
+    reachable = await fetch(location.href, { cache: "no-store" }).then(
       ({ ok }) => ok,
       () => false,
     );
@@ -38,7 +38,7 @@ const FollowingPage = lazy(async () => {
     return { default: Page };
   } catch {
     // Chunk requests can fail when a whole class joins at once.
-    void loadAgain();
+    void reloadWhenOnline();
     return new Promise(() => {});
   }
 });
