@@ -5,8 +5,8 @@ import type { Fact } from "../sim/kernel/trace";
 import type { Activity, Act, InspectTarget } from "./inspect-types";
 import { leaderOf } from "./path";
 import type { Source } from "./source";
-import { downOf, roleOf } from "./why/process";
-import { hostTroubles } from "./why/standing";
+import { processDownReasons, roleOf } from "./why/process";
+import { hostProblems } from "./why/standing";
 
 /** Extracts a component's action from a fact; undefined if the fact does not concern it. */
 type Reader = (fact: Fact) => Act | undefined;
@@ -98,13 +98,13 @@ function readerOf(source: Source, host: string, process: string): Reader {
 function lastOf({ cluster, time }: Source, read: Reader): Activity["last"] {
   const fact = cluster.kernel.trace
     .factsAfter(0)
-    .findLast((one) => one.at <= time && read(one) !== undefined);
+    .findLast((candidate) => candidate.at <= time && read(candidate) !== undefined);
   const act = fact && read(fact);
   return act && { act, ago: time - fact.at };
 }
 
 function ofProcess(source: Source, host: string, process: string): Activity {
-  const down = downOf(source, host, process);
+  const down = processDownReasons(source, host, process);
   const state =
     down.length > 0 ? down : roleOf(source, host, process).filter(({ key }) => key === "stands-by");
   const runs = source.standing && source.cluster.kernel.network.hosts.get(host)?.processes.has(process);
@@ -151,7 +151,7 @@ export function activityOf(source: Source, target: InspectTarget): Activity | un
   const forwarded = lastForwarded(source, target.host);
   const last = forwarded && forwarded.ago < (noted?.ago ?? Infinity) ? forwarded : noted;
   return {
-    state: hostTroubles(source, target.host).filter(({ key }) => key === "no-power" || key === "cut-off"),
+    state: hostProblems(source, target.host).filter(({ key }) => key === "no-power" || key === "cut-off"),
     last,
   };
 }

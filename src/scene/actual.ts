@@ -36,9 +36,10 @@ export interface ActualPodState {
 export type ActualPods = ReadonlyMap<string, ActualPodState>;
 
 /** Each program defines its own view; only container programs have these flags. */
-const shows = ({ view }: Process, what: keyof ProgramView): boolean => isRecord(view) && view[what] === true;
+const hasViewFlag = ({ view }: Process, what: keyof ProgramView): boolean =>
+  isRecord(view) && view[what] === true;
 
-export const standsIn = (process: Process): boolean => shows(process, "standsIn");
+export const isStandInProcess = (process: Process): boolean => hasViewFlag(process, "standsIn");
 
 interface Memo {
   readonly signature: number;
@@ -55,7 +56,9 @@ export function actualPods(host: Host): ActualPods {
   let signature = Math.imul(shims.sandboxes.size, 7919) + shims.boot;
   for (const c of shims.containers.values()) {
     const p = c.process;
-    const state = p?.alive ? 1 + 4 * p.listening + (standsIn(p) ? 1 : 0) + (p.hangs || p.frozen ? 2 : 0) : 0;
+    const state = p?.alive
+      ? 1 + 4 * p.listening + (isStandInProcess(p) ? 1 : 0) + (p.hangs || p.frozen ? 2 : 0)
+      : 0;
     signature = (Math.imul(signature, 31) + (p?.pid ?? 0) + state) | 0;
   }
   const known = memo.get(host);
@@ -82,8 +85,8 @@ function build(host: Host): ActualPods {
       exited: c.exit !== undefined,
       listening: (c.process?.listening ?? 0) > 0,
       hangs: c.process?.hangs === true || c.process?.frozen === true,
-      standsIn: c.process !== undefined && standsIn(c.process),
-      onlyTcp: c.process !== undefined && shows(c.process, "onlyTcp"),
+      standsIn: c.process !== undefined && isStandInProcess(c.process),
+      onlyTcp: c.process !== undefined && hasViewFlag(c.process, "onlyTcp"),
     });
   }
   return pods;

@@ -3,26 +3,27 @@ import type { Outlook } from "./outlook";
 import type { CaptionView } from "./types";
 
 /** Delays until a kubelet reports an unhealthy PLEG, and the end of disk pressure. */
-const PLEG = 3 * MINUTE;
-const PRESSURE = 5 * MINUTE;
+const PLEG_THRESHOLD = 3 * MINUTE;
+const PRESSURE_TRANSITION_PERIOD = 5 * MINUTE;
 
 /** Tracks the delayed effects of faults that began or ended. */
-export class Aftermath {
+export class FaultEffectTracker {
   /** The last start or end time of each fault, by `key fault target`. */
   readonly #times = new Map<string, Micros>();
   /** The time of the kubelet's next expected report, by fault target. */
-  readonly #waits = new Map<string, Micros>();
+  readonly #deadlines = new Map<string, Micros>();
   readonly #shuttingDown = new Set<string>();
 
   /** Records a caption. @returns the caption, adjusted for earlier faults */
-  told(caption: CaptionView): CaptionView {
+  annotate(caption: CaptionView): CaptionView {
     const { key, values, at } = caption;
     if (key === "fault-began" || key === "fault-ended") {
       const { fault, target } = values;
       const on = key === "fault-began";
       this.#times.set(`${key} ${fault} ${target}`, at);
-      if (target.endsWith("/containerd")) this.#waits.set(target, on ? at + PLEG : -Infinity);
-      if (fault === "disk-full") this.#waits.set(target, on ? -Infinity : at + PRESSURE);
+      if (target.endsWith("/containerd")) this.#deadlines.set(target, on ? at + PLEG_THRESHOLD : -Infinity);
+      if (fault === "disk-full")
+        this.#deadlines.set(target, on ? -Infinity : at + PRESSURE_TRANSITION_PERIOD);
       if (fault === "shutdown") this.#shuttingDown[on ? "add" : "delete"](target);
     }
     const since = (what: string): Micros => at - (this.#times.get(`fault-ended ${what}`) ?? -Infinity);
@@ -43,7 +44,7 @@ export class Aftermath {
 
   /** Most effects appear within a minute. */
   outlook(now: Micros): Outlook {
-    const waits = [...this.#waits.values()];
+    const waits = [...this.#deadlines.values()];
     return {
       until: waits.filter((at) => at > now).sort((a, b) => a - b)[0],
       unsettled: [...waits, ...this.#times.values()].some((at) => now - at < MINUTE),

@@ -3,7 +3,7 @@ import { isPodReady } from "../sim/api/objects/meta";
 import type { Pod } from "../sim/api/types";
 import { SECOND } from "../sim/kernel/time";
 import { World } from "../sim/testing/world";
-import { keepRecords } from "./archive";
+import { updateArchive } from "./archive";
 import { inspect } from "./inspect";
 import type { Row } from "./inspect-types";
 
@@ -11,7 +11,7 @@ import type { Row } from "./inspect-types";
 function pass(world: World, seconds: number): void {
   for (let i = 0; i < seconds; i += 10) {
     world.run(10 * SECOND);
-    keepRecords(world.cluster);
+    updateArchive(world.cluster);
   }
 }
 
@@ -20,7 +20,7 @@ const rows = (summary: readonly Row[]): Record<string, string> =>
 
 describe("inspect, at an earlier time", () => {
   const world = new World({ seed: 3 });
-  keepRecords(world.cluster);
+  updateArchive(world.cluster);
   const webPods = (): readonly Pod[] =>
     [...world.cluster.recorded.pods.values()].filter(({ metadata }) => metadata.name.startsWith("web-"));
   world.until("web is ready", () => webPods().filter(isPodReady).length === 3);

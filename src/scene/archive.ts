@@ -4,7 +4,7 @@ import type { Cluster } from "../sim/cluster/cluster";
 import type { Micros } from "../sim/kernel/time";
 
 /** Above this many versions, the older half is dropped. */
-const MOST_VERSIONS = 10_000;
+const MAX_VERSIONS = 10_000;
 
 /** A version of an object, valid from `at` until the next one. `object` is undefined after deletion. */
 interface Version {
@@ -29,7 +29,7 @@ class Archive {
   #lastFact = 0;
   #count = 0;
   /** The compaction threshold. Each existing object keeps at least one version. */
-  #limit = MOST_VERSIONS;
+  #limit = MAX_VERSIONS;
   /** The earliest time that can be queried. */
   #since: Micros = 0;
   /** `Recorded.startedOver` at the last full read of etcd. */
@@ -52,7 +52,7 @@ class Archive {
     }
     this.#lastFact = trace.lastFact;
     this.#readEtcd();
-    if (this.#count > this.#limit) this.#forgetOld();
+    if (this.#count > this.#limit) this.#compact();
   }
 
   /** Reads the changes that leave no facts: a twin's initial objects, and restored backups. */
@@ -116,7 +116,7 @@ class Archive {
     this.#count++;
   }
 
-  #forgetOld(): void {
+  #compact(): void {
     const times = [...this.#versions.values()]
       .flatMap((all) => all.map(({ at }) => at))
       .sort((a, b) => a - b);
@@ -129,7 +129,7 @@ class Archive {
       else this.#versions.set(subject, kept);
       this.#count += kept.length;
     }
-    this.#limit = Math.max(MOST_VERSIONS, 2 * this.#count);
+    this.#limit = Math.max(MAX_VERSIONS, 2 * this.#count);
   }
 }
 
@@ -142,23 +142,23 @@ function archiveOf(cluster: Cluster): Archive {
 }
 
 /** Archives the writes since the last call. Call it regularly, since old facts drop their objects. */
-export const keepRecords = (cluster: Cluster): void => archiveOf(cluster).follow();
+export const updateArchive = (cluster: Cluster): void => archiveOf(cluster).follow();
 
 /** The last version of a deleted pod at or before a time; undefined if it has been compacted. */
 export function lastRecordOf(cluster: Cluster, uid: string, time: Micros): Pod | undefined {
-  keepRecords(cluster);
+  updateArchive(cluster);
   return archiveOf(cluster).lastOf(uid, time);
 }
 
 /** The stored objects at a time; undefined if it has been compacted. */
 export function recordsAt(cluster: Cluster, time: Micros): Records | undefined {
-  keepRecords(cluster);
+  updateArchive(cluster);
   return archiveOf(cluster).at(time);
 }
 
 /** The retained versions of an object, oldest first. */
 export function versionsOf(cluster: Cluster, subject: string): readonly Version[] {
-  keepRecords(cluster);
+  updateArchive(cluster);
   return archiveOf(cluster).versionsOf(subject);
 }
 

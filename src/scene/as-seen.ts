@@ -2,14 +2,14 @@
 import { handsIn, handsOf } from "../shared/hands";
 import { firstPart } from "../shared/path";
 import type { BeatKey } from "./beats";
-import { isOfPods, isTrue, POD_TRUTHS, uidsIn, type Seen } from "./truths";
+import { isPodBeatKey, beatHolds, POD_BEAT_CONDITIONS, uidsIn, type VisibleState } from "./truths";
 import type { CaptionView, PodView } from "./types";
 
 type Beat = Extract<CaptionView, { readonly key: BeatKey }>;
 type Of<K extends BeatKey> = Extract<CaptionView, { readonly key: K }>;
 
 /** Beats that describe an ongoing state. All others describe a past action. */
-const STANDS: ReadonlySet<string> = new Set<BeatKey>([
+const STATE_BEATS: ReadonlySet<string> = new Set<BeatKey>([
   "cloud-silent",
   "link-bad",
   "link-cut",
@@ -37,15 +37,15 @@ const STANDS: ReadonlySet<string> = new Set<BeatKey>([
 ]);
 
 /** True if a beat describes a state, and so is recounted while it is displayed. */
-export const tellsHowItStands = ({ key }: CaptionView): boolean => STANDS.has(key);
+export const describesState = ({ key }: CaptionView): boolean => STATE_BEATS.has(key);
 
 /** @returns the part of the beat that is true in this scene, or undefined if none is */
-export function asSeen(beat: CaptionView, seen: Seen): CaptionView | undefined {
-  const counted = counts(beat as Beat, seen);
-  return isTrue(counted, seen) ? counted : undefined;
+export function reconcileBeat(beat: CaptionView, seen: VisibleState): CaptionView | undefined {
+  const counted = recount(beat as Beat, seen);
+  return beatHolds(counted, seen) ? counted : undefined;
 }
 
-function counts(beat: Beat, seen: Seen): Beat {
+function recount(beat: Beat, seen: VisibleState): Beat {
   switch (beat.key) {
     case "power-lost": {
       const { host } = beat.values;
@@ -62,39 +62,39 @@ function counts(beat: Beat, seen: Seen): Beat {
       return { ...beat, values: { name, want } };
     }
     case "pods-unplaced":
-      return withAll(beat, seen);
+      return withSiblings(beat, seen);
     case "pods-ready":
-      return beat.values.pods.length > 1 ? withAll(beat, seen) : stillSo(beat, seen);
+      return beat.values.pods.length > 1 ? withSiblings(beat, seen) : dropStalePods(beat, seen);
     case "pods-created": {
-      const there = stillSo(beat, seen) as Of<"pods-created">;
+      const there = dropStalePods(beat, seen) as Of<"pods-created">;
       const placed = uidsIn(there.about).filter((uid) => seen.pods.get(uid)?.node !== "").length;
       const { placed: _before, ...values } = there.values;
-      return withRest({ ...there, values: { ...values, ...(placed > 0 && { placed }) } });
+      return withPlannedTotal({ ...there, values: { ...values, ...(placed > 0 && { placed }) } });
     }
     case "pods-deleted":
-      return withRest(stillSo(beat, seen) as Of<"pods-deleted">);
+      return withPlannedTotal(dropStalePods(beat, seen) as Of<"pods-deleted">);
     default:
-      return isOfPods(beat.key) ? stillSo(beat, seen) : beat;
+      return isPodBeatKey(beat.key) ? dropStalePods(beat, seen) : beat;
   }
 }
 
 /** Drops pods that no longer match, along with their entries in per-pod lists. */
-function stillSo(beat: Beat, { pods }: Seen): Beat {
-  if (!isOfPods(beat.key)) return beat;
-  const isSo = POD_TRUTHS[beat.key];
+function dropStalePods(beat: Beat, { pods }: VisibleState): Beat {
+  if (!isPodBeatKey(beat.key)) return beat;
+  const matches = POD_BEAT_CONDITIONS[beat.key];
   const uids = uidsIn(beat.about);
-  const stays = uids.map((uid) => isSo(pods.get(uid)));
+  const stays = uids.map((uid) => matches(pods.get(uid)));
   if (!stays.includes(false)) return beat;
   const values = Object.entries(beat.values).map(([name, value]: [string, unknown]) => [
     name,
     Array.isArray(value) && value.length === uids.length ? value.filter((_, at) => stays[at]) : value,
   ]);
   const about = beat.about.filter((id) => stays[uids.indexOf(id)] !== false);
-  return withHands({ ...beat, about, values: Object.fromEntries(values) as unknown } as Beat);
+  return dropStaleActors({ ...beat, about, values: Object.fromEntries(values) as unknown } as Beat);
 }
 
 /** Drops kubelets whose pods are no longer mentioned. */
-function withHands(beat: Beat): Beat {
+function dropStaleActors(beat: Beat): Beat {
   if (beat.besides === undefined || !("nodes" in beat.values)) return beat;
   const { nodes } = beat.values;
   const { path: _path, besides: _besides, ...rest } = beat;
@@ -105,20 +105,21 @@ function withHands(beat: Beat): Beat {
 }
 
 /** Controllers create and delete in batches, so take the total from the controller's comparison. */
-function withRest<B extends Of<"pods-created" | "pods-deleted">>(beat: B): B {
+function withPlannedTotal<B extends Of<"pods-created" | "pods-deleted">>(beat: B): B {
   const [does, all] = beat.compared?.action ?? [];
   const isMore = (does === "create" || does === "delete") && Number(all) > beat.values.pods.length;
   return isMore ? { ...beat, values: { ...beat.values, all: Number(all) } } : beat;
 }
 
 /** Adds matching pods of the same owners, since viewers count all that they see. */
-function withAll(beat: Of<"pods-ready" | "pods-unplaced">, { pods }: Seen): Beat {
-  const isSo = POD_TRUTHS[beat.key];
-  const told = uidsIn(beat.about);
-  const owners = new Set(told.flatMap((uid) => pods.get(uid)?.owner || []));
-  const isMeant = (pod: PodView): boolean => isSo(pod) && (owners.has(pod.owner) || told.includes(pod.uid));
-  const all = [...pods.values()].filter(isMeant);
-  const names = new Map(told.map((uid, at) => [uid, beat.values.pods[at]]));
+function withSiblings(beat: Of<"pods-ready" | "pods-unplaced">, { pods }: VisibleState): Beat {
+  const matches = POD_BEAT_CONDITIONS[beat.key];
+  const mentioned = uidsIn(beat.about);
+  const owners = new Set(mentioned.flatMap((uid) => pods.get(uid)?.owner || []));
+  const isIncluded = (pod: PodView): boolean =>
+    matches(pod) && (owners.has(pod.owner) || mentioned.includes(pod.uid));
+  const all = [...pods.values()].filter(isIncluded);
+  const names = new Map(mentioned.map((uid, at) => [uid, beat.values.pods[at]]));
   const values = {
     ...beat.values,
     pods: all.map(({ uid, shortName }) => names.get(uid) ?? shortName),

@@ -10,7 +10,7 @@ it("orders beats so that their scenes never go back in time", () => {
   world.run(40 * SECOND);
   const builder = new SceneBuilder(world.cluster);
   builder.snapshot();
-  builder.acted();
+  builder.onUserAction();
   const containers = [{ name: "web", image: "kubarium/web:2.0" }];
   const body = { spec: { template: { spec: { containers } } } };
   const headers = { "content-type": "application/strategic-merge-patch+json" };
@@ -20,12 +20,12 @@ it("orders beats so that their scenes never go back in time", () => {
     world.run(0.004 * SECOND);
     builder.delta();
   }
-  const told: { key: string; until: number }[] = [];
-  while (builder.tell()) {
+  const narrated: { key: string; until: number }[] = [];
+  while (builder.showNextBeat()) {
     const { key = "", at = 0, until = at } = builder.beat ?? {};
-    told.push({ key, until });
+    narrated.push({ key, until });
   }
-  expect(told.map(({ key }) => key)).toEqual([
+  expect(narrated.map(({ key }) => key)).toEqual([
     "deployment-image",
     "replicaset-made",
     "pods-deleted",
@@ -33,7 +33,9 @@ it("orders beats so that their scenes never go back in time", () => {
     "pods-placed",
     "pods-found",
   ]);
-  expect(told.map(({ until }) => until)).toEqual(told.map(({ until }) => until).toSorted((a, b) => a - b));
+  expect(narrated.map(({ until }) => until)).toEqual(
+    narrated.map(({ until }) => until).toSorted((a, b) => a - b),
+  );
 });
 
 it("keeps a displayed beat's count in sync with the scene", () => {
@@ -62,10 +64,10 @@ it("keeps a displayed beat's count in sync with the scene", () => {
     return [...counts];
   };
   expect(counted().at(-1)).toBe(3);
-  builder.acted();
+  builder.onUserAction();
   world.scale("big", 8);
   expect(counted().at(-1)).toBe(8);
-  builder.acted();
+  builder.onUserAction();
   world.scale("big", 0);
   counted();
   expect([waiting(), builder.beat?.key]).not.toEqual([0, "pods-unplaced"]);
@@ -76,19 +78,19 @@ it("counts a controller's whole batch, but not pods that came too late", () => {
   const builder = new SceneBuilder(world.cluster);
   builder.snapshot();
   /** Returns the beats after scaling to this many replicas. */
-  const toldOf = (replicas: number, seconds: number): ReadonlyMap<string, unknown> => {
-    builder.acted();
+  const beatsAfterScaling = (replicas: number, seconds: number): ReadonlyMap<string, unknown> => {
+    builder.onUserAction();
     world.scale("web", replicas);
-    const told = new Map<string, unknown>();
+    const narrated = new Map<string, unknown>();
     for (let passed = 0; passed < seconds; passed += 0.02) {
       world.run(0.02 * SECOND);
       builder.delta();
-      while (builder.tell()) if (builder.beat) told.set(builder.beat.key, builder.beat.values);
+      while (builder.showNextBeat()) if (builder.beat) narrated.set(builder.beat.key, builder.beat.values);
     }
-    return told;
+    return narrated;
   };
-  expect(toldOf(60, 0.6).get("pods-created")).toMatchObject({ all: 57 });
-  const fewer = toldOf(3, 5);
+  expect(beatsAfterScaling(60, 0.6).get("pods-created")).toMatchObject({ all: 57 });
+  const fewer = beatsAfterScaling(3, 5);
   expect(fewer.get("pods-deleted")).toMatchObject({ all: expect.any(Number) as number });
   expect([...fewer.keys()]).not.toContain("pods-created");
   expect([...fewer.keys()]).not.toContain("pods-unplaced");
@@ -98,13 +100,13 @@ it("lists exactly the actors of the pods that a beat still mentions", () => {
   const world = new World();
   const builder = new SceneBuilder(world.cluster);
   builder.snapshot();
-  builder.acted();
+  builder.onUserAction();
   world.scale("web", 8);
   let found = 0;
   for (let passed = 0; passed < 100; passed++) {
     world.run(0.02 * SECOND);
     builder.delta();
-    while (builder.tell()) {
+    while (builder.showNextBeat()) {
       const { beat } = builder;
       if (beat?.key !== "pods-found") continue;
       const acted = new Set(handsOf(beat).map(([first]) => first));

@@ -3,14 +3,14 @@
  * suppresses repeats.
  */
 import { handsIn, handsOf } from "../shared/hands";
-import { asSeen } from "./as-seen";
-import type { TellingKey, Tellings } from "./tellings";
-import type { Seen } from "./truths";
+import { reconcileBeat } from "./as-seen";
+import type { CaptionKey, CaptionMessages } from "./tellings";
+import type { VisibleState } from "./truths";
 import type { CaptionView } from "./types";
 
-type Values<K extends TellingKey> = Tellings[K];
+type Values<K extends CaptionKey> = CaptionMessages[K];
 /** Captions that appear in the story but never become beats. */
-type Aside =
+type StoryOnlyKey =
   | "you-cut-power"
   | "you-gave-power"
   | "you-killed-process"
@@ -34,9 +34,9 @@ type Aside =
   | "volumes-detached"
   | "replicaset-scaled";
 /** Keys of the captions that can become beats. */
-export type BeatKey = Exclude<TellingKey, Aside>;
+export type BeatKey = Exclude<CaptionKey, StoryOnlyKey>;
 /** Computes a deduplication key for each beat. A caption with a known key is suppressed. */
-type Names = { readonly [K in BeatKey]: (values: Values<K>) => string };
+type DedupKeys = { readonly [K in BeatKey]: (values: Values<K>) => string };
 
 /** The shared name prefix: `web` for `web-x7k2p` and `web-q9w4z`. */
 const family = ({ pods }: { readonly pods: readonly string[] }): string =>
@@ -46,7 +46,7 @@ const name = (values: { readonly name: string }): string => values.name;
 const fault = (values: Values<"fault-began">): string => `${values.fault} ${values.target}`;
 const always = (): string => "";
 
-const BEATS: Names = {
+const BEATS: DedupKeys = {
   "you-added-worker": always,
   "you-removed-worker": host,
   "you-slowed-disk": ({ host: at, factor }) => `${at} ${factor}`,
@@ -125,10 +125,10 @@ const BEATS: Names = {
 };
 
 /** The same table, indexable by any caption key. */
-const NEWS: { readonly [K in TellingKey]?: (values: Values<K>) => string } = BEATS;
+const DEDUP_KEYS: { readonly [K in CaptionKey]?: (values: Values<K>) => string } = BEATS;
 
 /** For each key, the simultaneous captions that it makes redundant. */
-const SAYS_ALSO: { readonly [K in TellingKey]?: readonly TellingKey[] } = {
+const SUPERSEDES: { readonly [K in CaptionKey]?: readonly CaptionKey[] } = {
   "deployments-done": ["pods-ready", "workloads-settled"],
   "pods-restarted": ["container-died"],
   "cut-off": ["link-bad", "link-cut"],
@@ -143,7 +143,7 @@ const isOfZone = ({ values, at }: CaptionView, other: CaptionView): boolean =>
 /** True if the beat makes the other caption redundant. */
 const covers = (beat: CaptionView, other: CaptionView): boolean =>
   isOfZone(beat, other) ||
-  (SAYS_ALSO[beat.key]?.includes(other.key) === true && beat.about.some((id) => other.about.includes(id)));
+  (SUPERSEDES[beat.key]?.includes(other.key) === true && beat.about.some((id) => other.about.includes(id)));
 
 const isEnding = ({ values }: CaptionView): boolean => "wants" in values;
 const isSystemEnding = (caption: CaptionView): boolean =>
@@ -152,7 +152,7 @@ const isSystemEnding = (caption: CaptionView): boolean =>
 type Fields = Readonly<Record<string, unknown>>;
 
 /** Merges two captions about the same event on different objects; undefined if the events differ. */
-function together(one: CaptionView, other: CaptionView): CaptionView | undefined {
+function mergeCaptions(one: CaptionView, other: CaptionView): CaptionView | undefined {
   if (one.key !== other.key) return undefined;
   // Do not count objects twice when a caption repeats them.
   const isAgain = other.about.length > 0 && other.about.every((id) => one.about.includes(id));
@@ -177,7 +177,7 @@ function together(one: CaptionView, other: CaptionView): CaptionView | undefined
   } as CaptionView;
 }
 
-interface Waiting {
+interface PendingBeat {
   /** The full merged caption. */
   readonly heard: CaptionView;
   /** The caption reconciled with its scene; undefined until there is a scene. */
@@ -188,87 +188,87 @@ interface Waiting {
 
 const last = ({ at, until = at }: CaptionView): number => until;
 /** A beat is shown with the scene at its end, when all its events have happened. */
-const pictured = ({ heard, told = heard }: Waiting): number => last(told);
+const sceneTime = ({ heard, told = heard }: PendingBeat): number => last(told);
 
 /** Selects beats and queues them until they are narrated. */
 export class Narrator {
-  readonly #told = new Set<string>();
-  #waiting: Waiting[] = [];
+  readonly #narrated = new Set<string>();
+  #pending: PendingBeat[] = [];
   /** True once a user workload has had its closing beat. */
   #hasEnded = false;
 
-  get hasNews(): boolean {
-    return this.#waiting.length > 0;
+  get hasPending(): boolean {
+    return this.#pending.length > 0;
   }
 
   /** True if a pending beat has no scene yet. */
-  get isUnseen(): boolean {
-    return this.#waiting.some(({ told }) => told === undefined);
+  get needsReconcile(): boolean {
+    return this.#pending.some(({ told }) => told === undefined);
   }
 
   /** Called after a user action: drops pending beats and allows repeats again. */
-  acted(): void {
-    this.#told.clear();
+  reset(): void {
+    this.#narrated.clear();
     this.#hasEnded = false;
-    this.#waiting = [];
+    this.#pending = [];
   }
 
-  hear(caption: CaptionView): void {
-    const nameOf = NEWS[caption.key] as ((values: object) => string) | undefined;
-    if (nameOf === undefined || caption.weight === 0 || this.#givesWay(caption)) return;
-    for (const [i, { heard, news }] of this.#waiting.entries()) {
-      const both = together(heard, caption);
+  add(caption: CaptionView): void {
+    const nameOf = DEDUP_KEYS[caption.key] as ((values: object) => string) | undefined;
+    if (nameOf === undefined || caption.weight === 0 || this.#yieldsToUserWorkloads(caption)) return;
+    for (const [i, { heard, news }] of this.#pending.entries()) {
+      const both = mergeCaptions(heard, caption);
       if (both === undefined) continue;
-      this.#waiting[i] = { heard: both, news };
+      this.#pending[i] = { heard: both, news };
       return;
     }
     const news = `${caption.key} ${nameOf(caption.values)}`;
-    if (this.#told.has(news) || this.#waiting.some(({ heard }) => covers(heard, caption))) return;
-    this.#told.add(news);
-    const also = SAYS_ALSO[caption.key] ?? [];
-    const others = this.#waiting.filter(
+    if (this.#narrated.has(news) || this.#pending.some(({ heard }) => covers(heard, caption))) return;
+    this.#narrated.add(news);
+    const also = SUPERSEDES[caption.key] ?? [];
+    const others = this.#pending.filter(
       ({ heard }) => !also.includes(heard.key) && !isOfZone(caption, heard),
     );
-    this.#waiting = [...others, { heard: caption, news }];
+    this.#pending = [...others, { heard: caption, news }];
   }
 
   /** A story ends with the user's workloads, not with coredns. */
-  #givesWay(caption: CaptionView): boolean {
+  #yieldsToUserWorkloads(caption: CaptionView): boolean {
     if (!isEnding(caption)) return false;
     const isOfSystem = isSystemEnding(caption);
     this.#hasEnded ||= !isOfSystem;
     if (!this.#hasEnded) return false;
-    this.#waiting = this.#waiting.filter(({ heard }) =>
+    this.#pending = this.#pending.filter(({ heard }) =>
       isOfSystem ? heard.key !== "pods-ready" : !isSystemEnding(heard),
     );
     return isOfSystem;
   }
 
   /** Reconciles new beats with this scene, and drops those that are no longer true. */
-  see(seen: Seen, now: number): void {
-    if (!this.isUnseen) return;
-    this.#waiting = this.#waiting.flatMap((one) => {
+  reconcile(seen: VisibleState, now: number): void {
+    if (!this.needsReconcile) return;
+    this.#pending = this.#pending.flatMap((one) => {
       if (one.told !== undefined) return one;
-      const told = asSeen(one.heard, seen);
+      const told = reconcileBeat(one.heard, seen);
       if (told !== undefined) return { ...one, told: { ...told, until: now } };
-      this.#told.delete(one.news);
+      this.#narrated.delete(one.news);
       return [];
     });
   }
 
   /** Dequeues the beat with the earliest scene, so that playback never goes backwards. */
   next(): CaptionView | undefined {
-    const next = this.#waiting.toSorted(
-      (a, b) => pictured(a) - pictured(b) || last(a.heard) - last(b.heard),
+    const next = this.#pending.toSorted(
+      (a, b) => sceneTime(a) - sceneTime(b) || last(a.heard) - last(b.heard),
     )[0];
-    this.#waiting = this.#waiting.filter((beat) => beat !== next);
+    this.#pending = this.#pending.filter((beat) => beat !== next);
     return next?.told;
   }
 
   /** Skips to the newest beat, preferring a decision to a remark. */
   newest(): CaptionView | undefined {
-    const beat = this.#waiting.findLast(({ heard }) => heard.weight === 2) ?? this.#waiting.at(-1);
-    this.#waiting = [];
+    const beat = this.#pending.findLast(({ heard }) => heard.weight === 2) ?? this.#pending.at(-1);
+    this.#pending = [];
     return beat?.told;
   }
 }

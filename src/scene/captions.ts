@@ -3,9 +3,9 @@ import { firstPart } from "../shared/path";
 import type { Command, HttpRequestSpec } from "../sim/cluster/commands";
 import type { Fact } from "../sim/kernel/trace";
 import { objectCaption } from "./captions/object-caption";
-import { say, type Sentence } from "./captions/say";
+import { makeSentence, type Sentence } from "./captions/say";
 import { shortPodName } from "./pod-name";
-import { requestDeed } from "./request-deed";
+import { requestAction } from "./request-deed";
 import type { CaptionView } from "./types";
 
 /** Returns the caption for a fact, or undefined if it needs none. */
@@ -18,11 +18,11 @@ function sentenceOf(fact: Fact): Sentence | undefined {
   const host = fact.subject;
   switch (fact.kind) {
     case "command":
-      return withStandIns(fact.data);
+      return withSubstitutes(fact.data);
     case "power-off":
-      return say("power-lost", { host }, 2, [host]);
+      return makeSentence("power-lost", { host }, 2, [host]);
     case "power-on":
-      return say("power-back", { host }, 2, [host]);
+      return makeSentence("power-back", { host }, 2, [host]);
     case "process-exit":
       return processExit(fact);
     case "process-start":
@@ -31,27 +31,27 @@ function sentenceOf(fact: Fact): Sentence | undefined {
       return leader(fact);
     case "raft-leader": {
       const { term, votes, members } = fact.data;
-      return say("etcd-leads", { host: fact.host, term, votes, members }, 2, [`${fact.host}/etcd`]);
+      return makeSentence("etcd-leads", { host: fact.host, term, votes, members }, 2, [`${fact.host}/etcd`]);
     }
     case "backend": {
       const { healthy, left } = fact.data;
       const key = healthy ? "backend-back" : left > 0 ? "backend-out" : "backends-out";
-      return say(key, { host }, 1, [host, "load-balancer"]);
+      return makeSentence(key, { host }, 1, [host, "load-balancer"]);
     }
     case "etcd-restored": {
       const { revision } = fact.data;
-      return say("etcd-restored", { host, revision }, 2, [`${host}/etcd`]);
+      return makeSentence("etcd-restored", { host, revision }, 2, [`${host}/etcd`]);
     }
     case "settings-unsimulated":
-      return say(fact.kind, { host, ...fact.data }, 2, [`${host}/${fact.data.process}`, host]);
+      return makeSentence(fact.kind, { host, ...fact.data }, 2, [`${host}/${fact.data.process}`, host]);
     case "link":
       return link(fact);
     case "fault":
       return faultSentence(fact);
     case "cloud-outage":
-      return say(fact.data.on ? "cloud-silent" : "cloud-back", {}, 2, ["cloud"]);
+      return makeSentence(fact.data.on ? "cloud-silent" : "cloud-back", {}, 2, ["cloud"]);
     case "answer":
-      return answer(fact);
+      return responseSentence(fact);
     case "schedule-decision":
       return decision(fact);
     case "object":
@@ -62,38 +62,42 @@ function sentenceOf(fact: Fact): Sentence | undefined {
 }
 
 /** Captions a user command, naming substitute targets if a run from another build used other names. */
-function withStandIns(command: Command): Sentence | undefined {
+function withSubstitutes(command: Command): Sentence | undefined {
   const { insteadOf } = command;
   const sentence = commandSentence(command);
   if (insteadOf === undefined || (command.type === "shell" && command.hidden === true)) return sentence;
-  return { ...(sentence ?? say("you-did", {}, 0, ["workstation"])), insteadOf };
+  return { ...(sentence ?? makeSentence("you-did", {}, 0, ["workstation"])), insteadOf };
 }
 
 function commandSentence(c: Command): Sentence | undefined {
   switch (c.type) {
     case "power-off":
-      return say("you-cut-power", { host: c.host }, 0, [c.host]);
+      return makeSentence("you-cut-power", { host: c.host }, 0, [c.host]);
     case "power-on":
-      return say("you-gave-power", { host: c.host }, 0, [c.host]);
+      return makeSentence("you-gave-power", { host: c.host }, 0, [c.host]);
     case "crash-process":
-      return say("you-killed-process", { host: c.host, process: c.process }, 0, [`${c.host}/${c.process}`]);
+      return makeSentence("you-killed-process", { host: c.host, process: c.process }, 0, [
+        `${c.host}/${c.process}`,
+      ]);
     case "crash-container":
-      return say("you-killed-container", { pod: c.pod, ...(c.hangs && { hangs: true }) }, 1, [
+      return makeSentence("you-killed-container", { pod: c.pod, ...(c.hangs && { hangs: true }) }, 1, [
         `pods/${c.namespace}/${c.pod}`,
       ]);
     case "add-worker":
-      return say("you-added-worker", {}, 2, []);
+      return makeSentence("you-added-worker", {}, 2, []);
     case "remove-worker":
-      return say("you-removed-worker", { host: c.host }, 2, [c.host]);
+      return makeSentence("you-removed-worker", { host: c.host }, 2, [c.host]);
     case "slow-disk":
-      return say("you-slowed-disk", { host: c.host, factor: c.factor }, 1, [c.host]);
+      return makeSentence("you-slowed-disk", { host: c.host, factor: c.factor }, 1, [c.host]);
     case "set-link":
       if (c.b !== "*") return undefined;
-      return say("network-set", { host: c.a, ms: c.delay / 1000, percent: c.lossPpm / 10_000 }, 2, [c.a]);
+      return makeSentence("network-set", { host: c.a, ms: c.delay / 1000, percent: c.lossPpm / 10_000 }, 2, [
+        c.a,
+      ]);
     case "set-traffic":
-      return say("you-set-traffic", { rate: c.requestsPerSecond }, 1, ["users"]);
+      return makeSentence("you-set-traffic", { rate: c.requestsPerSecond }, 1, ["users"]);
     case "shell":
-      return c.hidden ? undefined : typed(c.line.split("\n", 1)[0] ?? "", c.session);
+      return c.hidden ? undefined : typedSentence(c.line.split("\n", 1)[0] ?? "", c.session);
     case "http":
       return requestSentence(c.request);
     default:
@@ -102,10 +106,12 @@ function commandSentence(c: Command): Sentence | undefined {
 }
 
 /** The terminal session that runs a lesson's scripted commands. */
-const LESSON = "lesson";
+const LESSON_SESSION = "lesson";
 
-const typed = (line: string, session: string): Sentence =>
-  say("you-typed", { line, ...(session === LESSON && { byLesson: true }) }, 0, ["workstation"]);
+const typedSentence = (line: string, session: string): Sentence =>
+  makeSentence("you-typed", { line, ...(session === LESSON_SESSION && { byLesson: true }) }, 0, [
+    "workstation",
+  ]);
 
 function processExit(fact: Fact<"process-exit">): Sentence | undefined {
   const { reason, code, isFault } = fact.data;
@@ -115,19 +121,19 @@ function processExit(fact: Fact<"process-exit">): Sentence | undefined {
   if (process.includes("/")) {
     if (code === 0) return undefined;
     const pod = shortPodName(process.slice(0, process.lastIndexOf("/")));
-    return say("container-died", { pod, host, reason, code, ...ours }, 1, where);
+    return makeSentence("container-died", { pod, host, reason, code, ...ours }, 1, where);
   }
-  if (isTyped(fact)) return undefined;
-  return say("processes-died", { host, processes: [process], code, ...ours }, 2, where);
+  if (isShellProcess(fact)) return undefined;
+  return makeSentence("processes-died", { host, processes: [process], code, ...ours }, 2, where);
 }
 
 /** True for the operator's short-lived programs, which the shell numbers. */
-const isTyped = (fact: Fact): boolean => fact.host === "workstation" || /-\d+$/.test(fact.process);
+const isShellProcess = (fact: Fact): boolean => fact.host === "workstation" || /-\d+$/.test(fact.process);
 
 function processStart(fact: Fact<"process-start">): Sentence | undefined {
-  if (fact.cause === 0 || fact.process.includes("/") || isTyped(fact)) return undefined;
+  if (fact.cause === 0 || fact.process.includes("/") || isShellProcess(fact)) return undefined;
   const { process, host } = fact;
-  return say("processes-run", { host, processes: [process] }, 1, [fact.subject]);
+  return makeSentence("processes-run", { host, processes: [process] }, 1, [fact.subject]);
 }
 
 function leader({ host, process, data }: Fact<"leader">): Sentence | undefined {
@@ -136,14 +142,14 @@ function leader({ host, process, data }: Fact<"leader">): Sentence | undefined {
   const about = [`${host}/${process}`];
   const processes = [process];
   return data.leading
-    ? say("leases-taken", { hosts: [host], processes }, 2, about)
-    : say("leases-lost", { host, processes }, 2, about);
+    ? makeSentence("leases-taken", { hosts: [host], processes }, 2, about)
+    : makeSentence("leases-lost", { host, processes }, 2, about);
 }
 
 function faultSentence({ subject: target, data: { fault, on } }: Fact<"fault">): Sentence {
   const about = [...new Set([target, firstPart(target)])].filter(Boolean);
   // The power-off caption already reports the end of a shutdown.
-  return say(
+  return makeSentence(
     on ? "fault-began" : "fault-ended",
     { fault, target },
     on || fault !== "shutdown" ? 2 : 0,
@@ -155,7 +161,7 @@ function link(fact: Fact<"link">): Sentence | undefined {
   const [from = "", to = ""] = fact.subject.split(">");
   const { cut, delay, lossPpm } = fact.data;
   const key = cut ? "link-cut" : delay > 0 || lossPpm > 0 ? "link-bad" : "link-back";
-  return say(key, { from, to }, 1, [from, to]);
+  return makeSentence(key, { from, to }, 1, [from, to]);
 }
 
 const NOT_FOUND = 404;
@@ -166,21 +172,23 @@ function requestSentence(request: HttpRequestSpec): Sentence | undefined {
   if (method === "GET") return undefined;
   const agent = Object.entries(headers ?? {}).find(([name]) => name.toLowerCase() === "user-agent")?.[1];
   const client = agent === undefined ? "" : (/^[\w.-]+/.exec(agent)?.[0] ?? "?");
-  const deed = client === "" ? { deed: requestDeed(request) } : {};
-  return say("you-sent", { client, method, path: path.split("?")[0] ?? path, ...deed }, 0, ["workstation"]);
+  const action = client === "" ? { deed: requestAction(request) } : {};
+  return makeSentence("you-sent", { client, method, path: path.split("?")[0] ?? path, ...action }, 0, [
+    "workstation",
+  ]);
 }
 
-function answer(fact: Fact<"answer">): Sentence | undefined {
+function responseSentence(fact: Fact<"answer">): Sentence | undefined {
   const { status, error, message = "" } = fact.data;
-  if (status === 0) return say("no-answer", { error }, 2, ["workstation"]);
+  if (status === 0) return makeSentence("no-answer", { error }, 2, ["workstation"]);
   if (status < 400) return undefined;
   // Clients routinely check for an object before creating it, so a 404 is no beat.
-  return say("refused", { status, message }, status === NOT_FOUND ? 0 : 2, ["workstation"]);
+  return makeSentence("refused", { status, message }, status === NOT_FOUND ? 0 : 2, ["workstation"]);
 }
 
 function decision(fact: Fact<"schedule-decision">): Sentence | undefined {
   const { node, message, uid } = fact.data;
   if (node !== "") return undefined;
   const pod = shortPodName(fact.subject.split("/").at(-1) ?? "");
-  return say("pods-unplaced", { pods: [pod], message }, 2, [uid]);
+  return makeSentence("pods-unplaced", { pods: [pod], message }, 2, [uid]);
 }

@@ -16,7 +16,7 @@ interface OfObject {
 }
 
 /** Summaries of user actions by key, for timeline marks and branch names. */
-export interface Deeds {
+export interface UserActionValues {
   "power-off": OfHost;
   "power-on": OfHost;
   crash: { readonly what: string; readonly hangs?: true };
@@ -52,8 +52,8 @@ export interface Deeds {
   image: { readonly name: string; readonly image: string };
 }
 
-export type DeedKey = keyof Deeds;
+export type UserActionKey = keyof UserActionValues;
 
-export type Deed = {
-  readonly [K in DeedKey]: { readonly key: K; readonly values: Deeds[K] };
-}[DeedKey];
+export type UserAction = {
+  readonly [K in UserActionKey]: { readonly key: K; readonly values: UserActionValues[K] };
+}[UserActionKey];

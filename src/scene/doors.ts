@@ -10,12 +10,12 @@ import type { Message } from "../sim/kernel/message";
 import type { Process } from "../sim/kernel/process";
 import type { Stopped } from "../sim/node/policy/stopped";
 import { shortPodName } from "./captions/object-caption";
-import { say, type Sentence } from "./captions/say";
+import { makeSentence, type Sentence } from "./captions/say";
 
 /** At most this many nodes are tested as entry points for requests. */
-const MOST_NODES = 8;
+const MAX_ENTRY_NODES = 8;
 
-interface End {
+interface Peer {
   readonly id: string;
   readonly name: string;
   /** The ID shared by replicas: that of their controller. */
@@ -46,12 +46,12 @@ function* endpointsOfSite({ recorded, kernel: { network } }: Cluster): Generator
 function sourcesOf({ kernel: { network } }: Cluster, { spec, status }: Service): readonly string[] {
   const outside = status.loadBalancer?.ingress?.[0]?.ip ?? network.hosts.get("users")?.ip ?? "";
   if (spec.externalTrafficPolicy === "Local") return [outside];
-  const nodes = [...network.hosts.values()].filter(({ kind }) => kind === "worker").slice(0, MOST_NODES);
+  const nodes = [...network.hosts.values()].filter(({ kind }) => kind === "worker").slice(0, MAX_ENTRY_NODES);
   return [outside, ...nodes.map(({ ip }) => ip)];
 }
 
 /** The NetworkPolicies that block users from the site; empty if any request gets through, or there is no site. */
-export function shutOutBy(cluster: Cluster): readonly string[] {
+export function policiesBlockingUsers(cluster: Cluster): readonly string[] {
   const { recorded } = cluster;
   const service = recorded.services.get(SITE);
   if (service === undefined || recorded.networkPolicies.size === 0) return [];
@@ -71,47 +71,49 @@ export function shutOutBy(cluster: Cluster): readonly string[] {
 }
 
 /** Emits captions when NetworkPolicies block the site's users or other connections. */
-export class Doors {
+export class FirewallNarrator {
   readonly #cluster: Cluster;
-  #shutBy: readonly string[] = [];
+  #blockingPolicies: readonly string[] = [];
   /** Blocked connections reported since the last rule change. */
-  readonly #told = new Set<string>();
+  readonly #reported = new Set<string>();
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
   }
 
   /** Call when any node's firewall rules change. */
-  rulesChanged(): Sentence | undefined {
-    this.#told.clear();
+  onRulesChanged(): Sentence | undefined {
+    this.#reported.clear();
     const { recorded } = this.#cluster;
     recorded.refresh();
-    const wasOpen = this.#shutBy.length === 0;
-    this.#shutBy = shutOutBy(this.#cluster);
-    const isOpen = this.#shutBy.length === 0;
+    const wasOpen = this.#blockingPolicies.length === 0;
+    this.#blockingPolicies = policiesBlockingUsers(this.#cluster);
+    const isOpen = this.#blockingPolicies.length === 0;
     if (wasOpen === isOpen) return undefined;
     const name = nameOf(SITE);
     const about = ["users", ...new Set([...endpointsOfSite(this.#cluster)].map(({ uid }) => uid))];
-    if (isOpen) return say("users-let-in", { name }, 2, about);
-    const rules = this.#shutBy.flatMap((id) => recorded.networkPolicies.get(id)?.spec.ingress ?? []);
-    const policies = this.#shutBy.map(nameOf);
-    return say("users-shut-out", { name, policies, nobody: rules.length === 0 }, 2, about);
+    if (isOpen) return makeSentence("users-let-in", { name }, 2, about);
+    const rules = this.#blockingPolicies.flatMap(
+      (id) => recorded.networkPolicies.get(id)?.spec.ingress ?? [],
+    );
+    const policies = this.#blockingPolicies.map(nameOf);
+    return makeSentence("users-shut-out", { name, policies, nobody: rules.length === 0 }, 2, about);
   }
 
   /** Captions a blocked connection once per pair of peers, treating replicas as one peer. */
-  stopped({ payload, from, to, port }: Message): Sentence | undefined {
+  onBlocked({ payload, from, to, port }: Message): Sentence | undefined {
     const { way, policies } = payload as Stopped;
-    const [sender, receiver] = [this.#end(from), this.#end(to)];
+    const [sender, receiver] = [this.#peerOf(from), this.#peerOf(to)];
     const key = `${way} ${sender.kept} ${receiver.kept} ${port}`;
-    if (this.#told.has(key)) return undefined;
-    this.#told.add(key);
+    if (this.#reported.has(key)) return undefined;
+    this.#reported.add(key);
     const values = {
       from: sender.name,
       to: receiver.name,
       port: Number(port),
       policies: policies.map(nameOf),
     };
-    return say(
+    return makeSentence(
       way === "Ingress" ? "not-let-in" : "not-let-out",
       values,
       2,
@@ -120,7 +122,7 @@ export class Doors {
   }
 
   /** Identifies a peer by its pod's short name, or else by its process; "" if unknown. */
-  #end(process: Process | undefined): End {
+  #peerOf(process: Process | undefined): Peer {
     if (process === undefined) return { id: "", name: "", kept: "" };
     const pod = this.#cluster.recorded.pods.get(process.host.addressName(process.ip) ?? "");
     if (pod === undefined) return { id: process.id, name: process.name, kept: process.id };

@@ -6,16 +6,17 @@ import type { EtcdView } from "./types";
 const LOG_SHOWN = 14;
 
 /** The threshold of etcd's "took too long" warning, in microseconds. */
-const LONG = 100_000;
+const SLOW_WRITE = 100_000;
 
 /** Rounds to 100 ms, so that the view does not change with every write; 0 below the threshold. */
-const longTime = (time: number): number => (time < LONG ? 0 : Math.round(time / LONG) * LONG);
+const slowWriteTime = (time: number): number =>
+  time < SLOW_WRITE ? 0 : Math.round(time / SLOW_WRITE) * SLOW_WRITE;
 
 /** The etcd member of a master; undefined while it does not run. */
 export function etcdView(host: Host): EtcdView | undefined {
   const member = host.kind === "master" ? memberOf(host) : undefined;
   if (member === undefined) return undefined;
-  const writeTime = longTime(member.writeTime);
+  const writeTime = slowWriteTime(member.writeTime);
   return {
     term: member.term,
     role: member.role,

@@ -19,13 +19,13 @@ export function eventsOf(records: Records, object: ApiObject): readonly Event[] 
     .sort((a, b) => timeOf(b) - timeOf(a) || ((a.reason ?? "") < (b.reason ?? "") ? -1 : 1));
 }
 
-/** @param begins the required start of the message */
+/** @param prefix the required start of the message */
 export const newestEvent = (
   records: Records,
   object: ApiObject,
   reason: string,
-  begins = "",
+  prefix = "",
 ): Event | undefined =>
   eventsOf(records, object).find(
-    (event) => event.reason === reason && event.message?.startsWith(begins) !== false,
+    (event) => event.reason === reason && event.message?.startsWith(prefix) !== false,
   );

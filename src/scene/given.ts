@@ -9,10 +9,10 @@ import { compileLabelMap, compileLabelSelector } from "../sim/api/requests/selec
 import { SITE } from "../sim/cluster/published";
 import type { Recorded } from "../sim/cluster/recorded";
 import { noExecuteToleration } from "./effective-timers";
-import type { Given, PodView } from "./types";
+import type { WorkloadSettings, PodView } from "./types";
 
 /** The workload fields that the settings come from. */
-interface Keeper {
+interface WorkloadObject {
   readonly metadata: { readonly namespace: string; readonly name: string };
   readonly spec: { readonly template: PodTemplateSpec };
 }
@@ -20,7 +20,7 @@ interface Keeper {
 /** The PodDisruptionBudget that selects a workload's pods. */
 export function budgetOf(
   { podDisruptionBudgets }: Recorded,
-  { metadata, spec }: Keeper,
+  { metadata, spec }: WorkloadObject,
 ): PodDisruptionBudget | undefined {
   const labels = spec.template.metadata?.labels ?? {};
   return [...podDisruptionBudgets.values()].find(
@@ -33,7 +33,7 @@ export function budgetOf(
 /** The autoscaler that targets a Deployment. */
 export function autoscalerOf(
   { horizontalPodAutoscalers }: Recorded,
-  { metadata: { namespace, name } }: Keeper,
+  { metadata: { namespace, name } }: WorkloadObject,
 ): HorizontalPodAutoscaler | undefined {
   return [...horizontalPodAutoscalers.values()].find(
     ({ metadata, spec: { scaleTargetRef: target } }) =>
@@ -42,7 +42,7 @@ export function autoscalerOf(
 }
 
 /** True if the workload serves the external users. */
-const isSite = ({ services }: Recorded, { metadata, spec }: Keeper): boolean =>
+const isSite = ({ services }: Recorded, { metadata, spec }: WorkloadObject): boolean =>
   SITE.startsWith(`${metadata.namespace}/`) &&
   compileLabelMap(services.get(SITE)?.spec.selector).matches(spec.template.metadata?.labels ?? {});
 
@@ -54,29 +54,35 @@ const periodOf = ({ readinessProbe, livenessProbe }: Container): number | undefi
   (readinessProbe ?? livenessProbe)?.periodSeconds;
 
 /** The API server's default for how long pods stay on an unreachable node. */
-const USUAL_TOLERATION = 300;
+const DEFAULT_TOLERATION_SECONDS = 300;
 const UNREACHABLE = "node.kubernetes.io/unreachable";
 
-export function givenOf(recorded: Recorded, keeper: Keeper, replicas: readonly PodView[] = []): Given {
+export function workloadSettingsOf(
+  recorded: Recorded,
+  workload: WorkloadObject,
+  replicas: readonly PodView[] = [],
+): WorkloadSettings {
   const {
     containers = [],
     tolerations = [],
     terminationGracePeriodSeconds: grace,
-  } = keeper.spec.template.spec ?? {};
+  } = workload.spec.template.spec ?? {};
   const periodSeconds = containers.map(periodOf).find((period) => period !== undefined);
   const isRestarted = containers.some(({ livenessProbe }) => livenessProbe !== undefined);
-  const budget = budgetOf(recorded, keeper);
+  const budget = budgetOf(recorded, workload);
   const minAvailable = budget === undefined ? 0 : budget.spec.minAvailable;
   // A pod has the default of the API server that admitted it.
   const admitted = recorded.podByUid(replicas.at(-1)?.uid ?? "")?.spec.tolerations;
-  const bears = noExecuteToleration(UNREACHABLE, tolerations) ?? noExecuteToleration(UNREACHABLE, admitted);
-  const tolerationSeconds = bears === undefined ? USUAL_TOLERATION : bears.tolerationSeconds;
-  const averageUtilization = cpuTarget(autoscalerOf(recorded, keeper));
+  const toleration =
+    noExecuteToleration(UNREACHABLE, tolerations) ?? noExecuteToleration(UNREACHABLE, admitted);
+  const tolerationSeconds =
+    toleration === undefined ? DEFAULT_TOLERATION_SECONDS : toleration.tolerationSeconds;
+  const averageUtilization = cpuTarget(autoscalerOf(recorded, workload));
   return {
     ...(tolerationSeconds !== undefined && { tolerationSeconds }),
     ...(periodSeconds !== undefined && { periodSeconds }),
     ...(isRestarted && grace !== undefined && { terminationGracePeriodSeconds: grace }),
-    ...(averageUtilization !== undefined && isSite(recorded, keeper) && { averageUtilization }),
+    ...(averageUtilization !== undefined && isSite(recorded, workload) && { averageUtilization }),
     ...(typeof minAvailable === "number" && { minAvailable }),
   };
 }

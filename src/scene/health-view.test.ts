@@ -61,6 +61,6 @@ it.each<[string, Partial<typeof FINE>, HostView[], string]>([
     [master("a", "leader", ["etcd"]), master("b", "follower", ["etcd"])],
     "no-api",
   ],
-])("reports whether writes are possible: %s", (_what, standing, hosts, writes) => {
-  expect(healthView({ ...FINE, ...standing }, hosts, [], []).writes).toBe(writes);
+])("reports whether writes are possible: %s", (_what, health, hosts, writes) => {
+  expect(healthView({ ...FINE, ...health }, hosts, [], []).writes).toBe(writes);
 });

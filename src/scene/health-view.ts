@@ -1,13 +1,13 @@
-import { hasQuorum, isEtcdFull, type Standing } from "./standing";
+import { hasQuorum, isEtcdFull, type ClusterHealth } from "./standing";
 import type { HealthView, HostView, PodView, WorkloadView } from "./types";
 
 /** From this many stand-in pods on, one notice replaces the per-pod notices. */
-const FEW = 6;
+const MIN_STAND_INS_FOR_SUMMARY = 6;
 const NEARLY_ALL = 0.8;
 
 /** Summarizes the cluster's actual health from the views that the stage draws. */
 export function healthView(
-  standing: Standing,
+  health: ClusterHealth,
   hosts: Iterable<HostView>,
   workloads: Iterable<WorkloadView>,
   pods: Iterable<PodView>,
@@ -38,8 +38,8 @@ export function healthView(
     }
   }
   // With all members down the etcd membership is unknown, so use the number of masters.
-  const etcdUp = standing.together;
-  const etcdTotal = standing.members > 0 ? standing.members : apiTotal;
+  const etcdUp = health.together;
+  const etcdTotal = health.members > 0 ? health.members : apiTotal;
   const quorum = leaderTerm >= 0 && 2 * (followers.get(leaderTerm) ?? 0) > etcdTotal;
   let podsReady = 0;
   let podsWanted = 0;
@@ -57,16 +57,17 @@ export function healthView(
     if (p.standsIn === true) standIns++;
     if (p.actual === "ready") podsReallyReady++;
   }
-  const most = standIns >= FEW && standIns >= NEARLY_ALL * running && { mostStandIn: true };
-  const writes = writesOf(standing, quorum);
+  const standInSummary = standIns >= MIN_STAND_INS_FOR_SUMMARY &&
+    standIns >= NEARLY_ALL * running && { mostStandIn: true };
+  const writes = writesOf(health, quorum);
   const numbers = { etcdUp, etcdTotal, quorum, writes, apiUp, apiTotal, nodesReady, nodesTotal };
   const slow = writeTime > 0 && { writeTime };
-  const { faults } = standing;
+  const { faults } = health;
   return {
     ...numbers,
     ...(faults && { faults }),
     ...slow,
-    ...most,
+    ...standInSummary,
     nodesReallyDown,
     podsReady,
     podsWanted,
@@ -74,11 +75,11 @@ export function healthView(
   };
 }
 
-function writesOf(standing: Standing, led: boolean): HealthView["writes"] {
-  if (!hasQuorum(standing)) return "no-quorum";
+function writesOf(health: ClusterHealth, led: boolean): HealthView["writes"] {
+  if (!hasQuorum(health)) return "no-quorum";
   if (!led) return "electing";
-  if (!standing.api) return "no-api";
-  return isEtcdFull(standing) ? "no-space" : "ok";
+  if (!health.api) return "no-api";
+  return isEtcdFull(health) ? "no-space" : "ok";
 }
 
 function alive(h: HostView, process: string): boolean {

@@ -8,7 +8,7 @@ import type { Host } from "../sim/kernel/host";
 import { SECOND } from "../sim/kernel/time";
 import { etcdView } from "./etcd-view";
 import { processViews } from "./process-views";
-import { works } from "./standing";
+import { isProcessRunning } from "./standing";
 import { changedAt, renewedAt } from "./true-time";
 import type { HostView, NodeView } from "./types";
 
@@ -50,13 +50,19 @@ export class HostViews {
       indices.set(host.kind, index + 1);
       const node = recorded.nodes.get(host.name);
       const lease = recorded.leases.get(`kube-node-lease/${host.name}`);
-      views.set(host.name, this.#one(host, index, node, lease, loads.get(host.name) ?? NO_LOAD));
+      views.set(host.name, this.#memoizedView(host, index, node, lease, loads.get(host.name) ?? NO_LOAD));
     }
     for (const name of this.#memo.keys()) if (!views.has(name)) this.#memo.delete(name);
     return views;
   }
 
-  #one(host: Host, index: number, node: Node | undefined, lease: Lease | undefined, load: Load): HostView {
+  #memoizedView(
+    host: Host,
+    index: number,
+    node: Node | undefined,
+    lease: Lease | undefined,
+    load: Load,
+  ): HostView {
     const known = this.#memo.get(host.name);
     const signature = signatureOf(host);
     // Only workers are memoized: masters show counters that change constantly.
@@ -83,7 +89,7 @@ export class HostViews {
       cpu += p.cpuMilli;
       memory += p.memoryBytes;
     }
-    const etcd = works(host, "etcd") ? etcdView(host) : undefined;
+    const etcd = isProcessRunning(host, "etcd") ? etcdView(host) : undefined;
     return {
       id: host.name,
       kind: host.kind as HostView["kind"],

@@ -12,9 +12,9 @@ it("explains skipped checks for stand-ins, but not for modelled programs", () =>
   world.run(40 * SECOND);
   const { cluster } = world;
   cluster.recorded.refresh();
-  const says = (name: string) =>
+  const explanationOf = (name: string) =>
     inspect(cluster, { kind: "pod", uid: cluster.recorded.pods.get(`default/${name}`)?.metadata.uid ?? "" })
       .says;
-  expect(says("shop")).toMatchObject([{ key: "stand-in" }]);
-  expect(says("web")).toBeUndefined();
+  expect(explanationOf("shop")).toMatchObject([{ key: "stand-in" }]);
+  expect(explanationOf("web")).toBeUndefined();
 });

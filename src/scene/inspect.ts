@@ -1,4 +1,4 @@
-import { standsIn } from "./actual";
+import { isStandInProcess } from "./actual";
 import { afterFirst } from "../shared/path";
 import { isRecord } from "../shared/record";
 import { formatTime } from "../sim/api/notation/time";
@@ -10,12 +10,12 @@ import { activityOf } from "./activity";
 import { lastRecordOf } from "./archive";
 import { eventsOf, timeOf } from "./events";
 import type { Inspection, InspectTarget, Relation, Row } from "./inspect-types";
-import { lore } from "./lore";
+import { lazyPolicyNarration } from "./lore";
 import { loopsOf } from "./loops";
 import { storedAt } from "./objects/stored";
 import { sourceOf, subjectOf, type Source } from "./source";
 import { changedAt, writtenAt } from "./true-time";
-import { ways } from "./ways";
+import { lazyIngress } from "./ways";
 import { whyHost } from "./why/host";
 import { whyObject } from "./why/object";
 import { whyPod } from "./why/pod";
@@ -90,7 +90,7 @@ function inspectTarget(source: Source, target: InspectTarget): Inspection {
     }
     case "service": {
       const [kind = "", namespace = "", name] = target.id.split("/");
-      if (name !== undefined) return inspectWay(source, kind, namespace, name);
+      if (name !== undefined) return inspectRoute(source, kind, namespace, name);
       const service = source.get(`services/${target.id}`) as Service | undefined;
       const base = inspectObject(source, service, target.id);
       if (service === undefined) return base;
@@ -107,7 +107,9 @@ function inspectTarget(source: Source, target: InspectTarget): Inspection {
     case "policy": {
       const policy = source.get(`networkpolicies/${target.id}`) as NetworkPolicy | undefined;
       const base = inspectObject(source, policy, target.id);
-      return policy === undefined ? base : { ...base, ...lore.get().whatPolicySays(source, policy) };
+      return policy === undefined
+        ? base
+        : { ...base, ...lazyPolicyNarration.get().whatPolicySays(source, policy) };
     }
   }
 }
@@ -134,27 +136,29 @@ function serviceRelations(source: Source, { metadata, spec, status }: Service): 
 }
 
 /** An Ingress or a Gateway. */
-function inspectWay(source: Source, kind: string, namespace: string, name: string): Inspection {
+function inspectRoute(source: Source, kind: string, namespace: string, name: string): Inspection {
   const object = source.get(subjectOf(kind, namespace, name));
   const base = inspectObject(source, object, `${namespace}/${name}`);
-  return object === undefined ? base : { ...base, why: ways.get().why(source, object) };
+  return object === undefined ? base : { ...base, why: lazyIngress.get().why(source, object) };
 }
 
 function inspectPod(source: Source, uid: string): Inspection {
   const pod = source.podByUid(uid);
-  return pod === undefined ? inspectGone(source, uid) : { ...shownOf(source, pod), why: whyPod(source, pod) };
+  return pod === undefined
+    ? inspectDeletedPod(source, uid)
+    : { ...podInspection(source, pod), why: whyPod(source, pod) };
 }
 
 /** Shows a deleted pod's last known state, and keeps its causes reachable. */
-function inspectGone(source: Source, uid: string): Inspection {
+function inspectDeletedPod(source: Source, uid: string): Inspection {
   const pod = lastRecordOf(source.cluster, uid, source.time);
   if (pod === undefined) return { ...NOTHING, title: uid };
-  const { title, summary, events } = shownOf(source, pod);
+  const { title, summary, events } = podInspection(source, pod);
   const why = { ...NOTHING.why, time: source.time, from: [uid] };
   return { ...NOTHING, title, summary, events, why };
 }
 
-function shownOf(source: Source, pod: Pod): Inspection {
+function podInspection(source: Source, pod: Pod): Inspection {
   const base = inspectObject(source, pod, `${pod.metadata.namespace}/${pod.metadata.name}`);
   const { deletionTimestamp: end } = pod.metadata;
   const summary: Row[] = [
@@ -165,7 +169,7 @@ function shownOf(source: Source, pod: Pod): Inspection {
     ["phase", pod.status.phase ?? ""],
     ["qos-class", pod.status.qosClass ?? ""],
     ["image", pod.spec.containers.map((c) => c.image ?? "").join(", ")],
-    ...standIns(source, pod),
+    ...standInRows(source, pod),
   ];
   const hasStandIn = summary.some(([key]) => key === "stand-in");
   const owner = controllerOf(pod);
@@ -174,14 +178,14 @@ function shownOf(source: Source, pod: Pod): Inspection {
 }
 
 /** Lists the containers whose programs are not simulated. */
-function standIns({ standing, cluster }: Source, { metadata, spec }: Pod): Row[] {
+function standInRows({ standing, cluster }: Source, { metadata, spec }: Pod): Row[] {
   if (standing === undefined) return [];
   const processes = cluster.kernel.network.hosts.get(spec.nodeName ?? "")?.processes;
   const names = spec.containers
     .map(({ name }) => name)
     .filter((name) => {
       const process = processes?.get(`${metadata.name}/${name}`);
-      return process !== undefined && standsIn(process);
+      return process !== undefined && isStandInProcess(process);
     });
   return names.length === 0 ? [] : [["stand-in", names.join(", ")]];
 }

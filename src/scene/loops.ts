@@ -10,7 +10,7 @@ import type { Compared, LoopView } from "./types";
 
 const MANAGER = "kube-controller-manager";
 /** A write follows its decision within this time. */
-const SOON = 5 * SECOND;
+const MAX_WRITE_DELAY = 5 * SECOND;
 
 const isController = (one: unknown): one is ControllerView =>
   typeof one === "object" && one !== null && "lastDecision" in one;
@@ -30,20 +30,20 @@ export function loopsOf(view: unknown): readonly LoopView[] {
 }
 
 /** Two controllers maintain a Service's addresses, each in its own resource. */
-const ADDRESSES: ReadonlyMap<string, string> = new Map([
+const ENDPOINT_RESOURCES: ReadonlyMap<string, string> = new Map([
   ["endpoints-controller", "endpoints"],
   ["endpointslice-controller", "endpointslices"],
 ]);
 
 /** A status update is not a decision. */
-const isReport = ({ prev, next }: ObjectFact): boolean =>
+const isStatusUpdate = ({ prev, next }: ObjectFact): boolean =>
   next?.metadata.generation !== undefined &&
   next.metadata.generation === prev?.metadata.generation &&
   "status" in next;
 
 /** The comparison that led a controller to this write; undefined if there is none. */
 export function comparedFor(cluster: Cluster, { kind, subject, data, at }: Fact): Compared | undefined {
-  if (kind !== "object" || data.user !== `system:${MANAGER}` || isReport(data)) return undefined;
+  if (kind !== "object" || data.user !== `system:${MANAGER}` || isStatusUpdate(data)) return undefined;
   const [host = "", process = ""] = leaderOf(cluster, MANAGER)?.split("/") ?? [];
   const view = cluster.kernel.network.hosts.get(host)?.processes.get(process)?.view;
   const object = data.next ?? data.prev;
@@ -52,9 +52,9 @@ export function comparedFor(cluster: Cluster, { kind, subject, data, at }: Fact)
   const keys = [afterFirst(subject)];
   if (owner !== undefined) keys.push(`${object?.metadata.namespace ?? ""}/${owner}`);
   let found: Compared | undefined;
-  let newest = at - SOON;
+  let newest = at - MAX_WRITE_DELAY;
   for (const { name: by, decisions } of controllersOf(view)) {
-    if ((ADDRESSES.get(by) ?? resource) !== resource) continue;
+    if ((ENDPOINT_RESOURCES.get(by) ?? resource) !== resource) continue;
     const last = decisions.findLast((one) => one.at <= at && keys.includes(one.key));
     if (last === undefined || last.at <= newest || last.action === "nothing") continue;
     newest = last.at;

@@ -13,7 +13,7 @@ const listenerOf = new Map(Object.values(PORTS).map((each) => [`${each.by} ${eac
 /** The host that represents the end users of the cluster's applications. */
 const USERS = "users";
 
-interface Look {
+interface MessageStyle {
   readonly shape: MessageShape;
   readonly code: number;
   readonly label: string;
@@ -24,10 +24,10 @@ interface Look {
 export function messageView(m: Message): MessageView | undefined {
   if (m.kind === "syn") return stoppedView(m);
   if (m.to === undefined && m.kind !== "datagram") return undefined;
-  return viewOf(m, m.to === undefined ? peerOf(m) : endpoint(m.to), lookOf(m));
+  return viewOf(m, m.to === undefined ? peerOf(m) : endpoint(m.to), styleOf(m));
 }
 
-function viewOf(m: Message, to: string, { shape, code, label, subject }: Look): MessageView {
+function viewOf(m: Message, to: string, { shape, code, label, subject }: MessageStyle): MessageView {
   const via: string[] = [];
   for (let i = 1; i < m.route.length - 1; i++) {
     const name = m.route[i]?.name ?? "";
@@ -59,7 +59,7 @@ function stoppedView(m: Message): MessageView {
   const at = way === "Egress" ? "sender" : "receiver";
   const to = at === "sender" || m.to === undefined ? `${m.route.at(-1)?.name}/kube-proxy` : endpoint(m.to);
   const look = {
-    shape: isOfUsers(m) ? "traffic" : "call",
+    shape: isUserTraffic(m) ? "traffic" : "call",
     code: 0,
     label: by.join(", "),
     subject: "",
@@ -74,25 +74,25 @@ function endpoint(p: Process): string {
 /** Datagrams go between etcd members, to the last host of the route. */
 const peerOf = ({ route }: Message): string => `${route.at(-1)?.name ?? ""}/${PORTS.etcdPeers.by}`;
 
-function lookOf(m: Message): Look {
-  if (m.kind === "datagram") return raftLook(m);
+function styleOf(m: Message): MessageStyle {
+  if (m.kind === "datagram") return raftStyle(m);
   const server = (m.exchange?.connection.server ?? m.to)?.name ?? "";
   const listener = listenerOf.get(`${baseName(server)} ${m.port}`);
   switch (listener?.speech) {
     case "api":
-      return apiLook(m);
+      return apiStyle(m);
     case "etcd":
-      return etcdLook(m);
+      return etcdStyle(m);
     case "cri":
       return { shape: "cri", code: 0, label: criLabel(m), subject: "" };
     default:
-      return callLook(m, listener?.by ?? `port ${m.port}`);
+      return callStyle(m, listener?.by ?? `port ${m.port}`);
   }
 }
 
 /** Style of a generic call, for which only the destination and whether it is user traffic are known. */
-function callLook(m: Message, what: string): Look {
-  if (isOfUsers(m)) return { shape: "traffic", code: statusCode(m), label: m.kind, subject: "" };
+function callStyle(m: Message, what: string): MessageStyle {
+  if (isUserTraffic(m)) return { shape: "traffic", code: statusCode(m), label: m.kind, subject: "" };
   return { shape: "call", code: statusCode(m), label: `${m.kind} · ${what}`, subject: "" };
 }
 
@@ -100,7 +100,7 @@ function callLook(m: Message, what: string): Look {
 const requestOf = ({ exchange }: Message): unknown => (exchange as Exchange | undefined)?.request;
 
 /** True for messages to or from the users host, and those that a proxy forwards for it (X-Forwarded-For). */
-function isOfUsers(m: Message): boolean {
+function isUserTraffic(m: Message): boolean {
   const { from, to } = m;
   if (from.host.name === USERS || to?.host.name === USERS) return true;
   const { headers } = (requestOf(m) ?? {}) as Partial<ApiRequest>;
@@ -114,10 +114,10 @@ export const apiCallOf = (m: Message): { request: ApiRequest; response: Partial<
   response: (m.payload ?? {}) as Partial<ApiResponse>,
 });
 
-function apiLook(m: Message): Look {
+function apiStyle(m: Message): MessageStyle {
   const { request, response } = apiCallOf(m);
-  const talk = m.kind === "input" || typeof m.payload === "string" || isTalk(m.payload);
-  if (m.kind !== "response" && talk) {
+  const isStreamData = m.kind === "input" || typeof m.payload === "string" || isExecFrame(m.payload);
+  if (m.kind !== "response" && isStreamData) {
     const subject = pathSubject(request);
     return { shape: m.kind === "input" ? "write" : "watch", code: 0, label: subject, subject };
   }
@@ -140,7 +140,7 @@ function apiLook(m: Message): Look {
 }
 
 /** Exec frames have a channel; watch events do not. */
-function isTalk(payload: unknown): boolean {
+function isExecFrame(payload: unknown): boolean {
   return typeof payload === "object" && payload !== null && "channel" in payload;
 }
 
@@ -170,14 +170,14 @@ function subjectOf(path: string, namespace: string | undefined, name: string | u
   return namespace === undefined ? `${resource}/${name ?? ""}` : `${resource}/${namespace}/${name ?? ""}`;
 }
 
-function etcdLook(m: Message): Look {
+function etcdStyle(m: Message): MessageStyle {
   const { method: op } = requestOf(m) as { readonly method: string };
   if (m.kind === "stream") return { shape: "watch", code: 0, label: "watch event", subject: "" };
   if (m.kind === "response") return { shape: "response", code: 0, label: `${op} done`, subject: "" };
   return { shape: op === "txn" ? "write" : "read", code: 0, label: op, subject: "" };
 }
 
-function raftLook(m: Message): Look {
+function raftStyle(m: Message): MessageStyle {
   const raft = m.payload as { type: string; term: number; reject?: boolean; entries?: readonly unknown[] };
   const reply =
     raft.type.endsWith("Response") || raft.type.endsWith("-response") || raft.type.endsWith("Resp");

@@ -3,7 +3,7 @@ import type { Cluster } from "../sim/cluster/cluster";
 import type { Host } from "../sim/kernel/host";
 import { SECOND, type Micros } from "../sim/kernel/time";
 import { nodeMonitorGrace } from "./effective-timers";
-import { isKeptFromApi, hasQuorum, isEtcdFull, works, type Standing } from "./standing";
+import { isFirewalledFromApi, hasQuorum, isEtcdFull, isProcessRunning, type ClusterHealth } from "./standing";
 import { renewedAt } from "./true-time";
 import type { PodView, TimerView, WorkloadView } from "./types";
 
@@ -15,29 +15,32 @@ export interface Outlook {
   readonly unsettled: boolean;
 }
 
-const LEADERS = ["kube-scheduler", "kube-controller-manager", "cloud-controller-manager"];
+const LEADER_LEASES = ["kube-scheduler", "kube-controller-manager", "cloud-controller-manager"];
 
 /** The timer until the node controller notices missing heartbeats. Undefined while the kubelet can send them. */
-export function silenceTimer(cluster: Cluster, host: Host, standing: Standing): TimerView | undefined {
+export function nodeGraceTimer(cluster: Cluster, host: Host, health: ClusterHealth): TimerView | undefined {
   const { recorded } = cluster;
   const ready = recorded.nodes.get(host.name)?.status.conditions?.find(({ type }) => type === "Ready");
   const lease = recorded.leases.get(`kube-node-lease/${host.name}`);
   if (ready?.status !== "True" || lease?.spec.renewTime === undefined) return undefined;
-  const speaks =
-    host.powered && works(host, "kubelet") && !standing.cutOff.has(host.name) && !isKeptFromApi(host);
-  const grace = speaks ? undefined : nodeMonitorGrace(cluster);
+  const sendsHeartbeats =
+    host.powered &&
+    isProcessRunning(host, "kubelet") &&
+    !health.cutOff.has(host.name) &&
+    !isFirewalledFromApi(host);
+  const grace = sendsHeartbeats ? undefined : nodeMonitorGrace(cluster);
   if (grace === undefined) return undefined;
   const start = renewedAt(lease, host);
   return { name: "node-monitor-grace-period", start, end: start + grace };
 }
 
 /** Expiry times of leader election leases whose holder is down. */
-function leaderWaits({ recorded, kernel }: Cluster): Micros[] {
-  return LEADERS.flatMap((name) => {
+function leaseExpiries({ recorded, kernel }: Cluster): Micros[] {
+  return LEADER_LEASES.flatMap((name) => {
     const lease = recorded.leases.get(`kube-system/${name}`);
     const holder = lease?.spec.holderIdentity?.split("_", 1)[0] ?? "";
     const host = kernel.network.hosts.get(holder);
-    if (lease?.spec.renewTime === undefined || host === undefined || works(host, name)) return [];
+    if (lease?.spec.renewTime === undefined || host === undefined || isProcessRunning(host, name)) return [];
     return [renewedAt(lease, host) + (lease.spec.leaseDurationSeconds ?? 0) * SECOND];
   });
 }
@@ -46,21 +49,21 @@ const STARTING = new Set<PodView["look"]>(["creating", "pending", "not-ready"]);
 
 export function outlookOf(
   cluster: Cluster,
-  standing: Standing,
+  health: ClusterHealth,
   pods: Iterable<PodView>,
   workloads: Iterable<WorkloadView>,
   afterFaults: Outlook,
 ): Outlook {
   const { kernel } = cluster;
   // Without quorum or an API server, no timer can take effect.
-  if (!hasQuorum(standing) || !standing.api) return { until: undefined, unsettled: false };
-  if (isEtcdFull(standing)) return { ...afterFaults, until: undefined };
-  const ends = leaderWaits(cluster);
+  if (!hasQuorum(health) || !health.api) return { until: undefined, unsettled: false };
+  if (isEtcdFull(health)) return { ...afterFaults, until: undefined };
+  const ends = leaseExpiries(cluster);
   let unsettled = ends.length > 0 || afterFaults.unsettled;
   ends.push(afterFaults.until ?? 0);
   for (const host of kernel.network.hosts.values()) {
     unsettled ||= host.disk.slowdown >= VERY_SLOW_DISK;
-    const timer = host.kind === "worker" ? silenceTimer(cluster, host, standing) : undefined;
+    const timer = host.kind === "worker" ? nodeGraceTimer(cluster, host, health) : undefined;
     if (timer === undefined) continue;
     ends.push(timer.end);
     // The end is inexact: the controller checks once per monitor period, counting from when it observed the last

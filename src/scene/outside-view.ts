@@ -1,6 +1,6 @@
 import type { Cluster } from "../sim/cluster/cluster";
 import { SITE } from "../sim/cluster/published";
-import { loreOf } from "./lore";
+import { policyNarrationOf } from "./lore";
 import type { CloudView, TrafficView } from "./types";
 
 /** Summarizes user requests over the last ten seconds. */
@@ -14,7 +14,7 @@ export function trafficView(cluster: Cluster): TrafficView {
     service: SITE,
     okShare: outcomes.total === 0 ? -1 : Math.round((outcomes.ok * 100) / outcomes.total) / 100,
     lastError: outcomes.lastError,
-    shutOutBy: outcomes.ok < outcomes.total ? (loreOf(cluster)?.shutOutBy(cluster) ?? []) : [],
+    shutOutBy: outcomes.ok < outcomes.total ? (policyNarrationOf(cluster)?.shutOutBy(cluster) ?? []) : [],
   };
 }
 

@@ -15,7 +15,7 @@ export interface PodPlace {
   readonly why: string;
 }
 
-const WAITING_BAD = new Set([
+const FAILURE_REASONS = new Set([
   "CrashLoopBackOff",
   "ErrImagePull",
   "ImagePullBackOff",
@@ -29,8 +29,8 @@ const WAITING_BAD = new Set([
 /** Builds the view of a pod from its object in etcd and its actual state on the host. */
 export function podView(pod: Pod, actual: ActualPodState | undefined, place: PodPlace): PodView {
   const { status } = podSummary(pod);
-  const really = actualOf(actual, pod);
-  const look = lookOf(pod, status, really);
+  const actualState = actualOf(actual, pod);
+  const look = lookOf(pod, status, actualState);
   const requests = podRequests(pod);
   const statuses = pod.status.containerStatuses ?? [];
   return {
@@ -45,9 +45,9 @@ export function podView(pod: Pod, actual: ActualPodState | undefined, place: Pod
     status,
     phase: pod.status.phase ?? "Pending",
     believedReady: isPodReady(pod),
-    actual: really,
+    actual: actualState,
     look,
-    word: wordOf(look, status, pod, really),
+    word: wordOf(look, status, pod, actualState),
     restarts: statuses.reduce((sum, s) => sum + s.restartCount, 0),
     ip: pod.status.podIP ?? "",
     slot: place.slot,
@@ -118,7 +118,7 @@ function lookOf(pod: Pod, status: string, actual: ActualPod): PodLook {
   if (pod.status.phase === "Succeeded") return "succeeded";
   if (pod.status.phase === "Failed") return "crash";
   const bad = (s: ContainerStatus): boolean =>
-    WAITING_BAD.has(s.state?.waiting?.reason ?? "") || (s.state?.terminated?.exitCode ?? 0) !== 0;
+    FAILURE_REASONS.has(s.state?.waiting?.reason ?? "") || (s.state?.terminated?.exitCode ?? 0) !== 0;
   if ((pod.status.containerStatuses ?? []).some(bad)) return "crash";
   if (pod.spec.nodeName === undefined || pod.spec.nodeName === "") return "pending";
   if (pod.status.phase === "Running") return isPodReady(pod) ? "ready" : "not-ready";

@@ -48,7 +48,7 @@ export class PodViews {
     for (const pod of recorded.pods.values()) {
       const host = pod.spec.nodeName ?? "";
       const kubelet = kubeletOf(this.#cluster, pod);
-      const m = this.#one(pod, recorded.nodes.get(host), actual.get(host)?.get(hostUid(pod)), kubelet);
+      const m = this.#memoize(pod, recorded.nodes.get(host), actual.get(host)?.get(hostUid(pod)), kubelet);
       memo.set(pod.metadata.uid, m);
       views.set(pod.metadata.uid, m.view);
     }
@@ -60,7 +60,7 @@ export class PodViews {
     return views;
   }
 
-  #one(
+  #memoize(
     pod: Pod,
     node: Node | undefined,
     actual: ActualPodState | undefined,
@@ -68,7 +68,7 @@ export class PodViews {
   ): Memo {
     const known = this.#memo.get(pod.metadata.uid);
     const timers = podTimers(this.#cluster, pod, node, kubelet);
-    const why = whyNot(pod) || failingProbe(pod, kubelet);
+    const why = statusMessage(pod) || failingProbe(pod, kubelet);
     if (
       known !== undefined &&
       known.pod === pod &&
@@ -121,7 +121,7 @@ function sameTimers(a: readonly TimerView[], b: readonly TimerView[]): boolean {
 }
 
 /** The status message that explains why the pod is not running. */
-function whyNot(pod: Pod): string {
+function statusMessage(pod: Pod): string {
   const scheduled = pod.status.conditions?.find((c) => c.type === "PodScheduled");
   if (scheduled?.status === "False") return scheduled.message ?? scheduled.reason ?? "";
   for (const s of pod.status.containerStatuses ?? []) {

@@ -12,12 +12,12 @@ import type { CaptionView } from "./types";
 const NOT_FOUND = 404;
 
 /** Handles error responses to buttons and clients, and terminal commands that exit with code 1. */
-export function refusalOf(trace: Trace, fact: Fact): CaptionView | undefined {
+export function rejectionCaption(trace: Trace, fact: Fact): CaptionView | undefined {
   const { id, at, cause } = fact;
   const failed = fact.kind === "process-exit" && fact.host === "workstation" && fact.data.code === 1;
-  const answer = fact.kind === "answer" && fact.data.status >= 400 ? fact.data : undefined;
-  if (!failed && !answer) return undefined;
-  const told = { id, at, cause, weight: 2, about: ["workstation"] } as const;
+  const errorResponse = fact.kind === "answer" && fact.data.status >= 400 ? fact.data : undefined;
+  if (!failed && !errorResponse) return undefined;
+  const base = { id, at, cause, weight: 2, about: ["workstation"] } as const;
   // An earlier program may have had the same name.
   const start = trace
     .factsAfter(0)
@@ -27,10 +27,10 @@ export function refusalOf(trace: Trace, fact: Fact): CaptionView | undefined {
   for (const sent of trace.messagesSince(0).reverse()) {
     if (start && sent.sent < start.at) break;
     const { client, server } = sent.exchange?.connection ?? {};
-    const isOurs = answer ? client?.host.name === "workstation" : client?.id === fact.subject;
+    const isOurs = errorResponse ? client?.host.name === "workstation" : client?.id === fact.subject;
     if (!isOurs || sent.received > at || !server || baseName(server.name) !== "kube-apiserver") continue;
     if (failed && sent.kind === "request" && tried.size === 0)
-      return { ...told, key: "no-answer", values: { error: "" } };
+      return { ...base, key: "no-answer", values: { error: "" } };
     if (sent.kind !== "response") continue;
     const { request, response } = apiCallOf(sent);
     const { status, message = "" } = outcomeOf({
@@ -41,14 +41,14 @@ export function refusalOf(trace: Trace, fact: Fact): CaptionView | undefined {
       error: "",
     });
     const name = request.method === "POST" ? `${sent.id}` : `${request.method} ${request.path}`;
-    if (answer ? sent.received !== at || status !== answer.status : tried.has(name)) continue;
+    if (errorResponse ? sent.received !== at || status !== errorResponse.status : tried.has(name)) continue;
     // Clients routinely probe for objects that may not exist.
     const isExpected = status === NOT_FOUND && request.method !== "POST" && (!failed || tried.size > 0);
     tried.add(name);
     if (status < 400 || isExpected) continue;
     server.kernel.rounds?.explain(id, roundOfRefusal(response?.body));
     const path = ["workstation/kubectl", `${server.host.name}/kube-apiserver`];
-    return { ...told, key: "refused", values: { status, message }, path };
+    return { ...base, key: "refused", values: { status, message }, path };
   }
   return undefined;
 }

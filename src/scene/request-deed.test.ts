@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
-import type { Deed } from "./deeds";
+import type { UserAction } from "./deeds";
 import type { HttpRequestSpec } from "../sim/cluster/commands";
-import { requestDeed } from "./request-deed";
+import { requestAction } from "./request-deed";
 
 const WEB = "/apis/apps/v1/namespaces/default/deployments/web";
 const IMAGE = { spec: { template: { spec: { containers: [{ image: "a:2" }] } } } };
 
-it.each<[HttpRequestSpec["method"], string, unknown, Deed["key"], readonly unknown[]]>([
+it.each<[HttpRequestSpec["method"], string, unknown, UserAction["key"], readonly unknown[]]>([
   ["PATCH", `${WEB}/scale`, { spec: { replicas: 5 } }, "scale", ["web", 5]],
   ["PATCH", `${WEB}?fieldManager=kubectl`, IMAGE, "image", ["web", "a:2"]],
   ["PATCH", "/api/v1/nodes/worker-1", { spec: { unschedulable: true } }, "cordon", ["worker-1"]],
@@ -18,6 +18,6 @@ it.each<[HttpRequestSpec["method"], string, unknown, Deed["key"], readonly unkno
   ["POST", "/api/v1/namespaces", "no object", "create", ["namespaces"]],
   ["DELETE", "/nothing", undefined, "sent", ["DELETE", "/nothing"]],
 ])("%s %s", (method, path, body, key, values) => {
-  const deed = requestDeed({ method, path, body });
+  const deed = requestAction({ method, path, body });
   expect([deed.key, Object.values(deed.values)]).toEqual([key, values]);
 });

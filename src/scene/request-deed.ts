@@ -1,4 +1,4 @@
-import type { Deed } from "./deeds";
+import type { UserAction } from "./deeds";
 import type { HttpRequestSpec } from "../sim/cluster/commands";
 
 interface Body {
@@ -18,7 +18,7 @@ const PATH =
   /^\/(?:api\/[^/]+|apis\/[^/]+\/[^/]+)\/(?:namespaces\/[^/]+\/)?([^/]+)(?:\/([^/]+))?(?:\/([^/]+))?$/;
 
 /** Describes a request as a user action, in kubectl's terms where possible. */
-export function requestDeed({ method, path, body }: HttpRequestSpec): Deed {
+export function requestAction({ method, path, body }: HttpRequestSpec): UserAction {
   const [plain = path] = path.split("?");
   const [, resource, name, subresource] = PATH.exec(plain) ?? [];
   if (resource === undefined) return { key: "sent", values: { method, path: plain } };
@@ -27,8 +27,8 @@ export function requestDeed({ method, path, body }: HttpRequestSpec): Deed {
   if (method === "POST") {
     if (subresource === "eviction") return { key: "evict", values: { name: name ?? "" } };
     if (subresource !== undefined) return { key: "ask", values: { subresource, object } };
-    const made = content.metadata?.name;
-    return { key: "create", values: { object: made ? `${resource}/${made}` : resource } };
+    const createdName = content.metadata?.name;
+    return { key: "create", values: { object: createdName ? `${resource}/${createdName}` : resource } };
   }
   if (method === "DELETE") return { key: "delete", values: { object } };
   return (
@@ -39,7 +39,7 @@ export function requestDeed({ method, path, body }: HttpRequestSpec): Deed {
   );
 }
 
-function changeOf(name: string, subresource: string | undefined, { spec }: Body): Deed | undefined {
+function changeOf(name: string, subresource: string | undefined, { spec }: Body): UserAction | undefined {
   if (subresource === "scale" && spec?.replicas !== undefined)
     return { key: "scale", values: { name, replicas: spec.replicas } };
   if (spec?.unschedulable !== undefined)

@@ -33,7 +33,7 @@ function withoutSlots(scene: Scene): unknown {
   return { ...scene, pods, captions: [] };
 }
 
-function mishap(world: World, rng: Rng): void {
+function injectFault(world: World, rng: Rng): void {
   const host = `worker-${1 + rng.below(3)}`;
   const powered = world.cluster.kernel.network.host(host).powered;
   switch (rng.below(4)) {
@@ -58,11 +58,11 @@ describe("SceneBuilder", () => {
     const builder = new SceneBuilder(world.cluster);
     let scene = builder.snapshot();
     for (let i = 0; i < 25; i++) {
-      mishap(world, rng);
+      injectFault(world, rng);
       world.run(rng.between(1, 20) * SECOND);
       scene = fold(scene, builder.delta());
       expect(withoutSlots(scene)).toEqual(withoutSlots(new SceneBuilder(world.cluster).snapshot()));
-      expectTrue(world, scene);
+      expectMatchesCluster(world, scene);
     }
   });
 
@@ -97,7 +97,7 @@ describe("SceneBuilder", () => {
 });
 
 /** Checks every view against the recorded objects and the hosts. */
-function expectTrue(world: World, scene: Scene): void {
+function expectMatchesCluster(world: World, scene: Scene): void {
   const { recorded, kernel } = world.cluster;
   recorded.refresh();
   for (const host of kernel.network.hosts.values()) {

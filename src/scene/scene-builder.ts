@@ -2,50 +2,57 @@ import { deepEqual } from "../sim/api/deep-equal";
 import type { Cluster } from "../sim/cluster/cluster";
 import type { Message } from "../sim/kernel/message";
 import type { Fact } from "../sim/kernel/trace";
-import { Aftermath } from "./aftermath";
+import { FaultEffectTracker } from "./aftermath";
 import { Narrator } from "./beats";
-import { asSeen, tellsHowItStands } from "./as-seen";
+import { reconcileBeat, describesState } from "./as-seen";
 import { captionOf } from "./captions";
 import { withToleration } from "./effective-timers";
-import { say, type Sentence } from "./captions/say";
-import type { Doors } from "./doors";
-import { Endings } from "./gap/endings";
+import { makeSentence, type Sentence } from "./captions/say";
+import type { FirewallNarrator } from "./doors";
+import { ConvergenceCaptions } from "./gap/endings";
 import { gapLogOf } from "./gap/recorder";
 import { healthView } from "./health-view";
 import { addFaults } from "./host-faults";
 import { HostViews } from "./host-views";
 import { linkViews } from "./link-view";
 import { comparedFor } from "./loops";
-import { lore } from "./lore";
+import { lazyPolicyNarration } from "./lore";
 import { messageView } from "./message-view";
 import { outlookOf, type Outlook } from "./outlook";
 import { cloudView, trafficView } from "./outside-view";
 import { pathOf, writeOf } from "./path";
 import { PodViews } from "./pod-views";
 import { PolicyViews } from "./policy-views";
-import { refusalOf } from "./refusals";
+import { rejectionCaption } from "./refusals";
 import { serviceView } from "./service-view";
-import { ways } from "./ways";
+import { lazyIngress } from "./ways";
 import type { Places } from "./slots";
-import { hasQuorum, standingNews, standingOf, type Standing } from "./standing";
-import type { Seen } from "./truths";
+import { hasQuorum, healthChangeCaptions, clusterHealthOf, type ClusterHealth } from "./standing";
+import type { VisibleState } from "./truths";
 import type { CaptionView, MessageView, Scene, SceneDelta } from "./types";
 import { VolumeViews } from "./volume-views";
 import { workloadViews } from "./workload-views";
 
-const CAPTIONS_KEPT = 300;
+const MAX_CAPTIONS = 300;
 /** Number of recent facts whose position in the story is retained. */
-const STORY_KEPT = 20_000;
+const MAX_STORY_FACTS = 20_000;
 /** Maximum messages sent to the page per frame. */
 const MESSAGES_PER_FRAME = 240;
 
 /** Fact kinds that can change cluster health. */
-const TURNS = new Set(["power-off", "power-on", "process-exit", "process-start", "link", "fault"]);
+const HEALTH_FACT_KINDS = new Set([
+  "power-off",
+  "power-on",
+  "process-exit",
+  "process-start",
+  "link",
+  "fault",
+]);
 
 type Table<T> = Map<string, T>;
 type Entities = Pick<Scene, "hosts" | "pods" | "workloads" | "services" | "policies" | "links" | "volumes">;
 type Section = keyof Entities;
-type Whole = Pick<Scene, "health" | "traffic" | "cloud">;
+type Overview = Pick<Scene, "health" | "traffic" | "cloud">;
 
 /**
  * Builds a cluster's scene and its per-frame deltas without affecting the cluster. Views are memoized on the
@@ -57,7 +64,7 @@ export class SceneBuilder {
   readonly #hosts: HostViews;
   readonly #policies: PolicyViews;
   /** Created on the first firewall fact, which requires a NetworkPolicy. */
-  #doors: Doors | undefined;
+  #firewall: FirewallNarrator | undefined;
   readonly #volumes = new VolumeViews();
   readonly #tables: { [S in Section]: Table<Entities[S][string]> } = {
     hosts: new Map(),
@@ -69,28 +76,28 @@ export class SceneBuilder {
     volumes: new Map(),
   };
   /** Undefined until the first frame. */
-  #whole: Whole | undefined;
+  #overview: Overview | undefined;
   #captions: CaptionView[] = [];
   /** Captions not yet included in a delta. */
-  #news: CaptionView[] = [];
+  #unsentCaptions: CaptionView[] = [];
   readonly #narrator = new Narrator();
-  readonly #aftermath = new Aftermath();
-  readonly #endings: Endings;
+  readonly #aftermath = new FaultEffectTracker();
+  readonly #endings: ConvergenceCaptions;
   #beat: CaptionView | null = null;
   #beatChanged = false;
   /** Time at which the current beat was shown. */
   #beatSince = 0;
-  #standing: Standing;
+  #health: ClusterHealth;
   /** Maps each fact to the newest caption in its causal chain, itself included; 0 for none. */
-  readonly #toldBy = new Map<number, number>();
+  readonly #captionByFact = new Map<number, number>();
   /** Services already captioned as having no ready pod. */
-  readonly #empty = new Set<string>();
+  readonly #emptyServices = new Set<string>();
   /** Failed user requests at the last check, and whether they are still failing. */
   #failures = 0;
   #failing = false;
   #lastFact = 0;
   /** Number of blocked connections captioned so far. */
-  #stops = 0;
+  #blockedCount = 0;
   #messageCursor: number;
 
   /** @param places pod slots to carry over from the previous scene */
@@ -99,12 +106,12 @@ export class SceneBuilder {
     this.#pods = new PodViews(cluster, places);
     this.#hosts = new HostViews(cluster);
     this.#policies = new PolicyViews(cluster.recorded);
-    this.#endings = new Endings(gapLogOf(cluster));
+    this.#endings = new ConvergenceCaptions(gapLogOf(cluster));
     this.#messageCursor = cluster.kernel.trace.messageCount;
-    this.#standing = standingOf(cluster);
+    this.#health = clusterHealthOf(cluster);
     // Earlier facts produce no beats.
-    this.listen();
-    this.#narrator.acted();
+    this.poll();
+    this.#narrator.reset();
   }
 
   /** The beat on the stage. */
@@ -116,29 +123,29 @@ export class SceneBuilder {
    * Processes new facts.
    * @returns whether a beat is waiting to be shown
    */
-  listen(): boolean {
+  poll(): boolean {
     const { trace } = this.#cluster.kernel;
-    if (trace.lastFact !== this.#lastFact || this.#endings.hasNews) this.#hear();
-    return this.#narrator.hasNews;
+    if (trace.lastFact !== this.#lastFact || this.#endings.hasPending) this.#processFacts();
+    return this.#narrator.hasPending;
   }
 
   /** Discards pending beats, which a user action makes stale. */
-  acted(): void {
-    this.listen();
-    this.#narrator.acted();
+  onUserAction(): void {
+    this.poll();
+    this.#narrator.reset();
   }
 
   /** True if a pending beat cannot be shown until a frame is built. */
-  get isUnseen(): boolean {
-    this.listen();
-    return this.#narrator.isUnseen;
+  get needsFrame(): boolean {
+    this.poll();
+    return this.#narrator.needsReconcile;
   }
 
   /**
    * Shows the next beat that has a frame.
    * @returns whether there was one
    */
-  tell(): boolean {
+  showNextBeat(): boolean {
     const beat = this.#narrator.next();
     if (beat !== undefined) this.#show(beat);
     return beat !== undefined;
@@ -148,7 +155,7 @@ export class SceneBuilder {
    * Shows a beat chosen by another session.
    * @returns whether it differs from the current one
    */
-  repeat(beat: CaptionView | null): boolean {
+  syncBeat(beat: CaptionView | null): boolean {
     if (deepEqual(beat, this.#beat)) return false;
     this.#show(beat);
     return true;
@@ -161,11 +168,11 @@ export class SceneBuilder {
   }
 
   /** Updates the current beat's counts as time advances, and clears it once it no longer holds. */
-  #renew(seen: Seen): void {
+  #refreshBeat(seen: VisibleState): void {
     const beat = this.#beat;
-    if (beat === null || this.#cluster.kernel.now === this.#beatSince || !tellsHowItStands(beat)) return;
-    const now = asSeen(beat, seen);
-    if (now === undefined ? this.#narrator.hasNews : deepEqual(now, beat)) return;
+    if (beat === null || this.#cluster.kernel.now === this.#beatSince || !describesState(beat)) return;
+    const now = reconcileBeat(beat, seen);
+    if (now === undefined ? this.#narrator.hasPending : deepEqual(now, beat)) return;
     this.#beat = now ?? null;
     this.#beatChanged = true;
   }
@@ -174,7 +181,7 @@ export class SceneBuilder {
   outlook(): Outlook {
     return outlookOf(
       this.#cluster,
-      this.#standing,
+      this.#health,
       this.#tables.pods.values(),
       this.#tables.workloads.values(),
       this.#aftermath.outlook(this.#cluster.kernel.now),
@@ -184,7 +191,7 @@ export class SceneBuilder {
   /** The whole scene as of now. */
   snapshot(): Scene {
     this.delta();
-    const whole = this.#whole as Whole;
+    const overview = this.#overview as Overview;
     const table = <T>(t: Table<T>): Record<string, T> => Object.fromEntries(t);
     return {
       time: this.#cluster.kernel.now,
@@ -196,7 +203,7 @@ export class SceneBuilder {
       policies: table(this.#tables.policies),
       links: table(this.#tables.links),
       volumes: table(this.#tables.volumes),
-      ...whole,
+      ...overview,
       captions: this.#captions,
       beat: this.#beat,
     };
@@ -209,15 +216,15 @@ export class SceneBuilder {
   delta(newest = false): SceneDelta {
     const { recorded } = this.#cluster;
     recorded.refresh();
-    this.listen();
+    this.poll();
     const pods = this.#pods.build();
     const hosts = this.#hosts.build();
     const links = linkViews(this.#cluster.kernel.network);
     addFaults(hosts, this.#cluster.kernel.faults.active, links);
     const workloads = workloadViews(recorded, pods);
     const own = [...recorded.services.values()].map((s) => serviceView(s, recorded));
-    const hasWays = recorded.ingresses.size + recorded.gateways.size > 0;
-    const services = hasWays ? [...own, ...ways.get().views(recorded)] : own;
+    const hasIngresses = recorded.ingresses.size + recorded.gateways.size > 0;
+    const services = hasIngresses ? [...own, ...lazyIngress.get().views(recorded)] : own;
     const upsert: Record<string, unknown> = {};
     const remove: Record<string, readonly string[]> = {};
     this.#diff("pods", pods, upsert, remove);
@@ -227,9 +234,9 @@ export class SceneBuilder {
     this.#diff("services", byId(services), upsert, remove);
     this.#diff("policies", this.#policies.build(), upsert, remove);
     this.#diff("links", byId(links), upsert, remove);
-    const before = this.#whole;
-    const { health, traffic, cloud } = (this.#whole = this.#look());
-    this.#see({ ...this.#tables, health, traffic, cloud }, newest);
+    const before = this.#overview;
+    const { health, traffic, cloud } = (this.#overview = this.#buildOverview());
+    this.#updateBeat({ ...this.#tables, health, traffic, cloud }, newest);
     return {
       time: this.#cluster.kernel.now,
       upsert,
@@ -242,10 +249,10 @@ export class SceneBuilder {
   }
 
   /** Ensures that the beat shown with this frame is true in it. */
-  #see(seen: Seen, newest: boolean): void {
-    this.#narrator.see(seen, this.#cluster.kernel.now);
+  #updateBeat(seen: VisibleState, newest: boolean): void {
+    this.#narrator.reconcile(seen, this.#cluster.kernel.now);
     const beat = newest ? this.#narrator.newest() : undefined;
-    if (beat === undefined) this.#renew(seen);
+    if (beat === undefined) this.#refreshBeat(seen);
     else this.#show(beat);
   }
 
@@ -262,7 +269,7 @@ export class SceneBuilder {
     }
     const messages: MessageView[] = [];
     for (const m of chosen) {
-      if (m.kind === "syn" && !m.quiet) this.#tellStopped(m);
+      if (m.kind === "syn" && !m.quiet) this.#captionBlocked(m);
       const v = messageView(m);
       if (v !== undefined) messages.push(v);
     }
@@ -270,23 +277,23 @@ export class SceneBuilder {
   }
 
   /** Blocked packets emit no facts, so the caption is ordered after the newest fact. */
-  #tellStopped(message: Message): void {
-    const sentence = this.#doors?.stopped(message);
+  #captionBlocked(message: Message): void {
+    const sentence = this.#firewall?.onBlocked(message);
     if (sentence === undefined) return;
-    const cause = this.#toldBy.get(message.story) ?? 0;
-    const id = this.#lastFact + 0.5 + (this.#stops++ % 1000) / 4096;
-    this.#tell([{ id, at: message.sent, cause, ...sentence } as CaptionView]);
+    const cause = this.#captionByFact.get(message.story) ?? 0;
+    const id = this.#lastFact + 0.5 + (this.#blockedCount++ % 1000) / 4096;
+    this.#emit([{ id, at: message.sent, cause, ...sentence } as CaptionView]);
   }
 
   /** Builds the health, traffic and cloud views, reusing unchanged ones. */
-  #look(): Whole {
+  #buildOverview(): Overview {
     const { hosts, workloads, pods } = this.#tables;
-    const now: Whole = {
-      health: healthView(this.#standing, hosts.values(), workloads.values(), pods.values()),
+    const now: Overview = {
+      health: healthView(this.#health, hosts.values(), workloads.values(), pods.values()),
       traffic: trafficView(this.#cluster),
       cloud: cloudView(this.#cluster),
     };
-    const before = this.#whole;
+    const before = this.#overview;
     if (before === undefined) return now;
     return {
       health: deepEqual(now.health, before.health) ? before.health : now.health,
@@ -296,59 +303,66 @@ export class SceneBuilder {
   }
 
   #newCaptions(): Pick<SceneDelta, "captions" | "beat"> {
-    const captions = this.#news;
-    this.#news = [];
+    const captions = this.#unsentCaptions;
+    this.#unsentCaptions = [];
     const beat = this.#beatChanged ? { beat: this.#beat } : {};
     this.#beatChanged = false;
     return captions.length > 0 ? { captions, ...beat } : beat;
   }
 
-  #hear(): void {
+  #processFacts(): void {
     const { trace } = this.#cluster.kernel;
     const news: CaptionView[] = [];
     let rules: Fact | undefined;
     for (const f of trace.factsAfter(this.#lastFact)) {
-      news.push(...this.#endings.before(f.id));
+      news.push(...this.#endings.takeBefore(f.id));
       if (f.kind === "firewall") rules = f;
-      this.#volumes.hear(f);
-      const base = refusalOf(trace, f) ?? withToleration(captionOf(f), this.#cluster.recorded);
-      const told = this.#served(inStanding(base, this.#standing));
+      this.#volumes.observe(f);
+      const base = rejectionCaption(trace, f) ?? withToleration(captionOf(f), this.#cluster.recorded);
+      const filtered = this.#filterServiceCaption(withClusterHealth(base, this.#health));
       const caption =
-        told && this.#volumes.told(this.#endings.timed(this.#aftermath.told(told)), this.#cluster.recorded);
-      const cause = this.#toldBy.get(f.cause) ?? 0;
-      this.#toldBy.set(f.id, caption === undefined ? cause : f.id);
-      if (caption !== undefined) news.push(withDeleter({ ...caption, cause, ...this.#hands(f, caption) }));
-      if (TURNS.has(f.kind)) news.push(...this.#standsOtherwise(f, caption === undefined ? cause : f.id));
+        filtered &&
+        this.#volumes.enrichCaption(
+          this.#endings.withDuration(this.#aftermath.annotate(filtered)),
+          this.#cluster.recorded,
+        );
+      const cause = this.#captionByFact.get(f.cause) ?? 0;
+      this.#captionByFact.set(f.id, caption === undefined ? cause : f.id);
+      if (caption !== undefined)
+        news.push(withDeleter({ ...caption, cause, ...this.#provenance(f, caption) }));
+      if (HEALTH_FACT_KINDS.has(f.kind))
+        news.push(...this.#updateHealth(f, caption === undefined ? cause : f.id));
     }
-    news.push(...this.#endings.before(Infinity));
+    news.push(...this.#endings.takeBefore(Infinity));
     this.#lastFact = trace.lastFact;
-    const trouble = this.#usersNews();
-    if (trouble) {
+    const trafficFailure = this.#trafficFailureCaption();
+    if (trafficFailure) {
       const at = this.#cluster.kernel.now;
-      news.push({ id: this.#lastFact + 7 / 16, at, cause: 0, ...trouble } as CaptionView);
+      news.push({ id: this.#lastFact + 7 / 16, at, cause: 0, ...trafficFailure } as CaptionView);
     }
-    if (rules) this.#doors ??= new (lore.get().Doors)(this.#cluster);
-    const doors = rules && this.#doors?.rulesChanged();
-    if (rules && doors) {
+    if (rules) this.#firewall ??= new (lazyPolicyNarration.get().Doors)(this.#cluster);
+    const policyCaption = rules && this.#firewall?.onRulesChanged();
+    if (rules && policyCaption) {
       const { id, at, cause } = rules;
-      const hands = { cause: this.#toldBy.get(cause) ?? 0, path: pathOf(this.#cluster, rules) };
-      this.#toldBy.set(id, id);
-      news.push({ id, at, ...hands, ...doors } as CaptionView);
+      const origin = { cause: this.#captionByFact.get(cause) ?? 0, path: pathOf(this.#cluster, rules) };
+      this.#captionByFact.set(id, id);
+      news.push({ id, at, ...origin, ...policyCaption } as CaptionView);
     }
-    if (this.#toldBy.size > 2 * STORY_KEPT) {
-      for (const id of this.#toldBy.keys()) if (id < this.#lastFact - STORY_KEPT) this.#toldBy.delete(id);
+    if (this.#captionByFact.size > 2 * MAX_STORY_FACTS) {
+      for (const id of this.#captionByFact.keys())
+        if (id < this.#lastFact - MAX_STORY_FACTS) this.#captionByFact.delete(id);
     }
-    if (news.length > 0) this.#tell(news);
+    if (news.length > 0) this.#emit(news);
   }
 
-  #tell(news: readonly CaptionView[]): void {
-    for (const caption of news) this.#narrator.hear(caption);
-    this.#news.push(...news);
-    this.#captions = [...this.#captions, ...news].slice(-CAPTIONS_KEPT);
+  #emit(news: readonly CaptionView[]): void {
+    for (const caption of news) this.#narrator.add(caption);
+    this.#unsentCaptions.push(...news);
+    this.#captions = [...this.#captions, ...news].slice(-MAX_CAPTIONS);
   }
 
   /** Captions the onset of user request failures. Blocking by NetworkPolicies has its own caption. */
-  #usersNews(): Sentence | undefined {
+  #trafficFailureCaption(): Sentence | undefined {
     const { failures } = this.#cluster.machines.users;
     if (failures === this.#failures && !this.#failing) return undefined;
     this.#failures = failures;
@@ -356,11 +370,11 @@ export class SceneBuilder {
     const { okShare, lastError: error, shutOutBy } = trafficView(this.#cluster);
     this.#failing = okShare >= 0 && okShare < 1;
     if (before || !this.#failing || shutOutBy.length > 0) return undefined;
-    return say("users-fail", { error }, 2, ["users"]);
+    return makeSentence("users-fail", { error }, 2, ["users"]);
   }
 
   /** Drops the caption for an emptied slice if the Service has other ready endpoints or was deleted. */
-  #served(caption: CaptionView | undefined): CaptionView | undefined {
+  #filterServiceCaption(caption: CaptionView | undefined): CaptionView | undefined {
     if (caption?.key !== "service-empty" && caption?.key !== "service-served") return caption;
     const { recorded } = this.#cluster;
     recorded.refresh();
@@ -368,14 +382,15 @@ export class SceneBuilder {
     const service = recorded.services.get(id);
     const [namespace = "", name = ""] = id.split("/");
     const empty = service !== undefined && recorded.readyEndpoints(namespace, name) === 0;
-    if (caption.key === "service-served") return this.#empty.delete(id) && !empty ? caption : undefined;
-    if (!empty || this.#empty.has(id)) return undefined;
-    this.#empty.add(id);
+    if (caption.key === "service-served")
+      return this.#emptyServices.delete(id) && !empty ? caption : undefined;
+    if (!empty || this.#emptyServices.has(id)) return undefined;
+    this.#emptyServices.add(id);
     return caption;
   }
 
   /** The processes, write and controller comparison behind a caption. */
-  #hands(fact: Fact, { weight, path }: CaptionView): Pick<CaptionView, "path" | "wrote" | "compared"> {
+  #provenance(fact: Fact, { weight, path }: CaptionView): Pick<CaptionView, "path" | "wrote" | "compared"> {
     if (weight === 0 || path) return {};
     const wrote = writeOf(fact);
     const compared = comparedFor(this.#cluster, fact);
@@ -383,10 +398,10 @@ export class SceneBuilder {
   }
 
   /** Recomputes cluster health and captions any change, ordered between this fact and the next. */
-  #standsOtherwise({ id, at }: Fact, cause: number): CaptionView[] {
-    const before = this.#standing;
-    this.#standing = standingOf(this.#cluster);
-    const news = standingNews(before, this.#standing);
+  #updateHealth({ id, at }: Fact, cause: number): CaptionView[] {
+    const before = this.#health;
+    this.#health = clusterHealthOf(this.#cluster);
+    const news = healthChangeCaptions(before, this.#health);
     return news.map((one, i) => ({ id: id + (i + 1) / 16, at, cause, ...one }) as CaptionView);
   }
 
@@ -422,11 +437,11 @@ function withDeleter(caption: CaptionView): CaptionView {
  * Adjusts a caption for cluster health. An election highlights all members that could take part. Without quorum,
  * process exits are demoted, and stalled or failed requests mention the lost quorum.
  */
-function inStanding(caption: CaptionView | undefined, standing: Standing): CaptionView | undefined {
-  if (caption?.key === "processes-died" && caption.values.code === 1 && !hasQuorum(standing))
+function withClusterHealth(caption: CaptionView | undefined, health: ClusterHealth): CaptionView | undefined {
+  if (caption?.key === "processes-died" && caption.values.code === 1 && !hasQuorum(health))
     return { ...caption, weight: 0 };
-  if (!hasQuorum(standing)) {
-    const about = ["workstation", ...standing.masters.map((host) => `${host}/etcd`)];
+  if (!hasQuorum(health)) {
+    const about = ["workstation", ...health.masters.map((host) => `${host}/etcd`)];
     if (caption?.key === "no-answer")
       return { ...caption, about, values: { ...caption.values, noMajority: true } };
     if (
@@ -439,7 +454,7 @@ function inStanding(caption: CaptionView | undefined, standing: Standing): Capti
       return { ...caption, values: { ...caption.values, noMajority: true } };
   }
   if (caption?.key !== "etcd-leads") return caption;
-  const { mastersUp } = standing;
+  const { mastersUp } = health;
   const others = mastersUp.map((host) => `${host}/etcd`).filter((id) => !caption.about.includes(id));
   return { ...caption, about: [...caption.about, ...others] };
 }

@@ -1,7 +1,7 @@
 import type { Cluster } from "../sim/cluster/cluster";
 import type { Micros } from "../sim/kernel/time";
 import { recordsAt, type Records } from "./archive";
-import { standingOf, type Standing } from "./standing";
+import { clusterHealthOf, type ClusterHealth } from "./standing";
 
 /** The recorded table for each kind, named after its resource. */
 const TABLES = {
@@ -31,7 +31,7 @@ export interface Source extends Records {
   readonly cluster: Cluster;
   readonly time: Micros;
   /** Cluster health. Undefined for an earlier time, for which only records exist. */
-  readonly standing: Standing | undefined;
+  readonly standing: ClusterHealth | undefined;
 }
 
 /** Builds a fact subject: `Deployment/default/web` → `deployments/default/web`. */
@@ -40,14 +40,14 @@ export function subjectOf(kind: string, namespace: string, name: string): string
   return `${resourceOf(table)}/${namespace}/${name}`;
 }
 
-export function sourceOfNow(cluster: Cluster): Source {
+export function currentSource(cluster: Cluster): Source {
   const { recorded } = cluster;
   recorded.refresh();
   const tables = Object.values(TABLES).map((table) => [resourceOf(table), recorded[table]] as const);
   return {
     cluster,
     time: cluster.kernel.now,
-    standing: standingOf(cluster),
+    standing: clusterHealthOf(cluster),
     get: (subject) => {
       const slash = subject.indexOf("/");
       const table = tables.find(([name]) => name === subject.slice(0, slash))?.[1];
@@ -62,7 +62,7 @@ export function sourceOfNow(cluster: Cluster): Source {
 
 /** Returns undefined if records for that time are no longer retained. */
 export function sourceOf(cluster: Cluster, at: Micros | undefined): Source | undefined {
-  if (at === undefined) return sourceOfNow(cluster);
+  if (at === undefined) return currentSource(cluster);
   const records = recordsAt(cluster, at);
   return records && { ...records, cluster, time: at, standing: undefined };
 }

@@ -1,5 +1,5 @@
 import type { FaultName } from "../shared/faults";
-import type { Deed } from "./deeds";
+import type { UserAction } from "./deeds";
 import type { Convergence } from "./gap/types";
 
 /** One host, by name. */
@@ -41,7 +41,7 @@ interface Settled {
   readonly gaps?: readonly Convergence[];
 }
 
-interface StoppedOnItsWay {
+interface BlockedConnection {
   readonly from: string;
   readonly to: string;
   readonly port: number;
@@ -49,7 +49,7 @@ interface StoppedOnItsWay {
 }
 
 /** `all`: the total that the controller creates or deletes in sequence, if greater. */
-interface OneByOne extends OfPods {
+interface PodBatch extends OfPods {
   readonly all?: number;
 }
 
@@ -57,7 +57,7 @@ interface OneByOne extends OfPods {
  * The values of every caption, by key. The page supplies the text. List values grow when simultaneous events are
  * merged.
  */
-export interface Tellings {
+export interface CaptionMessages {
   // User actions.
   "you-cut-power": OfHost;
   "you-gave-power": OfHost;
@@ -74,7 +74,7 @@ export interface Tellings {
     readonly client: string;
     readonly method: string;
     readonly path: string;
-    readonly deed?: Deed;
+    readonly deed?: UserAction;
     readonly noMajority?: true;
   };
   /** Any other action, described further by `insteadOf`. */
@@ -105,7 +105,7 @@ export interface Tellings {
   // Leadership and write availability.
   "leases-lost": OfHost & { readonly processes: readonly string[] };
   /** The processes were frozen for longer than their lease duration. */
-  "woke-late": Tellings["leases-lost"];
+  "woke-late": CaptionMessages["leases-lost"];
   "leases-taken": { readonly hosts: readonly string[]; readonly processes: readonly string[] };
   /** `votes` out of `members`; 0 if no vote was needed. */
   "etcd-leads": OfHost & { readonly term: number; readonly votes: number; readonly members: number };
@@ -134,7 +134,7 @@ export interface Tellings {
 
   // Pods.
   /** `owner`: the controller's kind, or "" for a bare pod. `placed`: how many are already scheduled. */
-  "pods-created": OneByOne & { readonly owner: string; readonly placed?: number };
+  "pods-created": PodBatch & { readonly owner: string; readonly placed?: number };
   "pods-placed": OfPods & { readonly nodes: readonly string[] };
   /** Bound manually, not by a scheduler. */
   "pods-bound": OfPods & OfHost;
@@ -155,7 +155,7 @@ export interface Tellings {
   "pods-ended": OfPods & OfHost & { readonly because: "disk" | "shutdown" };
   "pods-preempted": OfPods;
   /** `by`: the deleting controller, e.g. `replicaset-controller`. */
-  "pods-deleted": OneByOne & { readonly seconds: number; readonly byYou: boolean; readonly by?: string };
+  "pods-deleted": PodBatch & { readonly seconds: number; readonly byYou: boolean; readonly by?: string };
   /** Evicted through the Eviction API, as in a drain. */
   "pods-moved-on": OfPods & OfHost;
   "pods-gone": OfPods;
@@ -198,13 +198,13 @@ export interface Tellings {
   /** User requests fail for a reason other than a policy. */
   "users-fail": { readonly error: string };
   /** Blocked by the receiver's or the sender's policies. A name is "" for an unknown address. */
-  "not-let-in": StoppedOnItsWay;
-  "not-let-out": StoppedOnItsWay;
+  "not-let-in": BlockedConnection;
+  "not-let-out": BlockedConnection;
 }
 
-export type TellingKey = keyof Tellings;
+export type CaptionKey = keyof CaptionMessages;
 
 /** A caption key with its values. */
-export type Told = {
-  readonly [K in TellingKey]: { readonly key: K; readonly values: Tellings[K] };
-}[TellingKey];
+export type CaptionMessage = {
+  readonly [K in CaptionKey]: { readonly key: K; readonly values: CaptionMessages[K] };
+}[CaptionKey];

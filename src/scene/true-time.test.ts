@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import { SECOND } from "../sim/kernel/time";
 import { World } from "../sim/testing/world";
-import { keepRecords } from "./archive";
-import { silenceTimer } from "./outlook";
+import { updateArchive } from "./archive";
+import { nodeGraceTimer } from "./outlook";
 import { podTimers } from "./pod-timers";
-import { standingOf } from "./standing";
+import { clusterHealthOf } from "./standing";
 
 /** End times, in seconds, of the timers after a machine failure. Each is read once the clocks are correct again. */
 function ends(seconds: number): number[] {
@@ -20,7 +20,7 @@ function ends(seconds: number): number[] {
     world.run(time * SECOND);
     set(false);
     recorded.refresh();
-    keepRecords(cluster);
+    updateArchive(cluster);
   };
   const ofPod = (): number => {
     const pod = [...recorded.pods.values()].find(
@@ -30,7 +30,9 @@ function ends(seconds: number): number[] {
   };
   pass(45);
   world.do({ type: "power-off", host: "worker-1" });
-  const found = [silenceTimer(cluster, kernel.network.hosts.get("worker-1")!, standingOf(cluster))!.end];
+  const found = [
+    nodeGraceTimer(cluster, kernel.network.hosts.get("worker-1")!, clusterHealthOf(cluster))!.end,
+  ];
   for (const time of [90, 280]) {
     pass(time);
     found.push(ofPod());

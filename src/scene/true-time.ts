@@ -56,6 +56,6 @@ export function renewedAt(lease: Lease, { clock, kernel: { now } }: Host): Micro
 export function graceEndsAt(cluster: Cluster, pod: ApiObject): Micros {
   const { deletionTimestamp: date, deletionGracePeriodSeconds: seconds = 0 } = pod.metadata;
   if (date === undefined) return 0;
-  const told = writtenAt(cluster, pod, "deletionTimestamp", date);
-  return told === undefined ? parseTime(date) : told + seconds * SECOND;
+  const deletedAt = writtenAt(cluster, pod, "deletionTimestamp", date);
+  return deletedAt === undefined ? parseTime(date) : deletedAt + seconds * SECOND;
 }

@@ -3,31 +3,35 @@
  * than none. Beats that only report a past event always hold.
  */
 import type { BeatKey } from "./beats";
-import type { Tellings } from "./tellings";
+import type { CaptionMessages } from "./tellings";
 import type { CaptionView, LinkView, NodeView, PodView, ProcessView, Scene, WorkloadView } from "./types";
 
 type Section = "hosts" | "pods" | "workloads" | "services" | "policies" | "links";
 /** The state shown in one frame. */
-export type Seen = { readonly [S in Section]: ReadonlyMap<string, Scene[S][string]> } & Pick<
+export type VisibleState = { readonly [S in Section]: ReadonlyMap<string, Scene[S][string]> } & Pick<
   Scene,
   "health" | "traffic" | "cloud"
 >;
 
 /** `about`: the ids that the beat refers to. */
-type Truth<K extends BeatKey> = (values: Tellings[K], seen: Seen, about: readonly string[]) => boolean;
+type BeatCondition<K extends BeatKey> = (
+  values: CaptionMessages[K],
+  seen: VisibleState,
+  about: readonly string[],
+) => boolean;
 
 /** Matches the pod UIDs among a beat's ids. */
 const UID = /^[\da-f]{8}-[\da-f-]{27}$/;
 export const uidsIn = (about: readonly string[]): readonly string[] => about.filter((id) => UID.test(id));
 
-type OfPod = (pod: PodView | undefined) => boolean;
-const isGone: OfPod = (pod) => pod?.recorded !== true;
-const isThere: OfPod = (pod) => !isGone(pod);
-const isPlaced: OfPod = (pod) => isThere(pod) && pod?.node !== "";
-const isEnding: OfPod = (pod) => isGone(pod) || pod?.look === "terminating";
+type PodPredicate = (pod: PodView | undefined) => boolean;
+const isGone: PodPredicate = (pod) => pod?.recorded !== true;
+const isThere: PodPredicate = (pod) => !isGone(pod);
+const isPlaced: PodPredicate = (pod) => isThere(pod) && pod?.node !== "";
+const isEnding: PodPredicate = (pod) => isGone(pod) || pod?.look === "terminating";
 
 /** Per-pod conditions. Pods that no longer meet them are not counted. */
-export const POD_TRUTHS = {
+export const POD_BEAT_CONDITIONS = {
   "pods-created": isThere,
   "pods-placed": isPlaced,
   "pods-bound": (pod) => pod !== undefined && pod.node !== "",
@@ -45,85 +49,85 @@ export const POD_TRUTHS = {
   "pods-preempted": isEnding,
   "pods-deleted": isEnding,
   "pods-moved-on": isEnding,
-} satisfies { readonly [K in BeatKey]?: OfPod };
+} satisfies { readonly [K in BeatKey]?: PodPredicate };
 
 /** True if the workload now has more pods than desired, which makes beats about them stale. */
-const isSurplus = ({ pods, workloads }: Seen, about: readonly string[]): boolean =>
+const isSurplus = ({ pods, workloads }: VisibleState, about: readonly string[]): boolean =>
   [...new Set(uidsIn(about).map((uid) => pods.get(uid)?.workload ?? ""))].some((id) => {
     const { replicaSets = [], maxTotal = 0, pods: all = [] } = workloads.get(id) ?? {};
     return replicaSets.length > 0 && all.filter((uid) => !isEnding(pods.get(uid))).length > maxTotal;
   });
 
-type PodKey = keyof typeof POD_TRUTHS;
-export const isOfPods = (key: string): key is PodKey => key in POD_TRUTHS;
+type PodKey = keyof typeof POD_BEAT_CONDITIONS;
+export const isPodBeatKey = (key: string): key is PodKey => key in POD_BEAT_CONDITIONS;
 
 /** Requires the caption's pod count and nodes to match the frame. */
 const ofPods =
-  (key: PodKey): Truth<PodKey> =>
+  (key: PodKey): BeatCondition<PodKey> =>
   (values, { pods }, about) => {
     const uids = uidsIn(about);
     const nodes = "nodes" in values ? values.nodes : undefined;
-    const isSo = (uid: string): boolean => {
+    const matches = (uid: string): boolean => {
       const pod = pods.get(uid);
-      return POD_TRUTHS[key](pod) && nodes?.includes(pod?.node ?? "") !== false;
+      return POD_BEAT_CONDITIONS[key](pod) && nodes?.includes(pod?.node ?? "") !== false;
     };
-    return uids.length > 0 && uids.length === values.pods.length && uids.every(isSo);
+    return uids.length > 0 && uids.length === values.pods.length && uids.every(matches);
   };
 
 /** Viewers count the pods they see, so a caption about several must include every matching pod of the same owner. */
 const ofAllPods =
-  (key: "pods-ready" | "pods-unplaced"): Truth<typeof key> =>
+  (key: "pods-ready" | "pods-unplaced"): BeatCondition<typeof key> =>
   (values, seen, about) => {
     const owners = new Set(about.flatMap((uid) => seen.pods.get(uid)?.owner || []));
     const others = [...seen.pods.values()].filter(
       ({ uid, owner }) => owners.has(owner) && !about.includes(uid),
     );
-    const isWhole = values.pods.length === 1 || !others.some(POD_TRUTHS[key]);
-    const isLate = key === "pods-unplaced" && isSurplus(seen, about);
-    return isWhole && !isLate && ofPods(key)(values, seen, about);
+    const isWhole = values.pods.length === 1 || !others.some(POD_BEAT_CONDITIONS[key]);
+    const isStale = key === "pods-unplaced" && isSurplus(seen, about);
+    return isWhole && !isStale && ofPods(key)(values, seen, about);
   };
 
-const happened = (): boolean => true;
-const node = ({ hosts }: Seen, host: string): NodeView | undefined => hosts.get(host)?.node;
-const isReady = (seen: Seen, host: string): boolean => node(seen, host)?.word === "Ready";
-const isOn = ({ hosts }: Seen, host: string): boolean => hosts.get(host)?.powered === true;
-const process = ({ hosts }: Seen, host: string, name: string): ProcessView | undefined =>
+const always = (): boolean => true;
+const node = ({ hosts }: VisibleState, host: string): NodeView | undefined => hosts.get(host)?.node;
+const isReady = (seen: VisibleState, host: string): boolean => node(seen, host)?.word === "Ready";
+const isOn = ({ hosts }: VisibleState, host: string): boolean => hosts.get(host)?.powered === true;
+const process = ({ hosts }: VisibleState, host: string, name: string): ProcessView | undefined =>
   hosts.get(host)?.processes.find((one) => one.name === name);
-const isCut = ({ links }: Seen, host: string): boolean =>
+const isCut = ({ links }: VisibleState, host: string): boolean =>
   [...links.values()].some(({ a, b, cutAB, cutBA }) => (a === host || b === host) && (cutAB || cutBA));
 const joins = ({ a, b }: LinkView, from: string, to: string): boolean =>
   (a === from && b === to) || (a === to && b === from);
-const workload = ({ workloads }: Seen, [id = ""]: readonly string[]): WorkloadView | undefined =>
+const workload = ({ workloads }: VisibleState, [id = ""]: readonly string[]): WorkloadView | undefined =>
   workloads.get(id);
-const endpoints = ({ services }: Seen, [id = ""]: readonly string[]): number | undefined =>
+const endpoints = ({ services }: VisibleState, [id = ""]: readonly string[]): number | undefined =>
   services.get(id)?.readyEndpoints;
 
-const isBroken = ({ fault, target }: Tellings["fault-began"], { health }: Seen): boolean =>
+const isBroken = ({ fault, target }: CaptionMessages["fault-began"], { health }: VisibleState): boolean =>
   health.faults?.some((one) => one.fault === fault && one.target === target) === true;
 
-const TRUTHS: { readonly [K in BeatKey]: Truth<K> } = {
+const BEAT_CONDITIONS: { readonly [K in BeatKey]: BeatCondition<K> } = {
   "you-added-worker": (_, { hosts }) =>
     [...hosts.values()].some((host) => host.kind === "worker" && host.node?.word !== "Ready"),
   "you-removed-worker": ({ host }, { hosts }) => !hosts.has(host),
   "you-slowed-disk": ({ host }, { hosts }) => hosts.has(host),
   "you-set-traffic": ({ rate }, { traffic }) => traffic.requestsPerSecond === rate,
-  "no-answer": happened,
-  refused: happened,
+  "no-answer": always,
+  refused: always,
   "power-lost": ({ host, known = false }, seen) => !isOn(seen, host) && known !== isReady(seen, host),
   "power-back": ({ host }, seen) => isOn(seen, host),
-  "container-died": happened,
+  "container-died": always,
   "processes-died": ({ host, processes }, seen) =>
     processes.every((name) => process(seen, host, name)?.alive !== true),
   "link-bad": ({ from, to }, { links }) => [...links.values()].some((link) => joins(link, from, to)),
   "link-cut": ({ from, to }, { links }) =>
     [...links.values()].some((link) => joins(link, from, to) && (link.cutAB || link.cutBA)),
   "link-back": ({ from, to }, { links }) => ![...links.values()].some((link) => joins(link, from, to)),
-  "network-set": happened,
+  "network-set": always,
   "fault-began": isBroken,
   // A fault that ends through power-off is not a repair.
   "fault-ended": (values, seen, about) =>
     !isBroken(values, seen) && about.every((id) => seen.hosts.get(id)?.powered !== false),
-  "woke-late": happened,
+  "woke-late": always,
   "disk-pressure": ({ host, on }, seen) => on === (node(seen, host)?.diskPressure ?? false),
   "cut-off": ({ host }, seen) => isOn(seen, host) && isCut(seen, host),
   "in-touch": ({ host }, { hosts }) => hosts.has(host),
@@ -182,29 +186,29 @@ const TRUTHS: { readonly [K in BeatKey]: Truth<K> } = {
   "service-served": (_, seen, about) => (endpoints(seen, about) ?? 0) > 0,
   "service-address": ({ address }, { services }, [id = ""]) =>
     services.get(id)?.external.includes(address) === true,
-  "namespace-ending": happened,
-  "namespace-gone": happened,
+  "namespace-ending": always,
+  "namespace-gone": always,
   "policy-made": (_, { policies }, [id = ""]) => policies.has(id),
   "policy-gone": (_, { policies }, [id = ""]) => !policies.has(id),
-  "users-shut-out": happened,
-  "users-let-in": happened,
+  "users-shut-out": always,
+  "users-let-in": always,
   "users-fail": (_, { traffic }) => traffic.okShare >= 0 && traffic.okShare < 1,
-  "not-let-in": happened,
-  "not-let-out": happened,
+  "not-let-in": always,
+  "not-let-out": always,
 };
 
-type AnyTruth = (values: object, seen: Seen, about: readonly string[]) => boolean;
+type AnyCondition = (values: object, seen: VisibleState, about: readonly string[]) => boolean;
 
 /** True if the frame is consistent with the beat. */
-export function isTrue({ key, values, about }: CaptionView, seen: Seen): boolean {
+export function beatHolds({ key, values, about }: CaptionView, seen: VisibleState): boolean {
   // The compiler cannot correlate each condition's key with its value type.
-  const truths = TRUTHS as Readonly<Partial<Record<string, AnyTruth>>>;
-  return truths[key]?.(values, seen, about) ?? true;
+  const conditions = BEAT_CONDITIONS as Readonly<Partial<Record<string, AnyCondition>>>;
+  return conditions[key]?.(values, seen, about) ?? true;
 }
 
 function areSettled(
-  { wants, gaps }: Tellings["deployments-done"],
-  { workloads }: Seen,
+  { wants, gaps }: CaptionMessages["deployments-done"],
+  { workloads }: VisibleState,
   about: readonly string[],
 ): boolean {
   return about.every((id, at) => {

@@ -14,17 +14,17 @@ import { actualPods } from "./actual";
 import { leaderOf } from "./path";
 import { hostUid } from "./pod-timers";
 import { actualOf } from "./pod-view";
-import { sourceOfNow, subjectOf, type Source } from "./source";
+import { currentSource, subjectOf, type Source } from "./source";
 import type { TwinFault } from "./twin-faults";
-import { troublesOf } from "./why/pod";
+import { podProblemsOf } from "./why/pod";
 import { because, type Reason } from "./why/reasons";
-import { standingTroubles } from "./why/standing";
+import { controlPlaneProblems } from "./why/standing";
 import { workloadOf } from "./workload-views";
 
 const ELECTED = ["kube-scheduler", "kube-controller-manager"];
 /** A crash-looping container is intermittently ready, so it counts only after running this long. */
-const STEADY = 15 * SECOND;
-const LONGEST_LINE = 600;
+const MIN_STABLE_UPTIME = 15 * SECOND;
+const MAX_LINE_LENGTH = 600;
 const KLOG_HEADER = /^[IWEF]\d{4} [^\]]*\]/;
 
 /** Ids that failed the check when each twin opened. Later failures result from user actions. */
@@ -35,7 +35,7 @@ const failed = new WeakMap<Cluster, ReadonlySet<string>>();
  * @returns whether the check passed
  */
 export function checkTwin(cluster: Cluster): boolean {
-  const ids = new Set([...lacking(sourceOfNow(cluster)).keys(), ...leaderless(cluster)]);
+  const ids = new Set([...missingPods(currentSource(cluster)).keys(), ...leaderless(cluster)]);
   failed.set(cluster, ids);
   return ids.size === 0;
 }
@@ -44,30 +44,30 @@ export function checkTwin(cluster: Cluster): boolean {
 export function twinFaultsOf(cluster: Cluster): readonly TwinFault[] {
   const ids = failed.get(cluster);
   if (ids === undefined || ids.size === 0) return [];
-  const source = sourceOfNow(cluster);
+  const source = currentSource(cluster);
   return [
     ...leaderless(cluster)
       .filter((id) => ids.has(id))
       .map((id): TwinFault => ({ key: "no-leader", id, pods: [], reasons: whyNoLeader(source, id) })),
-    ...[...lacking(source)].filter(([id]) => ids.has(id)).map(([id, pods]) => podFault(source, id, pods)),
+    ...[...missingPods(source)].filter(([id]) => ids.has(id)).map(([id, pods]) => podFault(source, id, pods)),
   ];
 }
 
 const leaderless = (cluster: Cluster): readonly string[] =>
   ELECTED.filter((process) => leaderOf(cluster, process) === undefined);
 
-function works({ kernel }: Cluster, pod: Pod): boolean {
+function isPodWorking({ kernel }: Cluster, pod: Pod): boolean {
   const host = kernel.network.hosts.get(pod.spec.nodeName ?? "");
   if (host === undefined || !isPodReady(pod) || pod.metadata.deletionTimestamp !== undefined) return false;
   const hasJustCrashed = pod.status.containerStatuses?.some(
     ({ restartCount, state }) =>
-      restartCount > 1 && kernel.now - (parseTime(state?.running?.startedAt ?? "") ?? 0) < STEADY,
+      restartCount > 1 && kernel.now - (parseTime(state?.running?.startedAt ?? "") ?? 0) < MIN_STABLE_UPTIME,
   );
   return hasJustCrashed !== true && actualOf(actualPods(host).get(hostUid(pod)), pod) === "ready";
 }
 
 /** Pods that were ready in the dump but do not work, by workload. Excludes pods that were replaced or scaled away. */
-function lacking(source: Source): ReadonlyMap<string, readonly Pod[]> {
+function missingPods(source: Source): ReadonlyMap<string, readonly Pod[]> {
   const { cluster } = source;
   const byWorkload = (pods: readonly Pod[]): ReadonlyMap<string, readonly Pod[]> => {
     const groups = new Map<string, readonly Pod[]>();
@@ -77,7 +77,7 @@ function lacking(source: Source): ReadonlyMap<string, readonly Pod[]> {
     }
     return groups;
   };
-  const working = byWorkload(source.pods().filter((pod) => works(cluster, pod)));
+  const working = byWorkload(source.pods().filter((pod) => isPodWorking(cluster, pod)));
   const found = new Map<string, readonly Pod[]>();
   for (const [id, pods] of byWorkload(cluster.machines.restored?.serving ?? [])) {
     const uids = new Set(working.get(id)?.map(({ metadata }) => metadata.uid));
@@ -99,22 +99,22 @@ function podFault(source: Source, id: string, missing: readonly Pod[]): TwinFaul
   const pods = missing.map(({ metadata }) => metadata.name);
   const pod =
     missing.map(({ metadata }) => source.podByUid(metadata.uid)).find((one) => one !== undefined) ??
-    source.pods().find((one) => workloadOf(cluster.recorded, one) === id && !works(cluster, one));
+    source.pods().find((one) => workloadOf(cluster.recorded, one) === id && !isPodWorking(cluster, one));
   if (pod === undefined) return { key: "deleted", id, pods, reasons: [] };
-  const { really, reasons } = troublesOf(source, pod);
-  const standing = standingTroubles(source);
-  const all = standing.length > 0 ? standing : [...really, ...reasons];
+  const { really, reasons } = podProblemsOf(source, pod);
+  const clusterReasons = controlPlaneProblems(source);
+  const all = clusterReasons.length > 0 ? clusterReasons : [...really, ...reasons];
   return { key: all.length > 0 ? "not-running" : "not-listening", id, pods, reasons: all };
 }
 
 function whyNoLeader(source: Source, process: string): readonly Reason[] {
-  const standing = standingTroubles(source);
-  if (standing.length > 0) return standing;
+  const clusterReasons = controlPlaneProblems(source);
+  if (clusterReasons.length > 0) return clusterReasons;
   const host = source.cluster.machines.masters.find(({ powered }) => powered);
   if (host === undefined) return [];
   const container = [...containersOn(host)].findLast(({ config }) => config.name === process);
   const log =
     container && host.disk.read(logPath(container.sandbox.config, process, container.config.attempt));
   if (!(log instanceof LogFile)) return [because("process-down", { host: host.name, process })];
-  return [because("last-words", { text: log.tail(1, LONGEST_LINE).replace(KLOG_HEADER, "").trim() })];
+  return [because("last-words", { text: log.tail(1, MAX_LINE_LENGTH).replace(KLOG_HEADER, "").trim() })];
 }

@@ -8,7 +8,7 @@
 
 import type { FaultName } from "../shared/faults";
 import type { Phrase } from "./phrases";
-import type { Told } from "./tellings";
+import type { CaptionMessage } from "./tellings";
 
 /** A pod's visual state, which determines its shape, glyph and label (see "State encoding" in the design). */
 export type PodLook =
@@ -201,10 +201,10 @@ export interface ReplicaSetView {
 /**
  * The limit that blocks a rollout: `new` (maxSurge, new pods wait), `old` (maxUnavailable, old pods stay) or `both`.
  */
-export type Held = "paused" | "both" | "new" | "old";
+export type RolloutBlocker = "paused" | "both" | "new" | "old";
 
 /** User-configured numbers of a workload, under their API names. */
-export interface Given {
+export interface WorkloadSettings {
   /** How long replicas tolerate a lost node. */
   readonly tolerationSeconds?: number;
   /** Probe interval. */
@@ -237,9 +237,9 @@ export interface WorkloadView {
   readonly minAvailable: number;
   readonly rolling: boolean;
   /** The limit that blocks the rollout, or "". */
-  readonly blockedBy: Held | "";
+  readonly blockedBy: RolloutBlocker | "";
   readonly system: boolean;
-  readonly given?: Given;
+  readonly given?: WorkloadSettings;
 }
 
 /** A Service, Ingress or Gateway. */
@@ -380,7 +380,7 @@ export interface LoopView {
 }
 
 /** A caption for an event and its causes. The page renders the text from key and values. */
-export type CaptionView = Told & {
+export type CaptionView = CaptionMessage & {
   /** Trace id of the event; increases with time. */
   readonly id: number;
   readonly at: number;

@@ -5,7 +5,7 @@ import type { Fact } from "../sim/kernel/trace";
 import type { CaptionView, PodView, VolumeView } from "./types";
 
 /** The pod and node that last used a volume, and the previous node if it moved. */
-interface Home {
+interface LastUse {
   readonly pod: string;
   readonly node: string;
   readonly from: string;
@@ -27,28 +27,28 @@ export const volumesOf = (pod: Pod): readonly string[] => claimKeysOf(pod).map((
 
 /** Builds views of claims and their volumes, placed next to the pod that uses or last used them. */
 export class VolumeViews {
-  readonly #homes = new Map<string, Home>();
+  readonly #lastUses = new Map<string, LastUse>();
   #views: ReadonlyMap<string, VolumeView> = NONE;
   readonly #places = new Map<string, Place>();
   #revision = -1;
 
   /** Records which pod and node use each volume. */
-  hear(fact: Fact): void {
+  observe(fact: Fact): void {
     if (fact.kind !== "object" || !fact.subject.startsWith("pods/")) return;
     const pod = fact.data.next as Pod | undefined;
     const node = pod?.spec.nodeName ?? "";
     if (pod === undefined || node === "" || !hasClaims(pod)) return;
     for (const id of volumesOf(pod)) {
-      const before = this.#homes.get(id);
+      const before = this.#lastUses.get(id);
       const { uid } = pod.metadata;
       if (before?.pod === uid) continue;
       const from = before === undefined || before.node === node ? "" : before.node;
-      this.#homes.set(id, { pod: uid, node, from });
+      this.#lastUses.set(id, { pod: uid, node, from });
     }
   }
 
   /** Adds volume details to a caption: claim names, and whether volumes followed their pod. */
-  told(caption: CaptionView, recorded: Recorded): CaptionView {
+  enrichCaption(caption: CaptionView, recorded: Recorded): CaptionView {
     if (caption.key === "volumes-attached" || caption.key === "volumes-detached") {
       recorded.refresh();
       const claims = caption.values.claims.map(
@@ -56,14 +56,14 @@ export class VolumeViews {
       );
       return { ...caption, values: { ...caption.values, claims } };
     }
-    if (caption.key !== "pods-ready" || this.#homes.size === 0) return caption;
+    if (caption.key !== "pods-ready" || this.#lastUses.size === 0) return caption;
     const { pods, nodes } = caption.values;
-    const brought = [...this.#homes].filter(
+    const brought = [...this.#lastUses].filter(
       ([, { pod, from }]) => from !== "" && caption.about.includes(pod),
     );
     const [[, home] = []] = brought;
     if (home === undefined) return caption;
-    for (const [id, { pod, node }] of brought) this.#homes.set(id, { pod, node, from: "" });
+    for (const [id, { pod, node }] of brought) this.#lastUses.set(id, { pod, node, from: "" });
     const about = [...caption.about, ...brought.map(([id]) => id)];
     return { ...caption, key: "pods-back", values: { pods, nodes, from: home.from }, weight: 2, about };
   }
@@ -75,7 +75,7 @@ export class VolumeViews {
     this.#revision = recorded.revision;
     const users = new Map<string, Pod>();
     for (const pod of recorded.pods.values()) {
-      for (const id of volumesOf(pod)) if (claimsBefore(pod, users.get(id))) users.set(id, pod);
+      for (const id of volumesOf(pod)) if (takesPrecedence(pod, users.get(id))) users.set(id, pod);
     }
     const views = new Map<string, VolumeView>();
     for (const claim of recorded.persistentVolumeClaims.values()) {
@@ -97,7 +97,7 @@ export class VolumeViews {
     const volume = recorded.persistentVolumes.get(spec.volumeName ?? "");
     const view = pods.get(user?.metadata.uid ?? "");
     const wanted = view !== undefined && view.node !== "";
-    const tied = tiedTo(volume);
+    const tied = pinnedNodeOf(volume);
     const attached = volume?.spec.csi === undefined ? undefined : attachedTo(recorded, volume);
     // A disk keeps its position until it is attached to the next pod's node.
     const used = wanted && (attached === undefined || attached === view.node);
@@ -125,21 +125,21 @@ export class VolumeViews {
       ...place,
       pod: view?.uid ?? "",
       tied: tied !== undefined,
-      why: phase === "Bound" ? "" : whyNot(recorded, claim),
+      why: phase === "Bound" ? "" : latestEventMessage(recorded, claim),
       ...(from === undefined ? {} : { from }),
     };
   }
 }
 
 /** Ranks non-terminating pods first, then scheduled ones. */
-function claimsBefore(pod: Pod, other: Pod | undefined): boolean {
+function takesPrecedence(pod: Pod, other: Pod | undefined): boolean {
   const rank = ({ metadata, spec }: Pod): number =>
     (metadata.deletionTimestamp === undefined ? 2 : 0) + (spec.nodeName ? 1 : 0);
   return other === undefined || rank(pod) > rank(other);
 }
 
 /** The single node that a volume is pinned to, if any. */
-function tiedTo(volume: PersistentVolume | undefined): string | undefined {
+function pinnedNodeOf(volume: PersistentVolume | undefined): string | undefined {
   const terms = volume?.spec.nodeAffinity?.required?.nodeSelectorTerms ?? [];
   const [only] = terms.flatMap(({ matchExpressions = [] }) =>
     matchExpressions.filter((e) => e.key === HOSTNAME),
@@ -156,7 +156,7 @@ function attachedTo(recorded: Recorded, volume: PersistentVolume | undefined): s
   return "";
 }
 
-function whyNot(recorded: Recorded, { metadata }: PersistentVolumeClaim): string {
+function latestEventMessage(recorded: Recorded, { metadata }: PersistentVolumeClaim): string {
   let newest: { readonly at: string; readonly message: string } | undefined;
   for (const { involvedObject, lastTimestamp = "", message = "" } of recorded.events.values()) {
     if (involvedObject.uid === metadata.uid && (newest === undefined || lastTimestamp >= newest.at))

@@ -26,7 +26,7 @@ function routedBy({ httpRoutes }: Recorded, namespace: string, gateway: string):
 }
 
 /** Builds views of Ingresses and Gateways, which are drawn like Services. */
-export function wayViews(recorded: Recorded): readonly ServiceView[] {
+export function ingressViews(recorded: Recorded): readonly ServiceView[] {
   const views: ServiceView[] = [];
   for (const ingress of recorded.ingresses.values()) {
     const { namespace, name } = ingress.metadata;

@@ -6,7 +6,7 @@ import type { Source } from "./source";
 import type { ServiceView } from "./types";
 import type { Why } from "./why/reasons";
 
-export const ways = new Late<{
+export const lazyIngress = new Late<{
   readonly views: (recorded: Recorded) => readonly ServiceView[];
-  readonly why: (source: Source, way: ApiObject) => Why;
+  readonly why: (source: Source, object: ApiObject) => Why;
 }>("the views of Ingresses");

@@ -2,7 +2,7 @@ import { compareText } from "../shared/compare";
 import { resolveIntOrPercent } from "../sim/api/objects/meta";
 import { sameTemplate } from "../sim/api/objects/pod-template";
 import type { DaemonSet, Deployment, Job, PodTemplateSpec, ReplicaSet, StatefulSet } from "../sim/api/types";
-import type { Held, PodView, ReplicaSetView, WorkloadView } from "./types";
+import type { RolloutBlocker, PodView, ReplicaSetView, WorkloadView } from "./types";
 
 const REVISION = "deployment.kubernetes.io/revision";
 
@@ -35,7 +35,7 @@ export function deploymentView(
     replicaSets: views,
     ...bounds,
     rolling,
-    blockedBy: rolling ? (heldBy(d, views, bounds) ?? "") : "",
+    blockedBy: rolling ? (rolloutBlockerOf(d, views, bounds) ?? "") : "",
     system: d.metadata.namespace === "kube-system",
   };
 }
@@ -121,11 +121,11 @@ function rollingBounds(d: Deployment, want: number): { maxTotal: number; minAvai
   return { maxTotal: want + surge, minAvailable: Math.max(0, want - unavailable) };
 }
 
-export function heldBy(
+export function rolloutBlockerOf(
   { spec, status }: Deployment,
   sets: readonly ReplicaSetView[],
   bounds: { readonly maxTotal: number; readonly minAvailable: number },
-): Held | undefined {
+): RolloutBlocker | undefined {
   if (spec.paused) return "paused";
   const full = sets.reduce((n, s) => n + s.have, 0) >= bounds.maxTotal;
   const scarce = (status.availableReplicas ?? 0) <= bounds.minAvailable;

@@ -1,7 +1,7 @@
 import type { Recorded } from "../sim/cluster/recorded";
 import { controllerOf } from "../sim/api/objects/meta";
 import type { ReplicaSet } from "../sim/api/types";
-import { givenOf } from "./given";
+import { workloadSettingsOf } from "./given";
 import type { PodView, WorkloadView } from "./types";
 import { bareSetView, daemonSetView, deploymentView, jobView } from "./workload-view";
 import { isProxy } from "./machine-part";
@@ -26,7 +26,7 @@ export function workloadViews(recorded: Recorded, pods: ReadonlyMap<string, PodV
   for (const d of recorded.deployments.values()) {
     const id = `Deployment/${d.metadata.namespace}/${d.metadata.name}`;
     const view = deploymentView(d, setsOf.get(d.metadata.uid) ?? [], podsOf.get(id) ?? []);
-    rows.push({ ...view, given: givenOf(recorded, d, podsOf.get(id)) });
+    rows.push({ ...view, given: workloadSettingsOf(recorded, d, podsOf.get(id)) });
   }
   for (const s of alone) {
     const id = `ReplicaSet/${s.metadata.namespace}/${s.metadata.name}`;
@@ -38,7 +38,7 @@ export function workloadViews(recorded: Recorded, pods: ReadonlyMap<string, PodV
   }
   for (const s of recorded.statefulSets.values()) {
     const view = bareSetView("StatefulSet", s, podsOf.get(idOf("StatefulSet", s)) ?? []);
-    rows.push({ ...view, given: givenOf(recorded, s, podsOf.get(idOf("StatefulSet", s))) });
+    rows.push({ ...view, given: workloadSettingsOf(recorded, s, podsOf.get(idOf("StatefulSet", s))) });
   }
   for (const s of recorded.daemonSets.values()) {
     if (isProxy(s.metadata.namespace, s.spec.template.spec)) continue;

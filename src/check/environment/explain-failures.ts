@@ -1,7 +1,7 @@
 /** Decides which container failures a recorded model gap explains. Every other failure is a finding. */
 import { sourceOf } from "../../scene/source";
 import { whyPod } from "../../scene/why/pod";
-import { unproven } from "../../scene/why/probes";
+import { containersAwaitingLiveness } from "../../scene/why/probes";
 import { workloadOf } from "../../scene/workload-views";
 import { resolvePath } from "../../shared/path";
 import type { Pod } from "../../sim/api/types";
@@ -48,7 +48,7 @@ export function explainFailures(
     const pod = cluster.recorded.pods.get(`${namespace}/${name}`);
     const failsLiveness =
       pod !== undefined &&
-      (unproven(cluster, pod).includes(config.name) || lacksLivenessProgram(recent.latest));
+      (containersAwaitingLiveness(cluster, pod).includes(config.name) || lacksLivenessProgram(recent.latest));
     if (!failsLiveness && !(failed.has(workload) && isFailing(declared, recent, pod))) continue;
     const reason = isBlockedByPolicy(cluster, pod)
       ? undefined

@@ -5,7 +5,7 @@ import { sourceOf, subjectOf } from "../../scene/source";
 import { deadEnds } from "../../scene/why/ingress";
 import { whyService } from "../../scene/why/service";
 import { whyWorkload } from "../../scene/why/workload";
-import { fatalProbe, unproven } from "../../scene/why/probes";
+import { fatalProbe, containersAwaitingLiveness } from "../../scene/why/probes";
 import { workloadOf } from "../../scene/workload-views";
 import { whyPod } from "../../scene/why/pod";
 import { findCondition, isPodReady } from "../../sim/api/objects/meta";
@@ -70,7 +70,9 @@ interface UnprobedContainer {
 const unprobedContainers = (cluster: Cluster, ids: readonly string[]): readonly UnprobedContainer[] =>
   [...cluster.recorded.pods.values()].flatMap((pod) => {
     const id = workloadOf(cluster.recorded, pod);
-    return ids.includes(id) ? unproven(cluster, pod).map((container) => ({ id, pod, container })) : [];
+    return ids.includes(id)
+      ? containersAwaitingLiveness(cluster, pod).map((container) => ({ id, pod, container }))
+      : [];
   });
 
 /** Containers that look healthy between the restarts caused by their liveness probe. */

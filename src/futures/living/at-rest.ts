@@ -1,7 +1,7 @@
 /** Decides whether a scenario can stop early. In doubt it runs to its end. */
 import { isMachinePart } from "../../scene/machine-part";
-import { silenceTimer } from "../../scene/outlook";
-import { standingOf } from "../../scene/standing";
+import { nodeGraceTimer } from "../../scene/outlook";
+import { clusterHealthOf } from "../../scene/standing";
 import { changedAt } from "../../scene/true-time";
 import { isOfSystem } from "../../shared/system-namespace";
 import { controllerOf, isPodReady, isPodTerminal, podCondition } from "../../sim/api/objects/meta";
@@ -38,9 +38,9 @@ export function memoryInUse({ kernel }: Cluster): number {
 export function isSteadyState(cluster: Cluster, deadline: Micros): boolean {
   const { recorded, kernel } = cluster;
   if (kernel.faults.active.length > 0) return false;
-  const health = standingOf(cluster);
+  const health = clusterHealthOf(cluster);
   const hosts = [...kernel.network.hosts.values()];
-  if (hosts.some((host) => silenceTimer(cluster, host, health) !== undefined)) return false;
+  if (hosts.some((host) => nodeGraceTimer(cluster, host, health) !== undefined)) return false;
   return [...recorded.pods.values()].every((pod) => {
     if (isMachinePart(pod) || isPodTerminal(pod)) return true;
     const node = pod.spec.nodeName ?? "";

@@ -1,9 +1,9 @@
 /** Finds the workloads whose pods block a drain. */
 import { isMachinePart } from "../../scene/machine-part";
 import { sourceOf } from "../../scene/source";
-import { works } from "../../scene/standing";
+import { isProcessRunning } from "../../scene/standing";
 import { graceEndsAt } from "../../scene/true-time";
-import { worst } from "../../scene/why/workload";
+import { mostAffectedPod } from "../../scene/why/workload";
 import { workloadOf } from "../../scene/workload-views";
 import { controllerOf, isPodTerminal } from "../../sim/api/objects/meta";
 import type { Pod } from "../../sim/api/types";
@@ -17,7 +17,7 @@ export type DrainLog = Pick<CommandLog, "refusedEvictions"> & { readonly lines: 
 function isInGrace(cluster: Cluster, pod: Pod): boolean {
   const { network, now } = cluster.kernel;
   const host = network.hosts.get(pod.spec.nodeName ?? "");
-  return graceEndsAt(cluster, pod) > now && host !== undefined && works(host, "kubelet");
+  return graceEndsAt(cluster, pod) > now && host !== undefined && isProcessRunning(host, "kubelet");
 }
 
 const workloadsWith = ({ recorded }: Cluster, is: (pod: Pod) => boolean): ReadonlySet<string> =>
@@ -73,7 +73,7 @@ export function drainBlockers(
     const id = workloadOf(cluster.recorded, pod);
     const text = evictionRefusal(cluster, pod, log);
     if (pod.metadata.deletionTimestamp !== undefined) {
-      const reason = source && worst(source, [pod]).reasons[0];
+      const reason = source && mostAffectedPod(source, [pod]).reasons[0];
       if (!isInGrace(cluster, pod))
         found[id] ??= reason === undefined ? [] : [{ key: "why", values: { reason } }];
     } else if (text !== undefined) found[id] = [{ key: "said", values: { text } }];

@@ -1,6 +1,6 @@
 /** Derives a finished scenario's verdict: its most severe finding, and the reasons. */
 import type { Reason, ReasonKey } from "../../scene/why/reasons";
-import { whyWorkload, worst as worstOf } from "../../scene/why/workload";
+import { whyWorkload, mostAffectedPod as worstOf } from "../../scene/why/workload";
 import { sourceOf, subjectOf } from "../../scene/source";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { SECOND, type Micros } from "../../sim/kernel/time";

@@ -1,9 +1,9 @@
 import { actualPods } from "../../scene/actual";
 import { hostUid } from "../../scene/pod-timers";
 import { actualOf } from "../../scene/pod-view";
-import { hasQuorum, isEtcdFull, standingOf } from "../../scene/standing";
+import { hasQuorum, isEtcdFull, clusterHealthOf } from "../../scene/standing";
 import { isMachinePart } from "../../scene/machine-part";
-import { saysUnready } from "../../scene/why/probes";
+import { failsReadinessProbe } from "../../scene/why/probes";
 import { workloadOf } from "../../scene/workload-views";
 import { isPodReady, isPodTerminal } from "../../sim/api/objects/meta";
 import type { Pod } from "../../sim/api/types";
@@ -202,7 +202,7 @@ export class AvailabilityMonitor {
         known.push({ ...sample, from });
       }
     }
-    const health = standingOf(this.#cluster);
+    const health = clusterHealthOf(this.#cluster);
     const is = !hasQuorum(health) || !health.api || isEtcdFull(health);
     if (this.#frozen.at(-1)?.is !== is) this.#frozen.push({ from, is });
   }
@@ -233,7 +233,7 @@ export class AvailabilityMonitor {
       if (count === undefined) counts.set(id, (count = { ...NONE }));
       const host = kernel.network.hosts.get(pod.spec.nodeName ?? "");
       const runs = host !== undefined && actualOf(actualPods(host).get(hostUid(pod)), pod) === "ready";
-      const works = runs && (isPodReady(pod) || !saysUnready(this.#cluster, pod));
+      const works = runs && (isPodReady(pod) || !failsReadinessProbe(this.#cluster, pod));
       if (works) count.ready++;
       count.believed ||= isPodReady(pod) && pod.metadata.deletionTimestamp === undefined;
       if (!endpoints.has(`${pod.metadata.namespace}/${pod.metadata.name}`)) continue;

@@ -1,4 +1,4 @@
 import { lookInside } from "../../scene/inside/inside";
-import { visitor } from "../../scene/inside/visitor";
+import { lazyLookInside } from "../../scene/inside/visitor";
 
-visitor.provide(lookInside);
+lazyLookInside.provide(lookInside);

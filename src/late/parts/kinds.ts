@@ -1,10 +1,10 @@
 /** Simulation and scene code that is only needed for less common kinds. */
-import { Doors, shutOutBy } from "../../scene/doors";
-import { lore } from "../../scene/lore";
-import { wayViews } from "../../scene/way-views";
-import { ways } from "../../scene/ways";
-import { whyWay } from "../../scene/why/ingress";
-import { guardsOf, whatPolicySays, whyShutOut, whyStopped } from "../../scene/why/policy";
+import { FirewallNarrator, policiesBlockingUsers } from "../../scene/doors";
+import { lazyPolicyNarration } from "../../scene/lore";
+import { ingressViews } from "../../scene/way-views";
+import { lazyIngress } from "../../scene/ways";
+import { whyIngressOrGateway } from "../../scene/why/ingress";
+import { guardsOf, explainPolicy, whyShutOut, whyStopped } from "../../scene/why/policy";
 import { lateRules } from "../../sim/api/late-rules";
 import { rulesOfPods } from "../../sim/api/rules/pod/rules";
 import { rules } from "../../sim/api/rules/rules";
@@ -74,5 +74,12 @@ devices.provide({ prepare: prepareDevices, release: releaseDevices });
 startDiskDriver.provide(startDriver);
 portForwarding.provide(forwardPorts);
 lastingVolumes.provide((parts) => new Lasting(parts));
-lore.provide({ Doors, shutOutBy, guardsOf, whatPolicySays, whyShutOut, whyStopped });
-ways.provide({ views: wayViews, why: whyWay });
+lazyPolicyNarration.provide({
+  Doors: FirewallNarrator,
+  shutOutBy: policiesBlockingUsers,
+  guardsOf,
+  whatPolicySays: explainPolicy,
+  whyShutOut,
+  whyStopped,
+});
+lazyIngress.provide({ views: ingressViews, why: whyIngressOrGateway });

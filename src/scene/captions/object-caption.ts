@@ -15,7 +15,7 @@ import type {
 } from "../../sim/api/types";
 import type { ObjectFact } from "../../sim/apiserver/storage/stored-value";
 import type { Fact } from "../../sim/kernel/trace";
-import { say, type Sentence } from "./say";
+import { makeSentence, type Sentence } from "./say";
 import { attachmentChange, claimChange } from "./volume-caption";
 import { isMachinePart } from "../machine-part";
 
@@ -52,15 +52,15 @@ function namespaceChange(prev: ApiObject | undefined, next: ApiObject | undefine
   const name = prev?.metadata.name;
   if (name === undefined) return undefined;
   const about = [`Namespace/${name}`];
-  if (next === undefined) return say("namespace-gone", { name }, 2, about);
+  if (next === undefined) return makeSentence("namespace-gone", { name }, 2, about);
   const isDeleted = !prev?.metadata.deletionTimestamp && next.metadata.deletionTimestamp;
-  return isDeleted ? say("namespace-ending", { name }, 2, about) : undefined;
+  return isDeleted ? makeSentence("namespace-ending", { name }, 2, about) : undefined;
 }
 
 function policyChange(prev: ApiObject | undefined, next: ApiObject | undefined): Sentence | undefined {
   const { namespace, name = "" } = (next ?? prev)?.metadata ?? {};
   if (prev !== undefined && next !== undefined) return undefined;
-  return say(next ? "policy-made" : "policy-gone", { name }, 2, [`${namespace}/${name}`]);
+  return makeSentence(next ? "policy-made" : "policy-gone", { name }, 2, [`${namespace}/${name}`]);
 }
 
 /** `web-6d9c5b7f4-x7k2p` → `web-x7k2p`. */
@@ -74,22 +74,26 @@ function podChange(prev: Pod | undefined, next: Pod | undefined, change: ObjectF
   if (pod === undefined || isMachinePart(pod)) return undefined;
   const pods = [shortPodName(pod)];
   const about = [pod.metadata.uid];
-  if (next === undefined) return say("pods-gone", { pods }, 0, about);
+  if (next === undefined) return makeSentence("pods-gone", { pods }, 0, about);
   if (prev === undefined) {
     const owner = pod.metadata.ownerReferences?.find((o) => o.controller)?.kind ?? "";
-    return say("pods-created", { pods, owner }, 1, about);
+    return makeSentence("pods-created", { pods, owner }, 1, about);
   }
   if (!prev.metadata.deletionTimestamp && next.metadata.deletionTimestamp)
     return deletion(pods, next, change);
-  const because = endedFor(next);
+  const because = kubeletTerminationCause(next);
   const host = next.spec.nodeName ?? "";
   if (because)
-    return endedFor(prev) ? undefined : say("pods-ended", { pods, host, because }, 2, [...about, host]);
+    return kubeletTerminationCause(prev)
+      ? undefined
+      : makeSentence("pods-ended", { pods, host, because }, 2, [...about, host]);
   return placement(pods, prev, next, change) ?? podStatusChange(pods, prev, next, change);
 }
 
 /** The node-level cause for which the kubelet terminated a pod, if any. */
-export function endedFor({ status: { reason, message = "" } }: Pod): "disk" | "shutdown" | undefined {
+export function kubeletTerminationCause({
+  status: { reason, message = "" },
+}: Pod): "disk" | "shutdown" | undefined {
   if (reason === "Terminated") return "shutdown";
   return message.includes("low on resource: ephemeral-storage") ? "disk" : undefined;
 }
@@ -105,11 +109,11 @@ function placement(
   const about = [next.metadata.uid, host];
   if (!prev.spec.nodeName && host !== "")
     return user.startsWith("system:")
-      ? say("pods-placed", { pods, nodes: [host] }, 1, about)
-      : say("pods-bound", { pods, host }, 2, about);
+      ? makeSentence("pods-placed", { pods, nodes: [host] }, 1, about)
+      : makeSentence("pods-bound", { pods, host }, 2, about);
   const { reason = "", message = "" } = next.status;
   const isRejected = message !== prev.status.message && message.startsWith("Pod was rejected");
-  return isRejected ? say("pods-rejected", { pods, host, reason }, 2, about) : undefined;
+  return isRejected ? makeSentence("pods-rejected", { pods, host, reason }, 2, about) : undefined;
 }
 
 function deletion(pods: readonly string[], pod: Pod, { user }: ObjectFact): Sentence | undefined {
@@ -117,24 +121,29 @@ function deletion(pods: readonly string[], pod: Pod, { user }: ObjectFact): Sent
   const host = pod.spec.nodeName ?? "";
   const disruption = findCondition(pod.status.conditions, "DisruptionTarget");
   if (disruption?.reason === "DeletionByTaintManager")
-    return say("pods-evicted", { pods, host, seconds: patience(pod) }, 2, [...about, host]);
-  if (disruption?.reason === "PreemptionByScheduler") return say("pods-preempted", { pods }, 1, about);
+    return makeSentence("pods-evicted", { pods, host, seconds: tolerationSecondsOf(pod) }, 2, [
+      ...about,
+      host,
+    ]);
+  if (disruption?.reason === "PreemptionByScheduler")
+    return makeSentence("pods-preempted", { pods }, 1, about);
   const seconds = pod.metadata.deletionGracePeriodSeconds ?? 0;
-  if (disruption?.reason === "EvictionByEvictionAPI") return say("pods-moved-on", { pods, host }, 1, about);
+  if (disruption?.reason === "EvictionByEvictionAPI")
+    return makeSentence("pods-moved-on", { pods, host }, 1, about);
   const byYou = user === "kubernetes-admin";
   // A controller is cleaning up a pod that is not running.
   if (seconds === 0 && !byYou) return undefined;
-  return say("pods-deleted", { pods, seconds, byYou }, 1, about);
+  return makeSentence("pods-deleted", { pods, seconds, byYou }, 1, about);
 }
 
 /** The time for which a pod tolerates an unreachable node. */
-function patience({ spec }: Pod): number {
+function tolerationSecondsOf({ spec }: Pod): number {
   const toleration = spec.tolerations?.find(({ key }) => key === "node.kubernetes.io/unreachable");
   return toleration?.tolerationSeconds ?? 0;
 }
 
 /** True if all containers exited with 0. */
-const hasEnded = (pod: Pod): boolean => {
+const hasSucceeded = (pod: Pod): boolean => {
   const states = pod.status.containerStatuses ?? [];
   return states.length > 0 && states.every(({ state }) => state?.terminated?.exitCode === 0);
 };
@@ -143,27 +152,27 @@ const restarts = (pod: Pod): number =>
   (pod.status.containerStatuses ?? []).reduce((sum, { restartCount }) => sum + restartCount, 0);
 
 /** Strips the runtimes' nested error prefixes, keeping the final `exec:` cause. */
-export const plainMessage = (message = ""): string => /\bexec: .*$/s.exec(message)?.[0] ?? message;
+export const shortRuntimeMessage = (message = ""): string => /\bexec: .*$/s.exec(message)?.[0] ?? message;
 
 /** The first waiting container, with init containers first. */
-const heldUp = ({ status }: Pod): ContainerStatus | undefined =>
+const blockingContainer = ({ status }: Pod): ContainerStatus | undefined =>
   [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])].find(
     ({ state }) => (state?.waiting?.reason ?? "") !== "" && state?.waiting?.reason !== "PodInitializing",
   );
 
-const waiting = (pod: Pod): string => heldUp(pod)?.state?.waiting?.reason ?? "";
+const waitingReason = (pod: Pod): string => blockingContainer(pod)?.state?.waiting?.reason ?? "";
 
-function waits(pods: readonly string[], pod: Pod): Sentence {
-  const { name, state } = heldUp(pod) ?? {};
+function waitingSentence(pods: readonly string[], pod: Pod): Sentence {
+  const { name, state } = blockingContainer(pod) ?? {};
   const { initContainers = [], containers } = pod.spec;
-  const image = [...initContainers, ...containers].find((one) => one.name === name)?.image ?? "";
-  const reason = waiting(pod);
+  const image = [...initContainers, ...containers].find((container) => container.name === name)?.image ?? "";
+  const reason = waitingReason(pod);
   // The kubelet's back-off message gives the duration, not the cause.
-  const message = /BackOff|Pull/.test(reason) ? "" : plainMessage(state?.waiting?.message);
-  return say("pods-waiting", { pods, reason, image, message }, 1, [pod.metadata.uid]);
+  const message = /BackOff|Pull/.test(reason) ? "" : shortRuntimeMessage(state?.waiting?.message);
+  return makeSentence("pods-waiting", { pods, reason, image, message }, 1, [pod.metadata.uid]);
 }
 
-const isBegun = ({ status }: Pod): boolean => (status.containerStatuses ?? []).length > 0;
+const hasContainerStatuses = ({ status }: Pod): boolean => (status.containerStatuses ?? []).length > 0;
 
 function podStatusChange(
   pods: readonly string[],
@@ -173,20 +182,26 @@ function podStatusChange(
 ): Sentence | undefined {
   const about = [next.metadata.uid];
   const node = next.spec.nodeName ?? "";
-  if (user.startsWith("system:node:") && !isBegun(prev) && isBegun(next) && !next.metadata.deletionTimestamp)
-    return say("pods-found", { pods, nodes: [node] }, 1, about);
+  if (
+    user.startsWith("system:node:") &&
+    !hasContainerStatuses(prev) &&
+    hasContainerStatuses(next) &&
+    !next.metadata.deletionTimestamp
+  )
+    return makeSentence("pods-found", { pods, nodes: [node] }, 1, about);
   if (next.status.phase === "Succeeded" && prev.status.phase !== "Succeeded")
     // A deleted pod that exits cleanly has not completed its work.
-    return next.metadata.deletionTimestamp ? undefined : say("pods-done", { pods }, 1, about);
+    return next.metadata.deletionTimestamp ? undefined : makeSentence("pods-done", { pods }, 1, about);
   if (restarts(next) > restarts(prev))
-    return say("pods-restarted", { pods, times: restarts(next) }, 1, about);
-  if (waiting(next) !== waiting(prev) && /BackOff|Err/.test(waiting(next))) return waits(pods, next);
+    return makeSentence("pods-restarted", { pods, times: restarts(next) }, 1, about);
+  if (waitingReason(next) !== waitingReason(prev) && /BackOff|Err/.test(waitingReason(next)))
+    return waitingSentence(pods, next);
   // Completed containers become unready, which is not a failure.
-  if (isPodReady(prev) === isPodReady(next) || hasEnded(next)) return undefined;
-  if (isPodReady(next)) return say("pods-ready", { pods, nodes: [node] }, 1, about);
+  if (isPodReady(prev) === isPodReady(next) || hasSucceeded(next)) return undefined;
+  if (isPodReady(next)) return makeSentence("pods-ready", { pods, nodes: [node] }, 1, about);
   // Pods on an unreachable node are marked unready; the node's caption covers that.
-  const ownNews = user.startsWith("system:node:") && !next.metadata.deletionTimestamp;
-  return say("pods-unready", { pods }, ownNews ? 1 : 0, about);
+  const isFromKubelet = user.startsWith("system:node:") && !next.metadata.deletionTimestamp;
+  return makeSentence("pods-unready", { pods }, isFromKubelet ? 1 : 0, about);
 }
 
 function nodeChange(prev: Node | undefined, next: Node | undefined): Sentence | undefined {
@@ -194,25 +209,25 @@ function nodeChange(prev: Node | undefined, next: Node | undefined): Sentence | 
   if (node === undefined) return undefined;
   const host = node.metadata.name;
   const about = [host];
-  if (next === undefined) return say("node-deleted", { host }, 2, about);
-  if (prev === undefined) return say("node-registered", { host }, 1, about);
+  if (next === undefined) return makeSentence("node-deleted", { host }, 2, about);
+  if (prev === undefined) return makeSentence("node-registered", { host }, 1, about);
   const before = findCondition(prev.status.conditions, "Ready");
   const after = findCondition(next.status.conditions, "Ready");
   const hasPlegFailed = after?.message?.includes("PLEG") === true && !before?.message?.includes("PLEG");
   if ((before?.status !== after?.status || hasPlegFailed) && after !== undefined) {
-    if (after.status === "True") return say("node-ready", { host }, 2, about);
-    if (after.status === "Unknown") return say("node-silent", { host }, 2, about);
-    return say("node-unready", { host, message: after.message ?? "" }, 2, about);
+    if (after.status === "True") return makeSentence("node-ready", { host }, 2, about);
+    if (after.status === "Unknown") return makeSentence("node-silent", { host }, 2, about);
+    return makeSentence("node-unready", { host, message: after.message ?? "" }, 2, about);
   }
   const on = conditionHolds(next.status.conditions, "DiskPressure");
   if (on !== conditionHolds(prev.status.conditions, "DiskPressure"))
-    return say("disk-pressure", { host, on }, 2, about);
+    return makeSentence("disk-pressure", { host, on }, 2, about);
   const cordoned = next.spec.unschedulable === true;
   if (cordoned !== (prev.spec.unschedulable === true))
-    return say(cordoned ? "node-cordoned" : "node-uncordoned", { host }, 2, about);
+    return makeSentence(cordoned ? "node-cordoned" : "node-uncordoned", { host }, 2, about);
   const noExecute = (n: Node): boolean => (n.spec.taints ?? []).some((t) => t.effect === "NoExecute");
   if (noExecute(next) !== noExecute(prev))
-    return say(noExecute(next) ? "node-tainted" : "node-untainted", { host }, 2, about);
+    return makeSentence(noExecute(next) ? "node-tainted" : "node-untainted", { host }, 2, about);
   return undefined;
 }
 
@@ -221,17 +236,19 @@ function deploymentChange(prev: Deployment | undefined, next: Deployment | undef
   if (deployment === undefined) return undefined;
   const { name, namespace } = deployment.metadata;
   const about = [`Deployment/${namespace}/${name}`];
-  if (next === undefined) return say("deployment-gone", { name }, 1, about);
+  if (next === undefined) return makeSentence("deployment-gone", { name }, 1, about);
   const want = next.spec.replicas ?? 1;
-  if (prev === undefined) return say("deployment-made", { name, want }, 2, about);
+  if (prev === undefined) return makeSentence("deployment-made", { name, want }, 2, about);
   const before = prev.spec.replicas ?? 1;
-  if (before !== want) return say("deployment-scaled", { name, want, before }, 2, about);
+  if (before !== want) return makeSentence("deployment-scaled", { name, want, before }, 2, about);
   const images = imagesOf(next);
-  if (imagesOf(prev) !== images) return say("deployment-image", { name, images }, 2, about);
+  if (imagesOf(prev) !== images) return makeSentence("deployment-image", { name, images }, 2, about);
   // Skip scale-downs: the deletions were just captioned.
   const fewer = (next.status.updatedReplicas ?? 0) < (prev.status.updatedReplicas ?? 0);
   const closed = !fewer && !isRolledOut(prev, prev.status) && isRolledOut(next, next.status);
-  return closed && want > 0 ? say("deployments-done", { names: [name], wants: [want] }, 2, about) : undefined;
+  return closed && want > 0
+    ? makeSentence("deployments-done", { names: [name], wants: [want] }, 2, about)
+    : undefined;
 }
 
 const imagesOf = ({ spec }: Deployment): string =>
@@ -241,9 +258,9 @@ function replicaSetChange(prev: ReplicaSet | undefined, next: ReplicaSet | undef
   if (next === undefined) return undefined;
   const { name, uid } = next.metadata;
   const want = next.spec.replicas ?? 1;
-  if (prev === undefined) return say("replicaset-made", { name, want }, 1, [uid]);
+  if (prev === undefined) return makeSentence("replicaset-made", { name, want }, 1, [uid]);
   const before = prev.spec.replicas ?? 1;
-  return before === want ? undefined : say("replicaset-scaled", { name, want, before }, 1, [uid]);
+  return before === want ? undefined : makeSentence("replicaset-scaled", { name, want, before }, 1, [uid]);
 }
 
 function serviceChange(prev: Service | undefined, next: Service | undefined): Sentence | undefined {
@@ -251,7 +268,7 @@ function serviceChange(prev: Service | undefined, next: Service | undefined): Se
   const address = addressOf(next);
   if (next === undefined || address === "" || addressOf(prev) === address) return undefined;
   const { name, namespace } = next.metadata;
-  return say("service-address", { name, address }, 1, [`${namespace}/${name}`, "cloud"]);
+  return makeSentence("service-address", { name, address }, 1, [`${namespace}/${name}`, "cloud"]);
 }
 
 /** Captions a Service's EndpointSlice gaining its first ready endpoint, or losing its last. */
@@ -265,5 +282,5 @@ function sliceChange(prev: EndpointSlice | undefined, next: EndpointSlice | unde
   if (ready(prev) > 0 === ready(next) > 0) return undefined;
   const about = [service, "users"];
   const weight = namespace === "kube-system" ? 0 : 2;
-  return say(ready(next) > 0 ? "service-served" : "service-empty", { name }, weight, about);
+  return makeSentence(ready(next) > 0 ? "service-served" : "service-empty", { name }, weight, about);
 }

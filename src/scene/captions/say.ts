@@ -1,13 +1,13 @@
 import type { CaptionView } from "../types";
-import type { TellingKey, Tellings } from "../tellings";
+import type { CaptionKey, CaptionMessages } from "../tellings";
 
 /** The content of a caption. Its ID, time and cause come from the fact. */
 export type Sentence = Omit<CaptionView, "id" | "at" | "cause">;
 
 /** `about` lists the IDs of the objects that the caption refers to. */
-export function say<K extends TellingKey>(
+export function makeSentence<K extends CaptionKey>(
   key: K,
-  values: Tellings[K],
+  values: CaptionMessages[K],
   weight: CaptionView["weight"],
   about: readonly string[],
 ): Sentence {

@@ -1,5 +1,5 @@
 import type { ApiObject, PersistentVolumeClaim } from "../../sim/api/types";
-import { say, type Sentence } from "./say";
+import { makeSentence, type Sentence } from "./say";
 
 /** The VolumeAttachment fields that captions use. */
 type Attachment = ApiObject & {
@@ -16,13 +16,13 @@ export function claimChange(
   const { namespace, name } = claim.metadata;
   const claims = [name];
   const about = [`Volume/${namespace}/${name}`];
-  if (next === undefined) return say("claims-gone", { claims }, 1, about);
+  if (next === undefined) return makeSentence("claims-gone", { claims }, 1, about);
   const size = next.spec.resources?.requests?.["storage"] ?? "";
-  if (prev === undefined) return say("claims-made", { claims, size }, 1, about);
+  if (prev === undefined) return makeSentence("claims-made", { claims, size }, 1, about);
   const phase = next.status.phase ?? "";
   if (prev.status.phase === phase) return undefined;
-  if (phase === "Bound") return say("claims-bound", { claims, size }, 1, about);
-  return phase === "Lost" ? say("claims-lost", { claims }, 2, about) : undefined;
+  if (phase === "Bound") return makeSentence("claims-bound", { claims, size }, 1, about);
+  return phase === "Lost" ? makeSentence("claims-lost", { claims }, 2, about) : undefined;
 }
 
 /** `claims` holds the volume's name until its claim is resolved. */
@@ -36,5 +36,7 @@ export function attachmentChange(
   if (attachment === undefined || isAttached(prev) === isAttached(next)) return undefined;
   const { nodeName: host, source } = attachment.spec;
   const claims = [source.persistentVolumeName ?? ""];
-  return say(isAttached(next) ? "volumes-attached" : "volumes-detached", { claims, host }, 1, [host]);
+  return makeSentence(isAttached(next) ? "volumes-attached" : "volumes-detached", { claims, host }, 1, [
+    host,
+  ]);
 }

@@ -1,20 +1,20 @@
 import type { WorkloadView } from "../types";
-import { WAITS, type Closing, type GapPoint, type Series, type Wait } from "./types";
+import { WAIT_REASONS, type ClosedGap, type GapPoint, type Series, type Wait } from "./types";
 
 /** Applies to each list in the log. */
-const MOST_KEPT = 20_000;
+const MAX_ENTRIES = 20_000;
 
 /** Appends to a bounded list. @returns whether its older half was dropped */
 export function append<T>(list: T[], entry: T): boolean {
-  const isFull = list.push(entry) > MOST_KEPT;
-  if (isFull) list.splice(0, MOST_KEPT / 2);
+  const isFull = list.push(entry) > MAX_ENTRIES;
+  if (isFull) list.splice(0, MAX_ENTRIES / 2);
   return isFull;
 }
 
 export type Row = Pick<WorkloadView, "want" | "believedReady">;
 
 /** Counts one workload's replicas, and tracks how long they have differed from the desired state. */
-export class Counter {
+export class ReplicaCounter {
   readonly id: string;
   readonly series: Series = { points: [], about: new Set(), disruptedAt: new Map() };
   /** Keys of the pods that are actually ready, and of those that are waiting. */
@@ -31,7 +31,7 @@ export class Counter {
   }
 
   /** Records the current counts. @returns the gap that this closes, if any */
-  note(at: number): Pick<Closing, "want" | "isFewer" | "gap"> | undefined {
+  note(at: number): Pick<ClosedGap, "want" | "isFewer" | "gap"> | undefined {
     const { want: desired = 0, believedReady: believed = 0 } = this.row ?? {};
     const point = { at, desired, believed, actual: this.ready.size, wait: this.#wait() };
     const last = this.series.points.at(-1);
@@ -42,7 +42,7 @@ export class Counter {
     return this.#follow(point, last?.desired ?? 0);
   }
 
-  #follow({ at, desired, believed, actual }: GapPoint, before: number): ReturnType<Counter["note"]> {
+  #follow({ at, desired, believed, actual }: GapPoint, before: number): ReturnType<ReplicaCounter["note"]> {
     const open = this.#open;
     const isFewer = desired < (open?.before ?? before);
     // A surplus replica keeps the gap open only after a scale-down, since it may run on an isolated machine.
@@ -63,7 +63,10 @@ export class Counter {
   #wait(): Wait | undefined {
     let first: Wait | undefined;
     for (const wait of this.waits.values())
-      if (!first || (wait.key !== first.key && WAITS.indexOf(wait.key) < WAITS.indexOf(first.key)))
+      if (
+        !first ||
+        (wait.key !== first.key && WAIT_REASONS.indexOf(wait.key) < WAIT_REASONS.indexOf(first.key))
+      )
         first = wait;
     return first;
   }

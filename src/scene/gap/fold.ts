@@ -4,10 +4,10 @@ import type { GapPoint, Span } from "./types";
 const NUMBERS = ["desired", "believed", "actual"] as const;
 
 /** Keeps up to `limit` points: the first, and for each time slice the last and each count's extremes. */
-export function foldPoints(points: readonly GapPoint[], most: number): readonly GapPoint[] {
-  if (points.length <= most) return points;
+export function foldPoints(points: readonly GapPoint[], limit: number): readonly GapPoint[] {
+  if (points.length <= limit) return points;
   const from = points[0]?.at ?? 0;
-  const width = ((points.at(-1)?.at ?? 0) - from + 1) / Math.floor((most - 1) / (2 * NUMBERS.length + 1));
+  const width = ((points.at(-1)?.at ?? 0) - from + 1) / Math.floor((limit - 1) / (2 * NUMBERS.length + 1));
   const groups: GapPoint[][] = [];
   for (const point of points) (groups[Math.floor((point.at - from) / width)] ??= []).push(point);
   const kept = new Set([points[0]]);

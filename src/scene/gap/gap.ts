@@ -8,44 +8,44 @@ import { gapLogOf } from "./recorder";
 import { isAtRest, stretchesOf } from "./stretches";
 import type { Curve, GapLog, GapPoint, GapQuery, GapView, RequestRun, Series, Span } from "./types";
 
-const MOST_POINTS = 1400;
-const MOST_ROWS = 60;
-const MOST_RUNS = 200;
+const MAX_POINTS = 1400;
+const MAX_ROWS = 60;
+const MAX_RUNS = 200;
 /** Padding before and after the story, as a fraction of its length. */
 const MARGIN = 0.06;
 const NONE: GapPoint = { at: 0, desired: 0, believed: 0, actual: 0, wait: undefined };
 
-interface Future {
+interface BranchLog {
   readonly log: GapLog;
   readonly end: number;
 }
 
-const isOwn = (id: string): boolean => id.split("/")[1] !== "kube-system";
-const pointsOf = ({ log }: Future, id: string): readonly GapPoint[] => log.series.get(id)?.points ?? [];
+const isUserWorkload = (id: string): boolean => id.split("/")[1] !== "kube-system";
+const pointsOf = ({ log }: BranchLog, id: string): readonly GapPoint[] => log.series.get(id)?.points ?? [];
 const pointAt = (points: readonly GapPoint[], time: number): GapPoint =>
   points.findLast(({ at }) => at <= time) ?? NONE;
 
-export function gapOf(cluster: Cluster, query: GapQuery, other?: Future): GapView {
+export function gapOf(cluster: Cluster, query: GapQuery, other?: BranchLog): GapView {
   const { openedAt, kernel } = cluster;
   const { now } = kernel;
   const own = { log: gapLogOf(cluster), end: now };
-  const futures = other ? [own, other] : [own];
-  const workloads = [...new Set(futures.flatMap(({ log }) => [...log.series.keys()]))].sort(
-    (a, b) => Number(isOwn(b)) - Number(isOwn(a)) || compareText(a, b),
+  const branches = other ? [own, other] : [own];
+  const workloads = [...new Set(branches.flatMap(({ log }) => [...log.series.keys()]))].sort(
+    (a, b) => Number(isUserWorkload(b)) - Number(isUserWorkload(a)) || compareText(a, b),
   );
   const { at: time = now, from = 0, until = 0 } = query;
-  const workload = choose(own, workloads, query);
+  const workload = chooseWorkload(own, workloads, query);
   const series = own.log.series.get(workload);
   const wanted = query.fromRest ? openedBefore(pointsOf(own, workload), from) : causeTime(series, query);
   const known = (series?.isCut && series.points[0]?.at) ?? openedAt;
   const origin = Math.max(known, Math.min(wanted, now));
-  const end = Math.max(...futures.map((one) => one.end));
-  const last = Math.max(until, ...futures.map((one) => lastChange(one, workload)));
+  const end = Math.max(...branches.map((one) => one.end));
+  const last = Math.max(until, ...branches.map((one) => lastChange(one, workload)));
   const length = Math.max(SECOND, (last > origin ? last : end) - origin);
   const span = { from: origin - MARGIN * length, to: origin + (1 + MARGIN) * length };
   // Extend the first point back over the time before the log began.
-  const cut = (future: Future): GapPoint[] => {
-    const points = pointsOf(future, workload);
+  const cut = (branch: BranchLog): GapPoint[] => {
+    const points = pointsOf(branch, workload);
     const first = points[0]?.at === known && span.from <= known ? points[0] : pointAt(points, span.from);
     return [
       { ...first, at: span.from },
@@ -71,14 +71,14 @@ export function gapOf(cluster: Cluster, query: GapQuery, other?: Future): GapVie
 }
 
 /** Prefers the selected workload, then the narrated one, then one that changed, then any. */
-function choose(
-  own: Future,
+function chooseWorkload(
+  own: BranchLog,
   workloads: readonly string[],
   { chosen = [], told = [], from = 0 }: GapQuery,
 ): string {
   const named = (ids: readonly string[], among: readonly string[]): string | undefined =>
     ids.map((id) => among.find((one) => one === id || own.log.series.get(one)?.about.has(id))).find(Boolean);
-  const others = workloads.filter(isOwn);
+  const others = workloads.filter(isUserWorkload);
   const hasChanged = (id: string): boolean => (pointsOf(own, id).at(-1)?.at ?? 0) > from;
   return named(chosen, workloads) ?? named(told, others) ?? others.find(hasChanged) ?? workloads[0] ?? "";
 }
@@ -98,25 +98,30 @@ function causeTime(series: Series | undefined, { from = 0, faults = [] }: GapQue
 }
 
 /** A finished story keeps its width, however long the cluster idles afterwards. */
-function lastChange(future: Future, workload: string): number {
-  const last = pointsOf(future, workload).at(-1) ?? NONE;
-  return isAtRest(last) ? Math.max(last.at, future.log.failed.at(-1)?.to ?? 0) : future.end;
+function lastChange(branch: BranchLog, workload: string): number {
+  const last = pointsOf(branch, workload).at(-1) ?? NONE;
+  return isAtRest(last) ? Math.max(last.at, branch.log.failed.at(-1)?.to ?? 0) : branch.end;
 }
 
-function curveOf({ log, end }: Future, points: readonly GapPoint[], { from, to }: Span, time: number): Curve {
+function curveOf(
+  { log, end }: BranchLog,
+  points: readonly GapPoint[],
+  { from, to }: Span,
+  time: number,
+): Curve {
   const rows = points.filter((point, i) => i === 0 || !hasSameNumbers(point, points[i - 1] ?? NONE));
   const within = (runs: readonly RequestRun[]): RequestRun[] =>
     foldSpans(
       runs.filter((run) => run.to >= from && run.from <= to),
-      (to - from) / MOST_RUNS,
+      (to - from) / MAX_RUNS,
       (a, b) => ({ ...a, to: b.to, last: b.last, count: a.count + b.count }),
     );
   const clip = (run: Span): Span => ({ from: Math.max(from, run.from), to: Math.min(to, run.to) });
   return {
-    points: foldPoints(rows, MOST_POINTS),
-    rows: foldPoints(rows, MOST_ROWS),
+    points: foldPoints(rows, MAX_POINTS),
+    rows: foldPoints(rows, MAX_ROWS),
     changes: rows.length,
-    isFolded: rows.length > MOST_POINTS,
+    isFolded: rows.length > MAX_POINTS,
     end: Math.max(from, Math.min(end, to)),
     current: pointAt(points, Math.max(from, time)),
     asked: within(log.asked).map(clip),

@@ -17,26 +17,26 @@ import { isMachinePart, isProxy } from "../machine-part";
 import { actualOf } from "../pod-view";
 import { daemonSetView, jobView } from "../workload-view";
 import { workloadOf } from "../workload-views";
-import { append, Counter, type Row } from "./counter";
+import { append, ReplicaCounter, type Row } from "./counter";
 import type { GapLog, RequestRun } from "./types";
 import { isNodeReady, waitOf } from "./wait";
 
 /** Requests at most this far apart form one run. */
-const PAUSE = 10 * SECOND;
+const MAX_REQUEST_GAP = 10 * SECOND;
 /** Limits on retained deleted workloads, and on the pods and machines remembered per workload. */
-const MOST_GONE = 100;
-const MOST_ABOUT = 2000;
+const MAX_DELETED_WORKLOADS = 100;
+const MAX_RELATED_IDS = 2000;
 
 class Recorder implements KernelObserver {
   readonly log: GapLog = { series: new Map(), closings: [], asked: [], failed: [] };
   readonly #cluster: Cluster;
-  readonly #counters = new Map<string, Counter>();
+  readonly #counters = new Map<string, ReplicaCounter>();
   readonly #gone = new Set<string>();
   /** By the key of a pod. */
-  readonly #countedBy = new Map<string, Counter>();
+  readonly #countedBy = new Map<string, ReplicaCounter>();
   readonly #dirtyMembers = new Set<Host>();
   readonly #dirtyPods = new Set<string>();
-  readonly #dirtyCounters = new Set<Counter>();
+  readonly #dirtyCounters = new Set<ReplicaCounter>();
   #isDirty = true;
   #closings = 0;
 
@@ -123,7 +123,7 @@ class Recorder implements KernelObserver {
             controllerOf(pod)?.name === (next ?? prev)?.metadata.name ||
             workloadOf(this.#cluster.recorded, pod) === id,
         );
-      const counter = known ?? (row && new Counter(id));
+      const counter = known ?? (row && new ReplicaCounter(id));
       if (!counter) return;
       counter.row = row;
       counter.isRolling = next !== undefined && isRolling?.(next) === true;
@@ -139,8 +139,8 @@ class Recorder implements KernelObserver {
     this.#isDirty = true;
   }
 
-  #touchAll(isMeant: (pod: Pod) => boolean): void {
-    for (const pod of this.#cluster.recorded.pods.values()) if (isMeant(pod)) this.#touch(objectKey(pod));
+  #touchAll(matches: (pod: Pod) => boolean): void {
+    for (const pod of this.#cluster.recorded.pods.values()) if (matches(pod)) this.#touch(objectKey(pod));
   }
 
   #count(key: string): void {
@@ -164,10 +164,10 @@ class Recorder implements KernelObserver {
     if (wait) counter.waits.set(key, wait);
     if ((wasReady && !counter.ready.has(key)) || wait?.key === "toleration" || wait?.key === "node")
       counter.series.disruptedAt.set(nodeName, kernel.now);
-    trim(counter.series.about.add(uid).add(nodeName), MOST_ABOUT);
+    trim(counter.series.about.add(uid).add(nodeName), MAX_RELATED_IDS);
   }
 
-  #note(counter: Counter): void {
+  #note(counter: ReplicaCounter): void {
     const { now: at, trace } = this.#cluster.kernel;
     const closed = counter.note(at);
     if (closed)
@@ -179,14 +179,14 @@ class Recorder implements KernelObserver {
         fact: trace.lastFact,
       });
     if (counter.row) this.#gone.delete(counter.id);
-    else trim(this.#gone.add(counter.id), MOST_GONE, this.#counters, this.log.series);
+    else trim(this.#gone.add(counter.id), MAX_DELETED_WORKLOADS, this.#counters, this.log.series);
   }
 }
 
 /** Drops the oldest keys, also from these maps. */
-function trim(keys: Set<string>, most: number, ...maps: readonly Map<string, unknown>[]): void {
+function trim(keys: Set<string>, limit: number, ...maps: readonly Map<string, unknown>[]): void {
   for (const key of keys) {
-    if (keys.size <= most) return;
+    if (keys.size <= limit) return;
     for (const one of [keys, ...maps]) one.delete(key);
   }
 }
@@ -210,7 +210,7 @@ function isBehind({ spec: { updateStrategy } }: StatefulSet | DaemonSet, updated
 
 function extend(runs: RequestRun[], sent: number, number: number): void {
   const run = runs.at(-1);
-  if (run === undefined || sent > run.to + PAUSE) {
+  if (run === undefined || sent > run.to + MAX_REQUEST_GAP) {
     append(runs, { from: sent, to: sent, first: number, last: number, count: 1 });
     return;
   }

@@ -1,7 +1,7 @@
 import type { GapPoint, Stretch } from "./types";
 
 /** Only the longest stretches are labelled. */
-const MOST_STRETCHES = 24;
+const MAX_STRETCHES = 24;
 
 function reasonOf({ desired, believed, actual, wait }: GapPoint): Stretch["key"] | undefined {
   if (believed > actual) return "unnoticed";
@@ -33,7 +33,7 @@ export function stretchesOf(points: readonly GapPoint[], end: number): Stretch[]
   }
   return all
     .sort((a, b) => b.to - b.from - (a.to - a.from))
-    .slice(0, MOST_STRETCHES)
+    .slice(0, MAX_STRETCHES)
     .sort((a, b) => a.from - b.from);
 }
 

@@ -1,7 +1,7 @@
 /** Desired, believed and actual replicas over time. All times are virtual microseconds. */
 
 /** In priority order: if a workload's pods wait for several reasons, the first is reported. */
-export const WAITS = [
+export const WAIT_REASONS = [
   "unschedulable",
   "image",
   "backOff",
@@ -15,7 +15,7 @@ export const WAITS = [
 ] as const;
 
 export interface Wait {
-  readonly key: (typeof WAITS)[number];
+  readonly key: (typeof WAIT_REASONS)[number];
   /** The duration of a toleration. */
   readonly seconds?: number;
 }
@@ -38,7 +38,7 @@ export interface Convergence {
   readonly isAgain: boolean;
 }
 
-export interface Closing {
+export interface ClosedGap {
   /** A sequence number. */
   readonly number: number;
   readonly workload: string;
@@ -78,7 +78,7 @@ export interface Series {
 export interface GapLog {
   /** By the id of the ledger's row. */
   readonly series: Map<string, Series>;
-  readonly closings: Closing[];
+  readonly closings: ClosedGap[];
   readonly asked: RequestRun[];
   readonly failed: RequestRun[];
 }

@@ -22,7 +22,7 @@ export interface RequestBrief {
 }
 
 /** The reason why a request failed or is waiting. */
-export type Hindrance =
+export type RequestBlocker =
   | "stranger"
   | "forbidden"
   | "busy"
@@ -47,7 +47,7 @@ export interface RequestView extends RequestBrief {
   readonly grant: Grant | undefined;
   /** Names of the fields that admission has set, then of those that got defaults. */
   readonly added: readonly string[];
-  readonly hindrance: Hindrance | undefined;
+  readonly hindrance: RequestBlocker | undefined;
   readonly plugin: string;
   readonly message: string;
   /** The source of the response, or the result of the write. */

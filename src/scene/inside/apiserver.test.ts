@@ -5,7 +5,7 @@ import { Rng } from "../../sim/kernel/rng";
 import { SECOND } from "../../sim/kernel/time";
 import { doSomething } from "../../sim/testing/swarm/deeds";
 import { World } from "../../sim/testing/world";
-import { refusalOf } from "../refusals";
+import { rejectionCaption } from "../refusals";
 import { lookInside } from "./inside";
 import { requestView } from "./request-view";
 
@@ -60,7 +60,7 @@ it("shows each request at the gate where it has stopped", () => {
   world.do({ type: "http", id: "bad", request: { method: "POST", path, body: {} } });
   world.run(SECOND);
   const { trace } = world.cluster.kernel;
-  const told = trace.factsAfter(0).flatMap((fact) => refusalOf(trace, fact) ?? []);
+  const told = trace.factsAfter(0).flatMap((fact) => rejectionCaption(trace, fact) ?? []);
   const how = told.map(
     ({ id, at }) => lookInside(world.cluster, { component: "etcd", behind: { fact: id, at } })?.picture,
   );

@@ -4,12 +4,12 @@ import type { Round } from "../../sim/kernel/round";
 import { MS } from "../../sim/kernel/time";
 import type { ApiserverPicture } from "./apiserver-types";
 import type { Reader } from "./reader";
-import { isOperators, isRead, requestBrief, requestView } from "./request-view";
+import { isOperatorRequest, isRead, requestBrief, requestView } from "./request-view";
 
 /** A client's read-modify-write finishes within this time. */
-const PREPARING = 200 * MS;
+const READ_BEFORE_WRITE_WINDOW = 200 * MS;
 
-const isChore = ({ info }: RequestRound): boolean =>
+const isHousekeeping = ({ info }: RequestRound): boolean =>
   /^(?:events|leases)$|reviews$/.test(info.resource) || info.subresource === "token";
 
 const isDenied = ({ answer }: RequestRound): boolean => answer?.status === 401 || answer?.status === 403;
@@ -20,21 +20,26 @@ const isDiscovery = ({ info }: RequestRound): boolean =>
 
 function matters(round: Round): boolean {
   if (!(round instanceof RequestRound)) return false;
-  if (isOperators(round)) return !isDiscovery(round) || isDenied(round);
+  if (isOperatorRequest(round)) return !isDiscovery(round) || isDenied(round);
   const changedNothing = round.answer !== undefined && round.answer.status < 400 && !round.stored;
-  return !isChore(round) && !changedNothing && (!isRead(round) || isDenied(round));
+  return !isHousekeeping(round) && !changedNothing && (!isRead(round) || isDenied(round));
 }
 
 const isOperatorsWrite = (round: Round): boolean =>
-  round instanceof RequestRound && isOperators(round) && !isRead(round);
+  round instanceof RequestRound && isOperatorRequest(round) && !isRead(round);
 
 /** A read that only prepares a write, or may yet turn out to. */
 function isAside(round: Round): boolean {
   if (!(round instanceof RequestRound) || !isRead(round)) return false;
-  if (!isOperators(round)) return true;
+  if (!isOperatorRequest(round)) return true;
   const { client, process, info } = round;
   if (process.kernel.rounds?.trail?.rounds.some(isOperatorsWrite)) return true;
-  return client.alive && info.verb === "get" && !isDenied(round) && process.now - round.at < PREPARING;
+  return (
+    client.alive &&
+    info.verb === "get" &&
+    !isDenied(round) &&
+    process.now - round.at < READ_BEFORE_WRITE_WINDOW
+  );
 }
 
 export const apiserverReader: Reader<ApiserverPicture> = {
@@ -43,8 +48,10 @@ export const apiserverReader: Reader<ApiserverPicture> = {
   picture: ({ cluster: { openedAt }, round, rounds, time }) => ({
     kind: "apiserver",
     request: round instanceof RequestRound ? requestView(round, time, openedAt) : undefined,
-    requests: rounds.flatMap((one) =>
-      one instanceof RequestRound && (one === round || matters(one)) ? requestBrief(one, time, openedAt) : [],
+    requests: rounds.flatMap((candidate) =>
+      candidate instanceof RequestRound && (candidate === round || matters(candidate))
+        ? requestBrief(candidate, time, openedAt)
+        : [],
     ),
   }),
 };

@@ -9,7 +9,7 @@ export interface FieldView {
   readonly was?: string;
 }
 
-export interface CopyView {
+export interface CachedObjectView {
   readonly kind: string;
   readonly name: string;
   /** Undefined if the object is not in the cache. */
@@ -25,7 +25,7 @@ export interface MemberView {
 }
 
 /** A group of similar requests in one round. */
-export interface ActView {
+export interface RequestGroupView {
   /** `POST /pods`. */
   readonly line: string;
   readonly count: number;
@@ -42,7 +42,7 @@ export interface SyncView {
     | { readonly kind: string; readonly name: string; readonly type: "added" | "changed" | "deleted" }
     | undefined;
   readonly queue: { readonly waiting: number; readonly retries: number } | undefined;
-  readonly copies: readonly CopyView[];
+  readonly copies: readonly CachedObjectView[];
   readonly revision: number;
   readonly members: readonly MemberView[];
   readonly memberCount: number | undefined;
@@ -56,7 +56,7 @@ export interface SyncView {
   readonly silence: { readonly age: number; readonly limit: number } | undefined;
   /** The number of requests beyond those retained. */
   readonly unlisted: number;
-  readonly acts: readonly ActView[];
+  readonly acts: readonly RequestGroupView[];
   /** In microseconds. */
   readonly retryAfter: number | undefined;
 }

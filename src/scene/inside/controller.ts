@@ -5,8 +5,8 @@ import { CLOUD_CONTROLLERS } from "../../sim/cloud/cloud-controller-manager";
 import { CONTROLLERS } from "../../sim/controllers/table";
 import type { Round } from "../../sim/kernel/round";
 import type { ControllerPicture } from "./controller-types";
-import type { Reader, Visit } from "./reader";
-import { actsOf, briefOf, nameOf, syncView } from "./sync-view";
+import type { Reader, ReaderContext } from "./reader";
+import { requestGroupsOf, briefOf, nameOf, syncView } from "./sync-view";
 
 const CLOUD = "cloud-controller-manager";
 
@@ -16,13 +16,13 @@ function matters(round: Round): boolean {
   const { compared, silence, addresses, loop } = round;
   if (silence) return true;
   if (loop === "endpoints-controller" && addresses?.want === addresses?.have) return false;
-  const writes = actsOf(round, Infinity).filter(({ line }) => !line.startsWith("GET"));
+  const writes = requestGroupsOf(round, Infinity).filter(({ line }) => !line.startsWith("GET"));
   if (compared?.action === "nothing") return false;
   return writes.some(({ line }) => !line.endsWith("/status"));
 }
 
 /** Loops whose work is only a side effect of another controller's. */
-const ASIDE: ReadonlySet<string> = new Set([
+const SECONDARY_LOOPS: ReadonlySet<string> = new Set([
   "endpoints-controller",
   "root-ca-certificate-publisher-controller",
   "cloud-node-lifecycle-controller",
@@ -31,7 +31,16 @@ const ASIDE: ReadonlySet<string> = new Set([
 const loops = (name: string): readonly string[] =>
   name === CLOUD ? CLOUD_CONTROLLERS : CONTROLLERS.map((entry) => entry.name);
 
-function picture({ cluster, host, name, process, loop, time, round, rounds }: Visit): ControllerPicture {
+function picture({
+  cluster,
+  host,
+  name,
+  process,
+  loop,
+  time,
+  round,
+  rounds,
+}: ReaderContext): ControllerPicture {
   const log = cluster.kernel.rounds;
   const id = `${host}/${name}`;
   const busy = new Set<string>();
@@ -64,7 +73,7 @@ export const controllerReader: Reader<ControllerPicture> = {
   matters,
   // A slice with an unchanged number of ready addresses does not affect routing.
   isAside: (round) =>
-    ASIDE.has(round.loop) ||
+    SECONDARY_LOOPS.has(round.loop) ||
     (round instanceof SyncRound &&
       round.addresses !== undefined &&
       round.addresses.want === round.addresses.have),

@@ -6,17 +6,22 @@ import { valueText } from "../../sim/etcdctl/print";
 import { toYaml } from "../../sim/kubectl/print/yaml";
 import type { KeysView } from "./etcd-types";
 
-const MOST = { children: 200, letters: 20_000 };
+const LIMITS = { children: 200, letters: 20_000 };
 
 /** `managedFields` would fill the panel. The revision belongs to the key, not to its value. */
-const shown = (name: string, value: unknown): unknown =>
+const omitHiddenFields = (name: string, value: unknown): unknown =>
   name === "managedFields" || name === "resourceVersion" ? undefined : value;
 
 function valueOf({ key, value }: KeyValue): KeysView["value"] {
   const isObject = value instanceof StoredValue;
   const isEncrypted = isObject && value.seal !== "";
-  const text = isObject && !isEncrypted ? toYaml(JSON.parse(valueText(value), shown)) : valueText(value);
-  return { key, isEncrypted, text: text.length > MOST.letters ? `${text.slice(0, MOST.letters)}…` : text };
+  const text =
+    isObject && !isEncrypted ? toYaml(JSON.parse(valueText(value), omitHiddenFields)) : valueText(value);
+  return {
+    key,
+    isEncrypted,
+    text: text.length > LIMITS.letters ? `${text.slice(0, LIMITS.letters)}…` : text,
+  };
 }
 
 /** @param path a key, or a folder with its slash */
@@ -29,13 +34,13 @@ export function keysView(member: EtcdView, path: string): KeysView {
   }
   // Center the window on the selected key, so that selecting the last one pages forward.
   const chosen = [...counts.keys()].indexOf(path.slice(folder.length));
-  const from = Math.max(0, Math.min(counts.size - MOST.children, chosen - MOST.children / 2));
+  const from = Math.max(0, Math.min(counts.size - LIMITS.children, chosen - LIMITS.children / 2));
   const entry = member.get(path);
   return {
     total: member.keys,
     revision: member.revision,
     folder,
-    children: [...counts].slice(from, from + MOST.children).map(([name, keys]) => ({ name, keys })),
+    children: [...counts].slice(from, from + LIMITS.children).map(([name, keys]) => ({ name, keys })),
     childCount: counts.size,
     value: entry && valueOf(entry),
   };

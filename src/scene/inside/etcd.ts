@@ -11,12 +11,12 @@ import type { Host } from "../../sim/kernel/host";
 import type { Round } from "../../sim/kernel/round";
 import { keysView } from "./etcd-keys";
 import type { EntryBrief, EntryView, EtcdPicture, MemberView } from "./etcd-types";
-import type { Reader, Visit } from "./reader";
+import type { Reader, ReaderContext } from "./reader";
 import { nameOf } from "./sync-view";
 
-const EARLIER = 3;
-const LISTED = 64;
-const CHORES = /^\/registry\/(?:events|leases|masterleases)\/|^compact_rev_key$/;
+const PRECEDING_ENTRIES = 3;
+const MAX_LISTED = 64;
+const HOUSEKEEPING_KEYS = /^\/registry\/(?:events|leases|masterleases)\/|^compact_rev_key$/;
 
 const opOf = (round: Round | undefined): Op | undefined =>
   round instanceof EntryRound && round.body.method === "txn" ? round.body.success[0] : undefined;
@@ -28,7 +28,7 @@ function valueOf(round: Round): StoredValue | undefined {
 
 function matters(round: Round): round is EntryRound {
   const op = opOf(round);
-  return op !== undefined && !CHORES.test(op.key);
+  return op !== undefined && !HOUSEKEEPING_KEYS.test(op.key);
 }
 
 const appendedBy = ({ appended }: EntryRound, time: number): EntryRound["appended"] =>
@@ -50,7 +50,11 @@ function briefOf(round: EntryRound, time: number): EntryBrief {
 /** A machine and its etcd member, if that is running and the present is shown. */
 type Member = readonly [host: Host, live: EtcdView | undefined];
 
-function copyOf(round: EntryRound, [{ name }, live]: Member, time: number): EntryView["copies"][number] {
+function replicationStateOf(
+  round: EntryRound,
+  [{ name }, live]: Member,
+  time: number,
+): EntryView["copies"][number] {
   const appended = appendedBy(round, time);
   if (!appended) return "missing";
   const { index, term } = appended.entry;
@@ -72,7 +76,11 @@ function stateOf(round: EntryRound, members: readonly Member[], time: number): E
   return time - round.at < REQUEST_TIMEOUT ? "waiting" : "late";
 }
 
-function copiesAtQuorum(round: EntryRound, members: readonly Member[], voters: number): EntryView["copies"] {
+function replicationAtQuorum(
+  round: EntryRound,
+  members: readonly Member[],
+  voters: number,
+): EntryView["copies"] {
   const quorum = new Map(
     [...round.storedAt].toSorted((a, b) => a[1] - b[1]).slice(0, Math.floor(voters / 2) + 1),
   );
@@ -90,8 +98,8 @@ function entryView(round: EntryRound, members: readonly Member[], time: number):
     ...briefOf(round, time),
     leader,
     voters,
-    copies: members.map((member) => copyOf(round, member, time)),
-    copiesAtQuorum: state === "committed" ? copiesAtQuorum(round, members, voters) : undefined,
+    copies: members.map((member) => replicationStateOf(round, member, time)),
+    copiesAtQuorum: state === "committed" ? replicationAtQuorum(round, members, voters) : undefined,
     state,
     revision:
       at(round.reply, "value.succeeded") === true ? Number(at(round.reply, "value.revision")) : undefined,
@@ -103,26 +111,26 @@ function roleOf([{ processes, powered }, live]: Member): MemberView["role"] {
   return live?.role ?? (powered ? "stopped" : "no-power");
 }
 
-function picture({ cluster: { kernel }, process, detail, time, round, rounds }: Visit): EtcdPicture {
+function picture({ cluster: { kernel }, process, detail, time, round, rounds }: ReaderContext): EtcdPicture {
   const isNow = time >= kernel.now;
   const members = [...kernel.network.hosts.values()]
     .filter(({ kind }) => kind === "master")
     .map((host): Member => [host, isNow ? memberOf(host) : undefined]);
   const listed = rounds.filter(matters);
-  const indexOf = (one: EntryRound): number => appendedBy(one, time)?.entry.index ?? Infinity;
+  const indexOf = (entry: EntryRound): number => appendedBy(entry, time)?.entry.index ?? Infinity;
   const upTo = (last: EntryRound): EntryRound[] => {
-    const before = listed.filter((one) => one.at <= last.at && indexOf(one) < indexOf(last));
-    return [...before.slice(-EARLIER).toSorted((a, b) => indexOf(a) - indexOf(b)), last];
+    const before = listed.filter((entry) => entry.at <= last.at && indexOf(entry) < indexOf(last));
+    return [...before.slice(-PRECEDING_ENTRIES).toSorted((a, b) => indexOf(a) - indexOf(b)), last];
   };
   const newest = round instanceof EntryRound ? round : listed.at(-1);
   const open = process && memberOf(process.host);
   return {
     kind: "etcd",
     members: members.map((member) => ({ host: member[0].name, role: isNow ? roleOf(member) : undefined })),
-    entries: newest ? upTo(newest).map((one) => entryView(one, members, time)) : [],
+    entries: newest ? upTo(newest).map((entry) => entryView(entry, members, time)) : [],
     rounds: listed
-      .filter((one, place) => one === round || place >= listed.length - LISTED)
-      .map((one) => briefOf(one, time)),
+      .filter((entry, place) => entry === round || place >= listed.length - MAX_LISTED)
+      .map((entry) => briefOf(entry, time)),
     keys: open && keysView(open, detail || (opOf(round)?.key ?? "/registry/")),
   };
 }

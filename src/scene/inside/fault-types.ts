@@ -1,7 +1,7 @@
 import type { FaultName } from "../../shared/faults";
 
 /** Faults that affect a running component. Frozen ones have a backlog instead; powered-off ones show nothing. */
-export type FeltFault =
+export type ComponentFault =
   | Exclude<FaultName, "process-frozen" | "machine-frozen" | "zone-outage">
   | "slow-disk"
   | "slow-link"

@@ -6,15 +6,15 @@ import { memberOf } from "../../sim/cluster/member-of";
 import type { Host } from "../../sim/kernel/host";
 import type { Message } from "../../sim/kernel/message";
 import { messageView } from "../message-view";
-import type { Backlog, FeltFault } from "./fault-types";
+import type { Backlog, ComponentFault } from "./fault-types";
 
 /** The process on the same machine that each component depends on. */
-const PARTNERS: Readonly<Record<string, string>> = {
+const LOCAL_DEPENDENCIES: Readonly<Record<string, string>> = {
   kubelet: "containerd",
   containerd: "kubelet",
   "kube-apiserver": "etcd",
 };
-const LISTED = 3;
+const MAX_LISTED = 3;
 
 /** A message's label without its specifics: `MODIFIED pods`, `PUT leases`, `append`. */
 function kindOf(message: Message): string {
@@ -25,7 +25,7 @@ function kindOf(message: Message): string {
 
 /** The backlog of the component if it is frozen, otherwise of its frozen dependency. */
 export function backlogOf({ recorded }: Cluster, host: Host, component: string): Backlog | undefined {
-  const process = [component, PARTNERS[component] ?? ""]
+  const process = [component, LOCAL_DEPENDENCIES[component] ?? ""]
     .map((name) => host.processes.get(name))
     .find((one) => one?.frozen);
   if (!process?.freezer) return undefined;
@@ -35,8 +35,8 @@ export function backlogOf({ recorded }: Cluster, host: Host, component: string):
   for (const kind of unread.toSorted((a, b) => Number(a.quiet) - Number(b.quiet)).map(kindOf))
     counts.set(kind, (counts.get(kind) ?? 0) + 1);
   const all = [...counts].map(([label, count]) => ({ label, count }));
-  const most = all
-    .slice(LISTED)
+  const mostFrequent = all
+    .slice(MAX_LISTED)
     .toSorted((a, b) => b.count - a.count)
     .slice(0, 1);
   const member = process.name === "etcd" ? memberOf(host) : undefined;
@@ -45,13 +45,13 @@ export function backlogOf({ recorded }: Cluster, host: Host, component: string):
     isMachine: host.frozen,
     since: process.freezer.since,
     unread: unread.length,
-    kinds: [...all.slice(0, LISTED), ...most],
+    kinds: [...all.slice(0, MAX_LISTED), ...mostFrequent],
     revisionsBehind: member ? recorded.revision - member.revision : 0,
   };
 }
 
 /** @param name of the process whose rounds are shown */
-export function faultsFeltBy(host: Host, name: string): FeltFault[] {
+export function faultsAffecting(host: Host, name: string): ComponentFault[] {
   const { faults, network } = host.kernel;
   const here = (fault: FaultName): boolean =>
     faults.active.some((one) => one.fault === fault && one.target === host.name);
@@ -62,7 +62,7 @@ export function faultsFeltBy(host: Host, name: string): FeltFault[] {
     2 * links.filter((link) => link?.[what]).length > links.length;
   const isKubelet = name === "kubelet";
   const stores = name === "etcd" || name === "kube-apiserver";
-  const felt: readonly (FeltFault | false)[] = [
+  const affecting: readonly (ComponentFault | false)[] = [
     isKubelet && here("shutdown") && "shutdown",
     isKubelet && here("disk-full") && "disk-full",
     isKubelet && anywhere("registry-outage") && "registry-outage",
@@ -73,5 +73,5 @@ export function faultsFeltBy(host: Host, name: string): FeltFault[] {
     mostly("delay") && "slow-link",
     mostly("lossPpm") && "lossy-link",
   ];
-  return felt.filter((one) => one !== false);
+  return affecting.filter((one) => one !== false);
 }

@@ -9,9 +9,9 @@ import { World } from "../../sim/testing/world";
 import { lookInside } from "./inside";
 
 /** Leases and Events are written outside the loops, and no controller registers CSI drivers. */
-const BESIDE = /\/(?:leases|events|csidrivers|csinodes)(?:\/|$)/;
+const WRITES_WITHOUT_ROUND = /\/(?:leases|events|csidrivers|csinodes)(?:\/|$)/;
 
-function lived(seed: number, rounds: boolean) {
+function simulate(seed: number, rounds: boolean) {
   const world = new World({ seed, traffic: 2 }, { rounds });
   const { cluster } = world;
   const log = cluster.kernel.rounds;
@@ -22,7 +22,8 @@ function lived(seed: number, rounds: boolean) {
     log.call = (request, quiet) => {
       const made = call(request, quiet);
       if (made && made.round.id > 0) noted.add(request);
-      const isWrite = textIn(request, "method") !== "GET" && !BESIDE.test(textIn(request, "path"));
+      const isWrite =
+        textIn(request, "method") !== "GET" && !WRITES_WITHOUT_ROUND.test(textIn(request, "path"));
       if (
         isWrite &&
         /"user-agent":"[^"]*controller-manager/.test(
@@ -58,8 +59,8 @@ function lived(seed: number, rounds: boolean) {
 it.each([1, 2, 3])(
   "inspection does not change random run %i, and every controller write has a round",
   (seed) => {
-    const visited = lived(seed, true);
-    expect(visited.hash).toBe(lived(seed, false).hash);
+    const visited = simulate(seed, true);
+    expect(visited.hash).toBe(simulate(seed, false).hash);
     expect(visited.writes.length).toBeGreaterThan(0);
     expect(visited.unnoted).toEqual([]);
   },

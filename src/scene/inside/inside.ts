@@ -6,15 +6,15 @@ import type { Host } from "../../sim/kernel/host";
 import type { Round } from "../../sim/kernel/round";
 import { KEPT, type Ring, type RoundLog } from "../../sim/kernel/round-log";
 import { leaderOf } from "../path";
-import { backlogOf, faultsFeltBy } from "./faults";
+import { backlogOf, faultsAffecting } from "./faults";
 import { headOf } from "./reader";
-import { matters, readerOf, READERS } from "./readers";
-import { staleCopyOf } from "./stale-copy";
-import { isPeoples, preferring, roundsOfAction, stopsAmong, trailOf } from "./trail";
+import { isSignificantRound, readerOf, READERS } from "./readers";
+import { staleCacheOf } from "./stale-copy";
+import { isUserNamespaceRound, preferring, roundsOfAction, stopsAmong, trailOf } from "./trail";
 import type { InsideQuery, InsideView, TrailStop } from "./types";
 
 /** containerd's work is recorded in its kubelet's rounds. */
-const workerOf = (component: Component): string => (component === "containerd" ? "kubelet" : component);
+const roundOwnerOf = (component: Component): string => (component === "containerd" ? "kubelet" : component);
 
 /** A filter for rounds; undefined fields match any value. */
 interface Scope {
@@ -44,7 +44,9 @@ const originOf = (round: Round): Round =>
 /** The round that caused a fact. For a user action, the first round that it triggered. */
 const roundBehind = ({ behind, trail }: RoundLog, fact: number): Round | undefined =>
   behind.get(fact) ??
-  [...behind.values(), ...(trail?.rounds ?? [])].find((round) => round.cause === fact && matters(round));
+  [...behind.values(), ...(trail?.rounds ?? [])].find(
+    (round) => round.cause === fact && isSignificantRound(round),
+  );
 
 function roundById(log: RoundLog, scope: Scope, id: number): Round | undefined {
   const isIt = (round: Round): boolean => round.id === id;
@@ -54,7 +56,7 @@ function roundById(log: RoundLog, scope: Scope, id: number): Round | undefined {
 }
 
 /** Prefers a round of the last action, then the newest that did work, and only then a quiet one. */
-function usualRound(
+function defaultRound(
   log: RoundLog,
   scope: Scope,
   time: number,
@@ -76,7 +78,7 @@ function usualRound(
   if (since > 0 && stops.length === 0) return undefined;
   return (
     preferring(stops, (round) => round.loop === firstLoop).at(-1) ??
-    preferring(preferring(known, matters), isPeoples).at(-1)
+    preferring(preferring(known, isSignificantRound), isUserNamespaceRound).at(-1)
   );
 }
 
@@ -90,7 +92,7 @@ function earlierActionRound(
   const log = kernel.rounds;
   if (!log || !scope.since) return undefined;
   for (let age = 1; (log.trails[age]?.at ?? -1) >= scope.since; age++) {
-    const round = usualRound(log, scope, time, roundsOfAction(kernel, age).rounds, firstLoop);
+    const round = defaultRound(log, scope, time, roundsOfAction(kernel, age).rounds, firstLoop);
     if (round) return round;
   }
   return undefined;
@@ -108,18 +110,18 @@ const stopAt = ({ process: { name, host }, loop, id }: Round): TrailStop[] =>
   isComponent(name) ? [{ component: name, host: host.name, loop, round: id }] : [];
 
 /** Resolves a query's caption to its round, and drops an unknown loop. */
-function resolved(log: RoundLog, asked: InsideQuery): InsideQuery {
-  const told = asked.behind && roundBehind(log, asked.behind.fact);
-  const [origin] = told ? stopAt(originOf(told)) : [];
-  if (origin) return { ...asked, ...origin };
-  const { component: name, loop = "" } = asked;
+function resolveQuery(log: RoundLog, input: InsideQuery): InsideQuery {
+  const captionRound = input.behind && roundBehind(log, input.behind.fact);
+  const [origin] = captionRound ? stopAt(originOf(captionRound)) : [];
+  if (origin) return { ...input, ...origin };
+  const { component: name, loop = "" } = input;
   const loops = READERS[COMPONENTS[name]].loops?.(name);
   const isKnown = loops && (loops.includes(loop) || ringsIn(log, { name, host: undefined, loop }).length > 0);
-  return isKnown ? asked : { ...asked, loop: undefined };
+  return isKnown ? input : { ...input, loop: undefined };
 }
 
 /** Given that no round was found, true if it may have been evicted from the log. */
-function isForgotten(log: RoundLog, { round, behind, since }: InsideQuery, scope: Scope): boolean {
+function wasEvicted(log: RoundLog, { round, behind, since }: InsideQuery, scope: Scope): boolean {
   if (round !== undefined) return true;
   if (!behind) return !since && ringsIn(log, scope).some(({ forgottenAt }) => forgottenAt >= 0);
   const [oldest = 0] = log.behind.keys();
@@ -135,20 +137,20 @@ function faultsOf(
   return {
     isFrozen: hangs || frozen,
     backlog: host && backlogOf(cluster, host, component),
-    faults: host?.powered ? faultsFeltBy(host, workerOf(component)) : [],
+    faults: host?.powered ? faultsAffecting(host, roundOwnerOf(component)) : [],
   };
 }
 
 /** @returns null if rounds are not recorded */
-export function lookInside(cluster: Cluster, asked: InsideQuery, isUnsettled = false): InsideView | null {
+export function lookInside(cluster: Cluster, input: InsideQuery, isUnsettled = false): InsideView | null {
   const { kernel, recorded } = cluster;
   const log = kernel.rounds;
   if (!log) return null;
   recorded.refresh();
-  const query = resolved(log, asked);
+  const query = resolveQuery(log, input);
   const { component, detail = "" } = query;
   const reader = READERS[COMPONENTS[component]];
-  const name = workerOf(component);
+  const name = roundOwnerOf(component);
   log.watched = name;
   const time = Math.min(query.at ?? Infinity, kernel.now);
   const isPast = time < kernel.now;
@@ -158,12 +160,12 @@ export function lookInside(cluster: Cluster, asked: InsideQuery, isUnsettled = f
   const ofAction = roundsOfAction(kernel);
   const firstLoop = reader.firstLoop?.(name);
   // Never substitute another round for that of a caption.
-  const usual = (): Round | undefined =>
+  const findDefault = (): Round | undefined =>
     query.behind
       ? undefined
-      : (usualRound(log, scope, time, ofAction.rounds, firstLoop) ??
+      : (defaultRound(log, scope, time, ofAction.rounds, firstLoop) ??
         earlierActionRound(cluster, scope, time, firstLoop));
-  const round = query.round === undefined ? usual() : roundById(log, scope, query.round);
+  const round = query.round === undefined ? findDefault() : roundById(log, scope, query.round);
   log.shown = round;
   const host = chosen ?? round?.process.host.name ?? anyHost(cluster, name);
   const loop = round?.loop ?? query.loop ?? firstLoop ?? "";
@@ -181,10 +183,10 @@ export function lookInside(cluster: Cluster, asked: InsideQuery, isUnsettled = f
     isPast,
     leader,
     round: round && headOf(round),
-    isForgotten: !round && isForgotten(log, query, shown),
+    isForgotten: !round && wasEvicted(log, query, shown),
     ...faultsOf(cluster, machine, component),
     quietRounds: process?.quietRounds ?? 0,
-    stale: process && staleCopyOf(cluster, process),
+    stale: process && staleCacheOf(cluster, process),
     picture: reader.picture({ cluster, host, name, process, loop, detail, time, round, rounds }),
     trail: trail?.stops.flatMap(stopAt) ?? [],
     trailState: trail?.state ?? "over",

@@ -30,7 +30,7 @@ const RESTART: readonly StepId[] = ["backoff", "image", "container", "probes"];
 const ORDER: readonly StepId[] = ["admit", "hook", "signal", "teardown", "volumes", "sandbox", ...RESTART];
 
 /** The steps that are certain to run. */
-function expected(round: PodRound, notes: Notes): readonly StepId[] {
+function expectedSteps(round: PodRound, notes: Notes): readonly StepId[] {
   const why = reasonOf(round);
   if (why === "bound" || why === "static") return START;
   if (why === "refuse") return ["admit"];
@@ -40,12 +40,12 @@ function expected(round: PodRound, notes: Notes): readonly StepId[] {
 }
 
 /** Among each container's latest note, the one that blocks the pod. */
-function decisive(notes: Notes): PodNote | undefined {
+function blockingNote(notes: Notes): PodNote | undefined {
   const newest = [...new Map(notes.map((note) => [note.container, note])).values()];
   return newest.find(({ state }) => state !== "done") ?? notes.at(-1);
 }
 
-function whatOf(id: StepId, pod: Pod, container: string | undefined): string {
+function stepSubject(id: StepId, pod: Pod, container: string | undefined): string {
   const { volumes = [], containers } = pod.spec;
   if (id === "volumes")
     return volumes.map(({ name }) => name.replace(/^(kube-api-access)-.*/, "$1")).join(", ");
@@ -65,7 +65,7 @@ function outcomeOf(id: StepId, { pod }: PodRound, notes: Notes): Partial<PodNote
   if (id === "admit") return { state: "failed", reason: status?.reason, message: status?.message };
   if (id === "probes")
     return conditionHolds(status?.conditions, "ContainersReady") ? { state: "done" } : undefined;
-  const note = decisive(notes.filter(({ step }) => step === id));
+  const note = blockingNote(notes.filter(({ step }) => step === id));
   // A restarted kubelet may find an existing sandbox.
   if (id === "sandbox" && !note && lastOf(notes, "seen")?.runtime?.sandboxes[0]?.state === "READY")
     return { state: "done" };
@@ -79,19 +79,19 @@ function outcomeOf(id: StepId, { pod }: PodRound, notes: Notes): Partial<PodNote
 }
 
 /** The runtime or network step, if it keeps the round from starting. */
-function hindrance(notes: Notes): StepId[] {
+function unmetPrerequisites(notes: Notes): StepId[] {
   const last = notes.findLast(({ step }) => step === "runtime" || step === "network" || step === "volumes");
   return last?.state === "waiting" && (last.step === "runtime" || last.step === "network") ? [last.step] : [];
 }
 
 export function stepsOf(round: PodRound, notes: Notes, time: number, isOpen: boolean): StepView[] {
-  const sure = expected(round, notes);
+  const sure = expectedSteps(round, notes);
   // An aborted start may still add notes to the round that stops the pod.
   const isOwn = (id: StepId): boolean =>
     id !== "volumes" && (round.why !== "stop" || id === "hook" || id === "signal");
   const ids = ORDER.filter((id) => sure.includes(id) || (isOwn(id) && notes.some(({ step }) => step === id)));
   let isHeld = false;
-  return [...(isOpen ? hindrance(notes) : []), ...ids].map((id) => {
+  return [...(isOpen ? unmetPrerequisites(notes) : []), ...ids].map((id) => {
     const {
       state: noted = "waiting",
       container,
@@ -106,7 +106,7 @@ export function stepsOf(round: PodRound, notes: Notes, time: number, isOpen: boo
       state,
       reason,
       message,
-      what: whatOf(id, round.pod, container),
+      what: stepSubject(id, round.pod, container),
       hasWaited: notes.some(
         (one) => one.step === id && one.container === container && one.state === "waiting",
       ),
@@ -115,7 +115,7 @@ export function stepsOf(round: PodRound, notes: Notes, time: number, isOpen: boo
   });
 }
 
-function wordOf(status: PodStatus): string {
+function statusLabel(status: PodStatus): string {
   const reasons = (status.containerStatuses ?? []).flatMap(
     ({ state }) => state?.waiting?.reason ?? state?.terminated?.reason ?? [],
   );
@@ -123,11 +123,12 @@ function wordOf(status: PodStatus): string {
 }
 
 export function reportOf({ pod, why }: PodRound, notes: Notes, isOpen: boolean): PodSyncView["report"] {
-  const answer = notes.findLast(({ step, state }) => step === "report" && state !== "waiting");
-  const status = lastOf(notes, "status")?.status ?? answer?.status ?? pod.status ?? {};
-  const told = { status: wordOf(status), isReady: conditionHolds(status.conditions, "Ready") };
-  if (lastOf(notes, "delete")) return { ...told, state: "deleted" };
-  if (answer?.reason === "NotFound" || (why === "stop" && isStatic(pod))) return { ...told, state: "gone" };
-  if (answer?.state === "failed") return { ...told, state: "failed" };
-  return { ...told, state: answer?.status === status ? "done" : isOpen ? "waiting" : "ahead" };
+  const response = notes.findLast(({ step, state }) => step === "report" && state !== "waiting");
+  const status = lastOf(notes, "status")?.status ?? response?.status ?? pod.status ?? {};
+  const summary = { status: statusLabel(status), isReady: conditionHolds(status.conditions, "Ready") };
+  if (lastOf(notes, "delete")) return { ...summary, state: "deleted" };
+  if (response?.reason === "NotFound" || (why === "stop" && isStatic(pod)))
+    return { ...summary, state: "gone" };
+  if (response?.state === "failed") return { ...summary, state: "failed" };
+  return { ...summary, state: response?.status === status ? "done" : isOpen ? "waiting" : "ahead" };
 }

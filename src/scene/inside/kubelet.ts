@@ -14,7 +14,7 @@ import { shortPodName } from "../pod-name";
 import { kubeletOf } from "../pod-timers";
 import { containersOf, lastOf, reasonOf, reportOf, stepsOf } from "./kubelet-steps";
 import type { KubeletPicture, PodLine, PodSyncView, SandboxView } from "./kubelet-types";
-import type { Reader, Visit } from "./reader";
+import type { Reader, ReaderContext } from "./reader";
 
 const STATES = { RUNNING: "running", EXITED: "exited", CREATED: "missing", UNKNOWN: "missing" } as const;
 
@@ -35,7 +35,7 @@ function sandboxOf(
   };
 }
 
-function syncOf(round: PodRound, { cluster, time, process }: Visit): PodSyncView {
+function syncOf(round: PodRound, { cluster, time, process }: ReaderContext): PodSyncView {
   const {
     pod,
     exited,
@@ -54,7 +54,7 @@ function syncOf(round: PodRound, { cluster, time, process }: Visit): PodSyncView
       ? Math.min(100, Math.floor((100 * (time - pull.start)) / (pull.end - pull.start)))
       : 0);
   const probes = isLive ? kubeletOf(cluster, pod)?.pod(uid)?.probes : undefined;
-  const complaint = probes?.find((probe) => probe.complaint !== "")?.complaint ?? "";
+  const probeError = probes?.find((probe) => probe.complaint !== "")?.complaint ?? "";
   const now = runtime?.pods().find((one) => one.uid === uid) ?? lastOf(notes, "seen")?.runtime;
   return {
     uid,
@@ -66,7 +66,7 @@ function syncOf(round: PodRound, { cluster, time, process }: Visit): PodSyncView
         lastOf(notes, "status")?.status?.message ??
         ""),
     steps: stepsOf(round, notes, time, isOpen).map((step) =>
-      step.id === "probes" ? { ...step, message: complaint } : step,
+      step.id === "probes" ? { ...step, message: probeError } : step,
     ),
     before: sandboxOf(pod, host, notes[0]?.runtime),
     after: sandboxOf(pod, host, now, lastOf(notes, "image")?.container, percent),
@@ -74,10 +74,10 @@ function syncOf(round: PodRound, { cluster, time, process }: Visit): PodSyncView
   };
 }
 
-const peoplesFirst = (a: PodLine, b: PodLine): number =>
+const userPodsFirst = (a: PodLine, b: PodLine): number =>
   Number(a.isSystem) - Number(b.isSystem) || compareText(a.name, b.name);
 
-function picture(visit: Visit): KubeletPicture {
+function picture(visit: ReaderContext): KubeletPicture {
   const {
     cluster: { kernel },
     process,
@@ -109,14 +109,14 @@ function picture(visit: Visit): KubeletPicture {
           metadata.uid !== sync?.uid && !metadata.deletionTimestamp && !isOver(status),
       )
       .map(({ metadata }) => line(metadata.uid, metadata))
-      .toSorted(peoplesFirst),
+      .toSorted(userPodsFirst),
     running: [...(host?.powered ? shimsOf(host).sandboxes.values() : [])]
       .filter(({ config }) => config.podUid !== sync?.uid)
       .map(({ id, config }) => ({
         ...line(config.podUid, config),
         containers: alive.filter(({ sandbox }) => sandbox.id === id).length,
       }))
-      .toSorted(peoplesFirst),
+      .toSorted(userPodsFirst),
     isRuntimeDown: host?.powered === true && !host.processes.has("containerd"),
     lease:
       age === undefined

@@ -10,9 +10,9 @@ import { RuleTable } from "../../sim/node/kube-proxy/rule-table";
 import type { ServicePortInfo } from "../../sim/node/kube-proxy/service-ports";
 import { shortPodName } from "../pod-name";
 import type { ProxyPicture, RequestView, RulesView, RuleView, TargetState } from "./proxy-types";
-import type { Reader, Visit } from "./reader";
+import type { Reader, ReaderContext } from "./reader";
 
-const MOST_RULES = 4;
+const MAX_RULES = 4;
 
 const isLocal = (port: ServicePortInfo): boolean =>
   port.nodePort > 0 ? port.externalLocal : port.internalLocal;
@@ -62,7 +62,7 @@ function rulesOf(port: ServicePortInfo, host: Host, time: number, isLit: (ip: st
     ...all.filter((one) => one.isDead),
     ...all,
   ]);
-  const shown = new Set([...first].slice(0, all.length > MOST_RULES ? MOST_RULES - 1 : MOST_RULES));
+  const shown = new Set([...first].slice(0, all.length > MAX_RULES ? MAX_RULES - 1 : MAX_RULES));
   return {
     address: port.nodePort > 0 ? `${host.ip}:${port.nodePort}` : `${port.clusterIps[0]}:${port.port}`,
     port: port.port,
@@ -103,10 +103,10 @@ function matters(round: Round): boolean {
 type PickPort = (ports: readonly ServicePortInfo[]) => ServicePortInfo | undefined;
 
 /** Returns a round's view, its version of the port, and a predicate for the rules to highlight. */
-function read(
+function readRound(
   round: Round | undefined,
   pick: PickPort,
-  { host, time }: Visit,
+  { host, time }: ReaderContext,
 ): [ProxyPicture["round"], ServicePortInfo | undefined, (ip: string) => boolean] {
   if (round instanceof RequestRound) {
     const request = requestOf(round, time);
@@ -128,13 +128,14 @@ const choicesOf = (table: RuleTable | undefined): string[] =>
         .flatMap((key) => table.portsOf(key).map(({ port }, index) => (index === 0 ? key : `${key}:${port}`)))
     : [];
 
-const isPeoples = (key: string): boolean => key !== "default/kubernetes" && !key.startsWith("kube-system/");
+const isUserService = (key: string): boolean =>
+  key !== "default/kubernetes" && !key.startsWith("kube-system/");
 
 function subjectOf(round: Round | undefined): string | undefined {
   return round instanceof RequestRound ? `${round.subject}:${round.port?.port}` : round?.subject;
 }
 
-function picture(visit: Visit): ProxyPicture {
+function picture(visit: ReaderContext): ProxyPicture {
   const {
     cluster: { kernel, recorded },
     time,
@@ -143,15 +144,16 @@ function picture(visit: Visit): ProxyPicture {
   const host = kernel.network.hosts.get(visit.host);
   const table = host && !isPast ? RuleTable.of(host) : undefined;
   const services = choicesOf(table);
-  const asked = visit.detail || (subjectOf(visit.round) ?? services.find(isPeoples) ?? services[0] ?? "");
-  const [key = "", number] = asked.split(":");
+  const requested =
+    visit.detail || (subjectOf(visit.round) ?? services.find(isUserService) ?? services[0] ?? "");
+  const [key = "", number] = requested.split(":");
   const [namespace = "", service = ""] = key.split("/");
   const pick: PickPort = (ports) => ports.find(({ port }) => port === Number(number ?? port));
   const live = pick(table?.portsOf(key) ?? []);
   const own = visit.rounds
     .filter((one) => one.subject === key && (one === visit.round || matters(one)))
     .filter((one) => !(one instanceof RequestRound) || !live || one.port?.port === live.port);
-  const [round, port, isLit] = read(
+  const [round, port, isLit] = readRound(
     own.find((one) => one === visit.round) ?? (visit.round && own.at(-1)),
     pick,
     visit,
@@ -160,7 +162,7 @@ function picture(visit: Visit): ProxyPicture {
   return {
     kind: "proxy",
     services,
-    chosen: services.includes(asked) ? asked : key,
+    chosen: services.includes(requested) ? requested : key,
     namespace,
     service,
     round,

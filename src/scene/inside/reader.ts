@@ -4,7 +4,7 @@ import type { Process } from "../../sim/kernel/process";
 import type { Round } from "../../sim/kernel/round";
 import type { RoundHead } from "./round-types";
 
-export interface Visit {
+export interface ReaderContext {
   readonly cluster: Cluster;
   readonly host: string;
   /** The name of the process that owns the rounds. */
@@ -32,7 +32,7 @@ export interface Reader<Picture> {
   readonly loops?: (name: string) => readonly string[];
   /** All machines take part in each round. */
   readonly isShared?: boolean;
-  readonly picture: (visit: Visit) => Picture;
+  readonly picture: (visit: ReaderContext) => Picture;
 }
 
 export function headOf({ id, at, subject, endedAt, process }: Round): RoundHead {

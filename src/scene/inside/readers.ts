@@ -22,4 +22,4 @@ export const READERS: Readonly<Record<PictureKind, Reader<InsidePicture>>> = {
 export const readerOf = ({ process: { name } }: Round): Reader<InsidePicture> | undefined =>
   isComponent(name) ? READERS[COMPONENTS[name]] : undefined;
 
-export const matters = (round: Round): boolean => readerOf(round)?.matters(round) === true;
+export const isSignificantRound = (round: Round): boolean => readerOf(round)?.matters(round) === true;

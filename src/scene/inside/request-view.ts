@@ -3,7 +3,7 @@ import { at, isRecord, listIn, textIn } from "../../shared/record";
 import type { Gate, RequestRound } from "../../sim/apiserver/request-round";
 import { installerOf } from "../../sim/cluster/install";
 import { shortPodName } from "../pod-name";
-import type { GateView, Hindrance, RequestBrief, RequestView } from "./apiserver-types";
+import type { GateView, RequestBlocker, RequestBrief, RequestView } from "./apiserver-types";
 
 const GATES: readonly Gate[] = [
   "authentication",
@@ -18,9 +18,9 @@ const READS: ReadonlySet<string> = new Set(["get", "list", "watch", "head"]);
 const MALFORMED: ReadonlySet<number> = new Set([400, 405, 406, 413, 415, 422]);
 
 export const isRead = ({ info }: RequestRound): boolean => READS.has(info.verb);
-export const isOperators = ({ client }: RequestRound): boolean => client.host.kind === "workstation";
+export const isOperatorRequest = ({ client }: RequestRound): boolean => client.host.kind === "workstation";
 
-type Stop = readonly [gate: Gate, why: Hindrance, plugin?: string];
+type Stop = readonly [gate: Gate, why: RequestBlocker, plugin?: string];
 
 const atPlugin = (gate: Gate, plugin: string): Stop => [
   gate,
@@ -29,7 +29,7 @@ const atPlugin = (gate: Gate, plugin: string): Stop => [
 ];
 
 /** True if the request's last call went to etcd and has no successful response. */
-function lacksEtcd({ calls }: RequestRound, time: number): boolean {
+function isBlockedByEtcd({ calls }: RequestRound, time: number): boolean {
   const last = calls.findLast((call) => call.at <= time);
   if (!last || !/^(?:txn|range|lease)/.test(textIn(last.request, "method"))) return false;
   return (last.answeredAt ?? Infinity) > time || at(last.answer, "value.ok") !== true;
@@ -52,28 +52,31 @@ function refusalOf(round: RequestRound, status: number, message: string): Stop {
   if (status === 429 && message.startsWith("storage is")) return ["storage", "etcd"];
   if (status === 404) return ["storage", "missing"];
   if (status === 409) return ["storage", message.includes("already exists") ? "exists" : "conflict"];
-  return ["storage", lacksEtcd(round, round.process.now) ? "etcd" : "other"];
+  return ["storage", isBlockedByEtcd(round, round.process.now) ? "etcd" : "other"];
 }
 
-const answerAt = ({ answer, endedAt = Infinity }: RequestRound, time: number): RequestRound["answer"] =>
-  endedAt <= time ? answer : undefined;
+const responseAt = (
+  { answer: response, endedAt = Infinity }: RequestRound,
+  time: number,
+): RequestRound["answer"] => (endedAt <= time ? response : undefined);
 
 const hasDied = ({ endedAt, process }: RequestRound, time: number): boolean =>
   endedAt === undefined && !process.alive && time >= process.now;
 
 /** Returns undefined if the request succeeded. */
 function stopOf(round: RequestRound, time: number): Stop | undefined {
-  const answer = answerAt(round, time);
-  if (answer) return answer.status < 400 ? undefined : refusalOf(round, answer.status, answer.message);
+  const response = responseAt(round, time);
+  if (response)
+    return response.status < 400 ? undefined : refusalOf(round, response.status, response.message);
   const last = round.steps.findLast((step) => step.at <= time);
   if (!last) return ["authorization", "busy"];
   if (last.plugin !== "") return atPlugin(last.gate, last.plugin);
-  return ["storage", lacksEtcd(round, time) ? "etcd" : "other"];
+  return ["storage", isBlockedByEtcd(round, time) ? "etcd" : "other"];
 }
 
 function gatesOf(round: RequestRound, time: number): GateView[] {
   const [stop] = stopOf(round, time) ?? [];
-  const isOver = answerAt(round, time) !== undefined || hasDied(round, time);
+  const isOver = responseAt(round, time) !== undefined || hasDied(round, time);
   const isAdmitted = round.steps.some(({ gate }) => gate === "mutation");
   const met: Partial<Record<Gate, boolean>> = {
     mutation: isAdmitted,
@@ -89,13 +92,13 @@ function gatesOf(round: RequestRound, time: number): GateView[] {
 }
 
 /** Names of the fields that are new or different. */
-function fieldsSet(before: unknown, after: unknown, name = ""): string[] {
+function changedFields(before: unknown, after: unknown, name = ""): string[] {
   if (before === after || after === undefined || name === "managedFields" || name === "status") return [];
   if (isRecord(before) && isRecord(after))
-    return Object.keys(after).flatMap((key) => fieldsSet(before[key], after[key], key));
+    return Object.keys(after).flatMap((key) => changedFields(before[key], after[key], key));
   const [old, next] = [listIn(before), listIn(after)];
   if (!Array.isArray(after) || old.length !== next.length) return [name];
-  return next.flatMap((item, index) => fieldsSet(old[index], item, name));
+  return next.flatMap((item, index) => changedFields(old[index], item, name));
 }
 
 function storageOf(round: RequestRound): RequestView["storage"] {
@@ -110,7 +113,7 @@ function storageOf(round: RequestRound): RequestView["storage"] {
 /** Until the stage opens, the workstation's requests are those of the installation. */
 function clientOf(round: RequestRound, openedAt: number): string {
   const { client, caller, request } = round;
-  if (isOperators(round)) return round.at < openedAt ? installerOf(at(request, "body")) : "";
+  if (isOperatorRequest(round)) return round.at < openedAt ? installerOf(at(request, "body")) : "";
   return caller?.loop.endsWith("-controller") ? caller.loop : client.name;
 }
 
@@ -124,14 +127,14 @@ export function requestBrief(round: RequestRound, time: number, openedAt: number
     resource: info.isResource ? [info.resource, info.subresource].filter(Boolean).join("/") : info.path,
     name: shortPodName(info.name || ((stored ?? sent)?.metadata.name ?? "")),
     gates: gatesOf(round, time),
-    status: answerAt(round, time)?.status,
+    status: responseAt(round, time)?.status,
   };
 }
 
 export function requestView(round: RequestRound, time: number, openedAt: number): RequestView {
   const { sender, user, proof, grant, sent, defaulted, mutated, watchers, calls, info } = round;
   const [, hindrance, plugin = ""] = stopOf(round, time) ?? [];
-  const answer = answerAt(round, time);
+  const response = responseAt(round, time);
   return {
     ...requestBrief(round, time, openedAt),
     isRead: isRead(round),
@@ -139,13 +142,15 @@ export function requestView(round: RequestRound, time: number, openedAt: number)
     user: (user ?? sender)?.name ?? "",
     proof,
     grant,
-    added: [...new Set([...fieldsSet(defaulted, mutated), ...fieldsSet(sent ?? defaulted, defaulted)])],
+    added: [
+      ...new Set([...changedFields(defaulted, mutated), ...changedFields(sent ?? defaulted, defaulted)]),
+    ],
     hindrance: hasDied(round, time) ? "died" : hindrance,
     plugin,
-    message: hindrance && answer ? answer.message.slice(0, 600) : "",
+    message: hindrance && response ? response.message.slice(0, 600) : "",
     storage: storageOf(round),
     revision: Number(at(calls.at(-1)?.answer, "value.value.revision") ?? 0),
-    items: info.verb === "list" ? answer?.items : undefined,
+    items: info.verb === "list" ? response?.items : undefined,
     watchers: [...watchers].map(([name, count]) => (count > 1 ? `${name} ×${count}` : name)),
     watcherCount: [...watchers.values()].reduce((sum, count) => sum + count, 0),
   };

@@ -9,7 +9,7 @@ export interface RoundHead {
 }
 
 /** A component's informer cache is missing writes that etcd has. */
-export interface StaleCopy {
+export interface StaleCache {
   /** The time of the oldest missed write. */
   readonly since: number;
   readonly missed: number;

@@ -5,12 +5,12 @@ import { toleratesAny } from "../../sim/api/objects/taints";
 import type { Decision } from "../../sim/scheduler/decision";
 import type { QueuedKeys } from "../../sim/scheduler/queue/scheduling-queue";
 import { schedulingQueues, SchedulingRound, type DroppedNode } from "../../sim/scheduler/scheduling-round";
-import type { Reader, Visit } from "./reader";
+import type { Reader, ReaderContext } from "./reader";
 import type { AttemptView, DroppedRow, QueueName, QueuesView, SchedulerPicture } from "./scheduler-types";
 import { nameOf } from "./sync-view";
 
 /** More rows do not fit on a projector. */
-const ROWS = 5;
+const MAX_ROWS = 5;
 
 function queuesView(queued: QueuedKeys): QueuesView {
   const of = (name: QueueName): QueuesView[QueueName] => ({
@@ -30,7 +30,7 @@ function shortOf({ rejection: { reasons }, allocatable, ...node }: DroppedNode):
 const freeIn = ({ short }: DroppedRow): number => (short ? short.all - short.used : 0);
 
 /** Joins the rows that have the same key. */
-function joined(rows: readonly DroppedRow[], keyOf: (row: DroppedRow) => string): DroppedRow[] {
+function mergeRows(rows: readonly DroppedRow[], keyOf: (row: DroppedRow) => string): DroppedRow[] {
   const found = new Map<string, DroppedRow>();
   for (const row of rows) {
     const known = found.get(keyOf(row));
@@ -44,7 +44,7 @@ function joined(rows: readonly DroppedRow[], keyOf: (row: DroppedRow) => string)
 const byName = (a: { readonly name: string }, b: { readonly name: string }): number =>
   a.name.length - b.name.length || (a.name < b.name ? -1 : 1);
 
-function droppedRows({ dropped, others, pod, process }: SchedulingRound, room: number): DroppedRow[] {
+function droppedRows({ dropped, others, pod, process }: SchedulingRound, maxRows: number): DroppedRow[] {
   const rows = dropped.toSorted(byName).map((node): DroppedRow => {
     const { name, hardTaints, rejection } = node;
     const { plugin, reasons } = rejection;
@@ -58,17 +58,17 @@ function droppedRows({ dropped, others, pod, process }: SchedulingRound, room: n
     const { plugin, reasons } = others.rejection;
     rows.push({ name: "", count: others.count, areMasters: false, plugin, reason: reasons.join(", ") });
   }
-  const apart = joined(rows, ({ reason, areMasters, name }) => (areMasters ? reason : name));
-  return (apart.length <= room ? apart : joined(rows, ({ reason }) => reason))
+  const apart = mergeRows(rows, ({ reason, areMasters, name }) => (areMasters ? reason : name));
+  return (apart.length <= maxRows ? apart : mergeRows(rows, ({ reason }) => reason))
     .toSorted((a, b) => Number(a.areMasters) - Number(b.areMasters))
-    .slice(0, room);
+    .slice(0, maxRows);
 }
 
 function scoresOf(
   { nodes, plugins }: Decision,
-  most: number,
+  limit: number,
 ): Pick<AttemptView, "plugins" | "feasible" | "decisive"> {
-  const best = nodes.filter(({ failed }) => failed === undefined).slice(0, most);
+  const best = nodes.filter(({ failed }) => failed === undefined).slice(0, limit);
   const giving = plugins
     .map((plugin, i) => ({ plugin, points: best.map(({ scores }) => (scores?.[i] ?? 0) * plugin.weight) }))
     .filter(({ points }) => points.some((one) => one > 0));
@@ -101,14 +101,14 @@ function bindingOf(
 function attemptView(round: SchedulingRound, time: number): AttemptView {
   const { decision, pod, error, queued } = round;
   const { preemption } = decision;
-  const dropped = droppedRows(round, ROWS - Math.min(3, decision.feasible));
+  const dropped = droppedRows(round, MAX_ROWS - Math.min(3, decision.feasible));
   return {
     pod: nameOf(pod.key),
     number: decision.attempt,
     asks: { cpu: pod.requests.cpuMilli, memory: pod.requests.memoryBytes },
     nodeCount: decision.total,
     feasibleCount: decision.feasible,
-    ...scoresOf(decision, ROWS - dropped.length),
+    ...scoresOf(decision, MAX_ROWS - dropped.length),
     dropped,
     chosen: decision.node,
     preemption: preemption && { node: preemption.node, victims: preemption.victims.map(nameOf) },
@@ -118,7 +118,7 @@ function attemptView(round: SchedulingRound, time: number): AttemptView {
   };
 }
 
-function picture({ round, rounds, process, time }: Visit): SchedulerPicture {
+function picture({ round, rounds, process, time }: ReaderContext): SchedulerPicture {
   const queue = process && schedulingQueues.get(process);
   return {
     kind: "scheduler",

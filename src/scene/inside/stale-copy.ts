@@ -8,12 +8,12 @@ import { watchedIn, type WatchedInformer } from "../../sim/client/watched";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Process } from "../../sim/kernel/process";
 import { SECOND } from "../../sim/kernel/time";
-import type { StaleCopy } from "./round-types";
+import type { StaleCache } from "./round-types";
 
 /** More recent writes may still be in flight. */
-const ON_ITS_WAY = SECOND;
+const DELIVERY_GRACE = SECOND;
 /** Older facts no longer hold their objects. */
-const FACTS = 4000;
+const MAX_FACTS = 4000;
 
 function hasMissed(informer: WatchedInformer, object: ApiObject, isDeleted: boolean): boolean {
   const { def, options, resourceVersion } = informer;
@@ -27,16 +27,16 @@ function hasMissed(informer: WatchedInformer, object: ApiObject, isDeleted: bool
   );
 }
 
-export function staleCopyOf({ kernel: { trace, now } }: Cluster, process: Process): StaleCopy | undefined {
+export function staleCacheOf({ kernel: { trace, now } }: Cluster, process: Process): StaleCache | undefined {
   const informers = new Map<string, WatchedInformer[]>();
   for (const informer of watchedIn(process)?.informers ?? [])
     if (!informers.get(informer.def.resource)?.push(informer))
       informers.set(informer.def.resource, [informer]);
-  let stale: StaleCopy | undefined;
-  for (const { kind, subject, at, data } of trace.factsAfter(trace.lastFact - FACTS)) {
+  let stale: StaleCache | undefined;
+  for (const { kind, subject, at, data } of trace.factsAfter(trace.lastFact - MAX_FACTS)) {
     // A restore invalidates earlier revisions.
     if (kind === "etcd-restored") stale = undefined;
-    if (kind !== "object" || at > now - ON_ITS_WAY || at < process.startedAt) continue;
+    if (kind !== "object" || at > now - DELIVERY_GRACE || at < process.startedAt) continue;
     const object = data.next ?? data.prev;
     const isMissed =
       object &&

@@ -6,7 +6,7 @@ import type { CacheRead, SyncRound } from "../../sim/client/sync-round";
 import type { Call } from "../../sim/kernel/round";
 import { SECOND } from "../../sim/kernel/time";
 import { shortPodName } from "../pod-name";
-import type { ActView, CopyView, FieldView, SyncView } from "./controller-types";
+import type { RequestGroupView, CachedObjectView, FieldView, SyncView } from "./controller-types";
 
 export const nameOf = (key: string): string => shortPodName(baseName(key));
 
@@ -39,7 +39,7 @@ const FIELDS: Readonly<Record<string, (object: ApiObject) => unknown>> = {
 const plain = (value: unknown): string =>
   typeof value === "string" || typeof value === "number" ? String(value) : "";
 
-function copyOf({ def, key, object }: CacheRead, { change }: SyncRound): CopyView {
+function cachedObjectView({ def, key, object }: CacheRead, { change }: SyncRound): CachedObjectView {
   const old = change?.old?.metadata.uid === object?.metadata.uid ? change?.old : undefined;
   const fields =
     object &&
@@ -55,7 +55,10 @@ const NAMESPACE = "(?:/namespaces/[^/]+(?=/(?!status$|finalize$)))?";
 const API_PATH = new RegExp(`^/${GROUP}${NAMESPACE}(/[^/]+)(?:/[^/]+(/.+)?)?$`);
 
 /** Skips API reads and Events. */
-function actOf({ request, answer, answeredAt = Infinity }: Call, time: number): ActView | undefined {
+function requestGroupOf(
+  { request, answer, answeredAt = Infinity }: Call,
+  time: number,
+): RequestGroupView | undefined {
   const [method, path] = [textIn(request, "method"), textIn(request, "path")];
   const [, resource, subresource = ""] = API_PATH.exec(path) ?? [];
   if (resource !== undefined && (method === "GET" || resource === "/events")) return undefined;
@@ -71,10 +74,10 @@ function actOf({ request, answer, answeredAt = Infinity }: Call, time: number): 
   };
 }
 
-export function actsOf({ calls }: SyncRound, time: number): ActView[] {
-  const acts = new Map<string, ActView>();
+export function requestGroupsOf({ calls }: SyncRound, time: number): RequestGroupView[] {
+  const acts = new Map<string, RequestGroupView>();
   for (const call of calls) {
-    const act = call.at <= time ? actOf(call, time) : undefined;
+    const act = call.at <= time ? requestGroupOf(call, time) : undefined;
     const key = `${act?.line} ${act?.status}`;
     if (act) acts.set(key, { ...act, count: (acts.get(key)?.count ?? 0) + 1 });
   }
@@ -115,7 +118,7 @@ export function syncView(round: SyncRound, time: number): SyncView {
     },
     queue,
     addresses: round.addresses,
-    copies: reads.slice(0, memberCount === undefined ? 2 : 1).map((read) => copyOf(read, round)),
+    copies: reads.slice(0, memberCount === undefined ? 2 : 1).map((read) => cachedObjectView(read, round)),
     revision: Number(reads[0]?.revision ?? 0),
     members: members.map((member) => ({
       kind: member.kind ?? "",
@@ -124,7 +127,7 @@ export function syncView(round: SyncRound, time: number): SyncView {
       replicas: member.kind === "ReplicaSet" ? Number(at(member, "spec.replicas") ?? 1) : undefined,
     })),
     memberCount,
-    acts: actsOf(round, time),
+    acts: requestGroupsOf(round, time),
     unlisted: round.callCount - round.calls.length,
     retryAfter,
   };

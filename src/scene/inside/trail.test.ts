@@ -6,7 +6,7 @@ import { lookInside } from "./inside";
 
 type Act = (world: World) => unknown;
 
-function lived(act: Act, seconds: number) {
+function simulate(act: Act, seconds: number) {
   const world = new World({}, { rounds: true });
   const builder = new SceneBuilder(world.cluster);
   const from = world.now;
@@ -30,7 +30,7 @@ const typing =
 it.each<Act>([(world) => world.scale("web", 4), typing("kubectl scale deployment web --replicas=4")])(
   "follows a scale-up through all components, and finds each caption's round %#",
   (act) => {
-    const { trail, how } = lived(act, 10);
+    const { trail, how } = simulate(act, 10);
     expect(trail).toBe(
       "kube-apiserver etcd deployment replicaset kube-scheduler kubelet endpointslice kube-proxy",
     );
@@ -46,11 +46,11 @@ it.each<Act>([(world) => world.scale("web", 4), typing("kubectl scale deployment
 
 it.each(["kubectl run Bad_Name --image=nginx", "kubectl get pods --as=eve", "kubectl get pods"])(
   "ends at the API server: %s",
-  (line) => expect(lived(typing(line), 3).trail).toBe("kube-apiserver"),
+  (line) => expect(simulate(typing(line), 3).trail).toBe("kube-apiserver"),
 );
 
 it("follows a worker failure from its detection to the new pod", () => {
-  const { trail, how } = lived((world) => world.do({ type: "power-off", host: "worker-2" }), 380);
+  const { trail, how } = simulate((world) => world.do({ type: "power-off", host: "worker-2" }), 380);
   expect(trail).toMatch(
     /^node-lifecycle .*kube-proxy .*taint-eviction .*replicaset .*kube-scheduler kubelet/,
   );

@@ -3,22 +3,22 @@ import type { Kernel } from "../../sim/kernel/kernel";
 import type { Round } from "../../sim/kernel/round";
 import { KEPT } from "../../sim/kernel/round-log";
 import { MINUTE, SECOND } from "../../sim/kernel/time";
-import { matters, readerOf } from "./readers";
+import { isSignificantRound, readerOf } from "./readers";
 import type { TrailState } from "./types";
 
 /** A component that works again after this long gets another stop. */
 const PAUSE = 20 * SECOND;
-const MOST_STOPS = 16;
+const MAX_STOPS = 16;
 /** All writes pass through these, so only their first round is a stop. */
-const ONCE: ReadonlySet<string> = new Set(["kube-apiserver", "etcd"]);
+const SHOWN_ONCE: ReadonlySet<string> = new Set(["kube-apiserver", "etcd"]);
 
 /** Returns the matching rounds, or all of them if none match. */
-export function preferring(rounds: readonly Round[], isSo: (round: Round) => boolean): readonly Round[] {
-  const found = rounds.filter(isSo);
+export function preferring(rounds: readonly Round[], matches: (round: Round) => boolean): readonly Round[] {
+  const found = rounds.filter(matches);
   return found.length > 0 ? found : rounds;
 }
 
-export const isPeoples = ({ subject }: Round): boolean => !subject.startsWith("kube-system/");
+export const isUserNamespaceRound = ({ subject }: Round): boolean => !subject.startsWith("kube-system/");
 
 export interface ActionRounds {
   /** The significant rounds caused by the last action. */
@@ -47,9 +47,9 @@ export function roundsOfAction({ rounds: log, trace, network }: Kernel, age = 0)
     caused.add(id);
     touchesMachine ||= /master|worker/.test(network.hosts.get(host)?.kind ?? "");
   }
-  const all = rounds.filter(matters);
-  const asksApi = all.find(({ cause }) => cause === fact)?.process.name === "kube-apiserver";
-  const isFault = type === "shell" ? touchesMachine && !asksApi : type !== "http" && type !== "send-request";
+  const all = rounds.filter(isSignificantRound);
+  const callsApi = all.find(({ cause }) => cause === fact)?.process.name === "kube-apiserver";
+  const isFault = type === "shell" ? touchesMachine && !callsApi : type !== "http" && type !== "send-request";
   return { rounds: isFault ? all : all.filter(({ cause }) => caused.has(cause)), isFault };
 }
 
@@ -57,11 +57,11 @@ export function roundsOfAction({ rounds: log, trace, network }: Kernel, age = 0)
 export function stopsAmong(rounds: readonly Round[]): readonly Round[] {
   const stops: Round[] = [];
   const lastAt = new Map<string, number>();
-  for (const round of preferring(rounds, isPeoples)) {
+  for (const round of preferring(rounds, isUserNamespaceRound)) {
     const { process, loop, at } = round;
     const key = `${process.name} ${loop}`;
     const last = lastAt.get(key);
-    if (last === undefined || (at - last > PAUSE && !ONCE.has(process.name))) stops.push(round);
+    if (last === undefined || (at - last > PAUSE && !SHOWN_ONCE.has(process.name))) stops.push(round);
     lastAt.set(key, at);
   }
   return stops;
@@ -71,7 +71,7 @@ export function stopsAmong(rounds: readonly Round[]): readonly Round[] {
  * Time after its last stop for which a trail stays open: for a single request, a write, and a fault with
  * tolerations.
  */
-const PATIENCE = { request: 2 * SECOND, write: MINUTE, fault: 6 * MINUTE };
+const TIMEOUTS = { request: 2 * SECOND, write: MINUTE, fault: 6 * MINUTE };
 
 /** @param isUnsettled whether the cluster is still changing, possibly for another reason */
 export function trailOf(
@@ -80,10 +80,10 @@ export function trailOf(
   isUnsettled: boolean,
 ): { readonly stops: readonly Round[]; readonly state: TrailState } {
   const stops = stopsAmong(rounds.filter((round) => !readerOf(round)?.isAside?.(round)));
-  if (stops.length > MOST_STOPS || log?.trail?.rounds.length === KEPT.trail)
-    return { stops: stops.slice(0, MOST_STOPS), state: "cut" };
+  if (stops.length > MAX_STOPS || log?.trail?.rounds.length === KEPT.trail)
+    return { stops: stops.slice(0, MAX_STOPS), state: "cut" };
   const last = stops.at(-1);
-  const patience = PATIENCE[isFault ? "fault" : stops.length === 1 && last?.endedAt ? "request" : "write"];
-  const isOpen = isUnsettled && now - (last?.endedAt ?? last?.at ?? log?.trail?.at ?? -Infinity) < patience;
+  const timeout = TIMEOUTS[isFault ? "fault" : stops.length === 1 && last?.endedAt ? "request" : "write"];
+  const isOpen = isUnsettled && now - (last?.endedAt ?? last?.at ?? log?.trail?.at ?? -Infinity) < timeout;
   return { stops, state: isOpen ? "open" : "over" };
 }

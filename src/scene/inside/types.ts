@@ -3,10 +3,10 @@ import type { Component, InsidePlace } from "../../shared/components";
 import type { ApiserverPicture } from "./apiserver-types";
 import type { ControllerPicture } from "./controller-types";
 import type { EtcdPicture } from "./etcd-types";
-import type { Backlog, FeltFault } from "./fault-types";
+import type { Backlog, ComponentFault } from "./fault-types";
 import type { KubeletPicture } from "./kubelet-types";
 import type { ProxyPicture } from "./proxy-types";
-import type { RoundHead, StaleCopy } from "./round-types";
+import type { RoundHead, StaleCache } from "./round-types";
 import type { SchedulerPicture } from "./scheduler-types";
 
 export type InsidePicture =
@@ -50,12 +50,12 @@ export interface InsideView<Picture extends InsidePicture = InsidePicture> {
   readonly quietRounds: number;
   /** The machine whose process holds the lease now; "" for none, and in the past. */
   readonly leader: string;
-  readonly stale: StaleCopy | undefined;
+  readonly stale: StaleCache | undefined;
   readonly picture: Picture;
   readonly trail: readonly TrailStop[];
   readonly trailState: TrailState;
   /** True if the process exists but is frozen or hung. */
   readonly isFrozen: boolean;
   readonly backlog: Backlog | undefined;
-  readonly faults: readonly FeltFault[];
+  readonly faults: readonly ComponentFault[];
 }

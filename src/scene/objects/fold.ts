@@ -3,9 +3,9 @@ import { groupBy } from "../../shared/group-by";
 import type { Card, ObjectEdge, ObjectNode } from "./types";
 import type { Workloads } from "./workloads";
 
-const MOST_NAMED_PODS = 8;
+const MAX_NAMED_PODS = 8;
 /** Total across all owners. */
-const MOST_SQUARES = 600;
+const MAX_SQUARES = 600;
 
 export interface Folded {
   readonly cards: readonly Card[];
@@ -18,11 +18,11 @@ function isRetired({ id, kind, note, summary }: ObjectNode, workloads: Workloads
 }
 
 /** Truncates to `max` pods, preferring those that are not Running. */
-function firstOf(pods: readonly ObjectNode[], most: number): readonly ObjectNode[] {
-  if (pods.length <= most) return pods;
+function firstOf(pods: readonly ObjectNode[], max: number): readonly ObjectNode[] {
+  if (pods.length <= max) return pods;
   const rank = ({ summary }: ObjectNode): number =>
     Number(summary?.key === "text" && summary.text.startsWith("Running"));
-  return pods.toSorted((a, b) => rank(a) - rank(b)).slice(0, most);
+  return pods.toSorted((a, b) => rank(a) - rank(b)).slice(0, max);
 }
 
 /** The card of each object, by the object's id. */
@@ -30,11 +30,11 @@ function cardsOf(nodes: readonly ObjectNode[], workloads: Workloads): Map<string
   const cards = new Map<string, Card>(
     nodes.map((node) => [node.id, { ...node, parent: workloads.parentOf(node.id) }]),
   );
-  const gather = (as: "squares" | "pile", all: readonly ObjectNode[], least: number): void => {
+  const gather = (as: "squares" | "pile", all: readonly ObjectNode[], minCount: number): void => {
     for (const [parent, group] of groupBy(all, ({ id }) => workloads.parentOf(id))) {
       const [first] = group;
-      if (first === undefined || group.length < least) continue;
-      const members = firstOf(group, Math.ceil((MOST_SQUARES * group.length) / all.length));
+      if (first === undefined || group.length < minCount) continue;
+      const members = firstOf(group, Math.ceil((MAX_SQUARES * group.length) / all.length));
       const names = { kind: first.kind, name: "", shortName: "", subject: "", apiVersion: "", mark: "" };
       const folded = { as, count: group.length, members };
       const card: Card = { id: `${as}/${parent ?? ""}`, ...names, role: first.role, parent, folded };
@@ -44,7 +44,7 @@ function cardsOf(nodes: readonly ObjectNode[], workloads: Workloads): Map<string
   gather(
     "squares",
     nodes.filter(({ role, missing }) => role === "pod" && !missing),
-    MOST_NAMED_PODS + 1,
+    MAX_NAMED_PODS + 1,
   );
   gather(
     "pile",

@@ -14,7 +14,7 @@ import {
   templateReferencesOf,
   type Reference,
 } from "./references";
-import { builtInKind, isKind, type Stored } from "./stored";
+import { builtInKind, isKind, type StoredObjects } from "./stored";
 import type { Missing, ObjectEdge, ObjectGraph, ObjectNode } from "./types";
 
 type Entry = readonly [subject: string, object: ApiObject];
@@ -29,7 +29,7 @@ const revisionOf = (object: ApiObject): number =>
   Number(object.metadata.annotations?.["deployment.kubernetes.io/revision"] ?? 0);
 
 /** Returns the referenced data key or port that the object lacks, if any. */
-function lackOf(object: ApiObject, { keys = [], port, optional }: Reference): Missing | undefined {
+function missingPartOf(object: ApiObject, { keys = [], port, optional }: Reference): Missing | undefined {
   const data = [at(object, "data"), at(object, "binaryData")].filter(isRecord);
   const key = keys.find((one) => !data.some((part) => Object.hasOwn(part, one)));
   if (key !== undefined && !optional) return { key: "no-key", part: key };
@@ -50,7 +50,7 @@ class GraphBuilder {
   readonly #pods: readonly Entry[];
   readonly #grants: readonly Entry[];
 
-  constructor(stored: Stored, namespace: string) {
+  constructor(stored: StoredObjects, namespace: string) {
     this.#namespace = namespace;
     this.#byName = groupBy(stored, ([, { metadata }]) => metadata.name);
     this.#own = [...stored].filter(([, { metadata }]) => metadata.namespace === namespace).sort(byAge);
@@ -180,7 +180,7 @@ class GraphBuilder {
       !listAt(to, "spec.listeners").some((one) => one["name"] === listener)
     )
       return this.#addMissing("Listener", `${name}/${listener}`, { key: "no-object" });
-    const missing = lackOf(to, reference);
+    const missing = missingPartOf(to, reference);
     return missing ? this.#addMissing(kind, name, missing) : this.#add(found);
   }
 
@@ -212,7 +212,7 @@ class GraphBuilder {
   }
 }
 
-export function graphOf(stored: Stored, namespace: string): ObjectGraph {
+export function graphOf(stored: StoredObjects, namespace: string): ObjectGraph {
   const { nodes, edges } = new GraphBuilder(stored, namespace);
   return { nodes, edges: [...edges.values()] };
 }

@@ -11,7 +11,7 @@ import { SECOND } from "../../sim/kernel/time";
 import { Operator } from "../../sim/testing/operator";
 import { doSomething } from "../../sim/testing/swarm/deeds";
 import { World } from "../../sim/testing/world";
-import { keepRecords } from "../archive";
+import { updateArchive } from "../archive";
 import { inspect } from "../inspect";
 import { graphOf } from "./graph";
 import { objectsOf } from "./objects";
@@ -176,7 +176,7 @@ describe("objects", () => {
       `ssh master-1 'sed -i "s#path: /var/lib/etcd#&-again#" /etc/kubernetes/manifests/etcd.yaml'`,
     );
     world.run(40 * SECOND);
-    keepRecords(world.cluster);
+    updateArchive(world.cluster);
     world.run(5 * SECOND);
     expect(deployments(world.now - 4 * SECOND)).toEqual(["web"]);
   });

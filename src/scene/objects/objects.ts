@@ -6,12 +6,12 @@ import type { Cluster } from "../../sim/cluster/cluster";
 import { fold } from "./fold";
 import { graphOf } from "./graph";
 import { markOf } from "./object-node";
-import { storedAt, type Stored } from "./stored";
+import { storedAt, type StoredObjects } from "./stored";
 import type { ObjectGraph, ObjectNode, ObjectsQuery, ObjectsView, WorkloadRow } from "./types";
 import { Workloads } from "./workloads";
 
-const MOST_WORKLOADS = 12;
-const MOST_CARDS = 200;
+const MAX_WORKLOADS = 12;
+const MAX_CARDS = 200;
 
 const EMPTY = { namespaces: [], workloads: [], cards: [], edges: [], omitted: 0 };
 
@@ -19,8 +19,8 @@ const EMPTY = { namespaces: [], workloads: [], cards: [], edges: [], omitted: 0 
  * Picks the namespace of the selection, else of the caption, else the last one shown, else one with pods. Captions
  * about system namespaces are ignored.
  */
-function namespaceOf(stored: Stored, { selected, told = [], lastNamespace }: ObjectsQuery): string {
-  let ofTold: string | undefined;
+function namespaceOf(stored: StoredObjects, { selected, told = [], lastNamespace }: ObjectsQuery): string {
+  let captionNamespace: string | undefined;
   const withPods = new Set<string>();
   for (const [subject, object] of stored) {
     const { namespace, uid = "" } = object.metadata;
@@ -29,17 +29,18 @@ function namespaceOf(stored: Stored, { selected, told = [], lastNamespace }: Obj
     if (mark === selected) return namespace;
     if (isOfSystem({ namespace })) continue;
     if (object.kind === "Pod") withPods.add(namespace);
-    const isTold = told.includes(uid) || told.includes(mark.slice(mark.indexOf(":") + 1));
-    if (isTold && (ofTold === undefined || namespace === lastNamespace)) ofTold = namespace;
+    const isCaptioned = told.includes(uid) || told.includes(mark.slice(mark.indexOf(":") + 1));
+    if (isCaptioned && (captionNamespace === undefined || namespace === lastNamespace))
+      captionNamespace = namespace;
   }
   const [first = "default"] = withPods.has("default") ? [] : [...withPods].sort(compareText);
-  return ofTold ?? (stored.has(`namespaces/${lastNamespace}`) ? lastNamespace : undefined) ?? first;
+  return captionNamespace ?? (stored.has(`namespaces/${lastNamespace}`) ? lastNamespace : undefined) ?? first;
 }
 
 const isDeadEnd = ({ missing }: ObjectNode): boolean => missing !== undefined && missing.key !== "optional";
 
 function rowsOf({ nodes }: ObjectGraph, { members }: Workloads): WorkloadRow[] {
-  if (members.size - Number(members.has("rest")) <= MOST_WORKLOADS) return [];
+  if (members.size - Number(members.has("rest")) <= MAX_WORKLOADS) return [];
   return [...members].map(([id, ids]) => {
     const all = [...ids].flatMap((one) => nodes.get(one) ?? []);
     const pods = all.filter(({ role, missing }) => role === "pod" && !missing).length;
@@ -47,7 +48,7 @@ function rowsOf({ nodes }: ObjectGraph, { members }: Workloads): WorkloadRow[] {
   });
 }
 
-function drawn(
+function visibleGraph(
   graph: ObjectGraph,
   query: ObjectsQuery,
 ): Pick<ObjectsView, "workloads" | "cards" | "edges" | "omitted"> {
@@ -69,7 +70,7 @@ function drawn(
   const kept = new Set(
     folded.cards
       .toSorted((a, b) => rank(a) - rank(b))
-      .slice(0, MOST_CARDS)
+      .slice(0, MAX_CARDS)
       .map(({ id }) => id),
   );
   const inChosen = (id: string): boolean => chosen.some((ids) => ids.has(id));
@@ -115,6 +116,6 @@ export function objectsOf(cluster: Cluster, query: ObjectsQuery): ObjectsView | 
     version,
     namespace,
     namespaces: namespaces.sort(compareText),
-    ...drawn(graphOf(stored, namespace), query),
+    ...visibleGraph(graphOf(stored, namespace), query),
   };
 }

@@ -77,7 +77,7 @@ function ofIngress(ingress: ApiObject): Reference[] {
   ];
 }
 
-const named = (type: EdgeType, kind: string, to: unknown): Reference => ({
+const referenceTo = (type: EdgeType, kind: string, to: unknown): Reference => ({
   type,
   kind: textIn(to, "kind") || kind,
   name: textIn(to, "name"),
@@ -90,9 +90,9 @@ function ofGatewayApi(object: ApiObject): Reference[] {
   const backends = listAt(object, "spec.rules").flatMap((rule) => listAt(rule, "backendRefs"));
   const certificates = listAt(object, "spec.listeners").flatMap((one) => listAt(one, "tls.certificateRefs"));
   return [
-    ...backends.map((to) => named("routes", "Service", to)),
-    ...listAt(object, "spec.parentRefs").map((to) => named("attaches", "Gateway", to)),
-    ...certificates.map((to) => named("uses", "Secret", to)),
+    ...backends.map((to) => referenceTo("routes", "Service", to)),
+    ...listAt(object, "spec.parentRefs").map((to) => referenceTo("attaches", "Gateway", to)),
+    ...certificates.map((to) => referenceTo("uses", "Secret", to)),
   ];
 }
 
@@ -106,9 +106,9 @@ export const grants = (grant: ApiObject, from: ApiObject, to: ApiObject): boolea
     (one) => isOfKind(to, one) && (one["name"] ?? to.metadata.name) === to.metadata.name,
   );
 
-const isOfKind = ({ apiVersion, kind }: ApiObject, asked: unknown): boolean =>
-  textIn(asked, "kind") === kind &&
-  textIn(asked, "group") === (apiVersion === "v1" ? "" : firstPart(apiVersion));
+const isOfKind = ({ apiVersion, kind }: ApiObject, groupKind: unknown): boolean =>
+  textIn(groupKind, "kind") === kind &&
+  textIn(groupKind, "group") === (apiVersion === "v1" ? "" : firstPart(apiVersion));
 
 /** Unset fields yield references with an empty name. */
 export function referencesOf(subject: string, object: ApiObject): readonly Reference[] {
@@ -122,7 +122,7 @@ export function referencesOf(subject: string, object: ApiObject): readonly Refer
   if (subject.startsWith("ingresses/")) return ofIngress(object);
   if (isGatewayApi(subject)) return ofGatewayApi(object);
   const target = at(object, "spec.scaleTargetRef");
-  return isRecord(target) ? [named("scales", "Deployment", target)] : [];
+  return isRecord(target) ? [referenceTo("scales", "Deployment", target)] : [];
 }
 
 /** References in the object's pod template. */

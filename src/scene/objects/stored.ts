@@ -14,7 +14,7 @@ import { SECOND } from "../../sim/kernel/time";
 import { recordsAt, subjectsOf } from "../archive";
 
 /** Keyed by fact subject: `pods/default/web-1`, `shirts.example.com/default/blue`. */
-export type Stored = ReadonlyMap<string, ApiObject>;
+export type StoredObjects = ReadonlyMap<string, ApiObject>;
 
 interface Kinds {
   readonly Pod: Pod;
@@ -54,7 +54,7 @@ function storedNow(cluster: Cluster): Map<string, ApiObject> {
 }
 
 /** Returns undefined if records for that time are no longer retained. */
-export function storedAt(cluster: Cluster, at?: number): Stored | undefined {
+export function storedAt(cluster: Cluster, at?: number): StoredObjects | undefined {
   const { now } = cluster.kernel;
   if (at === undefined || at >= now) return storedNow(cluster);
   const then = recordsAt(cluster, at);

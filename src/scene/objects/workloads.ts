@@ -29,12 +29,12 @@ export class Workloads {
       // Owner references can form a cycle.
       if (isFirst && this.rootOf(from) !== to) this.#parents.set(to, from);
     }
-    const nodes = [...graph.nodes.values()].filter((node) => this.#matters(node));
+    const nodes = [...graph.nodes.values()].filter((node) => this.#isRelevant(node));
     for (const [id, tree] of groupBy(nodes.filter(isInTree), (node) => this.#workloadOf(node)))
-      this.members.set(id, this.#around(tree));
+      this.members.set(id, this.#withRelated(tree));
     const taken = new Set([...this.members.values()].flatMap((ids) => [...ids]));
     const rest = nodes.filter(({ id }) => !taken.has(id));
-    if (rest.length > 0) this.members.set("rest", this.#around(rest));
+    if (rest.length > 0) this.members.set("rest", this.#withRelated(rest));
   }
 
   parentOf(id: string): string | undefined {
@@ -55,7 +55,7 @@ export class Workloads {
     return node !== undefined && isInTree(node);
   }
 
-  #matters({ id, kind, role, subject }: ObjectNode): boolean {
+  #isRelevant({ id, kind, role, subject }: ObjectNode): boolean {
     if (API_SERVICE.test(subject)) return false;
     if (this.#into.has(id) || this.#outOf.has(id)) return true;
     const isCustom = /^[^/]*\./.test(subject);
@@ -67,7 +67,7 @@ export class Workloads {
     return role === "pod" ? kind : `${kind}/${name}`;
   }
 
-  #around(nodes: readonly ObjectNode[]): ReadonlySet<string> {
+  #withRelated(nodes: readonly ObjectNode[]): ReadonlySet<string> {
     const ids = new Set(nodes.map(({ id }) => id));
     for (const id of ids)
       for (const { from } of this.#into.get(id) ?? []) if (!this.#isInTree(from)) ids.add(from);

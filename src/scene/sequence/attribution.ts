@@ -8,12 +8,12 @@ import type { Cluster } from "../../sim/cluster/cluster";
 import { MINUTE, SECOND } from "../../sim/kernel/time";
 import type { Fact } from "../../sim/kernel/trace";
 import { captionOf } from "../captions";
-import { faultsAmong, isOfLoop, type Fault } from "./faults";
+import { faultsAmong, isLoopFact, type Fault } from "./faults";
 
 /** For this long a fault can explain a detection. One that still stops its target has no limit. */
-export const AFTERMATH = 15 * MINUTE;
+export const ATTRIBUTION_WINDOW = 15 * MINUTE;
 /** A fact this long after its cause has waited for a timer. */
-export const TIMER = 2 * SECOND;
+export const TIMER_THRESHOLD = 2 * SECOND;
 /** For this long a fault on the same part is preferred to later ones, though the part may be working again. */
 const RECENT = 2 * MINUTE;
 
@@ -99,9 +99,9 @@ class Attributor {
         this.#origins.get(fact.cause) === "request" ? undefined : this.#nodes.get(this.#partOf(fact));
       if (fault !== undefined || (cause && captionOf(cause)?.key === "node-tainted")) return fault;
     }
-    if (!cause || isOfLoop(fact))
+    if (!cause || isLoopFact(fact))
       return this.#quorumRepair(fact) ?? this.#match(fact) ?? this.#fallback(fact);
-    if (cause.id > latest.fact.id || fact.at - cause.at <= TIMER) return undefined;
+    if (cause.id > latest.fact.id || fact.at - cause.at <= TIMER_THRESHOLD) return undefined;
     // A pod's own timers (probes, back-off) run on while another machine fails.
     const keepsCause =
       fact.subject.startsWith("pods/") && this.#origins.has(cause.id) && latest.effect !== "repair";
@@ -138,7 +138,7 @@ class Attributor {
     const host = firstPart(this.#partOf(fact));
     const isUnrelated = (name: string): boolean =>
       name !== host && (hosts.get(name)?.kind ?? "worker") === "worker";
-    const faults = this.#faults.filter((one) => fact.at - one.fact.at < AFTERMATH);
+    const faults = this.#faults.filter((one) => fact.at - one.fact.at < ATTRIBUTION_WINDOW);
     const related = faults.findLast(
       ({ targets }) => host === "" || targets.length === 0 || !targets.map(firstPart).every(isUnrelated),
     );

@@ -2,8 +2,8 @@
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Message } from "../../sim/kernel/message";
 import type { Fact } from "../../sim/kernel/trace";
-import { AFTERMATH, TIMER, type Attribution } from "./attribution";
-import { isOfLoop } from "./faults";
+import { ATTRIBUTION_WINDOW, TIMER_THRESHOLD, type Attribution } from "./attribution";
+import { isLoopFact } from "./faults";
 
 export interface Consequences {
   /** Starts with the root. */
@@ -22,11 +22,11 @@ export function consequencesOf(
   const { trace, now } = cluster.kernel;
   const isFault = faults.includes(root);
   const next = faults.find(({ at }) => at > root.at);
-  const until = isFault ? Math.min(next?.at ?? Infinity, root.at + AFTERMATH) : -1;
+  const until = isFault ? Math.min(next?.at ?? Infinity, root.at + ATTRIBUTION_WINDOW) : -1;
   const ids = new Set([root.id]);
   const facts = [root];
   for (const fact of trace.factsAfter(root.id)) {
-    const isStale = isOfLoop(fact) && (fact.kind !== "object" || fact.data.user.startsWith("system:"));
+    const isStale = isLoopFact(fact) && (fact.kind !== "object" || fact.data.user.startsWith("system:"));
     const fault = detections.get(fact);
     const isInChain = ids.has(fact.cause) && !isStale;
     // A root that is itself a detection keeps the chain that belongs to the same fault.
@@ -35,12 +35,12 @@ export function consequencesOf(
     ids.add(fact.id);
     facts.push(fact);
   }
-  const asked = new Set<unknown>();
-  const end = Math.max(next?.at ?? Infinity, (facts.at(-1) ?? root).at + TIMER);
+  const requested = new Set<unknown>();
+  const end = Math.max(next?.at ?? Infinity, (facts.at(-1) ?? root).at + TIMER_THRESHOLD);
   const messages = trace.loudSince(root.at)?.filter(({ kind, story, sent, received, exchange }) => {
     const follows = ids.has(story) || (sent < until && story < root.id);
-    if (follows && kind === "request") asked.add(exchange);
-    return received <= now && sent < end && (kind === "response" ? asked.has(exchange) : follows);
+    if (follows && kind === "request") requested.add(exchange);
+    return received <= now && sent < end && (kind === "response" ? requested.has(exchange) : follows);
   });
   return { facts, messages };
 }

@@ -6,22 +6,22 @@ import { requestBehind } from "./lanes";
 import type { Step } from "./step";
 import type { Detail } from "./types";
 
-const MOST = { values: 400, items: 20, letters: 400 };
+const LIMITS = { values: 400, items: 20, letters: 400 };
 /** Simulation-internal fields of etcd and Raft messages. */
 const BOOKKEEPING: ReadonlySet<string> = new Set(["write", "cause", "quiet"]);
 
 /** JSON of a bounded length. HTTP bodies and API objects are content, and lose only `metadata.managedFields`. */
 function jsonOf(value: unknown, isBody = false): string {
-  let left = MOST.values;
+  let left = LIMITS.values;
   const cut = (one: unknown, inContent: boolean, name = ""): unknown => {
     if (left-- <= 0 || ArrayBuffer.isView(one)) return "…";
     if (typeof one === "bigint") return String(one);
-    if (typeof one === "string" && one.length > MOST.letters) return `${one.slice(0, MOST.letters)}…`;
+    if (typeof one === "string" && one.length > LIMITS.letters) return `${one.slice(0, LIMITS.letters)}…`;
     if (typeof one !== "object" || one === null) return one;
     if (Array.isArray(one))
       return [
-        ...one.slice(0, MOST.items).map((item) => cut(item, inContent)),
-        ...(one.length > MOST.items ? ["…"] : []),
+        ...one.slice(0, LIMITS.items).map((item) => cut(item, inContent)),
+        ...(one.length > LIMITS.items ? ["…"] : []),
       ];
     const isContent = inContent || "metadata" in one;
     const isHidden = (key: string): boolean =>
@@ -53,7 +53,7 @@ function payloadsOf(
   { kind, fact, message }: Step,
   messages: readonly Message[],
 ): readonly unknown[] {
-  const answerTo = (request: unknown): unknown =>
+  const responseTo = (request: unknown): unknown =>
     messages.find(
       (one) =>
         one.kind === "response" &&
@@ -61,16 +61,16 @@ function payloadsOf(
         (message ? one.exchange === message.exchange : one.exchange?.request === request),
     )?.payload;
   if (message?.exchange)
-    return [message.exchange.request, message.kind === "request" ? answerTo(undefined) : message.payload];
+    return [message.exchange.request, message.kind === "request" ? responseTo(undefined) : message.payload];
   if (message) {
     // Raft messages have no exchange, so the response is the next message of the matching type in the reverse
     // direction.
-    const fits = (asked: Message, answer: Message): boolean =>
-      !asked.dropped &&
-      asked.to === answer.from &&
-      asked.from === answer.to &&
-      asked.received <= answer.sent &&
-      `${textIn(asked.payload, "type")}Resp` === textIn(answer.payload, "type");
+    const fits = (request: Message, response: Message): boolean =>
+      !request.dropped &&
+      request.to === response.from &&
+      request.from === response.to &&
+      request.received <= response.sent &&
+      `${textIn(request.payload, "type")}Resp` === textIn(response.payload, "type");
     return kind === "answer"
       ? [messages.findLast((one) => fits(one, message))?.payload, message.payload]
       : [message.payload, messages.find((one) => fits(message, one))?.payload];
@@ -78,10 +78,10 @@ function payloadsOf(
   if (fact?.kind !== "object") return [];
   if (kind === "watch") return [undefined, fact.data.next ?? fact.data.prev];
   const round = requestBehind(cluster, fact);
-  return round ? [round.request, answerTo(round.request) ?? round.answer] : [];
+  return round ? [round.request, responseTo(round.request) ?? round.answer] : [];
 }
 
 export function detailOf(cluster: Cluster, step: Step, messages: readonly Message[], row: number): Detail {
-  const [request, answer] = payloadsOf(cluster, step, messages);
-  return { row, request: textOf(request), answer: textOf(answer) };
+  const [request, response] = payloadsOf(cluster, step, messages);
+  return { row, request: textOf(request), answer: textOf(response) };
 }

@@ -13,7 +13,7 @@ export interface Fault {
 }
 
 /** Endless loops record these facts, so their `cause` is only the loop's latest input. */
-export const isOfLoop = ({ kind, subject }: Fact): boolean =>
+export const isLoopFact = ({ kind, subject }: Fact): boolean =>
   kind === "raft-leader" ||
   kind === "backend" ||
   kind === "lb-target" ||
@@ -58,7 +58,7 @@ export function faultsAmong({ kernel }: Cluster, facts: readonly Fact[]): readon
       continue;
     }
     const fault = open.get(fact.cause);
-    if (!fault || fact.kind === "object" || isOfLoop(fact)) continue;
+    if (!fault || fact.kind === "object" || isLoopFact(fact)) continue;
     open.set(fact.id, fault);
     const host = fact.kind === "power-off" || fact.kind === "power-on" ? fact.subject : fact.host;
     if (!/master|worker/.test(kernel.network.hosts.get(host)?.kind ?? "")) continue;

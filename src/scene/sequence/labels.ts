@@ -4,13 +4,13 @@ import { at, textIn } from "../../shared/record";
 import type { Fact } from "../../sim/kernel/trace";
 import { captionOf } from "../captions";
 import { shortPodName } from "../pod-name";
-import type { TellingKey, Told } from "../tellings";
+import type { CaptionKey, CaptionMessage } from "../tellings";
 import { label } from "./step";
 import type { Label, WriteKey } from "./types";
 
 type Write = Fact<"object">;
 
-const BY_TELLING: Readonly<Partial<Record<TellingKey, WriteKey>>> = {
+const BY_CAPTION_KEY: Readonly<Partial<Record<CaptionKey, WriteKey>>> = {
   "pods-ready": "ready",
   "pods-unready": "unready",
   "pods-evicted": "evict",
@@ -42,31 +42,31 @@ function changed({ data: { prev, next } }: Write, path: string): string | undefi
   return isPlain && value !== at(prev, path) ? String(value) : undefined;
 }
 
-export function writeLabel(fact: Write, told: Told | undefined = captionOf(fact)): Label {
+export function writeLabel(fact: Write, caption: CaptionMessage | undefined = captionOf(fact)): Label {
   const { type, prev, next } = fact.data;
   const [resource, name] = [firstPart(fact.subject), nameOf(fact)];
-  const known = told && BY_TELLING[told.key];
+  const known = caption && BY_CAPTION_KEY[caption.key];
   if (known) return label(known, name);
   if (resource === "events") return label("event", textIn(next, "reason"));
   if (type === "create") return label("create", resource === "pods" ? `Pod ${name}` : name);
   if (type === "delete" && !next) return label(prev?.metadata.deletionTimestamp ? "remove" : "delete", name);
   if (changed(fact, "metadata.deletionTimestamp")) return label("delete", name);
   if (changed(fact, "spec.holderIdentity")) return label("lease", baseName(fact.subject));
-  if (told?.key === "deployment-image") return label("image", name, baseName(told.values.images));
+  if (caption?.key === "deployment-image") return label("image", name, baseName(caption.values.images));
   const [node, replicas] = [changed(fact, "spec.nodeName"), changed(fact, "spec.replicas")];
   if (node) return label("bind", name, node);
   if (replicas) return label("scale", name, replicas);
   const ready = changed(fact, "status.readyReplicas");
   if (ready) return label("count", name, ready);
-  if (told?.key === "disk-pressure")
-    return label("raw", `${name}: DiskPressure=${told.values.on ? "True" : "False"}`);
-  if (told?.key === "pods-ended") return label("raw", `${name}: ${textIn(at(next, "status"), "reason")}`);
-  if (told?.key === "pods-waiting") return label("raw", `${name}: ${told.values.reason}`);
+  if (caption?.key === "disk-pressure")
+    return label("raw", `${name}: DiskPressure=${caption.values.on ? "True" : "False"}`);
+  if (caption?.key === "pods-ended") return label("raw", `${name}: ${textIn(at(next, "status"), "reason")}`);
+  if (caption?.key === "pods-waiting") return label("raw", `${name}: ${caption.values.reason}`);
   return label(type === "status" ? "status" : "change", name);
 }
 
 /** Labels the watch event for a write from the receiving process's point of view. */
-export function heardLabel(fact: Write, process: string): Label {
+export function watchLabel(fact: Write, process: string): Label {
   const { key } = writeLabel(fact);
   const name = nameOf(fact);
   const node = textIn(at(fact.data.next, "spec"), "nodeName");

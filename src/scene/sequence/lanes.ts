@@ -14,7 +14,7 @@ export const API_SERVER = "kube-apiserver";
 export const YOU = "you";
 
 /** A process, or one controller in it. Participants with the same `lane` are drawn as one. */
-export interface Party {
+export interface Participant {
   readonly lane: string;
   readonly id: string;
   readonly host: string;
@@ -23,7 +23,7 @@ export interface Party {
 }
 
 /** The participant for a process id. Instances on different machines share a lane. */
-export function partyOf(id: string, loop = ""): Party {
+export function participantOf(id: string, loop = ""): Participant {
   const [host, name] = [firstPart(id), afterFirst(id)];
   if (host === "workstation") return { lane: YOU, id, host, process: "", loop: "" };
   const process = isComponent(baseName(name)) ? baseName(name) : shortPodName(firstPart(name));
@@ -31,16 +31,16 @@ export function partyOf(id: string, loop = ""): Party {
 }
 
 /** A participant with its own lane. */
-export function processParty(id: string): Party {
-  const party = partyOf(id);
+export function processParticipant(id: string): Participant {
+  const party = participantOf(id);
   return party.lane === YOU ? party : { ...party, lane: id };
 }
 
 /** Identifies a controller by its calling round or User-Agent header. */
-export function senderOf(id: string, request: unknown, caller: Round | undefined): Party {
-  if (!id.endsWith("controller-manager")) return partyOf(id);
+export function senderOf(id: string, request: unknown, caller: Round | undefined): Participant {
+  if (!id.endsWith("controller-manager")) return participantOf(id);
   const [, named = ""] = textIn(at(request, "headers"), "user-agent").split("/");
-  return partyOf(id, firstPart(caller?.loop ?? "") || (named.includes("controller") ? named : ""));
+  return participantOf(id, firstPart(caller?.loop ?? "") || (named.includes("controller") ? named : ""));
 }
 
 export function requestBehind({ kernel }: Cluster, { id }: Fact): RequestRound | undefined {
@@ -48,11 +48,11 @@ export function requestBehind({ kernel }: Cluster, { id }: Fact): RequestRound |
   return round instanceof RequestRound ? round : undefined;
 }
 
-export function writerOf(cluster: Cluster, fact: Fact<"object">): Party {
+export function writerOf(cluster: Cluster, fact: Fact<"object">): Participant {
   const round = requestBehind(cluster, fact);
   return round && round.user?.name === fact.data.user
     ? senderOf(round.client.id, round.request, round.caller)
-    : partyOf(pathOf(cluster, fact)[0] ?? "");
+    : participantOf(pathOf(cluster, fact)[0] ?? "");
 }
 
 const ORDER = [
@@ -70,8 +70,8 @@ const rankOf = ({ process }: Lane): number =>
   ORDER.includes(process) ? ORDER.indexOf(process) : ORDER.length;
 
 /** Orders controllers by first appearance, and instances of one process by host. */
-export function lanesOf(parties: Iterable<Party>): Lane[] {
-  const found = new Map<string, { party: Party; hosts: Set<string> }>();
+export function lanesOf(parties: Iterable<Participant>): Lane[] {
+  const found = new Map<string, { party: Participant; hosts: Set<string> }>();
   for (const party of parties)
     found.set(party.lane, {
       party,

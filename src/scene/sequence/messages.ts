@@ -7,27 +7,27 @@ import type { Fact } from "../../sim/kernel/trace";
 import { messageView } from "../message-view";
 import { shortPodName } from "../pod-name";
 import type { Consequences } from "./causes";
-import { processParty } from "./lanes";
+import { processParticipant } from "./lanes";
 import { noteOf } from "./notes";
 import { inOrder, label, type Step } from "./step";
 import type { RaftKey } from "./types";
 
 function raftKeyOf({ kind, payload }: Message): RaftKey | undefined {
   if (kind !== "datagram") return undefined;
-  const isNo = at(payload, "reject") === true;
+  const isRejected = at(payload, "reject") === true;
   switch (textIn(payload, "type")) {
     case "MsgPreVote":
       return "pre-vote";
     case "MsgPreVoteResp":
-      return isNo ? "no-vote" : "would-vote";
+      return isRejected ? "no-vote" : "would-vote";
     case "MsgVote":
       return "ask-vote";
     case "MsgVoteResp":
-      return isNo ? "no-vote" : "vote";
+      return isRejected ? "no-vote" : "vote";
     case "MsgApp":
       return listIn(at(payload, "entries")).length > 0 ? "append" : "commit";
     case "MsgAppResp":
-      return isNo ? undefined : "ack";
+      return isRejected ? undefined : "ack";
     default:
       return undefined;
   }
@@ -39,24 +39,24 @@ function stepOf(message: Message): Step | [] {
   const view = messageView(message);
   if (!view) return [];
   const raft = raftKeyOf(message);
-  const isAnswer = message.kind === "response" || message.kind === "end" || view.shape === "raft-reply";
-  const words = view.label.replace("/default", "").split(" ").map(shortPodName).join(" ");
+  const isResponse = message.kind === "response" || message.kind === "end" || view.shape === "raft-reply";
+  const text = view.label.replace("/default", "").split(" ").map(shortPodName).join(" ");
   return {
-    kind: isAnswer ? "answer" : view.shape === "watch" ? "watch" : "request",
+    kind: isResponse ? "answer" : view.shape === "watch" ? "watch" : "request",
     at: message.sent,
-    from: processParty(view.from),
-    to: processParty(view.to),
-    label: raft ? label(raft, "", termOf(message)) : label("raw", words),
+    from: processParticipant(view.from),
+    to: processParticipant(view.to),
+    label: raft ? label(raft, "", termOf(message)) : label("raw", text),
     isLost: message.dropped || view.stopped !== undefined,
     message,
   };
 }
 
-export const messageSteps = ({ facts, messages = [] }: Consequences, most: number): Step[] =>
-  inOrder([...facts.flatMap((fact) => noteOf(fact) ?? []), ...messages.slice(0, most).flatMap(stepOf)]);
+export const messageSteps = ({ facts, messages = [] }: Consequences, max: number): Step[] =>
+  inOrder([...facts.flatMap((fact) => noteOf(fact) ?? []), ...messages.slice(0, max).flatMap(stepOf)]);
 
 /** Voting rounds older than this are not part of the displayed election. */
-export const CAMPAIGN = 10 * SECOND;
+export const ELECTION_WINDOW = 10 * SECOND;
 
 /** Collects the votes that elected a leader, and its first append to each peer with the response. */
 export function electionOf(
@@ -65,14 +65,14 @@ export function electionOf(
   fault: Fact | undefined,
 ): Consequences {
   const before = trace.factsAfter(0).findLast(({ id, kind }) => kind === "raft-leader" && id < won.id);
-  const since = Math.max(fault?.at ?? won.at - CAMPAIGN, (before?.at ?? 0) + 1);
-  const ways = new Set<string>();
+  const since = Math.max(fault?.at ?? won.at - ELECTION_WINDOW, (before?.at ?? 0) + 1);
+  const routes = new Set<string>();
   const messages = trace.loudSince(since)?.filter((message) => {
     const key = message.received <= now && message.sent < won.at + SECOND ? raftKeyOf(message) : undefined;
     if (key === undefined || termOf(message) > won.data.term) return false;
     if (key.endsWith("vote")) return true;
-    const way = message.route.map(({ name }) => name).join(" ");
-    return termOf(message) === won.data.term && !ways.has(way) && Boolean(ways.add(way));
+    const route = message.route.map(({ name }) => name).join(" ");
+    return termOf(message) === won.data.term && !routes.has(route) && Boolean(routes.add(route));
   });
   return { facts: fault ? [fault, won] : [won], messages };
 }
@@ -82,7 +82,7 @@ export function withVotes(cluster: Cluster, steps: readonly Step[], root: Fact):
   const merged = [...steps];
   for (const { fact } of steps) {
     if (fact?.kind !== "raft-leader") continue;
-    const fault = root !== fact && fact.at - root.at < CAMPAIGN ? root : undefined;
+    const fault = root !== fact && fact.at - root.at < ELECTION_WINDOW ? root : undefined;
     const { messages = [] } = electionOf(cluster, fact, fault);
     for (const vote of messages.filter((one) => raftKeyOf(one)?.endsWith("vote")).flatMap(stepOf))
       merged.splice(merged.findLastIndex((step) => step.at <= vote.at) + 1, 0, vote);

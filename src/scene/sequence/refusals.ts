@@ -5,18 +5,18 @@ import { parsePath } from "../../sim/api/requests/request-info";
 import type { Message } from "../../sim/kernel/message";
 import { apiCallOf } from "../message-view";
 import { shortPodName } from "../pod-name";
-import { API_SERVER, partyOf, senderOf } from "./lanes";
+import { API_SERVER, participantOf, senderOf } from "./lanes";
 import { label, type Step } from "./step";
 
-export interface Refusal {
+export interface RejectedWrite {
   readonly asked: Step;
   readonly answered: Step;
   readonly path: string;
 }
 
-export function refusalsAmong(messages: readonly Message[]): Refusal[] {
+export function rejectedWritesAmong(messages: readonly Message[]): RejectedWrite[] {
   const requests = new Map<unknown, Message>();
-  return messages.flatMap((message): Refusal | [] => {
+  return messages.flatMap((message): RejectedWrite | [] => {
     const { kind, exchange, from, received, dropped } = message;
     if (kind === "request") requests.set(exchange, message);
     const sent =
@@ -31,33 +31,33 @@ export function refusalsAmong(messages: readonly Message[]): Refusal[] {
     const named = shortPodName(name || textIn(at(request.body, "metadata"), "name"));
     const what = `${textIn(request.body, "kind") || resource} ${named}`.trim();
     const verb = request.method === "POST" ? "create" : request.method === "DELETE" ? "delete" : "change";
-    const [client, server] = [senderOf(sent.from.id, request, exchange?.call?.round), partyOf(from.id)];
-    const wish = label(subresource === "status" ? "status" : verb, what);
-    const asked: Step = {
+    const [client, server] = [senderOf(sent.from.id, request, exchange?.call?.round), participantOf(from.id)];
+    const requestLabel = label(subresource === "status" ? "status" : verb, what);
+    const requestStep: Step = {
       kind: "request",
       at: sent.sent,
       from: client,
       to: server,
-      label: wish,
+      label: requestLabel,
       message: sent,
     };
     const reason = textIn(body, "reason");
-    const said = label(
+    const responseLabel = label(
       reason === "Conflict" ? "conflict" : "refused",
       `${status} ${reason}`,
       textIn(body, "message"),
     );
     return {
-      asked,
+      asked: requestStep,
       path,
       answered: {
         kind: "answer",
         at: received,
         from: server,
         to: client,
-        label: said,
+        label: responseLabel,
         message,
-        cause: asked,
+        cause: requestStep,
       },
     };
   });

@@ -3,13 +3,13 @@
  * unaffected.
  */
 import { Cluster } from "../../sim/cluster/cluster";
-import { AFTERMATH } from "./attribution";
+import { ATTRIBUTION_WINDOW } from "./attribution";
 import type { Root } from "./types";
 
 /** Amounts to a few milliseconds of work. */
-const SLICE = 1500;
+const EVENTS_PER_SLICE = 1500;
 /** The replay stops this many facts after the root, before its own trace starts dropping data. */
-const MOST_FACTS = 2500;
+const MAX_FACTS = 2500;
 const OPTIONS = { rounds: true, traceMessages: 16_384, onFault: (): void => undefined };
 
 export class Replay {
@@ -19,14 +19,14 @@ export class Replay {
   progress = 0;
   isCut = false;
   readonly #until: number;
-  readonly #life: Generator<Cluster, Cluster, undefined>;
+  readonly #run: Generator<Cluster, Cluster, undefined>;
   #factsBefore = 0;
   #executed = 0;
 
   constructor({ history, kernel }: Cluster, root: Root) {
     this.root = root;
-    this.#until = Math.min(kernel.now, root.at + AFTERMATH);
-    this.#life = Cluster.relive({ ...history, entries: [...history.entries] }, this.#until, OPTIONS);
+    this.#until = Math.min(kernel.now, root.at + ATTRIBUTION_WINDOW);
+    this.#run = Cluster.relive({ ...history, entries: [...history.entries] }, this.#until, OPTIONS);
   }
 
   /** True if the replay has finished and ends before `time`. */
@@ -36,18 +36,18 @@ export class Replay {
 
   /** True if a later replay would get no further. */
   get isFinal(): boolean {
-    return this.isCut || this.#until === this.root.at + AFTERMATH;
+    return this.isCut || this.#until === this.root.at + ATTRIBUTION_WINDOW;
   }
 
   work(): void {
-    const limit = this.#executed + SLICE;
+    const limit = this.#executed + EVENTS_PER_SLICE;
     while (!this.cluster && this.#executed < limit) {
-      const { done, value } = this.#life.next();
+      const { done, value } = this.#run.next();
       const { now, executed, trace } = value.kernel;
       if (now <= this.root.at) this.#factsBefore = trace.lastFact;
       this.#executed = executed;
       this.progress = now / this.#until;
-      this.isCut = trace.lastFact - this.#factsBefore > MOST_FACTS;
+      this.isCut = trace.lastFact - this.#factsBefore > MAX_FACTS;
       if (done === true || this.isCut) this.cluster = value;
     }
   }

@@ -3,8 +3,8 @@ import type { Cluster } from "../../sim/cluster/cluster";
 import { SECOND } from "../../sim/kernel/time";
 import type { Fact } from "../../sim/kernel/trace";
 import { captionOf } from "../captions";
-import type { Deed } from "../deeds";
-import { isOfLoop } from "./faults";
+import type { UserAction } from "../deeds";
+import { isLoopFact } from "./faults";
 import { labelOf } from "./labels";
 import { label } from "./step";
 import type { Root } from "./types";
@@ -13,12 +13,12 @@ import { isDecision } from "./writes";
 /** A user action and its index in the history. */
 export interface Action {
   readonly at: number;
-  readonly deed: Deed;
+  readonly deed: UserAction;
   readonly done: number;
 }
 
 /** A fact this long after its cause is considered timer-driven. */
-const ALONE = 10 * SECOND;
+const TIMER_DRIVEN_DELAY = 10 * SECOND;
 
 /** Actions have the even ids. */
 const rootOfFact = (fact: Fact): Root => ({
@@ -40,7 +40,8 @@ export function rootsOf(
       (fact.kind !== "object" && fact.kind !== "raft-leader" && fact.kind !== "process-exit")
     )
       return false;
-    if (!isOfLoop(fact) && fact.at - (trace.fact(fact.cause)?.at ?? -Infinity) < ALONE) return false;
+    if (!isLoopFact(fact) && fact.at - (trace.fact(fact.cause)?.at ?? -Infinity) < TIMER_DRIVEN_DELAY)
+      return false;
     return fact.kind === "object" ? isDecision(fact) : captionOf(fact) !== undefined;
   });
   const done = actions.map(({ at, deed, done }): Root => ({ id: 2 * done, at, deed, label: label("told") }));

@@ -2,13 +2,13 @@
 import { at, textsIn } from "../../shared/record";
 import { MS, SECOND } from "../../sim/kernel/time";
 import { captionOf } from "../captions";
-import type { Told } from "../tellings";
+import type { CaptionMessage } from "../tellings";
 import { label, type Step } from "./step";
 import type { Row, WaitKey } from "./types";
 
 /** Minimum pause that gets a row. Election timeouts use the shorter threshold. */
-const LONG = 4.5 * SECOND;
-const SHORT = 500 * MS;
+const LONG_WAIT = 4.5 * SECOND;
+const SHORT_WAIT = 500 * MS;
 
 /** The steps of one row. */
 export type Group = [Step, ...Step[]];
@@ -35,7 +35,7 @@ function waitBefore(step: Step, last: number, began: number, told: Set<string>):
     key === undefined || key === "timeout" || key === "back-off" ? last : (step.cause?.at ?? began);
   const isKnown = key !== undefined && !told.has(`${key} ${since}`);
   const span = step.at - (isKnown ? since : last);
-  if (step.at - last < SHORT || span < (key === "timeout" ? SHORT : LONG)) return undefined;
+  if (step.at - last < SHORT_WAIT || span < (key === "timeout" ? SHORT_WAIT : LONG_WAIT)) return undefined;
   told.add(`${key} ${since}`);
   return {
     kind: "wait",
@@ -46,7 +46,7 @@ function waitBefore(step: Step, last: number, began: number, told: Set<string>):
 }
 
 /** Equal for steps that can share a row; "" for a step that cannot be grouped. */
-function likenessOf({ kind, from, to, label: { key, name }, fact, told, isRetry }: Step): string {
+function groupKeyOf({ kind, from, to, label: { key, name }, fact, told, isRetry }: Step): string {
   if (!fact || isRetry) return "";
   if (told?.key === "processes-run") return `${told.key} ${fact.host}`;
   if (key !== "event" && !fact.subject.startsWith("pods/")) return "";
@@ -63,8 +63,8 @@ export function groupsOf(steps: readonly Step[], began: number): Group[] {
   for (const step of steps) {
     const wait = waitBefore(step, last, began, told);
     last = Math.max(last, step.at);
-    const likeness = likenessOf(step);
-    let place = alike.get(likeness) ?? -1;
+    const groupKey = groupKeyOf(step);
+    let place = alike.get(groupKey) ?? -1;
     const group = groups[place];
     // A step never moves above its cause, and two steps of one pod are never merged.
     const joins =
@@ -77,13 +77,13 @@ export function groupsOf(steps: readonly Step[], began: number): Group[] {
     } else if (joins) group?.push(step);
     else place = groups.push([step]) - 1;
     places.set(step, place);
-    if (likeness !== "") alike.set(likeness, place);
+    if (groupKey !== "") alike.set(groupKey, place);
   }
   return groups;
 }
 
 /** `web-a` and `web-b`: `web-…`. */
-function common(texts: readonly string[]): string {
+function commonPrefix(texts: readonly string[]): string {
   let [start = ""] = texts;
   if (texts.every((text) => text === start)) return start;
   while (!texts.every((text) => text.startsWith(start))) start = start.replace(/[^-]*-?$/, "");
@@ -91,7 +91,7 @@ function common(texts: readonly string[]): string {
 }
 
 /** Merges the list-valued caption fields of all steps in the group. */
-function toldOfAll(told: Told, group: Group): Told {
+function mergeCaptions(told: CaptionMessage, group: Group): CaptionMessage {
   const values = Object.entries(told.values).map(([name, value]): [string, unknown] => [
     name,
     Array.isArray(value)
@@ -114,10 +114,10 @@ export function rowOf(group: Group): Row {
     ...content,
   };
   if (group.length === 1) return row;
-  const ofAll = (part: "name" | "value"): string => common(group.map((step) => step.label[part]));
+  const ofAll = (part: "name" | "value"): string => commonPrefix(group.map((step) => step.label[part]));
   return {
     ...row,
     label: label(row.label.key, ofAll("name"), ofAll("value")),
-    told: row.told && toldOfAll(row.told, group),
+    told: row.told && mergeCaptions(row.told, group),
   };
 }

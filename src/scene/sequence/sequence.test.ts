@@ -8,7 +8,7 @@ import { doSomething } from "../../sim/testing/swarm/deeds";
 import { World } from "../../sim/testing/world";
 import { rootsOf, type Action } from "./roots";
 import { sequenceOf } from "./sequence";
-import { groupsAt, MOST_ROWS, stretchAt } from "./stretch";
+import { groupsAt, MAX_ROWS, traceSegmentAt } from "./stretch";
 import type { SequenceQuery } from "./types";
 
 const actionsOf = ({ history }: Cluster): Action[] =>
@@ -55,7 +55,7 @@ it("draws a scale-up in ten arrows, for one pod or ten", () => {
   type("kubectl scale deployment web --replicas=14", 10);
   expect(keys()).toBe(`scale changed scale changed ${NEW_POD.replaceAll(/\w+/g, "$&×10")}`);
   expect(look({ at: first.began }).rows).toEqual(first.rows);
-  expect(look({ depth: "messages" })).toMatchObject({ isCut: true, rows: { length: MOST_ROWS } });
+  expect(look({ depth: "messages" })).toMatchObject({ isCut: true, rows: { length: MAX_ROWS } });
 });
 
 it("draws a rolling update pod by pod", () => {
@@ -174,7 +174,7 @@ it.each([1, 2, 3, 4])("draws only traced messages and writes, each after its cau
   const wrong: string[] = [];
   let arrows = 0;
   for (const [root, depth] of roots.flatMap((one) => DEPTHS.map((depth) => [one, depth] as const))) {
-    const steps = groupsAt(cluster, stretchAt(cluster, root, roots), depth).flatMap((group, row) =>
+    const steps = groupsAt(cluster, traceSegmentAt(cluster, root, roots), depth).flatMap((group, row) =>
       group.map((step) => ({ ...step, row })),
     );
     const rowOfFact = new Map(

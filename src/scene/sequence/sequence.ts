@@ -3,15 +3,15 @@ import type { Depth } from "../../shared/views";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { detailOf } from "./detail";
 import { lanesOf } from "./lanes";
-import { CAMPAIGN } from "./messages";
+import { ELECTION_WINDOW } from "./messages";
 import { Replay } from "./replay";
 import { rootsOf, type Action } from "./roots";
 import { rowOf } from "./rows";
-import { groupsAt, isWhole, MOST_ROWS, stretchAt } from "./stretch";
+import { groupsAt, isSegmentComplete, MAX_ROWS, traceSegmentAt } from "./stretch";
 import type { Root, SequenceQuery, SequenceView } from "./types";
 
 /** Applies separately to actions and to timer-driven roots. */
-const MOST_ROOTS = 8;
+const MAX_ROOTS = 8;
 
 const replays = new WeakMap<Cluster, Replay>();
 
@@ -23,8 +23,8 @@ function defaultRoot(cluster: Cluster, roots: readonly Root[], time: number, dep
   const next = roots
     .slice(roots.indexOf(action) + 1)
     .find(({ deed, label }) => deed ?? label.key === "leads");
-  if (depth !== "messages" || !next || next.deed || next.at - action.at >= CAMPAIGN) return action;
-  const first = stretchAt(cluster, next, roots)?.first;
+  if (depth !== "messages" || !next || next.deed || next.at - action.at >= ELECTION_WINDOW) return action;
+  const first = traceSegmentAt(cluster, next, roots)?.first;
   return first === action || first === next ? next : action;
 }
 
@@ -48,18 +48,20 @@ export function sequenceOf(
   const { at = Infinity, depth = "decisions", open = null } = query;
   const all = rootsOf(cluster, cluster.kernel.trace.factsAfter(0), actions);
   const root = all.find(({ id }) => id === query.root) ?? defaultRoot(cluster, all, at, depth);
-  let stretch = root && stretchAt(cluster, root, all);
-  const last = stretch?.facts.at(-1)?.at ?? 0;
+  let segment = root && traceSegmentAt(cluster, root, all);
+  const last = segment?.facts.at(-1)?.at ?? 0;
   const replay =
-    root && !isWhole(stretch, depth) ? replayOf(cluster, root, last, query.replay === true) : undefined;
-  if (root && replay?.cluster) stretch = stretchAt(replay.cluster, root, all);
+    root && !isSegmentComplete(segment, depth)
+      ? replayOf(cluster, root, last, query.replay === true)
+      : undefined;
+  if (root && replay?.cluster) segment = traceSegmentAt(replay.cluster, root, all);
   const source = replay?.cluster ?? cluster;
   const progress = replay?.cluster ? undefined : replay?.progress;
   const isBehind = replay?.endsBefore(last) === true;
   const isForgotten = replay?.cluster
     ? isBehind && !replay.isFinal
-    : root !== undefined && !isWhole(stretch, depth);
-  const { facts = [], messages = [] } = stretch ?? {};
+    : root !== undefined && !isSegmentComplete(segment, depth);
+  const { facts = [], messages = [] } = segment ?? {};
   const stamp = [
     depth,
     root?.id,
@@ -72,24 +74,24 @@ export function sequenceOf(
     isBehind,
   ].join(" ");
   if (stamp === query.known) return null;
-  const groups = progress === undefined ? groupsAt(source, stretch, depth) : [];
-  const shown = groups.slice(0, MOST_ROWS);
+  const groups = progress === undefined ? groupsAt(source, segment, depth) : [];
+  const shown = groups.slice(0, MAX_ROWS);
   const opened = shown[open ?? -1]?.[0];
   const newest = new Set([
     root,
-    ...all.filter(({ deed }) => deed).slice(-MOST_ROOTS),
-    ...all.filter(({ deed }) => !deed).slice(-MOST_ROOTS),
+    ...all.filter(({ deed }) => deed).slice(-MAX_ROOTS),
+    ...all.filter(({ deed }) => !deed).slice(-MAX_ROOTS),
   ]);
   return {
     stamp,
     depth,
     root,
-    first: stretch?.first,
-    began: Math.min(stretch?.first.at ?? 0, shown[0]?.[0].at ?? Infinity),
+    first: segment?.first,
+    began: Math.min(segment?.first.at ?? 0, shown[0]?.[0].at ?? Infinity),
     roots: all.filter((one) => newest.has(one)),
     lanes: lanesOf(shown.flat().flatMap(({ from, to }) => (from && to ? [from, to] : []))),
     rows: shown.map(rowOf),
-    isCut: groups.length > MOST_ROWS || replay?.isCut === true || isBehind,
+    isCut: groups.length > MAX_ROWS || replay?.isCut === true || isBehind,
     isForgotten,
     progress,
     detail:

@@ -1,12 +1,12 @@
 import type { Message } from "../../sim/kernel/message";
 import type { Fact } from "../../sim/kernel/trace";
-import type { Party } from "./lanes";
+import type { Participant } from "./lanes";
 import type { Label, LabelKey, RowContent } from "./types";
 
 /** A row before grouping, with its trace data. */
 export interface Step extends RowContent {
-  readonly from?: Party;
-  readonly to?: Party;
+  readonly from?: Participant;
+  readonly to?: Participant;
   /** The step's fact. For a watch event, the write that it delivered. */
   readonly fact?: Fact;
   readonly message?: Message | undefined;

@@ -1,7 +1,7 @@
 import type { InsidePlace } from "../../shared/components";
 import type { Depth } from "../../shared/views";
-import type { Deed } from "../deeds";
-import type { Told } from "../tellings";
+import type { UserAction } from "../deeds";
+import type { CaptionMessage } from "../tellings";
 
 export interface SequenceQuery {
   /** Without `root`, the sequence starts at the last action before this time. */
@@ -56,13 +56,13 @@ export type WaitKey =
   | "readiness"
   | "shutdown"
   | "time";
-export type HeardKey = "added" | "changed" | "deleted" | "tainted" | "unbound" | "bound";
+export type WatchKey = "added" | "changed" | "deleted" | "tainted" | "unbound" | "bound";
 /** "raw" shows the protocol text in `name`; "told" shows the story's caption. */
 export type LabelKey =
   | WriteKey
   | RaftKey
   | WaitKey
-  | HeardKey
+  | WatchKey
   | "start"
   | "conflict"
   | "refused"
@@ -96,9 +96,9 @@ export interface RowContent {
   readonly kind: RowKind;
   readonly at: number;
   readonly label: Label;
-  readonly told?: Told | undefined;
+  readonly told?: CaptionMessage | undefined;
   /** Set on the note that represents the user action. */
-  readonly deed?: Deed;
+  readonly deed?: UserAction;
   /** Duration of a wait. */
   readonly span?: number;
   readonly isLost?: boolean;

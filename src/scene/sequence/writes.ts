@@ -7,11 +7,11 @@ import type { Fact } from "../../sim/kernel/trace";
 import { captionOf } from "../captions";
 import { shortPodName } from "../pod-name";
 import type { Consequences } from "./causes";
-import { isOfLoop } from "./faults";
-import { heardLabel, writeLabel } from "./labels";
-import { partyOf, requestBehind, writerOf, YOU, type Party } from "./lanes";
+import { isLoopFact } from "./faults";
+import { watchLabel, writeLabel } from "./labels";
+import { participantOf, requestBehind, writerOf, YOU, type Participant } from "./lanes";
 import { noteOf } from "./notes";
-import { refusalsAmong, type Refusal } from "./refusals";
+import { rejectedWritesAmong, type RejectedWrite } from "./refusals";
 import { label, type Step } from "./step";
 
 type Write = Fact<"object">;
@@ -20,10 +20,11 @@ const BOOKKEEPING = /^(?:events|endpoints|endpointslices|controllerrevisions|lea
 
 /** True for writes with a significant caption, and comparable writes to kinds without captions. */
 export function isDecision(fact: Write): boolean {
-  const told = captionOf(fact);
-  if (told) return told.key === "pods-gone" || (told.weight > 0 && told.key !== "deployments-done");
+  const caption = captionOf(fact);
+  if (caption)
+    return caption.key === "pods-gone" || (caption.weight > 0 && caption.key !== "deployments-done");
   const { prev, next } = fact.data;
-  if (BOOKKEEPING.test(fact.subject)) return isOfLoop(fact) && writeLabel(fact).key === "lease";
+  if (BOOKKEEPING.test(fact.subject)) return isLoopFact(fact) && writeLabel(fact).key === "lease";
   if (!prev || !next) return prev !== next;
   return (
     writeLabel(fact).key === "scale" ||
@@ -33,7 +34,7 @@ export function isDecision(fact: Write): boolean {
 
 const isOfSystem = ({ subject }: Fact): boolean => /^(?!leases)[^/]+\/kube-system\//.test(subject);
 
-class Writes {
+class WriteStepBuilder {
   readonly #cluster: Cluster;
   readonly #facts: ReadonlyMap<number, Fact>;
   /** Watch events by write and receiver; responses by time and sender. */
@@ -41,7 +42,7 @@ class Writes {
   readonly #steps: Step[] = [];
   /** By the id of a fact: its step, or the nearest among its causes. */
   readonly #nearest = new Map<number, Step | undefined>();
-  readonly #heard = new Map<string, Step>();
+  readonly #watchSteps = new Map<string, Step>();
   readonly #conflicts = new Map<string, Step>();
 
   constructor(cluster: Cluster, { facts, messages }: Consequences) {
@@ -59,46 +60,46 @@ class Writes {
   /** Returns the decisions and the writes that triggered them. */
   decisions(): ReadonlySet<Fact> {
     const facts = [...this.#facts.values()];
-    const hasPeoples = facts.some((fact) => fact.subject.startsWith("pods/") && !isOfSystem(fact));
+    const hasUserPods = facts.some((fact) => fact.subject.startsWith("pods/") && !isOfSystem(fact));
     const chosen = new Set<Fact>();
     for (const fact of facts.reverse()) {
       const actor = this.#actorOf(fact);
-      const matters = (fact.kind !== "object" || isDecision(fact)) && !(hasPeoples && isOfSystem(fact));
+      const matters = (fact.kind !== "object" || isDecision(fact)) && !(hasUserPods && isOfSystem(fact));
       if (!matters && actor?.lane !== YOU && !chosen.has(fact)) continue;
       chosen.add(fact);
-      const reason = actor && this.#reasonOf(fact, actor);
+      const reason = actor && this.#triggerOf(fact, actor);
       if (reason) chosen.add(reason);
     }
     return chosen;
   }
 
   /** @param chosen the facts to include, or undefined for all */
-  steps(chosen: ReadonlySet<Fact> | undefined, refusals: Refusal[]): Step[] {
-    const refuseUntil = (time: number): void => {
-      const later = refusals.findIndex(({ answered }) => answered.at > time);
-      for (const { asked, answered, path } of refusals.splice(0, later < 0 ? Infinity : later)) {
+  steps(chosen: ReadonlySet<Fact> | undefined, rejections: RejectedWrite[]): Step[] {
+    const addRejectionsUntil = (time: number): void => {
+      const later = rejections.findIndex(({ answered }) => answered.at > time);
+      for (const { asked, answered, path } of rejections.splice(0, later < 0 ? Infinity : later)) {
         this.#steps.push(asked, answered);
         if (answered.label.key === "conflict")
           this.#conflicts.set(`${asked.from?.lane} ${asked.from?.host} ${path}`, answered);
       }
     };
     for (const fact of this.#facts.values()) {
-      refuseUntil(fact.at);
-      const cause = isOfLoop(fact) ? undefined : this.#nearest.get(fact.cause);
+      addRejectionsUntil(fact.at);
+      const cause = isLoopFact(fact) ? undefined : this.#nearest.get(fact.cause);
       const step = chosen?.has(fact) === false ? undefined : this.#stepOf(fact, cause, chosen === undefined);
       if (step) this.#steps.push(step);
       this.#nearest.set(fact.id, step ?? cause);
     }
-    refuseUntil(Infinity);
+    addRejectionsUntil(Infinity);
     return this.#steps;
   }
 
   #stepOf(fact: Fact, before: Step | undefined, isAll: boolean): Step | undefined {
     const { at, host, subject } = fact;
     const from = this.#actorOf(fact);
-    const cause = (from && this.#hear(fact, from)) ?? before;
+    const cause = (from && this.#addWatchStep(fact, from)) ?? before;
     if (from && fact.kind === "container-start") {
-      const to = partyOf(`${host}/containerd`);
+      const to = participantOf(`${host}/containerd`);
       const message = this.#messages?.get(`${at} from ${to.id}`);
       return {
         kind: "request",
@@ -116,29 +117,39 @@ class Writes {
       const isDrawn = note?.told?.key === "refused" && this.#steps.at(-1)?.kind === "answer";
       return note && !isDrawn ? { ...note, cause } : undefined;
     }
-    const told = captionOf(fact);
+    const caption = captionOf(fact);
     // The watch event shows this better than the kubelet's status write.
-    if (told?.key === "pods-found" && !isAll) return undefined;
-    const to = partyOf(`${host}/${fact.process}`);
+    if (caption?.key === "pods-found" && !isAll) return undefined;
+    const to = participantOf(`${host}/${fact.process}`);
     const tried = `${from.lane} ${from.host} ${requestBehind(this.#cluster, fact)?.info.path}`;
     const conflict = this.#conflicts.get(tried);
     this.#conflicts.delete(tried);
-    const isRetry = conflict !== undefined && !isOfLoop(fact);
-    return { kind: "write", at, from, to, label: writeLabel(fact, told), told, fact, cause, isRetry };
+    const isRetry = conflict !== undefined && !isLoopFact(fact);
+    return {
+      kind: "write",
+      at,
+      from,
+      to,
+      label: writeLabel(fact, caption),
+      told: caption,
+      fact,
+      cause,
+      isRetry,
+    };
   }
 
-  #actorOf(fact: Fact): Party | undefined {
+  #actorOf(fact: Fact): Participant | undefined {
     if (fact.kind === "object") return writerOf(this.#cluster, fact);
-    if (fact.kind === "schedule-decision") return partyOf(`${fact.host}/${fact.process}`);
-    return fact.kind === "container-start" ? partyOf(`${fact.host}/kubelet`) : undefined;
+    if (fact.kind === "schedule-decision") return participantOf(`${fact.host}/${fact.process}`);
+    return fact.kind === "container-start" ? participantOf(`${fact.host}/kubelet`) : undefined;
   }
 
   /** The write by another participant that `actor` was reacting to. */
-  #reasonOf(fact: Fact, actor: Party): Write | undefined {
-    if (actor.lane === YOU || isOfLoop(fact) || fact.subject.startsWith("events/")) return undefined;
+  #triggerOf(fact: Fact, actor: Participant): Write | undefined {
+    if (actor.lane === YOU || isLoopFact(fact) || fact.subject.startsWith("events/")) return undefined;
     for (
       let cause = this.#facts.get(fact.cause);
-      cause && !isOfLoop(cause);
+      cause && !isLoopFact(cause);
       cause = this.#facts.get(cause.cause)
     ) {
       if (cause.kind !== "object" || writerOf(this.#cluster, cause).lane === actor.lane) continue;
@@ -148,13 +159,13 @@ class Writes {
   }
 
   /** Adds the watch event, once for all its effects. */
-  #hear(fact: Fact, to: Party): Step | undefined {
-    const reason = this.#reasonOf(fact, to);
+  #addWatchStep(fact: Fact, to: Participant): Step | undefined {
+    const reason = this.#triggerOf(fact, to);
     if (!reason) return undefined;
-    const from = partyOf(`${reason.host}/${reason.process}`);
+    const from = participantOf(`${reason.host}/${reason.process}`);
     const key = `${reason.id} ${to.lane} ${to.id}`;
     if (from.lane === to.lane) return undefined;
-    if (this.#heard.has(key)) return fact.cause === reason.id ? this.#heard.get(key) : undefined;
+    if (this.#watchSteps.has(key)) return fact.cause === reason.id ? this.#watchSteps.get(key) : undefined;
     const message = this.#messages?.get(`${reason.id} to ${to.id}`);
     const at = message?.received ?? reason.at;
     const step: Step = {
@@ -162,22 +173,22 @@ class Writes {
       at,
       from,
       to,
-      label: heardLabel(reason, to.process),
+      label: watchLabel(reason, to.process),
       fact: reason,
       message,
       cause: this.#nearest.get(reason.id),
     };
     // Place it directly above its effect, unless the effect was delayed.
     this.#steps.splice(this.#steps.findLastIndex((one) => one.at < at + SECOND) + 1, 0, step);
-    this.#heard.set(key, step);
+    this.#watchSteps.set(key, step);
     return step;
   }
 }
 
 export function writeSteps(cluster: Cluster, consequences: Consequences, isAll: boolean): Step[] {
-  const writes = new Writes(cluster, consequences);
-  const refusals = refusalsAmong(consequences.messages ?? []).filter(
+  const writes = new WriteStepBuilder(cluster, consequences);
+  const rejections = rejectedWritesAmong(consequences.messages ?? []).filter(
     ({ asked }) => isAll || asked.from?.lane === YOU,
   );
-  return writes.steps(isAll ? undefined : writes.decisions(), refusals);
+  return writes.steps(isAll ? undefined : writes.decisions(), rejections);
 }

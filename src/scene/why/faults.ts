@@ -8,10 +8,10 @@ import { because, type Reason } from "./reasons";
 export function faultReasons(
   { cluster, standing }: Source,
   faults: readonly FaultName[],
-  isMeant: (target: string) => boolean = () => true,
+  matchesTarget: (target: string) => boolean = () => true,
 ): Reason[] {
   return (standing?.faults ?? [])
-    .filter(({ fault, target }) => faults.includes(fault) && isMeant(target))
+    .filter(({ fault, target }) => faults.includes(fault) && matchesTarget(target))
     .map(({ fault, target }) => {
       const host = firstPart(target);
       const seconds = Math.round((cluster.kernel.network.hosts.get(host)?.clockOffset ?? 0) / SECOND);
@@ -35,7 +35,7 @@ export function badLink({ cluster, standing }: Source, host: string): Reason[] {
 }
 
 /** Faults on a machine that do not make it unready. */
-export const lesserFaults = (source: Source, host: string): Reason[] => [
+export const minorFaults = (source: Source, host: string): Reason[] => [
   ...faultReasons(
     source,
     ["process-frozen", "disk-full", "clock-skew", "certificate-expired"],

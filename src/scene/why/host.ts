@@ -1,14 +1,14 @@
 import { conditionHolds, findCondition } from "../../sim/api/objects/meta";
 import type { Node, Service } from "../../sim/api/types";
 import { SECOND } from "../../sim/kernel/time";
-import { loreOf } from "../lore";
+import { policyNarrationOf } from "../lore";
 import { trafficView } from "../outside-view";
 import type { Source } from "../source";
 import { changedAt } from "../true-time";
-import { faultReasons, lesserFaults } from "./faults";
+import { faultReasons, minorFaults } from "./faults";
 import { because, type Reason, type Why } from "./reasons";
 import { whyService } from "./service";
-import { hostTroubles, standingTroubles } from "./standing";
+import { hostProblems, controlPlaneProblems } from "./standing";
 
 /** Finds an externally reachable Service without ready endpoints, which explains failing user requests. */
 function emptyService({ cluster: { recorded } }: Source): Service | undefined {
@@ -28,7 +28,10 @@ export function whyHost(source: Source, host: string): Why {
     return { ...why, reasons: [...why.reasons, users(source)] };
   }
   if (kind === "users") {
-    const { reasons, policies } = loreOf(source.cluster)?.whyShutOut(source) ?? { reasons: [], policies: [] };
+    const { reasons, policies } = policyNarrationOf(source.cluster)?.whyShutOut(source) ?? {
+      reasons: [],
+      policies: [],
+    };
     const all = [...reasons, users(source)];
     return { time: source.time, really: [], reasons: all, from: [...policies, host], verdicts: [], policies };
   }
@@ -36,7 +39,7 @@ export function whyHost(source: Source, host: string): Why {
   return {
     time: source.time,
     really: machine
-      ? [...hostTroubles(source, host), ...lesserFaults(source, host)]
+      ? [...hostProblems(source, host), ...minorFaults(source, host)]
       : faultReasons(source, [kind === "cloud" ? "registry-outage" : "certificate-expired"]),
     reasons: reasonsOf(source, host, kind),
     from: [host],
@@ -47,13 +50,13 @@ export function whyHost(source: Source, host: string): Why {
 function reasonsOf(source: Source, host: string, kind: string | undefined): readonly Reason[] {
   switch (kind) {
     case "workstation":
-      return [...standingTroubles(source), lastAnswer(source)];
+      return [...controlPlaneProblems(source), lastResponse(source)];
     case "worker":
       return nodeReasons(source, host);
     case "master":
-      return [...standingTroubles(source), ...nodeReasons(source, host)];
+      return [...controlPlaneProblems(source), ...nodeReasons(source, host)];
     default:
-      return standingTroubles(source);
+      return controlPlaneProblems(source);
   }
 }
 
@@ -66,7 +69,7 @@ function nodeReasons(source: Source, host: string): readonly Reason[] {
     changed === undefined ? 0 : Math.round((source.time - changedAt(source.cluster, node, changed)) / SECOND);
   const state =
     ready?.status === "True"
-      ? because(hostTroubles(source, host).length > 0 ? "believed-ready" : "node-fine", { host, seconds })
+      ? because(hostProblems(source, host).length > 0 ? "believed-ready" : "node-fine", { host, seconds })
       : ready?.status === "Unknown"
         ? because("silent", { host, seconds })
         : because("unready", { host, message: ready?.message ?? "" });
@@ -78,7 +81,7 @@ function nodeReasons(source: Source, host: string): readonly Reason[] {
 }
 
 /** The result of the latest external API request. */
-function lastAnswer({ cluster, time }: Source): Reason {
+function lastResponse({ cluster, time }: Source): Reason {
   const fact = cluster.kernel.trace.factsAfter(0).findLast(({ kind, at }) => kind === "answer" && at <= time);
   const {
     status = 200,

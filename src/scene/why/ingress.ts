@@ -9,22 +9,22 @@ import { because, type Reason, type Why } from "./reasons";
 import { whyService } from "./service";
 import { traitOf } from "../../sim/world";
 
-export const whyWay = (source: Source, way: ApiObject): Why =>
-  way.kind === "Gateway" ? whyGateway(source, way as Gateway) : whyIngress(source, way as Ingress);
+export const whyIngressOrGateway = (source: Source, object: ApiObject): Why =>
+  object.kind === "Gateway" ? whyGateway(source, object as Gateway) : whyIngress(source, object as Ingress);
 
 function whyIngress(source: Source, ingress: Ingress): Why {
   const { namespace, name } = ingress.metadata;
   const address = ingress.status.loadBalancer?.ingress?.[0];
-  const nobody = unserved(source, ingress);
-  const reasons = nobody === undefined ? deadEnds(source, ingress) : [nobody];
-  if (nobody === undefined && address === undefined) reasons.push(because("address-soon", {}));
+  const problem = controllerProblem(source, ingress);
+  const reasons = problem === undefined ? deadEnds(source, ingress) : [problem];
+  if (problem === undefined && address === undefined) reasons.push(because("address-soon", {}));
   if (reasons.length === 0)
     reasons.push(because("leads-on", { address: address?.ip ?? address?.hostname ?? "" }));
   return { time: source.time, really: [], reasons, from: [`${namespace}/${name}`], verdicts: [] };
 }
 
 /** Explains why no controller serves the Ingress. Undefined if one does. */
-function unserved(source: Source, ingress: Ingress): Reason | undefined {
+function controllerProblem(source: Source, ingress: Ingress): Reason | undefined {
   const { spec, metadata, status } = ingress;
   // Only IngressClasses are recorded under this name.
   const classOf = (name: string) => source.get(`ingressclasses/${name}`) as IngressClass | undefined;

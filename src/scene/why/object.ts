@@ -3,7 +3,7 @@ import { textIn } from "../../shared/record";
 import type { ApiObject } from "../../sim/api/types";
 import { graphOf } from "../objects/graph";
 import { listAt } from "../objects/references";
-import { builtInKind, isKind, type Stored } from "../objects/stored";
+import { builtInKind, isKind, type StoredObjects } from "../objects/stored";
 import type { ObjectNode } from "../objects/types";
 import type { Source } from "../source";
 import { because, type Reason, type Why } from "./reasons";
@@ -11,12 +11,13 @@ import { whyService } from "./service";
 import { whyWorkload } from "./workload";
 
 /** Conditions that indicate a problem when False. */
-const GOOD = /^(?:Ready|Available|Accepted|ResolvedRefs|AbleToScale|ScalingActive|DisruptionAllowed)$/;
+const POSITIVE_CONDITIONS =
+  /^(?:Ready|Available|Accepted|ResolvedRefs|AbleToScale|ScalingActive|DisruptionAllowed)$/;
 
-function complaints(object: ApiObject): Reason[] {
+function failedConditions(object: ApiObject): Reason[] {
   const ofParents = listAt(object, "status.parents").flatMap((parent) => listAt(parent, "conditions"));
   return [...listAt(object, "status.conditions"), ...ofParents]
-    .filter((one) => GOOD.test(textIn(one, "type")) && one["status"] === "False")
+    .filter((one) => POSITIVE_CONDITIONS.test(textIn(one, "type")) && one["status"] === "False")
     .map((one) => `${textIn(one, "type")}=False: ${textIn(one, "message") || textIn(one, "reason")}`)
     .map((message) => because("in-its-words", { message }));
 }
@@ -29,7 +30,7 @@ function deadEnd({ kind, name, missing }: ObjectNode): Reason[] {
   return [because("names-missing", { kind, name: "part" in missing ? `${name}:${missing.part}` : name })];
 }
 
-export function whyObject(source: Source, stored: Stored, object: ApiObject): Why {
+export function whyObject(source: Source, stored: StoredObjects, object: ApiObject): Why {
   const {
     uid = "",
     namespace = "",
@@ -50,7 +51,7 @@ export function whyObject(source: Source, stored: Stored, object: ApiObject): Wh
       ? [because("finalizers", { text: finalizers.join(", ") })]
       : []),
     ...targets.flatMap(deadEnd),
-    ...complaints(object),
+    ...failedConditions(object),
     ...(users.length > 0 ? [because("used-by", { pods: users.length })] : []),
     ...ownerReferences.map(({ kind, name, uid }) =>
       because(nodes.get(uid)?.missing ? "owner-gone" : "owned", { kind, name }),

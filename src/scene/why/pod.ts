@@ -7,10 +7,10 @@ import type { Fact } from "../../sim/kernel/trace";
 import { LogFile, logPath } from "../../sim/node/runtime/cri/log-file";
 import { SCHEDULER_NAME } from "../../sim/scheduler/config";
 import type { Decision } from "../../sim/scheduler/decision";
-import { endedFor, plainMessage } from "../captions/object-caption";
+import { kubeletTerminationCause, shortRuntimeMessage } from "../captions/object-caption";
 import { newestEvent } from "../events";
 import { isNodeReady } from "../gap/wait";
-import { loreOf } from "../lore";
+import { policyNarrationOf } from "../lore";
 import { kubeletOf, podTimers } from "../pod-timers";
 import type { Source } from "../source";
 import { subjectOf } from "../source";
@@ -18,15 +18,15 @@ import type { TimerView } from "../types";
 import { faultReasons } from "./faults";
 import { fatalProbe } from "./probes";
 import { because, type Reason, type ReasonKey, type Verdict, type Why } from "./reasons";
-import { hostTroubles, standingTroubles } from "./standing";
-import { volumeTroubles } from "./volume";
+import { hostProblems, controlPlaneProblems } from "./standing";
+import { volumeProblems } from "./volume";
 import { isMirror } from "../machine-part";
 
-const LONGEST_WORDS = 160;
+const MAX_LINE_LENGTH = 160;
 const LAST_LINES = 16;
 
 /** A pod and the data needed to diagnose it. */
-interface Asked {
+interface PodContext {
   readonly source: Source;
   readonly pod: Pod;
   readonly node: Node | undefined;
@@ -34,7 +34,7 @@ interface Asked {
   readonly timers: readonly TimerView[];
 }
 
-const UNTOUCHED = { reasons: [], policies: [] } as const;
+const NO_POLICIES = { reasons: [], policies: [] } as const;
 
 const WAITS_FOR_NODE: ReadonlySet<ReasonKey | undefined> = new Set([
   "tolerates",
@@ -43,39 +43,43 @@ const WAITS_FOR_NODE: ReadonlySet<ReasonKey | undefined> = new Set([
 ] as const);
 
 export function whyPod(source: Source, pod: Pod): Why {
-  const asked = ask(source, pod);
-  const troubles = podTroubles(asked);
-  const lore = loreOf(source.cluster);
-  const stopped = lore?.whyStopped(source, pod) ?? UNTOUCHED;
-  const guards = lore?.guardsOf(source, pod) ?? UNTOUCHED;
-  const known = troubles.length + stopped.reasons.length > 0;
+  const context = contextOf(source, pod);
+  const problems = recordedProblems(context);
+  const policyModule = policyNarrationOf(source.cluster);
+  const stopped = policyModule?.whyStopped(source, pod) ?? NO_POLICIES;
+  const guards = policyModule?.guardsOf(source, pod) ?? NO_POLICIES;
+  const known = problems.length + stopped.reasons.length > 0;
   return {
     time: source.time,
-    really: reallyOf(source, pod),
-    reasons: [...troubles, ...stopped.reasons, ...(known ? [] : [whyThere(asked), ...guards.reasons])],
+    really: actualProblems(source, pod),
+    reasons: [
+      ...problems,
+      ...stopped.reasons,
+      ...(known ? [] : [ownershipReason(context), ...guards.reasons]),
+    ],
     // While the pod waits for its node, the node's captions give the cause.
     from: [
-      ...(WAITS_FOR_NODE.has(troubles[0]?.key) ? [pod.spec.nodeName ?? ""] : []),
-      ...(troubles.length === 0 ? stopped.policies : []),
+      ...(WAITS_FOR_NODE.has(problems[0]?.key) ? [pod.spec.nodeName ?? ""] : []),
+      ...(problems.length === 0 ? stopped.policies : []),
       pod.metadata.uid,
     ],
-    verdicts: verdictsOf(asked.decision),
+    verdicts: verdictsOf(context.decision),
     policies: [...new Set([...stopped.policies, ...guards.policies])],
   };
 }
 
 /** Both lists are empty for a healthy pod. */
-export const troublesOf = (source: Source, pod: Pod): Pick<Why, "really" | "reasons"> => ({
-  really: reallyOf(source, pod),
-  reasons: podTroubles(ask(source, pod)),
+export const podProblemsOf = (source: Source, pod: Pod): Pick<Why, "really" | "reasons"> => ({
+  really: actualProblems(source, pod),
+  reasons: recordedProblems(contextOf(source, pod)),
 });
 
-function reallyOf(source: Source, { metadata, spec: { nodeName }, status }: Pod): readonly Reason[] {
+function actualProblems(source: Source, { metadata, spec: { nodeName }, status }: Pod): readonly Reason[] {
   if (nodeName === undefined || status.phase === "Succeeded") return [];
   const all = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
   const pulls = all.some(({ state }) => PULLING.has(state?.waiting?.reason ?? ""));
   return [
-    ...hostTroubles(source, nodeName),
+    ...hostProblems(source, nodeName),
     ...faultReasons(source, ["process-frozen"], (target) =>
       target.startsWith(`${nodeName}/${metadata.name}/`),
     ),
@@ -83,10 +87,10 @@ function reallyOf(source: Source, { metadata, spec: { nodeName }, status }: Pod)
   ];
 }
 
-const saysUnready = (node: Node): boolean =>
+const reportsNotReady = (node: Node): boolean =>
   findCondition(node.status.conditions, "Ready")?.status === "False";
 
-function ask(source: Source, pod: Pod): Asked {
+function contextOf(source: Source, pod: Pod): PodContext {
   const host = pod.spec.nodeName ?? "";
   const node = source.get(`nodes/${host}`) as Node | undefined;
   return {
@@ -98,47 +102,52 @@ function ask(source: Source, pod: Pod): Asked {
   };
 }
 
-function podTroubles(asked: Asked): readonly Reason[] {
-  const { pod } = asked;
-  if (endedFor(pod)) return [because("ended-by-kubelet", { message: pod.status.message ?? "" })];
+function recordedProblems(context: PodContext): readonly Reason[] {
+  const { pod } = context;
+  if (kubeletTerminationCause(pod))
+    return [because("ended-by-kubelet", { message: pod.status.message ?? "" })];
   if (pod.status.phase === "Succeeded") return [because("done", {})];
   const found = [
-    ...volumeTroubles(asked.source, pod),
-    ...(pod.spec.nodeName ? [] : unplaced(asked)),
-    ...ending(asked),
-    ...away(asked),
+    ...volumeProblems(context.source, pod),
+    ...(pod.spec.nodeName ? [] : schedulingReasons(context)),
+    ...terminationReasons(context),
+    ...nodeReasons(context),
     ...failed(pod),
-    ...containers(asked),
+    ...containers(context),
   ];
-  if (found.length === 0 && !isPodReady(pod)) found.push(...unready(asked));
+  if (found.length === 0 && !isPodReady(pod)) found.push(...unready(context));
   return found;
 }
 
-const left = ({ source }: Asked, timer: TimerView | undefined): number =>
+const secondsLeft = ({ source }: PodContext, timer: TimerView | undefined): number =>
   timer === undefined ? 0 : Math.max(0, Math.ceil((timer.end - source.time) / SECOND));
 
-const named = ({ timers }: Asked, name: string): TimerView | undefined =>
+const timerNamed = ({ timers }: PodContext, name: string): TimerView | undefined =>
   timers.find((timer) => timer.name === name);
 
-function ending(asked: Asked): Reason[] {
-  const { pod, node } = asked;
+function terminationReasons(context: PodContext): Reason[] {
+  const { pod, node } = context;
   if (pod.metadata.deletionTimestamp === undefined) return [];
   if (node !== undefined && !isNodeReady(node))
-    return [because(saysUnready(node) ? "ending-unready" : "ending-unheard", { host: node.metadata.name })];
-  return [because("ending", { seconds: left(asked, named(asked, "termination grace period")) })];
+    return [
+      because(reportsNotReady(node) ? "ending-unready" : "ending-unheard", { host: node.metadata.name }),
+    ];
+  return [
+    because("ending", { seconds: secondsLeft(context, timerNamed(context, "termination grace period")) }),
+  ];
 }
 
 /** Reasons for a pod whose node is unreachable or not ready. */
-function away(asked: Asked): Reason[] {
-  const { pod, node } = asked;
+function nodeReasons(context: PodContext): Reason[] {
+  const { pod, node } = context;
   if (node === undefined || isNodeReady(node) || pod.metadata.deletionTimestamp !== undefined) return [];
   const host = node.metadata.name;
-  const toleration = named(asked, "toleration");
+  const toleration = timerNamed(context, "toleration");
   if (toleration !== undefined)
     return [
-      because(saysUnready(node) ? "tolerates-unready" : "tolerates", {
+      because(reportsNotReady(node) ? "tolerates-unready" : "tolerates", {
         host,
-        seconds: left(asked, toleration),
+        seconds: secondsLeft(context, toleration),
       }),
     ];
   const since = findCondition(node.status.conditions, "Ready")?.message ?? "";
@@ -153,10 +162,10 @@ function failed({ status }: Pod): Reason[] {
 /** Matches kubelet messages for an unknown tag or repository. */
 const UNKNOWN_IMAGE = /code = NotFound|repository does not exist/;
 const PULLING = new Set(["ErrImagePull", "ImagePullBackOff"]);
-const ON_THE_WAY = new Set(["ContainerCreating", "PodInitializing"]);
+const STARTING_REASONS = new Set(["ContainerCreating", "PodInitializing"]);
 
-function containers(asked: Asked): Reason[] {
-  const { status, spec } = asked.pod;
+function containers(context: PodContext): Reason[] {
+  const { status, spec } = context.pod;
   const all = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
   return all.flatMap((one) => {
     const { waiting, terminated } = one.state ?? {};
@@ -164,20 +173,20 @@ function containers(asked: Asked): Reason[] {
       ({ name }) => name === one.name,
     )?.image;
     if (waiting && PULLING.has(waiting.reason ?? "")) {
-      const seconds = left(asked, named(asked, "image pull back-off"));
+      const seconds = secondsLeft(context, timerNamed(context, "image pull back-off"));
       const { message = "" } = waiting;
       return UNKNOWN_IMAGE.test(message)
         ? [because("no-image", { image: image ?? "", seconds })]
         : [because("image-fails", { image: image ?? "", message, seconds })];
     }
     if (waiting?.reason === "CrashLoopBackOff" || (terminated && terminated.exitCode !== 0))
-      return crash(asked, one);
-    if (waiting?.reason === undefined || ON_THE_WAY.has(waiting.reason)) return [];
+      return crash(context, one);
+    if (waiting?.reason === undefined || STARTING_REASONS.has(waiting.reason)) return [];
     return [because("cannot-start", { reason: waiting.reason, message: waiting.message ?? "" })];
   });
 }
 
-function crash(asked: Asked, status: ContainerStatus): Reason[] {
+function crash(context: PodContext, status: ContainerStatus): Reason[] {
   const { state, lastState, restartCount } = status;
   const {
     exitCode: code = 0,
@@ -185,39 +194,39 @@ function crash(asked: Asked, status: ContainerStatus): Reason[] {
     message = "",
   } = state?.terminated ?? lastState?.terminated ?? {};
   if (ended === "StartError")
-    return [because("cannot-start", { reason: ended, message: plainMessage(message) })];
-  const seconds = left(asked, named(asked, "crash-loop back-off"));
+    return [because("cannot-start", { reason: ended, message: shortRuntimeMessage(message) })];
+  const seconds = secondsLeft(context, timerNamed(context, "crash-loop back-off"));
   const crashes = because("crashes", { times: restartCount + 1, code, ended, seconds });
-  const probe = fatalProbe(asked.source, asked.pod, status.name);
+  const probe = fatalProbe(context.source, context.pod, status.name);
   if (probe !== undefined) return [because("probe", { message: probe }), crashes];
-  const text = lastWords(asked, status);
+  const text = lastLogLine(context, status);
   return text === "" ? [crashes] : [crashes, because("last-words", { text })];
 }
 
 /** The last line of the container's current log file on its machine. */
-function lastWords({ source, pod }: Asked, { name, restartCount }: ContainerStatus): string {
+function lastLogLine({ source, pod }: PodContext, { name, restartCount }: ContainerStatus): string {
   if (source.standing === undefined) return "";
   const disk = source.cluster.kernel.network.hosts.get(pod.spec.nodeName ?? "")?.disk;
   const log = disk?.read(logPath({ ...pod.metadata, podUid: pod.metadata.uid }, name, restartCount));
   if (!(log instanceof LogFile)) return "";
   const lines = log
-    .tail(LAST_LINES, LAST_LINES * LONGEST_WORDS)
+    .tail(LAST_LINES, LAST_LINES * MAX_LINE_LENGTH)
     .trim()
     .split("\n");
   // Indented lines (hints, stack traces) continue the line above.
-  return (lines.findLast((line) => /^\S/.test(line)) ?? "").slice(-LONGEST_WORDS);
+  return (lines.findLast((line) => /^\S/.test(line)) ?? "").slice(-MAX_LINE_LENGTH);
 }
 
 /** A long-running init container is usually waiting for something, and often logs what. */
-function beginning(asked: Asked): Reason[] {
-  const { spec, status } = asked.pod;
+function initReasons(context: PodContext): Reason[] {
+  const { spec, status } = context.pod;
   const one = status.initContainerStatuses?.find(
     ({ name, state }) =>
       state?.running !== undefined &&
       spec.initContainers?.find((container) => container.name === name)?.restartPolicy !== "Always",
   );
   if (one === undefined) return [];
-  const text = lastWords(asked, one);
+  const text = lastLogLine(context, one);
   return [
     because("init-runs", { name: one.name }),
     ...(text === "" ? [] : [because("last-words", { text })]),
@@ -225,11 +234,11 @@ function beginning(asked: Asked): Reason[] {
 }
 
 /** Explains an unready pod whose containers report no error. */
-function unready(asked: Asked): Reason[] {
-  const { source, pod } = asked;
+function unready(context: PodContext): Reason[] {
+  const { source, pod } = context;
   const host = pod.spec.nodeName ?? "";
   if (host === "") return [];
-  const begun = beginning(asked);
+  const begun = initReasons(context);
   if (begun.length > 0) return begun;
   // Check volumes first. The MountVolume error is more informative than the mount timeout.
   const mount =
@@ -261,15 +270,15 @@ const verdictsOf = (decision: Decision | undefined): readonly Verdict[] =>
     chosen: node === decision?.node,
   }));
 
-function unplaced(asked: Asked): Reason[] {
-  const { source, decision } = asked;
-  const standing = standingTroubles(source);
-  if (standing.length > 0) return standing;
-  if (decision === undefined) return [unseen(asked.pod)];
+function schedulingReasons(context: PodContext): Reason[] {
+  const { source, decision } = context;
+  const clusterReasons = controlPlaneProblems(source);
+  if (clusterReasons.length > 0) return clusterReasons;
+  if (decision === undefined) return [unseen(context.pod)];
   if (decision.node !== "") return [];
   // Strip the verbose note that preemption would not help.
   const message = decision.message.replace(/ (?:no new claims to deallocate, .*|not found)$/, "");
-  return [tooBig(asked, decision) ?? because("fits-nowhere", { message })];
+  return [tooBig(context, decision) ?? because("fits-nowhere", { message })];
 }
 
 function unseen({ spec: { schedulingGates = [], schedulerName: name = SCHEDULER_NAME } }: Pod): Reason {
@@ -279,21 +288,26 @@ function unseen({ spec: { schedulingGates = [], schedulerName: name = SCHEDULER_
 }
 
 /** Reports the resource for which even the node with the most free capacity is too small. */
-function tooBig({ source, pod }: Asked, { nodes }: Decision): Reason | undefined {
+function tooBig({ source, pod }: PodContext, { nodes }: Decision): Reason | undefined {
   const needs = podRequests(pod);
-  const rooms = nodes
+  const capacities = nodes
     .filter(({ failed: plugin }) => plugin === "NodeResourcesFit")
-    .map(({ node }) => room(source, node));
-  const short = (resource: "cpu" | "memory", asks: number): Reason | undefined => {
-    const best = rooms.toSorted((a, b) => b[resource] - a[resource])[0];
-    if (best === undefined || best[resource] >= asks) return undefined;
-    return because("too-big", { resource, needs: asks, free: Math.max(0, best[resource]), node: best.node });
+    .map(({ node }) => freeCapacity(source, node));
+  const short = (resource: "cpu" | "memory", requested: number): Reason | undefined => {
+    const best = capacities.toSorted((a, b) => b[resource] - a[resource])[0];
+    if (best === undefined || best[resource] >= requested) return undefined;
+    return because("too-big", {
+      resource,
+      needs: requested,
+      free: Math.max(0, best[resource]),
+      node: best.node,
+    });
   };
   return short("cpu", needs.cpuMilli) ?? short("memory", needs.memoryBytes);
 }
 
 /** A node's allocatable resources minus its pods' requests. */
-function room(
+function freeCapacity(
   source: Source,
   name: string,
 ): { readonly node: string; readonly cpu: number; readonly memory: number } {
@@ -311,13 +325,13 @@ function room(
 }
 
 /** Explains why a healthy pod exists. */
-function whyThere({ source, pod }: Asked): Reason {
+function ownershipReason({ source, pod }: PodContext): Reason {
   const { name, namespace } = pod.metadata;
   if (isMirror(pod)) return because("static", { host: pod.spec.nodeName ?? "" });
   const owner = controllerOf(pod);
   if (owner === undefined) return because("yours", { name });
   const set = source.get(subjectOf(owner.kind, namespace, owner.name));
   const top = (set && controllerOf(set)) ?? owner;
-  const keeper = source.get(subjectOf(top.kind, namespace, top.name)) as Deployment | undefined;
-  return because("kept", { kind: top.kind, name: top.name, want: keeper?.spec.replicas ?? 1 });
+  const controller = source.get(subjectOf(top.kind, namespace, top.name)) as Deployment | undefined;
+  return because("kept", { kind: top.kind, name: top.name, want: controller?.spec.replicas ?? 1 });
 }

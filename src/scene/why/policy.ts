@@ -9,31 +9,31 @@ import type { Message } from "../../sim/kernel/message";
 import type { Process } from "../../sim/kernel/process";
 import type { Stopped } from "../../sim/node/policy/stopped";
 import { shortPodName } from "../captions/object-caption";
-import { shutOutBy } from "../doors";
+import { policiesBlockingUsers } from "../doors";
 import type { Inspection } from "../inspect-types";
 import type { Source } from "../source";
-import { because, type PeerWords, type Reason, type Why } from "./reasons";
+import { because, type PolicyPeerView, type Reason, type Why } from "./reasons";
 
-type Answer = Pick<Why, "reasons"> & { readonly policies: readonly string[] };
+type PolicyDiagnosis = Pick<Why, "reasons"> & { readonly policies: readonly string[] };
 
 /** Limit on the traced connections examined. */
-const MOST_STOPS = 200;
+const MAX_BLOCKED_CONNECTIONS = 200;
 /** Limit on the addresses in a suggested rule. */
-const MOST_ADDRESSES = 4;
+const MAX_ADDRESSES = 4;
 
-const NONE: Answer = { reasons: [], policies: [] };
+const NONE: PolicyDiagnosis = { reasons: [], policies: [] };
 
 /** The pod whose network namespace a process is in. */
 const podOf = ({ cluster }: Source, process: Process | undefined): Pod | undefined =>
   process && cluster.recorded.pods.get(process.host.addressName(process.ip) ?? "");
 
 /** Traced connections that were blocked and still would be, newest first. */
-function stops(source: Source): readonly Message[] {
+function blockedConnections(source: Source): readonly Message[] {
   const { trace } = source.cluster.kernel;
   if (source.standing === undefined || source.cluster.recorded.networkPolicies.size === 0) return [];
   const stopped = trace.messagesSince(0).filter(({ kind }) => kind === "syn");
   return stopped
-    .slice(-MOST_STOPS)
+    .slice(-MAX_BLOCKED_CONNECTIONS)
     .filter((message) => wouldStop(source, message))
     .reverse();
 }
@@ -47,9 +47,9 @@ function wouldStop({ cluster }: Source, { payload, route }: Message): boolean {
 }
 
 /** Explains blocked connections to or from a pod, and the rule that would allow them. */
-export function whyStopped(source: Source, pod: Pod): Answer {
+export function whyStopped(source: Source, pod: Pod): PolicyDiagnosis {
   const id = `${pod.metadata.namespace}/${pod.metadata.name}`;
-  const about = stops(source).filter(
+  const about = blockedConnections(source).filter(
     ({ from, to, payload }) =>
       (payload as Stopped).pod === id || podOf(source, from) === pod || podOf(source, to) === pod,
   );
@@ -57,52 +57,52 @@ export function whyStopped(source: Source, pod: Pod): Answer {
 }
 
 /** Explains why user traffic is blocked. */
-export function whyShutOut(source: Source): Answer {
-  const policies = source.standing === undefined ? [] : shutOutBy(source.cluster);
-  const answer = explain(
+export function whyShutOut(source: Source): PolicyDiagnosis {
+  const policies = source.standing === undefined ? [] : policiesBlockingUsers(source.cluster);
+  const diagnosis = explain(
     source,
-    stops(source).filter(({ from }) => from.host.name === "users"),
+    blockedConnections(source).filter(({ from }) => from.host.name === "users"),
   );
-  if (policies.length === 0) return answer;
+  if (policies.length === 0) return diagnosis;
   const name = nameOf(SITE);
   const shut = because("shut-out", { name, policies: policies.map(nameOf) });
-  const needs = answer.reasons
+  const needs = diagnosis.reasons
     .slice(1)
     .map((one) => (one.key === "would-need" ? because(one.key, { ...one.values, pod: name }) : one));
   return { policies, reasons: [shut, ...needs] };
 }
 
 /** Explains the newest blocked connection, including all peers blocked in the same direction and on the same port. */
-function explain(source: Source, about: readonly Message[]): Answer {
+function explain(source: Source, about: readonly Message[]): PolicyDiagnosis {
   const [newest] = about;
   if (newest === undefined) return NONE;
   const { way: of, pod: id, policies } = newest.payload as Stopped;
   const way = of === "Ingress" ? "in" : "out";
   const pod = source.cluster.recorded.pods.get(id);
   const short = pod ? shortPodName(pod) : nameOf(id);
-  const mate = way === "in" ? newest.from : newest.to;
-  const other = podOf(source, mate);
-  const called = other ? shortPodName(other) : (mate?.name ?? (newest.payload as Stopped).other);
+  const peerProcess = way === "in" ? newest.from : newest.to;
+  const other = podOf(source, peerProcess);
+  const called = other ? shortPodName(other) : (peerProcess?.name ?? (newest.payload as Stopped).other);
   const [from, to] = way === "in" ? [called, short] : [short, called];
   const { port, protocol } = newest.payload as Stopped;
   const addresses = about
     .map(({ payload }) => payload as Stopped)
     .filter((one) => one.way === of && one.port === port)
     .map((one) => one.other);
-  const blocks = [...new Set(addresses)].sort(compareText).slice(0, MOST_ADDRESSES);
-  const peers = other ? [peerOf(other, pod)] : blocks.map((block): PeerWords => ({ pods: "", block }));
+  const blocks = [...new Set(addresses)].sort(compareText).slice(0, MAX_ADDRESSES);
+  const peers = other ? [peerOf(other, pod)] : blocks.map((block): PolicyPeerView => ({ pods: "", block }));
   return {
     policies,
     reasons: [
       because("stopped", { way, from, to, port, policies: policies.map(nameOf) }),
       because("would-need", { way, pod: short, peers, on: `${port}/${protocol}` }),
-      ...(way === "in" && mate?.host.name === "users" ? [because("masqueraded", {})] : []),
+      ...(way === "in" && peerProcess?.host.name === "users" ? [because("masqueraded", {})] : []),
     ],
   };
 }
 
 /** The selectors with which a policy could match a pod. */
-function peerOf({ metadata }: Pod, seenFrom: Pod | undefined): PeerWords {
+function peerOf({ metadata }: Pod, seenFrom: Pod | undefined): PolicyPeerView {
   const { "pod-template-hash": _hash, ...labels } = metadata.labels ?? {};
   const pods = Object.keys(labels).length === 0 ? "" : compileLabelMap(labels).toString();
   if (metadata.namespace === seenFrom?.metadata.namespace) return { pods };
@@ -110,7 +110,7 @@ function peerOf({ metadata }: Pod, seenFrom: Pod | undefined): PeerWords {
 }
 
 /** The policies that govern a pod's ingress and egress. */
-export function guardsOf({ cluster, standing }: Source, pod: Pod): Answer {
+export function guardsOf({ cluster, standing }: Source, pod: Pod): PolicyDiagnosis {
   if (standing === undefined) return NONE;
   const all = [...cluster.recorded.networkPolicies.values()].filter((policy) => selectsPod(policy, pod));
   const reasons = (["in", "out"] as const).flatMap((way) => {
@@ -124,19 +124,22 @@ const isAbout = ({ spec }: NetworkPolicy, way: "in" | "out"): boolean =>
   spec.policyTypes?.includes(way === "in" ? "Ingress" : "Egress") === true;
 
 /** Explains a policy in order: selected pods, ingress rules, egress rules. */
-export function whatPolicySays(source: Source, policy: NetworkPolicy): Pick<Inspection, "says" | "why"> {
+export function explainPolicy(source: Source, policy: NetworkPolicy): Pick<Inspection, "says" | "why"> {
   const { metadata, spec } = policy;
   const id = `${metadata.namespace}/${metadata.name}`;
   const selector = compileLabelSelector(spec.podSelector ?? {});
   const pods = source.pods().filter((pod) => selectsPod(policy, pod));
   const ingress = (spec.ingress ?? []).map(({ from, ports }) => ({ peers: from, ports }));
   const egress = (spec.egress ?? []).map(({ to, ports }) => ({ peers: to, ports }));
-  const says = [
+  const explanation = [
     because("policy-selects", { selector: selector.toString(), pods: pods.length }),
     ...rules(policy, "in", ingress),
     ...rules(policy, "out", egress),
   ];
-  return { says, why: { time: source.time, really: [], reasons: says, from: [id], verdicts: [] } };
+  return {
+    says: explanation,
+    why: { time: source.time, really: [], reasons: explanation, from: [id], verdicts: [] },
+  };
 }
 
 interface Rule {
@@ -148,11 +151,11 @@ function rules(policy: NetworkPolicy, way: "in" | "out", all: readonly Rule[]): 
   if (!isAbout(policy, way)) return [because("policy-silent", { way })];
   if (all.length === 0) return [because("policy-shuts", { way })];
   return all.map(({ peers = [], ports = [] }) =>
-    because("policy-lets", { way, peers: peers.map(peerWords), ports: ports.map(portText) }),
+    because("policy-lets", { way, peers: peers.map(describePeer), ports: ports.map(portText) }),
   );
 }
 
-function peerWords({ podSelector, namespaceSelector, ipBlock }: NetworkPolicyPeer): PeerWords {
+function describePeer({ podSelector, namespaceSelector, ipBlock }: NetworkPolicyPeer): PolicyPeerView {
   if (ipBlock !== undefined) return { pods: "", block: ipBlock.cidr, except: ipBlock.except ?? [] };
   const pods = podSelector === undefined ? "" : compileLabelSelector(podSelector).toString();
   if (namespaceSelector === undefined) return { pods };

@@ -10,11 +10,11 @@ const probesOf = (cluster: Cluster, pod: Pod): KubeletPodView["probes"] =>
   kubeletOf(cluster, pod)?.pod(hostUid(pod))?.probes ?? [];
 
 /** True if a container's readiness probe fails, regardless of recorded status. */
-export const saysUnready = (cluster: Cluster, pod: Pod): boolean =>
+export const failsReadinessProbe = (cluster: Cluster, pod: Pod): boolean =>
   probesOf(cluster, pod).some(({ type, result }) => type === "readiness" && result === false);
 
 /** Containers whose liveness probe has not passed since they started, so they may yet be restarted. */
-export const unproven = (cluster: Cluster, pod: Pod): readonly string[] =>
+export const containersAwaitingLiveness = (cluster: Cluster, pod: Pod): readonly string[] =>
   probesOf(cluster, pod)
     .filter(({ type, result }) => type === "liveness" && result !== true)
     .map(({ container }) => container);

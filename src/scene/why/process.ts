@@ -3,31 +3,31 @@ import { leaderOf } from "../path";
 import type { Source } from "../source";
 import { faultReasons, slowDisk } from "./faults";
 import { because, type Reason, type Why } from "./reasons";
-import { hostTroubles, standingTroubles } from "./standing";
+import { hostProblems, controlPlaneProblems } from "./standing";
 
 /** Components that use leader election. */
 const ELECTED = new Set(["kube-scheduler", "kube-controller-manager", "cloud-controller-manager"]);
 
 export function whyProcess(source: Source, host: string, name: string): Why {
-  const troubles = standingTroubles(source);
+  const problems = controlPlaneProblems(source);
   return {
     time: source.time,
     really: [
-      ...downOf(source, host, name),
+      ...processDownReasons(source, host, name),
       ...(name === "etcd" ? slowDisk(source, host) : []),
       ...(name === "kube-apiserver"
         ? faultReasons(source, ["certificate-expired", "clock-skew"], (target) => target === host)
         : []),
     ],
-    reasons: troubles.length > 0 ? troubles : roleOf(source, host, name),
+    reasons: problems.length > 0 ? problems : roleOf(source, host, name),
     from: [`${host}/${name}`, host],
     verdicts: [],
   };
 }
 
-export function downOf(source: Source, host: string, process: string): readonly Reason[] {
+export function processDownReasons(source: Source, host: string, process: string): readonly Reason[] {
   const machine = source.standing && source.cluster.kernel.network.hosts.get(host);
-  const off = hostTroubles(source, host).filter(({ key, values }) =>
+  const off = hostProblems(source, host).filter(({ key, values }) =>
     key === "fault" ? values.fault !== "process-frozen" : key !== "process-down" && key !== "barred",
   );
   if (off.length > 0 || machine === undefined) return off;

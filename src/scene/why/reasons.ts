@@ -14,10 +14,10 @@ interface Retried {
   readonly seconds: number;
 }
 
-type Way = "in" | "out";
+type Direction = "in" | "out";
 
 /** A peer in a NetworkPolicy rule. */
-export interface PeerWords {
+export interface PolicyPeerView {
   /** Selector of pods; "" for all of them. */
   readonly pods: string;
   /** Selector of namespaces; "" for all of them, undefined for the policy's own. */
@@ -134,7 +134,7 @@ export interface Reasons {
   // NetworkPolicies.
   /** A connection was blocked by the receiver's ingress or the sender's egress policies. */
   stopped: {
-    readonly way: Way;
+    readonly way: Direction;
     readonly from: string;
     readonly to: string;
     readonly port: number;
@@ -142,23 +142,23 @@ export interface Reasons {
   };
   /** The rule that `pod` would need. */
   "would-need": {
-    readonly way: Way;
+    readonly way: Direction;
     readonly pod: string;
-    readonly peers: readonly PeerWords[];
+    readonly peers: readonly PolicyPeerView[];
     /** For example `80/TCP`. */
     readonly on: string;
   };
   /** Most user requests arrive through another node. */
   masqueraded: object;
   "shut-out": { readonly name: string; readonly policies: readonly string[] };
-  guarded: { readonly way: Way; readonly policies: readonly string[] };
+  guarded: { readonly way: Direction; readonly policies: readonly string[] };
   "policy-selects": { readonly selector: string; readonly pods: number };
-  "policy-silent": { readonly way: Way };
-  "policy-shuts": { readonly way: Way };
+  "policy-silent": { readonly way: Direction };
+  "policy-shuts": { readonly way: Direction };
   /** `ports` look like `80/TCP`. Empty `ports` or `peers` match all. */
   "policy-lets": {
-    readonly way: Way;
-    readonly peers: readonly PeerWords[];
+    readonly way: Direction;
+    readonly peers: readonly PolicyPeerView[];
     readonly ports: readonly string[];
   };
 

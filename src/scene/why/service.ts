@@ -2,15 +2,15 @@ import { isPodReady } from "../../sim/api/objects/meta";
 import { compileLabelMap } from "../../sim/api/requests/selector";
 import type { Service } from "../../sim/api/types";
 import { SITE } from "../../sim/cluster/published";
-import { loreOf } from "../lore";
+import { policyNarrationOf } from "../lore";
 import type { Source } from "../source";
 import { because, type Reason, type Why } from "./reasons";
-import { worst } from "./workload";
+import { mostAffectedPod } from "./workload";
 
 export function whyService(source: Source, service: Service): Why {
   const { namespace, name } = service.metadata;
   const from = [`${namespace}/${name}`];
-  const answer = (reasons: readonly Reason[], first: readonly string[] = []): Why => ({
+  const diagnosis = (reasons: readonly Reason[], first: readonly string[] = []): Why => ({
     time: source.time,
     really: [],
     reasons,
@@ -18,7 +18,7 @@ export function whyService(source: Source, service: Service): Why {
     verdicts: [],
   });
   const labels = service.spec.selector;
-  if (labels === undefined) return answer([because("selects-nothing", {})]);
+  if (labels === undefined) return diagnosis([because("selects-nothing", {})]);
   const selector = Object.entries(labels)
     .map(([key, value]) => `${key}=${value}`)
     .join(",");
@@ -26,16 +26,16 @@ export function whyService(source: Source, service: Service): Why {
   const pods = source
     .pods()
     .filter(({ metadata }) => metadata.namespace === namespace && selects.matches(metadata.labels));
-  if (pods.length === 0) return answer([because("selects-none", { selector })]);
+  if (pods.length === 0) return diagnosis([because("selects-none", { selector })]);
   const ready = pods.filter(isPodReady).length;
   if (ready === 0) {
-    const { pod, reasons } = worst(source, pods);
+    const { pod, reasons } = mostAffectedPod(source, pods);
     const unready = because("selects-unready", { selector, pods: pods.length });
-    return answer([unready, ...reasons], pod && [pod.metadata.uid]);
+    return diagnosis([unready, ...reasons], pod && [pod.metadata.uid]);
   }
-  const shut = from[0] === SITE ? loreOf(source.cluster)?.whyShutOut(source) : undefined;
+  const shut = from[0] === SITE ? policyNarrationOf(source.cluster)?.whyShutOut(source) : undefined;
   const addressed = service.spec.type !== "LoadBalancer" || service.status.loadBalancer?.ingress?.length;
   const serves = because("serves", { selector, ready });
   const all = [...(shut?.reasons ?? []), ...(addressed ? [] : [because("no-address", {})]), serves];
-  return { ...answer(all, shut?.policies), policies: shut?.policies ?? [] };
+  return { ...diagnosis(all, shut?.policies), policies: shut?.policies ?? [] };
 }

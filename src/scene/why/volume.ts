@@ -26,7 +26,7 @@ function hostsWith(source: Source, volume: PersistentVolume | undefined): readon
 }
 
 /** Explains why a pod is waiting for its volumes. */
-export function volumeTroubles(source: Source, pod: Pod): Reason[] {
+export function volumeProblems(source: Source, pod: Pod): Reason[] {
   const host = pod.spec.nodeName ?? "";
   const running = conditionHolds(pod.status.conditions, "ContainersReady");
   if (running || pod.status.phase === "Running") return [];
@@ -34,7 +34,8 @@ export function volumeTroubles(source: Source, pod: Pod): Reason[] {
     const name = baseName(id);
     const claim = claimOf(source, id);
     if (claim === undefined) return [because("no-claim", { name })];
-    if (claim.status.phase !== "Bound") return [because("unbound", { name, message: said(source, claim) })];
+    if (claim.status.phase !== "Bound")
+      return [because("unbound", { name, message: claimEventMessage(source, claim) })];
     const volume = volumeOf(source, claim);
     const hosts = hostsWith(source, volume);
     if (host === "" || volume?.spec.csi === undefined || hosts.includes(host)) return [];
@@ -48,7 +49,7 @@ export function volumeTroubles(source: Source, pod: Pod): Reason[] {
 }
 
 /** The claim's latest event message. Prefers warnings, except about a StorageClass that has since been created. */
-function said(source: Source, claim: PersistentVolumeClaim): string {
+function claimEventMessage(source: Source, claim: PersistentVolumeClaim): string {
   const events = eventsOf(source, claim).filter(
     ({ message = "" }, i) => i === 0 || !message.startsWith("storageclass."),
   );
@@ -63,7 +64,7 @@ export function whyVolume(source: Source, claim: PersistentVolumeClaim): Why {
   const host = user?.spec.nodeName ?? "";
   const reason =
     claim.status.phase !== "Bound"
-      ? because("unbound", { name, message: said(source, claim) })
+      ? because("unbound", { name, message: claimEventMessage(source, claim) })
       : user === undefined || host === ""
         ? because("volume-free", { name })
         : because("volume-used", { name, pod: user.metadata.name, host });

@@ -3,13 +3,13 @@ import type { ApiObject, Deployment, Pod, ReplicaSet } from "../../sim/api/types
 import { shortPodName } from "../captions/object-caption";
 import type { Source } from "../source";
 import { subjectOf } from "../source";
-import { deploymentView, heldBy } from "../workload-view";
-import { troublesOf } from "./pod";
+import { deploymentView, rolloutBlockerOf } from "../workload-view";
+import { podProblemsOf } from "./pod";
 import { because, type Reason, type Why } from "./reasons";
-import { standingTroubles } from "./standing";
+import { controlPlaneProblems } from "./standing";
 
 /** Fields of the workload kinds, each of which names its counts differently. */
-interface Keeper extends ApiObject {
+interface WorkloadObject extends ApiObject {
   readonly spec?: { readonly replicas?: number; readonly completions?: number };
   readonly status?: {
     readonly readyReplicas?: number;
@@ -20,18 +20,18 @@ interface Keeper extends ApiObject {
   };
 }
 
-export function whyWorkload(source: Source, keeper: Keeper): Why {
-  const { namespace = "", name = "" } = keeper.metadata;
-  const id = `${keeper.kind}/${namespace}/${name}`;
-  const pods = podsOf(source, keeper);
-  const { ready, want } = countOf(keeper);
-  const { pod, really, reasons: troubles } = worst(source, pods);
+export function whyWorkload(source: Source, workload: WorkloadObject): Why {
+  const { namespace = "", name = "" } = workload.metadata;
+  const id = `${workload.kind}/${namespace}/${name}`;
+  const pods = podsOf(source, workload);
+  const { ready, want } = countOf(workload);
+  const { pod, really, reasons: problems } = mostAffectedPod(source, pods);
   const reasons: Reason[] = [
-    ...(ready < want || troubles.length > 0 ? standingTroubles(source) : []),
+    ...(ready < want || problems.length > 0 ? controlPlaneProblems(source) : []),
     // Failures to create pods are more informative than terminating pods.
-    ...notMade(keeper),
-    ...troubles,
-    ...rolling(keeper, setsOf(source, keeper)),
+    ...replicaFailure(workload),
+    ...problems,
+    ...rolling(workload, setsOf(source, workload)),
   ];
   if (ready < want) reasons.push(because("lacks", { ready, want, pod: pod ? shortPodName(pod) : "" }));
   return {
@@ -43,7 +43,7 @@ export function whyWorkload(source: Source, keeper: Keeper): Why {
   };
 }
 
-function countOf({ kind, spec, status }: Keeper): { readonly ready: number; readonly want: number } {
+function countOf({ kind, spec, status }: WorkloadObject): { readonly ready: number; readonly want: number } {
   if (kind === "DaemonSet")
     return { ready: status?.numberReady ?? 0, want: status?.desiredNumberScheduled ?? 0 };
   if (kind === "Job") return { ready: status?.succeeded ?? 0, want: spec?.completions ?? 1 };
@@ -51,54 +51,54 @@ function countOf({ kind, spec, status }: Keeper): { readonly ready: number; read
 }
 
 /** The workload's pods, including those of its ReplicaSets. */
-function podsOf(source: Source, keeper: Keeper): readonly Pod[] {
+function podsOf(source: Source, workload: WorkloadObject): readonly Pod[] {
   return source.pods().filter((pod) => {
     const owner = controllerOf(pod);
-    if (owner === undefined || owner.uid === keeper.metadata.uid) return owner !== undefined;
+    if (owner === undefined || owner.uid === workload.metadata.uid) return owner !== undefined;
     const set = source.get(subjectOf(owner.kind, pod.metadata.namespace, owner.name));
-    return set !== undefined && isControlledBy(set, keeper);
+    return set !== undefined && isControlledBy(set, workload);
   });
 }
 
-function setsOf(source: Source, keeper: Keeper): readonly ReplicaSet[] {
-  const names = new Set(podsOf(source, keeper).map((pod) => controllerOf(pod)?.name ?? ""));
+function setsOf(source: Source, workload: WorkloadObject): readonly ReplicaSet[] {
+  const names = new Set(podsOf(source, workload).map((pod) => controllerOf(pod)?.name ?? ""));
   return [...names].flatMap(
     (name) =>
-      (source.get(subjectOf("ReplicaSet", keeper.metadata.namespace ?? "", name)) as ReplicaSet) ?? [],
+      (source.get(subjectOf("ReplicaSet", workload.metadata.namespace ?? "", name)) as ReplicaSet) ?? [],
   );
 }
 
-type Complaint = Pick<Why, "really" | "reasons"> & { readonly pod: Pod | undefined };
+type PodProblems = Pick<Why, "really" | "reasons"> & { readonly pod: Pod | undefined };
 
 /** The first pod with problems, preferring one that is not terminating. */
-export function worst(source: Source, pods: readonly Pod[]): Complaint {
-  let leaving: Complaint | undefined;
+export function mostAffectedPod(source: Source, pods: readonly Pod[]): PodProblems {
+  let terminating: PodProblems | undefined;
   for (const pod of pods) {
-    const { really, reasons } = troublesOf(source, pod);
+    const { really, reasons } = podProblemsOf(source, pod);
     const named = reasons
       .filter(({ key }) => key !== "done")
       .map((one) => ({ ...one, pod: shortPodName(pod) }));
     const found = { pod, really, reasons: named };
     if (really.length + found.reasons.length === 0) continue;
     if (pod.metadata.deletionTimestamp === undefined) return found;
-    leaving ??= found;
+    terminating ??= found;
   }
-  return leaving ?? { pod: undefined, really: [], reasons: [] };
+  return terminating ?? { pod: undefined, really: [], reasons: [] };
 }
 
-function rolling(keeper: Keeper, sets: readonly ReplicaSet[]): Reason[] {
-  if (keeper.kind !== "Deployment") return [];
-  const deployment = keeper as unknown as Deployment;
+function rolling(workload: WorkloadObject, sets: readonly ReplicaSet[]): Reason[] {
+  if (workload.kind !== "Deployment") return [];
+  const deployment = workload as unknown as Deployment;
   const view = deploymentView(deployment, sets, []);
   if (!view.rolling) return deployment.spec.paused ? [because("paused", {})] : [];
   const { minAvailable, maxTotal } = view;
-  const held = heldBy(deployment, view.replicaSets, view);
+  const held = rolloutBlockerOf(deployment, view.replicaSets, view);
   if (held === undefined) return [];
   return [held === "paused" ? because("paused", {}) : because("rolling", { held, minAvailable, maxTotal })];
 }
 
 /** Reports that a quota or admission plugin kept the controller from creating pods. */
-function notMade({ status }: Keeper): Reason[] {
+function replicaFailure({ status }: WorkloadObject): Reason[] {
   const failure = findCondition(status?.conditions, "ReplicaFailure");
   return failure?.status === "True" ? [because("not-made", { message: failure.message ?? "" })] : [];
 }

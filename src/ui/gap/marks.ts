@@ -1,5 +1,5 @@
 /** Marks above the chart for user actions and captions. */
-import type { Deed } from "../../scene/deeds";
+import type { UserAction } from "../../scene/deeds";
 import type { GapView } from "../../scene/gap/types";
 import { firstPart } from "../../shared/path";
 import type { CaptionView } from "../../worker/protocol/protocol";
@@ -24,7 +24,7 @@ const LONGEST = 26;
 const CLOSE = 1.2;
 
 /** The machines that an action breaks. */
-export function faultedHosts({ key, values }: Deed): string[] {
+export function faultedHosts({ key, values }: UserAction): string[] {
   if (key === "power-off" || key === "remove-worker" || key === "slow-disk") return [values.host];
   if (key === "cut" || key === "bad-link") return [values.a, values.b];
   const target = key === "crash" ? values.what : key === "fault" && values.on ? values.target : "";

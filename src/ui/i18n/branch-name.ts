@@ -1,10 +1,10 @@
 import { text } from "./text";
 import { deedText } from "./views";
-import type { Deed } from "../../scene/deeds";
+import type { UserAction } from "../../scene/deeds";
 
 interface Branch {
   readonly name: string;
-  readonly deed: Deed | null;
+  readonly deed: UserAction | null;
 }
 
 /** A branch's user-assigned name, falling back to its first action. */

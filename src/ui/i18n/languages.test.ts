@@ -1,6 +1,6 @@
 import { afterEach, beforeAll, describe, expect, it } from "vitest";
-import type { Deeds } from "../../scene/deeds";
-import type { Tellings } from "../../scene/tellings";
+import type { UserActionValues } from "../../scene/deeds";
+import type { CaptionMessages } from "../../scene/tellings";
 import type { Phrases } from "../../scene/phrases";
 import type { Reasons } from "../../scene/why/reasons";
 import { german } from "./de/words";
@@ -64,7 +64,7 @@ const LANGUAGES: Readonly<Record<string, Words>> = {
   de: german,
 };
 
-const ONE: Values<Tellings> = {
+const ONE: Values<CaptionMessages> = {
   fault: "process-frozen",
   target: "worker-1/kubelet",
   on: true,
@@ -119,7 +119,7 @@ const ONE: Values<Tellings> = {
   claims: ["data-db-0"],
   size: "1Gi",
 };
-const SEVERAL: Values<Tellings> = {
+const SEVERAL: Values<CaptionMessages> = {
   ...ONE,
   on: false,
   percent: 30,
@@ -217,7 +217,7 @@ const OTHER_REASON: Values<Reasons> = {
   ports: ["80/TCP", "UDP"],
 };
 
-const DEED: Values<Deeds> = {
+const DEED: Values<UserActionValues> = {
   fault: "disk-full",
   target: "worker-1",
   on: true,
@@ -315,16 +315,16 @@ describe.each(Object.entries(LANGUAGES))("%s", (_, { text, views, phrases, story
         key,
         (phrases.phrases[key as keyof Phrases] as (...values: unknown[]) => string)(...values),
       ]),
-      ...saidOf<Tellings>(story.tellings, ONE, SEVERAL),
-      ...saidOf<Deeds>(deeds, DEED),
+      ...saidOf<CaptionMessages>(story.tellings, ONE, SEVERAL),
+      ...saidOf<UserActionValues>(deeds, DEED),
       ...saidOf<Reasons>(reasons, probed, OTHER_REASON),
-      ...saidOf<Tellings>(beginnings as Required<typeof beginnings>, ONE, SEVERAL),
+      ...saidOf<CaptionMessages>(beginnings as Required<typeof beginnings>, ONE, SEVERAL),
     ];
     expect(said.filter(isBroken)).toEqual([]);
   });
 
   it("has no doubled or misplaced punctuation or spaces in captions", () => {
-    const said = saidOf<Tellings>(story.tellings, ONE, SEVERAL).map(([, sentence]) => sentence);
+    const said = saidOf<CaptionMessages>(story.tellings, ONE, SEVERAL).map(([, sentence]) => sentence);
     expect(said.filter((sentence) => /\.\.|\s\s| [.,:]/.test(sentence))).toEqual([]);
   });
 });

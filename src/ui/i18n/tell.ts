@@ -1,10 +1,10 @@
 /** Formats story captions in the current language. */
-import type { TellingKey, Told } from "../../scene/tellings";
+import type { CaptionKey, CaptionMessage } from "../../scene/tellings";
 import { story as english } from "./en/story";
 import type { Story, Wording, Words } from "./en/story";
 import { foreign } from "./text";
 
-type Tellable = Told & {
+type Tellable = CaptionMessage & {
   readonly insteadOf?: readonly (readonly [string, string])[];
   readonly compared?: { readonly by: string };
 };
@@ -38,7 +38,7 @@ function subjectOf(values: object, sentence: string, who: RegExp): string {
 
 export function tell(told: Tellable, { tellings, who, standIn }: Story = story()): Spoken {
   const { key, values, insteadOf = [] } = told;
-  const words = (tellings[key] as Wording<TellingKey, Words>)(values, isByAutoscaler(told));
+  const words = (tellings[key] as Wording<CaptionKey, Words>)(values, isByAutoscaler(told));
   const [sentence, more] = typeof words === "string" ? [words, ""] : words;
   return {
     subject: subjectOf(values, sentence, who),

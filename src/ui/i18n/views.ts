@@ -1,5 +1,5 @@
 /** Formats the scene's message keys and values as text. */
-import type { Deed } from "../../scene/deeds";
+import type { UserAction } from "../../scene/deeds";
 import type { Inspection, Row } from "../../scene/inspect-types";
 import type { Phrase } from "../../scene/phrases";
 import type { Compared, PodView, ProcessView, WorkloadView } from "../../scene/types";
@@ -39,7 +39,7 @@ type Views = typeof english;
 export const viewWords = (): Views => foreign?.views ?? english;
 
 /** Short description of a user action. */
-export const deedText = (deed: Deed, words: Views = viewWords()): string => deedIn(deed, words);
+export const deedText = (deed: UserAction, words: Views = viewWords()): string => deedIn(deed, words);
 
 /** One short line about a component: "41 watches · rev 1841", "queue 3"; "" for none. */
 export function detailText({ detail }: ProcessView, { detail: words }: Views = viewWords()): string {

@@ -1,7 +1,7 @@
 /** Formats the diagnoses of the "Why" view. */
 import type { Activity } from "../../scene/inspect-types";
 import type { Reason, ReasonKey, Reasons, Verdict } from "../../scene/why/reasons";
-import type { TellingKey, Tellings } from "../../scene/tellings";
+import type { CaptionKey, CaptionMessages } from "../../scene/tellings";
 import type { CaptionView } from "../../scene/types";
 import type { Wording } from "./en/story";
 import { why as english } from "./en/why";
@@ -25,7 +25,7 @@ export function reasonText({ key, values, pod }: Reason): string {
 export function beginningText(caption: CaptionView, ago: number): string | undefined {
   const { key, values } = caption;
   const { beginnings, because } = whyWords();
-  const words = (beginnings[key] as Wording<TellingKey, string> | undefined)?.(
+  const words = (beginnings[key] as Wording<CaptionKey, string> | undefined)?.(
     values,
     isByAutoscaler(caption),
   );
@@ -33,7 +33,7 @@ export function beginningText(caption: CaptionView, ago: number): string | undef
 }
 
 /** The actor for each caption key: a component name, or "you" for the user. */
-const actors: { readonly [K in TellingKey]?: (values: Tellings[K]) => string } = {
+const actors: { readonly [K in CaptionKey]?: (values: CaptionMessages[K]) => string } = {
   "node-silent": () => "node lifecycle controller",
   "node-tainted": () => "node lifecycle controller",
   "node-untainted": () => "node lifecycle controller",
@@ -48,7 +48,7 @@ const actors: { readonly [K in TellingKey]?: (values: Tellings[K]) => string } =
 
 /** Names the actor behind a caption, or returns "" if there is none. */
 export function actorText({ key, values, path }: CaptionView): string {
-  const known = (actors[key] as ((values: Tellings[TellingKey]) => string) | undefined)?.(values);
+  const known = (actors[key] as ((values: CaptionMessages[CaptionKey]) => string) | undefined)?.(values);
   if (known !== undefined) return known;
   const [host = "", process = ""] = path?.[0]?.split("/") ?? [];
   if (host === "workstation") return whyWords().you;

@@ -37,11 +37,11 @@ class Watched {
   /** @returns the beats of that period, one per line */
   live(seconds: number): string {
     const told: string[] = [];
-    this.builder.acted();
+    this.builder.onUserAction();
     for (const command of sent.splice(0)) this.world.do(command);
     for (let second = 0; second < seconds; second++) {
       this.builder.delta();
-      while (this.builder.tell() && this.builder.beat) told.push(tellText(this.builder.beat));
+      while (this.builder.showNextBeat() && this.builder.beat) told.push(tellText(this.builder.beat));
       this.world.run(SECOND);
     }
     return told.join("\n");

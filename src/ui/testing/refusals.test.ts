@@ -11,7 +11,7 @@ function failures(act: (world: World) => unknown, seconds = 3): CaptionView[] {
   const builder = new SceneBuilder(world.cluster);
   act(world);
   for (let i = 0; i < seconds; i++) {
-    builder.listen();
+    builder.poll();
     world.run(SECOND);
   }
   return builder.snapshot().captions.filter(({ key, weight }) => weight > 0 && /refused|no-answer/.test(key));
@@ -54,7 +54,7 @@ it("immediately explains why a request hangs", () => {
   const builder = new SceneBuilder(world.cluster);
   for (const host of ["master-1", "master-2"]) world.do({ type: "power-off", host });
   world.run(20 * SECOND);
-  builder.listen();
+  builder.poll();
   typing("kubectl get pods")(world);
   world.run(SECOND);
   const typed = builder.snapshot().captions.filter(({ key }) => key === "you-typed");

@@ -1,8 +1,8 @@
 /** No caption may contradict the scene that is shown with it. */
 import "../../late/whole";
 import { expect, it, vi } from "vitest";
-import { tellsHowItStands } from "../../scene/as-seen";
-import { isTrue, type Seen } from "../../scene/truths";
+import { describesState } from "../../scene/as-seen";
+import { beatHolds, type VisibleState } from "../../scene/truths";
 import { Rng } from "../../sim/kernel/rng";
 import { SECOND } from "../../sim/kernel/time";
 import { doSomething } from "../../sim/testing/swarm/deeds";
@@ -23,7 +23,7 @@ const PAUSE = 70;
 /** Grace period in which a new caption may replace one that has become false. */
 const SOON = SECOND;
 
-function seenIn(scene: Scene): Seen {
+function seenIn(scene: Scene): VisibleState {
   const table = <T>(record: Readonly<Record<string, T>>): ReadonlyMap<string, T> =>
     new Map(Object.entries(record));
   return {
@@ -78,7 +78,7 @@ function live(seed: number): { told: string[]; lies: string[] } {
       told.push(beat.key);
       session.handle({ t: "linger", beat: beat.id, ms: 0 }, () => undefined);
     }
-    if ((!begins && !tellsHowItStands(beat)) || isTrue(beat, seenIn(scene))) trueAt = scene.time;
+    if ((!begins && !describesState(beat)) || beatHolds(beat, seenIn(scene))) trueAt = scene.time;
     else if (begins || scene.time - trueAt > SOON)
       lies.push(`${seed} at ${scene.time / SECOND} s: ${tellText(beat)}`);
   }

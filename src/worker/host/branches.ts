@@ -1,7 +1,7 @@
 import type { BranchesView, BranchRecord, BranchView, HistoryEntry } from "../protocol/protocol";
 import { isAction } from "./actions";
 import { deedOf } from "./deeds";
-import type { Deed } from "../../scene/deeds";
+import type { UserAction } from "../../scene/deeds";
 
 /** Excludes the current branch. The oldest unnamed branch is evicted first. */
 export const MOST_BRANCHES = 12;
@@ -147,7 +147,7 @@ function doneIn(branches: readonly BranchRecord[]): number {
 }
 
 /** The first action after the branch diverged from the most similar one. */
-function deedIn(one: BranchRecord, all: readonly BranchRecord[]): Deed | null {
+function deedIn(one: BranchRecord, all: readonly BranchRecord[]): UserAction | null {
   const common = Math.max(0, ...all.map((other) => (other === one ? 0 : shared(one.entries, other.entries))));
   const first = one.entries.slice(common).find(isAction);
   return first === undefined ? null : deedOf(first.command);

@@ -1,9 +1,9 @@
-import type { Deed } from "../../scene/deeds";
+import type { UserAction } from "../../scene/deeds";
 import type { Command } from "../protocol/protocol";
-import { requestDeed } from "../../scene/request-deed";
+import { requestAction } from "../../scene/request-deed";
 
 /** Summarizes a command as a key and a few values. */
-export function deedOf(command: Command): Deed {
+export function deedOf(command: Command): UserAction {
   switch (command.type) {
     case "power-off":
     case "power-on":
@@ -44,7 +44,7 @@ export function deedOf(command: Command): Deed {
     case "remove-file":
       return { key: command.type, values: { path: command.path } };
     case "http":
-      return requestDeed(command.request);
+      return requestAction(command.request);
     case "http-input":
       return { key: "input-to", values: { id: command.id } };
     case "http-cancel":

@@ -1,6 +1,6 @@
 import type { Cluster } from "../../sim/cluster/cluster";
 import { MS, SECOND, type Micros } from "../../sim/kernel/time";
-import { keepRecords } from "../../scene/archive";
+import { updateArchive } from "../../scene/archive";
 import { SceneBuilder } from "../../scene/scene-builder";
 import type { Outlook } from "../pace/director";
 import type { CaptionView, MessageView, Moment, Places, Scene, SceneDelta } from "../protocol/protocol";
@@ -54,16 +54,16 @@ export class Film implements Audience {
 
   /** Shows the leader's beat. @returns whether the beat changed */
   repeat(beat: CaptionView | null): boolean {
-    return this.#builder.repeat(beat);
+    return this.#builder.syncBeat(beat);
   }
 
   listen(): boolean {
-    return this.#builder.listen();
+    return this.#builder.poll();
   }
 
   tell(): boolean {
-    if (this.#builder.isUnseen) this.take();
-    return this.#builder.tell();
+    if (this.#builder.needsFrame) this.take();
+    return this.#builder.showNextBeat();
   }
 
   outlook(): Outlook {
@@ -72,7 +72,7 @@ export class Film implements Audience {
 
   /** Call before a user action. */
   acted(): void {
-    this.#builder.acted();
+    this.#builder.onUserAction();
   }
 
   /** Returns the changes since the last frame. */
@@ -110,7 +110,7 @@ export class Film implements Audience {
   }
 
   #seen(): void {
-    keepRecords(this.#cluster);
+    updateArchive(this.#cluster);
     this.#last = this.#cluster.kernel.now;
     this.#lastFact = this.#cluster.kernel.trace.lastFact;
   }

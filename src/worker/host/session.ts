@@ -8,7 +8,7 @@ import { twinNamed } from "../../sim/cluster/twin/twins";
 import type { Answer } from "../../sim/cluster/workstation";
 import { SECOND } from "../../sim/kernel/time";
 import { reportFault } from "../report-fault";
-import { visitor } from "../../scene/inside/visitor";
+import { lazyLookInside } from "../../scene/inside/visitor";
 import { inspector } from "../../scene/inspector";
 import { isAction } from "./actions";
 import { Chronicle } from "./chronicle";
@@ -213,7 +213,11 @@ export class Session {
       const { until, unsettled } = needed(this.#film).outlook();
       return (
         query &&
-        visitor.get()(cluster, query, unsettled || until !== undefined || this.#desk.isAwaited(cluster))
+        lazyLookInside.get()(
+          cluster,
+          query,
+          unsettled || until !== undefined || this.#desk.isAwaited(cluster),
+        )
       );
     },
 

@@ -1,6 +1,6 @@
 import { Cluster, type ClusterOptions } from "../../sim/cluster/cluster";
 import { ENGINE, HISTORY_VERSION } from "../../sim/cluster/engine";
-import { keepRecords } from "../../scene/archive";
+import { updateArchive } from "../../scene/archive";
 import type { ClusterConfig } from "../protocol/protocol";
 import { shared, type Reach } from "./branches";
 
@@ -67,7 +67,7 @@ export class Spare {
     if (done === true) this.#way = undefined;
     else {
       this.#cluster = value as Cluster;
-      keepRecords(this.#cluster);
+      updateArchive(this.#cluster);
     }
   }
 

@@ -2,7 +2,7 @@ import { Cluster, type ClusterOptions } from "../../sim/cluster/cluster";
 import { ENGINE, HISTORY_VERSION } from "../../sim/cluster/engine";
 import { forgetTwinsBut } from "../../sim/cluster/twin/twins";
 import { isUncomparable, sessionReader, writeSession, type SavedLine } from "../../sim/cluster/saved";
-import { keepRecords } from "../../scene/archive";
+import { updateArchive } from "../../scene/archive";
 import { gapLogOf } from "../../scene/gap/recorder";
 import type { GapLog } from "../../scene/gap/types";
 import type {
@@ -248,7 +248,7 @@ export class Travel {
     let scene: Scene | undefined;
     for (;;) {
       const { done, value: cluster } = life.next();
-      keepRecords(cluster);
+      updateArchive(cluster);
       if (recorded && film === undefined && cluster.openedAt > 0) {
         film = new Film(cluster);
         scene = film.begin();

@@ -14,7 +14,7 @@ import type { Twin } from "../../shared/twin";
 import type { ClusterConfig, Command, History, HistoryEntry } from "../../sim/cluster/commands";
 import type { ScenarioResult, ScenarioProgress, Scenario } from "../../futures/experiment";
 import type { BridgeOffer, BridgeState } from "./bridge";
-import type { Deed } from "../../scene/deeds";
+import type { UserAction } from "../../scene/deeds";
 import type { InsideQuery } from "../../scene/inside/types";
 import type { InspectTarget } from "../../scene/inspect-types";
 import type { Places } from "../../scene/slots";
@@ -308,7 +308,7 @@ export interface ClockView {
 
 export interface MarkView {
   readonly at: number;
-  readonly deed: Deed;
+  readonly deed: UserAction;
   readonly done: number;
 }
 
@@ -326,7 +326,7 @@ export interface BranchView {
   /** User-assigned name, or "". */
   readonly name: string;
   /** The first action after diverging from the other branches, if any. */
-  readonly deed: Deed | null;
+  readonly deed: UserAction | null;
   /** Time of divergence from the current branch; 0 for the current branch itself. */
   readonly from: number;
   /** The time that it has reached. */
@@ -340,7 +340,7 @@ export interface BranchesView {
   /** Number of distinct actions across all branches. */
   readonly done: number;
   /** The last action of the current branch, or else of the newest branch that has one. */
-  readonly last: Deed | null;
+  readonly last: UserAction | null;
 }
 
 export type FromWorker =

@@ -1,5 +1,5 @@
 import { PageTerminal } from "../../sim/testing/page-terminal";
-import { wayViews } from "../../scene/way-views";
+import { ingressViews } from "../../scene/way-views";
 import type { Recorded } from "../../sim/cluster/recorded";
 import { expect, it } from "vitest";
 import { SECOND } from "../../sim/kernel/time";
@@ -41,7 +41,11 @@ it("says why an Ingress leads nowhere, and users come through it once it leads t
 
 it("shows a Gateway whose definition asks for nothing", () => {
   const gateways = new Map([["a/b", { metadata: { namespace: "a", name: "b" } }]]);
-  const views = wayViews({ ingresses: new Map(), httpRoutes: new Map(), gateways } as unknown as Recorded);
+  const views = ingressViews({
+    ingresses: new Map(),
+    httpRoutes: new Map(),
+    gateways,
+  } as unknown as Recorded);
   expect(views).toMatchObject([{ id: "Gateway/a/b", selector: "", ports: "" }]);
 });
 

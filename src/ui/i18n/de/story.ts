@@ -1,5 +1,5 @@
 /** German story captions. */
-import type { Tellings } from "../../../scene/tellings";
+import type { CaptionMessages } from "../../../scene/tellings";
 import { controllerName } from "../controllers";
 import type { Story, Words } from "../en/story";
 import { deedIn } from "../deed-words";
@@ -22,7 +22,7 @@ function all(names: readonly string[]): string {
   return each.length < 2 ? (each[0] ?? "") : `${each.slice(0, -1).join(", ")} und ${each.at(-1)}`;
 }
 
-const settled = ({ names, wants: [want = 0], gaps = [] }: Tellings["deployments-done"]): Words => {
+const settled = ({ names, wants: [want = 0], gaps = [] }: CaptionMessages["deployments-done"]): Words => {
   const [name, gap] = [all(names), gaps[0]];
   const after = gap ? `, nach ${exactSpanText(Math.max(1e5, ...gaps.map(({ took }) => took)))}.` : ".";
   if (names.length > 1) return `${name} sind wie gewünscht${gap ? after : ": Alle ihre Pods sind bereit."}`;
@@ -74,7 +74,7 @@ const NO_MAJORITY = "Deine Anfrage ist gescheitert: etcd hat keine Mehrheit.";
 const waiting = (said: string, noMajority = false): string | [string, string] =>
   noMajority ? [said, "etcd hat keine Mehrheit. Anfragen warten darauf und scheitern dann."] : said;
 
-const ofFault = ({ fault, target }: Tellings["fault-began"], phase: "began" | "ended"): string =>
+const ofFault = ({ fault, target }: CaptionMessages["fault-began"], phase: "began" | "ended"): string =>
   faultCaptions[fault][phase].replace("%", target.replace(/(.*?)\/(.*)/, "$2 auf $1"));
 
 const tellings: Story["tellings"] = {

@@ -1,5 +1,5 @@
 /** German messages for the "Why" view. */
-import type { PeerWords } from "../../../scene/why/reasons";
+import type { PolicyPeerView } from "../../../scene/why/reasons";
 import { story } from "./story";
 import type { WhyWords } from "../en/why";
 import { bytesText, coresText, spanText } from "../units";
@@ -15,7 +15,7 @@ const and = (names: readonly string[]): string =>
   names.length < 2 ? (names[0] ?? "") : `${names.slice(0, -1).join(", ")} und ${names.at(-1)}`;
 
 /** Whom a rule is about. */
-function peerText({ pods, namespaces, block, except = [] }: PeerWords): string {
+function peerText({ pods, namespaces, block, except = [] }: PolicyPeerView): string {
   if (block !== undefined)
     return `${block.includes("/") ? "Adressen aus " : ""}${block}${except.length > 0 ? ` außer ${and(except)}` : ""}`;
   const who = pods === "" ? "alle Pods" : `Pods mit ${pods}`;

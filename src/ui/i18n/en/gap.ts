@@ -1,6 +1,6 @@
 /** English messages for the replica chart. */
 import type { Stretch } from "../../../scene/gap/types";
-import type { TellingKey } from "../../../scene/tellings";
+import type { CaptionKey } from "../../../scene/tellings";
 
 /** Long and short labels. `took` is the elapsed time; `seconds` is a toleration's duration. */
 type StretchWords = (took: string, seconds: number) => readonly [long: string, short: string];
@@ -55,7 +55,7 @@ const marks = {
   "pods-found": "starting",
   "workloads-settled": "as desired",
   "deployments-done": "as desired",
-} satisfies Partial<Record<TellingKey, string>>;
+} satisfies Partial<Record<CaptionKey, string>>;
 
 export const gap = {
   stretches,

@@ -1,5 +1,5 @@
 /** English story captions: a sentence for the stage, and an optional detail line. */
-import type { TellingKey, Tellings } from "../../../scene/tellings";
+import type { CaptionKey, CaptionMessages } from "../../../scene/tellings";
 import { controllerName } from "../controllers";
 import { deedIn } from "../deed-words";
 import { refusalReason, schedulerReasons, type RefusalReason } from "../refusal";
@@ -10,10 +10,13 @@ import { views } from "./views";
 
 export type Words = string | readonly [sentence: string, more: string];
 
-export type Wording<K extends TellingKey, Said> = (values: Tellings[K], byAutoscaler?: boolean) => Said;
+export type Wording<K extends CaptionKey, Said> = (
+  values: CaptionMessages[K],
+  byAutoscaler?: boolean,
+) => Said;
 
 export interface Story {
-  readonly tellings: { readonly [K in TellingKey]: Wording<K, Words> };
+  readonly tellings: { readonly [K in CaptionKey]: Wording<K, Words> };
   /** Who has no name in the values, and stands at the beginning. */
   readonly who: RegExp;
   /** Shown when a command's target has a different name in this run. */
@@ -33,7 +36,7 @@ function all(names: readonly string[]): string {
   return each.length < 2 ? (each[0] ?? "") : `${each.slice(0, -1).join(", ")} and ${each.at(-1)}`;
 }
 
-function settled({ names, wants: [want = 0], gaps = [] }: Tellings["deployments-done"]): Words {
+function settled({ names, wants: [want = 0], gaps = [] }: CaptionMessages["deployments-done"]): Words {
   const [name, gap] = [all(names), gaps[0]];
   const after = gap ? `, after ${exactSpanText(Math.max(1e5, ...gaps.map(({ took }) => took)))}.` : ".";
   if (names.length > 1) return `${name} are as desired${gap ? after : ": all their pods are ready."}`;
@@ -85,7 +88,7 @@ const NO_MAJORITY = "Your request failed: etcd has no majority.";
 const waiting = (said: string, noMajority = false): string | [string, string] =>
   noMajority ? [said, "etcd has no majority. Requests wait for it, and then fail."] : said;
 
-const ofFault = ({ fault, target }: Tellings["fault-began"], phase: "began" | "ended"): string =>
+const ofFault = ({ fault, target }: CaptionMessages["fault-began"], phase: "began" | "ended"): string =>
   faultCaptions[fault][phase].replace("%", target.replace(/(.*?)\/(.*)/, "$2 on $1"));
 
 const tellings: Story["tellings"] = {

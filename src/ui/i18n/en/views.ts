@@ -1,10 +1,10 @@
 /** English descriptions of user actions, mostly in kubectl's terms, and of entity states. */
-import type { Deeds } from "../../../scene/deeds";
+import type { UserActionValues } from "../../../scene/deeds";
 import type { RowKey } from "../../../scene/inspect-types";
-import type { ActualPod, Held, ProcessRole } from "../../../scene/types";
+import type { ActualPod, RolloutBlocker, ProcessRole } from "../../../scene/types";
 import { faultCaptions } from "./fault-captions";
 
-type DeedWords = { readonly [K in keyof Deeds]: (values: Deeds[K]) => string };
+type DeedWords = { readonly [K in keyof UserActionValues]: (values: UserActionValues[K]) => string };
 
 const other = (host: string): string => (host === "*" ? "everything" : host);
 
@@ -56,7 +56,7 @@ export const views = {
       `min available ${min} keeps the old pods, max total ${max} stops new ones`,
     new: (max: number) => `max total ${max} stops new pods`,
     old: (_: number, min: number) => `min available ${min} keeps the old pods`,
-  } satisfies Record<Held, unknown>,
+  } satisfies Record<RolloutBlocker, unknown>,
   on: (process: string, host: string) => `${process} on ${host}`,
   rows: {
     kind: "Kind",

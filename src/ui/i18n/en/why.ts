@@ -1,7 +1,7 @@
 /** English messages for the "Why" view. */
 import type { ActKey, Relation } from "../../../scene/inspect-types";
-import type { PeerWords, Reasons } from "../../../scene/why/reasons";
-import type { TellingKey } from "../../../scene/tellings";
+import type { PolicyPeerView, Reasons } from "../../../scene/why/reasons";
+import type { CaptionKey } from "../../../scene/tellings";
 import { bytesText, coresText, spanText } from "../units";
 import { plural } from "./plural";
 import { story, type Wording } from "./story";
@@ -18,7 +18,7 @@ export interface WhyWords {
   /** Replaces "it" in a reason with the pod's name. */
   readonly ofPod: (sentence: string, pod: string) => string;
   /** Root cause clauses for `because`. Only captions that can explain a pod have one. */
-  readonly beginnings: { readonly [K in TellingKey]?: Wording<K, string> };
+  readonly beginnings: { readonly [K in CaptionKey]?: Wording<K, string> };
   /** "Because you pulled the plug of worker-2, 6 min ago." */
   readonly because: (beginning: string, ago: string) => string;
   readonly nothing: string;
@@ -44,7 +44,7 @@ const and = (names: readonly string[]): string =>
   names.length < 2 ? (names[0] ?? "") : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
 
 /** Whom a rule is about. */
-function peerText({ pods, namespaces, block, except = [] }: PeerWords): string {
+function peerText({ pods, namespaces, block, except = [] }: PolicyPeerView): string {
   if (block !== undefined)
     return `${block.includes("/") ? "addresses in " : ""}${block}${except.length > 0 ? ` but ${and(except)}` : ""}`;
   const who = pods === "" ? "all pods" : `pods with ${pods}`;
@@ -52,7 +52,7 @@ function peerText({ pods, namespaces, block, except = [] }: PeerWords): string {
   return namespaces === "" ? `${who} of any namespace` : `${who} in namespaces with ${namespaces}`;
 }
 
-const peersText = (peers: readonly PeerWords[]): string => and(peers.map(peerText));
+const peersText = (peers: readonly PolicyPeerView[]): string => and(peers.map(peerText));
 
 const reasons: WhyWords["reasons"] = {
   "no-power": ({ host }) => `${host} has no power.`,

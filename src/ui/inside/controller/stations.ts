@@ -1,16 +1,16 @@
 /** The five stations of a controller's round, each with its caption. */
-import type { ActView, SyncView } from "../../../scene/inside/controller-types";
+import type { RequestGroupView, SyncView } from "../../../scene/inside/controller-types";
 import { insideWords } from "../../i18n/inside";
 import type { Spoken } from "../../i18n/tell";
 import { phraseText } from "../../i18n/views";
 import type { Station } from "../drawing";
 
 /** A 404 on GET is not a failure: the cloud reports an unknown machine that way. */
-export const hasFailed = ({ status, line }: ActView): boolean =>
+export const hasFailed = ({ status, line }: RequestGroupView): boolean =>
   status !== undefined && (status === 0 || status >= 400) && !(status === 404 && line.startsWith("GET"));
 
 /** The round's main request: the cloud call, or else the first that is not a status update. */
-export const mainAct = ({ acts }: SyncView): ActView | undefined =>
+export const mainAct = ({ acts }: SyncView): RequestGroupView | undefined =>
   acts.find(({ isCloud }) => isCloud) ?? acts.find(({ line }) => !line.endsWith("/status")) ?? acts[0];
 
 function saidOfCompare({ name, silence, counts, compared, acts }: SyncView, who: string): Spoken {
