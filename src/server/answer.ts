@@ -21,47 +21,47 @@ const encoder = new TextEncoder();
  * @param signal aborts if the client disconnects before the response
  * @param time converts cluster timestamps for this request's client
  */
-export function passOn(
+export function forwardRequest(
   backend: Backend,
   request: HttpRequestSpec,
   signal: AbortSignal,
   time: RequestTime,
 ): Promise<Response> {
   return new Promise((resolve, reject) => {
-    let items: Items | undefined;
-    let tell = teller(time, {});
-    const hangUp = (): void => call.cancel();
-    const respond = (answer: Answer, more: boolean): Response => {
-      if (answer.status === 0) return unanswered(request.path, answer.error);
-      tell = teller(time, answer);
-      if (!more) return wholeAnswer(answer, tell);
-      items = new Items(hangUp);
-      if (time.seconds !== undefined) items.endAfter(time.seconds);
-      const headers = { "content-type": "application/json", ...inBytes(answer.headers) };
-      return new Response(items.stream, { status: answer.status, headers });
+    let items: StreamingBody | undefined;
+    let encode = bodyEncoder(time, {});
+    const cancelCall = (): void => call.cancel();
+    const respond = (response: Answer, more: boolean): Response => {
+      if (response.status === 0) return unavailableResponse(request.path, response.error);
+      encode = bodyEncoder(time, response);
+      if (!more) return bufferedResponse(response, encode);
+      items = new StreamingBody(cancelCall);
+      if (time.timeoutSeconds !== undefined) items.endAfter(time.timeoutSeconds);
+      const headers = { "content-type": "application/json", ...toLatin1Headers(response.headers) };
+      return new Response(items.stream, { status: response.status, headers });
     };
     const call = backend.stream(request, {
-      onResponse(answer, more) {
-        const instead = time.instead(answer.status, answer.body);
-        if (instead !== undefined) {
+      onResponse(response, more) {
+        const retryPath = time.retryPath(response.status, response.body);
+        if (retryPath !== undefined) {
           // Defer until the simulation has finished its current step.
-          const again = async (): Promise<Response> =>
-            passOn(backend, { ...request, path: instead }, signal, time);
-          resolve(Promise.resolve().then(again));
+          const retry = async (): Promise<Response> =>
+            forwardRequest(backend, { ...request, path: retryPath }, signal, time);
+          resolve(Promise.resolve().then(retry));
           return;
         }
         try {
-          resolve(respond(answer, more));
+          resolve(respond(response, more));
         } catch (error) {
           // A response that HTTP cannot represent fails only this request, not the cluster.
           reject(error instanceof Error ? error : new Error(String(error)));
         }
       },
-      onItem: (item) => items?.push(tell(item)),
+      onItem: (item) => items?.push(encode(item)),
       onEnd: (error) => items?.end(error),
     });
-    if (signal.aborted) hangUp();
-    else signal.addEventListener("abort", hangUp, { once: true });
+    if (signal.aborted) cancelCall();
+    else signal.addEventListener("abort", cancelCall, { once: true });
   });
 }
 
@@ -69,31 +69,33 @@ export function passOn(
  * Reports that the backend did not respond. Clients print a Status message, except during discovery (client-go
  * `discovery_client.go` uses the raw body), so those paths get a plain-text 502.
  */
-function unanswered(path: string, error: string): Response {
-  if (!/^\/apis?(?:\?|$)/.test(path)) return refusal(serviceUnavailable(error));
+function unavailableResponse(path: string, error: string): Response {
+  if (!/^\/apis?(?:\?|$)/.test(path)) return errorResponse(serviceUnavailable(error));
   return new Response(error, { status: 502, headers: { "content-type": "text/plain; charset=utf-8" } });
 }
 
 /** Encodes a body or stream item: bytes unchanged, strings as text, anything else as a line of JSON. */
-type Tell = (said: unknown) => Uint8Array<ArrayBuffer>;
+type BodyEncoder = (payload: unknown) => Uint8Array<ArrayBuffer>;
 
-function teller(time: RequestTime, { body, headers }: Partial<Answer>): Tell {
+function bodyEncoder(time: RequestTime, { body, headers }: Partial<Answer>): BodyEncoder {
   const type = headers?.["content-type"] ?? (typeof body === "string" ? "text/plain" : "application/json");
   const isText = type.startsWith("text/");
-  return (said) => {
-    if (said instanceof Uint8Array) return said as Uint8Array<ArrayBuffer>;
-    return bytesOfText(isText && typeof said === "string" ? time.logToClient(said) : time.toClient(said));
+  return (payload) => {
+    if (payload instanceof Uint8Array) return payload as Uint8Array<ArrayBuffer>;
+    return bytesOfText(
+      isText && typeof payload === "string" ? time.logToClient(payload) : time.toClient(payload),
+    );
   };
 }
 
-class Items {
+class StreamingBody {
   readonly stream: ReadableStream<Uint8Array>;
-  readonly #hangUp: () => void;
+  readonly #cancelCall: () => void;
   #controller: ReadableStreamDefaultController<Uint8Array> | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(hangUp: () => void) {
-    this.#hangUp = hangUp;
+  constructor(cancelCall: () => void) {
+    this.#cancelCall = cancelCall;
     this.stream = new ReadableStream<Uint8Array>(
       {
         start: (controller) => {
@@ -103,7 +105,7 @@ class Items {
         },
         cancel: () => {
           this.#close();
-          hangUp();
+          cancelCall();
         },
       },
       { highWaterMark: HIGH_WATER_BYTES, size: (chunk) => chunk.byteLength },
@@ -116,13 +118,13 @@ class Items {
     controller.enqueue(bytes);
     if (HIGH_WATER_BYTES - (controller.desiredSize ?? 0) <= MAX_BACKLOG_BYTES) return;
     this.end("the client reads too slowly");
-    this.#hangUp();
+    this.#cancelCall();
   }
 
   endAfter(seconds: number): void {
     this.#timer = setTimeout(() => {
       this.end("");
-      this.#hangUp();
+      this.#cancelCall();
     }, seconds * 1000);
   }
 
@@ -139,22 +141,22 @@ class Items {
   }
 }
 
-function wholeAnswer({ status, headers, body }: Answer, tell: Tell): Response {
-  const bytes = body === undefined ? encoder.encode("") : tell(body);
+function bufferedResponse({ status, headers, body }: Answer, encode: BodyEncoder): Response {
+  const bytes = body === undefined ? encoder.encode("") : encode(body);
   // Omit Content-Type: clients would apply it to their cached document.
-  if (NO_BODY.has(status)) return new Response(null, { status, headers: inBytes(headers) });
+  if (NO_BODY.has(status)) return new Response(null, { status, headers: toLatin1Headers(headers) });
   return new Response(bytes, {
     status,
     headers: {
       "content-type": typeof body === "string" ? "text/plain; charset=utf-8" : "application/json",
-      ...inBytes(headers),
+      ...toLatin1Headers(headers),
       "content-length": String(bytes.byteLength),
     },
   });
 }
 
 /** Encodes header values as UTF-8 bytes, as Go servers do (e.g. `Warning`). Node expects one character per byte. */
-export function inBytes(headers: Answer["headers"]): Record<string, string> {
+export function toLatin1Headers(headers: Answer["headers"]): Record<string, string> {
   const texts = Object.entries(headers).map(([name, value]): [string, string] => [
     name,
     Buffer.from(value, "utf8").toString("latin1"),
@@ -163,11 +165,12 @@ export function inBytes(headers: Answer["headers"]): Record<string, string> {
 }
 
 /** An error response from the HTTP server itself, not from the cluster. */
-export function refusal(status: Status): Response {
-  const answer = wholeAnswer({ status: status.code ?? 500, headers: {}, body: status, error: "" }, (said) =>
-    encoder.encode(`${JSON.stringify(said)}\n`),
+export function errorResponse(status: Status): Response {
+  const response = bufferedResponse(
+    { status: status.code ?? 500, headers: {}, body: status, error: "" },
+    (payload) => encoder.encode(`${JSON.stringify(payload)}\n`),
   );
   // An unread remainder of the request would be parsed as the next request.
-  answer.headers.set("connection", "close");
-  return answer;
+  response.headers.set("connection", "close");
+  return response;
 }

@@ -31,7 +31,7 @@ export interface Body {
 const UNKNOWN_KIND = "couldn't get version/kind";
 /** Bytes of such a body quoted in the error: as text if it starts with `{`, otherwise as hex. */
 const SHOWN_BYTES = 30;
-const OPENING = 0x7b;
+const OPEN_BRACE = 0x7b;
 const EMPTY: Body = { value: undefined, duplicates: [] };
 
 /** The media type of a Content-Type header, without its parameters. */
@@ -58,17 +58,19 @@ export async function readBody(request: Request): Promise<Result<Buffer, Status>
 /** @param kind the expected object kind */
 export function parseBody(body: Buffer, contentType: string, kind = ""): Result<Body, Status> {
   const read = readAs(body, mediaType(contentType));
-  const said = read.ok ? "" : (read.error.message ?? "");
-  if (kind === "" || !said.startsWith(UNKNOWN_KIND)) return read;
-  const beginning = body.subarray(0, SHOWN_BYTES).toString(body[0] === OPENING ? "utf8" : "hex");
+  const message = read.ok ? "" : (read.error.message ?? "");
+  if (kind === "" || !message.startsWith(UNKNOWN_KIND)) return read;
+  const beginning = body.subarray(0, SHOWN_BYTES).toString(body[0] === OPEN_BRACE ? "utf8" : "hex");
   const shown = beginning + (body.length > SHOWN_BYTES ? " ..." : "");
-  return err(badRequest(`the object provided is unrecognized (must be of type ${kind}): ${said} (${shown})`));
+  return err(
+    badRequest(`the object provided is unrecognized (must be of type ${kind}): ${message} (${shown})`),
+  );
 }
 
 function readAs(body: Buffer, type: string): Result<Body, Status> {
   if (body.length === 0) return ok(EMPTY);
-  if (JSON_TYPES.has(type)) return objectIn(fromJson(body, type), type);
-  if (YAML_TYPES.has(type)) return objectIn(fromYaml(body), type);
+  if (JSON_TYPES.has(type)) return requireObject(fromJson(body, type), type);
+  if (YAML_TYPES.has(type)) return requireObject(fromYaml(body), type);
   if (type === PROTOBUF) return fromProtobuf(body);
   return err(unsupportedMediaType(["application/json", "application/yaml", PROTOBUF]));
 }
@@ -77,7 +79,7 @@ function readAs(body: Buffer, type: string): Result<Body, Status> {
  * A non-patch body must be an object. Upstream reports this while decoding the kind, before the target type is
  * known.
  */
-function objectIn(body: Result<Body, Status>, type: string): Result<Body, Status> {
+function requireObject(body: Result<Body, Status>, type: string): Result<Body, Status> {
   if (!body.ok || type.includes("-patch+")) return body;
   const { value } = body.value;
   if (value === undefined || (typeof value === "object" && !Array.isArray(value))) return body;
@@ -94,7 +96,7 @@ const TYPE_META =
   String.raw`Kind string "json:\"kind,omitempty\"" }`;
 
 /** The prefix that the upstream decoder for this media type adds to syntax errors. */
-function readerOf(type: string): string {
+function errorPrefix(type: string): string {
   if (!type.includes("-patch+")) return `${UNKNOWN_KIND}; json parse error: `;
   return type.startsWith("application/strategic-") ? "" : "error decoding patch: ";
 }
@@ -103,7 +105,7 @@ function fromJson(body: Buffer, type: string): Result<Body, Status> {
   // As in Go, invalid UTF-8 becomes the replacement character.
   const text = body.toString("utf8");
   const { duplicates, problem } = inspectJson(text);
-  if (problem !== undefined) return err(badRequest(readerOf(type) + problem));
+  if (problem !== undefined) return err(badRequest(errorPrefix(type) + problem));
   return ok({ value: JSON.parse(text) ?? undefined, duplicates });
 }
 

@@ -32,8 +32,8 @@ describe("client time", () => {
       fc.property(fc.nat(10 ** 9), fc.nat(10 ** 6), (at, now) => {
         const clock = new ClientTime(() => WALL_MS);
         const original = formatTime(at * SECOND);
-        const told = clock.toClient(original, clock.offsetAt(now * SECOND));
-        expect(clock.toCluster(told, clock.offsetOfRequest("", now * SECOND))).toBe(original);
+        const shifted = clock.toClient(original, clock.offsetAt(now * SECOND));
+        expect(clock.toCluster(shifted, clock.offsetOfRequest("", now * SECOND))).toBe(original);
       }),
     );
   });
@@ -51,11 +51,11 @@ describe("client time", () => {
   it("uses one offset for a client's read and subsequent write, at any speed", () => {
     let wall = WALL_MS;
     const clock = new ClientTime(() => wall);
-    const read = clock.offsetOfAnswer("me /pods/a", true, 0);
+    const read = clock.offsetOfResponse("me /pods/a", true, 0);
     expect(clock.offsetOfRequest("me /pods/a", 300 * SECOND)).toBe(read);
-    expect(clock.offsetOfAnswer("me /pods/a", false, 300 * SECOND)).toBe(read);
-    expect(clock.offsetOfAnswer("you /pods/a", false, 300 * SECOND)).toBe(read - 300);
+    expect(clock.offsetOfResponse("me /pods/a", false, 300 * SECOND)).toBe(read);
+    expect(clock.offsetOfResponse("you /pods/a", false, 300 * SECOND)).toBe(read - 300);
     wall += 60_000;
-    expect(clock.offsetOfAnswer("me /pods/a", false, 300 * SECOND)).toBe(read - 240);
+    expect(clock.offsetOfResponse("me /pods/a", false, 300 * SECOND)).toBe(read - 240);
   });
 });

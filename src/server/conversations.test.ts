@@ -4,24 +4,24 @@ import { WebSocket } from "ws";
 import type { StreamInput } from "../sim/api/requests/http";
 import type { HttpRequestSpec } from "../sim/cluster/commands";
 import type { StreamSink } from "../sim/cluster/workstation";
-import { Door } from "./door";
+import { ApiListener } from "./door";
 
 const TOKEN = "secret-token";
 const EXEC = "/api/v1/namespaces/default/pods/web-1/exec?command=cat&stdin=true&stdout=true";
 const POD = { kind: "Pod", metadata: { name: "web-1" } };
 
-interface Talk {
+interface BackendCall {
   readonly request: HttpRequestSpec;
   readonly sink: StreamSink;
   readonly said: StreamInput[];
   cancelled: boolean;
 }
 
-let door: Door;
+let server: ApiListener;
 let port: number;
-let talks: Talk[];
+let calls: BackendCall[];
 /** The backend's behaviour on a request. */
-let onAsk: (talk: Talk) => void;
+let onRequest: (call: BackendCall) => void;
 let waiting: (() => void)[];
 
 /** Resolves once `condition` holds, rechecking on each backend event. */
@@ -31,26 +31,26 @@ async function until(condition: () => boolean): Promise<void> {
 const happened = (): void => waiting.splice(0).forEach((wake) => wake());
 
 beforeEach(async () => {
-  talks = [];
+  calls = [];
   waiting = [];
-  onAsk = ({ sink }) => sink.onResponse({ status: 101, headers: {}, body: undefined, error: "" }, true);
-  door = new Door(
+  onRequest = ({ sink }) => sink.onResponse({ status: 101, headers: {}, body: undefined, error: "" }, true);
+  server = new ApiListener(
     {
       now: () => 0,
       stream(request, sink) {
-        const talk: Talk = { request, sink, said: [], cancelled: false };
-        talks.push(talk);
+        const call: BackendCall = { request, sink, said: [], cancelled: false };
+        calls.push(call);
         queueMicrotask(() => {
-          onAsk(talk);
+          onRequest(call);
           happened();
         });
         return {
           cancel() {
-            talk.cancelled = true;
+            call.cancelled = true;
             happened();
           },
           send(input) {
-            talk.said.push(input);
+            call.said.push(input);
             happened();
           },
         };
@@ -58,9 +58,9 @@ beforeEach(async () => {
     },
     TOKEN,
   );
-  port = await door.open(0);
+  port = await server.open(0);
 });
-afterEach(() => door.close());
+afterEach(() => server.close());
 
 function dial(protocols: string | string[] = "v5.channel.k8s.io", headers: Record<string, string> = {}) {
   const all = { authorization: `Bearer ${TOKEN}`, ...headers };
@@ -93,25 +93,25 @@ describe("upgraded connections", () => {
   it("carry channels both ways and end with the stream", async () => {
     const { socket, messages, opened, closed } = dial();
     await opened;
-    const talk = talks[0] as Talk;
-    expect(talk.request).toMatchObject({ method: "GET", path: EXEC, headers: { upgrade: "websocket" } });
+    const call = calls[0] as BackendCall;
+    expect(call.request).toMatchObject({ method: "GET", path: EXEC, headers: { upgrade: "websocket" } });
     // A client may split a two-byte character across messages.
     socket.send(Buffer.of(0, 0x68, 0xc3));
     socket.send(Buffer.of(0, 0xa9));
     socket.send(Buffer.from('\x04{"Width":80,"Height":24}'));
     socket.send(Buffer.of(255, 0));
     socket.send(Buffer.of(9, 1, 2));
-    await until(() => talk.said.length >= 4);
-    expect(talk.said).toEqual([
+    await until(() => call.said.length >= 4);
+    expect(call.said).toEqual([
       { channel: 0, data: "h" },
       { channel: 0, data: "é" },
       { channel: 4, data: '{"Width":80,"Height":24}' },
       { channel: 255, data: "0" },
     ]);
-    talk.sink.onItem({ channel: 1, data: "out é\n" });
-    talk.sink.onItem({ channel: 2, data: "err\n" });
-    talk.sink.onItem({ channel: 3, data: '{"status":"Success"}' });
-    talk.sink.onEnd("");
+    call.sink.onItem({ channel: 1, data: "out é\n" });
+    call.sink.onItem({ channel: 2, data: "err\n" });
+    call.sink.onItem({ channel: 3, data: '{"status":"Success"}' });
+    call.sink.onEnd("");
     expect(await closed).toBe(1000);
     expect(messages).toEqual([
       [1, "out é\n"],
@@ -121,7 +121,7 @@ describe("upgraded connections", () => {
   });
 
   it("deliver output sent before the handshake completes", async () => {
-    onAsk = ({ sink }) => {
+    onRequest = ({ sink }) => {
       sink.onResponse({ status: 101, headers: {}, body: undefined, error: "" }, true);
       sink.onItem({ channel: 1, data: "early" });
       sink.onEnd("");
@@ -134,31 +134,31 @@ describe("upgraded connections", () => {
   it("close with code 1011 when the stream breaks", async () => {
     const { opened, closed } = dial();
     await opened;
-    talks[0]?.sink.onEnd("connection reset by peer");
+    calls[0]?.sink.onEnd("connection reset by peer");
     expect(await closed).toBe(1011);
   });
 
   it("truncate the close reason to fit the frame", async () => {
     const { opened, closed } = dial();
     await opened;
-    talks[0]?.sink.onEnd("→".repeat(100));
+    calls[0]?.sink.onEnd("→".repeat(100));
     expect(await closed).toBe(1011);
   });
 
   it("cancel the call when the client disconnects", async () => {
     const { socket, opened } = dial();
     await opened;
-    expect(talks[0]?.cancelled).toBe(false);
+    expect(calls[0]?.cancelled).toBe(false);
     socket.terminate();
-    await until(() => talks[0]?.cancelled === true);
+    await until(() => calls[0]?.cancelled === true);
   });
 
   it("end when the server closes", async () => {
     const { opened, closed } = dial();
     await opened;
-    await door.close();
+    await server.close();
     expect(await closed).toBe(1006);
-    port = await door.open(0);
+    port = await server.open(0);
   });
 
   it("drop a client that sends an oversized message", async () => {
@@ -166,7 +166,7 @@ describe("upgraded connections", () => {
     await opened;
     socket.send(Buffer.alloc(2 * 1024 * 1024));
     expect(await closed).toBe(1009);
-    await until(() => talks[0]?.cancelled === true);
+    await until(() => calls[0]?.cancelled === true);
   });
 });
 
@@ -185,20 +185,20 @@ describe("upgrades are rejected", () => {
   ])("%s", async (_what, headers, status) => {
     const answer = await refused(EXEC, { ...WEBSOCKET, ...headers });
     expect([answer.status, answer.body.kind]).toEqual([status, "Status"]);
-    expect(talks).toEqual([]);
+    expect(calls).toEqual([]);
   });
 
   it("with the API server's own error", async () => {
     const body = { kind: "Status", status: "Failure", message: 'pods "web-1" not found', code: 404 };
-    onAsk = ({ sink }) => sink.onResponse({ status: 404, headers: {}, body, error: "" }, false);
+    onRequest = ({ sink }) => sink.onResponse({ status: 404, headers: {}, body, error: "" }, false);
     expect(await refused(EXEC, WEBSOCKET)).toEqual({ status: 404, body });
     // kubectl then retries over SPDY and prints that response.
     expect(await refused(EXEC, { upgrade: "SPDY/3.1" }, "POST")).toEqual({ status: 404, body });
-    expect(talks).toHaveLength(1);
+    expect(calls).toHaveLength(1);
   });
 
   it("when the backend does not respond", async () => {
-    onAsk = ({ sink }) =>
+    onRequest = ({ sink }) =>
       sink.onResponse({ status: 0, headers: {}, body: undefined, error: "was refused" }, false);
     const answer = await refused(EXEC, WEBSOCKET);
     expect([answer.status, answer.body.message]).toEqual([503, "was refused"]);
@@ -215,12 +215,12 @@ describe("upgrades are rejected", () => {
       "SPDY/3.1+portforward.k8s.io",
     ],
   ])("for %s, after only looking up the pod", async (_what, path, headers, status, message) => {
-    onAsk = ({ sink }) => sink.onResponse({ status: 200, headers: {}, body: POD, error: "" }, false);
+    onRequest = ({ sink }) => sink.onResponse({ status: 200, headers: {}, body: POD, error: "" }, false);
     const as = { "impersonate-user": "bob" };
     const answer = await refused(path, { ...headers, ...as }, headers === WEBSOCKET ? "GET" : "POST");
     expect(answer.status).toBe(status);
     expect(answer.body.message).toContain(message);
-    expect(talks.map((t) => t.request)).toEqual([
+    expect(calls.map((t) => t.request)).toEqual([
       { method: "GET", path: EXEC.slice(0, EXEC.indexOf("/exec")), headers: as },
     ]);
   });
@@ -228,6 +228,6 @@ describe("upgrades are rejected", () => {
   it("for other paths, without reaching the backend", async () => {
     const answer = await refused("/api/v1/namespaces/default", { upgrade: "h2c" }, "DELETE");
     expect(answer.status).toBe(400);
-    expect(talks).toEqual([]);
+    expect(calls).toEqual([]);
   });
 });

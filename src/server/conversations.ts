@@ -17,23 +17,23 @@ import { Tunnel } from "./forward/tunnel";
 import type { Guard } from "./guard";
 import { headersFor } from "./handler";
 import { OpenSockets } from "./open-sockets";
-import { refuse, refuseWith } from "./refuse";
+import { rejectUpgrade, rejectUpgradeWith } from "./refuse";
 
 /** Supported protocols, preferred first. v5 only adds closing a channel. */
 const PROTOCOLS = ["v5.channel.k8s.io", "v4.channel.k8s.io"] as const;
 /** The port-forward protocol, and its name when tunnelled over WebSocket. */
-const PORTS = "portforward.k8s.io";
-const TUNNELLED = `SPDY/3.1+${PORTS}`;
+const PORT_FORWARD_PROTOCOL = "portforward.k8s.io";
+const TUNNELLED = `SPDY/3.1+${PORT_FORWARD_PROTOCOL}`;
 const MAX_MESSAGE_BYTES = 1024 * 1024;
 /** Maximum bytes buffered for a client that is not reading. */
 const MAX_BACKLOG_BYTES = 8 * 1024 * 1024;
 /** Size of the rejection cache. */
-const MAX_REFUSALS = 16;
+const MAX_REJECTIONS = 16;
 /** WebSocket close codes for normal closure and internal error. */
 const NORMAL = 1000;
 const BROKEN = 1011;
 
-export class Conversations {
+export class UpgradeHandler {
   readonly #backend: Backend;
   readonly #guard: () => Guard;
   readonly #server = new WebSocketServer({
@@ -44,7 +44,7 @@ export class Conversations {
   });
   readonly #open = new OpenSockets();
   /** Recent rejections by path. A rejected client immediately retries over SPDY. */
-  readonly #refusals = new Map<string, Answer>();
+  readonly #rejections = new Map<string, Answer>();
 
   constructor(backend: Backend, guard: () => Guard) {
     this.#backend = backend;
@@ -62,38 +62,38 @@ export class Conversations {
     const headers = new Headers(Object.entries(request.headers).map(([k, v]) => [k, String(v)]));
     const path = this.#guard().admit(request.method ?? "", request.url ?? "/", headers);
     if (!path.ok) {
-      refuse(socket, path.error);
+      rejectUpgrade(socket, path.error);
       return;
     }
     if (request.method === "HEAD") {
-      refuse(socket, methodNotSupported({ group: "", resource: "" }, "head"));
+      rejectUpgrade(socket, methodNotSupported({ group: "", resource: "" }, "head"));
       return;
     }
     const of = /^([^?]*\/pods\/([^/?]+))\/(exec|attach|portforward)(?:\?|$)/.exec(path.value);
     if (of === null) {
-      refuse(socket, badRequest("nothing here can be upgraded to another protocol"));
+      rejectUpgrade(socket, badRequest("nothing here can be upgraded to another protocol"));
       return;
     }
     const [, podPath = "", pod = "", verb = ""] = of;
     const spec = { method: request.method as HttpRequestSpec["method"], path: path.value };
-    const earlier = isWebSocket(headers) ? undefined : this.#refusals.get(path.value);
+    const earlier = isWebSocket(headers) ? undefined : this.#rejections.get(path.value);
     if (earlier !== undefined) {
-      this.#refusals.delete(path.value);
-      refuseWith(socket, earlier);
+      this.#rejections.delete(path.value);
+      rejectUpgradeWith(socket, earlier);
       return;
     }
-    const why = whyNot(verb, pod, headers);
+    const why = upgradeError(verb, pod, headers);
     const passed = headersFor(headers);
-    if (why === undefined) this.#ask(request, { ...spec, headers: passed }, socket, head);
+    if (why === undefined) this.#connect(request, { ...spec, headers: passed }, socket, head);
     else this.#refuseUnlessMissing({ method: "GET", path: podPath, headers: passed }, socket, why);
   }
 
   /** A missing pod takes precedence over protocol errors, as in a real server. */
   #refuseUnlessMissing(pod: HttpRequestSpec, socket: Duplex, why: Status): void {
     const call = this.#backend.stream(pod, {
-      onResponse(answer) {
-        if (answer.status === 200) refuse(socket, why);
-        else refuseWith(socket, answer);
+      onResponse(response) {
+        if (response.status === 200) rejectUpgrade(socket, why);
+        else rejectUpgradeWith(socket, response);
       },
       onItem() {},
       onEnd() {},
@@ -101,15 +101,15 @@ export class Conversations {
     socket.once("close", () => call.cancel());
   }
 
-  #remember(path: string, refusal: Answer): void {
-    this.#refusals.set(path, refusal);
-    for (const oldest of this.#refusals.keys()) {
-      if (this.#refusals.size <= MAX_REFUSALS) return;
-      this.#refusals.delete(oldest);
+  #remember(path: string, rejection: Answer): void {
+    this.#rejections.set(path, rejection);
+    for (const oldest of this.#rejections.keys()) {
+      if (this.#rejections.size <= MAX_REJECTIONS) return;
+      this.#rejections.delete(oldest);
     }
   }
 
-  #ask(request: IncomingMessage, spec: HttpRequestSpec, socket: Duplex, head: Buffer): void {
+  #connect(request: IncomingMessage, spec: HttpRequestSpec, socket: Duplex, head: Buffer): void {
     let client: Client | undefined;
     const isTunnel = /\/portforward(?:\?|$)/.test(spec.path);
     // Buffers output that arrives with the response, before the WebSocket is open.
@@ -118,10 +118,10 @@ export class Conversations {
     const call = this.#backend.stream(
       { ...spec, headers: { ...spec.headers, upgrade: "websocket" } },
       {
-        onResponse: (answer, more) => {
+        onResponse: (response, more) => {
           if (!more) {
-            this.#remember(spec.path, answer);
-            refuseWith(socket, answer);
+            this.#remember(spec.path, response);
+            rejectUpgradeWith(socket, response);
             return;
           }
           const begin = (opened: Client): void => {
@@ -131,10 +131,10 @@ export class Conversations {
           };
           const send = (input: StreamInput): void => call.send?.(input);
           if (isTunnel && request.headers.upgrade?.toLowerCase() !== "websocket")
-            begin(overSpdy(socket, head, send));
+            begin(spdyClient(socket, head, send));
           else
             this.#server.handleUpgrade(request, socket, head, (opened) =>
-              begin(isTunnel ? tunnelled(opened, send) : talking(opened, send)),
+              begin(isTunnel ? tunnelledClient(opened, send) : channelClient(opened, send)),
             );
         },
         onItem(item) {
@@ -156,17 +156,17 @@ function isWebSocket(headers: Headers): boolean {
 }
 
 /** Returns the error for an unsupported protocol, independent of the API server. */
-function whyNot(verb: string, pod: string, headers: Headers): Status | undefined {
+function upgradeError(verb: string, pod: string, headers: Headers): Status | undefined {
   const of = { group: "", resource: "pods" };
   if (verb === "portforward" && headers.get("upgrade")?.toUpperCase() === "SPDY/3.1") return undefined;
   if (!isWebSocket(headers)) {
     return forbidden(of, pod, `${verb} is served over WebSocket only, which kubectl speaks since 1.30`);
   }
   const offered = (headers.get("sec-websocket-protocol") ?? "").split(",").map((p) => p.trim());
-  const spoken = verb === "portforward" ? [TUNNELLED] : PROTOCOLS;
-  if (spoken.some((p) => offered.includes(p))) return undefined;
+  const supported = verb === "portforward" ? [TUNNELLED] : PROTOCOLS;
+  if (supported.some((p) => offered.includes(p))) return undefined;
   return badRequest(
-    `unable to negotiate protocol: client supports [${offered.join(" ")}], server accepts [${spoken.join(" ")}]`,
+    `unable to negotiate protocol: client supports [${offered.join(" ")}], server accepts [${supported.join(" ")}]`,
   );
 }
 
@@ -178,7 +178,7 @@ interface Client {
 
 type Send = (input: StreamInput) => void;
 
-function talking(client: WebSocket, send: Send): Client {
+function channelClient(client: WebSocket, send: Send): Client {
   const reader = new BytesReader();
   client.on("message", (data: RawData) => {
     const input = inputOf(data as Buffer, reader);
@@ -190,22 +190,22 @@ function talking(client: WebSocket, send: Send): Client {
   client.on("error", () => client.terminate());
   return {
     hear({ channel, data }) {
-      tell(client, Buffer.concat([Buffer.of(channel), bytesOfText(data)]));
+      sendBytes(client, Buffer.concat([Buffer.of(channel), bytesOfText(data)]));
     },
     end: (error) => end(client, error),
   };
 }
 
 /** SPDY tunnelled over WebSocket messages. */
-function tunnelled(client: WebSocket, send: Send): Client {
-  const tunnel = new Tunnel((bytes) => tell(client, bytes), send);
+function tunnelledClient(client: WebSocket, send: Send): Client {
+  const tunnel = new Tunnel((bytes) => sendBytes(client, bytes), send);
   client.on("message", (data: RawData) => {
-    if (!understood(tunnel, data as Buffer)) client.close(BROKEN);
+    if (!tryReceive(tunnel, data as Buffer)) client.close(BROKEN);
   });
   client.on("error", () => client.terminate());
   client.on("close", () => tunnel.close());
   return {
-    hear: (output) => tunnel.hear(output),
+    hear: (output) => tunnel.onPodOutput(output),
     end(error) {
       tunnel.close();
       end(client, error);
@@ -214,22 +214,22 @@ function tunnelled(client: WebSocket, send: Send): Client {
 }
 
 /** SPDY on the connection itself. */
-function overSpdy(socket: Duplex, head: Buffer, send: Send): Client {
+function spdyClient(socket: Duplex, head: Buffer, send: Send): Client {
   const lines = ["HTTP/1.1 101 Switching Protocols", "connection: Upgrade", "upgrade: SPDY/3.1"];
-  socket.write([...lines, `x-stream-protocol-version: ${PORTS}`, "", ""].join("\r\n"));
+  socket.write([...lines, `x-stream-protocol-version: ${PORT_FORWARD_PROTOCOL}`, "", ""].join("\r\n"));
   const tunnel = new Tunnel((bytes) => {
     if (socket.destroyed) return;
     socket.write(bytes);
     if (socket.writableLength > MAX_BACKLOG_BYTES) socket.destroy();
   }, send);
   const take = (data: Buffer): void => {
-    if (!understood(tunnel, data)) socket.destroy();
+    if (!tryReceive(tunnel, data)) socket.destroy();
   };
   if (head.length > 0) take(head);
   socket.on("data", take);
   socket.on("close", () => tunnel.close());
   return {
-    hear: (output) => tunnel.hear(output),
+    hear: (output) => tunnel.onPodOutput(output),
     end() {
       tunnel.close();
       socket.end();
@@ -237,7 +237,7 @@ function overSpdy(socket: Duplex, head: Buffer, send: Send): Client {
   };
 }
 
-function understood(tunnel: Tunnel, data: Buffer): boolean {
+function tryReceive(tunnel: Tunnel, data: Buffer): boolean {
   try {
     tunnel.receive(data);
     return true;
@@ -259,7 +259,7 @@ function inputOf(data: Buffer, reader: BytesReader): StreamInput | undefined {
   }
 }
 
-function tell(client: WebSocket, bytes: Buffer): void {
+function sendBytes(client: WebSocket, bytes: Buffer): void {
   client.send(bytes);
   if (client.bufferedAmount > MAX_BACKLOG_BYTES) client.terminate();
 }

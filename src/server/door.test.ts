@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import type { HttpRequestSpec } from "../sim/cluster/commands";
 import type { StreamSink } from "../sim/cluster/workstation";
 import { MAX_BODY_BYTES } from "./body";
-import { Door } from "./door";
+import { ApiListener } from "./door";
 
 const TOKEN = "secret-token";
 
@@ -14,31 +14,31 @@ interface Call {
   cancelled: boolean;
 }
 
-let door: Door;
+let server: ApiListener;
 let port: number;
 let calls: Call[];
 /** The backend's behaviour. By default it echoes the request. */
-let answer: (call: Call) => void;
+let respond: (call: Call) => void;
 
 beforeEach(async () => {
   calls = [];
-  answer = ({ request, sink }) =>
+  respond = ({ request, sink }) =>
     sink.onResponse({ status: 200, headers: {}, body: request, error: "" }, false);
-  door = new Door(
+  server = new ApiListener(
     {
       now: () => NOW_US,
       stream(request, sink) {
         const call: Call = { request, sink, cancelled: false };
         calls.push(call);
-        queueMicrotask(() => answer(call));
+        queueMicrotask(() => respond(call));
         return { cancel: () => (call.cancelled = true) };
       },
     },
     TOKEN,
   );
-  port = await door.open(0);
+  port = await server.open(0);
 });
-afterEach(() => door.close());
+afterEach(() => server.close());
 
 /** Cluster time: one hour after boot. */
 const NOW_US = 3_600_000_000;
@@ -90,7 +90,7 @@ const bare = (path: string): string =>
 
 it("sandboxes pages proxied from pods", async () => {
   const headers = { "content-type": "text/html", "content-security-policy": "default-src *" };
-  answer = ({ sink }) =>
+  respond = ({ sink }) =>
     sink.onResponse({ status: 200, headers, body: "<script></script>", error: "" }, false);
   const page = await send({ path: "/api/v1/namespaces/default/pods/web/proxy/" });
   expect(page.headers["content-security-policy"]).toMatch(/^sandbox (?!.*allow-same-origin)/);
@@ -99,7 +99,7 @@ it("sandboxes pages proxied from pods", async () => {
 
 describe("pipelined requests", () => {
   it("are handled in order", async () => {
-    answer = () => {};
+    respond = () => {};
     const got = raw(bare("/api?a") + bare("/api?b") + bare("/api?c"), (text) => text.includes("?c"));
     for (let n = 1; n <= 3; n++) {
       await until(() => calls.length === n);
@@ -110,7 +110,7 @@ describe("pipelined requests", () => {
   });
 
   it("queue behind a watch, and close the connection if too many", async () => {
-    answer = ({ sink }) => sink.onResponse({ status: 200, headers: {}, body: undefined, error: "" }, true);
+    respond = ({ sink }) => sink.onResponse({ status: 200, headers: {}, body: undefined, error: "" }, true);
     await raw(bare("/api/v1/pods?watch=1").repeat(50), () => false);
     await until(() => calls[0]?.cancelled === true);
     expect(calls.length).toBe(1);
@@ -119,7 +119,7 @@ describe("pipelined requests", () => {
 
 describe("a protocol upgrade", () => {
   it("is refused on a connection with a pending response", async () => {
-    answer = ({ request, sink }) => {
+    respond = ({ request, sink }) => {
       if (request.path.includes("exec"))
         sink.onResponse({ status: 101, headers: {}, body: undefined, error: "" }, true);
     };
@@ -170,15 +170,15 @@ describe("access control", () => {
     ["the origin null", { origin: "null" }, 403],
     ["a browser's mark of another site", { "sec-fetch-site": "cross-site" }, 403],
   ])("refuses %s", async (_what, headers, status) => {
-    const answered = await send({ headers });
-    expect(answered.status).toBe(status);
-    expect(answered.json()).toMatchObject({
+    const result = await send({ headers });
+    expect(result.status).toBe(status);
+    expect(result.json()).toMatchObject({
       kind: "Status",
       apiVersion: "v1",
       status: "Failure",
       code: status,
     });
-    expect(answered.headers["access-control-allow-origin"]).toBeUndefined();
+    expect(result.headers["access-control-allow-origin"]).toBeUndefined();
     expect(calls).toEqual([]);
   });
 
@@ -191,12 +191,16 @@ describe("access control", () => {
 describe("requests", () => {
   it("are forwarded with path, query and headers, except hop-by-hop and secret ones", async () => {
     const path = "/api/v1/pods?labelSelector=app%3Dweb&limit=5";
-    const told = { accept: "application/json", "user-agent": "kubectl/v1.36", "impersonate-user": "jane" };
-    await send({ path, headers: { ...told, cookie: "c" } });
+    const expected = {
+      accept: "application/json",
+      "user-agent": "kubectl/v1.36",
+      "impersonate-user": "jane",
+    };
+    await send({ path, headers: { ...expected, cookie: "c" } });
     expect(calls[0]?.request).toEqual({
       method: "GET",
       path,
-      headers: told,
+      headers: expected,
     });
   });
 
@@ -242,9 +246,9 @@ describe("requests", () => {
     ["application/vnd.kubernetes.protobuf", "k8s\0", 400, 'no kind ""'],
     ["text/plain", "x", 415, "unknown format"],
   ])("of type %s are refused: case %#", async (type, body, status, message) => {
-    const answered = await send({ ...CREATE, headers: { "content-type": type }, body });
-    expect(answered.status).toBe(status);
-    expect(answered.json().message).toContain(message);
+    const result = await send({ ...CREATE, headers: { "content-type": type }, body });
+    expect(result.status).toBe(status);
+    expect(result.json().message).toContain(message);
     expect(calls).toEqual([]);
   });
 
@@ -285,8 +289,8 @@ describe("requests", () => {
   });
 
   it("with oversized headers or invalid HTTP do not affect the server", async () => {
-    const answered = await send({ headers: { "x-long": "x".repeat(40_000) } });
-    expect(answered.status).toBe(431);
+    const result = await send({ headers: { "x-long": "x".repeat(40_000) } });
+    expect(result.status).toBe(431);
     const socket = connect(port, "127.0.0.1");
     socket.write("\0\0 nonsense\r\n\r\n");
     await new Promise((resolve) => socket.once("close", resolve).resume());
@@ -296,48 +300,48 @@ describe("requests", () => {
 
 describe("responses", () => {
   it("keep their status, headers and body", async () => {
-    answer = ({ sink }) =>
+    respond = ({ sink }) =>
       sink.onResponse(
         { status: 404, headers: { warning: '299 - "old"' }, body: { kind: "Status" }, error: "" },
         false,
       );
-    const answered = await send({});
-    expect(answered.status).toBe(404);
-    expect(answered.headers).toMatchObject({ "content-type": "application/json", warning: '299 - "old"' });
-    expect(answered.json()).toEqual({ kind: "Status" });
+    const result = await send({});
+    expect(result.status).toBe(404);
+    expect(result.headers).toMatchObject({ "content-type": "application/json", warning: '299 - "old"' });
+    expect(result.json()).toEqual({ kind: "Status" });
   });
 
   it.each([
     ["of any script, as UTF-8", 'unknown field "spec.fö→o😀"', 'unknown field "spec.fö→o😀"'],
     ["with half a character", "a\uD800b", "a\uFFFDb"],
-  ])("may have headers %s", async (_what, value, told) => {
-    answer = ({ sink }) =>
+  ])("may have headers %s", async (_what, value, expected) => {
+    respond = ({ sink }) =>
       sink.onResponse({ status: 200, headers: { warning: value }, body: {}, error: "" }, false);
     const { headers } = await send({});
-    expect(Buffer.from(headers["warning"] as string, "latin1").toString("utf8")).toBe(told);
+    expect(Buffer.from(headers["warning"] as string, "latin1").toString("utf8")).toBe(expected);
   });
 
   it("may be text", async () => {
-    answer = ({ sink }) => sink.onResponse({ status: 200, headers: {}, body: "ok", error: "" }, false);
-    const answered = await send({});
-    expect(answered.text).toBe("ok");
-    expect(answered.headers["content-type"]).toContain("text/plain");
+    respond = ({ sink }) => sink.onResponse({ status: 200, headers: {}, body: "ok", error: "" }, false);
+    const result = await send({});
+    expect(result.text).toBe("ok");
+    expect(result.headers["content-type"]).toContain("text/plain");
   });
 
   it.each([204, 304])("may have no body: %s", async (status) => {
-    answer = ({ sink }) => sink.onResponse({ status, headers: {}, body: undefined, error: "" }, false);
-    const answered = await send({});
-    expect(answered.status).toBe(status);
-    expect(answered.text).toBe("");
-    expect(answered.headers["content-type"]).toBeUndefined();
+    respond = ({ sink }) => sink.onResponse({ status, headers: {}, body: undefined, error: "" }, false);
+    const result = await send({});
+    expect(result.status).toBe(status);
+    expect(result.text).toBe("");
+    expect(result.headers["content-type"]).toBeUndefined();
   });
 
   it("are 503 with the reason if the cluster did not respond", async () => {
-    answer = ({ sink }) =>
+    respond = ({ sink }) =>
       sink.onResponse({ status: 0, headers: {}, body: undefined, error: "was refused" }, false);
-    const answered = await send({ path: "/api/v1/pods" });
-    expect(answered.status).toBe(503);
-    expect(answered.json()).toMatchObject({ reason: "ServiceUnavailable", message: "was refused" });
+    const result = await send({ path: "/api/v1/pods" });
+    expect(result.status).toBe(503);
+    expect(result.json()).toMatchObject({ reason: "ServiceUnavailable", message: "was refused" });
   });
 });
 
@@ -346,10 +350,10 @@ describe("discovery", () => {
     "of %s reports backend failures as plain text",
     async (path) => {
       // client-go uses the raw body here, and prints plain text but not a Status.
-      answer = ({ sink }) =>
+      respond = ({ sink }) =>
         sink.onResponse({ status: 0, headers: {}, body: undefined, error: "was refused" }, false);
-      const answered = await send({ path });
-      expect([answered.status, answered.text]).toEqual([502, "was refused"]);
+      const result = await send({ path });
+      expect([result.status, result.text]).toEqual([502, "was refused"]);
     },
   );
 });
@@ -362,13 +366,13 @@ describe("timestamps", () => {
     // An in-process cluster returns an object; one in a tab returns JSON text.
     for (const body of [object, JSON.stringify(object)]) {
       const headers = { "content-type": "application/json" };
-      answer = ({ sink }) => sink.onResponse({ status: 200, headers, body, error: "" }, false);
-      const told = (await send({ path })).json() as typeof object;
-      expect(told.data).toEqual({ at });
-      const age = (Date.now() - Date.parse(told.metadata.creationTimestamp)) / 1000;
+      respond = ({ sink }) => sink.onResponse({ status: 200, headers, body, error: "" }, false);
+      const expected = (await send({ path })).json() as typeof object;
+      expect(expected.data).toEqual({ at });
+      const age = (Date.now() - Date.parse(expected.metadata.creationTimestamp)) / 1000;
       expect(age).toBeGreaterThanOrEqual(10);
       expect(age).toBeLessThan(15);
-      await send({ method: "PUT", path, body: JSON.stringify(told) });
+      await send({ method: "PUT", path, body: JSON.stringify(expected) });
       expect(calls.at(-1)?.request.body).toEqual(object);
     }
   });
@@ -385,7 +389,7 @@ describe("HEAD", () => {
   });
 
   it("cancels a streaming response", async () => {
-    answer = ({ sink }) => sink.onResponse({ status: 200, headers: {}, body: undefined, error: "" }, true);
+    respond = ({ sink }) => sink.onResponse({ status: 200, headers: {}, body: undefined, error: "" }, true);
     expect(await send({ method: "HEAD", path: "/api/v1/pods?watch=true" })).toMatchObject({
       status: 200,
       text: "",
@@ -405,7 +409,7 @@ describe("paged lists", () => {
   const GONE = { kind: "Status", code: 410, metadata: { continue: "rest/now" } };
 
   it("continue if the token has expired only in cluster time", async () => {
-    answer = ({ request, sink }) => {
+    respond = ({ request, sink }) => {
       const isGone = request.path.includes("continue=p%2F1");
       const body = isGone ? GONE : list(request.path.includes("continue=") ? "" : "p/1");
       sink.onResponse({ status: isGone ? 410 : 200, headers: {}, body, error: "" }, false);
@@ -424,7 +428,7 @@ describe("watches", () => {
     sink.onResponse({ status: 200, headers: {}, body: undefined, error: "" }, true);
 
   it("send headers immediately, then one line per event, then end", async () => {
-    answer = begin;
+    respond = begin;
     const response = await open({ path: "/api/v1/pods?watch=true" });
     expect(response.statusCode).toBe(200);
     const { sink } = calls[0] as Call;
@@ -442,7 +446,7 @@ describe("watches", () => {
   });
 
   it("honour timeoutSeconds in wall time", async () => {
-    answer = begin;
+    respond = begin;
     const began = Date.now();
     const { text } = await send({ path: "/api/v1/pods?watch=true&timeoutSeconds=1" });
     expect([text, calls[0]?.cancelled]).toEqual(["", true]);
@@ -450,7 +454,7 @@ describe("watches", () => {
   });
 
   it("abort the response when the stream breaks", async () => {
-    answer = begin;
+    respond = begin;
     const response = await open({});
     (calls[0] as Call).sink.onEnd("connection reset by peer");
     await expect(async () => {
@@ -459,7 +463,7 @@ describe("watches", () => {
   });
 
   it("are cancelled when the client disconnects, not when the request body ends", async () => {
-    answer = begin;
+    respond = begin;
     const response = await open({ method: "POST", body: "{}" });
     await new Promise((r) => setTimeout(r, 50));
     expect(calls[0]?.cancelled).toBe(false);
@@ -468,7 +472,7 @@ describe("watches", () => {
   });
 
   it("drop a client that does not read", async () => {
-    answer = begin;
+    respond = begin;
     const response = await open({});
     response.pause();
     const item = { type: "ADDED", object: "x".repeat(1_000_000) };
@@ -482,13 +486,13 @@ describe("watches", () => {
   });
 
   it("end when the server closes", async () => {
-    answer = begin;
+    respond = begin;
     const response = await open({});
     const ended = new Promise((resolve) => response.once("close", resolve));
     response.on("error", () => {}).resume();
-    await door.close();
+    await server.close();
     await ended;
     expect(calls[0]?.cancelled).toBe(true);
-    port = await door.open(0);
+    port = await server.open(0);
   });
 });

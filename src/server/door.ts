@@ -2,22 +2,22 @@ import { createServer, type IncomingMessage, type RequestListener, type Server }
 import type { Duplex } from "node:stream";
 import { toNodeHandler } from "srvx/node";
 import { internalError } from "../sim/api/requests/status";
-import { refusal } from "./answer";
+import { errorResponse } from "./answer";
 import type { Backend } from "./backend";
 import { ClientTime } from "./client-time";
-import { Conversations } from "./conversations";
+import { UpgradeHandler } from "./conversations";
 import { Guard } from "./guard";
 import { apiHandler, type Handler } from "./handler";
 import { listen } from "./listen";
 import { OpenSockets } from "./open-sockets";
-import { alsoSecure, newIdentity } from "./secure";
-import { Turns } from "./turns";
+import { enableTls, createTlsIdentity } from "./secure";
+import { PipelineQueue } from "./turns";
 
 const MAX_CONNECTIONS = 256;
 const MAX_HEADER_BYTES = 32 * 1024;
 
 /** Handlers served in addition to the API. */
-export interface Besides {
+export interface ExtraRoutes {
   /** @returns undefined to leave the request to the API */
   readonly handle: (request: Request) => Promise<Response | undefined>;
   /**
@@ -28,23 +28,23 @@ export interface Besides {
 }
 
 /** The API's HTTP and HTTPS server. Listens on loopback only, and bounds all resource use. */
-export class Door {
+export class ApiListener {
   /** The PEM certificate that TLS clients must trust. */
   readonly certificate: string;
   readonly #token: string;
   readonly #server: Server;
-  readonly #conversations: Conversations;
+  readonly #upgrades: UpgradeHandler;
   readonly #open = new OpenSockets();
   #guard: Guard;
 
   /** @param clock converts between client and cluster time */
-  constructor(backend: Backend, token: string, besides?: Besides, clock = new ClientTime()) {
+  constructor(backend: Backend, token: string, extraRoutes?: ExtraRoutes, clock = new ClientTime()) {
     this.#token = token;
     this.#guard = new Guard(token, 0);
     const api = apiHandler(backend, () => this.#guard, clock);
-    const handle: Handler = async (request) => (await besides?.handle(request)) ?? (await api(request));
+    const handle: Handler = async (request) => (await extraRoutes?.handle(request)) ?? (await api(request));
     // The declared type also covers HTTP/2 requests.
-    const turns = new Turns(toNodeHandler(safely(handle)) as RequestListener);
+    const turns = new PipelineQueue(toNodeHandler(withErrorHandling(handle)) as RequestListener);
     this.#server = createServer(
       {
         maxHeaderSize: MAX_HEADER_BYTES,
@@ -54,20 +54,20 @@ export class Door {
         keepAliveTimeout: 90_000,
         connectionsCheckingInterval: 5_000,
       },
-      turns.take,
+      turns.enqueue,
     );
     this.#server.maxConnections = MAX_CONNECTIONS;
-    const identity = newIdentity();
+    const identity = createTlsIdentity();
     this.certificate = identity.cert;
-    alsoSecure(this.#server, identity, (socket) => this.#open.add(socket));
-    this.#conversations = new Conversations(backend, () => this.#guard);
+    enableTls(this.#server, identity, (socket) => this.#open.add(socket));
+    this.#upgrades = new UpgradeHandler(backend, () => this.#guard);
     this.#server.on("upgrade", (request: IncomingMessage, socket: Duplex, head: Buffer) => {
       // Without a listener, a socket error would crash the server.
       socket.on("error", () => socket.destroy());
       // A pending HTTP response could not be sent after the upgrade.
-      if (turns.owed(socket)) socket.destroy();
-      else if (besides?.upgrade(request, socket, head) !== true) {
-        this.#conversations.begin(request, socket, head);
+      if (turns.hasPendingResponse(socket)) socket.destroy();
+      else if (extraRoutes?.upgrade(request, socket, head) !== true) {
+        this.#upgrades.begin(request, socket, head);
       }
     });
   }
@@ -85,17 +85,17 @@ export class Door {
   /** Stops listening and closes all connections. */
   async close(): Promise<void> {
     const closed = new Promise<void>((resolve) => this.#server.close(() => resolve()));
-    this.#conversations.close();
+    this.#upgrades.close();
     this.#open.close();
     await closed;
   }
 }
 
 /** Turns handler failures (a disconnected client or a bug) into a generic 500 that leaks no details. */
-function safely(handle: Handler): Handler {
+function withErrorHandling(handle: Handler): Handler {
   return (request) =>
     handle(request).catch((error: unknown) => {
       if (!request.signal.aborted) console.error(error);
-      return refusal(internalError("the server failed"));
+      return errorResponse(internalError("the server failed"));
     });
 }

@@ -8,13 +8,13 @@ import { Cluster } from "../sim/cluster/cluster";
 import type { StreamCall } from "../sim/cluster/workstation";
 import type { Backend } from "./backend";
 import { ClientTime } from "./client-time";
-import { Door } from "./door";
+import { ApiListener } from "./door";
 
 const TOKEN = "fuzz-token";
 const MAPS = "/api/v1/namespaces/default/configmaps";
 const VICTIM = `${MAPS}/victim`;
 
-let door: Door;
+let server: ApiListener;
 let port: number;
 let before: unknown;
 
@@ -98,8 +98,8 @@ beforeAll(async () => {
   cluster.boot();
   // With the client clock equal to the cluster's, timestamps are not shifted.
   const clock = new ClientTime(() => Date.parse(formatTime(cluster.kernel.now)));
-  door = new Door(inStep(cluster), TOKEN, undefined, clock);
-  port = await door.open(0);
+  server = new ApiListener(inStep(cluster), TOKEN, undefined, clock);
+  port = await server.open(0);
   const body = JSON.stringify({
     kind: "ConfigMap",
     apiVersion: "v1",
@@ -109,10 +109,10 @@ beforeAll(async () => {
   expect((await send({ method: "POST", path: MAPS, body })).status).toBe(201);
   before = await objects();
 });
-afterAll(() => door.close());
+afterAll(() => server.close());
 
 /** An error must be a Status whose code matches the HTTP status. */
-function expectProper({ status, type, text }: Got): void {
+function expectWellFormed({ status, type, text }: Got): void {
   if (status < 400) {
     expect([200, 201]).toContain(status);
     return;
@@ -195,7 +195,7 @@ describe("the HTTP server, fuzzed", () => {
   it("responds properly to arbitrary GET requests", async () => {
     await fc.assert(
       fc.asyncProperty(target, header, async (path, accept) => {
-        expectProper(await send({ method: "GET", path, headers: { accept, "user-agent": accept } }));
+        expectWellFormed(await send({ method: "GET", path, headers: { accept, "user-agent": accept } }));
       }),
       { numRuns: 250 },
     );
@@ -207,7 +207,7 @@ describe("the HTTP server, fuzzed", () => {
     await fc.assert(
       fc.asyncProperty(methods, target, mediaTypes, body, async (method, path, type, sent) => {
         const got = await send({ method, path, headers: { "content-type": type }, body: sent });
-        expectProper(got);
+        expectWellFormed(got);
         // A no-op patch is valid.
         if (method !== "PATCH") expect(got.status).toBeGreaterThanOrEqual(400);
       }),
@@ -221,7 +221,7 @@ describe("the HTTP server, fuzzed", () => {
       fc.asyncProperty(fc.constantFrom("PUT", "PATCH"), mediaTypes, patches, async (method, type, sent) => {
         // Use a dry run, in case the input happens to be valid.
         const path = `${VICTIM}?dryRun=All&fieldManager=fuzz`;
-        expectProper(await send({ method, path, headers: { "content-type": type }, body: sent }));
+        expectWellFormed(await send({ method, path, headers: { "content-type": type }, body: sent }));
       }),
       { numRuns: 150 },
     );
@@ -245,7 +245,7 @@ describe("the HTTP server, fuzzed", () => {
     for (const path of [VICTIM, MAPS]) {
       const headers = { "content-type": type };
       const got = await send({ method: "DELETE", path, headers, body: options });
-      expectProper(got);
+      expectWellFormed(got);
       expect(got.status).toBeGreaterThanOrEqual(400);
     }
     expect(await objects()).toEqual(before);

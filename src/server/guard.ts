@@ -10,7 +10,7 @@ const METHODS: ReadonlySet<string> = new Set(["GET", "HEAD", "POST", "PUT", "PAT
 export const secret = (): string => randomBytes(24).toString("base64url");
 
 /** Compares strings without leaking through timing how much of them matches. */
-export function sameText(a: string, b: string): boolean {
+export function constantTimeEqual(a: string, b: string): boolean {
   const digest = (text: string): Buffer => createHash("sha256").update(text).digest();
   return timingSafeEqual(digest(a), digest(b));
 }
@@ -52,8 +52,8 @@ export class Guard {
       return err(forbidden(NOTHING, "", "web pages may not talk to this server"));
     }
     const inPath = /^\/token\/([\w-]+)(?=\/|\?|$)/.exec(url);
-    const given = inPath?.[1] ?? /^Bearer +(\S+)$/i.exec(headers.get("authorization") ?? "")?.[1];
-    if (given === undefined || !sameText(given, this.#token)) return err(unauthorized());
+    const presented = inPath?.[1] ?? /^Bearer +(\S+)$/i.exec(headers.get("authorization") ?? "")?.[1];
+    if (presented === undefined || !constantTimeEqual(presented, this.#token)) return err(unauthorized());
     if (!METHODS.has(method)) return err(methodNotSupported(NOTHING, method.toLowerCase()));
     const path = inPath === null ? url : url.slice(inPath[0].length);
     return ok(path.startsWith("/") ? path : `/${path}`);

@@ -3,7 +3,7 @@ import { ok } from "../shared/result";
 import { findResource } from "../sim/api/registry";
 import { parseRequestInfo } from "../sim/api/requests/request-info";
 import type { HttpRequestSpec } from "../sim/cluster/commands";
-import { passOn, refusal } from "./answer";
+import { forwardRequest, errorResponse } from "./answer";
 import type { Backend } from "./backend";
 import { parseBody, readBody } from "./body";
 import type { ClientTime } from "./client-time";
@@ -14,12 +14,12 @@ import { RequestTime } from "./request-time";
 export type Handler = (request: Request) => Promise<Response>;
 
 /** Headers that matter to an API server. The rest are hop-by-hop or secret. */
-const PASSED_ON = ["accept", "content-type", "if-none-match", "user-agent"] as const;
+const FORWARDED_HEADERS = ["accept", "content-type", "if-none-match", "user-agent"] as const;
 /** Prefix of the `kubectl --as` headers. */
 const IMPERSONATION = "impersonate-";
 
 /** Headers that apply only to the client's connection or this server. */
-const OWN = new Set([
+const LOCAL_HEADERS = new Set([
   "authorization",
   "connection",
   "content-length",
@@ -43,7 +43,7 @@ export function targetOf(request: Request): string {
 /** The headers to forward to the API server. */
 export function headersFor(headers: Headers): Record<string, string> {
   const passed: Record<string, string> = {};
-  for (const name of PASSED_ON) {
+  for (const name of FORWARDED_HEADERS) {
     const value = headers.get(name);
     if (value !== null) passed[name] = value;
   }
@@ -52,38 +52,38 @@ export function headersFor(headers: Headers): Record<string, string> {
 }
 
 /** The headers to forward to a proxied pod, Service or node. */
-function headersBeyond(headers: Headers): Record<string, string> {
-  return Object.fromEntries([...headers].filter(([name]) => !OWN.has(name)));
+function proxyHeaders(headers: Headers): Record<string, string> {
+  return Object.fromEntries([...headers].filter(([name]) => !LOCAL_HEADERS.has(name)));
 }
 
 /** Serves the API by sending each admitted request from the simulated workstation. */
 export function apiHandler(backend: Backend, guard: () => Guard, clock: ClientTime): Handler {
   return async (request) => {
     const admitted = guard().admit(request.method, targetOf(request), request.headers);
-    if (!admitted.ok) return refusal(admitted.error);
+    if (!admitted.ok) return errorResponse(admitted.error);
     const bytes = await readBody(request);
-    if (!bytes.ok) return refusal(bytes.error);
+    if (!bytes.ok) return errorResponse(bytes.error);
     const { group, version, resource, subresource } = parseRequestInfo(request.method, admitted.value);
-    const isBeyond = subresource === "proxy";
+    const isProxy = subresource === "proxy";
     const kind = subresource === "" ? findResource(group, version, resource)?.kind : undefined;
     const type = request.headers.get("content-type") ?? "";
     const body =
-      isBeyond && !/\bjson\b/.test(type)
+      isProxy && !/\bjson\b/.test(type)
         ? ok({ value: bytes.value.length === 0 ? undefined : textOfBytes(bytes.value), duplicates: [] })
         : parseBody(bytes.value, type, kind);
-    if (!body.ok) return refusal(body.error);
+    if (!body.ok) return errorResponse(body.error);
     const { value, duplicates } = body.value;
     const time = new RequestTime(clock, () => backend.now(), request.method, admitted.value, request.headers);
     const headOnly = request.method === "HEAD";
     const spec: HttpRequestSpec = {
       method: (headOnly ? "GET" : request.method) as HttpRequestSpec["method"],
       path: time.path,
-      headers: isBeyond ? headersBeyond(request.headers) : headersFor(request.headers),
+      headers: isProxy ? proxyHeaders(request.headers) : headersFor(request.headers),
       ...(value === undefined ? {} : { body: time.toCluster(value) }),
       ...(duplicates.length === 0 ? {} : { duplicateFields: duplicates }),
     };
-    const response = await passOn(backend, spec, request.signal, time);
-    if (isBeyond) response.headers.set("content-security-policy", SANDBOX);
+    const response = await forwardRequest(backend, spec, request.signal, time);
+    if (isProxy) response.headers.set("content-security-policy", SANDBOX);
     return headOnly ? withoutBody(response) : response;
   };
 }

@@ -1,7 +1,7 @@
 /** Runs the page's cluster without a browser and serves its API on loopback. */
 import process from "node:process";
 import { hashAt } from "./hash-at";
-import { stopWhenTold } from "./main";
+import { stopOnSignal } from "./main";
 import { parseOptions, usage } from "./options";
 import { printableLines } from "./printable";
 import { serve } from "./serve";
@@ -31,5 +31,5 @@ export async function headless(args: readonly string[], command: string): Promis
   });
   console.log(`ready ${server.url}`);
   console.log(`kubeconfig ${server.kubeconfig}`);
-  stopWhenTold(server);
+  stopOnSignal(server);
 }

@@ -34,12 +34,12 @@ it.each([[], ["class", "--host", "127.0.0.1"]])(
   async (...first) => {
     const other = createServer();
     const port = await listen(other, 0, "127.0.0.1");
-    const told = vi.spyOn(console, "error").mockReturnValue();
+    const logged = vi.spyOn(console, "error").mockReturnValue();
     const ended = vi.spyOn(process, "exit").mockReturnValue(undefined as never);
     const prepare = vi.fn(() => Promise.reject(new Error("it builds")));
     kubarium([...first, "--port", String(port)], { command: "", folder: "", open: false, prepare });
     await expect.poll(() => ended.mock.calls).toEqual([[1]]);
-    expect(told).toHaveBeenCalledWith(`Port ${port} is taken: choose another one with --port.`);
+    expect(logged).toHaveBeenCalledWith(`Port ${port} is taken: choose another one with --port.`);
     expect(prepare).not.toHaveBeenCalled();
     vi.restoreAllMocks();
     other.close();

@@ -7,7 +7,7 @@ import { openInBrowser } from "./browser";
 import { classProgram } from "./class/program";
 import { headless } from "./headless";
 import { tryPort } from "./listen";
-import { runMain, stopWhenTold } from "./main";
+import { runMain, stopOnSignal } from "./main";
 import { numberIn, portError } from "./options";
 import { tryProgram } from "../check/program";
 import { twinProgram } from "./twin/program";
@@ -98,5 +98,5 @@ async function page(args: readonly string[], caller: Caller, twin?: string): Pro
   console.log(`Kubarium is at ${server.address}  (Ctrl+C stops it)`);
   console.log(`For kubectl and Helm, with the page open:  ${server.commands.sh}`);
   if (options.value.open) openInBrowser(server.address);
-  stopWhenTold(server);
+  stopOnSignal(server);
 }

@@ -15,7 +15,7 @@ export interface KubeconfigNames {
 const NAMES: KubeconfigNames = { cluster: NAME, user: NAME, context: NAME };
 
 /** A server's URL and the certificate that clients must trust. */
-export interface Reachable {
+export interface ServerEndpoint {
   readonly url: string;
   readonly certificate: string;
 }
@@ -24,7 +24,7 @@ export interface Reachable {
  * Builds a kubeconfig. The token is both the user's credential and part of the server URL, for clients that read
  * only the URL.
  */
-export function kubeconfig(at: Reachable, token: string, names: KubeconfigNames = NAMES): string {
+export function kubeconfig(at: ServerEndpoint, token: string, names: KubeconfigNames = NAMES): string {
   const { cluster, user, context } = names;
   const plain = addressWithToken(at.url, token);
   const trusted = Buffer.from(at.certificate).toString("base64");
@@ -47,7 +47,7 @@ export function kubeconfig(at: Reachable, token: string, names: KubeconfigNames 
 
 /** Writes the kubeconfig to a temporary file that only this user can read. */
 export function writeKubeconfig(
-  at: Reachable,
+  at: ServerEndpoint,
   token: string,
   names = NAMES,
 ): { readonly path: string; remove(): void } {

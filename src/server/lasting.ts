@@ -5,14 +5,14 @@
 import { randomInt } from "node:crypto";
 
 /** The default timeout is 30 to 60 minutes (apiserver `pkg/endpoints/handlers/get.go`). */
-const LEAST_S = 1800;
+const MIN_DEFAULT_S = 1800;
 /** The timeout sent to the simulated server, longer than any session. */
 const FOR_EVER_S = 2 ** 31 - 1;
 /** The limit of `setTimeout`. */
-const MOST_S = Math.floor(FOR_EVER_S / 1000);
-const ASKED = /(?<=[?&]timeoutSeconds=)\d*(?=&|$)/;
+const MAX_TIMEOUT_S = Math.floor(FOR_EVER_S / 1000);
+const TIMEOUT_PARAM = /(?<=[?&]timeoutSeconds=)\d*(?=&|$)/;
 
-export interface Lasting {
+export interface WatchTimeout {
   /** Path and query, with the simulated server's timeout effectively disabled. */
   readonly path: string;
   /** In wall time. */
@@ -20,11 +20,12 @@ export interface Lasting {
 }
 
 /** @param path a watch's path and query. A non-numeric timeout is left for the API server to reject. */
-export function lastingOf(path: string): Lasting {
-  const asked = Number(ASKED.exec(path)?.[0] ?? 0);
-  const seconds = asked === 0 ? LEAST_S + randomInt(LEAST_S) : Math.min(asked, MOST_S);
+export function watchTimeoutOf(path: string): WatchTimeout {
+  const requested = Number(TIMEOUT_PARAM.exec(path)?.[0] ?? 0);
+  const seconds =
+    requested === 0 ? MIN_DEFAULT_S + randomInt(MIN_DEFAULT_S) : Math.min(requested, MAX_TIMEOUT_S);
   const longer = path.includes("timeoutSeconds=")
-    ? path.replace(ASKED, String(FOR_EVER_S))
+    ? path.replace(TIMEOUT_PARAM, String(FOR_EVER_S))
     : `${path}${path.includes("?") ? "&" : "?"}timeoutSeconds=${FOR_EVER_S}`;
   return { path: longer, seconds };
 }

@@ -3,7 +3,7 @@ import process from "node:process";
 import { printableLines } from "./printable";
 
 /** Closes the server and exits on SIGINT or SIGTERM. */
-export function stopWhenTold(server: { close(): Promise<void> }): void {
+export function stopOnSignal(server: { close(): Promise<void> }): void {
   const end = (): void => void server.close().finally(() => process.exit(0));
   process.once("SIGINT", end);
   process.once("SIGTERM", end);

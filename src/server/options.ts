@@ -65,7 +65,7 @@ const FLAGS = {
 } as const;
 
 /** Raw flag values. */
-interface Described {
+interface ClusterFlags {
   readonly config?: string | undefined;
   readonly masters?: string | undefined;
   readonly workers?: string | undefined;
@@ -81,22 +81,25 @@ function readText(file: string): string {
   return text;
 }
 
-const numberOr = (text: string | undefined, usual: number): number =>
-  text === undefined ? usual : numberIn(text);
+const numberOr = (text: string | undefined, fallback: number): number =>
+  text === undefined ? fallback : numberIn(text);
 
 /** @returns the cluster config, or an error message */
-export function describedCluster(given: Described, readFile = readText): Result<ClusterConfig, string> {
-  const read = given.config === undefined ? ok(DEFAULT_CONFIG) : configIn(given.config, readFile);
+export function clusterConfigFromFlags(
+  flags: ClusterFlags,
+  readFile = readText,
+): Result<ClusterConfig, string> {
+  const read = flags.config === undefined ? ok(DEFAULT_CONFIG) : readConfigFile(flags.config, readFile);
   if (!read.ok) return read;
-  const usual = read.value;
+  const fallback = read.value;
   const config: ClusterConfig = {
-    ...usual,
-    seed: numberOr(given.seed, usual.seed),
-    masters: numberOr(given.masters, usual.masters),
-    workers: numberOr(given.workers, usual.workers),
-    cloud: given["on-premises"] ? false : usual.cloud,
-    workload: (given.workload ?? usual.workload) as ClusterConfig["workload"],
-    traffic: numberOr(given.traffic, usual.traffic),
+    ...fallback,
+    seed: numberOr(flags.seed, fallback.seed),
+    masters: numberOr(flags.masters, fallback.masters),
+    workers: numberOr(flags.workers, fallback.workers),
+    cloud: flags["on-premises"] ? false : fallback.cloud,
+    workload: (flags.workload ?? fallback.workload) as ClusterConfig["workload"],
+    traffic: numberOr(flags.traffic, fallback.traffic),
   };
   const wrong = configError(config);
   return wrong === undefined ? ok(config) : err(wrong);
@@ -117,7 +120,7 @@ export function parseOptions(
     return err(e instanceof Error ? e.message : String(e));
   }
   if (values.help) return ok("help");
-  const config = describedCluster(values, readFile);
+  const config = clusterConfigFromFlags(values, readFile);
   if (!config.ok) return config;
   const speed = numberOr(values.speed, 1);
   const port = numberOr(values.port, 8001);
@@ -132,7 +135,7 @@ export function parseOptions(
   return ok({ config: config.value, speed, port, ...more });
 }
 
-function configIn(file: string, readFile: (file: string) => string): Result<ClusterConfig, string> {
+function readConfigFile(file: string, readFile: (file: string) => string): Result<ClusterConfig, string> {
   try {
     const read = readConfigText(readFile(file));
     return read.ok ? read : err(`${file}: ${read.error}`);

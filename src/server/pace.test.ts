@@ -61,9 +61,9 @@ describe("pace", () => {
     pass(1000);
     pace.awaitClient(300);
     expect(passed(100)).toBe(0);
-    const answered = pace.ask();
+    const endRequest = pace.beginRequest();
     expect(passed(100)).toBeGreaterThan(1.8);
-    answered();
+    endRequest();
     expect(passed(90)).toBe(0);
     expect(passed(110)).toBeGreaterThan(1.8);
   });
@@ -97,19 +97,19 @@ describe("pace", () => {
 
   it("advances immediately on a request, and pauses after the response", () => {
     const { pace, kernel, pass } = setup(1000);
-    pace.ask()();
+    pace.beginRequest()();
     pass(10);
     expect(kernel.now).toBe(5_000_000);
     pace.start();
     const run = kernel.runUntil;
-    let answered = (): void => undefined;
+    let endRequest = (): void => undefined;
     kernel.runUntil = (until) => {
       run(until);
-      answered();
+      endRequest();
     };
     pass(3);
     expect(kernel.now).toBe(5_000_000);
-    answered = pace.ask();
+    endRequest = pace.beginRequest();
     pass(0);
     expect(kernel.now).toBe(5_001_000);
     pass(3);

@@ -1,5 +1,5 @@
 /** The part of the kernel that `Pace` uses. */
-export interface Clockwork {
+export interface PacedKernel {
   readonly now: number;
   runUntil(until: number): void;
 }
@@ -31,27 +31,27 @@ const SLICE_US = 1000;
 /** Lag beyond this is dropped, so a slow simulation does not try to catch up forever. */
 const MAX_LAG_MS = 250;
 /** Repeated client waits delay time by at most this much. After that they only slow it to wall speed. */
-const PATIENCE_MS = 2000;
+const MAX_CLIENT_WAIT_MS = 2000;
 
 /** Advances virtual time at `speed` times wall time. */
 export class Pace {
-  readonly #kernel: Clockwork;
+  readonly #kernel: PacedKernel;
   readonly #speed: number;
   readonly #clock: WallClock;
   readonly #onCrash: (error: unknown) => void;
-  #callOff: (() => void) | undefined;
+  #cancelTick: (() => void) | undefined;
   #wall = 0;
   #virtual = 0;
-  #resting = false;
-  #asked = 0;
+  #shouldYield = false;
+  #pendingRequests = 0;
   /** Wall time until which a client may still react to its last response. */
-  #thinksUntil = 0;
+  #clientWaitUntil = 0;
   /** Virtual minus wall time, in milliseconds, at which the simulation no longer counts as ahead. */
-  #even = 0;
+  #baselineLead = 0;
 
   /** @param onCrash called once if the simulation throws, after which it must not continue */
   constructor(
-    kernel: Clockwork,
+    kernel: PacedKernel,
     speed: number,
     onCrash: (error: unknown) => void,
     clock: WallClock = SYSTEM_CLOCK,
@@ -64,32 +64,32 @@ export class Pace {
 
   start(): void {
     this.#rebase();
-    this.#even = this.#virtual / 1000 - this.#wall;
+    this.#baselineLead = this.#virtual / 1000 - this.#wall;
     this.#next();
   }
 
   stop(): void {
-    this.#callOff?.();
-    this.#callOff = undefined;
+    this.#cancelTick?.();
+    this.#cancelTick = undefined;
   }
 
   /**
    * Registers a pending request and advances time immediately.
    * @returns a function to call when it completes
    */
-  ask(): () => void {
-    this.#asked++;
-    if (this.#callOff !== undefined) {
-      this.#callOff();
+  beginRequest(): () => void {
+    this.#pendingRequests++;
+    if (this.#cancelTick !== undefined) {
+      this.#cancelTick();
       this.#next(0);
     }
     let waits = true;
     return () => {
       if (!waits) return;
       waits = false;
-      this.#asked--;
+      this.#pendingRequests--;
       // Send the response before advancing further.
-      this.#resting = true;
+      this.#shouldYield = true;
     };
   }
 
@@ -98,14 +98,14 @@ export class Pace {
    * pending. Otherwise real clients would miss intermediate states.
    */
   awaitClient(ms: number): void {
-    this.#resting = true;
-    this.#thinksUntil = this.#clock.now() + ms;
+    this.#shouldYield = true;
+    this.#clientWaitUntil = this.#clock.now() + ms;
   }
 
-  #waits(now: number): boolean {
+  #shouldWait(now: number): boolean {
     const ahead = this.#kernel.now / 1000 - now;
-    this.#even = Math.min(Math.max(this.#even, ahead - PATIENCE_MS), ahead);
-    return this.#asked === 0 && now < this.#thinksUntil && ahead > this.#even;
+    this.#baselineLead = Math.min(Math.max(this.#baselineLead, ahead - MAX_CLIENT_WAIT_MS), ahead);
+    return this.#pendingRequests === 0 && now < this.#clientWaitUntil && ahead > this.#baselineLead;
   }
 
   #rebase(): void {
@@ -114,7 +114,7 @@ export class Pace {
   }
 
   #next(ms = TICK_MS): void {
-    this.#callOff = this.#clock.after(ms, () => {
+    this.#cancelTick = this.#clock.after(ms, () => {
       try {
         this.#advance();
       } catch (error) {
@@ -122,19 +122,19 @@ export class Pace {
         this.#onCrash(error);
         return;
       }
-      if (this.#callOff !== undefined) this.#next();
+      if (this.#cancelTick !== undefined) this.#next();
     });
   }
 
   #advance(): void {
     const began = this.#clock.now();
-    if (this.#waits(began)) {
+    if (this.#shouldWait(began)) {
       this.#rebase();
       return;
     }
     const target = Math.floor(this.#virtual + (began - this.#wall) * 1000 * this.#speed);
-    this.#resting = false;
-    while (this.#kernel.now < target && !this.#resting) {
+    this.#shouldYield = false;
+    while (this.#kernel.now < target && !this.#shouldYield) {
       this.#kernel.runUntil(Math.min(target, this.#kernel.now + SLICE_US));
       if (this.#clock.now() - began > BUDGET_MS) break;
     }

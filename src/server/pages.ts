@@ -3,29 +3,29 @@
  * simulated etcd may compact after moments of wall time. Clients then continue with the token offered in the error,
  * which lists the rest at the current revision.
  */
-const REMEMBERED_MS = 5 * 60_000;
-const MOST_PAGES = 1000;
+const TOKEN_TTL_MS = 5 * 60_000;
+const MAX_TOKENS = 1000;
 
 interface Meta {
   readonly metadata?: { readonly continue?: unknown } | null;
 }
 
-export class Pages {
+export class ContinueTokens {
   readonly #wallMs: () => number;
   /** Wall time at which each token was sent to a client. */
-  readonly #told = new Map<string, number>();
+  readonly #issuedAt = new Map<string, number>();
 
   constructor(wallMs: () => number) {
     this.#wallMs = wallMs;
   }
 
   /** @param list a list being sent to a client */
-  note(list: unknown): void {
+  record(list: unknown): void {
     const token = continueOf(list);
     if (token === undefined) return;
-    this.#told.set(token, this.#wallMs());
-    const [oldest = ""] = this.#told.keys();
-    if (this.#told.size > MOST_PAGES) this.#told.delete(oldest);
+    this.#issuedAt.set(token, this.#wallMs());
+    const [oldest = ""] = this.#issuedAt.keys();
+    if (this.#issuedAt.size > MAX_TOKENS) this.#issuedAt.delete(oldest);
   }
 
   /**
@@ -33,9 +33,9 @@ export class Pages {
    * @param status the error that reports the expiry
    * @returns the replacement token, or undefined if the token has also expired in wall time
    */
-  instead(token: string, refusal: unknown): string | undefined {
-    const told = this.#told.get(token) ?? -Infinity;
-    return this.#wallMs() - told > REMEMBERED_MS ? undefined : continueOf(refusal);
+  replacementFor(token: string, status: unknown): string | undefined {
+    const issuedAt = this.#issuedAt.get(token) ?? -Infinity;
+    return this.#wallMs() - issuedAt > TOKEN_TTL_MS ? undefined : continueOf(status);
   }
 }
 

@@ -9,8 +9,8 @@ it.each([
   "a ###[error]b ##vso[c]",
   "\u202E\u2028\uFFFF\uD800",
 ])("escapes control sequences in %j", (text) => {
-  for (const made of [printable(text), printableLines(text), printableJson({ text })])
-    expect(made).not.toMatch(/[^ -~\n]|^\s*::|##\w*\[/m);
+  for (const escaped of [printable(text), printableLines(text), printableJson({ text })])
+    expect(escaped).not.toMatch(/[^ -~\n]|^\s*::|##\w*\[/m);
   expect(JSON.parse(printableJson({ text }))).toEqual({ text });
 });
 

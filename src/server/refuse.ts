@@ -5,14 +5,14 @@ import type { Status } from "../sim/api/types";
 import type { Answer } from "../sim/cluster/workstation";
 
 /** Rejects a protocol upgrade with an HTTP response, and closes the connection. */
-export function refuse(socket: Duplex, status: Status): void {
-  refuseWith(socket, { status: status.code ?? 500, headers: {}, body: status, error: "" });
+export function rejectUpgrade(socket: Duplex, status: Status): void {
+  rejectUpgradeWith(socket, { status: status.code ?? 500, headers: {}, body: status, error: "" });
 }
 
 /** Like `rejectUpgrade`, but forwards the API server's response. */
-export function refuseWith(socket: Duplex, answer: Answer): void {
-  const status = answer.status === 0 ? 503 : answer.status;
-  const body = answer.status === 0 ? serviceUnavailable(answer.error) : answer.body;
+export function rejectUpgradeWith(socket: Duplex, response: Answer): void {
+  const status = response.status === 0 ? 503 : response.status;
+  const body = response.status === 0 ? serviceUnavailable(response.error) : response.body;
   const text = typeof body === "string" ? body : JSON.stringify(body);
   const lines = [
     `HTTP/1.1 ${status} ${STATUS_CODES[status] ?? ""}`,

@@ -7,7 +7,7 @@ import type { History } from "../sim/cluster/commands";
 import { ENGINE } from "../sim/cluster/engine";
 import { sessionOf, writeSession } from "../sim/cluster/saved";
 import { SECOND } from "../sim/kernel/time";
-import { replayed } from "./replayed";
+import { replaySession } from "./replayed";
 
 function replay(input: string): [string, string] {
   const run = [".ci/run-ts.mjs", "src/server/replay.ts"];
@@ -27,7 +27,7 @@ it("replays a session that contains shell commands", () => {
   const time = 40 * SECOND;
   const cluster = Cluster.replay(history, time);
   expect(cluster.machines.workstationFiles.read("/root/note")).toBe("done\n");
-  const again = replayed(JSON.stringify({ history, time }));
+  const again = replaySession(JSON.stringify({ history, time }));
   expect(again.ok && [again.value.differsFrom, again.value.hash()]).toEqual([undefined, cluster.hash()]);
   const checkpoints = [{ at: cluster.openedAt, hash: "00000000", seen: "00000000" }];
   const other = { ...history, engine: "another", checkpoints };
@@ -41,7 +41,7 @@ it("replays a session that contains shell commands", () => {
 it("warns when a session from another build cannot be compared", () => {
   const config = { ...DEFAULT_CONFIG, masters: 1, workers: 1 };
   const history: History = { version: 3, config, engine: "another", entries: [], checkpoints: [] };
-  const doubts: string[] = [];
-  replayed(writeSession(sessionOf(history, 40 * SECOND)), (doubt) => doubts.push(doubt));
-  expect(doubts.join()).toContain("may have gone differently");
+  const warnings: string[] = [];
+  replaySession(writeSession(sessionOf(history, 40 * SECOND)), (warning) => warnings.push(warning));
+  expect(warnings.join()).toContain("may have gone differently");
 });

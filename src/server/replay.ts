@@ -1,13 +1,13 @@
 /**
- * Replays a session headlessly. `node .ci/run-ts.mjs src/server/replay.ts` reads a session (see `replayed`) from
+ * Replays a session headlessly. `node .ci/run-ts.mjs src/server/replay.ts` reads a session (see `replaySession`) from
  * stdin and prints the run's hash at the saved time. Equal runs have equal hashes in Node and in browsers.
  * Divergence from the saved run is reported on stderr.
  */
 import process from "node:process";
 import { text } from "node:stream/consumers";
-import { replayed } from "./replayed";
+import { replaySession } from "./replayed";
 
-const session = replayed(await text(process.stdin), console.error);
+const session = replaySession(await text(process.stdin), console.error);
 if (session.ok) {
   console.log(session.value.hash());
 } else {

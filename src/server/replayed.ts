@@ -8,7 +8,7 @@ import { historyOf, isUncomparable } from "../sim/cluster/saved";
  * Replays a saved session, or the `{"history": …, "time": µs}` that `kubarium.history()` returns in the page.
  * Returns the final cluster, or the reason why the text is invalid.
  */
-export function replayed(text: string, warn?: (doubt: string) => void): Result<Cluster, string> {
+export function replaySession(text: string, warn?: (warning: string) => void): Result<Cluster, string> {
   const session = readSession(text);
   if (!session.ok) return session;
   const { lines, current } = session.value;

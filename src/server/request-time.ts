@@ -5,21 +5,21 @@ import { isTrue, parseRequestInfo, type RequestInfo } from "../sim/api/requests/
 import { serialized } from "../sim/api/requests/serialized";
 import { withTimes, withTimesInPatch } from "../sim/api/schema/times";
 import type { ClientTime } from "./client-time";
-import { lastingOf } from "./lasting";
+import { watchTimeoutOf } from "./lasting";
 
 /** The header that identifies one kubectl invocation. */
-const RUN = "kubectl-session";
+const SESSION_HEADER = "kubectl-session";
 /** Matches a possible timestamp in JSON text. */
 const ANY_TIME = /"\d{4}-\d\d-\d\d[Tt]/;
 /** Matches the timestamp that the server prepends to a log line. */
-const BEFORE_LINE = /^\S+Z(?= )/gm;
+const LOG_TIMESTAMP = /^\S+Z(?= )/gm;
 
 /** Translates the timestamps of one request and its response between the client's clock and the cluster's. */
 export class RequestTime {
   /** The path and query to send to the cluster. */
   readonly path: string;
   /** The timeout of a streaming response, on the client's clock. */
-  readonly seconds: number | undefined;
+  readonly timeoutSeconds: number | undefined;
   readonly #clock: ClientTime;
   readonly #info: RequestInfo;
   readonly #key: string;
@@ -30,35 +30,35 @@ export class RequestTime {
     this.#clock = clock;
     this.#now = now;
     this.#info = parseRequestInfo(method, path);
-    this.#key = `${headers.get(RUN) ?? ""} ${this.#info.path}`;
-    const lasting = this.#info.verb === "watch" ? lastingOf(path) : undefined;
-    this.seconds = lasting?.seconds;
-    this.path = lasting?.path ?? this.#withSince(path);
+    this.#key = `${headers.get(SESSION_HEADER) ?? ""} ${this.#info.path}`;
+    const timeout = this.#info.verb === "watch" ? watchTimeoutOf(path) : undefined;
+    this.timeoutSeconds = timeout?.seconds;
+    this.path = timeout?.path ?? this.#withSince(path);
   }
 
   /** Translates a request body. */
   toCluster(body: unknown): unknown {
-    if (this.#isBeyond) return body;
+    if (this.#isProxied) return body;
     const { group, version, resource } = this.#info;
     const type = findResource(group, version, resource) ?? {};
     // Only JSON patches have an array as their body.
     const uid = uidOf(body);
-    const back = (time: string): string => this.#back(time, uid);
-    const meant = (Array.isArray(body) ? withTimesInPatch : withTimes)(body, back, type);
-    return this.#clock.credentials.toCluster(meant, this.#offset());
+    const back = (time: string): string => this.#toClusterTime(time, uid);
+    const translated = (Array.isArray(body) ? withTimesInPatch : withTimes)(body, back, type);
+    return this.#clock.credentials.toCluster(translated, this.#offset());
   }
 
   /** Translates a response body or watch event, passed as JSON text or as a value. */
-  toClient(said: unknown): string {
-    if (this.#isBeyond) return typeof said === "string" ? said : `${JSON.stringify(said)}\n`;
-    if (typeof said !== "string") return `${this.#told(said)}\n`;
-    const value = ANY_TIME.test(said) ? readJson(said) : undefined;
-    if (value === undefined) return said;
-    return this.#told(value) + (said.endsWith("\n") ? "\n" : "");
+  toClient(payload: unknown): string {
+    if (this.#isProxied) return typeof payload === "string" ? payload : `${JSON.stringify(payload)}\n`;
+    if (typeof payload !== "string") return `${this.#toClientJson(payload)}\n`;
+    const value = ANY_TIME.test(payload) ? readJson(payload) : undefined;
+    if (value === undefined) return payload;
+    return this.#toClientJson(value) + (payload.endsWith("\n") ? "\n" : "");
   }
 
   /** Proxied bodies are not API objects, so they are not translated. */
-  get #isBeyond(): boolean {
+  get #isProxied(): boolean {
     return this.#info.subresource === "proxy";
   }
 
@@ -66,10 +66,10 @@ export class RequestTime {
    * Returns a path to retry if a continue token expired only on the cluster's clock, or undefined if the response
    * stands.
    */
-  instead(status: number, body: unknown): string | undefined {
+  retryPath(status: number, body: unknown): string | undefined {
     const token = this.#info.query["continue"];
     if (status !== 410 || token === undefined) return undefined;
-    const next = this.#clock.pages.instead(token, typeof body === "string" ? readJson(body) : body);
+    const next = this.#clock.pages.replacementFor(token, typeof body === "string" ? readJson(body) : body);
     if (next === undefined) return undefined;
     return this.path.replace(/(?<=[?&]continue=)[^&]+/, () => encodeURIComponent(next));
   }
@@ -78,29 +78,32 @@ export class RequestTime {
   logToClient(text: string): string {
     if (!isTrue(this.#info.query["timestamps"])) return text;
     const offset = this.#clock.offsetAt(this.#now());
-    return text.replace(BEFORE_LINE, (time) => this.#clock.toClient(time, offset));
+    return text.replace(LOG_TIMESTAMP, (time) => this.#clock.toClient(time, offset));
   }
 
-  #told(value: unknown): string {
+  #toClientJson(value: unknown): string {
     const { verb } = this.#info;
-    if (verb === "list") this.#clock.pages.note(value);
-    const offset = this.#clock.offsetOfAnswer(this.#key, verb === "get", this.#now());
-    return this.#clock.credentials.toClient(JSON.stringify(serialized(this.#moved(value, offset))), offset);
+    if (verb === "list") this.#clock.pages.record(value);
+    const offset = this.#clock.offsetOfResponse(this.#key, verb === "get", this.#now());
+    return this.#clock.credentials.toClient(
+      JSON.stringify(serialized(this.#shiftTimes(value, offset))),
+      offset,
+    );
   }
 
-  #moved(value: unknown, offset: number): unknown {
+  #shiftTimes(value: unknown, offset: number): unknown {
     const { verb } = this.#info;
-    const tell = (object: unknown, type = {}): unknown =>
+    const translate = (object: unknown, type = {}): unknown =>
       withTimes(object, (time) => this.#clock.toClient(time, offset, uidOf(object)), type);
     if (typeof value !== "object" || value === null) return value;
-    if (verb === "watch" && "object" in value) return { ...value, object: tell(value.object) };
-    if (verb !== "list" || !("items" in value) || !Array.isArray(value.items)) return tell(value);
+    if (verb === "watch" && "object" in value) return { ...value, object: translate(value.object) };
+    if (verb !== "list" || !("items" in value) || !Array.isArray(value.items)) return translate(value);
     const { group, version, resource } = this.#info;
     const type = findResource(group, version, resource);
-    return { ...value, items: value.items.map((item) => tell(item, type)) };
+    return { ...value, items: value.items.map((item) => translate(item, type)) };
   }
 
-  #back(time: string, uid?: string): string {
+  #toClusterTime(time: string, uid?: string): string {
     return this.#clock.toCluster(time, this.#offset(), uid);
   }
 
@@ -113,7 +116,7 @@ export class RequestTime {
   #withSince(path: string): string {
     return path.replace(/(?<=[?&]sinceTime=)[^&]+/, (text) => {
       try {
-        return encodeURIComponent(this.#back(decodeURIComponent(text)));
+        return encodeURIComponent(this.#toClusterTime(decodeURIComponent(text)));
       } catch {
         return text;
       }

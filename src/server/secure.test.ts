@@ -4,14 +4,14 @@ import { connect } from "node:net";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { listen } from "./listen";
 import { OpenSockets } from "./open-sockets";
-import { alsoSecure, newIdentity } from "./secure";
+import { enableTls, createTlsIdentity } from "./secure";
 
-const identity = newIdentity();
+const identity = createTlsIdentity();
 const open = new OpenSockets();
 const server = createServer((request, response) => response.end(`${request.url} `.repeat(10_000)));
 let port = 0;
 beforeAll(async () => {
-  alsoSecure(server, identity, (socket) => open.add(socket));
+  enableTls(server, identity, (socket) => open.add(socket));
   port = await listen(server, 0, "127.0.0.1");
 });
 afterAll(async () => {
@@ -43,7 +43,7 @@ it("applies backpressure to a large request body over TLS", async () => {
     });
     request.on("end", () => response.end(String(size)));
   });
-  alsoSecure(slow, identity, (socket) => open.add(socket));
+  enableTls(slow, identity, (socket) => open.add(socket));
   const at = { host: "127.0.0.1", port: await listen(slow, 0, "127.0.0.1"), agent: false, ca: identity.cert };
   const body = Buffer.alloc(1_000_000, "a");
   const sizes = Array.from({ length: 4 }, () =>

@@ -14,19 +14,19 @@ import { NO_NAMES } from "../sim/api/pki/names";
 import { pemText } from "../sim/api/pki/pem";
 
 /** The first byte of a TLS connection. No HTTP request starts with it. */
-const HANDSHAKE = 0x16;
-const SILENT_MS = 10_000;
+const TLS_HANDSHAKE_BYTE = 0x16;
+const FIRST_BYTE_TIMEOUT_MS = 10_000;
 const DAY = 86_400;
 const NAME = [["CN", "kubarium"]] as const;
 
 /** A server certificate and its private key, both in PEM. */
-export interface Identity {
+export interface TlsIdentity {
   readonly cert: string;
   readonly key: string;
 }
 
 /** Creates a self-signed certificate for localhost and 127.0.0.1. */
-export function newIdentity(): Identity {
+export function createTlsIdentity(): TlsIdentity {
   const { publicKey, privateKey } = generateKeyPairSync("ec", { namedCurve: "prime256v1" });
   const spki = [...publicKey.export({ type: "spki", format: "der" })];
   const now = Math.floor(Date.now() / 1000);
@@ -56,15 +56,18 @@ export function newIdentity(): Identity {
  *
  * @param onConnect called for each new connection; the server itself sees one only after its first byte
  */
-export function alsoSecure(server: Server, identity: Identity, onConnect: (socket: Socket) => void): void {
+export function enableTls(server: Server, identity: TlsIdentity, onConnect: (socket: Socket) => void): void {
   const secureContext = createSecureContext(identity);
-  const speak = assertDefined(server.listeners("connection")[0], "an HTTP server that takes no connections");
+  const httpListener = assertDefined(
+    server.listeners("connection")[0],
+    "an HTTP server that takes no connections",
+  );
   server.removeAllListeners("connection");
   server.on("connection", (socket: Socket) => {
     const hangUp = (): void => void socket.destroy();
     onConnect(socket);
     socket.on("error", hangUp);
-    socket.setTimeout(SILENT_MS, hangUp);
+    socket.setTimeout(FIRST_BYTE_TIMEOUT_MS, hangUp);
     socket.once("readable", () => {
       const first: unknown = socket.read(1);
       socket.off("timeout", hangUp);
@@ -74,12 +77,12 @@ export function alsoSecure(server: Server, identity: Identity, onConnect: (socke
         return;
       }
       socket.unshift(first);
-      const speaker =
-        first[0] === HANDSHAKE ? new TLSSocket(socket, { isServer: true, secureContext }) : socket;
-      Reflect.apply(speak, server, [speaker]);
+      const transport =
+        first[0] === TLS_HANDSHAKE_BYTE ? new TLSSocket(socket, { isServer: true, secureContext }) : socket;
+      Reflect.apply(httpListener, server, [transport]);
       // Without a data listener, Node's parser consumes the socket directly. With TLS it then ignores backpressure
       // and drops the connection in the middle of a large body ("Parse Error: Paused").
-      speaker.on("data", () => {});
+      transport.on("data", () => {});
     });
   });
 }

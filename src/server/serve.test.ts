@@ -68,21 +68,21 @@ describe("a cluster over HTTP", () => {
   it("supports If-None-Match on discovery and OpenAPI documents", async () => {
     const accept = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
     for (const path of ["/api", "/apis", "/openapi/v3/apis/apps/v1"]) {
-      const ask = (known?: string) => {
+      const fetchDocument = (known?: string) => {
         const authorization = `Bearer ${server.token}`;
         const headers = { authorization, accept: `${accept},application/json` };
         return fetch(server.url + path, {
           headers: known === undefined ? headers : { ...headers, "if-none-match": known },
         });
       };
-      const first = await ask();
+      const first = await fetchDocument();
       const etag = first.headers.get("etag") ?? "";
       expect([first.status, etag]).toEqual([200, expect.stringMatching(/^".+"$/)]);
-      const again = await ask(etag);
+      const again = await fetchDocument(etag);
       expect([again.status, again.headers.get("etag"), await again.text()]).toEqual([304, etag, ""]);
       // A content type here would overwrite the type of the client's cached response.
       expect(again.headers.get("content-type")).toBeNull();
-      expect((await ask('"another"')).status).toBe(200);
+      expect((await fetchDocument('"another"')).status).toBe(200);
     }
   });
 
@@ -151,11 +151,11 @@ describe("a cluster over HTTP", () => {
     await send(MAPS, { method: "POST", body: map("hot", { n: "0" }) });
     const path = `${MAPS}?watch=true&fieldSelector=metadata.name%3Dhot`;
     const hangUp = new AbortController();
-    const deaf = await open(path, { signal: hangUp.signal });
+    const stalled = await open(path, { signal: hangUp.signal });
     const watchers = await Promise.all(
       Array.from({ length: 50 }, () => open(path, { signal: hangUp.signal })),
     );
-    const told = watchers.map(async (response) => {
+    const received = watchers.map(async (response) => {
       const seen: string[] = [];
       let text = "";
       const decoder = new TextDecoder();
@@ -176,8 +176,8 @@ describe("a cluster over HTTP", () => {
       expect((await send(`${MAPS}/hot`, patch)).status).toBe(200);
     }
     const everything = Array.from({ length: 41 }, (_, i) => String(i));
-    for (const seen of await Promise.all(told)) expect(seen).toEqual(everything);
-    expect(deaf.bodyUsed).toBe(false);
+    for (const seen of await Promise.all(received)) expect(seen).toEqual(everything);
+    expect(stalled.bodyUsed).toBe(false);
     hangUp.abort();
   });
 

@@ -2,15 +2,15 @@ import { Cluster } from "../late/whole";
 import { parseRequestInfo } from "../sim/api/requests/request-info";
 import { reportFault } from "../worker/report-fault";
 import type { StreamCall, StreamSink } from "../sim/cluster/workstation";
-import { Door } from "./door";
+import { ApiListener } from "./door";
 import { secret } from "./guard";
 import { writeKubeconfig } from "./kubeconfig";
 import type { ServerOptions } from "./options";
 import { Pace } from "./pace";
 
 /** The maximum time that a client needs to read back its change, or to handle a watch event. */
-const THINKING = { change: 1000, event: 50 };
-const READS = new Set(["get", "list"]);
+const CLIENT_REACTION_MS = { change: 1000, event: 50 };
+const READ_VERBS = new Set(["get", "list"]);
 
 /** A running headless cluster and its HTTP server. */
 export interface RunningServer {
@@ -37,55 +37,56 @@ export async function serve(
   const cluster = new Cluster(options.config, { onFault: reportFault });
   const pace = new Pace(cluster.kernel, options.speed, onCrash);
   /** Each request is a root cause in the trace, like all external input. */
-  const fromOutside = (act: () => void): void => {
+  const runExternal = (act: () => void): void => {
     try {
       cluster.kernel.external(act);
     } catch (error) {
       onCrash(error);
     }
   };
-  const door = new Door(
+  const listener = new ApiListener(
     {
       stream(request, sink) {
         let call: StreamCall | undefined;
         const { isResource, verb } = parseRequestInfo(request.method, request.path);
-        const answered = pace.ask();
-        const told: StreamSink = {
+        const endRequest = pace.beginRequest();
+        const pacedSink: StreamSink = {
           ...sink,
-          onResponse(answer, more) {
-            answered();
+          onResponse(response, more) {
+            endRequest();
             if (verb === "watch") pace.awaitClient(0);
-            else if (isResource && !more && !READS.has(verb)) pace.awaitClient(THINKING.change);
-            sink.onResponse(answer, more);
+            else if (isResource && !more && !READ_VERBS.has(verb))
+              pace.awaitClient(CLIENT_REACTION_MS.change);
+            sink.onResponse(response, more);
           },
           onItem(item) {
-            if (verb === "watch") pace.awaitClient(THINKING.event);
+            if (verb === "watch") pace.awaitClient(CLIENT_REACTION_MS.event);
             sink.onItem(item);
           },
         };
-        fromOutside(() => (call = cluster.stream(request, told)));
+        runExternal(() => (call = cluster.stream(request, pacedSink)));
         return {
           cancel() {
-            answered();
-            fromOutside(() => call?.cancel());
+            endRequest();
+            runExternal(() => call?.cancel());
           },
-          send: (input) => fromOutside(() => call?.send(input)),
+          send: (input) => runExternal(() => call?.send(input)),
         };
       },
       now: () => cluster.kernel.now,
     },
     token,
   );
-  const port = await door.open(options.port);
+  const port = await listener.open(options.port);
   try {
     cluster.boot();
   } catch (error) {
-    await door.close();
+    await listener.close();
     throw error;
   }
   pace.start();
   const url = `http://127.0.0.1:${port}`;
-  const file = writeKubeconfig({ url, certificate: door.certificate }, token);
+  const file = writeKubeconfig({ url, certificate: listener.certificate }, token);
   return {
     url,
     token,
@@ -94,7 +95,7 @@ export async function serve(
     async close() {
       pace.stop();
       file.remove();
-      await door.close();
+      await listener.close();
     },
   };
 }

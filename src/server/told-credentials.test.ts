@@ -5,7 +5,7 @@ import { writeCertificate } from "../sim/api/pki/certificate";
 import { newKey } from "../sim/api/pki/keys";
 import { NO_NAMES } from "../sim/api/pki/names";
 import { readClaims, signClaims } from "../sim/api/pki/signed-claims";
-import { ToldCredentials } from "./told-credentials";
+import { CredentialTranslator } from "./told-credentials";
 
 const DAY = 86_400;
 const { publicKey } = newKey("ec:prime256v1", "a");
@@ -25,27 +25,29 @@ const until = ({ data }: ReturnType<typeof secret>): string[] =>
   );
 
 it("shifts certificate validity to the client's clock, and restores it on the way back", () => {
-  const credentials = new ToldCredentials();
-  const kept = secret(own, certificate("2020-01-01", "2060-01-01"));
-  const told = JSON.parse(credentials.toClient(JSON.stringify(kept), 300 * DAY)) as typeof kept;
-  expect(until(told)).toEqual(["Oct 28 00:00:00 2027 GMT", "Oct 28 00:00:00 2027 GMT"]);
-  expect(told.data["tls.crt"]).toHaveLength(kept.data["tls.crt"].length);
-  expect(credentials.toCluster(told, 5 * DAY)).toEqual(kept);
-  expect(JSON.parse(credentials.toClient(JSON.stringify(kept), 301 * DAY))).toEqual(told);
+  const credentials = new CredentialTranslator();
+  const stored = secret(own, certificate("2020-01-01", "2060-01-01"));
+  const translated = JSON.parse(credentials.toClient(JSON.stringify(stored), 300 * DAY)) as typeof stored;
+  expect(until(translated)).toEqual(["Oct 28 00:00:00 2027 GMT", "Oct 28 00:00:00 2027 GMT"]);
+  expect(translated.data["tls.crt"]).toHaveLength(stored.data["tls.crt"].length);
+  expect(credentials.toCluster(translated, 5 * DAY)).toEqual(stored);
+  expect(JSON.parse(credentials.toClient(JSON.stringify(stored), 301 * DAY))).toEqual(translated);
 });
 
 it("returns a client's own certificates unchanged", () => {
-  const credentials = new ToldCredentials();
+  const credentials = new CredentialTranslator();
   const theirs = secret(certificate("2026-12-01", "2027-12-01"));
-  const kept = credentials.toCluster(theirs, 300 * DAY) as typeof theirs;
-  expect(until(kept)[0]).toBe("Feb  4 00:00:00 2027 GMT");
-  expect(JSON.parse(credentials.toClient(JSON.stringify(kept), 310 * DAY))).toEqual(theirs);
+  const stored = credentials.toCluster(theirs, 300 * DAY) as typeof theirs;
+  expect(until(stored)[0]).toBe("Feb  4 00:00:00 2027 GMT");
+  expect(JSON.parse(credentials.toClient(JSON.stringify(stored), 310 * DAY))).toEqual(theirs);
 });
 
 it("shifts token times while keeping the token valid for the cluster", () => {
   const claims = { aud: ["a"], exp: 2000, iat: 1000, sub: "b" };
   const token = signClaims("key", claims);
-  const { status } = JSON.parse(new ToldCredentials().toClient(JSON.stringify({ status: { token } }), 5000));
+  const { status } = JSON.parse(
+    new CredentialTranslator().toClient(JSON.stringify({ status: { token } }), 5000),
+  );
   const [, payload = ""] = String(status.token).split(".");
   expect(JSON.parse(Buffer.from(payload, "base64url").toString())).toEqual({
     ...claims,

@@ -11,20 +11,20 @@ const TOKEN = /(?<=")eyJ[\w-]+\.eyJ[\w-]+\.[\w-]+(?=")/g;
  */
 const VALIDITY = /(?<=301e170d)((?:3\d){12})5a170d((?:3\d){12})(?=5a)/;
 /** Two-digit years from this value on mean 19xx. */
-const LONG_YEARS = 50;
-const MOST = 1000;
+const CENTURY_PIVOT = 50;
+const MAX_CACHED = 1000;
 
-export class ToldCredentials {
+export class CredentialTranslator {
   /** Map between each certificate's client form and its cluster form. */
-  readonly #meant = new Map<string, string>();
-  readonly #told = new Map<string, string>();
+  readonly #clientToCluster = new Map<string, string>();
+  readonly #clusterToClient = new Map<string, string>();
 
   /** Translates a JSON response body. */
   toClient(json: string, offset: number): string {
-    const certificates = changed(json, (meant) => {
-      const told = this.#told.get(meant) ?? moved(meant, offset);
-      this.#remember(meant, told);
-      return told;
+    const certificates = mapCertificates(json, (clusterCert) => {
+      const clientCert = this.#clusterToClient.get(clusterCert) ?? shiftValidity(clusterCert, offset);
+      this.#remember(clusterCert, clientCert);
+      return clientCert;
     });
     return certificates.replace(TOKEN, (token) => tokenFor(offset, token));
   }
@@ -35,26 +35,26 @@ export class ToldCredentials {
    */
   toCluster(body: unknown, offset: number): unknown {
     const json = JSON.stringify(body);
-    const made = changed(json, (told) => {
-      const meant = this.#meant.get(told) ?? moved(told, -offset);
-      this.#remember(meant, told);
-      return meant;
+    const result = mapCertificates(json, (clientCert) => {
+      const clusterCert = this.#clientToCluster.get(clientCert) ?? shiftValidity(clientCert, -offset);
+      this.#remember(clusterCert, clientCert);
+      return clusterCert;
     });
-    return made === json ? body : JSON.parse(made);
+    return result === json ? body : JSON.parse(result);
   }
 
-  #remember(meant: string, told: string): void {
-    this.#meant.set(told, meant);
-    this.#told.set(meant, told);
-    for (const known of [this.#meant, this.#told]) {
+  #remember(clusterCert: string, clientCert: string): void {
+    this.#clientToCluster.set(clientCert, clusterCert);
+    this.#clusterToClient.set(clusterCert, clientCert);
+    for (const known of [this.#clientToCluster, this.#clusterToClient]) {
       const [oldest = ""] = known.keys();
-      if (known.size > MOST) known.delete(oldest);
+      if (known.size > MAX_CACHED) known.delete(oldest);
     }
   }
 }
 
 /** Applies `change` to the base64 of each certificate in the text. `change` must preserve the length. */
-function changed(json: string, change: (certificate: string) => string): string {
+function mapCertificates(json: string, change: (certificate: string) => string): string {
   const inText = (text: string): string =>
     text.replace(PEM, (lines) => {
       const letters = change(lines.replace(/\\n|\s/g, ""));
@@ -63,21 +63,21 @@ function changed(json: string, change: (certificate: string) => string): string 
     });
   return inText(json).replace(ENCODED, (encoded) => {
     const text = Buffer.from(encoded, "base64").toString("latin1");
-    const made = inText(text);
-    return made === text ? encoded : Buffer.from(made, "latin1").toString("base64");
+    const result = inText(text);
+    return result === text ? encoded : Buffer.from(result, "latin1").toString("base64");
   });
 }
 
-function moved(certificate: string, seconds: number): string {
+function shiftValidity(certificate: string, seconds: number): string {
   const later = (bytes: string): string => {
     const digits = Buffer.from(bytes, "hex").toString();
     const [year = 0, month = 0, ...rest] = (digits.match(/../g) ?? []).map(Number);
-    if (year >= LONG_YEARS) return bytes;
+    if (year >= CENTURY_PIVOT) return bytes;
     const at = new Date(Date.UTC(2000 + year, month - 1, ...rest) + seconds * 1000);
     return Buffer.from(at.toISOString().replace(/\D/g, "").slice(2, 14)).toString("hex");
   };
-  const made = Buffer.from(certificate, "base64")
+  const result = Buffer.from(certificate, "base64")
     .toString("hex")
     .replace(VALIDITY, (_, from: string, until: string) => `${later(from)}5a170d${later(until)}`);
-  return Buffer.from(made, "hex").toString("base64");
+  return Buffer.from(result, "hex").toString("base64");
 }

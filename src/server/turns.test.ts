@@ -1,16 +1,16 @@
 import { createServer } from "node:http";
 import { connect, type AddressInfo } from "node:net";
 import { expect, it } from "vitest";
-import { Turns } from "./turns";
+import { PipelineQueue } from "./turns";
 
 it("clears the previous response's socket timeout for the next request", async () => {
   const timeouts: (number | undefined)[] = [];
   const server = createServer(
-    new Turns(({ socket }, response) => {
+    new PipelineQueue(({ socket }, response) => {
       timeouts.push(socket.timeout);
       response.end();
       timeouts.push(socket.timeout);
-    }).take,
+    }).enqueue,
   );
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   const { port } = server.address() as AddressInfo;

@@ -2,7 +2,7 @@ import { parseArgs } from "node:util";
 import { isUserError } from "../../shared/user-error";
 import { err, ok, type Result } from "../../shared/result";
 import type { ClusterConfig } from "../../sim/cluster/commands";
-import { CLUSTER_FLAGS, CLUSTER_USAGE, describedCluster } from "../../server/options";
+import { CLUSTER_FLAGS, CLUSTER_USAGE, clusterConfigFromFlags } from "../../server/options";
 import { parseExternal, type ExternalObject } from "./external";
 import { AT_LEAST_ANNOTATION, parseMinimums, type Minimums } from "./min-replicas";
 import { argumentsIn, SETTINGS_FILE } from "./settings";
@@ -126,8 +126,9 @@ function optionsOf(flags: FlagValues, file: FlagValues, settings: string): Resul
     flags: parseMinimums(flags.values["at-least"] ?? [], "at-least"),
     file: parseMinimums(kept["at-least"] ?? [], `${settings}: at-least`),
   };
-  const config = describedCluster(values);
-  if (!config.ok) return describedCluster(flags.values).ok ? err(`${settings}: ${config.error}`) : config;
+  const config = clusterConfigFromFlags(values);
+  if (!config.ok)
+    return clusterConfigFromFlags(flags.values).ok ? err(`${settings}: ${config.error}`) : config;
   // One master is enough unless a scenario affects masters.
   const isOneEnough =
     values.masters === undefined &&

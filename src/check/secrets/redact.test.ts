@@ -3,7 +3,7 @@ import { at } from "../../shared/record";
 import { encodeBase64 } from "../../sim/api/notation/base64";
 import { isSignedBy, readCertificate } from "../../sim/api/pki/read-certificate";
 import { readKey } from "../../sim/api/pki/read-key";
-import { newIdentity } from "../../server/secure";
+import { createTlsIdentity } from "../../server/secure";
 import { objectsIn } from "../input/manifests";
 import { decodedData, stringsIn } from "./find";
 import { redacted } from "./redact";
@@ -88,7 +88,7 @@ it("keeps numbers, booleans, names, and words that only look like a value", () =
 });
 
 it("makes keys and certificates anew, which still belong together", () => {
-  const old = newIdentity();
+  const old = createTlsIdentity();
   const [made, hook] = after(secret(old), { caBundle: encodeBase64(old.cert) });
   const cert = String(at(made, "stringData.cert"));
   const publicKey = readKey(String(at(made, "stringData.key")))?.publicKey ?? [];

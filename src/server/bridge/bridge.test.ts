@@ -111,7 +111,7 @@ class FakeTab {
     this.socket.send(encodeFromTab(message, payload));
   }
 
-  answer(id: number, payload: string, more = false, form: "json" | "bytes" | "text" = "json"): void {
+  respond(id: number, payload: string, more = false, form: "json" | "bytes" | "text" = "json"): void {
     this.send({ t: "answer", id, status: 200, headers: {}, error: "", more, form, time: 0 }, payload);
   }
 
@@ -216,11 +216,11 @@ describe("the bridge", () => {
     const answered = send(`${api}/api/v1/pods?limit=5`, { accept: "a/b", "x-other": "c" });
     const { id, request } = await tab.request();
     expect(request).toEqual({ method: "GET", path: "/api/v1/pods?limit=5", headers: { accept: "a/b" } });
-    tab.answer(id, '{"kind": "PodList"}');
+    tab.respond(id, '{"kind": "PodList"}');
     const { status, text, headers } = await answered;
     expect([status, text, headers["content-type"]]).toEqual([200, '{"kind": "PodList"}', "application/json"]);
     const bytes = send(`${api}/openapi/v2`);
-    tab.answer((await tab.request()).id, "CgMyLjA=", false, "bytes");
+    tab.respond((await tab.request()).id, "CgMyLjA=", false, "bytes");
     expect((await bytes).text).toBe("\n\u00032.0");
   });
 
@@ -228,7 +228,7 @@ describe("the bridge", () => {
     const tab = await FakeTab.open();
     const response = fetch(`${api}/api/v1/pods?watch=true`);
     const { id } = await tab.request();
-    tab.answer(id, "", true);
+    tab.respond(id, "", true);
     const reader = ((await response).body as ReadableStream<Uint8Array>).getReader();
     tab.send({ t: "item", id, form: "json", time: 0 }, '{"type":"ADDED"}');
     const { value } = await reader.read();
@@ -241,7 +241,7 @@ describe("the bridge", () => {
     const tab = await FakeTab.open();
     const watch = send(`${api}/api/v1/pods?watch=true`);
     const { id } = await tab.request();
-    tab.answer(id, "", true);
+    tab.respond(id, "", true);
     tab.send({ t: "item", id, form: "json", time: 0 }, "{}");
     const waiting = send(`${api}/api/v1/nodes`);
     await tab.request();
@@ -259,12 +259,12 @@ describe("the bridge", () => {
     expect(await first.next()).toEqual({ t: "active", active: true });
     expect(await second.next()).toEqual({ t: "active", active: false });
     const one = send(`${api}/api`);
-    first.answer((await first.request()).id, '"first"');
+    first.respond((await first.request()).id, '"first"');
     expect((await one).text).toBe('"first"');
     await first.close();
     expect(await second.next()).toEqual({ t: "active", active: true });
     const two = send(`${api}/api`);
-    second.answer((await second.request()).id, '"second"');
+    second.respond((await second.request()).id, '"second"');
     expect((await two).text).toBe('"second"');
   });
 
@@ -276,7 +276,7 @@ describe("the bridge", () => {
       client.on("message", (data: Buffer) => resolve(`${data[0]} ${data.toString("utf8", 1)}`));
     });
     const { id } = await tab.request();
-    tab.answer(id, "", true);
+    tab.respond(id, "", true);
     await new Promise((resolve) => client.once("open", resolve));
     client.send(Buffer.from("\0hello"));
     expect(await tab.next()).toEqual({ t: "input", id, input: { channel: 0, data: "hello" } });
@@ -296,11 +296,11 @@ describe("the bridge", () => {
   it.each<[string, string]>([
     ["nothing", "null\n"],
     ["no call", '{"t":"end","error":""}\n'],
-    ["a status that is none", answerOf({ status: 99_999 })],
-    ["a status that is a text", answerOf({ status: "200 OK\r\nx: y" })],
-    ["headers that are none", answerOf({ headers: { a: 1 } })],
-    ["a payload of an unknown form", answerOf({ form: "xml" })],
-    ["no time", answerOf({ time: null })],
+    ["a status that is none", responseMessage({ status: 99_999 })],
+    ["a status that is a text", responseMessage({ status: "200 OK\r\nx: y" })],
+    ["headers that are none", responseMessage({ headers: { a: 1 } })],
+    ["a payload of an unknown form", responseMessage({ form: "xml" })],
+    ["no time", responseMessage({ time: null })],
   ])("disconnects a tab that sends %s, and keeps running", async (_what, message) => {
     const tab = await FakeTab.open();
     const closed = new Promise((resolve) => tab.socket.once("close", resolve));
@@ -316,7 +316,7 @@ describe("the bridge", () => {
     const logged = vi.spyOn(console, "error").mockReturnValue();
     const waiting = send(`${api}/api/v1/nodes`);
     await tab.request();
-    tab.socket.send(answerOf({ headers: { "bad name": "x" } }));
+    tab.socket.send(responseMessage({ headers: { "bad name": "x" } }));
     expect((await waiting).status).toBe(500);
     expect(logged).toHaveBeenCalledTimes(1);
     logged.mockRestore();
@@ -328,7 +328,7 @@ describe("the bridge", () => {
     const url = `${api.replace("http", "ws")}/api/v1/namespaces/default/pods/a/exec?command=ls`;
     const client = new WebSocket(url, "v5.channel.k8s.io");
     const { id } = await tab.request();
-    tab.answer(id, "", true);
+    tab.respond(id, "", true);
     await new Promise((resolve) => client.once("open", resolve));
     tab.send({ t: "item", id, form: "json", time: 0 }, '{"channel":1,"data":7}');
     expect(await closed).toBe(1003);
@@ -336,7 +336,7 @@ describe("the bridge", () => {
 });
 
 /** A response to a tab's first request, with invalid fields merged in. */
-function answerOf(wrong: Record<string, unknown>): string {
+function responseMessage(wrong: Record<string, unknown>): string {
   const good = {
     t: "answer",
     id: 1,

@@ -1,4 +1,4 @@
-import { sameText, secret } from "../guard";
+import { constantTimeEqual, secret } from "../guard";
 
 /** A text that can be fetched once, with a secret from the URL that opens the browser. */
 export class OneTime {
@@ -14,8 +14,8 @@ export class OneTime {
     return this.#text === undefined ? undefined : this.#secret;
   }
 
-  take(given: string): string | undefined {
-    if (!sameText(given, this.#secret)) return undefined;
+  take(candidate: string): string | undefined {
+    if (!constantTimeEqual(candidate, this.#secret)) return undefined;
     const text = this.#text;
     this.#text = undefined;
     return text;

@@ -5,7 +5,7 @@ import type { HttpRequestSpec } from "../../sim/cluster/commands";
 import type { StreamSink } from "../../sim/cluster/workstation";
 import { BRIDGE_PATH } from "../../worker/protocol/bridge";
 import type { Backend, Call } from "../backend";
-import { sameText, secret } from "../guard";
+import { constantTimeEqual, secret } from "../guard";
 import { Tab } from "./tab";
 
 /** Large enough for a list of tens of thousands of objects. */
@@ -33,7 +33,7 @@ export class Relay implements Backend {
 
   constructor(address: () => string) {
     this.#address = address;
-    this.#heartbeat = setInterval(() => this.#beat(), HEARTBEAT_MS);
+    this.#heartbeat = setInterval(() => this.#ping(), HEARTBEAT_MS);
     this.#heartbeat.unref();
   }
 
@@ -58,7 +58,7 @@ export class Relay implements Backend {
   admit(request: IncomingMessage, socket: Duplex, head: Buffer): boolean {
     const url = new URL(request.url ?? "/", "http://127.0.0.1");
     const token = url.searchParams.get("token") ?? "";
-    if (url.pathname !== `${BRIDGE_PATH}/tab` || !sameText(token, this.token)) return false;
+    if (url.pathname !== `${BRIDGE_PATH}/tab` || !constantTimeEqual(token, this.token)) return false;
     if (this.#tabs.length >= MAX_TABS) return false;
     this.#server.handleUpgrade(request, socket, head, (opened) => this.#add(opened));
     return true;
@@ -72,23 +72,23 @@ export class Relay implements Backend {
   #add(socket: WebSocket): void {
     this.#alive.add(socket);
     socket.on("pong", () => this.#alive.add(socket));
-    const tab = new Tab(socket, () => this.#prefer(tab));
+    const tab = new Tab(socket, () => this.#activate(tab));
     socket.on("close", () => {
       this.#tabs = this.#tabs.filter((other) => other !== tab);
-      this.#tabs.at(-1)?.tell(true);
+      this.#tabs.at(-1)?.setActive(true);
     });
     tab.greet(this.proof);
-    this.#prefer(tab);
+    this.#activate(tab);
   }
 
-  #prefer(tab: Tab): void {
+  #activate(tab: Tab): void {
     const others = this.#tabs.filter((other) => other !== tab);
-    others.at(-1)?.tell(false);
+    others.at(-1)?.setActive(false);
     this.#tabs = [...others, tab];
-    tab.tell(true);
+    tab.setActive(true);
   }
 
-  #beat(): void {
+  #ping(): void {
     for (const client of this.#server.clients) {
       if (!this.#alive.has(client)) client.terminate();
       this.#alive.delete(client);

@@ -1,14 +1,14 @@
 import { CLASS_PATH } from "../../class/offer";
 import { forbidden } from "../../sim/api/requests/status";
-import { Door } from "../door";
-import { ownHosts, sameText, secret } from "../guard";
+import { ApiListener } from "../door";
+import { ownHosts, constantTimeEqual, secret } from "../guard";
 import { KEY_NAME, TWIN_NAME } from "../../worker/protocol/bridge";
 import type { RunningClass } from "../class/serve";
 import { writeKubeconfig } from "../kubeconfig";
-import { refuse } from "../refuse";
+import { rejectUpgrade } from "../refuse";
 import { OneTime } from "./one-time";
 import { Relay } from "./relay";
-import { isOurs, site } from "./site";
+import { isTrustedRequest, site } from "./site";
 
 /** The page and its bridge, at one address. */
 export interface RunningBridge {
@@ -33,7 +33,7 @@ export async function serveBridge(
   dir: string,
   port: number,
   onEntry = () => {},
-  follows?: Pick<RunningClass, "offer" | "admitTeacher">,
+  classServer?: Pick<RunningClass, "offer" | "admitTeacher">,
   twin?: string,
 ): Promise<RunningBridge> {
   const token = secret();
@@ -47,28 +47,28 @@ export async function serveBridge(
   const relay = new Relay(address);
   let hosts: ReadonlySet<string> = new Set();
   let commands = { sh: "", powershell: "" };
-  const door = new Door(relay, token, {
+  const server = new ApiListener(relay, token, {
     handle: site({
       dir,
       hosts: () => hosts,
-      offer(given) {
-        if (!sameText(given, key)) return undefined;
+      offer(candidate) {
+        if (!constantTimeEqual(candidate, key)) return undefined;
         key = secret();
         onEntry();
-        const toClass = follows && { class: follows.offer };
+        const toClass = classServer && { class: classServer.offer };
         return { token: relay.token, proof: relay.proof, commands, ...toClass };
       },
-      twin: (given) => twinOnce.take(given),
+      twin: (candidate) => twinOnce.take(candidate),
     }),
     upgrade(request, socket, head) {
-      const isOfClass = follows !== undefined && request.url?.startsWith(`${CLASS_PATH}/`) === true;
+      const isOfClass = classServer !== undefined && request.url?.startsWith(`${CLASS_PATH}/`) === true;
       if (!isOfClass && request.url?.startsWith("/bridge/") !== true) return false;
       const headers = new Headers(Object.entries(request.headers).map(([k, v]) => [k, String(v)]));
       // Any page can open a WebSocket, so the Origin header is required.
-      const ours = headers.has("origin") && isOurs(headers, hosts);
-      if (ours && isOfClass) follows.admitTeacher(request, socket, head);
+      const ours = headers.has("origin") && isTrustedRequest(headers, hosts);
+      if (ours && isOfClass) classServer.admitTeacher(request, socket, head);
       else if (!ours || !relay.admit(request, socket, head)) {
-        refuse(
+        rejectUpgrade(
           socket,
           forbidden({ group: "", resource: "" }, "", "only the page of this server may do this"),
         );
@@ -76,10 +76,10 @@ export async function serveBridge(
       return true;
     },
   });
-  const actual = await door.open(port);
+  const actual = await server.open(port);
   hosts = ownHosts(actual);
   url = `http://127.0.0.1:${actual}`;
-  const file = writeKubeconfig({ url, certificate: door.certificate }, token);
+  const file = writeKubeconfig({ url, certificate: server.certificate }, token);
   commands = {
     sh: `export KUBECONFIG=${file.path}`,
     powershell: `$env:KUBECONFIG = '${file.path}'`,
@@ -94,7 +94,7 @@ export async function serveBridge(
     async close() {
       file.remove();
       relay.close();
-      await door.close();
+      await server.close();
     },
   };
 }

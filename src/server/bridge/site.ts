@@ -7,7 +7,7 @@ import {
   TWIN_PATH,
   type BridgeOffer,
 } from "../../worker/protocol/bridge";
-import { refusal } from "../answer";
+import { errorResponse } from "../answer";
 import { TOKEN_PATH } from "../guard";
 import { targetOf } from "../handler";
 import { PAGE_HEADERS, pageFiles } from "../page-files";
@@ -24,7 +24,7 @@ export interface SiteOptions {
 }
 
 /** True if the request comes from this server's page or, without an Origin, from a local tool. */
-export function isOurs(headers: Headers, hosts: ReadonlySet<string>): boolean {
+export function isTrustedRequest(headers: Headers, hosts: ReadonlySet<string>): boolean {
   const host = (headers.get("host") ?? "").toLowerCase();
   const origin = headers.get("origin");
   // A DNS rebinding attack carries the attacker's name in the Host header.
@@ -43,11 +43,11 @@ export function site({
     const target = targetOf(request);
     if (target.startsWith(TOKEN_PATH) || request.headers.has("authorization")) return undefined;
     if (request.method !== "GET" && request.method !== "HEAD") return undefined;
-    if (!isOurs(request.headers, hosts())) return refusal(forbidden(NOTHING, "", FOREIGN));
+    if (!isTrustedRequest(request.headers, hosts())) return errorResponse(forbidden(NOTHING, "", FOREIGN));
     // Concatenate, since a relative URL with two leading slashes would name another host.
     const { pathname } = new URL(`http://127.0.0.1${target}`);
-    if (pathname === BRIDGE_PATH) return unlocked(request, (key) => jsonOf(offer(key)));
-    if (pathname === TWIN_PATH) return unlocked(request, twin);
+    if (pathname === BRIDGE_PATH) return respondWithKey(request, (key) => jsonOf(offer(key)));
+    if (pathname === TWIN_PATH) return respondWithKey(request, twin);
     return files(request, pathname);
   };
 }
@@ -58,12 +58,12 @@ const FOREIGN = "only the page of this server may ask for this";
 const jsonOf = (value: unknown): string | undefined => JSON.stringify(value);
 
 /** Responds with the content that the request's key unlocks. */
-function unlocked({ headers }: Request, behind: (key: string) => string | undefined): Response {
+function respondWithKey({ headers }: Request, lookup: (key: string) => string | undefined): Response {
   // Other origins could not read the response, but are rejected outright anyway.
-  if (headers.get("sec-fetch-site") !== "same-origin") return refusal(forbidden(NOTHING, "", FOREIGN));
-  const found = behind(headers.get(KEY_HEADER) ?? "");
+  if (headers.get("sec-fetch-site") !== "same-origin") return errorResponse(forbidden(NOTHING, "", FOREIGN));
+  const found = lookup(headers.get(KEY_HEADER) ?? "");
   if (found === undefined)
-    return refusal(forbidden(NOTHING, "", "this key is wrong, or somebody has used it already"));
+    return errorResponse(forbidden(NOTHING, "", "this key is wrong, or somebody has used it already"));
   const type = { "content-type": "application/json", "cache-control": "no-store" };
   return new Response(found, { headers: { ...type, ...PAGE_HEADERS } });
 }

@@ -12,7 +12,7 @@ const MAX_CALLS = 1000;
 /** WebSocket close code for unsupported data. */
 const UNSUPPORTED = 1003;
 
-interface Open {
+interface PendingCall {
   readonly sink: StreamSink;
   /** True for `exec`, whose items are parsed rather than passed through. */
   readonly talks: boolean;
@@ -22,7 +22,7 @@ interface Open {
 /** A tab that runs a cluster, and its in-flight requests. */
 export class Tab {
   readonly #socket: WebSocket;
-  readonly #calls = new Map<number, Open>();
+  readonly #calls = new Map<number, PendingCall>();
   #count = 0;
   /** The cluster time of the tab's latest message, in virtual microseconds. */
   time = 0;
@@ -33,7 +33,7 @@ export class Tab {
     socket.on("message", (data: Buffer) => {
       const decoded = decodeFromTab(data.toString("utf8"));
       if (decoded?.message.t === "focus") onFocus();
-      else if (decoded === undefined || !this.#hear(decoded.message, decoded.payload)) {
+      else if (decoded === undefined || !this.#handleMessage(decoded.message, decoded.payload)) {
         socket.close(UNSUPPORTED);
       }
     });
@@ -64,7 +64,7 @@ export class Tab {
   }
 
   /** Notifies the tab whether requests are routed to it. */
-  tell(active: boolean): void {
+  setActive(active: boolean): void {
     this.#send({ t: "active", active });
   }
 
@@ -75,7 +75,7 @@ export class Tab {
   }
 
   /** @returns whether the message is valid */
-  #hear(message: Exclude<FromTab, { t: "focus" }>, payload: string): boolean {
+  #handleMessage(message: Exclude<FromTab, { t: "focus" }>, payload: string): boolean {
     const call = this.#calls.get(message.id);
     // The client may have cancelled while this was in transit.
     if (call === undefined) return true;
@@ -91,7 +91,7 @@ export class Tab {
         return true;
       }
       case "item": {
-        const item = call.talks ? outputIn(payload) : itemOf(message.form, payload);
+        const item = call.talks ? parseOutput(payload) : itemOf(message.form, payload);
         if (item === undefined) return false;
         call.sink.onItem(item);
         return true;
@@ -119,7 +119,7 @@ function itemOf(form: PayloadForm, payload: string): unknown {
 }
 
 /** Parses an exec output frame. Returns undefined if it is invalid. */
-function outputIn(payload: string): StreamOutput | undefined {
+function parseOutput(payload: string): StreamOutput | undefined {
   try {
     const { channel, data } = (JSON.parse(payload) ?? {}) as { channel?: unknown; data?: unknown };
     const known = Number.isInteger(channel) && typeof data === "string";

@@ -17,7 +17,7 @@ import { serveBridge, type RunningBridge } from "../bridge/serve";
 import { serveClass, type RunningClass } from "./serve";
 
 let dir: string;
-let room: RunningClass;
+let classServer: RunningClass;
 let bridge: RunningBridge;
 const open: { close(): void }[] = [];
 
@@ -42,12 +42,12 @@ beforeAll(() => {
   writeFileSync(path.join(dir, "server/main.mjs"), "code");
 });
 beforeEach(async () => {
-  room = await serveClass({ dir, host: "127.0.0.1", port: 0 });
-  bridge = await serveBridge(dir, 0, undefined, room);
+  classServer = await serveClass({ dir, host: "127.0.0.1", port: 0 });
+  bridge = await serveBridge(dir, 0, undefined, classServer);
 });
 afterEach(async () => {
   for (const one of open.splice(0)) one.close();
-  await Promise.all([room.close(), bridge.close()]);
+  await Promise.all([classServer.close(), bridge.close()]);
 });
 afterAll(() => {
   vi.unstubAllGlobals();
@@ -59,21 +59,22 @@ function logsOf(origin: string, token?: string): ServerLogs {
   open.push(logs);
   return logs;
 }
-const teacher = (): ServerLogs => logsOf(bridge.url, room.offer.token);
-const student = (): ServerLogs => logsOf(room.url);
-const phone = (): ServerLogs => logsOf(room.url, new URL(room.offer.console).hash.slice("#key=".length));
+const teacher = (): ServerLogs => logsOf(bridge.url, classServer.offer.token);
+const student = (): ServerLogs => logsOf(classServer.url);
+const phone = (): ServerLogs =>
+  logsOf(classServer.url, new URL(classServer.offer.console).hash.slice("#key=".length));
 
 /** Placeholder entries; only their order matters. */
 const history = (kept: number): ClassEntry => ({ t: "history", kept, entries: [] });
 const BEGIN = { t: "begin" } as ClassEntry;
-const tellingOf = (entry: unknown): string => JSON.stringify(entry);
+const serialize = (entry: unknown): string => JSON.stringify(entry);
 
-function heardOf<Entry>(log: Log<Entry>, from = 0): string[] {
-  const heard: string[] = [];
-  log.read(from, (entry, number) => heard.push(`${number} ${tellingOf(entry)}`));
-  return heard;
+function receivedFrom<Entry>(log: Log<Entry>, from = 0): string[] {
+  const received: string[] = [];
+  log.read(from, (entry, number) => received.push(`${number} ${serialize(entry)}`));
+  return received;
 }
-const numbers = (heard: readonly string[]): number[] => heard.map((line) => Number.parseInt(line, 10));
+const numbers = (received: readonly string[]): number[] => received.map((line) => Number.parseInt(line, 10));
 
 async function send(url: string, headers: Record<string, string> = {}, method = "GET") {
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
@@ -86,44 +87,44 @@ async function send(url: string, headers: Record<string, string> = {}, method = 
 
 describe("the log of a class", () => {
   it("is delivered in the same order to all readers, including late joiners", async () => {
-    const early = heardOf(student().class);
+    const early = receivedFrom(student().class);
     const stage = teacher();
     let last = await stage.class.append(BEGIN);
     for (let i = 0; i < 50; i++) last = await stage.class.append(history(i), last);
     await expect.poll(() => early).toHaveLength(51);
-    const late = heardOf(student().class);
+    const late = receivedFrom(student().class);
     await expect.poll(() => late).toEqual(early);
     expect(numbers(early)).toEqual(Array.from({ length: 51 }, (_, i) => i + 1));
   });
 
   it("resumes after a dropped connection", async () => {
     const reader = student();
-    const heard = heardOf(reader.class);
+    const received = receivedFrom(reader.class);
     const stage = teacher();
     let last = await stage.class.append(BEGIN);
-    await expect.poll(() => heard).toHaveLength(1);
+    await expect.poll(() => received).toHaveLength(1);
     const states: boolean[] = [];
     reader.onConnected((connected) => states.push(connected));
     for (const one of open.filter((other) => !(other instanceof ServerLogs))) one.close();
     // The teacher's connection dropped too, so these appends are queued.
     for (let i = 0; i < 5; i++) last = await stage.class.append(history(i), last);
-    await expect.poll(() => numbers(heard)).toEqual([1, 2, 3, 4, 5, 6]);
+    await expect.poll(() => numbers(received)).toEqual([1, 2, 3, 4, 5, 6]);
     expect(states).toEqual([true, false, true]);
   });
 
   it("resets when the server restarts", async () => {
-    const port = Number(new URL(room.url).port);
-    const heard = heardOf(student().class);
-    const before = logsOf(room.url, new URL(room.offer.console).hash.slice("#key=".length));
+    const port = Number(new URL(classServer.url).port);
+    const received = receivedFrom(student().class);
+    const before = logsOf(classServer.url, new URL(classServer.offer.console).hash.slice("#key=".length));
     const last = await before.class.append(BEGIN);
-    await expect.poll(() => heard).toHaveLength(1);
+    await expect.poll(() => received).toHaveLength(1);
     before.close();
-    await room.close();
-    room = await serveClass({ dir, host: "127.0.0.1", port });
+    await classServer.close();
+    classServer = await serveClass({ dir, host: "127.0.0.1", port });
     const after = phone();
     await expect(after.class.append(history(0), last)).rejects.toThrow(AppendRefusedError);
     await after.class.append(BEGIN);
-    await expect.poll(() => numbers(heard)).toEqual([1, 1]);
+    await expect.poll(() => numbers(received)).toEqual([1, 1]);
   });
 
   it("has one teacher at a time", async () => {
@@ -147,33 +148,33 @@ describe("the log of a class", () => {
     await a.students.append(say("device-a", 0));
     await b.students.append(say("device-b", 1));
     await a.students.append(say("device-a", 2));
-    const heard = heardOf(teacher().students);
-    await expect.poll(() => heard).toHaveLength(2);
-    expect(heard.join("\n")).toMatch(/device-b.*"choice":1[^]*device-a.*"choice":2/);
+    const received = receivedFrom(teacher().students);
+    await expect.poll(() => received).toHaveLength(2);
+    expect(received.join("\n")).toMatch(/device-b.*"choice":1[^]*device-a.*"choice":2/);
     a.close();
     // The server notices a moment later; until then, readers get both entries.
     await vi.waitFor(async () => {
-      const later = heardOf(teacher().students);
+      const later = receivedFrom(teacher().students);
       await expect.poll(() => later, { timeout: 2000 }).toHaveLength(1);
     }, 60_000);
   });
 
   it("delivers console commands only to current subscribers", async () => {
     const [stage, console] = [teacher(), phone()];
-    const heard = heardOf(stage.desk);
+    const received = receivedFrom(stage.desk);
     await stage.desk.append({ t: "desk", desk: { say: "hello" } } as never);
-    await expect.poll(() => heard).toHaveLength(1);
+    await expect.poll(() => received).toHaveLength(1);
     await console.desk.append({ t: "do", deed: "pause" });
-    await expect.poll(() => heard).toHaveLength(2);
-    const reloaded = heardOf(teacher().desk);
-    await expect.poll(() => reloaded).toEqual(heard.slice(0, 1));
+    await expect.poll(() => received).toHaveLength(2);
+    const reloaded = receivedFrom(teacher().desk);
+    await expect.poll(() => reloaded).toEqual(received.slice(0, 1));
   });
 });
 
 /** Sends the messages after the server's greeting and returns the outcome. */
 async function endOf(messages: readonly unknown[], token?: string): Promise<string> {
   const protocols = token === undefined ? [LOG_PROTOCOL] : [LOG_PROTOCOL, token];
-  const socket = new PageSocket(room.url.replace("http", "ws") + LOG_PATH, protocols);
+  const socket = new PageSocket(classServer.url.replace("http", "ws") + LOG_PATH, protocols);
   const answers: string[] = [];
   return new Promise((resolve) => {
     socket.on("error", (error) => resolve(error.message));
@@ -187,20 +188,32 @@ async function endOf(messages: readonly unknown[], token?: string): Promise<stri
     });
   });
 }
-const saying = (entry: unknown, log = "students"): object =>
+const appendMessage = (entry: unknown, log = "students"): object =>
   ({ t: "append", id: 1, log, entry }) satisfies ToServer | object;
 
 describe("a student", () => {
   it.each<[string, readonly unknown[], string]>([
-    ["write to the class", [saying(BEGIN, "class")], "only the teacher writes this"],
-    ["write to the desk", [saying({ t: "do", deed: "pause" }, "desk")], "only the teacher writes this"],
+    ["write to the class", [appendMessage(BEGIN, "class")], "only the teacher writes this"],
+    [
+      "write to the desk",
+      [appendMessage({ t: "do", deed: "pause" }, "desk")],
+      "only the teacher writes this",
+    ],
     ["read the desk", [{ t: "read", id: 1, log: "desk", from: 0 }], "1003"],
     ["read of the others", [{ t: "read", id: 1, log: "students", from: 0 }], "1003"],
     ["read what is no log", [{ t: "read", id: 1, log: "constructor", from: 0 }], "1003"],
-    ["be two", [saying({ who: "device-a", alone: true }), saying({ who: "device-b", alone: true })], "1003"],
-    ["say anything", [saying({ who: "<script>", alone: true })], "1003"],
-    ["say much", [saying({ who: "device-a", alone: true, more: "x".repeat(5000) })], "1009"],
-    ["say it often", Array.from({ length: 40 }, () => saying({ who: "device-a", alone: true })), "1008"],
+    [
+      "be two",
+      [appendMessage({ who: "device-a", alone: true }), appendMessage({ who: "device-b", alone: true })],
+      "1003",
+    ],
+    ["say anything", [appendMessage({ who: "<script>", alone: true })], "1003"],
+    ["say much", [appendMessage({ who: "device-a", alone: true, more: "x".repeat(5000) })], "1009"],
+    [
+      "say it often",
+      Array.from({ length: 40 }, () => appendMessage({ who: "device-a", alone: true })),
+      "1008",
+    ],
     ["talk nonsense", ["nonsense"], "1003"],
     ["say nothing", ["null"], "1003"],
   ])("cannot %s", async (_what, messages, end) => {
@@ -208,31 +221,36 @@ describe("a student", () => {
   });
 
   it("has unknown fields stripped from entries", async () => {
-    const heard = heardOf(teacher().students);
+    const received = receivedFrom(teacher().students);
     await endOf([
-      saying({ who: "device-a", alone: true, name: "x", answer: { question: "q", choice: 1, more: 2 } }),
+      appendMessage({
+        who: "device-a",
+        alone: true,
+        name: "x",
+        answer: { question: "q", choice: 1, more: 2 },
+      }),
     ]);
-    await expect.poll(() => heard).toHaveLength(1);
-    expect(heard[0]).toBe('1 {"who":"device-a","alone":true,"answer":{"question":"q","choice":1}}');
+    await expect.poll(() => received).toHaveLength(1);
+    expect(received[0]).toBe('1 {"who":"device-a","alone":true,"answer":{"question":"q","choice":1}}');
   });
 
   it("needs no key, and is rejected with a wrong one", async () => {
     expect(await endOf([], "guessed")).toContain("403");
-    expect(await endOf([], room.offer.token)).toContain("403");
+    expect(await endOf([], classServer.offer.token)).toContain("403");
   });
 });
 
 describe("a class keeps running", () => {
   /** Collects the entry numbers of the class log as they arrive. */
   const rawReader = (): { socket: PageSocket; heard: number[] } => {
-    const socket = new PageSocket(room.url.replace("http", "ws") + LOG_PATH, [LOG_PROTOCOL]);
-    const heard: number[] = [];
+    const socket = new PageSocket(classServer.url.replace("http", "ws") + LOG_PATH, [LOG_PROTOCOL]);
+    const received: number[] = [];
     socket.on("message", (data: Buffer) => {
       const message = JSON.parse(data.toString()) as ToPage;
       if (message.t === "hello") socket.send(JSON.stringify({ t: "read", id: 1, log: "class", from: 0 }));
-      else if (message.t === "entry") heard.push(message.number);
+      else if (message.t === "entry") received.push(message.number);
     });
-    return { socket, heard };
+    return { socket, heard: received };
   };
 
   it("while a device stalls, and lets it catch up afterwards", async () => {
@@ -252,7 +270,7 @@ describe("a class keeps running", () => {
   });
 
   it("while other clients flood it with arbitrary messages", async () => {
-    const { heard } = rawReader();
+    const { heard: received } = rawReader();
     const stage = teacher();
     let last = await stage.class.append(BEGIN);
     const anything = fc.oneof(
@@ -268,7 +286,7 @@ describe("a class keeps running", () => {
     );
     const floods = fc.sample(fc.array(anything, { minLength: 1, maxLength: 40 }), { numRuns: 60, seed: 7 });
     const ends = floods.map(async (messages) => {
-      const socket = new PageSocket(room.url.replace("http", "ws") + LOG_PATH, [LOG_PROTOCOL]);
+      const socket = new PageSocket(classServer.url.replace("http", "ws") + LOG_PATH, [LOG_PROTOCOL]);
       await new Promise((resolve) => socket.once("open", resolve));
       for (const message of messages)
         socket.send(typeof message === "string" ? message : JSON.stringify(message));
@@ -278,56 +296,58 @@ describe("a class keeps running", () => {
     for (let i = 0; i < 20; i++) last = await stage.class.append(history(i), last);
     await Promise.all(ends);
     last = await stage.class.append(history(0), last);
-    await expect.poll(() => heard).toEqual(Array.from({ length: last }, (_, i) => i + 1));
+    await expect.poll(() => received).toEqual(Array.from({ length: last }, (_, i) => i + 1));
   });
 });
 
 describe("the class's address", () => {
   it("serves only the page and its assets", async () => {
-    const { text } = await send(`${room.url}/`);
+    const { text } = await send(`${classServer.url}/`);
     expect(text).toContain('<meta name="kubarium-class" content="1">');
     expect(text).not.toContain("kubarium-bridge");
-    expect((await send(`${room.url}/assets/a.js`)).text).toBe("code");
+    expect((await send(`${classServer.url}/assets/a.js`)).text).toBe("code");
     for (const target of [
       "/server/main.mjs",
       "/server%2fmain.mjs",
       "/assets/..%2fserver/main.mjs",
       "/.secret",
     ])
-      expect([target, (await send(room.url + target)).status]).toEqual([target, 404]);
+      expect([target, (await send(classServer.url + target)).status]).toEqual([target, 404]);
     for (const target of ["/api", "/bridge", "/token/x/api", "/apis/apps/v1", "/class/nothing"])
-      expect([target, (await send(room.url + target)).status]).toEqual([target, 404]);
-    expect((await send(`${room.url}/`, {}, "POST")).status).toBe(405);
+      expect([target, (await send(classServer.url + target)).status]).toEqual([target, 404]);
+    expect((await send(`${classServer.url}/`, {}, "POST")).status).toBe(405);
   });
 
   it("reports the client's role", async () => {
-    const student = JSON.parse((await send(`${room.url}/class`)).text) as ClassOffer;
-    expect(student).toEqual({ role: "student", address: room.url });
-    const key = new URL(room.offer.console).hash.slice("#key=".length);
-    const { text } = await send(`${room.url}/class`, { [CLASS_KEY_HEADER]: key });
-    expect(JSON.parse(text)).toEqual({ role: "console", address: room.url, token: key });
-    expect((await send(`${room.url}/class`, { [CLASS_KEY_HEADER]: "x" })).status).toBe(403);
+    const student = JSON.parse((await send(`${classServer.url}/class`)).text) as ClassOffer;
+    expect(student).toEqual({ role: "student", address: classServer.url });
+    const key = new URL(classServer.offer.console).hash.slice("#key=".length);
+    const { text } = await send(`${classServer.url}/class`, { [CLASS_KEY_HEADER]: key });
+    expect(JSON.parse(text)).toEqual({ role: "console", address: classServer.url, token: key });
+    expect((await send(`${classServer.url}/class`, { [CLASS_KEY_HEADER]: "x" })).status).toBe(403);
   });
 
   it("accepts only its own Host and Origin", async () => {
-    const { status, text } = await send(`${room.url}/`, { host: "evil.example" });
-    expect([status, text]).toEqual([403, `the address of this class is ${room.url}\n`]);
+    const { status, text } = await send(`${classServer.url}/`, { host: "evil.example" });
+    expect([status, text]).toEqual([403, `the address of this class is ${classServer.url}\n`]);
     const outcome = (origin: string): Promise<string> =>
       new Promise((resolve) => {
-        const socket = new WebSocket(room.url.replace("http", "ws") + LOG_PATH, LOG_PROTOCOL, { origin });
+        const socket = new WebSocket(classServer.url.replace("http", "ws") + LOG_PATH, LOG_PROTOCOL, {
+          origin,
+        });
         open.push({ close: () => socket.terminate() });
         socket.on("error", (error) => resolve(error.message)).on("open", () => resolve("open"));
       });
     expect(await outcome("http://evil.example")).toContain("403");
-    expect(await outcome(room.url)).toBe("open");
+    expect(await outcome(classServer.url)).toBe("open");
   });
 
   it("can be that of a tunnel", async () => {
-    await room.close();
-    room = await serveClass({ dir, host: "127.0.0.1", port: 0, address: "https://class.example.org" });
-    expect(room.offer.address).toBe("https://class.example.org");
-    expect((await send(`${room.url}/`, { host: "class.example.org" })).status).toBe(200);
-    expect((await send(`${room.url}/`)).status).toBe(200);
+    await classServer.close();
+    classServer = await serveClass({ dir, host: "127.0.0.1", port: 0, address: "https://class.example.org" });
+    expect(classServer.offer.address).toBe("https://class.example.org");
+    expect((await send(`${classServer.url}/`, { host: "class.example.org" })).status).toBe(200);
+    expect((await send(`${classServer.url}/`)).status).toBe(200);
   });
 });
 
@@ -335,7 +355,7 @@ it("includes the class in the offer to the teacher's page", async () => {
   const key = new URL(bridge.address).hash.slice("#key=".length);
   const headers = { "sec-fetch-site": "same-origin", "kubarium-key": key };
   const offer = JSON.parse((await send(`${bridge.url}/bridge`, headers)).text) as BridgeOffer;
-  expect(offer.class).toEqual(room.offer);
+  expect(offer.class).toEqual(classServer.offer);
   // The loopback server serves no students.
   expect(
     await new Promise((resolve) => {

@@ -1,51 +1,51 @@
 /** Connection and rate limits that keep one client from starving the others. */
 
 /** Limits connections in total and per address. */
-export class Places {
-  readonly #most: number;
-  readonly #mostFromOne: number;
-  readonly #from = new Map<string, number>();
+export class ConnectionLimiter {
+  readonly #max: number;
+  readonly #maxPerAddress: number;
+  readonly #byAddress = new Map<string, number>();
   #taken = 0;
 
-  constructor(most: number, mostFromOne: number) {
-    this.#most = most;
-    this.#mostFromOne = mostFromOne;
+  constructor(max: number, maxPerAddress: number) {
+    this.#max = max;
+    this.#maxPerAddress = maxPerAddress;
   }
 
   /** @returns a function that releases the slot, or undefined if a limit is reached */
   take(address: string): (() => void) | undefined {
-    const before = this.#from.get(address) ?? 0;
-    if (this.#taken >= this.#most || before >= this.#mostFromOne) return undefined;
+    const before = this.#byAddress.get(address) ?? 0;
+    if (this.#taken >= this.#max || before >= this.#maxPerAddress) return undefined;
     this.#taken++;
-    this.#from.set(address, before + 1);
+    this.#byAddress.set(address, before + 1);
     return () => {
       this.#taken--;
-      const left = (this.#from.get(address) ?? 0) - 1;
-      if (left > 0) this.#from.set(address, left);
-      else this.#from.delete(address);
+      const left = (this.#byAddress.get(address) ?? 0) - 1;
+      if (left > 0) this.#byAddress.set(address, left);
+      else this.#byAddress.delete(address);
     };
   }
 }
 
 /** A token bucket with a burst size and a refill rate per second. */
-export class Allowance {
-  readonly #most: number;
+export class RateLimiter {
+  readonly #max: number;
   readonly #perSecond: number;
-  #left: number;
+  #tokens: number;
   #at = performance.now();
 
-  constructor(most: number, perSecond: number) {
-    this.#most = most;
+  constructor(max: number, perSecond: number) {
+    this.#max = max;
     this.#perSecond = perSecond;
-    this.#left = most;
+    this.#tokens = max;
   }
 
   /** @returns whether the amount was within the limit */
   take(amount = 1): boolean {
     const now = performance.now();
-    this.#left = Math.min(this.#most, this.#left + ((now - this.#at) / 1000) * this.#perSecond);
+    this.#tokens = Math.min(this.#max, this.#tokens + ((now - this.#at) / 1000) * this.#perSecond);
     this.#at = now;
-    this.#left -= amount;
-    return this.#left >= 0;
+    this.#tokens -= amount;
+    return this.#tokens >= 0;
   }
 }

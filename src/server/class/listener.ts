@@ -3,18 +3,18 @@ import { createServer, type IncomingMessage, type RequestListener, type Server }
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { toNodeHandler } from "srvx/node";
-import { Turns } from "../turns";
-import { Places } from "./limits";
+import { PipelineQueue } from "../turns";
+import { ConnectionLimiter } from "./limits";
 
 /** A browser opens up to six connections while loading the page. */
 const MAX_CONNECTIONS = 2400;
-const MAX_FROM_ONE = 800;
+const MAX_PER_ADDRESS = 800;
 
 /** @param isProxied whether all clients connect through one proxy or tunnel */
 export function createListener(
   handle: (request: Request) => Promise<Response>,
   onUpgrade: (request: IncomingMessage, socket: Duplex, head: Buffer) => void,
-  isBehind: boolean,
+  isProxied: boolean,
 ): Server {
   const safely = (request: Request): Promise<Response> =>
     handle(request).catch((error: unknown) => {
@@ -22,7 +22,7 @@ export function createListener(
       return new Response("the server failed\n", { status: 500 });
     });
   // The declared type also covers HTTP/2 requests.
-  const turns = new Turns(toNodeHandler(safely) as RequestListener);
+  const turns = new PipelineQueue(toNodeHandler(safely) as RequestListener);
   const server = createServer(
     {
       maxHeaderSize: 16 * 1024,
@@ -31,18 +31,18 @@ export function createListener(
       keepAliveTimeout: 10_000,
       connectionsCheckingInterval: 5000,
     },
-    turns.take,
+    turns.enqueue,
   );
-  const places = new Places(MAX_CONNECTIONS, isBehind ? MAX_CONNECTIONS : MAX_FROM_ONE);
+  const limiter = new ConnectionLimiter(MAX_CONNECTIONS, isProxied ? MAX_CONNECTIONS : MAX_PER_ADDRESS);
   server.on("connection", (socket: Socket) => {
-    const leave = places.take(socket.remoteAddress ?? "");
-    if (leave === undefined) socket.destroy();
-    else socket.once("close", leave);
+    const release = limiter.take(socket.remoteAddress ?? "");
+    if (release === undefined) socket.destroy();
+    else socket.once("close", release);
   });
   server.on("upgrade", (request: IncomingMessage, socket: Duplex, head: Buffer) => {
     // Without a listener, a socket error would crash the server.
     socket.on("error", () => socket.destroy());
-    if (turns.owed(socket)) socket.destroy();
+    if (turns.hasPendingResponse(socket)) socket.destroy();
     else onUpgrade(request, socket, head);
   });
   return server;

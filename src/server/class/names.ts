@@ -1,5 +1,5 @@
 /** The hosts and origins that the class server accepts. */
-export class Names {
+export class AllowedHosts {
   /** The URL that students open. */
   readonly address: string;
   readonly #hosts: ReadonlySet<string>;
@@ -19,12 +19,12 @@ export class Names {
   }
 
   /** Guards against DNS rebinding, where Host carries the attacker's name. */
-  isAsked(host: string | null | undefined): boolean {
+  allowsHost(host: string | null | undefined): boolean {
     return this.#hosts.has((host ?? "").toLowerCase());
   }
 
   /** Any page can open a WebSocket, so its Origin must be checked. */
-  isOwnPage(origin: string | undefined): boolean {
+  allowsOrigin(origin: string | undefined): boolean {
     return origin !== undefined && this.#origins.has(origin);
   }
 }

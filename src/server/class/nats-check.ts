@@ -5,29 +5,29 @@ export interface NatsUser {
   readonly password: string;
 }
 
-const PATIENCE_MS = 5000;
+const TIMEOUT_MS = 5000;
 
 /** @returns why this NATS server cannot carry a class, or undefined if it can */
 export function natsProblem(server: string, { user, password }: NatsUser): Promise<string | undefined> {
   return new Promise((resolve) => {
-    const socket = new WebSocket(server, { handshakeTimeout: PATIENCE_MS });
-    let said = "";
+    const socket = new WebSocket(server, { handshakeTimeout: TIMEOUT_MS });
+    let received = "";
     const end = (problem?: string): void => {
       clearTimeout(timer);
       socket.terminate();
       resolve(problem);
     };
-    const timer = setTimeout(() => end(`${server} does not speak NATS`), 2 * PATIENCE_MS);
+    const timer = setTimeout(() => end(`${server} does not speak NATS`), 2 * TIMEOUT_MS);
     socket.on("error", ({ message }) =>
       end(`${server} does not answer as a NATS server's WebSocket: ${message}`),
     );
     socket.on("close", () => end(`${server} hung up`));
     socket.on("message", (data: Buffer) => {
-      const before = said;
-      said += data.toString("utf8");
+      const before = received;
+      received += data.toString("utf8");
       // The first line (INFO) lists the server's capabilities.
-      if (!before.includes("\r\n") && said.includes("\r\n")) {
-        if (!/^INFO .*"jetstream":true/.test(said))
+      if (!before.includes("\r\n") && received.includes("\r\n")) {
+        if (!/^INFO .*"jetstream":true/.test(received))
           end(`${server} has no JetStream: its configuration needs a line jetstream`);
         else {
           const connect = {
@@ -41,8 +41,8 @@ export function natsProblem(server: string, { user, password }: NatsUser): Promi
           socket.send(`CONNECT ${JSON.stringify(connect)}\r\nPING\r\n`);
         }
       }
-      if (said.includes("-ERR")) end(`${server} does not let the user ${user} in`);
-      else if (said.includes("PONG")) end();
+      if (received.includes("-ERR")) end(`${server} does not let the user ${user} in`);
+      else if (received.includes("PONG")) end();
     });
   });
 }

@@ -33,7 +33,7 @@ const WITHOUT_NETWORK = `This machine is in no local network, so only it can ope
 Join one and start again, or give the address of this machine at which the class finds it: --host ADDRESS`;
 
 /** Returns the address to listen on, with any advice for the teacher. */
-export function placeOf(
+export function chooseListenHost(
   { host, address }: { readonly host: string | undefined; readonly address: string | undefined },
   networks: readonly Network[],
 ): { readonly host: string; readonly advice?: string } {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { localNetworks, placeOf } from "./network";
+import { localNetworks, chooseListenHost } from "./network";
 import { parseClassOptions } from "./options";
 
 const USERS = { NATS_TEACHER: "teacher:chalk", NATS_STUDENT: "student:a:b" };
@@ -80,12 +80,14 @@ describe("local networks", () => {
       { name: "eth0", address: "10.0.0.5" },
     ];
     const asked = { host: undefined, address: undefined };
-    expect(placeOf(asked, [wifi])).toEqual({ host: "192.168.1.5" });
-    const { host, advice } = placeOf(asked, [wifi, other]);
+    expect(chooseListenHost(asked, [wifi])).toEqual({ host: "192.168.1.5" });
+    const { host, advice } = chooseListenHost(asked, [wifi, other]);
     expect([host, advice]).toEqual(["192.168.1.5", expect.stringContaining("10.0.0.5 (eth0)")]);
-    expect(placeOf({ ...asked, host: "10.0.0.5" }, [wifi])).toEqual({ host: "10.0.0.5" });
-    expect(placeOf({ ...asked, address: "https://a.example.org" }, [wifi])).toEqual({ host: "127.0.0.1" });
-    expect(placeOf(asked, [])).toEqual({
+    expect(chooseListenHost({ ...asked, host: "10.0.0.5" }, [wifi])).toEqual({ host: "10.0.0.5" });
+    expect(chooseListenHost({ ...asked, address: "https://a.example.org" }, [wifi])).toEqual({
+      host: "127.0.0.1",
+    });
+    expect(chooseListenHost(asked, [])).toEqual({
       host: "127.0.0.1",
       advice: expect.stringContaining("no local network"),
     });

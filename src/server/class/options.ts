@@ -47,7 +47,7 @@ const FLAGS = {
   help: { type: "boolean" },
 } as const;
 
-const LAST_PORT = 65_534;
+const MAX_PORT = 65_534;
 
 /** @returns the options, "help", or an error message */
 export function parseClassOptions(
@@ -59,15 +59,15 @@ export function parseClassOptions(
     const { values } = parseArgs({ args: [...args], options: FLAGS, strict: true, allowNegative: true });
     if (values.help) return ok("help");
     const port = numberIn(values.port);
-    if (!Number.isInteger(port) || port > LAST_PORT)
-      return err(`port must be an integer from 0 to ${LAST_PORT}`);
+    if (!Number.isInteger(port) || port > MAX_PORT)
+      return err(`port must be an integer from 0 to ${MAX_PORT}`);
     const { host } = values;
     if (host !== undefined && isIP(host) === 0)
       return err(`host must be an address of this machine, like 192.168.1.5, not ${host}`);
     const address = values.address === undefined ? undefined : originOf(values.address);
     if (values.address !== undefined && address === undefined)
       return err("address must be like https://class.example.org, without a path");
-    const nats = natsIn(values, environment);
+    const nats = parseNats(values, environment);
     if (typeof nats === "string") return err(nats);
     return ok({
       port,
@@ -90,24 +90,25 @@ function originOf(text: string): string | undefined {
 }
 
 /** Valid `--room` names. Dots and spaces are special in NATS. */
-const ROOM = /^[\w-]{1,40}$/;
+const NATS_NAME_PATTERN = /^[\w-]{1,40}$/;
 
 /** @returns the settings, an error message, or undefined without `--nats` */
-function natsIn(
+function parseNats(
   { nats, room }: { readonly nats?: string | undefined; readonly room?: string | undefined },
   environment: Readonly<Record<string, string | undefined>>,
 ): ClassNats | string | undefined {
   if (nats === undefined) return room === undefined ? undefined : "--room is for --nats";
   if (!URL.canParse(nats) || !/^wss?:$/.test(new URL(nats).protocol))
     return "nats must be the address of its WebSocket, like ws://127.0.0.1:8443";
-  if (room !== undefined && !ROOM.test(room)) return "room must have letters, digits, - and _ only";
-  const [teacher, student] = [userIn(environment["NATS_TEACHER"]), userIn(environment["NATS_STUDENT"])];
+  if (room !== undefined && !NATS_NAME_PATTERN.test(room))
+    return "room must have letters, digits, - and _ only";
+  const [teacher, student] = [parseUser(environment["NATS_TEACHER"]), parseUser(environment["NATS_STUDENT"])];
   if (!teacher || !student)
     return "NATS_TEACHER and NATS_STUDENT must be set in the environment, each as USER:PASSWORD";
   return { server: nats, room: room ?? randomBytes(8).toString("hex"), teacher, student };
 }
 
-function userIn(text = ""): NatsUser | undefined {
+function parseUser(text = ""): NatsUser | undefined {
   const [, user, password] = /^([\w-]+):(.+)$/.exec(text) ?? [];
   return user === undefined || password === undefined ? undefined : { user, password };
 }

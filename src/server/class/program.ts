@@ -5,9 +5,9 @@ import { serveBridge } from "../bridge/serve";
 import { openInBrowser } from "../browser";
 import type { Caller } from "../kubarium";
 import { tryPort } from "../listen";
-import { stopWhenTold } from "../main";
+import { stopOnSignal } from "../main";
 import { natsProblem } from "./nats-check";
-import { localNetworks, placeOf } from "./network";
+import { localNetworks, chooseListenHost } from "./network";
 import { classUsage, parseClassOptions } from "./options";
 import { serveClass } from "./serve";
 
@@ -31,12 +31,12 @@ export async function classProgram(args: readonly string[], command: string, cal
     process.exitCode = 1;
     return;
   }
-  const place = placeOf({ host, address }, localNetworks());
+  const place = chooseListenHost({ host, address }, localNetworks());
   const classPort = port === 0 ? 0 : port + 1;
   await tryPort(port, "127.0.0.1");
   await tryPort(classPort, place.host);
   await caller.prepare?.();
-  const follows = await serveClass({
+  const classServer = await serveClass({
     dir: caller.folder,
     host: place.host,
     port: classPort,
@@ -47,18 +47,18 @@ export async function classProgram(args: readonly string[], command: string, cal
     caller.folder,
     port,
     () => console.log(`Your page is open. For another browser:  ${bridge.address}`),
-    follows,
+    classServer,
   );
-  console.log(`The class opens  ${follows.offer.address}\n\n${qrCode(follows.offer.address)}\n`);
+  console.log(`The class opens  ${classServer.offer.address}\n\n${qrCode(classServer.offer.address)}\n`);
   if (place.advice !== undefined) console.log(`${place.advice}\n`);
-  if (address !== undefined) console.log(`Your tunnel must lead to  ${follows.url}\n`);
+  if (address !== undefined) console.log(`Your tunnel must lead to  ${classServer.url}\n`);
   console.log(`You open         ${bridge.address}  (Ctrl+C stops it)`);
-  console.log(`Your phone       ${follows.offer.console}  (your console: do not show this)`);
+  console.log(`Your phone       ${classServer.offer.console}  (your console: do not show this)`);
   console.log(`kubectl, Helm    ${bridge.commands.sh}`);
   if (open) openInBrowser(bridge.address);
-  stopWhenTold({
+  stopOnSignal({
     async close() {
-      await Promise.all([follows.close(), bridge.close()]);
+      await Promise.all([classServer.close(), bridge.close()]);
     },
   });
 }

@@ -2,7 +2,7 @@ import type { WebSocket } from "ws";
 import type { MemoryLog } from "../../class/kept-log";
 
 /** A serialized log entry, which the server never parses again. */
-export interface Line {
+export interface EncodedEntry {
   /** The entry's JSON plus the enclosing message's closing brace, shared by all readers. */
   readonly bytes: Buffer;
   /** The compaction key; see `Replaces`. */
@@ -16,24 +16,24 @@ const MAX_BACKLOG_BYTES = 256 * 1024;
  * Streams a log's existing and new entries to a page. A slow reader blocks nothing, and skips entries that are
  * replaced meanwhile.
  */
-export class Reading {
-  readonly #log: MemoryLog<Line>;
+export class LogSubscription {
+  readonly #log: MemoryLog<EncodedEntry>;
   readonly #id: number;
   readonly #socket: WebSocket;
-  readonly #gather: number;
+  readonly #batchMs: number;
   readonly #stop: () => void;
   #sent: number;
-  #waits = false;
+  #paused = false;
   #ended = false;
 
   /** @param id the page's id for this subscription */
-  constructor(log: MemoryLog<Line>, from: number, id: number, socket: WebSocket, gather = 0) {
+  constructor(log: MemoryLog<EncodedEntry>, from: number, id: number, socket: WebSocket, batchMs = 0) {
     this.#log = log;
     this.#sent = from;
     this.#id = id;
     this.#socket = socket;
-    this.#gather = gather;
-    this.#stop = log.read(Infinity, (line, number) => this.#hear(line, number));
+    this.#batchMs = batchMs;
+    this.#stop = log.read(Infinity, (line, number) => this.#onEntry(line, number));
     this.#catchUp();
   }
 
@@ -42,30 +42,30 @@ export class Reading {
     this.#stop();
   }
 
-  #hear(line: Line, number: number): void {
-    if (this.#waits) return;
-    if (this.#gather === 0) this.#send(line, number);
+  #onEntry(line: EncodedEntry, number: number): void {
+    if (this.#paused) return;
+    if (this.#batchMs === 0) this.#send(line, number);
     else {
-      this.#waits = true;
-      setTimeout(() => this.#goOn(), this.#gather);
+      this.#paused = true;
+      setTimeout(() => this.#resume(), this.#batchMs);
     }
   }
 
-  #goOn(): void {
-    this.#waits = false;
+  #resume(): void {
+    this.#paused = false;
     if (!this.#ended) this.#catchUp();
   }
 
   #catchUp(): void {
-    this.#log.read(this.#sent, (line, number) => this.#waits || this.#send(line, number))();
+    this.#log.read(this.#sent, (line, number) => this.#paused || this.#send(line, number))();
   }
 
-  #send({ bytes }: Line, number: number): void {
+  #send({ bytes }: EncodedEntry, number: number): void {
     this.#sent = number;
-    this.#waits = this.#socket.bufferedAmount >= MAX_BACKLOG_BYTES;
+    this.#paused = this.#socket.bufferedAmount >= MAX_BACKLOG_BYTES;
     // One message in two fragments.
     this.#socket.send(`{"t":"entry","id":${this.#id},"number":${number},"entry":`, { fin: false });
     // The callback runs once the data is flushed.
-    this.#socket.send(bytes, { fin: true }, this.#waits ? () => this.#goOn() : undefined);
+    this.#socket.send(bytes, { fin: true }, this.#paused ? () => this.#resume() : undefined);
   }
 }

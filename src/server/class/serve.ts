@@ -6,14 +6,14 @@ import type { ClassOffer, Role } from "../../class/offer";
 import { LOG_PATH, LOG_PROTOCOL, NATS_PATH } from "../../class/wire";
 import { forbidden, serviceUnavailable } from "../../sim/api/requests/status";
 import type { Status } from "../../sim/api/types";
-import { sameText, secret } from "../guard";
+import { constantTimeEqual, secret } from "../guard";
 import { listen } from "../listen";
-import { refuse } from "../refuse";
+import { rejectUpgrade } from "../refuse";
 import { createListener } from "./listener";
 import { LogServer } from "./log-server";
-import { Names } from "./names";
+import { AllowedHosts } from "./names";
 import type { NatsUser } from "./nats-check";
-import { allowanceOfStudent, NatsPipe } from "./nats-pipe";
+import { studentByteLimiter, NatsPipe } from "./nats-pipe";
 import { classSite } from "./site";
 
 export interface ClassServerOptions {
@@ -52,38 +52,39 @@ export async function serveClass(options: ClassServerOptions): Promise<RunningCl
   const { dir, host, port, address, nats } = options;
   const logs = new LogServer(address !== undefined);
   const keys = { teacher: secret(), console: secret() };
-  let names = new Names("http://127.0.0.1", address);
+  let names = new AllowedHosts("http://127.0.0.1", address);
   const offerFor = (role: Role): ClassOffer => {
     const user = nats && { room: nats.room, ...(role === "student" ? nats.student : nats.teacher) };
     return { role, address: names.address, ...(user && { nats: user }) };
   };
   const offerTo = (key: string | null): ClassOffer | undefined => {
     if (key === null) return offerFor("student");
-    return sameText(key, keys.console) ? { ...offerFor("console"), token: key } : undefined;
+    return constantTimeEqual(key, keys.console) ? { ...offerFor("console"), token: key } : undefined;
   };
   const pipe = nats && new NatsPipe(nats.server);
   const admit = (request: IncomingMessage, socket: Duplex, head: Buffer, role: Role | undefined): void => {
-    if (role === undefined) refuse(socket, FORBIDDEN);
-    else if (!logs.admit(request, socket, head, role)) refuse(socket, FULL);
+    if (role === undefined) rejectUpgrade(socket, FORBIDDEN);
+    else if (!logs.admit(request, socket, head, role)) rejectUpgrade(socket, FULL);
   };
   const server = createListener(
     classSite(dir, () => names, offerTo),
     (request, socket, head) => {
       const { host, origin } = request.headers;
-      const isOurs = names.isAsked(host) && names.isOwnPage(origin);
+      const isOurs = names.allowsHost(host) && names.allowsOrigin(origin);
       if (isOurs && pipe && request.url === NATS_PATH) {
-        pipe.lead(request, socket, head, allowanceOfStudent());
+        pipe.proxy(request, socket, head, studentByteLimiter());
         return;
       }
       const token = tokenOf(request);
-      const role = token === undefined ? "student" : sameText(token, keys.console) ? "console" : undefined;
+      const role =
+        token === undefined ? "student" : constantTimeEqual(token, keys.console) ? "console" : undefined;
       admit(request, socket, head, isOurs && request.url === LOG_PATH ? role : undefined);
     },
     address !== undefined,
   );
   const actual = await listen(server, port, host);
   const url = `http://${isIPv6(host) ? `[${host}]` : host}:${actual}`;
-  names = new Names(url, address);
+  names = new AllowedHosts(url, address);
   return {
     url,
     offer: {
@@ -93,11 +94,12 @@ export async function serveClass(options: ClassServerOptions): Promise<RunningCl
     },
     admitTeacher(request, socket, head) {
       if (pipe && request.url === NATS_PATH) {
-        pipe.lead(request, socket, head);
+        pipe.proxy(request, socket, head);
         return;
       }
       const token = tokenOf(request);
-      const isTeacher = request.url === LOG_PATH && token !== undefined && sameText(token, keys.teacher);
+      const isTeacher =
+        request.url === LOG_PATH && token !== undefined && constantTimeEqual(token, keys.teacher);
       admit(request, socket, head, isTeacher ? "teacher" : undefined);
     },
     async close() {

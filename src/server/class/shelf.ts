@@ -3,7 +3,7 @@ import type { LogName } from "../../class/entry";
 import { MemoryLog } from "../../class/kept-log";
 import { err, ok, type Result } from "../../shared/result";
 import { secret } from "../guard";
-import type { Line } from "./reading";
+import type { EncodedEntry } from "./reading";
 
 /** Limit on the class log's size since the class last began. */
 const MAX_BYTES = 64 * 1024 * 1024;
@@ -15,10 +15,10 @@ export interface Writer {
   readonly isThere: boolean;
 }
 
-export class Shelf {
+export class ClassLogStore {
   /** Distinguishes these logs from those of another or a restarted server. */
-  readonly life = secret();
-  readonly logs: Readonly<Record<LogName, MemoryLog<Line>>> = {
+  readonly instanceId = secret();
+  readonly logs: Readonly<Record<LogName, MemoryLog<EncodedEntry>>> = {
     class: new MemoryLog((line) => line.word),
     students: new MemoryLog((line) => line.word),
     desk: new MemoryLog((line) => line.word),
@@ -29,7 +29,7 @@ export class Shelf {
   #bytes = 0;
 
   /** @param id deduplicates an entry that is resent after a lost acknowledgement */
-  add(log: LogName, line: Line, id: number, writer: Writer, after?: number): Result<number, string> {
+  add(log: LogName, line: EncodedEntry, id: number, writer: Writer, after?: number): Result<number, string> {
     const kept = this.logs[log];
     if (log === "class") {
       if (id === this.#newest.id) return ok(this.#newest.number);

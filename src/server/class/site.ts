@@ -2,7 +2,7 @@
 import { CLASS_KEY_HEADER, CLASS_META, CLASS_PATH, type ClassOffer } from "../../class/offer";
 import { targetOf } from "../handler";
 import { PAGE_HEADERS, pageFiles } from "../page-files";
-import type { Names } from "./names";
+import type { AllowedHosts } from "./names";
 
 /** Only top-level files and `assets` belong to the page. Other build output is not exposed. */
 const FILE = /^\/(?:assets\/)?[^/]*$/;
@@ -10,28 +10,28 @@ const FILE = /^\/(?:assets\/)?[^/]*$/;
 /** @param offer returns the offer for a console key or no key, and undefined for a wrong key */
 export function classSite(
   dir: string,
-  names: () => Names,
+  names: () => AllowedHosts,
   offer: (key: string | null) => ClassOffer | undefined,
 ): (request: Request) => Promise<Response> {
   const files = pageFiles(dir, CLASS_META);
   return async (request) => {
     if (request.method !== "GET" && request.method !== "HEAD")
-      return say(405, "this address can only be read");
-    if (!names().isAsked(request.headers.get("host")))
-      return say(403, `the address of this class is ${names().address}`);
+      return textResponse(405, "this address can only be read");
+    if (!names().allowsHost(request.headers.get("host")))
+      return textResponse(403, `the address of this class is ${names().address}`);
     // Concatenate, since a relative URL with two leading slashes would name another host.
     const { pathname } = new URL(`http://127.0.0.1${targetOf(request)}`);
     if (pathname === CLASS_PATH) {
       const found = offer(request.headers.get(CLASS_KEY_HEADER));
       if (found === undefined)
-        return say(403, "this key is of another class: open the console's address again");
+        return textResponse(403, "this key is of another class: open the console's address again");
       return Response.json(found, { headers: { "cache-control": "no-store", ...PAGE_HEADERS } });
     }
-    return FILE.test(pathname) ? files(request, pathname) : say(404, "not found");
+    return FILE.test(pathname) ? files(request, pathname) : textResponse(404, "not found");
   };
 }
 
-function say(status: number, text: string): Response {
+function textResponse(status: number, text: string): Response {
   const headers = { "content-type": "text/plain; charset=utf-8", connection: "close", ...PAGE_HEADERS };
   return new Response(`${text}\n`, { status, headers });
 }

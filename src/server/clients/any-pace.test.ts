@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { HAVE_CLIENTS } from "./programs";
-import { openWorld, type World } from "./world";
+import { openClientHarness, type ClientHarness } from "./world";
 
 /** Tolerated difference between the cluster's clock, as a client sees it, and this machine's. */
 const CLOCK_MS = 2000;
@@ -30,9 +30,9 @@ data: {when: "2027-01-15T11:00:00Z", creationTimestamp: "2026-01-01T00:00:00Z"}
 `;
 
 describe.skipIf(!HAVE_CLIENTS)("timestamps", () => {
-  let world: World;
+  let world: ClientHarness;
   beforeAll(async () => {
-    world = await openWorld({ workers: 1 });
+    world = await openClientHarness({ workers: 1 });
     writeFileSync(path.join(world.home.folder, "stamped.yaml"), STAMPED);
   });
   afterAll(() => world.close());
@@ -58,7 +58,7 @@ describe.skipIf(!HAVE_CLIENTS)("timestamps", () => {
     [20, 0.3],
     [200, 3],
   ])("leave a repeated apply unchanged at speed %i", async (_speed, thinking) => {
-    world.time.thinking = thinking;
+    world.time.requestDelaySeconds = thinking;
     expect(await printed("diff -f stamped.yaml")).toBe("");
     expect(await printed("apply -f stamped.yaml")).toBe(
       "deployment.apps/stamped unchanged\nconfigmap/stamped unchanged\n",
@@ -68,13 +68,13 @@ describe.skipIf(!HAVE_CLIENTS)("timestamps", () => {
   });
 
   it("allow an export to be reapplied after any delay", async () => {
-    world.time.thinking = 0;
+    world.time.requestDelaySeconds = 0;
     // Long enough for the pod to run and the status to settle.
-    world.time.pass(60);
+    world.time.advance(60);
     for (const command of ["apply", "replace"]) {
       const exported = await printed("get deployment,configmap stamped -o yaml");
       writeFileSync(path.join(world.home.folder, "exported.yaml"), exported);
-      world.time.pass(1200);
+      world.time.advance(1200);
       expect(await printed("diff -f exported.yaml")).toBe("");
       expect(await printed(`${command} -f exported.yaml`)).toMatch(
         /^deployment.apps\/stamped \w+\nconfigmap\/stamped/,
@@ -89,13 +89,13 @@ describe.skipIf(!HAVE_CLIENTS)("timestamps", () => {
         items: unknown[];
       };
     const { metadata } = await page("");
-    world.time.pass(900);
+    world.time.advance(900);
     const { items } = await page(`&continue=${encodeURIComponent(metadata.continue)}`);
     expect(items).toHaveLength(1);
   });
 
   it("yield correct ages", async () => {
-    world.time.pass(600);
+    world.time.advance(600);
     // kubectl reads the local clock somewhere between these two samples.
     const before = Date.now();
     const made = Date.parse(await printed("get configmap stamped -o jsonpath={.metadata.creationTimestamp}"));

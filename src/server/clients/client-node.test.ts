@@ -1,16 +1,16 @@
 /** The JavaScript client library: lists, informers, patches of every type, errors. */
 import * as k8s from "@kubernetes/client-node";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { openWorld, type World } from "./world";
+import { openClientHarness, type ClientHarness } from "./world";
 
 const CONFIG_MAP = { metadata: { name: "settings" }, data: { a: "1" } };
 
 describe("@kubernetes/client-node", () => {
-  let world: World;
+  let world: ClientHarness;
   let config: k8s.KubeConfig;
   let core: k8s.CoreV1Api;
   beforeAll(async () => {
-    world = await openWorld();
+    world = await openClientHarness();
     config = new k8s.KubeConfig();
     config.loadFromFile(world.kubeconfig);
     core = config.makeApiClient(k8s.CoreV1Api);

@@ -12,10 +12,10 @@ const STEP_US = 2000;
  * A backend whose clock advances only during a request, a stream or `runWhile`, so results do not depend on the
  * client's speed.
  */
-export class OnDemand implements Backend {
+export class OnDemandBackend implements Backend {
   readonly cluster: Cluster;
   /** Virtual time that passes before each request, to mimic a cluster that runs faster than its client. */
-  thinking = 0;
+  requestDelaySeconds = 0;
   #waiting = 0;
   #pumping = false;
 
@@ -25,7 +25,7 @@ export class OnDemand implements Backend {
 
   stream(request: HttpRequestSpec, sink: StreamSink): Call {
     const { kernel } = this.cluster;
-    this.pass(this.thinking);
+    this.advance(this.requestDelaySeconds);
     this.#waiting++;
     let open = true;
     const close = (): void => {
@@ -35,9 +35,9 @@ export class OnDemand implements Backend {
     let call: Call | undefined;
     kernel.external(() => {
       call = this.cluster.stream(request, {
-        onResponse: (answer, more) => {
+        onResponse: (response, more) => {
           if (!more) close();
-          sink.onResponse(answer, more);
+          sink.onResponse(response, more);
         },
         onItem: sink.onItem,
         onEnd(error) {
@@ -61,7 +61,7 @@ export class OnDemand implements Backend {
   }
 
   /** Advances time until `work` settles, whether or not a request is open. */
-  async flow<T>(work: Promise<T>): Promise<T> {
+  async runWhile<T>(work: Promise<T>): Promise<T> {
     this.#waiting++;
     this.#pump();
     try {
@@ -72,7 +72,7 @@ export class OnDemand implements Backend {
   }
 
   /** Advances virtual time synchronously. */
-  pass(seconds: number): void {
+  advance(seconds: number): void {
     const { kernel } = this.cluster;
     kernel.runUntil(kernel.now + Math.round(seconds * 1_000_000));
   }

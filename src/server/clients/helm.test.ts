@@ -2,8 +2,8 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { HAVE_CLIENTS, type Outcome } from "./programs";
-import { openWorld, type World } from "./world";
+import { HAVE_CLIENTS, type ClientResult } from "./programs";
+import { openClientHarness, type ClientHarness } from "./world";
 
 const FILES: Readonly<Record<string, string>> = {
   "Chart.yaml": "apiVersion: v2\nname: demo\nversion: 0.1.0\nappVersion: '1'\n",
@@ -42,9 +42,9 @@ spec:
 };
 
 describe.skipIf(!HAVE_CLIENTS).each(["1.30", "1.36"] as const)("Helm paired with kubectl %s", (release) => {
-  let world: World;
+  let world: ClientHarness;
   beforeAll(async () => {
-    world = await openWorld();
+    world = await openClientHarness();
     for (const [name, text] of Object.entries(FILES)) {
       const file = path.join(world.home.folder, "demo", name);
       mkdirSync(path.dirname(file), { recursive: true });
@@ -53,8 +53,8 @@ describe.skipIf(!HAVE_CLIENTS).each(["1.30", "1.36"] as const)("Helm paired with
   });
   afterAll(() => world.close());
 
-  const helm = async (line: string): Promise<Outcome> => {
-    const outcome = await world.time.flow(world.home.helm(line.split(" "), {}, release));
+  const helm = async (line: string): Promise<ClientResult> => {
+    const outcome = await world.time.runWhile(world.home.helm(line.split(" "), {}, release));
     expect(outcome.stderr).not.toContain("Error");
     expect(outcome.code).toBe(0);
     return outcome;

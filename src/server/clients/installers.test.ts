@@ -6,7 +6,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { HAVE_CLIENTS } from "./programs";
-import { openWorld, type World } from "./world";
+import { openClientHarness, type ClientHarness } from "./world";
 
 const hook = (name: string, when: string, args: string): string => `
 apiVersion: batch/v1
@@ -138,9 +138,9 @@ value: 1000
 };
 
 describe.skipIf(!HAVE_CLIENTS)("a chart that extends the cluster", () => {
-  let world: World;
+  let world: ClientHarness;
   beforeAll(async () => {
-    world = await openWorld();
+    world = await openClientHarness();
     for (const [name, text] of Object.entries(FILES)) {
       const file = path.join(world.home.folder, "guard", name);
       mkdirSync(path.dirname(file), { recursive: true });
@@ -150,7 +150,7 @@ describe.skipIf(!HAVE_CLIENTS)("a chart that extends the cluster", () => {
   afterAll(() => world.close());
 
   it("installs completely, and its Jobs provide the webhook's certificate", async () => {
-    const installed = await world.time.flow(world.home.helm(["install", "guard", "./guard", "--wait"]));
+    const installed = await world.time.runWhile(world.home.helm(["install", "guard", "./guard", "--wait"]));
     expect(installed.stderr).not.toContain("Error");
     expect(installed.stdout).toContain("STATUS: deployed");
     const read = async (...args: string[]): Promise<string> =>

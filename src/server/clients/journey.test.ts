@@ -3,8 +3,8 @@ import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { KUBERNETES_VERSION } from "../../sim/api/version";
-import { HAVE_CLIENTS, type Outcome, type RunOptions } from "./programs";
-import { openWorld, type World } from "./world";
+import { HAVE_CLIENTS, type ClientResult, type RunOptions } from "./programs";
+import { openClientHarness, type ClientHarness } from "./world";
 
 const SHOP = `
 apiVersion: apps/v1
@@ -36,20 +36,20 @@ spec: {minAvailable: 2, selector: {matchLabels: {app: shop}}}
 `;
 
 describe.skipIf(!HAVE_CLIENTS)("a session with real kubectl", () => {
-  let world: World;
+  let world: ClientHarness;
   beforeAll(async () => {
-    world = await openWorld({ workers: 3 });
+    world = await openClientHarness({ workers: 3 });
     writeFileSync(path.join(world.home.folder, "shop.yaml"), SHOP);
     writeFileSync(path.join(world.home.folder, "pdb.yaml"), BUDGET);
   });
   afterAll(() => world.close());
 
   /** Runs a command. Time advances only during its requests. */
-  const kubectl = (line: string, options?: RunOptions): Promise<Outcome> =>
+  const kubectl = (line: string, options?: RunOptions): Promise<ClientResult> =>
     world.home.kubectl(line.split(" "), options);
   /** Runs a command while time advances continuously, for clients that sleep between polls. */
-  const flowing = (line: string, options?: RunOptions): Promise<Outcome> =>
-    world.time.flow(kubectl(line, options));
+  const flowing = (line: string, options?: RunOptions): Promise<ClientResult> =>
+    world.time.runWhile(kubectl(line, options));
   const printed = async (line: string, options?: RunOptions): Promise<string> => {
     const outcome = await kubectl(line, options);
     expect(outcome).toMatchObject({ code: 0, stderr: "" });
@@ -119,7 +119,7 @@ describe.skipIf(!HAVE_CLIENTS)("a session with real kubectl", () => {
   });
 
   it("reports server-side apply conflicts, which can be forced", async () => {
-    const apply = (replicas: number, flags = ""): Promise<Outcome> =>
+    const apply = (replicas: number, flags = ""): Promise<ClientResult> =>
       kubectl(`apply --server-side --field-manager=gitops -f -${flags}`, {
         stdin: JSON.stringify({
           apiVersion: "apps/v1",
@@ -153,7 +153,7 @@ describe.skipIf(!HAVE_CLIENTS)("a session with real kubectl", () => {
   });
 
   it("reports node and pod metrics", async () => {
-    world.time.pass(60);
+    world.time.advance(60);
     expect(await printed("top nodes")).toMatch(/^NAME +CPU\(cores\) +CPU\(%\) +MEMORY\(bytes\) +MEMORY\(%\)/);
     expect(await printed("top pods")).toMatch(/\nshop-/);
   });

@@ -21,7 +21,7 @@ const [TEACHER, STUDENT] = [NATS_USERS.NATS_TEACHER, NATS_USERS.NATS_STUDENT].ma
 
 let folder: string;
 let nats: Awaited<ReturnType<typeof startNats>>;
-let room: RunningClass;
+let classServer: RunningClass;
 const open: { close(): void }[] = [];
 const sockets: WebSocket[] = [];
 /** Number of upcoming logins to send with a wrong password. */
@@ -49,7 +49,7 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
     folder = mkdtempSync(path.join(tmpdir(), "kubarium-nats-"));
     nats = await startNats(folder);
     const of = { server: nats.address, room: "test", teacher: TEACHER, student: STUDENT };
-    room = await serveClass({ dir: folder, host: "127.0.0.1", port: 0, nats: of });
+    classServer = await serveClass({ dir: folder, host: "127.0.0.1", port: 0, nats: of });
   });
   afterEach(() => {
     for (const one of open.splice(0)) one.close();
@@ -60,7 +60,7 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
       logsOf(STUDENT).onConnected((isConnected) => isConnected && resolve());
     });
     await connected;
-    await room.close();
+    await classServer.close();
     open.pop()?.close();
     vi.unstubAllGlobals();
     await nats.stop();
@@ -68,48 +68,48 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
   });
 
   const logsOf = (user: NatsUser, name = "test"): NatsLogs => {
-    const logs = new NatsLogs(room.url, { room: name, ...user });
+    const logs = new NatsLogs(classServer.url, { room: name, ...user });
     open.push(logs);
     return logs;
   };
   const BEGIN = { t: "begin" } as ClassEntry;
   const history = (kept: number): ClassEntry => ({ t: "history", kept, entries: [] });
   const stand = (speed: number): ClassEntry => ({ t: "stand", stand: { speed } }) as never;
-  const heardOf = <Entry>(log: Log<Entry>): string[] => {
-    const heard: string[] = [];
-    log.read(0, (entry) => heard.push(JSON.stringify(entry)));
-    return heard;
+  const receivedFrom = <Entry>(log: Log<Entry>): string[] => {
+    const received: string[] = [];
+    log.read(0, (entry) => received.push(JSON.stringify(entry)));
+    return received;
   };
 
   it("delivers entries in order, and a compacted log to late joiners", async () => {
-    const early = heardOf(logsOf(STUDENT).class);
+    const early = receivedFrom(logsOf(STUDENT).class);
     const stage = logsOf(TEACHER);
     let last = await stage.class.append(BEGIN);
     await expect.poll(() => early).toHaveLength(1);
     for (let i = 0; i < 20; i++) last = await stage.class.append(history(i), last);
     for (const speed of [1, 2, 3]) last = await stage.class.append(stand(speed), last);
     await expect.poll(() => early).toHaveLength(24);
-    const late = heardOf(logsOf(STUDENT).class);
+    const late = receivedFrom(logsOf(STUDENT).class);
     await expect.poll(() => late).toEqual([...early.slice(0, 21), early[23]]);
     await stage.class.append(BEGIN);
     await expect.poll(() => late).toHaveLength(23);
-    const later = heardOf(logsOf(STUDENT).class);
+    const later = receivedFrom(logsOf(STUDENT).class);
     await expect.poll(() => later).toEqual(['{"t":"begin"}']);
   });
 
   it("loses nothing for a lagging device when an entry is replaced", async () => {
     const stage = logsOf(TEACHER, "behind");
     let last = await stage.class.append(BEGIN);
-    const heard = heardOf(logsOf(STUDENT, "behind").class);
-    await expect.poll(() => heard).toHaveLength(1);
+    const received = receivedFrom(logsOf(STUDENT, "behind").class);
+    await expect.poll(() => received).toHaveLength(1);
     const socket = sockets.at(-1);
     socket?.pause();
     // More entries than the reader has requested.
     const entries = Array.from({ length: 250 }, (_, i) => history(i));
     for (const entry of [...entries, stand(1), stand(2)]) last = await stage.class.append(entry, last);
     socket?.resume();
-    await expect.poll(() => heard.at(-1)).toBe(JSON.stringify(stand(2)));
-    expect(heard).toEqual([BEGIN, ...entries, stand(2)].map((entry) => JSON.stringify(entry)));
+    await expect.poll(() => received.at(-1)).toBe(JSON.stringify(stand(2)));
+    expect(received).toEqual([BEGIN, ...entries, stand(2)].map((entry) => JSON.stringify(entry)));
   });
 
   it("has one teacher at a time", async () => {
@@ -127,21 +127,21 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
     const last = await first.class.append(BEGIN);
     const socket = sockets.at(-1);
     const second = logsOf(TEACHER, "busy");
-    const askWhileBusy = async (then: () => void): Promise<unknown> => {
+    const beginWhileBusy = async (then: () => void): Promise<unknown> => {
       socket?.pause();
       const asked = second.class.append(BEGIN).catch((error: unknown) => error);
       await sleep(2500);
       then();
       return asked;
     };
-    expect(await askWhileBusy(() => socket?.resume())).toBeInstanceOf(AppendRefusedError);
+    expect(await beginWhileBusy(() => socket?.resume())).toBeInstanceOf(AppendRefusedError);
     expect(await first.class.append(history(0), last)).toBe(last + 1);
     const began = performance.now();
     const leave = (): void => {
       socket?.terminate();
       first.close();
     };
-    expect(await askWhileBusy(leave)).toBe(last + 2);
+    expect(await beginWhileBusy(leave)).toBe(last + 2);
     // Takeover does not wait for the request to the departed teacher to time out.
     expect(performance.now() - began).toBeLessThan(LEADER_TIMEOUT_MS);
   });
@@ -149,15 +149,15 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
   it("delivers answers to the teacher, and denies students everything else", async () => {
     const stage = logsOf(TEACHER, "quiet");
     const last = await stage.class.append(BEGIN);
-    const heard = heardOf(stage.students);
+    const received = receivedFrom(stage.students);
     const student = logsOf(STUDENT, "quiet");
-    const others = heardOf(student.students);
+    const others = receivedFrom(student.students);
     // A forbidden append gets no response. If it were accepted, the teacher's next append would fail.
     void student.class.append(history(0), last).catch(() => undefined);
     const entry = { who: "device-a", alone: true };
     const repeat = async (): Promise<string[]> => {
       await student.students.append(entry);
-      return heard;
+      return received;
     };
     await expect.poll(repeat, { interval: 300 }).toContain(JSON.stringify(entry));
     expect(await stage.class.append(history(1), last)).toBe(last + 1);
@@ -165,28 +165,28 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
   });
 
   it("resumes after a NATS server restart", async () => {
-    const heard = heardOf(logsOf(STUDENT, "away").class);
+    const received = receivedFrom(logsOf(STUDENT, "away").class);
     const stage = logsOf(TEACHER, "away");
     let last = await stage.class.append(BEGIN);
-    await expect.poll(() => heard).toHaveLength(1);
+    await expect.poll(() => received).toHaveLength(1);
     await nats.stop();
     const waits = stage.class.append(history(0), last);
     nats = await startNats(folder, new URL(nats.address).port);
     last = await waits;
     await stage.class.append(history(1), last);
-    await expect.poll(() => heard).toHaveLength(3);
+    await expect.poll(() => received).toHaveLength(3);
   });
 
   it("reconnects after several rejected logins", async () => {
-    const told: boolean[] = [];
-    logsOf(STUDENT, "refused").onConnected((connected) => told.push(connected));
-    await expect.poll(() => told).toEqual([false, true]);
+    const states: boolean[] = [];
+    logsOf(STUDENT, "refused").onConnected((connected) => states.push(connected));
+    await expect.poll(() => states).toEqual([false, true]);
     // Use the minimum retry delay.
     const random = vi.spyOn(Math, "random").mockReturnValue(0);
     open.push({ close: () => random.mockRestore() });
     wrongLogins = 3;
     sockets.at(-1)?.terminate();
-    await expect.poll(() => told).toEqual([false, true, false, true]);
+    await expect.poll(() => states).toEqual([false, true, false, true]);
     expect(wrongLogins).toBe(0);
   });
 
@@ -195,7 +195,7 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
     expect(await natsProblem(nats.address, { user: "teacher", password: "x" })).toContain(
       "does not let the user teacher in",
     );
-    expect(await natsProblem(room.url.replace("http", "ws"), TEACHER)).toContain(
+    expect(await natsProblem(classServer.url.replace("http", "ws"), TEACHER)).toContain(
       "does not answer as a NATS server",
     );
     expect(existsSync(path.join(folder, "class-data"))).toBe(true);

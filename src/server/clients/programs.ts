@@ -5,7 +5,7 @@ import path from "node:path";
 import { CACHE, clientPath, RELEASES } from "../../../.ci/clients.mjs";
 
 /** A client's exit code and output. */
-export interface Outcome {
+export interface ClientResult {
   readonly code: number;
   readonly stdout: string;
   readonly stderr: string;
@@ -55,17 +55,21 @@ export class ClientHome {
     };
   }
 
-  kubectl(args: readonly string[], options: RunOptions = {}, release: Release = "1.36"): Promise<Outcome> {
+  kubectl(
+    args: readonly string[],
+    options: RunOptions = {},
+    release: Release = "1.36",
+  ): Promise<ClientResult> {
     return this.#run(clientPath(release, "kubectl"), args, options);
   }
 
   /** Runs a shell command with kubectl on the PATH. */
-  shell(line: string, options: RunOptions = {}): Promise<Outcome> {
+  shell(line: string, options: RunOptions = {}): Promise<ClientResult> {
     const path_ = `${path.dirname(clientPath("1.36", "kubectl"))}:${process.env["PATH"] ?? ""}`;
     return this.#run("/bin/sh", ["-c", line], { ...options, env: { ...options.env, PATH: path_ } });
   }
 
-  helm(args: readonly string[], options: RunOptions = {}, release: Release = "1.36"): Promise<Outcome> {
+  helm(args: readonly string[], options: RunOptions = {}, release: Release = "1.36"): Promise<ClientResult> {
     return this.#run(clientPath(release, "helm"), args, options);
   }
 
@@ -73,7 +77,7 @@ export class ClientHome {
     rmSync(this.folder, { recursive: true, force: true });
   }
 
-  #run(program: string, args: readonly string[], options: RunOptions): Promise<Outcome> {
+  #run(program: string, args: readonly string[], options: RunOptions): Promise<ClientResult> {
     return new Promise((resolve, reject) => {
       const child = spawn(program, args, { cwd: this.folder, env: { ...this.#env, ...options.env } });
       let stdout = "";

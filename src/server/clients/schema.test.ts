@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { HAVE_CLIENTS, type Outcome } from "./programs";
-import { openWorld, type World } from "./world";
+import { HAVE_CLIENTS, type ClientResult } from "./programs";
+import { openClientHarness, type ClientHarness } from "./world";
 
 const deployment = (name: string, container: string, spec = "replicas: 1"): string => `
 apiVersion: apps/v1
@@ -16,13 +16,13 @@ spec:
 `;
 
 describe.skipIf(!HAVE_CLIENTS)("schema discovery and validation", () => {
-  let world: World;
+  let world: ClientHarness;
   beforeAll(async () => {
-    world = await openWorld();
+    world = await openClientHarness();
   });
   afterAll(() => world.close());
 
-  const run = (line: string, stdin = "", release: "1.30" | "1.36" = "1.36"): Promise<Outcome> =>
+  const run = (line: string, stdin = "", release: "1.30" | "1.36" = "1.36"): Promise<ClientResult> =>
     world.home.kubectl(line.split(" "), { stdin }, release);
 
   it.each(["1.30", "1.36"] as const)("kubectl %s explains kinds and fields", async (release) => {

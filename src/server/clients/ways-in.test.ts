@@ -2,20 +2,20 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { HAVE_CLIENTS, type Outcome, type RunOptions } from "./programs";
-import { openWorld, type World } from "./world";
+import { HAVE_CLIENTS, type ClientResult, type RunOptions } from "./programs";
+import { openClientHarness, type ClientHarness } from "./world";
 
 describe.skipIf(!HAVE_CLIENTS)("pod access", () => {
-  let world: World;
-  const kubectl = (line: string, options?: RunOptions): Promise<Outcome> =>
+  let world: ClientHarness;
+  const kubectl = (line: string, options?: RunOptions): Promise<ClientResult> =>
     world.home.kubectl(line.split(" "), options);
 
   beforeAll(async () => {
-    world = await openWorld({ workload: "none" });
+    world = await openClientHarness({ workload: "none" });
     await kubectl("run hello --image=nginx:1.28 --port=80");
     await kubectl("expose pod hello --port=8000 --target-port=80");
     await kubectl("wait --for=condition=Ready pod/hello");
-    world.time.pass(3);
+    world.time.advance(3);
   });
   afterAll(() => world.close());
 
@@ -25,7 +25,7 @@ describe.skipIf(!HAVE_CLIENTS)("pod access", () => {
     port: RegExp,
     visit: (url: string) => Promise<T>,
     env: Record<string, string> = {},
-  ): Promise<{ readonly got: T; readonly outcome: Outcome }> {
+  ): Promise<{ readonly got: T; readonly outcome: ClientResult }> {
     let got: Promise<T> | undefined;
     const outcome = await kubectl(line, {
       env,

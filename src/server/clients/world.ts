@@ -2,14 +2,14 @@ import { Cluster } from "../../late/whole";
 import type { ClusterConfig } from "../../sim/cluster/commands";
 import { DEFAULT_CONFIG } from "../../sim/cluster/config";
 import { ClientTime } from "../client-time";
-import { Door } from "../door";
+import { ApiListener } from "../door";
 import { writeKubeconfig } from "../kubeconfig";
-import { OnDemand } from "./demand";
+import { OnDemandBackend } from "./demand";
 import { ClientHome } from "./programs";
 
 const TOKEN = "token-of-a-test";
 /** Matches the kubeconfig of the page's terminal, so both clients print the same names. */
-const AS_KUBEADM = {
+const KUBEADM_NAMES = {
   cluster: "kubernetes",
   user: "kubernetes-admin",
   context: "kubernetes-admin@kubernetes",
@@ -17,17 +17,17 @@ const AS_KUBEADM = {
 
 /** A client clock that remembers the original of every timestamp it shifts. */
 export class TestClock extends ClientTime {
-  readonly #told = new Map<string, string>();
+  readonly #originals = new Map<string, string>();
 
   override toClient(time: string, offset: number, uid?: string): string {
-    const told = super.toClient(time, offset, uid);
-    this.#told.set(withoutZeros(told), time);
-    return told;
+    const shifted = super.toClient(time, offset, uid);
+    this.#originals.set(withoutZeros(shifted), time);
+    return shifted;
   }
 
   /** Maps a printed timestamp back to cluster time. Other text is returned unchanged. */
   original(time: string): string {
-    return this.#told.get(withoutZeros(time)) ?? time;
+    return this.#originals.get(withoutZeros(time)) ?? time;
   }
 }
 
@@ -35,9 +35,9 @@ export class TestClock extends ClientTime {
 const withoutZeros = (time: string): string => time.replace(/\.0+Z$/, "Z");
 
 /** A booted cluster behind the real HTTP server, with on-demand time and a home directory for real clients. */
-export interface World {
+export interface ClientHarness {
   readonly cluster: Cluster;
-  readonly time: OnDemand;
+  readonly time: OnDemandBackend;
   /** Converts between client and cluster time. */
   readonly clock: TestClock;
   readonly home: ClientHome;
@@ -47,15 +47,15 @@ export interface World {
 }
 
 /** Boots a cluster, small by default. */
-export async function openWorld(config: Partial<ClusterConfig> = {}): Promise<World> {
+export async function openClientHarness(config: Partial<ClusterConfig> = {}): Promise<ClientHarness> {
   const cluster = new Cluster({ ...DEFAULT_CONFIG, masters: 1, workers: 2, traffic: 0, ...config });
   cluster.boot();
-  const time = new OnDemand(cluster);
+  const time = new OnDemandBackend(cluster);
   const clock = new TestClock();
-  const door = new Door(time, TOKEN, undefined, clock);
-  const port = await door.open(0);
-  const { certificate } = door;
-  const file = writeKubeconfig({ url: `http://127.0.0.1:${port}`, certificate }, TOKEN, AS_KUBEADM);
+  const server = new ApiListener(time, TOKEN, undefined, clock);
+  const port = await server.open(0);
+  const { certificate } = server;
+  const file = writeKubeconfig({ url: `http://127.0.0.1:${port}`, certificate }, TOKEN, KUBEADM_NAMES);
   const home = new ClientHome(file.path);
   return {
     cluster,
@@ -64,7 +64,7 @@ export async function openWorld(config: Partial<ClusterConfig> = {}): Promise<Wo
     home,
     kubeconfig: file.path,
     async close() {
-      await door.close();
+      await server.close();
       file.remove();
       home.remove();
     },

@@ -2,29 +2,29 @@ import process from "node:process";
 import { Duplex } from "node:stream";
 import { setImmediate as turn } from "node:timers/promises";
 import { expect, it, onTestFinished } from "vitest";
-import { serveHttp, type Ask } from "./forwarded-http";
+import { serveHttp, type SendForwardedRequest } from "./forwarded-http";
 
 /** A client whose bytes go straight to the server. */
-function client(ask: Ask) {
-  let heard = "";
+function client(sendRequest: SendForwardedRequest) {
+  let received = "";
   const connection = new Duplex({
     read() {},
     write(chunk, _encoding, done) {
-      heard += String(chunk);
+      received += String(chunk);
       done();
     },
   });
   connection.on("error", () => {});
-  serveHttp(connection, ask, () => connection.destroy());
-  return { connection, heard: () => heard };
+  serveHttp(connection, sendRequest, () => connection.destroy());
+  return { connection, heard: () => received };
 }
 
 /** Collects unhandled rejections, which would crash the server. */
-function unheard(): unknown[] {
+function unhandledRejections(): unknown[] {
   const errors: unknown[] = [];
-  const hear = (error: unknown): void => void errors.push(error);
-  process.on("unhandledRejection", hear);
-  onTestFinished(() => void process.off("unhandledRejection", hear));
+  const record = (error: unknown): void => void errors.push(error);
+  process.on("unhandledRejection", record);
+  onTestFinished(() => void process.off("unhandledRejection", record));
   return errors;
 }
 
@@ -33,7 +33,7 @@ async function settle(): Promise<void> {
 }
 
 it("survives a client that disconnects mid-request", async () => {
-  const errors = unheard();
+  const errors = unhandledRejections();
   const { connection } = client(() => () => {});
   connection.push("POST / HTTP/1.1\r\nhost: a\r\ncontent-length: 100\r\n\r\nhalf");
   await settle();
@@ -45,22 +45,22 @@ it("survives a client that disconnects mid-request", async () => {
 it.each([
   ["a header with a line break", { status: 302, headers: { location: "/a\r\nb: c" }, body: "" }],
   ["a status that is none", { status: 7, headers: {}, body: "" }],
-])("returns 502 for %s, which is invalid in HTTP", async (_what, answer) => {
-  const { connection, heard } = client((_request, asked) => {
-    asked.onAnswer(answer, false);
+])("returns 502 for %s, which is invalid in HTTP", async (_what, response) => {
+  const { connection, heard: received } = client((_request, sink) => {
+    sink.onAnswer(response, false);
     return () => {};
   });
   connection.push("GET / HTTP/1.1\r\nhost: a\r\n\r\n");
   await settle();
-  expect(heard()).toMatch(/^HTTP\/1\.1 502 /);
+  expect(received()).toMatch(/^HTTP\/1\.1 502 /);
 });
 
 it("forwards non-ASCII headers as UTF-8", async () => {
-  const { connection, heard } = client((_request, asked) => {
-    asked.onAnswer({ status: 301, headers: { location: "/é→" }, body: "" }, false);
+  const { connection, heard: received } = client((_request, sink) => {
+    sink.onAnswer({ status: 301, headers: { location: "/é→" }, body: "" }, false);
     return () => {};
   });
   connection.push("GET / HTTP/1.1\r\nhost: a\r\n\r\n");
   await settle();
-  expect(heard()).toContain("location: /é→\r\n");
+  expect(received()).toContain("location: /é→\r\n");
 });

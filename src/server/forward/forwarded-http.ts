@@ -7,14 +7,14 @@ import type { Duplex } from "node:stream";
 import { bytesOfText, textOfBytes } from "../../shared/bytes-text";
 import { jsonOrText } from "../../shared/read-json";
 import { queryOf } from "../../sim/api/requests/http";
-import { inBytes } from "../answer";
+import { toLatin1Headers } from "../answer";
 
-const MAX_BODY = 3 * 1024 * 1024;
+const MAX_BODY_BYTES = 3 * 1024 * 1024;
 /** Headers that belong to the client's connection or are recomputed. */
-const OWN_HEADERS = new Set(["connection", "keep-alive", "transfer-encoding", "content-length"]);
+const HOP_BY_HOP_HEADERS = new Set(["connection", "keep-alive", "transfer-encoding", "content-length"]);
 
 /** Receives a response, which may be streamed. */
-export interface Asked {
+export interface ForwardedResponseSink {
   readonly onAnswer: (value: unknown, more: boolean) => void;
   readonly onItem: (item: unknown) => void;
   readonly onEnd: () => void;
@@ -24,11 +24,11 @@ export interface Asked {
  * Sends a request to the forwarded port.
  * @returns a function that cancels it
  */
-export type Ask = (request: unknown, asked: Asked) => () => void;
+export type SendForwardedRequest = (request: unknown, sink: ForwardedResponseSink) => () => void;
 
 /** Serves HTTP on a connection. Calls `onOther` for any other protocol. */
-export function serveHttp(connection: Duplex, ask: Ask, onOther: () => void): void {
-  const server = createServer((request, response) => void answer(request, response, ask));
+export function serveHttp(connection: Duplex, sendRequest: SendForwardedRequest, onOther: () => void): void {
+  const server = createServer((request, response) => void handleRequest(request, response, sendRequest));
   // Like a real forwarded port, impose no timeouts.
   server.headersTimeout = 0;
   server.requestTimeout = 0;
@@ -38,7 +38,11 @@ export function serveHttp(connection: Duplex, ask: Ask, onOther: () => void): vo
   server.emit("connection", connection);
 }
 
-async function answer(request: IncomingMessage, response: ServerResponse, ask: Ask): Promise<void> {
+async function handleRequest(
+  request: IncomingMessage,
+  response: ServerResponse,
+  sendRequest: SendForwardedRequest,
+): Promise<void> {
   let body: string | undefined;
   try {
     body = await bodyOf(request);
@@ -50,14 +54,14 @@ async function answer(request: IncomingMessage, response: ServerResponse, ask: A
     response.writeHead(413, { connection: "close" }).end();
     return;
   }
-  const hangUp = ask(recordOf(request, body), {
+  const cancel = sendRequest(recordOf(request, body), {
     onAnswer(value, more) {
-      const { status = 200, headers = {}, body: said } = (value ?? {}) as Partial<Answered>;
-      const passed = Object.entries(headers).filter(([name]) => !OWN_HEADERS.has(name.toLowerCase()));
-      const bytes = bytesIn(said);
+      const { status = 200, headers = {}, body: payload } = (value ?? {}) as Partial<PodResponse>;
+      const passed = Object.entries(headers).filter(([name]) => !HOP_BY_HOP_HEADERS.has(name.toLowerCase()));
+      const bytes = bytesIn(payload);
       try {
         response.writeHead(status, {
-          ...inBytes(Object.fromEntries(passed)),
+          ...toLatin1Headers(Object.fromEntries(passed)),
           ...(more ? {} : { "content-length": bytes.length }),
         });
       } catch {
@@ -74,11 +78,11 @@ async function answer(request: IncomingMessage, response: ServerResponse, ask: A
     onEnd: () => void response.end(),
   });
   response.once("close", () => {
-    if (!response.writableFinished) hangUp();
+    if (!response.writableFinished) cancel();
   });
 }
 
-interface Answered {
+interface PodResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: unknown;
@@ -90,7 +94,7 @@ async function bodyOf(request: IncomingMessage): Promise<string | undefined> {
   let size = 0;
   for await (const chunk of request as AsyncIterable<Buffer>) {
     size += chunk.length;
-    if (size > MAX_BODY) return undefined;
+    if (size > MAX_BODY_BYTES) return undefined;
     chunks.push(chunk);
   }
   return textOfBytes(Buffer.concat(chunks));
@@ -98,21 +102,21 @@ async function bodyOf(request: IncomingMessage): Promise<string | undefined> {
 
 function recordOf({ method = "GET", url = "/", headers }: IncomingMessage, body: string): unknown {
   const mark = url.indexOf("?");
-  const given = Object.entries(headers).flatMap(([name, value]) =>
-    OWN_HEADERS.has(name) || value === undefined ? [] : [[name, String(value)] as const],
+  const forwarded = Object.entries(headers).flatMap(([name, value]) =>
+    HOP_BY_HOP_HEADERS.has(name) || value === undefined ? [] : [[name, String(value)] as const],
   );
   return {
     method,
     path: mark < 0 ? url : url.slice(0, mark),
     ...queryOf(mark < 0 ? "" : url.slice(mark + 1)),
-    headers: Object.fromEntries(given),
+    headers: Object.fromEntries(forwarded),
     ...(body === ""
       ? {}
       : { body: /\bjson\b/.test(headers["content-type"] ?? "") ? jsonOrText(body) : body }),
   };
 }
 
-function bytesIn(said: unknown): Uint8Array {
-  if (said === undefined) return new Uint8Array();
-  return bytesOfText(typeof said === "string" ? said : `${JSON.stringify(said)}\n`);
+function bytesIn(payload: unknown): Uint8Array {
+  if (payload === undefined) return new Uint8Array();
+  return bytesOfText(typeof payload === "string" ? payload : `${JSON.stringify(payload)}\n`);
 }

@@ -52,7 +52,7 @@ export class Spdy {
       const frame = all.subarray(0, HEADER + length);
       all = all.subarray(HEADER + length);
       this.#size = all.length;
-      this.#take(frame);
+      this.#handleFrame(frame);
     }
     if (all !== undefined) this.#pending = [all];
   }
@@ -70,7 +70,7 @@ export class Spdy {
     this.#control(TYPE.goAway, Buffer.alloc(8));
   }
 
-  #take(frame: Buffer): void {
+  #handleFrame(frame: Buffer): void {
     const flags = frame.readUInt8(4);
     const body = frame.subarray(HEADER);
     const isControl = (frame.readUInt8(0) & 0x80) !== 0;

@@ -5,7 +5,7 @@
 import { Duplex } from "node:stream";
 import { CHANNEL, type StreamInput, type StreamOutput } from "../../sim/api/requests/http";
 import type { ForwardInput, ForwardOutput } from "../../sim/api/objects/forwarding";
-import { serveHttp, type Asked } from "./forwarded-http";
+import { serveHttp, type ForwardedResponseSink } from "./forwarded-http";
 import { Spdy, type SpdyStream } from "./spdy";
 
 /** Per client. */
@@ -18,15 +18,15 @@ const ONLY_HTTP = "only HTTP can be forwarded to a simulated pod";
 
 export class Tunnel {
   readonly #spdy: Spdy;
-  readonly #say: (input: StreamInput) => void;
+  readonly #sendToPod: (input: StreamInput) => void;
   /** By the request id that the client assigns to each stream pair. */
-  readonly #connections = new Map<string, Forwarded>();
-  readonly #byStream = new Map<number, Forwarded>();
+  readonly #connections = new Map<string, ForwardedConnection>();
+  readonly #byStream = new Map<number, ForwardedConnection>();
   #count = 0;
 
   /** @param write sends bytes to the client */
-  constructor(write: (bytes: Buffer) => void, say: (input: StreamInput) => void) {
-    this.#say = say;
+  constructor(write: (bytes: Buffer) => void, sendToPod: (input: StreamInput) => void) {
+    this.#sendToPod = sendToPod;
     this.#spdy = new Spdy(write, {
       onOpen: (stream) => this.#open(stream),
       onData: (id, data) => this.#byStream.get(id)?.receive(id, data),
@@ -39,10 +39,11 @@ export class Tunnel {
     this.#spdy.receive(bytes);
   }
 
-  hear({ channel, data }: StreamOutput): void {
+  onPodOutput({ channel, data }: StreamOutput): void {
     if (channel !== CHANNEL.stdout) return;
-    const said = JSON.parse(data) as ForwardOutput;
-    for (const connection of this.#connections.values()) if (connection.id === said.id) connection.hear(said);
+    const message = JSON.parse(data) as ForwardOutput;
+    for (const connection of this.#connections.values())
+      if (connection.id === message.id) connection.onPodOutput(message);
   }
 
   /** Closes all connections, e.g. when the pod is lost. */
@@ -56,9 +57,9 @@ export class Tunnel {
     let connection = this.#connections.get(key);
     if (connection === undefined) {
       if (this.#connections.size >= MAX_CONNECTIONS) throw new Error("too many connections");
-      const say = (said: ForwardInput): void =>
-        this.#say({ channel: CHANNEL.stdin, data: JSON.stringify(said) });
-      connection = new Forwarded(this.#spdy, this.#count++, Number(headers.get("port")), say);
+      const sendToPod = (message: ForwardInput): void =>
+        this.#sendToPod({ channel: CHANNEL.stdin, data: JSON.stringify(message) });
+      connection = new ForwardedConnection(this.#spdy, this.#count++, Number(headers.get("port")), sendToPod);
       this.#connections.set(key, connection);
       const known = connection;
       connection.once("close", () => {
@@ -79,24 +80,24 @@ export class Tunnel {
 }
 
 /** A connection to a port of the pod, as a stream of bytes. */
-class Forwarded extends Duplex {
+class ForwardedConnection extends Duplex {
   readonly id: number;
   readonly #port: number;
   readonly #spdy: Spdy;
-  readonly #say: (said: ForwardInput) => void;
-  readonly #calls = new Map<number, Asked>();
+  readonly #sendToPod: (message: ForwardInput) => void;
+  readonly #calls = new Map<number, ForwardedResponseSink>();
   dataStream: number | undefined;
   #errorStream: number | undefined;
   #first: number | undefined;
-  #calledSoFar = 0;
-  #over = false;
+  #nextCallId = 0;
+  #ended = false;
 
-  constructor(spdy: Spdy, id: number, port: number, say: (said: ForwardInput) => void) {
+  constructor(spdy: Spdy, id: number, port: number, sendToPod: (message: ForwardInput) => void) {
     super();
     this.#spdy = spdy;
     this.id = id;
     this.#port = port;
-    this.#say = say;
+    this.#sendToPod = sendToPod;
     this.on("error", () => {});
   }
 
@@ -108,7 +109,7 @@ class Forwarded extends Duplex {
     if (isForErrors) this.#errorStream = stream;
     else {
       this.dataStream = stream;
-      this.#say({ t: "connect", id: this.id, port: this.#port });
+      this.#sendToPod({ t: "connect", id: this.id, port: this.#port });
     }
   }
 
@@ -118,35 +119,35 @@ class Forwarded extends Duplex {
     this.push(data);
   }
 
-  hear(said: ForwardOutput): void {
-    switch (said.t) {
+  onPodOutput(message: ForwardOutput): void {
+    switch (message.t) {
       case "connected":
         serveHttp(
           this,
-          (request, asked) => this.#ask(request, asked),
+          (request, sink) => this.#sendRequest(request, sink),
           () => this.#refuse(),
         );
         break;
       case "failed":
-        this.#fail(said.error);
+        this.#fail(message.error);
         break;
       case "answer":
-        this.#calls.get(said.call)?.onAnswer(said.value, said.more);
-        if (!said.more) this.#calls.delete(said.call);
+        this.#calls.get(message.call)?.onAnswer(message.value, message.more);
+        if (!message.more) this.#calls.delete(message.call);
         break;
       case "item":
-        this.#calls.get(said.call)?.onItem(said.item);
+        this.#calls.get(message.call)?.onItem(message.item);
         break;
       case "end":
-        this.#calls.get(said.call)?.onEnd();
-        this.#calls.delete(said.call);
+        this.#calls.get(message.call)?.onEnd();
+        this.#calls.delete(message.call);
     }
   }
 
   override _read(): void {}
 
   override _write(chunk: Buffer, _encoding: string, done: () => void): void {
-    if (this.dataStream !== undefined && !this.#over) this.#spdy.send(this.dataStream, chunk);
+    if (this.dataStream !== undefined && !this.#ended) this.#spdy.send(this.dataStream, chunk);
     done();
   }
 
@@ -157,16 +158,16 @@ class Forwarded extends Duplex {
 
   override _destroy(_error: Error | null, done: () => void): void {
     this.#close("");
-    this.#say({ t: "close", id: this.id });
+    this.#sendToPod({ t: "close", id: this.id });
     done();
   }
 
-  #ask(request: unknown, asked: Asked): () => void {
-    const call = this.#calledSoFar++;
-    this.#calls.set(call, asked);
-    this.#say({ t: "ask", id: this.id, call, request });
+  #sendRequest(request: unknown, sink: ForwardedResponseSink): () => void {
+    const call = this.#nextCallId++;
+    this.#calls.set(call, sink);
+    this.#sendToPod({ t: "ask", id: this.id, call, request });
     return () => {
-      if (this.#calls.delete(call)) this.#say({ t: "cancel", id: this.id, call });
+      if (this.#calls.delete(call)) this.#sendToPod({ t: "cancel", id: this.id, call });
     };
   }
 
@@ -183,8 +184,8 @@ class Forwarded extends Duplex {
 
   /** Ends both streams. A message on the error stream makes the client give up. */
   #close(why: string): void {
-    if (this.#over) return;
-    this.#over = true;
+    if (this.#ended) return;
+    this.#ended = true;
     const none = Buffer.alloc(0);
     if (this.#errorStream !== undefined) this.#spdy.send(this.#errorStream, Buffer.from(why), true);
     if (this.dataStream !== undefined) this.#spdy.send(this.dataStream, none, true);

@@ -47,17 +47,17 @@ const LINE_OF_MESSAGE = /^(\w+):(.*)$/;
 const FIELD = /^(?:(\d+)=)?(\*|\w+)(?: (\{?)([\w.]+)\}?(\[\])?)?([~=]?)$/;
 
 let lines: ReadonlyMap<string, string> | undefined;
-const read = new Map<string, Message>();
+const cache = new Map<string, Message>();
 
 /** Looks up a message by full name, such as `apps.v1.Deployment`. */
 export function messageOf(name: string): Message | undefined {
-  const known = read.get(name);
+  const known = cache.get(name);
   if (known !== undefined) return known;
   lines ??= new Map([CORE_MESSAGES, MESSAGES, RESOURCE_MESSAGES].flatMap((table) => [...linesOf(table)]));
   const line = lines.get(name);
   if (line === undefined) return undefined;
   const message = readMessage(name.slice(0, name.lastIndexOf(".")), line);
-  read.set(name, message);
+  cache.set(name, message);
   return message;
 }
 

@@ -3,7 +3,7 @@ import { at, textIn } from "../../shared/record";
 import type { HttpRequestSpec } from "../../sim/cluster/commands";
 import type { Answer } from "../../sim/cluster/workstation";
 import { FakePod, timestamp } from "./fake-pod";
-import { follow } from "./follow";
+import { retryWatch } from "./follow";
 import type { Target } from "./target";
 
 const LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases";
@@ -51,7 +51,7 @@ export class FakeKubelets {
   readonly #pods = new Map<string, FakePod>();
   #addresses = 0;
   #timer: NodeJS.Timeout | undefined;
-  #unfollow: (() => void) | undefined;
+  #stopWatch: (() => void) | undefined;
 
   constructor(target: Target, workers: number) {
     this.#target = target;
@@ -62,13 +62,13 @@ export class FakeKubelets {
 
   async start(): Promise<void> {
     await Promise.all([...this.#renewals.keys()].map((name) => this.#register(name)));
-    this.#unfollow = follow(this.#target, "/api/v1/pods", (type, pod) => this.#note(type, pod));
+    this.#stopWatch = retryWatch(this.#target, "/api/v1/pods", (type, pod) => this.#onPodEvent(type, pod));
     this.#timer = setInterval(() => this.#tick(), 100);
   }
 
   stop(): void {
     clearInterval(this.#timer);
-    this.#unfollow?.();
+    this.#stopWatch?.();
   }
 
   power(node: string, on: boolean): void {
@@ -90,7 +90,7 @@ export class FakeKubelets {
     await this.#send("POST", LEASES, { metadata: { name, ownerReferences }, spec });
   }
 
-  #note(type: string, object: unknown): void {
+  #onPodEvent(type: string, object: unknown): void {
     const uid = textIn(at(object, "metadata"), "uid");
     if (type === "DELETED") this.#pods.delete(uid);
     else if (at(object, "spec.nodeName") !== undefined) {
@@ -123,11 +123,11 @@ export class FakeKubelets {
     const stage = pod.stage(now);
     const report = JSON.stringify(stage);
     if (pod.reported !== report) {
-      const answer = await this.#send("PATCH", `${path}/status`, {
+      const response = await this.#send("PATCH", `${path}/status`, {
         metadata: { uid },
         status: pod.status(stage),
       });
-      if (answer.status === 200) pod.reported = report;
+      if (response.status === 200) pod.reported = report;
     } else if (pod.end !== undefined && Number(at(metadata, "deletionGracePeriodSeconds")) > 0) {
       await this.#send("DELETE", path, { gracePeriodSeconds: 0, preconditions: { uid } });
     }

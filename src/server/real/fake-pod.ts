@@ -24,7 +24,7 @@ export class FakePod {
   readonly #ip: string;
   readonly #startedAt = timestamp();
   #began: number | undefined;
-  #toldToEnd: number | undefined;
+  #terminatingSince: number | undefined;
   #restarts = 0;
 
   constructor(ip: string) {
@@ -48,7 +48,7 @@ export class FakePod {
     const waits = age < 0 || textIn(container, "image").includes("does-not-exist");
     const grace = at(this.object, "metadata.deletionGracePeriodSeconds");
     if (typeof grace === "number") {
-      const since = now - (this.#toldToEnd ??= now);
+      const since = now - (this.#terminatingSince ??= now);
       if (waits || since > grace) return this.#exit(137);
       // As the first process of a container, sleep ignores SIGTERM.
       if (sleeps === undefined && since > STOP) return this.#exit(0);

@@ -6,7 +6,7 @@ import { RealTarget } from "./real-target";
 import { recordRequests } from "./requests/record";
 import { writeRecord } from "./stories/record";
 import { STORY_NAMES } from "./stories/suites";
-import { makeTakes, readTakes } from "./stories/takes";
+import { recordRealRuns, readRealRuns } from "./stories/takes";
 
 const ALL = [...STORY_NAMES, "requests"];
 const USAGE = `usage: npm run real -- [--programs FOLDER] [--clusters N] [--from-takes] [NAME…]
@@ -31,8 +31,9 @@ runMain(async () => {
   if (!names.every((name) => ALL.includes(name)) || !/^[1-9]\d?$/.test(values.clusters))
     throw new Error(USAGE);
   const stories = names.filter((name) => name !== "requests");
-  if (!values["from-takes"]) await makeTakes(findBinaries(values.programs), stories, Number(values.clusters));
-  for (const name of stories) writeRecord(name, readTakes(name));
+  if (!values["from-takes"])
+    await recordRealRuns(findBinaries(values.programs), stories, Number(values.clusters));
+  for (const name of stories) writeRecord(name, readRealRuns(name));
   if (values["from-takes"] || !names.includes("requests")) return;
   const target = await RealTarget.start(findBinaries(values.programs), { workers: 3 });
   await recordRequests(target);

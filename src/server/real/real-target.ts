@@ -8,15 +8,15 @@ import { text } from "node:stream/consumers";
 import { setTimeout } from "node:timers/promises";
 import type { HttpRequestSpec } from "../../sim/cluster/commands";
 import type { Answer } from "../../sim/cluster/workstation";
-import type { Outcome } from "../clients/programs";
+import type { ClientResult } from "../clients/programs";
 import { findKubectl } from "./binaries";
 import { ControlPlane, LOOPBACK } from "./control-plane";
 import { FakeKubelets } from "./fake-kubelets";
 import { headersOf, type FrozenProcess, type Layout, type Manager, type Target } from "./target";
 
-const BOOT_LIMIT = 180;
+const BOOT_TIMEOUT_SECONDS = 180;
 
-function parsed(body: string): unknown {
+function parseJsonOrText(body: string): unknown {
   try {
     return JSON.parse(body);
   } catch {
@@ -60,10 +60,13 @@ export class RealTarget implements Target {
       const failed = (error: unknown): void =>
         resolve({ status: 0, headers: {}, body: undefined, error: String(error) });
       const request = this.#send(spec).on("error", failed);
-      request.on("response", (answer) => {
-        const headers = Object.fromEntries(Object.entries(answer.headers).map(([k, v]) => [k, String(v)]));
-        const status = answer.statusCode ?? 0;
-        text(answer).then((body) => resolve({ status, headers, body: parsed(body), error: "" }), failed);
+      request.on("response", (response) => {
+        const headers = Object.fromEntries(Object.entries(response.headers).map(([k, v]) => [k, String(v)]));
+        const status = response.statusCode ?? 0;
+        text(response).then(
+          (body) => resolve({ status, headers, body: parseJsonOrText(body), error: "" }),
+          failed,
+        );
       });
     });
   }
@@ -72,17 +75,17 @@ export class RealTarget implements Target {
     const request = this.#send({ method: "GET", path: query });
     // "close" also follows an error.
     request.on("error", () => {}).on("close", onEnd);
-    request.on("response", (answer) => {
-      if (answer.statusCode !== 200) answer.resume();
+    request.on("response", (response) => {
+      if (response.statusCode !== 200) response.resume();
       else
-        createInterface(answer)
+        createInterface(response)
           .on("error", () => {})
-          .on("line", (line) => onEvent(parsed(line)));
+          .on("line", (line) => onEvent(parseJsonOrText(line)));
     });
     return () => void request.off("close", onEnd).destroy();
   }
 
-  kubectl(line: string, stdin?: string): Promise<Outcome> {
+  kubectl(line: string, stdin?: string): Promise<ClientResult> {
     return this.#run(findKubectl(), line, stdin);
   }
 
@@ -114,7 +117,7 @@ export class RealTarget implements Target {
   }
 
   async #untilServed(what: string): Promise<void> {
-    const end = this.now() + BOOT_LIMIT;
+    const end = this.now() + BOOT_TIMEOUT_SECONDS;
     while ((await this.request({ method: "GET", path: what })).status !== 200) {
       if (this.#plane.failure !== undefined || this.now() > end)
         throw new Error(this.#plane.failure ?? `The real API server does not serve ${what}.`);
@@ -134,7 +137,7 @@ export class RealTarget implements Target {
     return https.request({ ...to, method: spec.method, path: spec.path, headers }).end(body);
   }
 
-  #run(program: string, line: string, stdin = ""): Promise<Outcome> {
+  #run(program: string, line: string, stdin = ""): Promise<ClientResult> {
     const cwd = this.#plane.folder;
     const env = { HOME: cwd, KUBECONFIG: path.join(cwd, "admin.conf"), GOMAXPROCS: "1", GOGC: "off" };
     const args = ["-c", `exec "$0" ${line}`, program];

@@ -5,13 +5,14 @@ import type { Command, HttpRequestSpec } from "../../sim/cluster/commands";
 import { ADDRESSES } from "../../sim/cluster/topology";
 import { Workstation, type Answer } from "../../sim/cluster/workstation";
 import { SECOND } from "../../sim/kernel/time";
-import type { Outcome } from "../clients/programs";
+import type { ClientResult } from "../clients/programs";
 import { headersOf, type FrozenProcess, type Layout, type Manager, type Target } from "./target";
 
-const LIMIT = 600 * SECOND;
+const MAX_WAIT = 600 * SECOND;
 
 /** Copies a value as if it had been sent over the wire. */
-const copied = (value: unknown): unknown => (value === undefined ? value : JSON.parse(JSON.stringify(value)));
+const jsonRoundTrip = (value: unknown): unknown =>
+  value === undefined ? value : JSON.parse(JSON.stringify(value));
 
 /**
  * A `Target` backed by the simulation. Virtual time advances only while all callers wait, so runs are deterministic.
@@ -22,8 +23,8 @@ export class SimulatedTarget implements Target {
   /** The `reject` callbacks of pending calls, invoked if the simulation throws. */
   readonly #waiting = new Set<(error: unknown) => void>();
   #timers: { readonly at: number; readonly done: () => void }[] = [];
-  #isDue = false;
-  #lines = 0;
+  #isScheduled = false;
+  #commandCount = 0;
 
   constructor({ workers, etcdQuota }: Layout = { workers: 3 }, seed = 1) {
     this.cluster = new Cluster({ seed, masters: 3, workers, cloud: true, workload: "none", traffic: 0 });
@@ -36,17 +37,19 @@ export class SimulatedTarget implements Target {
   }
 
   request(spec: HttpRequestSpec): Promise<Answer> {
-    const sent = { ...spec, headers: headersOf(spec), body: copied(spec.body) };
+    const sent = { ...spec, headers: headersOf(spec), body: jsonRoundTrip(spec.body) };
     return this.#until((done) =>
       this.cluster.kernel.external(() =>
-        this.#client.submit(sent, (answer) => done({ ...answer, body: copied(serialized(answer.body)) })),
+        this.#client.submit(sent, (response) =>
+          done({ ...response, body: jsonRoundTrip(serialized(response.body)) }),
+        ),
       ),
     );
   }
 
   watch(path: string, onItem: (event: unknown) => void, onEnd: () => void): () => void {
     const { kernel } = this.cluster;
-    const onResponse = (_answer: Answer, more: boolean): void => (more ? undefined : onEnd());
+    const onResponse = (_response: Answer, more: boolean): void => (more ? undefined : onEnd());
     let call: { cancel(): void } | undefined;
     kernel.external(
       () => (call = this.#client.stream({ method: "GET", path }, { onResponse, onItem, onEnd })),
@@ -54,12 +57,12 @@ export class SimulatedTarget implements Target {
     return () => kernel.external(() => call?.cancel());
   }
 
-  kubectl(line: string, stdin?: string): Promise<Outcome> {
-    return this.#type(`kubectl ${line}${stdin === undefined ? "" : ` <<'END'\n${stdin}\nEND`}`);
+  kubectl(line: string, stdin?: string): Promise<ClientResult> {
+    return this.#runShell(`kubectl ${line}${stdin === undefined ? "" : ` <<'END'\n${stdin}\nEND`}`);
   }
 
   async etcdctl(line: string): Promise<string> {
-    return (await this.#type(`source etcd.env; etcdctl ${line}`)).stdout;
+    return (await this.#runShell(`source etcd.env; etcdctl ${line}`)).stdout;
   }
 
   wait(seconds: number): Promise<void> {
@@ -105,8 +108,8 @@ export class SimulatedTarget implements Target {
     if (!applied.ok) throw new Error(applied.error);
   }
 
-  #type(line: string): Promise<Outcome> {
-    const id = `record-${++this.#lines}`;
+  #runShell(line: string): Promise<ClientResult> {
+    const id = `record-${++this.#commandCount}`;
     const printed = { out: "", err: "" };
     return this.#until((done) => {
       this.cluster.machines.terminals.listen(id, {
@@ -130,8 +133,8 @@ export class SimulatedTarget implements Target {
   }
 
   #schedule(): void {
-    if (this.#isDue || this.#waiting.size === 0) return;
-    this.#isDue = true;
+    if (this.#isScheduled || this.#waiting.size === 0) return;
+    this.#isScheduled = true;
     setImmediate(() => {
       try {
         this.#advance();
@@ -139,7 +142,7 @@ export class SimulatedTarget implements Target {
         for (const reject of this.#waiting) reject(error);
         this.#waiting.clear();
       }
-      this.#isDue = false;
+      this.#isScheduled = false;
       this.#schedule();
     });
   }
@@ -150,7 +153,7 @@ export class SimulatedTarget implements Target {
     const { size } = this.#waiting;
     const { length } = this.#timers;
     if (size === 0) return;
-    const end = Math.min(kernel.now + LIMIT, ...this.#timers.map(({ at }) => at));
+    const end = Math.min(kernel.now + MAX_WAIT, ...this.#timers.map(({ at }) => at));
     while ((kernel.nextTime() ?? end) < end) {
       kernel.step();
       if (this.#waiting.size !== size || this.#timers.length !== length) return;

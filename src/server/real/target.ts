@@ -1,6 +1,6 @@
 import type { HttpRequestSpec } from "../../sim/cluster/commands";
 import type { Answer } from "../../sim/cluster/workstation";
-import type { Outcome } from "../clients/programs";
+import type { ClientResult } from "../clients/programs";
 
 /** The size of a cluster. Nodes master-1 to master-3 always exist. */
 export interface Layout {
@@ -32,7 +32,7 @@ export interface Target {
    */
   watch(path: string, onEvent: (event: unknown) => void, onEnd: () => void): () => void;
   /** Runs `kubectl LINE` in a shell. */
-  kubectl(line: string, stdin?: string): Promise<Outcome>;
+  kubectl(line: string, stdin?: string): Promise<ClientResult>;
   /** Runs `etcdctl LINE` against all members, and returns its output. */
   etcdctl(line: string): Promise<string>;
   wait(seconds: number): Promise<void>;

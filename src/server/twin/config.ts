@@ -6,8 +6,8 @@ import { fromFiles } from "./sources";
  * Returns the configuration of a cluster that starts from a dump.
  * @throws a user-facing error if the dump contains no cluster
  */
-export async function configOfTwin(place: string, { seed }: ClusterConfig): Promise<ClusterConfig> {
-  const session = readSession(JSON.stringify(await fromFiles([place])));
+export async function configOfTwin(dumpPath: string, { seed }: ClusterConfig): Promise<ClusterConfig> {
+  const session = readSession(JSON.stringify(await fromFiles([dumpPath])));
   if (!session.ok) throw new Error(session.error);
   return { ...session.value.config, seed };
 }

@@ -5,12 +5,12 @@ import { compareText } from "../../shared/compare";
 import type { DumpFile } from "../../twin/reading/read-dump";
 
 /** @throws if a path does not exist */
-export function filesAt(places: readonly string[]): readonly DumpFile[] {
-  return places.flatMap((place) => {
-    if (!statSync(place).isDirectory())
-      return [{ path: path.basename(place), bytes: () => readFileSync(place) }];
-    return filesIn(place).map((file) => ({
-      path: path.relative(place, file),
+export function filesAt(paths: readonly string[]): readonly DumpFile[] {
+  return paths.flatMap((entryPath) => {
+    if (!statSync(entryPath).isDirectory())
+      return [{ path: path.basename(entryPath), bytes: () => readFileSync(entryPath) }];
+    return filesIn(entryPath).map((file) => ({
+      path: path.relative(entryPath, file),
       bytes: () => readFileSync(file),
     }));
   });
@@ -27,9 +27,9 @@ function filesIn(folder: string): readonly string[] {
   return entries
     .toSorted((a, b) => compareText(a.name, b.name))
     .flatMap((entry) => {
-      const place = path.join(folder, entry.name);
-      if (entry.isDirectory()) return filesIn(place);
-      return entry.isFile() || leadsToFile(place) ? [place] : [];
+      const entryPath = path.join(folder, entry.name);
+      if (entry.isDirectory()) return filesIn(entryPath);
+      return entry.isFile() || leadsToFile(entryPath) ? [entryPath] : [];
     });
 }
 

@@ -32,17 +32,17 @@ const FLAGS = {
 type ShowPage = (args: readonly string[], twin: string) => Promise<void>;
 
 export async function twinProgram(args: readonly string[], command: string, show: ShowPage): Promise<void> {
-  const asked = parseTwinOptions(args);
-  if (!asked.ok) {
-    console.error(`${asked.error}\n\n${usage(command)}`);
+  const options = parseTwinOptions(args);
+  if (!options.ok) {
+    console.error(`${options.error}\n\n${usage(command)}`);
     process.exitCode = 2;
     return;
   }
-  if (asked.value === "help") {
+  if (options.value === "help") {
     console.log(usage(command));
     return;
   }
-  const { context, files, isRenamed, flags } = asked.value;
+  const { context, files, isRenamed, flags } = options.value;
   let twin: Twin;
   try {
     twin = await (context === undefined ? fromFiles(files) : fromContext(context));

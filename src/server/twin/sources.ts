@@ -11,8 +11,12 @@ import { filesAt } from "./files";
 import { listCluster } from "./kubectl";
 
 /** @throws a user-facing error if the files contain no cluster */
-export async function fromFiles(places: readonly string[]): Promise<Twin> {
-  return read(filesAt(places), nameOfTwin(places.map((place) => path.basename(path.resolve(place)))), []);
+export async function fromFiles(paths: readonly string[]): Promise<Twin> {
+  return read(
+    filesAt(paths),
+    nameOfTwin(paths.map((entryPath) => path.basename(path.resolve(entryPath)))),
+    [],
+  );
 }
 
 export async function fromContext(context: string): Promise<Twin> {

@@ -71,7 +71,7 @@ it("builds a headless cluster's configuration from a dump", async () => {
 
 describe.skipIf(process.platform === "win32")("listCluster", () => {
   /** Writes a script that stands in for kubectl. These tests never call a real one. */
-  const player = (script: string): string => {
+  const fakeKubectl = (script: string): string => {
     const file = inDir("kubectl");
     writeFileSync(file, `#!${process.execPath}\n${script}`);
     chmodSync(file, 0o755);
@@ -81,7 +81,7 @@ describe.skipIf(process.platform === "win32")("listCluster", () => {
   const quiet = (): void => undefined;
 
   it("passes the context to kubectl, and reports forbidden kinds", async () => {
-    const program = player(`console.log(JSON.stringify(process.argv.slice(2)));
+    const program = fakeKubectl(`console.log(JSON.stringify(process.argv.slice(2)));
       console.error('Error from server (Forbidden): nodes is forbidden: User "a" cannot list');
       process.exitCode = 1;`);
     const listed = await listCluster("prod", program, quiet);
@@ -100,8 +100,8 @@ describe.skipIf(process.platform === "win32")("listCluster", () => {
     [`unexpected EOF\n${FORBIDDEN}`, "process.exitCode = 1", "unexpected EOF"],
     ["", "process.exitCode = 3", "ended with 3"],
     [FORBIDDEN, "process.kill(process.pid)", "ended with SIGTERM"],
-  ])("rejects a partial listing: %j, %s", async (said, end, why) => {
-    const program = player(`console.log("{}"); console.error(${JSON.stringify(said)}); ${end}`);
+  ])("rejects a partial listing: %j, %s", async (stderr, end, why) => {
+    const program = fakeKubectl(`console.log("{}"); console.error(${JSON.stringify(stderr)}); ${end}`);
     expect(await listCluster("x", program, quiet)).toEqual({
       ok: false,
       error: expect.stringContaining(why),
@@ -109,14 +109,14 @@ describe.skipIf(process.platform === "win32")("listCluster", () => {
   });
 
   it("shows a sign-in prompt while kubectl waits", async () => {
-    const answer = inDir("signed-in");
-    const program = player(`process.stderr.write("Enter the code ABCD: ");
-      const wait = (left) => require("node:fs").existsSync(${JSON.stringify(answer)})
+    const signInFile = inDir("signed-in");
+    const program = fakeKubectl(`process.stderr.write("Enter the code ABCD: ");
+      const wait = (left) => require("node:fs").existsSync(${JSON.stringify(signInFile)})
         ? console.log("{}") : left > 0 && setTimeout(wait, 10, left - 1);
       wait(3000);`);
     let shown = "";
     const listed = await listCluster("x", program, (chunk) =>
-      writeFileSync(answer, (shown += String(chunk))),
+      writeFileSync(signInFile, (shown += String(chunk))),
     );
     expect([shown, listed.ok]).toEqual(["Enter the code ABCD: ", true]);
   });
@@ -124,7 +124,7 @@ describe.skipIf(process.platform === "win32")("listCluster", () => {
   it("reports kubectl's error, or the dump command if kubectl is missing", async () => {
     const wrong = await listCluster(
       "x",
-      player("console.error('error: context \"x\" does not exist')"),
+      fakeKubectl("console.error('error: context \"x\" does not exist')"),
       quiet,
     );
     expect(wrong).toEqual({ ok: false, error: expect.stringContaining('error: context "x" does not exist') });

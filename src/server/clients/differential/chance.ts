@@ -21,13 +21,13 @@ const RULES: readonly (readonly [RegExp, string])[] = [
   [/ {2,}/g, "  "],
 ];
 
-export function withoutChance(text: string): string {
+export function maskVolatile(text: string): string {
   return RULES.reduce((rest, [pattern, by]) => rest.replace(pattern, by), text);
 }
 
 /** Also normalizes progress and concurrent output, whose order is nondeterministic. */
-export function outcomeOf(line: string, text: string): string {
-  const plain = withoutChance(text);
+export function normalizeOutput(line: string, text: string): string {
+  const plain = maskVolatile(text);
   const lines = plain.split("\n").filter((l) => l !== "");
   if (line.startsWith("kubectl rollout status")) return lines.at(-1) ?? "";
   if (line.startsWith("kubectl drain")) return lines.sort(compareText).join("\n");

@@ -1,5 +1,5 @@
 /** Normalizes expected differences between the outputs of two clients. */
-import type { Outcome } from "../programs";
+import type { ClientResult } from "../programs";
 import type { TestClock } from "../world";
 
 /** Times in every notation that is printed: RFC 1123, Go's own, RFC 3339. */
@@ -41,14 +41,17 @@ export function inClusterTime(text: string, clock: Pick<TestClock, "original">):
 }
 
 /** Masks client-specific details, such as the server address. */
-export function plain({ code, stdout, stderr }: Outcome, clock: TestClock | undefined): Outcome {
+export function normalizeResult(
+  { code, stdout, stderr }: ClientResult,
+  clock: TestClock | undefined,
+): ClientResult {
   const text = (raw: string): string => {
     const placed = raw
       .replace(SERVER, "SERVER")
       .replace(DIFF_FOLDER, "/tmp/$1/")
       .replace(DIFF_TIME, "$1")
       .replace(CERTIFICATE, (found) => `certificate of ${found.length} characters`);
-    return clock === undefined ? inClusterTime(placed, SAME) : inClusterTime(placed, clock);
+    return clock === undefined ? inClusterTime(placed, IDENTITY_CLOCK) : inClusterTime(placed, clock);
   };
   return { code, stdout: text(stdout), stderr: text(stderr) };
 }
@@ -57,13 +60,13 @@ export function plain({ code, stdout, stderr }: Outcome, clock: TestClock | unde
 const CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 
 /** For a client that already uses cluster time. */
-const SAME: Pick<TestClock, "original"> = { original: (time) => time };
+const IDENTITY_CLOCK: Pick<TestClock, "original"> = { original: (time) => time };
 
 /**
  * Separates ages from the text and collapses column widths. Ages in `describe` and `events` can tick between
  * response and output, so they are compared with a tolerance of a second or two.
  */
-export function withoutTicks(text: string): { readonly words: string; readonly ages: readonly number[] } {
+export function extractAges(text: string): { readonly words: string; readonly ages: readonly number[] } {
   const ages: number[] = [];
   const words = text
     .replace(AGE, (age) => {

@@ -1,5 +1,5 @@
 /** Commands whose output differs by design, or because real kubectl is nondeterministic, with the reason. */
-export const DIFFERENT: ReadonlyMap<string, string> = new Map([
+export const KNOWN_DIFFERENT_COMMANDS: ReadonlyMap<string, string> = new Map([
   ["kubectl", "help is in our words"],
   ["kubectl auth", "help is in our words"],
   ["kubectl top", "help is in our words"],

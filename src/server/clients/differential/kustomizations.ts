@@ -42,7 +42,7 @@ spec:
   ports:
   - port: 80
 `;
-const RIGHTS = `apiVersion: v1
+const RBAC = `apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: robot
@@ -182,7 +182,7 @@ export const BASE: Files = {
   "base/kustomization.yaml": `resources:\n- web.yaml\n- service.yaml\n- rights.yaml\n- others.yaml\n${GENERATED}`,
   "base/web.yaml": deployment("web"),
   "base/service.yaml": SERVICE,
-  "base/rights.yaml": RIGHTS,
+  "base/rights.yaml": RBAC,
   "base/others.yaml": OTHERS,
   "base/more.env": "# said\nSIZE=large\nEMPTY=\n",
   "base/key.txt": "top <secret> & more\n",

@@ -3,12 +3,12 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { HAVE_CLIENTS } from "../programs";
-import { openWorld, type World } from "../world";
+import { openClientHarness, type ClientHarness } from "../world";
 import { BASE, KUSTOMIZATIONS } from "./kustomizations";
 import { PageShell } from "./page-shell";
 
 describe.skipIf(!HAVE_CLIENTS)("a kustomization", () => {
-  let world: World;
+  let world: ClientHarness;
   let page: PageShell;
   const put = (name: string, text: string): void => {
     const file = path.join(world.home.folder, name);
@@ -17,15 +17,15 @@ describe.skipIf(!HAVE_CLIENTS)("a kustomization", () => {
     page.write(name, text);
   };
   beforeAll(async () => {
-    world = await openWorld({ workers: 1, workload: "none" });
+    world = await openClientHarness({ workers: 1, workload: "none" });
     page = new PageShell(world.cluster);
     for (const [name, text] of Object.entries(BASE)) put(name, text);
   });
   afterAll(() => world.close());
 
   it.each(["base", ...Object.keys(KUSTOMIZATIONS)])("%s", async (name) => {
-    const given = KUSTOMIZATIONS[name] ?? {};
-    const files = typeof given === "string" ? { "kustomization.yaml": given } : given;
+    const fixture = KUSTOMIZATIONS[name] ?? {};
+    const files = typeof fixture === "string" ? { "kustomization.yaml": fixture } : fixture;
     for (const [file, text] of Object.entries(files)) put(`${name}/${file}`, text);
     const line = `kubectl kustomize ${name}`;
     const theirs = await world.home.shell(line);

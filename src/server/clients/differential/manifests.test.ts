@@ -3,19 +3,19 @@ import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { HAVE_CLIENTS } from "../programs";
-import { openWorld, type World } from "../world";
-import { withoutChance } from "./chance";
-import { plain } from "./compare";
-import { HEADS, MANIFESTS } from "./manifests";
+import { openClientHarness, type ClientHarness } from "../world";
+import { maskVolatile } from "./chance";
+import { normalizeResult } from "./compare";
+import { HEADER_MISTAKES, MANIFESTS } from "./manifests";
 import { PageShell } from "./page-shell";
 
 describe.skipIf(!HAVE_CLIENTS)("manifests with common mistakes", () => {
-  let real: World;
-  let ours: World;
+  let real: ClientHarness;
+  let ours: ClientHarness;
   let page: PageShell;
   beforeAll(async () => {
-    real = await openWorld({ workers: 1, workload: "none" });
-    ours = await openWorld({ workers: 1, workload: "none" });
+    real = await openClientHarness({ workers: 1, workload: "none" });
+    ours = await openClientHarness({ workers: 1, workload: "none" });
     page = new PageShell(ours.cluster);
   });
   afterAll(async () => {
@@ -25,7 +25,7 @@ describe.skipIf(!HAVE_CLIENTS)("manifests with common mistakes", () => {
 
   const lines = [
     ...Object.keys(MANIFESTS).map((name) => ["create", name]),
-    ...Object.keys(HEADS).map((name) => ["apply", name]),
+    ...Object.keys(HEADER_MISTAKES).map((name) => ["apply", name]),
   ] as const;
   it.each(lines)("%s: %s", async (verb, name) => {
     const file = `${name}.yaml`;
@@ -33,8 +33,8 @@ describe.skipIf(!HAVE_CLIENTS)("manifests with common mistakes", () => {
     writeFileSync(path.join(real.home.folder, file), text);
     page.write(file, text);
     const line = `kubectl ${verb} -f ${file}`;
-    const theirs = plain(await real.home.shell(line), real.clock);
-    const mine = plain(page.run(line), undefined);
-    expect(withoutChance(JSON.stringify(mine))).toBe(withoutChance(JSON.stringify(theirs)));
+    const theirs = normalizeResult(await real.home.shell(line), real.clock);
+    const mine = normalizeResult(page.run(line), undefined);
+    expect(maskVolatile(JSON.stringify(mine))).toBe(maskVolatile(JSON.stringify(theirs)));
   });
 });

@@ -2,7 +2,7 @@ const CONFIG_MAP = "apiVersion: v1\nkind: ConfigMap\n";
 const POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: wrong}\nspec:\n  containers:\n";
 
 /** Manifests with a real or apparent mistake in apiVersion, kind or metadata. */
-export const HEADS: Readonly<Record<string, string>> = {
+export const HEADER_MISTAKES: Readonly<Record<string, string>> = {
   "namespace-empty": `${CONFIG_MAP}metadata:\n  name: a\n  namespace:\ndata: {a: b}\n`,
   "name-empty": `${CONFIG_MAP}metadata:\n  name:\n`,
   "name-number": `${CONFIG_MAP}metadata:\n  name: 123\n`,
@@ -30,7 +30,7 @@ export const HEADS: Readonly<Record<string, string>> = {
 
 /** All manifests, with mistakes anywhere. */
 export const MANIFESTS: Readonly<Record<string, string>> = {
-  ...HEADS,
+  ...HEADER_MISTAKES,
   "data-number": `${CONFIG_MAP}metadata: {name: a}\ndata: {port: 80}\n`,
   "data-boolean": `${CONFIG_MAP}metadata: {name: a}\ndata: {debug: on}\n`,
   "data-null": `${CONFIG_MAP}metadata: {name: a}\ndata: {a: , b: ~}\n`,

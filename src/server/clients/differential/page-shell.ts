@@ -1,9 +1,9 @@
 import type { Cluster } from "../../../sim/cluster/cluster";
 import { PageTerminal } from "../../../sim/testing/page-terminal";
-import type { Outcome } from "../programs";
+import type { ClientResult } from "../programs";
 
 /** Per command line, in virtual time. */
-const LIMIT = 700;
+const TIMEOUT_SECONDS = 700;
 
 /** Runs the page's terminal headlessly, for comparison with real clients. */
 export class PageShell {
@@ -20,9 +20,10 @@ export class PageShell {
     if (!written.ok) throw new Error(written.error);
   }
 
-  run(line: string): Outcome {
+  run(line: string): ClientResult {
     const typed = this.#terminal.type(line);
-    if (typed.finish(LIMIT)) return { code: typed.code as number, stdout: typed.out, stderr: typed.err };
+    if (typed.finish(TIMEOUT_SECONDS))
+      return { code: typed.code as number, stdout: typed.out, stderr: typed.err };
     return { code: -1, stdout: typed.out, stderr: `${typed.err}(did not end)` };
   }
 }

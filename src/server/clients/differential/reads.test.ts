@@ -6,60 +6,60 @@ import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { HAVE_CLIENTS, type Outcome } from "../programs";
-import { openWorld, type World } from "../world";
-import { plain, withoutTicks } from "./compare";
-import { DIFFERENT } from "./different";
+import { HAVE_CLIENTS, type ClientResult } from "../programs";
+import { openClientHarness, type ClientHarness } from "../world";
+import { normalizeResult, extractAges } from "./compare";
+import { KNOWN_DIFFERENT_COMMANDS } from "./different";
 import { PageShell } from "./page-shell";
 import { READS } from "./reads";
-import { STOCK, STOCK_ORDER } from "./stock";
-import { WRONG_FILES } from "./wrong-files";
+import { FIXTURES, FIXTURE_ORDER } from "./stock";
+import { INVALID_FILES } from "./wrong-files";
 
 /** Commands whose ages kubectl computes itself. */
 const OWN_AGES = /^kubectl (describe|events)\b|--server-print=false|--subresource=/;
 
 describe.skipIf(!HAVE_CLIENTS)("the page's kubectl prints what the real one prints", () => {
-  let world: World;
+  let world: ClientHarness;
   let page: PageShell;
   beforeAll(async () => {
-    world = await openWorld({ workers: 2 });
+    world = await openClientHarness({ workers: 2 });
     page = new PageShell(world.cluster);
-    for (const [name, text] of Object.entries({ ...STOCK, ...WRONG_FILES })) {
+    for (const [name, text] of Object.entries({ ...FIXTURES, ...INVALID_FILES })) {
       writeFileSync(path.join(world.home.folder, name), text);
       page.write(name, text);
     }
-    for (const files of STOCK_ORDER) {
+    for (const files of FIXTURE_ORDER) {
       const args = files.flatMap((file) => ["-f", file]);
       const applied = await world.home.kubectl(["apply", ...args]);
       // Strip the simulation's own warning about kinds that no controller acts on.
       const stderr = applied.stderr.replaceAll(/^Warning: the simulation .*\n/gm, "");
       expect({ ...applied, stderr }).toMatchObject({ code: 0, stderr: "" });
-      world.time.pass(2);
+      world.time.advance(2);
     }
-    world.time.pass(150);
+    world.time.advance(150);
   });
   afterAll(() => world.close());
 
   /** Ages change on whole seconds, so both clients must run within the same second. */
   const beginSecond = (): void => {
     const { now } = world.cluster.kernel;
-    world.time.pass((1_000_000 - (now % 1_000_000) + 50_000) / 1_000_000);
+    world.time.advance((1_000_000 - (now % 1_000_000) + 50_000) / 1_000_000);
   };
 
   describe.each(Object.entries(READS))("%s", (_about, lines) => {
-    it.each(lines.filter((line) => !DIFFERENT.has(line)))("%s", async (line) => {
+    it.each(lines.filter((line) => !KNOWN_DIFFERENT_COMMANDS.has(line)))("%s", async (line) => {
       beginSecond();
       // The cluster may change during the real run (metrics scrapes), so match our output from before or after it.
-      const before = plain(page.run(line), undefined);
-      const real = plain(await world.home.shell(line), world.clock);
-      const after = (): Outcome => plain(page.run(line), undefined);
+      const before = normalizeResult(page.run(line), undefined);
+      const real = normalizeResult(await world.home.shell(line), world.clock);
+      const after = (): ClientResult => normalizeResult(page.run(line), undefined);
       if (!OWN_AGES.test(line)) {
         expect(isDeepStrictEqual(before, real) ? before : after()).toEqual(real);
         return;
       }
-      const b = withoutTicks(real.stdout);
-      const same = withoutTicks(before.stdout).words === b.words ? before : after();
-      const a = withoutTicks(same.stdout);
+      const b = extractAges(real.stdout);
+      const same = extractAges(before.stdout).words === b.words ? before : after();
+      const a = extractAges(same.stdout);
       expect({ ...same, stdout: a.words }).toEqual({ ...real, stdout: b.words });
       a.ages.forEach((age, i) => expect(Math.abs(age - (b.ages[i] ?? 0))).toBeLessThanOrEqual(2));
     });

@@ -1,5 +1,5 @@
 /** Read-only commands. Both clients run each one against the same cluster at the same time. */
-import { RIGHTS_AND_USE } from "./rights-and-use";
+import { AUTH_AND_TOP } from "./rights-and-use";
 
 const SHOP_TYPES = [
   "pods",
@@ -188,7 +188,7 @@ const DESCRIPTIONS = [
   "kubectl describe pod d -n shop",
 ];
 
-const QUESTIONS = [
+const QUERIES = [
   "kubectl version",
   "helm version",
   "helm version --short",
@@ -445,8 +445,8 @@ export const READS: Readonly<Record<string, readonly string[]>> = {
   tables: TABLES,
   formats: FORMATS,
   descriptions: DESCRIPTIONS,
-  questions: QUESTIONS,
-  "rights and use": RIGHTS_AND_USE,
+  questions: QUERIES,
+  "rights and use": AUTH_AND_TOP,
   "dry runs": DRY_RUNS,
   mistakes: MISTAKES,
 };

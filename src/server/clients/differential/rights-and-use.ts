@@ -1,5 +1,5 @@
 /** The `kubectl auth` and `kubectl top` commands to compare. */
-export const RIGHTS_AND_USE = [
+export const AUTH_AND_TOP = [
   "kubectl auth can-i --list --as=system:serviceaccount:shop:robot -n shop",
   "kubectl auth can-i --list",
   "kubectl auth can-i --list --no-headers --as=ann",

@@ -16,7 +16,7 @@ const REQUEST = requestText(
 );
 
 /** Cluster contents for output comparison: every kind, and pods in every state that a table can show. */
-export const STOCK: Readonly<Record<string, string>> = {
+export const FIXTURES: Readonly<Record<string, string>> = {
   "namespace.yaml": `
 apiVersion: v1
 kind: Namespace
@@ -337,7 +337,7 @@ spec: {size: 1, color: red}
 };
 
 /** Apply order. A custom resource needs its CRD first. */
-export const STOCK_ORDER: readonly (readonly string[])[] = [
+export const FIXTURE_ORDER: readonly (readonly string[])[] = [
   ["namespace.yaml"],
   ["config.yaml", "network.yaml", "storage.yaml", "request.yaml", "crd.yaml"],
   ["workloads.yaml", "pods.yaml"],

@@ -6,14 +6,14 @@ import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { compareText } from "../../../shared/compare";
-import { HAVE_CLIENTS, type Outcome } from "../programs";
-import { openWorld, type World } from "../world";
-import { outcomeOf, withoutChance } from "./chance";
-import { plain } from "./compare";
-import { DIFFERENT } from "./different";
+import { HAVE_CLIENTS, type ClientResult } from "../programs";
+import { openClientHarness, type ClientHarness } from "../world";
+import { normalizeOutput, maskVolatile } from "./chance";
+import { normalizeResult } from "./compare";
+import { KNOWN_DIFFERENT_COMMANDS } from "./different";
 import { PageShell } from "./page-shell";
 import { SCRIPT_FILES } from "./script-files";
-import { STOCK } from "./stock";
+import { FIXTURES } from "./stock";
 import { SCRIPTS } from "./writes";
 
 /** Virtual seconds for controllers to settle after each command. */
@@ -56,22 +56,22 @@ function stateOf(page: PageShell): unknown {
       .map(({ manager, operation }) => `${manager} ${operation}`)
       .sort(compareText);
     const state = { kind, name, labels, annotations, managers, spec, data, subjects };
-    return JSON.parse(withoutChance(JSON.stringify(state))) as unknown;
+    return JSON.parse(maskVolatile(JSON.stringify(state))) as unknown;
   });
 }
 
 describe.skipIf(!HAVE_CLIENTS)("the page's kubectl does what the real one does", () => {
-  let real: World;
-  let ours: World;
+  let real: ClientHarness;
+  let ours: ClientHarness;
   let page: PageShell;
   let beside: PageShell;
   beforeAll(async () => {
     const config = { workers: 3, workload: "none" } as const;
-    real = await openWorld(config);
-    ours = await openWorld(config);
+    real = await openClientHarness(config);
+    ours = await openClientHarness(config);
     page = new PageShell(ours.cluster);
     beside = new PageShell(real.cluster);
-    for (const [name, text] of Object.entries({ ...STOCK, ...SCRIPT_FILES })) {
+    for (const [name, text] of Object.entries({ ...FIXTURES, ...SCRIPT_FILES })) {
       writeFileSync(path.join(real.home.folder, name), text);
       page.write(name, text);
     }
@@ -81,19 +81,22 @@ describe.skipIf(!HAVE_CLIENTS)("the page's kubectl does what the real one does",
     await ours.close();
   });
 
-  const comparable = (line: string, { code, stdout, stderr }: Outcome): Outcome => ({
+  const comparable = (line: string, { code, stdout, stderr }: ClientResult): ClientResult => ({
     code,
-    stdout: outcomeOf(line, stdout),
-    stderr: outcomeOf(line, stderr),
+    stdout: normalizeOutput(line, stdout),
+    stderr: normalizeOutput(line, stderr),
   });
 
   describe.each(SCRIPTS)("$name", ({ lines }) => {
-    it.each(lines.filter((line) => !DIFFERENT.has(line)))("%s", async (line) => {
+    it.each(lines.filter((line) => !KNOWN_DIFFERENT_COMMANDS.has(line)))("%s", async (line) => {
       const running = real.home.shell(line);
-      const theirs = plain(await (WAITS.test(line) ? real.time.flow(running) : running), real.clock);
-      const mine = plain(page.run(line), undefined);
+      const theirs = normalizeResult(
+        await (WAITS.test(line) ? real.time.runWhile(running) : running),
+        real.clock,
+      );
+      const mine = normalizeResult(page.run(line), undefined);
       expect(comparable(line, mine)).toEqual(comparable(line, theirs));
-      for (const world of [real, ours]) world.time.pass(SETTLE);
+      for (const world of [real, ours]) world.time.advance(SETTLE);
       expect(stateOf(page)).toEqual(stateOf(beside));
     });
   });

@@ -10,10 +10,10 @@ export interface Script {
 }
 
 /** The distinctive fields of a `kubectl debug` pod copy and node pod. */
-const COPY =
+const CLONED_POD_FIELDS =
   "-o jsonpath='{.metadata.labels} {.spec.shareProcessNamespace} {.spec.initContainers[*].name} " +
   "{.spec.containers[*].securityContext}'";
-const ON_NODE =
+const NODE_POD_FIELDS =
   "-o jsonpath='{.items[0].metadata.labels} {.items[0].spec.containers[*].securityContext} " +
   "{.items[0].spec.hostPID} {.items[0].spec.volumes[*].name}'";
 
@@ -177,17 +177,17 @@ export const SCRIPTS: readonly Script[] = [
       "kubectl debug many --image=busybox:1.36 -c many -q",
       "kubectl debug many --image=busybox:1.36 -c many -q --profile=legacy",
       "kubectl debug many --image=busybox:1.36 --copy-to=m0 -c dbg -q",
-      `kubectl get pod m0 ${COPY}`,
+      `kubectl get pod m0 ${CLONED_POD_FIELDS}`,
       "kubectl debug many --image=busybox:1.36 --copy-to=m1 -c dbg -q --profile=general",
-      `kubectl get pod m1 ${COPY}`,
+      `kubectl get pod m1 ${CLONED_POD_FIELDS}`,
       "kubectl debug many --image=busybox:1.36 --copy-to=m2 -c dbg -q --keep-labels --same-node",
-      `kubectl get pod m2 ${COPY}`,
+      `kubectl get pod m2 ${CLONED_POD_FIELDS}`,
       "kubectl debug many --image=busybox:1.36 --copy-to=m3 -c dbg -q --profile=restricted --keep-labels",
-      `kubectl get pod m3 ${COPY}`,
+      `kubectl get pod m3 ${CLONED_POD_FIELDS}`,
       "kubectl debug many --image=busybox:1.36 --copy-to=m4 -c dbg -q --profile=baseline --keep-init-containers=false",
-      `kubectl get pod m4 ${COPY}`,
+      `kubectl get pod m4 ${CLONED_POD_FIELDS}`,
       "kubectl debug many --image=busybox:1.36 --copy-to=m5 -c dbg -q --share-processes=false",
-      `kubectl get pod m5 ${COPY}`,
+      `kubectl get pod m5 ${CLONED_POD_FIELDS}`,
       "kubectl debug many --copy-to=m9 --set-image=many=nginx:1.29",
       "kubectl get pod m9 -o jsonpath='{.spec.containers[*].image}'",
       "kubectl debug many --copy-to=m8 -c many -- sleep 5",
@@ -205,7 +205,7 @@ export const SCRIPTS: readonly Script[] = [
       "kubectl debug deploy/site --image=busybox",
       "kubectl debug node/worker-1 --image=busybox --profile=frob",
       "kubectl debug node/worker-1 --image=busybox:1.36 -q -c look",
-      `kubectl get pods -l app.kubernetes.io/managed-by=kubectl-debug ${ON_NODE}`,
+      `kubectl get pods -l app.kubernetes.io/managed-by=kubectl-debug ${NODE_POD_FIELDS}`,
       "kubectl delete pods -l app.kubernetes.io/managed-by=kubectl-debug -o name --dry-run=client | wc -l",
       "kubectl delete -f site-1.yaml",
       // Orphaned by the "replace" script.

@@ -1,5 +1,5 @@
 /** Manifests for the error cases. */
-export const WRONG_FILES: Readonly<Record<string, string>> = {
+export const INVALID_FILES: Readonly<Record<string, string>> = {
   "broken.yaml": "apiVersion: v1\nkind: Pod\n  metadata: x\n",
   "half-found.yaml": [
     "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: gone}\n",

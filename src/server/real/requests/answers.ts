@@ -7,14 +7,14 @@ import type { GeneratedRequest } from "./generator";
 export const RECORD_FILE = "src/server/real/requests/record.txt";
 
 type Named = Pick<GeneratedRequest, "subject" | "change">;
-export type Answered = Named & { readonly answer: string };
+export type RecordedResponse = Named & { readonly answer: string };
 
 export function nameOf({ subject, change }: Named): string {
   return `${subject}, ${change}`;
 }
 
 /** Status code, fields and reasons, e.g. `422 spec.ports Required`. Code 0 means a broken connection. */
-export function summary(code: number, body: unknown): string {
+export function summarizeResponse(code: number, body: unknown): string {
   const details = isRecord(body) ? body["details"] : undefined;
   const causes: unknown[] = isRecord(details) && Array.isArray(details["causes"]) ? details["causes"] : [];
   const texts = causes
@@ -25,23 +25,23 @@ export function summary(code: number, body: unknown): string {
   return `${code} ${[...new Set(texts)].toSorted(compareText).join("; ")}`.trim();
 }
 
-export function writeAnswers(answers: readonly Answered[]): string {
-  return answers
+export function formatResponses(responses: readonly RecordedResponse[]): string {
+  return responses
     .map(
-      ({ subject, change, answer }, i) =>
-        `${subject === answers[i - 1]?.subject ? "" : `${subject}\n`}  ${change}: ${answer}\n`,
+      ({ subject, change, answer: response }, i) =>
+        `${subject === responses[i - 1]?.subject ? "" : `${subject}\n`}  ${change}: ${response}\n`,
     )
     .join("");
 }
 
 /** The summaries, by the name of their request. */
-export function readAnswers(text: string): Map<string, string> {
-  const answers = new Map<string, string>();
+export function parseResponses(text: string): Map<string, string> {
+  const responses = new Map<string, string>();
   let subject = "";
   for (const line of text.split("\n")) {
-    const [, change, answer = ""] = /^ {2}(.*?): (.*)$/.exec(line) ?? [];
+    const [, change, response = ""] = /^ {2}(.*?): (.*)$/.exec(line) ?? [];
     if (change === undefined) subject = line;
-    else answers.set(nameOf({ subject, change }), answer);
+    else responses.set(nameOf({ subject, change }), response);
   }
-  return answers;
+  return responses;
 }

@@ -5,7 +5,7 @@ import { parse } from "yaml";
 import { resources } from "../../../sim/api/registry";
 import type { HttpRequestSpec } from "../../../sim/cluster/commands";
 import { shapeOf } from "../../../sim/api/schema/shapes";
-import { another, mistakes, places, withEachField, withValue } from "./mutations";
+import { differentValue, mutationsOf, walkValues, withEachField, withValue } from "./mutations";
 import samplesText from "./samples.yaml?raw";
 
 interface Body {
@@ -21,12 +21,12 @@ interface Sample {
   readonly rich?: Body;
 }
 
-interface Sent extends HttpRequestSpec {
+interface RequestStep extends HttpRequestSpec {
   /** Seconds to wait for controllers before the next request. */
   readonly pause?: number;
 }
 
-export interface GeneratedRequest extends Sent {
+export interface GeneratedRequest extends RequestStep {
   /** The case under test, e.g. `v1 Pod create spec.hostname`. */
   readonly subject: string;
   /** The mutation applied, e.g. `too long`. */
@@ -46,12 +46,12 @@ interface Kind {
 const NAMESPACE = "api";
 const DRY = "?dryRun=All";
 
-function patch(path: string, type: string, body: unknown, query = ""): Sent {
+function patch(path: string, type: string, body: unknown, query = ""): RequestStep {
   return { method: "PATCH", path: path + query, headers: { "content-type": `application/${type}` }, body };
 }
 
-function about(subject: string, requests: Readonly<Record<string, Sent>>): GeneratedRequest[] {
-  return Object.entries(requests).map(([change, sent]) => ({ subject, change, ...sent }));
+function about(subject: string, requests: Readonly<Record<string, RequestStep>>): GeneratedRequest[] {
+  return Object.entries(requests).map(([change, step]) => ({ subject, change, ...step }));
 }
 
 function kindOf({ apiVersion, kind, smallest, rich = smallest, name = "probe" }: Sample): Kind {
@@ -74,22 +74,22 @@ function* creations(
   { label, collection, rich, smallest }: Kind,
 ): Generator<GeneratedRequest> {
   const { apiVersion, kind } = sample;
-  const post: Sent = { method: "POST", path: collection + DRY };
+  const post: RequestStep = { method: "POST", path: collection + DRY };
   for (const [at, body] of withEachField(shapeOf(apiVersion, kind) ?? "any", smallest())) {
     yield { ...post, subject: `${label} add`, change: at.join("."), body };
   }
-  for (const [at, value] of places(rich)) {
-    for (const [change, other] of Object.entries({ drop: undefined, ...mistakes(value) })) {
+  for (const [at, value] of walkValues(rich)) {
+    for (const [change, other] of Object.entries({ drop: undefined, ...mutationsOf(value) })) {
       const body = withValue({ apiVersion, kind, ...rich }, at, other);
       yield { ...post, subject: `${label} create ${at.join(".")}`, change, body };
     }
   }
 }
 
-function life({ label, collection, name, richName, smallest }: Kind): GeneratedRequest[] {
+function lifecycle({ label, collection, name, richName, smallest }: Kind): GeneratedRequest[] {
   const path = `${collection}/${name}`;
   const absent = `${collection}/absent`;
-  const apply = (by: string, force = "false"): Sent =>
+  const apply = (by: string, force = "false"): RequestStep =>
     patch(path, "apply-patch+yaml", smallest({ labels: { by } }), `?fieldManager=${by}&force=${force}`);
   return about(`${label} life`, {
     create: { method: "POST", path: collection, body: smallest() },
@@ -114,11 +114,16 @@ function life({ label, collection, name, richName, smallest }: Kind): GeneratedR
 function* updates({ label, collection, richName, rich }: Kind): Generator<GeneratedRequest> {
   const path = `${collection}/${richName}`;
   yield* about(`${label} rich`, { create: { method: "POST", path: collection, body: rich, pause: 0.5 } });
-  for (const [at, value] of places(rich)) {
+  for (const [at, value] of walkValues(rich)) {
     const pointer = at.map((key) => `/${key.replaceAll("/", "~1")}`).join("");
     yield* about(`${label} update ${at.join(".")}`, {
       drop: patch(path, "json-patch+json", [{ op: "remove", path: pointer }], DRY),
-      change: patch(path, "json-patch+json", [{ op: "replace", path: pointer, value: another(value) }], DRY),
+      change: patch(
+        path,
+        "json-patch+json",
+        [{ op: "replace", path: pointer, value: differentValue(value) }],
+        DRY,
+      ),
     });
   }
   yield* about(`${label} rich`, {
@@ -139,7 +144,7 @@ export function* generateRequests(): Generator<GeneratedRequest> {
     yield* creations(sample, kind);
     // An APIService without a backend would break discovery for all clients.
     if (sample.kind === "APIService") continue;
-    yield* life(kind);
+    yield* lifecycle(kind);
     yield* updates(kind);
   }
   yield* about("namespace", { delete: { method: "DELETE", path: `${path}/${NAMESPACE}` } });

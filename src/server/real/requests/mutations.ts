@@ -5,13 +5,13 @@ import type { ScalarShape, Shape } from "../../../sim/api/schema/shape";
 
 /** The keys and indices that lead to a nested value. */
 export type Path = readonly string[];
-type Placed = readonly [path: Path, value: unknown];
+type PathValue = readonly [path: Path, value: unknown];
 
 /** Yields every nested value with its path. */
-export function* places(value: unknown, path: Path = []): Generator<Placed> {
+export function* walkValues(value: unknown, path: Path = []): Generator<PathValue> {
   if (path.length > 0) yield [path, value];
   if (typeof value !== "object" || value === null) return;
-  for (const [key, member] of Object.entries(value)) yield* places(member, [...path, key]);
+  for (const [key, member] of Object.entries(value)) yield* walkValues(member, [...path, key]);
 }
 
 /** Returns a copy with `value` at the path; undefined removes the entry. */
@@ -25,7 +25,7 @@ export function withValue(whole: unknown, [key, ...rest]: Path, value: unknown):
 }
 
 /** Returns likely wrong replacements for a value, keyed by the kind of mistake. */
-export function mistakes(value: unknown): Record<string, unknown> {
+export function mutationsOf(value: unknown): Record<string, unknown> {
   if (typeof value === "string") {
     const words = { "wrong word": "Wrong_Value!", "other word": "other", "too long": "a".repeat(254) };
     return { "wrong type": 7, empty: "", ...words, ...(/^\d/.test(value) && { negative: `-${value}` }) };
@@ -39,7 +39,7 @@ export function mistakes(value: unknown): Record<string, unknown> {
 }
 
 /** Returns a different value of the same type. */
-export function another(value: unknown): unknown {
+export function differentValue(value: unknown): unknown {
   if (typeof value === "number") return value + 1;
   if (typeof value === "boolean") return !value;
   if (typeof value === "string") return /^\d+[A-Za-z%]*$/.test(value) ? `2${value}` : "other";
@@ -74,19 +74,20 @@ export function* withEachField(
   shape: Shape,
   value: unknown,
   path: Path = [],
-  word?: string,
-): Generator<Placed> {
+  enumValue?: string,
+): Generator<PathValue> {
   if (typeof shape === "string" || "map" in shape) {
-    if (value === undefined) yield [path, typeof shape === "string" ? (word ?? SCALARS[shape]) : { a: "1" }];
+    if (value === undefined)
+      yield [path, typeof shape === "string" ? (enumValue ?? SCALARS[shape]) : { a: "1" }];
   } else if ("list" in shape) {
     const first: unknown = Array.isArray(value) ? value[0] : FIRST_ITEMS[path.at(-1) ?? ""];
     for (const [at, item] of withEachField(shape.list, first, path)) yield [at, [item]];
   } else if (!SKIPPED.test(shape.struct)) {
-    const given = isRecord(value) ? value : {};
+    const existing = isRecord(value) ? value : {};
     for (const [key, field] of Object.entries(shape.fields)) {
       const known = namedString(shape.struct, key)?.values[0];
-      for (const [at, member] of withEachField(field, given[key], [...path, key], known)) {
-        yield [at, { ...given, [key]: member }];
+      for (const [at, member] of withEachField(field, existing[key], [...path, key], known)) {
+        yield [at, { ...existing, [key]: member }];
       }
     }
   }

@@ -2,15 +2,15 @@ import { beforeAll, expect, it } from "vitest";
 import { resources } from "../../../sim/api/registry";
 import { checkDifferences } from "../check-differences";
 import { SimulatedTarget } from "../simulated-target";
-import { nameOf, readAnswers } from "./answers";
-import { playRequests } from "./record";
+import { nameOf, parseResponses } from "./answers";
+import { sendGeneratedRequests } from "./record";
 import recordText from "./record.txt?raw";
 
-const recorded = readAnswers(recordText);
+const recorded = parseResponses(recordText);
 let rows: { name: string; real: string; simulated: string }[] = [];
 
 beforeAll(async () => {
-  const answers = await playRequests(new SimulatedTarget({ workers: 1 }));
+  const answers = await sendGeneratedRequests(new SimulatedTarget({ workers: 1 }));
   rows = answers.map((one) => ({
     name: nameOf(one),
     real: recorded.get(nameOf(one)) ?? "",

@@ -1,11 +1,11 @@
 /** Stories about ServiceAccounts, tokens and RBAC. */
 import { at, isRecord, listIn } from "../../../shared/record";
-import { object, on, pod } from "./manifests";
+import { object, onNode, pod } from "./manifests";
 import type { Step, Stories } from "./play";
-import { apply, note, quietly, ready, snapshot } from "./steps";
+import { apply, note, unrecorded, ready, snapshot } from "./steps";
 
 const AS_ROBOT = "--as system:serviceaccount:accounts:robot";
-const OF_ROBOT = { annotations: { "kubernetes.io/service-account.name": "robot" } };
+const ROBOT_TOKEN_METADATA = { annotations: { "kubernetes.io/service-account.name": "robot" } };
 
 const makeToken = note("claims", async (play) => {
   play.kept = (
@@ -39,8 +39,8 @@ export const ACCESS: Stories = {
     "create sa robot",
     apply(pod("lost", { serviceAccountName: "absent" })),
     apply(
-      pod("user", { serviceAccountName: "robot", ...on("worker-2") }),
-      object("v1", "Secret", "long", { type: "kubernetes.io/service-account-token" }, OF_ROBOT),
+      pod("user", { serviceAccountName: "robot", ...onNode("worker-2") }),
+      object("v1", "Secret", "long", { type: "kubernetes.io/service-account-token" }, ROBOT_TOKEN_METADATA),
     ),
     ready(1),
     makeToken,
@@ -76,7 +76,7 @@ export const ACCESS: Stories = {
     1,
     ["viewer", "editor", "system:kube-scheduler", "system:kube-proxy"].map((user) =>
       ["get secrets", "create pods --subresource exec", "delete pods", "list nodes", "create roles"].map(
-        (deed) => `auth can-i ${deed} --as ${user}`,
+        (action) => `auth can-i ${action} --as ${user}`,
       ),
     ),
     ["kube-scheduler", "kube-controller-manager"].map(
@@ -89,7 +89,7 @@ export const ACCESS: Stories = {
   roles: [
     "auth can-i patch nodes --as system:kube-scheduler",
     "get clusterrole system:node-bootstrapper system:kubelet-api-admin -o name",
-    quietly("create token default"),
+    unrecorded("create token default"),
     3,
     ["clusterroles", "clusterrolebindings", "roles", "rolebindings"].map(builtIn),
   ],

@@ -5,7 +5,7 @@ import { nameOf, type Step, type Stories } from "./play";
 import { apply, mark, note, patch, piped, request, timed } from "./steps";
 
 const GENERATION = "get deploy web -o 'jsonpath={.metadata.generation}'";
-const SHAPES = "/api/v1/namespaces/answers";
+const NAMESPACE_PATH = "/api/v1/namespaces/answers";
 
 const jsonPatch = (what: string, op: string, path: string, value?: unknown): Step =>
   patch(what, [{ op, path, value }], "json");
@@ -85,14 +85,14 @@ export const API: Stories = {
     apply(service("web"), object("v1", "ConfigMap", "a"), object("v1", "ServiceAccount", "a")),
     2,
     note("an item of a list", async (play) =>
-      Object.keys(recordsIn(at(await play.get(`${SHAPES}/services`), "items"))[0] ?? {})
+      Object.keys(recordsIn(at(await play.get(`${NAMESPACE_PATH}/services`), "items"))[0] ?? {})
         .sort()
         .join(),
     ),
     ["services/web", "configmaps/a", "serviceaccounts/a"].map((what) =>
-      request({ method: "DELETE", path: `${SHAPES}/${what}` }, "kind"),
+      request({ method: "DELETE", path: `${NAMESPACE_PATH}/${what}` }, "kind"),
     ),
-    request({ method: "GET", path: SHAPES, headers: { accept: "application/xml" } }, "reason"),
+    request({ method: "GET", path: NAMESPACE_PATH, headers: { accept: "application/xml" } }, "reason"),
   ],
   bookkeeping: [
     String.raw`get node worker-1 -o 'jsonpath={.metadata.annotations.node\.alpha\.kubernetes\.io/ttl}'`,

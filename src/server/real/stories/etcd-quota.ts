@@ -1,7 +1,7 @@
 /** A story that exceeds etcd's quota with old revisions of one large object, then recovers. */
 import { at } from "../../../shared/record";
 import type { Step, Stories } from "./play";
-import { note, quietly, request, until } from "./steps";
+import { note, unrecorded, request, until } from "./steps";
 
 export const QUOTA_BYTES = 12_000_000;
 /** Outside the story's namespace, so the large object is not recorded. */
@@ -49,7 +49,7 @@ export const ETCD_QUOTA: Stories = {
     size("when defragmented"),
     "create configmap new",
     "delete configmap old",
-    quietly("delete configmap spare"),
+    unrecorded("delete configmap spare"),
     alarms("alarm disarm"),
     until("no alarm is on", async ({ target }) => (await target.etcdctl("alarm list")) === ""),
     "create configmap new",

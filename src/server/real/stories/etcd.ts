@@ -1,6 +1,6 @@
 /** Stories about the API's responses when etcd loses its leader or its quorum. */
 import { at, textIn } from "../../../shared/record";
-import type { Play, Step, Stories } from "./play";
+import type { StoryRunner, Step, Stories } from "./play";
 import { mark, note, power, timed, until } from "./steps";
 import type { HttpRequestSpec } from "../../../sim/cluster/commands";
 
@@ -23,7 +23,7 @@ const leadFromMaster2: Step = async ({ target }) => {
   await target.wait(3);
 };
 
-function ask(what: string, spec: HttpRequestSpec): Step {
+function probe(what: string, spec: HttpRequestSpec): Step {
   return note(what, async (play) => {
     const sent = play.target.now();
     const { status, body } = await play.target.request(spec);
@@ -32,12 +32,12 @@ function ask(what: string, spec: HttpRequestSpec): Step {
   });
 }
 
-function askAll(when: string): Step {
+function probeAll(when: string): Step {
   return (play) =>
-    Promise.all(Object.entries(PROBES).map(([what, spec]) => play.run(ask(`${what} ${when}`, spec))));
+    Promise.all(Object.entries(PROBES).map(([what, spec]) => play.run(probe(`${what} ${when}`, spec))));
 }
 
-function answers(spec: HttpRequestSpec, status: number): (play: Play) => Promise<boolean> {
+function respondsWith(spec: HttpRequestSpec, status: number): (play: StoryRunner) => Promise<boolean> {
   return async ({ target }) => (await target.request(spec)).status === status;
 }
 
@@ -56,8 +56,8 @@ const watch: Step = (play) => {
 
 const recover: Step = [
   power("on", ...OTHERS),
-  until("writes work", answers(WRITE, 201)),
-  until("the cache works", answers(CACHED, 200)),
+  until("writes work", respondsWith(WRITE, 201)),
+  until("the cache works", respondsWith(CACHED, 200)),
   30,
 ];
 
@@ -68,26 +68,26 @@ export const ETCD: Stories = {
     mark,
     15,
     watch,
-    timed("the cache gives up", answers(CACHED, 429), 3, 45),
+    timed("the cache gives up", respondsWith(CACHED, 429), 3, 45),
     10,
-    ask("cached list", CACHED),
+    probe("cached list", CACHED),
     // Sequential, because the real responses vary when the requests are concurrent.
-    ["livez", "readyz"].map((check) => [3, ask(check, { method: "GET", path: `/${check}` })]),
+    ["livez", "readyz"].map((check) => [3, probe(check, { method: "GET", path: `/${check}` })]),
     recover,
   ],
   quorum: [
     leadFromMaster2,
     power("off", "master-2"),
     0.15,
-    ask("write to the dead leader", WRITE),
-    askAll("with a new leader"),
+    probe("write to the dead leader", WRITE),
+    probeAll("with a new leader"),
     power("on", "master-2"),
     30,
     leadFromMaster2,
     power("off", ...OTHERS),
     12,
-    askAll("without a majority"),
+    probeAll("without a majority"),
     recover,
-    askAll("with the majority back"),
+    probeAll("with the majority back"),
   ],
 };

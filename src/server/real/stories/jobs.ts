@@ -1,11 +1,12 @@
 /** Stories about Jobs and CronJobs. */
 import { job, jobSpec, object } from "./manifests";
-import type { Play, Step, Stories } from "./play";
+import type { StoryRunner, Step, Stories } from "./play";
 import { apply, gone, has, mark, patch, ready, snapshot, timed, until } from "./steps";
 
 const BY_INDEX = "exit $JOB_COMPLETION_INDEX";
 
-const isOver = (play: Play): boolean => has(play.one("jobs"), "Complete") || has(play.one("jobs"), "Failed");
+const isFinished = (play: StoryRunner): boolean =>
+  has(play.one("jobs"), "Complete") || has(play.one("jobs"), "Failed");
 const suspend = (is: boolean): Step => patch("job work", { spec: { suspend: is } });
 
 /** The tolerance allows for the time that kubelets take for each pod. */
@@ -13,7 +14,7 @@ function runJob(script: string, spec: object, tolerance = 6): Step[] {
   return [
     apply(job(script, spec)),
     mark,
-    timed("the job is over", isOver, tolerance, 150),
+    timed("the job is over", isFinished, tolerance, 150),
     2,
     "get jobs,pods",
   ];
@@ -66,7 +67,7 @@ export const JOBS: Stories = {
     9,
     snapshot("suspended"),
     suspend(false),
-    until("the job is over", isOver),
+    until("the job is over", isFinished),
     mark,
     timed("it is cleared away", gone("jobs"), 2),
   ],
@@ -76,6 +77,6 @@ export const JOBS: Stories = {
     "delete pod --all",
     ready(1),
     "delete pod --all",
-    until("the job is over", isOver),
+    until("the job is over", isFinished),
   ],
 };

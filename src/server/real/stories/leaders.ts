@@ -31,7 +31,7 @@ function takeOver(manager: Manager): Step[] {
 }
 
 /** Freezes the leader, which stalls its work until failover. Once resumed, it finds that it has lost the lease. */
-function wakeTooLate(manager: Manager): Step {
+function resumeAfterLeaseExpiry(manager: Manager): Step {
   return async (play) => {
     const holder = async (): Promise<string> =>
       String(at(await play.get(`${LEASES}/${manager}`), "spec.holderIdentity"));
@@ -58,8 +58,8 @@ function wakeTooLate(manager: Manager): Step {
 }
 
 export const FROZEN_LEADERS: Stories = {
-  "frozen-scheduler": [wakeTooLate("kube-scheduler")],
-  "frozen-manager": [wakeTooLate("kube-controller-manager")],
+  "frozen-scheduler": [resumeAfterLeaseExpiry("kube-scheduler")],
+  "frozen-manager": [resumeAfterLeaseExpiry("kube-controller-manager")],
 };
 
 export const LEADERS: Stories = {

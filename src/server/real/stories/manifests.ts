@@ -44,7 +44,7 @@ export function jobSpec(script: string, spec = {}, more = {}): object {
 export const job = (script: string, spec = {}, more = {}): object =>
   object("batch/v1", "Job", "work", { spec: jobSpec(script, spec, more) });
 
-export const on = (host: string): object => ({ nodeSelector: { [HOSTNAME]: host } });
+export const onNode = (host: string): object => ({ nodeSelector: { [HOSTNAME]: host } });
 export const hostTerm = (host: string): object => ({
   matchExpressions: [{ key: HOSTNAME, operator: "In", values: [host] }],
 });

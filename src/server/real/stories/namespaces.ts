@@ -3,9 +3,14 @@ import { cpu, deployment, labelled, NEVER_READY, object, pod, service, SLEEPER }
 import { nameOf, uidOf, type Step, type Stories } from "./play";
 import { apply, gone, has, mark, patch, ready, rolledOut, snapshot, timed, until } from "./steps";
 
-const HELD = { finalizers: ["example.com/hold"] };
-const FREE = { finalizers: null };
-const NOBODY = { apiVersion: "v1", kind: "Pod", name: "none", uid: "11111111-1111-1111-1111-111111111111" };
+const WITH_FINALIZER = { finalizers: ["example.com/hold"] };
+const NO_FINALIZERS = { finalizers: null };
+const MISSING_OWNER = {
+  apiVersion: "v1",
+  kind: "Pod",
+  name: "none",
+  uid: "11111111-1111-1111-1111-111111111111",
+};
 const LIMIT = { type: "Container", max: { cpu: "50m" }, min: { cpu: "10m" }, defaultRequest: { cpu: "20m" } };
 
 const port = (containerPort: number): object => ({ ports: [{ name: "http", containerPort }] });
@@ -68,12 +73,12 @@ export const NAMESPACES: Stories = {
   foreground: [
     apply(deployment("web")),
     rolledOut(),
-    patchThePod(HELD),
+    patchThePod(WITH_FINALIZER),
     "delete deploy web --cascade=foreground --wait=false",
     6,
     snapshot("held"),
     "get deploy,rs,pods",
-    patchThePod(FREE),
+    patchThePod(NO_FINALIZERS),
     until("it is gone", gone("deployments")),
   ],
   orphan: [
@@ -87,7 +92,7 @@ export const NAMESPACES: Stories = {
     snapshot("adopted"),
     "delete deploy web",
     until("the pods are gone", gone("pods")),
-    apply(object("v1", "ConfigMap", "stray", {}, { ownerReferences: [NOBODY] })),
+    apply(object("v1", "ConfigMap", "stray", {}, { ownerReferences: [MISSING_OWNER] })),
     3,
     "get cm",
   ],
@@ -113,7 +118,7 @@ export const NAMESPACES: Stories = {
     until("the dependent is gone", gone("configmaps", "kept")),
   ],
   namespace: [
-    apply(deployment("web"), service("web"), object("v1", "ConfigMap", "held", {}, HELD)),
+    apply(deployment("web"), service("web"), object("v1", "ConfigMap", "held", {}, WITH_FINALIZER)),
     rolledOut(),
     "delete ns namespace --wait=false",
     mark,
@@ -123,7 +128,7 @@ export const NAMESPACES: Stories = {
     until("the service is gone", gone("services")),
     15,
     snapshot("held"),
-    patch("cm held", { metadata: FREE }),
+    patch("cm held", { metadata: NO_FINALIZERS }),
     until("it is gone", gone("namespaces")),
     "delete ns default --dry-run=server",
   ],

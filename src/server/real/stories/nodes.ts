@@ -6,17 +6,17 @@ import {
   deployment,
   hostTerm,
   job,
-  on,
+  onNode,
   pod,
   service,
   spread,
   statefulSet,
 } from "./manifests";
-import { nameOf, type Play, type Step, type Stories } from "./play";
+import { nameOf, type StoryRunner, type Step, type Stories } from "./play";
 import {
-  also,
+  includeObjects,
   apply,
-  evicts,
+  hasNoExecuteTaint,
   has,
   isDeleted,
   mark,
@@ -32,7 +32,7 @@ import {
 const DRAIN = "drain worker-1 --pod-selector app";
 const OUT_OF_SERVICE = "taint node worker-1 node.kubernetes.io/out-of-service";
 const EXCLUDE_MASTERS = "label node master-1 master-2 master-3 node.kubernetes.io/exclude-disruption";
-const HASTY = ["unreachable", "not-ready"].map((key) => ({
+const SHORT_TOLERATIONS = ["unreachable", "not-ready"].map((key) => ({
   key: `node.kubernetes.io/${key}`,
   operator: "Exists",
   effect: "NoExecute",
@@ -47,7 +47,7 @@ function prefer(host: string): object {
 const web = (replicas: number): object => deployment("web", { replicas }, spread("web"));
 const database = (host: string): object =>
   statefulSet("db", { replicas: 1, serviceName: "db" }, prefer(host));
-const podsOn = (play: Play, node: string): string[] =>
+const podsOn = (play: StoryRunner, node: string): string[] =>
   play.all("pods").flatMap((it) => (at(it, "spec.nodeName") === node ? nameOf(it) : []));
 const unknown = (count: number): Step =>
   until(
@@ -70,24 +70,24 @@ const evictWeb = note("eviction", async (play) => {
   return { status, retryAfter: headers["retry-after"], body };
 });
 
-export const SILENT: Stories = {
+export const UNREACHABLE_NODE: Stories = {
   silent: [
-    also(/^worker-2$/),
+    includeObjects(/^worker-2$/),
     apply(
       web(3),
       service("web"),
       database("worker-2"),
       daemonSet("agent"),
-      pod("bare", on("worker-2")),
-      pod("hasty", { ...on("worker-2"), tolerations: HASTY }),
-      job("sleep 3000", {}, on("worker-1")),
+      pod("bare", onNode("worker-2")),
+      pod("hasty", { ...onNode("worker-2"), tolerations: SHORT_TOLERATIONS }),
+      job("sleep 3000", {}, onNode("worker-1")),
     ),
     ready(10),
     apply(budget("web", "web", { minAvailable: 2 })),
     10,
     power("off", "worker-2"),
     unknown(1),
-    until("NoExecute", (play) => evicts(play.one("nodes"))),
+    until("NoExecute", (play) => hasNoExecuteTaint(play.one("nodes"))),
     mark,
     8,
     snapshot("unknown"),
@@ -107,11 +107,11 @@ export const SILENT: Stories = {
 
 export const NODES: Stories = {
   drain: [
-    also(/^worker-1$/),
+    includeObjects(/^worker-1$/),
     apply(
       web(3),
       daemonSet("agent"),
-      pod("bare", on("worker-1")),
+      pod("bare", onNode("worker-1")),
       deployment("cache", {}, { ...prefer("worker-1"), volumes: [{ name: "v", emptyDir: {} }] }),
     ),
     ready(8),
@@ -132,7 +132,7 @@ export const NODES: Stories = {
     "uncordon worker-1",
   ],
   "out-of-service": [
-    also(/^worker-1$/),
+    includeObjects(/^worker-1$/),
     apply(database("worker-1"), daemonSet("agent")),
     ready(4),
     power("off", "worker-1"),
@@ -149,7 +149,7 @@ export const NODES: Stories = {
   ],
   // This story does not restore the deleted node.
   "delete-node": [
-    also(/^worker-3$/),
+    includeObjects(/^worker-3$/),
     apply(web(3), service("web"), daemonSet("agent"), database("worker-3")),
     ready(7),
     "delete node worker-3",
@@ -165,11 +165,11 @@ export const NODES: Stories = {
 
 const zone = (first: number): string[] => [0, 3, 6].map((step) => `worker-${first + step}`);
 const ALL = [1, 2, 3].flatMap(zone);
-const begin: Step = [also(/^worker-/), apply(web(9)), ready(9)];
+const begin: Step = [includeObjects(/^worker-/), apply(web(9)), ready(9)];
 const end: Step = [power("on", ...ALL), unknown(0), untainted, ready(9)];
 const count = (when: string): Step =>
   note(when, (play) => ({
-    noExecute: play.all("nodes").filter(evicts).length,
+    noExecute: play.all("nodes").filter(hasNoExecuteTaint).length,
     readyPods: play.all("pods").filter((it) => has(it, "Ready")).length,
   }));
 

@@ -2,7 +2,7 @@
 import { isRecord, textIn } from "../../../shared/record";
 
 const LETTER = "[bcdfghjklmnpqrstvwxz2456789]";
-const REPLACED: readonly (readonly [RegExp, string])[] = [
+const REPLACEMENTS: readonly (readonly [RegExp, string])[] = [
   [/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, "UID"],
   [/\d{4}-\d\d-\d\dT[\d:.]+Z|\w{3}, \d\d \w{3} \d{4} [\d:]+ \+0000/g, "TIME"],
   [/\b10\.(244|9[6-9]|10\d|11[01])\.\d+\.\d+\b/g, "IP"],
@@ -12,14 +12,14 @@ const REPLACED: readonly (readonly [RegExp, string])[] = [
   [/(?<=assigned \S+ to )\S+/g, "NODE"],
 ];
 
-export const plain = (text: string): string =>
-  REPLACED.reduce((so, [from, to]) => so.replace(from, to), text);
+export const normalizeText = (text: string): string =>
+  REPLACEMENTS.reduce((result, [from, to]) => result.replace(from, to), text);
 
 /** Bookkeeping, secrets, and the choice among equivalent nodes. */
-const NEVER =
+const IGNORED_FIELDS =
   /\.(managedFields|resourceVersion|uid|creationTimestamp|token|ca\.crt|nodeName|zone|matchFields)$/;
-const NOT_OF_OBJECTS = /^\.(kind|apiVersion|metadata\.(name|namespace))$|last-applied-configuration$/;
-const NOT_OF: Readonly<Record<string, RegExp>> = {
+const IGNORED_OBJECT_FIELDS = /^\.(kind|apiVersion|metadata\.(name|namespace))$|last-applied-configuration$/;
+const IGNORED_BY_RESOURCE: Readonly<Record<string, RegExp>> = {
   pods: /^\.status\.(?!phase|qosClass|conditions)|Ready\w*\]|Initialized|Scheduled\]\.observed|-access-\w+\]\.(?!name)/,
   nodes:
     /^\.metadata|^\.spec\.(?!taints|unschedulable)|^\.status\.(?!conditions($|\[Ready))|message$|cloudprovider/,
@@ -29,7 +29,11 @@ const NOT_OF: Readonly<Record<string, RegExp>> = {
 
 /** Flattens a value to `path = value` lines. Null, empty and absent values are omitted. */
 export function flatten(value: unknown, plural?: string, path = ""): string[] {
-  if (plural !== undefined && [NEVER, NOT_OF_OBJECTS, NOT_OF[plural]].some((it) => it?.test(path))) return [];
+  if (
+    plural !== undefined &&
+    [IGNORED_FIELDS, IGNORED_OBJECT_FIELDS, IGNORED_BY_RESOURCE[plural]].some((it) => it?.test(path))
+  )
+    return [];
   if (value === undefined || value === null || value === "") return [];
   if (Array.isArray(value))
     return value.flatMap((item) => {
@@ -38,5 +42,5 @@ export function flatten(value: unknown, plural?: string, path = ""): string[] {
     });
   if (isRecord(value))
     return Object.entries(value).flatMap(([key, it]) => flatten(it, plural, `${path}.${key}`));
-  return [plain(`${path || "it"} = ${JSON.stringify(value)}`)];
+  return [normalizeText(`${path || "it"} = ${JSON.stringify(value)}`)];
 }

@@ -1,11 +1,11 @@
 /** Runs stories on a cluster and collects the raw observations. */
 import { at, textIn } from "../../../shared/record";
-import type { Outcome } from "../../clients/programs";
-import { follow } from "../follow";
+import type { ClientResult } from "../../clients/programs";
+import { retryWatch } from "../follow";
 import type { Layout, Target } from "../target";
 
 /** A string is a kubectl command whose output is compared. A number is a wait in seconds. */
-export type Step = string | number | ((play: Play) => unknown) | readonly Step[];
+export type Step = string | number | ((play: StoryRunner) => unknown) | readonly Step[];
 /** Stories by name. Each runs in the namespace of that name. */
 export type Stories = Readonly<Record<string, readonly Step[]>>;
 
@@ -17,12 +17,12 @@ export interface Suite {
   readonly atOnce: number;
 }
 
-export interface Seen {
+export interface ObservedObject {
   readonly plural: string;
   readonly object: unknown;
 }
 
-export interface Change extends Seen {
+export interface Change extends ObservedObject {
   readonly time: number;
   readonly type: string;
 }
@@ -35,10 +35,10 @@ export interface Timing {
 }
 
 /** The raw observations of one run of a story. */
-export interface Take {
-  readonly commands: (Outcome & { readonly line: string })[];
+export interface StoryRun {
+  readonly commands: (ClientResult & { readonly line: string })[];
   readonly notes: { readonly what: string; readonly value: unknown }[];
-  readonly snapshots: { readonly what: string; readonly objects: readonly Seen[] }[];
+  readonly snapshots: { readonly what: string; readonly objects: readonly ObservedObject[] }[];
   readonly timings: Timing[];
   readonly changes: Change[];
 }
@@ -56,17 +56,17 @@ const WATCHED = {
 export const nameOf = (object: unknown): string => textIn(at(object, "metadata"), "name");
 export const uidOf = (object: unknown): string => textIn(at(object, "metadata"), "uid");
 
-export class Play {
+export class StoryRunner {
   readonly target: Target;
   readonly name: string;
-  readonly take: Take = { commands: [], notes: [], snapshots: [], timings: [], changes: [] };
+  readonly take: StoryRun = { commands: [], notes: [], snapshots: [], timings: [], changes: [] };
   /** Matches the names of the story's objects outside its namespace. */
-  also = /^$/;
+  extraNames = /^$/;
   /** The start time for timings. */
-  marked = 0;
+  markTime = 0;
   /** A value passed from one step to a later one. */
   kept = "";
-  readonly #objects = new Map<string, Seen>();
+  readonly #objects = new Map<string, ObservedObject>();
 
   constructor(target: Target, name: string) {
     this.target = target;
@@ -74,12 +74,12 @@ export class Play {
   }
 
   /** Receives every change in the cluster, and records those that belong to the story. */
-  hear(change: Change): void {
+  onChange(change: Change): void {
     const { plural, object, type } = change;
     const about = at(object, plural === "events" ? "involvedObject" : "metadata");
     const [namespace, name] = [textIn(about, "namespace"), textIn(about, "name")];
     const isOutside = namespace === "" || plural === "leases";
-    if (isOutside ? name !== this.name && !this.also.test(name) : namespace !== this.name) return;
+    if (isOutside ? name !== this.name && !this.extraNames.test(name) : namespace !== this.name) return;
     this.take.changes.push(change);
     if (type === "DELETED") this.#objects.delete(uidOf(object));
     else if (plural !== "events" && plural !== "leases") this.#objects.set(uidOf(object), { plural, object });
@@ -93,7 +93,7 @@ export class Play {
     return this.all(plural).find((object) => name === undefined || nameOf(object) === name);
   }
 
-  kubectl(line: string, stdin?: string): Promise<Outcome> {
+  kubectl(line: string, stdin?: string): Promise<ClientResult> {
     return this.target.kubectl(`-n ${this.name} ${line}`, stdin);
   }
 
@@ -109,11 +109,11 @@ export class Play {
     this.take.notes.push({ what, value });
   }
 
-  time(what: string, tolerance: number, since = this.marked): void {
+  time(what: string, tolerance: number, since = this.markTime): void {
     this.take.timings.push({ what, tolerance, seconds: this.target.now() - since });
   }
 
-  snapshot(what: string, objects: readonly Seen[] = [...this.#objects.values()]): void {
+  snapshot(what: string, objects: readonly ObservedObject[] = [...this.#objects.values()]): void {
     this.take.snapshots.push({ what, objects });
   }
 
@@ -138,39 +138,39 @@ export class Play {
 /** Runs `act` on each item with bounded concurrency. */
 export async function inParallel<T>(
   items: readonly T[],
-  most: number,
+  concurrency: number,
   act: (item: T) => Promise<void>,
 ): Promise<void> {
   const queue = items.values();
   const work = async (): Promise<void> => {
     for (const item of queue) await act(item);
   };
-  await Promise.all(Array.from({ length: most }, work));
+  await Promise.all(Array.from({ length: concurrency }, work));
 }
 
 /** Runs a suite, and calls `onFinished` as each story ends. */
-export async function playSuite(
+export async function runSuite(
   target: Target,
   suite: Suite,
-  keep: (name: string, take: Take) => void,
+  onFinished: (name: string, take: StoryRun) => void,
 ): Promise<void> {
-  const plays = new Set<Play>();
+  const plays = new Set<StoryRunner>();
   const stops = Object.entries(WATCHED).flatMap(([root, plurals]) =>
     plurals.split(/\s+/).map((plural) =>
-      follow(target, `/${root}/${plural}`, (type, object) => {
-        for (const play of plays) play.hear({ time: target.now(), plural, type, object });
+      retryWatch(target, `/${root}/${plural}`, (type, object) => {
+        for (const play of plays) play.onChange({ time: target.now(), plural, type, object });
       }),
     ),
   );
   await target.wait(5);
   await inParallel(Object.entries(suite.stories), suite.atOnce, async ([name, steps]) => {
-    const play = new Play(target, name);
+    const play = new StoryRunner(target, name);
     plays.add(play);
     await target.request({ method: "POST", path: "/api/v1/namespaces", body: { metadata: { name } } });
     await play.until(() => play.one("serviceaccounts") !== undefined && play.one("configmaps") !== undefined);
     await play.run([steps, 4]);
     play.snapshot("end");
-    keep(name, { ...play.take, changes: [...play.take.changes] });
+    onFinished(name, { ...play.take, changes: [...play.take.changes] });
     await target.request({ method: "DELETE", path: `/api/v1/namespaces/${name}` });
     if (suite.atOnce === 1) await play.until(() => play.one("pods") === undefined, 20);
     plays.delete(play);

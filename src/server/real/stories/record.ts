@@ -1,16 +1,16 @@
 /** Reads, writes and compares recordings: a story's observations that held in every run on the real control plane. */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { ANY_NODE, observe, timingsOf, WATCHED, type Observations } from "./observe";
-import type { Take } from "./play";
+import type { StoryRun } from "./play";
 
-export const FOLDER = "src/server/real/stories/testdata";
+export const RECORDINGS_DIR = "src/server/real/stories/testdata";
 const SECONDS = "seconds";
 /** Prefix of a line that names a field which differed between runs. */
 const VARIES = "varies: ";
 
 const fieldOf = (line: string): string => /^(.+?) = /.exec(line)?.[1] ?? "text";
 
-export function writeRecord(story: string, takes: readonly Take[]): void {
+export function writeRecord(story: string, takes: readonly StoryRun[]): void {
   const all = takes.map(observe);
   const blocks = [...new Set(all.flatMap((seen) => [...seen.keys()]))].sort().map((key) => {
     const lines = all.flatMap((seen) => [...(seen.get(key) ?? [])]);
@@ -27,12 +27,12 @@ export function writeRecord(story: string, takes: readonly Take[]): void {
   const text = [...blocks, [SECONDS, ...ranges]].map((block) =>
     block.length > 1 ? `${block.join("\n\t")}\n` : "",
   );
-  mkdirSync(FOLDER, { recursive: true });
-  writeFileSync(`${FOLDER}/${story}.txt`, text.join(""));
+  mkdirSync(RECORDINGS_DIR, { recursive: true });
+  writeFileSync(`${RECORDINGS_DIR}/${story}.txt`, text.join(""));
 }
 
 export function readRecord(story: string): Observations {
-  const blocks = readFileSync(`${FOLDER}/${story}.txt`, "utf8")
+  const blocks = readFileSync(`${RECORDINGS_DIR}/${story}.txt`, "utf8")
     .trimEnd()
     .split(/\n(?!\t)/);
   return new Map(
@@ -40,7 +40,7 @@ export function readRecord(story: string): Observations {
   );
 }
 
-function timesThatDiffer(take: Take, record: Observations, all: readonly Observations[]): string[] {
+function timesThatDiffer(take: StoryRun, record: Observations, all: readonly Observations[]): string[] {
   const timings = timingsOf(take);
   return [...(record.get(SECONDS) ?? [])].map(fieldOf).flatMap((what) => {
     const bounds = (what.startsWith(ANY_NODE) ? all : [record])
@@ -66,7 +66,7 @@ function timesThatDiffer(take: Take, record: Observations, all: readonly Observa
 /** Returns each difference as `story | observation | side: line`, where only that side has the line. */
 export function differencesOf(
   story: string,
-  take: Take,
+  take: StoryRun,
   records: ReadonlyMap<string, Observations>,
 ): string[] {
   const record = records.get(story) ?? new Map<string, Set<string>>();
@@ -74,11 +74,11 @@ export function differencesOf(
   const keys = [...new Set([...record.keys(), ...seen.keys()])].filter((key) => key !== SECONDS);
   const found = keys.flatMap((key) => {
     const [real, ours] = [[...(record.get(key) ?? [])], [...(seen.get(key) ?? [])]];
-    const lacking = real.filter((line) => !line.startsWith(VARIES) && !ours.includes(line));
-    const more = ours.filter((line) => !real.includes(line) && !real.includes(VARIES + fieldOf(line)));
+    const missing = real.filter((line) => !line.startsWith(VARIES) && !ours.includes(line));
+    const extra = ours.filter((line) => !real.includes(line) && !real.includes(VARIES + fieldOf(line)));
     const lines = [
-      ...lacking.map((it) => `real: ${it}`),
-      ...(key === WATCHED ? [] : more.map((it) => `simulated: ${it}`)),
+      ...missing.map((it) => `real: ${it}`),
+      ...(key === WATCHED ? [] : extra.map((it) => `simulated: ${it}`)),
     ];
     const whole = lines.filter((line) => line.endsWith(": is there"));
     return (whole.length > 0 ? whole : lines).map((line) => `${key} | ${line}`);

@@ -7,16 +7,16 @@ import {
   HOSTNAME,
   labelled,
   object,
-  on,
+  onNode,
   pod,
   selector,
   SLEEPER,
   spread,
 } from "./manifests";
 import type { Step, Stories } from "./play";
-import { also, apply, gone, mark, note, patch, ready, snapshot, timed } from "./steps";
+import { includeObjects, apply, gone, mark, note, patch, ready, snapshot, timed } from "./steps";
 
-const places = note("pods on each node", (play) => {
+const notePlacement = note("pods on each node", (play) => {
   const nodes = play.all("pods").map((it) => textIn(at(it, "spec"), "nodeName") || "none");
   const counts = [...new Set(nodes)].map(
     (node) => `${node.replace(/-\d/, "")}:${nodes.filter((it) => it === node).length}`,
@@ -34,7 +34,7 @@ const priority = (name: string, value: number, more = {}): object =>
 const victim = (name: string, priorityClassName: string, host: string): object =>
   pod(
     name,
-    { priorityClassName, terminationGracePeriodSeconds: 6, ...on(host) },
+    { priorityClassName, terminationGracePeriodSeconds: 6, ...onNode(host) },
     { ...SLEEPER, ...cpu("3") },
   );
 const large = (name: string, priorityClassName: string): Step => [
@@ -42,7 +42,7 @@ const large = (name: string, priorityClassName: string): Step => [
   3,
 ];
 const tolerating = (more = {}): object => ({
-  ...on("worker-3"),
+  ...onNode("worker-3"),
   tolerations: [{ key: "a", operator: "Exists", ...more }],
 });
 const whereIs = (name: string): Step => `get pod ${name} -o 'jsonpath={.spec.nodeName}'`;
@@ -53,8 +53,8 @@ export const SCHEDULING: Stories = {
       pod("cpu", {}, cpu("9")),
       pod("both", {}, { resources: { requests: { cpu: "9", memory: "90Gi" } } }),
       pod("gpu", {}, { resources: { limits: { "example.com/gpu": 1 } } }),
-      pod("selector", on("none")),
-      pod("master", on("master-1")),
+      pod("selector", onNode("none")),
+      pod("master", onNode("master-1")),
       pod("friend", affinity("podAffinity", "none")),
       pod("gated", { schedulingGates: [{ name: "example.com/a" }] }),
       pod("foreign", { schedulerName: "nobody" }),
@@ -72,25 +72,25 @@ export const SCHEDULING: Stories = {
   apart: [
     apply(deployment("web", { replicas: 4 }, affinity("podAntiAffinity", "web"))),
     ready(3),
-    places,
+    notePlacement,
     apply(pod("shunned", {}, {}, labelled("web"))),
   ],
   ports: [
     apply(deployment("web", { replicas: 4 }, {}, { ports: [{ containerPort: 80, hostPort: 8080 }] })),
     ready(3),
-    places,
+    notePlacement,
   ],
-  skew: [apply(deployment("web", { replicas: 5 }, spread("web", {}))), ready(3), places],
+  skew: [apply(deployment("web", { replicas: 5 }, spread("web", {}))), ready(3), notePlacement],
   even: [
     apply(deployment("web", { replicas: 9 }, {}, cpu("100m"))),
     ready(9),
-    places,
+    notePlacement,
     "scale deploy web --replicas 30",
     ready(30),
-    places,
+    notePlacement,
   ],
   emptiest: [
-    apply(pod("a", on("worker-1"), cpu("2")), pod("b", on("worker-3"), cpu("3"))),
+    apply(pod("a", onNode("worker-1"), cpu("2")), pod("b", onNode("worker-3"), cpu("3"))),
     ready(2),
     apply(pod("c", {}, cpu("500m"))),
     ready(3),
@@ -124,16 +124,16 @@ export const SCHEDULING: Stories = {
     "delete pc low mid high polite",
   ],
   taints: [
-    also(/^worker-3$/),
+    includeObjects(/^worker-3$/),
     apply(
-      pod("plain", on("worker-3")),
+      pod("plain", onNode("worker-3")),
       pod("brief", tolerating({ effect: "NoExecute", tolerationSeconds: 5 })),
       pod("always", tolerating()),
     ),
     ready(3),
     "taint node worker-3 a=b:NoExecute",
     mark,
-    apply(pod("new", on("worker-3"))),
+    apply(pod("new", onNode("worker-3"))),
     timed("the toleration is over", gone("pods", "brief"), 2),
     "taint node worker-3 a-",
     ready(2),

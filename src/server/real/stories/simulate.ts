@@ -1,6 +1,6 @@
 import { SimulatedTarget } from "../simulated-target";
 import { daemonSet, SLEEPER } from "./manifests";
-import { Play, playSuite, type Take } from "./play";
+import { StoryRunner, runSuite, type StoryRun } from "./play";
 import { apply } from "./steps";
 import { suitesOf } from "./suites";
 
@@ -16,12 +16,12 @@ const PULL_IMAGES = [
 ];
 
 /** Runs the named stories in the simulation. */
-export async function simulate(names: readonly string[], seed: number): Promise<Map<string, Take>> {
-  const takes = new Map<string, Take>();
+export async function simulate(names: readonly string[], seed: number): Promise<Map<string, StoryRun>> {
+  const takes = new Map<string, StoryRun>();
   for (const suite of suitesOf(names)) {
     const target = new SimulatedTarget(suite.layout, seed);
-    await new Play(target, "default").run(PULL_IMAGES);
-    await playSuite(target, suite, (name, take) => takes.set(name, take));
+    await new StoryRunner(target, "default").run(PULL_IMAGES);
+    await runSuite(target, suite, (name, take) => takes.set(name, take));
   }
   return takes;
 }

@@ -1,14 +1,14 @@
 /** Steps shared by the stories. */
 import { at, listIn, recordsIn } from "../../../shared/record";
 import type { HttpRequestSpec } from "../../../sim/cluster/commands";
-import type { Play, Step } from "./play";
+import type { StoryRunner, Step } from "./play";
 
-type Test = (play: Play) => boolean | Promise<boolean>;
+type Predicate = (play: StoryRunner) => boolean | Promise<boolean>;
 
 export const has = (object: unknown, type: string, status = "True"): boolean =>
   recordsIn(at(object, "status.conditions")).some((c) => c["type"] === type && c["status"] === status);
 export const isDeleted = (object: unknown): boolean => at(object, "metadata.deletionTimestamp") !== undefined;
-export const evicts = (node: unknown): boolean =>
+export const hasNoExecuteTaint = (node: unknown): boolean =>
   recordsIn(at(node, "spec.taints")).some(({ effect }) => effect === "NoExecute");
 
 /** A kubectl command that reads `items` from stdin. */
@@ -21,12 +21,12 @@ export const patch = (what: string, body: object, type = "merge"): string =>
   `patch ${what} --type ${type} -p '${JSON.stringify(body)}'`;
 
 /** A kubectl command whose output is not compared. */
-export function quietly(line: string): Step {
+export function unrecorded(line: string): Step {
   return (play) => play.kubectl(line);
 }
 
-export function note(what: string, look: (play: Play) => unknown): Step {
-  return async (play) => play.note(what, await look(play));
+export function note(what: string, read: (play: StoryRunner) => unknown): Step {
+  return async (play) => play.note(what, await read(play));
 }
 
 /** Compares the response's status code and the listed body fields. */
@@ -43,37 +43,37 @@ export function snapshot(what: string): Step {
 }
 
 /** Adds the nodes and volumes with matching names to the story. */
-export function also(names: RegExp): Step {
+export function includeObjects(names: RegExp): Step {
   return async (play) => {
-    play.also = names;
+    play.extraNames = names;
     for (const object of listIn(at(await play.get("/api/v1/nodes"), "items")))
-      play.hear({ time: play.target.now(), plural: "nodes", type: "ADDED", object });
+      play.onChange({ time: play.target.now(), plural: "nodes", type: "ADDED", object });
   };
 }
 
-export const mark: Step = (play) => (play.marked = play.target.now());
+export const mark: Step = (play) => (play.markTime = play.target.now());
 
-export const until = (what: string, holds: Test, limit?: number): Step =>
+export const until = (what: string, holds: Predicate, limit?: number): Step =>
   note(`until ${what}`, (play) => play.until(() => holds(play), limit));
 
 /** Like `until`, but also compares the time since `mark`. */
-export function timed(what: string, holds: Test, tolerance: number, limit?: number): Step {
+export function timed(what: string, holds: Predicate, tolerance: number, limit?: number): Step {
   return [until(what, holds, limit), (play) => play.time(what, tolerance)];
 }
 
-export function gone(plural: string, name?: string): Test {
+export function gone(plural: string, name?: string): Predicate {
   return (play) => play.one(plural, name) === undefined;
 }
 
 /** Waits until `count` pods are ready and none is terminating, then 2 s for controllers to update status. */
 export function ready(count: number): Step {
-  const holds: Test = (play) =>
+  const holds: Predicate = (play) =>
     play.all("pods").filter((pod) => has(pod, "Ready")).length === count && !play.all("pods").some(isDeleted);
   return [until(`${count} pods are ready`, holds), 2];
 }
 
 export function rolledOut(what = "deploy/web"): Step {
-  const last = async (play: Play): Promise<string> => {
+  const last = async (play: StoryRunner): Promise<string> => {
     const { stdout, stderr } = await play.kubectl(`rollout status ${what} --timeout 90s`);
     return `${stdout}${stderr}`.trim().replace(/^.*\n/s, "");
   };

@@ -1,22 +1,22 @@
 /** Stories about PersistentVolumes and their claims. */
-import { hostTerm, object, on, pod, statefulSet } from "./manifests";
+import { hostTerm, object, onNode, pod, statefulSet } from "./manifests";
 import type { Stories } from "./play";
-import { also, apply, patch, ready, snapshot } from "./steps";
+import { includeObjects, apply, patch, ready, snapshot } from "./steps";
 
 const accessModes = ["ReadWriteOnce"];
-const BY_HAND = { storageClassName: "hand", hostPath: { path: "/data" } };
+const STATIC_VOLUME = { storageClassName: "hand", hostPath: { path: "/data" } };
 const LOCAL = {
   storageClassName: "late-local",
   local: { path: "/tmp" },
   nodeAffinity: { required: { nodeSelectorTerms: [hostTerm("worker-2")] } },
 };
 
-const asking = (storage: string): object => ({ resources: { requests: { storage } } });
+const storageRequest = (storage: string): object => ({ resources: { requests: { storage } } });
 const volume = (name: string, storage: string, more: object): object =>
   object("v1", "PersistentVolume", name, { spec: { capacity: { storage }, accessModes, ...more } });
 const claim = (name: string, size: string, storageClassName: string, more = {}): object =>
   object("v1", "PersistentVolumeClaim", name, {
-    spec: { accessModes, storageClassName, ...asking(size), ...more },
+    spec: { accessModes, storageClassName, ...storageRequest(size), ...more },
   });
 const storageClass = (name: string, provisioner: string, volumeBindingMode: string): object =>
   object("storage.k8s.io/v1", "StorageClass", name, { provisioner, volumeBindingMode });
@@ -45,11 +45,11 @@ export const STORAGE: Stories = {
     "get pvc,pods",
   ],
   volumes: [
-    also(/^vol-/),
+    includeObjects(/^vol-/),
     apply(
-      volume("vol-small", "1Gi", BY_HAND),
-      volume("vol-fit", "5Gi", BY_HAND),
-      volume("vol-large", "9Gi", BY_HAND),
+      volume("vol-small", "1Gi", STATIC_VOLUME),
+      volume("vol-fit", "5Gi", STATIC_VOLUME),
+      volume("vol-large", "9Gi", STATIC_VOLUME),
     ),
     2,
     apply(
@@ -63,7 +63,7 @@ export const STORAGE: Stories = {
     ready(1),
     "get pvc",
     snapshot("bound"),
-    patch("pvc mid", { spec: asking("4Gi") }),
+    patch("pvc mid", { spec: storageRequest("4Gi") }),
     "delete pvc mid --wait=false",
     2,
     "get pvc mid",
@@ -75,7 +75,7 @@ export const STORAGE: Stories = {
     "delete pv vol-small vol-fit vol-large",
   ],
   late: [
-    also(/^late-/),
+    includeObjects(/^late-/),
     apply(
       storageClass("late-local", "kubernetes.io/no-provisioner", "WaitForFirstConsumer"),
       storageClass("late-other", "example.com/none", "Immediate"),
@@ -90,7 +90,7 @@ export const STORAGE: Stories = {
     3,
     apply(pod("first", uses("a"))),
     ready(1),
-    apply(pod("second", uses("b")), pod("far", { ...uses("a"), ...on("worker-1") })),
+    apply(pod("second", uses("b")), pod("far", { ...uses("a"), ...onNode("worker-1") })),
     4,
     snapshot("bound"),
     "delete pod --all",

@@ -1,14 +1,16 @@
 import { readdirSync, statSync } from "node:fs";
 import { expect, it } from "vitest";
 import { checkDifferences } from "../check-differences";
-import { differencesOf, FOLDER, readRecord } from "./record";
+import { differencesOf, RECORDINGS_DIR, readRecord } from "./record";
 import { simulate } from "./simulate";
 import { STORY_NAMES } from "./suites";
 
 it("has exactly one recording per story, under 2 MB in total", () => {
-  const files = readdirSync(FOLDER);
+  const files = readdirSync(RECORDINGS_DIR);
   expect(files.toSorted()).toEqual(STORY_NAMES.map((name) => `${name}.txt`).sort());
-  expect(files.reduce((sum, file) => sum + statSync(`${FOLDER}/${file}`).size, 0)).toBeLessThan(2_000_000);
+  expect(files.reduce((sum, file) => sum + statSync(`${RECORDINGS_DIR}/${file}`).size, 0)).toBeLessThan(
+    2_000_000,
+  );
 });
 
 it("differs from the real control plane only as listed in the known differences", async () => {

@@ -5,7 +5,7 @@ import { ETCD_QUOTA, QUOTA_BYTES } from "./etcd-quota";
 import { JOBS } from "./jobs";
 import { FROZEN_LEADERS, LEADERS } from "./leaders";
 import { DISCOVERY, NAMESPACES } from "./namespaces";
-import { NODES, SILENT, ZONES } from "./nodes";
+import { NODES, UNREACHABLE_NODE, ZONES } from "./nodes";
 import type { Suite } from "./play";
 import { SCHEDULING } from "./scheduling";
 import { STORAGE } from "./storage";
@@ -14,7 +14,7 @@ import { WRITES } from "./writes";
 
 const SUITES: readonly Suite[] = [
   { layout: { workers: 9 }, atOnce: 1, stories: ZONES },
-  { layout: { workers: 3 }, atOnce: 1, stories: SILENT },
+  { layout: { workers: 3 }, atOnce: 1, stories: UNREACHABLE_NODE },
   { layout: { workers: 3 }, atOnce: 1, stories: { ...SCHEDULING, ...NODES } },
   {
     layout: { workers: 3 },

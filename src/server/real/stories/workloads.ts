@@ -6,7 +6,7 @@ import {
   labelled,
   NEVER_READY,
   object,
-  on,
+  onNode,
   pod,
   podSpec,
   replicaSet,
@@ -24,7 +24,7 @@ const surge = (maxSurge: number, maxUnavailable: number): object => ({
   rollingUpdate: { maxSurge, maxUnavailable },
 });
 const partition = (from: number): object => ({ updateStrategy: { rollingUpdate: { partition: from } } });
-const costing = (cost: string): object => ({
+const withDeletionCost = (cost: string): object => ({
   ...WEB,
   annotations: { "controller.kubernetes.io/pod-deletion-cost": cost },
 });
@@ -82,15 +82,15 @@ export const WORKLOADS: Stories = {
     rolledOut(),
   ],
   "scale-down": [
-    apply(pod("old", on("worker-1"), {}, WEB), pod("alone", on("worker-2"), {}, WEB)),
+    apply(pod("old", onNode("worker-1"), {}, WEB), pod("alone", onNode("worker-2"), {}, WEB)),
     40,
     apply(
-      pod("young", on("worker-1"), {}, WEB),
-      pod("unbound", on("none"), {}, WEB),
-      pod("unready", on("worker-3"), NEVER_READY, WEB),
-      pod("pulling", on("worker-3"), { image: "nginx:does-not-exist" }, WEB),
-      pod("cheap", on("worker-3"), {}, costing("-5")),
-      pod("dear", on("worker-3"), {}, costing("5")),
+      pod("young", onNode("worker-1"), {}, WEB),
+      pod("unbound", onNode("none"), {}, WEB),
+      pod("unready", onNode("worker-3"), NEVER_READY, WEB),
+      pod("pulling", onNode("worker-3"), { image: "nginx:does-not-exist" }, WEB),
+      pod("cheap", onNode("worker-3"), {}, withDeletionCost("-5")),
+      pod("dear", onNode("worker-3"), {}, withDeletionCost("5")),
     ),
     ready(5),
     apply(replicaSet("web", { replicas: 8 })),

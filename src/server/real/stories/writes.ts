@@ -6,17 +6,17 @@ import {
   deployment,
   job,
   object,
-  on,
+  onNode,
   pod,
   replicaSet,
   service,
   statefulSet,
 } from "./manifests";
 import type { Step, Stories } from "./play";
-import { apply, gone, note, patch, quietly, ready, until } from "./steps";
+import { apply, gone, note, patch, unrecorded, ready, until } from "./steps";
 
 const CONTAINER = "/spec/template/spec/containers/0";
-const HELD = { finalizers: ["example.com/hold"] };
+const WITH_FINALIZER = { finalizers: ["example.com/hold"] };
 const UNSCHEDULED = { schedulerName: "nobody" };
 const KINDS = "deploy/a sts/b ds/c rs/d job/work pdb/e netpol/f ing/g cj/h svc/i pod/j";
 const GENERATIONS = `get ${KINDS} -o custom-columns=KIND:.kind,GENERATION:.metadata.generation`;
@@ -32,8 +32,10 @@ const DEFINITION = {
 };
 
 /** Dry-runs each JSON patch operation separately. */
-const tryEach = (what: string, shown: string, operations: readonly object[]): Step =>
-  operations.map((one) => `${patch(what, [one], "json")} --dry-run=server -o 'jsonpath={${shown}}'`);
+const dryRunEach = (what: string, shown: string, operations: readonly object[]): Step =>
+  operations.map(
+    (operation) => `${patch(what, [operation], "json")} --dry-run=server -o 'jsonpath={${shown}}'`,
+  );
 
 const firstStatus = note("the first status after scaling", ({ take }) =>
   take.changes
@@ -47,7 +49,7 @@ export const WRITES: Stories = {
     apply(deployment("web", { replicas: 0 }, {}, { args: ["a", "b"] })),
     "create cm a --from-literal a=b",
     2,
-    tryEach("cm a", ".data", [
+    dryRunEach("cm a", ".data", [
       { op: "copy", from: "/data/a", path: "/data/b" },
       { op: "copy", from: "/data/absent", path: "/data/b" },
       { op: "move", from: "/data/absent", path: "/data/b" },
@@ -58,7 +60,7 @@ export const WRITES: Stories = {
       { op: "replace", path: "/metadata/name", value: "b" },
       { op: "add", path: "/unknown", value: "b" },
     ]),
-    tryEach("deploy web", ".spec.template.spec.containers[0].args", [
+    dryRunEach("deploy web", ".spec.template.spec.containers[0].args", [
       ...["add", "replace", "remove"].flatMap((op) =>
         ["-", "-1", "2"].map((index) => ({ op, path: `${CONTAINER}/args/${index}`, value: "c" })),
       ),
@@ -73,7 +75,7 @@ export const WRITES: Stories = {
     apply(
       deployment("a", { replicas: 0 }),
       statefulSet("b", { replicas: 0 }),
-      daemonSet("c", {}, on("nowhere")),
+      daemonSet("c", {}, onNode("nowhere")),
       replicaSet("d", { replicas: 0 }),
       job("true", { suspend: true }),
       budget("e", "e", { minAvailable: 1 }),
@@ -103,7 +105,7 @@ export const WRITES: Stories = {
       { selector: null },
       { podFailurePolicy: { rules: [{ action: "Ignore" }] } },
       { successPolicy: { rules: null } },
-      { template: { spec: on("worker-1") } },
+      { template: { spec: onNode("worker-1") } },
       { template: { spec: { tolerations: [{}] } } },
     ].map((spec) => `${patch("job work", { spec })} --dry-run=server`),
   ],
@@ -116,7 +118,7 @@ export const WRITES: Stories = {
     ),
     2,
     DELETED.map((what) => [
-      patch(what, { metadata: HELD }),
+      patch(what, { metadata: WITH_FINALIZER }),
       `delete ${what} --wait=false`,
       `get ${what} -o 'jsonpath={.metadata.generation},{.metadata.deletionGracePeriodSeconds}'`,
       2,
@@ -133,7 +135,7 @@ export const WRITES: Stories = {
     "scale rs web --replicas 2",
     ready(3),
     firstStatus,
-    quietly(`${patch("pod db-0", { status: { phase: "Failed" } })} --subresource status`),
+    unrecorded(`${patch("pod db-0", { status: { phase: "Failed" } })} --subresource status`),
     5,
     ready(3),
     "get events --field-selector involvedObject.kind=StatefulSet -o custom-columns=TYPE:.type,REASON:.reason",
