@@ -1,5 +1,5 @@
-import { Late } from "../shared/late";
+import { Lazy } from "../shared/late";
 import type { runScenario } from "./living/live";
 
 /** The scenario runner. Loaded lazily, since the stage opens without it. */
-export const lazyScenarioRunner = new Late<typeof runScenario>("what lives futures");
+export const lazyScenarioRunner = new Lazy<typeof runScenario>("what lives futures");

@@ -1,7 +1,7 @@
 /** The "What if" questions. Each expands to one scenario per target, such as a power loss for each machine. */
 import type { HostView, Scene, WorkloadView } from "../scene/types";
-import { drainLine } from "../shared/kubectl-drain";
-import { restartLine, ROLLED_OUT } from "../shared/kubectl-rollout";
+import { drainCommandLine } from "../shared/kubectl-drain";
+import { restartCommandLine, ROLLOUT_KINDS } from "../shared/kubectl-rollout";
 import type { Command } from "../sim/cluster/commands";
 import { PLACEHOLDER_COMMAND_ID, type Scenario, type ScenarioDescription } from "./experiment";
 
@@ -64,7 +64,7 @@ const diskFullScenario = (host: string): Scenario =>
     { type: "fault", fault: "disk-full", target: host, on: true },
   );
 
-export const drainCommand = (host: string): Command => scenarioShellCommand(drainLine(host));
+export const drainCommand = (host: string): Command => scenarioShellCommand(drainCommandLine(host));
 
 export const drainScenario = (host: string): Scenario =>
   immediateScenario(`drain ${host}`, { key: "drain", host }, drainCommand(host));
@@ -93,7 +93,7 @@ const restartScenario = (workload: string): Scenario =>
   immediateScenario(
     `restart ${workload}`,
     { key: "restart", workload },
-    scenarioShellCommand(restartLine(workload)),
+    scenarioShellCommand(restartCommandLine(workload)),
   );
 
 const userWorkloadsFirst = (workloads: QuestionScene["workloads"]): readonly WorkloadView[] =>
@@ -145,7 +145,7 @@ export function scenariosFor(question: Question, scene: QuestionScene): readonly
         .flatMap(({ id }) => podLossScenario(scene, id) ?? []);
     case "restart workload":
       return userWorkloadsFirst(scene.workloads)
-        .filter(({ kind, want }) => ROLLED_OUT.has(kind) && want > 0)
+        .filter(({ kind, want }) => ROLLOUT_KINDS.has(kind) && want > 0)
         .map(({ id }) => restartScenario(id));
   }
 }

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { UNHEEDED } from "../shared/unheeded";
+import { IGNORED_API_FIELDS } from "../shared/unheeded";
 import { resources } from "../sim/api/registry";
 import type { Shape } from "../sim/api/schema/shape";
 import { shapeOf } from "../sim/api/schema/shapes";
@@ -91,7 +91,7 @@ function fieldsOfKinds(): ReadonlyMap<string, string> {
       if (excused.has(type)) found.set(type, at);
       else found.set(`${shape.struct}.${field}`, at);
       const isSilent =
-        field === "status" || excused.has(type) || UNHEEDED[shape.struct]?.[field] !== undefined;
+        field === "status" || excused.has(type) || IGNORED_API_FIELDS[shape.struct]?.[field] !== undefined;
       if (!isSilent) visit(inner, at);
     }
   };
@@ -102,7 +102,7 @@ function fieldsOfKinds(): ReadonlyMap<string, string> {
 const fields = fieldsOfKinds();
 const isListed = (name: string): boolean => {
   const [type = "", field = ""] = name.split(/\.(.*)/s);
-  return UNHEEDED[type]?.[field] !== undefined;
+  return IGNORED_API_FIELDS[type]?.[field] !== undefined;
 };
 
 it("implements, warns about or exempts every field", () => {
@@ -114,6 +114,8 @@ it("implements, warns about or exempts every field", () => {
 });
 
 it("lists only existing fields", () => {
-  const listed = Object.entries(UNHEEDED).flatMap(([type, of]) => Object.keys(of).map((f) => `${type}.${f}`));
+  const listed = Object.entries(IGNORED_API_FIELDS).flatMap(([type, of]) =>
+    Object.keys(of).map((f) => `${type}.${f}`),
+  );
   expect([...listed, ...excused].filter((name) => !fields.has(name))).toEqual([]);
 });

@@ -1,5 +1,5 @@
 /** Reconciles a beat with the scene shown beside it, so that it counts only what is visible. */
-import { handsIn, handsOf } from "../shared/hands";
+import { actorsFromPaths, actorPathsOf } from "../shared/hands";
 import { firstPart } from "../shared/path";
 import type { BeatKey } from "./beats";
 import { isPodBeatKey, beatHolds, POD_BEAT_CONDITIONS, uidsIn, type VisibleState } from "./truths";
@@ -98,10 +98,10 @@ function dropStaleActors(beat: Beat): Beat {
   if (beat.besides === undefined || !("nodes" in beat.values)) return beat;
   const { nodes } = beat.values;
   const { path: _path, besides: _besides, ...rest } = beat;
-  const ways = handsOf(beat).filter(
+  const ways = actorPathsOf(beat).filter(
     ([first = ""]) => !first.endsWith("/kubelet") || nodes.includes(firstPart(first)),
   );
-  return { ...rest, ...handsIn(ways) } as Beat;
+  return { ...rest, ...actorsFromPaths(ways) } as Beat;
 }
 
 /** Controllers create and delete in batches, so take the total from the controller's comparison. */

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { handsOf } from "../shared/hands";
+import { actorPathsOf } from "../shared/hands";
 import { SECOND } from "../sim/kernel/time";
 import { World } from "../sim/testing/world";
 import { SceneBuilder } from "./scene-builder";
@@ -109,7 +109,7 @@ it("lists exactly the actors of the pods that a beat still mentions", () => {
     while (builder.showNextBeat()) {
       const { beat } = builder;
       if (beat?.key !== "pods-found") continue;
-      const acted = new Set(handsOf(beat).map(([first]) => first));
+      const acted = new Set(actorPathsOf(beat).map(([first]) => first));
       expect(acted).toEqual(new Set(beat.values.nodes.map((node) => `${node}/kubelet`)));
       found = Math.max(found, acted.size);
     }

@@ -2,7 +2,7 @@
  * Selects beats: the captions about decisions that are narrated one at a time. Merges simultaneous events and
  * suppresses repeats.
  */
-import { handsIn, handsOf } from "../shared/hands";
+import { actorsFromPaths, actorPathsOf } from "../shared/hands";
 import { reconcileBeat } from "./as-seen";
 import type { CaptionKey, CaptionMessages } from "./tellings";
 import type { VisibleState } from "./truths";
@@ -170,7 +170,7 @@ function mergeCaptions(one: CaptionView, other: CaptionView): CaptionView | unde
   return {
     ...rest,
     ...(isShared && compared && { compared }),
-    ...handsIn([...handsOf(one), ...handsOf(other)]),
+    ...actorsFromPaths([...actorPathsOf(one), ...actorPathsOf(other)]),
     until: other.at,
     values,
     about: [...new Set([...one.about, ...other.about])],

@@ -1,4 +1,4 @@
-import { Late } from "../shared/late";
+import { Lazy } from "../shared/late";
 import type { gapOf } from "./gap/gap";
 import type { objectsOf } from "./objects/objects";
 import type { sequenceOf } from "./sequence/sequence";
@@ -9,4 +9,4 @@ interface Diagrams {
   readonly sequenceOf: typeof sequenceOf;
 }
 
-export const diagrams = new Late<Diagrams>("what makes the diagrams");
+export const diagrams = new Lazy<Diagrams>("what makes the diagrams");

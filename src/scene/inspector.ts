@@ -1,5 +1,5 @@
-import { Late } from "../shared/late";
+import { Lazy } from "../shared/late";
 import type { inspect } from "./inspect";
 
 /** The inspector's data source. Loaded lazily, since it is not needed before the stage opens. */
-export const inspector = new Late<typeof inspect>("what explains things");
+export const inspector = new Lazy<typeof inspect>("what explains things");

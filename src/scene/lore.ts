@@ -1,5 +1,5 @@
 /** Captions and explanations for NetworkPolicies. Loaded lazily, since few clusters have any. */
-import { Late } from "../shared/late";
+import { Lazy } from "../shared/late";
 import type { Cluster } from "../sim/cluster/cluster";
 import type { FirewallNarrator, policiesBlockingUsers } from "./doors";
 import type { guardsOf, explainPolicy, whyShutOut, whyStopped } from "./why/policy";
@@ -13,7 +13,7 @@ export interface PolicyNarration {
   readonly whyStopped: typeof whyStopped;
 }
 
-export const lazyPolicyNarration = new Late<PolicyNarration>("what is told of NetworkPolicies");
+export const lazyPolicyNarration = new Lazy<PolicyNarration>("what is told of NetworkPolicies");
 
 /** undefined while there are no NetworkPolicies. */
 export const policyNarrationOf = ({ recorded }: Cluster): PolicyNarration | undefined =>

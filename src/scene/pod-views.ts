@@ -1,4 +1,4 @@
-import { isOfSystem } from "../shared/system-namespace";
+import { isInSystemNamespace } from "../shared/system-namespace";
 import { isPodReady } from "../sim/api/objects/meta";
 import type { Node, Pod } from "../sim/api/types";
 import type { Cluster } from "../sim/cluster/cluster";
@@ -86,7 +86,7 @@ export class PodViews {
       workload: isPart ? "" : workloadOf(this.#cluster.recorded, pod),
       slot: isPart
         ? -1
-        : this.#slots.place(pod.metadata.uid, pod.spec.nodeName ?? "", isOfSystem(pod.metadata)),
+        : this.#slots.place(pod.metadata.uid, pod.spec.nodeName ?? "", isInSystemNamespace(pod.metadata)),
       timers,
       why,
     });
@@ -104,7 +104,7 @@ export class PodViews {
           !state.containers.some((c) => c.alive)
         )
           continue;
-        const view = orphanView(state, host, this.#slots.place(uid, host, isOfSystem(state)));
+        const view = orphanView(state, host, this.#slots.place(uid, host, isInSystemNamespace(state)));
         orphans.set(uid, view);
         views.set(uid, view);
       }

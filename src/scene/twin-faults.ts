@@ -1,4 +1,4 @@
-import { Late } from "../shared/late";
+import { Lazy } from "../shared/late";
 import type { Cluster } from "../sim/cluster/cluster";
 import type { Reason } from "./why/reasons";
 
@@ -12,4 +12,4 @@ export interface TwinFault {
   readonly reasons: readonly Reason[];
 }
 
-export const twinFaults = new Late<(cluster: Cluster) => readonly TwinFault[]>("what a twin's check found");
+export const twinFaults = new Lazy<(cluster: Cluster) => readonly TwinFault[]>("what a twin's check found");

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { byLines } from "./by-lines";
+import { createLineBuffer } from "./by-lines";
 
 it("buffers text into lines, and splits an overlong line", () => {
   const lines: number[] = [];
-  const output = byLines((line) => lines.push(line.length));
+  const output = createLineBuffer((line) => lines.push(line.length));
   output.write("a\nbc");
   output.write("d\n");
   for (let i = 0; i < 250_000; i++) output.write("x");

@@ -3,15 +3,15 @@
  * any other byte becomes a lone surrogate, U+DC80 to U+DCFF, as in Python's `surrogateescape`. Implemented here
  * because not every engine that runs the simulation has the browser's encoding API.
  */
-const ESCAPED = 0xdc00;
+const ESCAPE_BASE = 0xdc00;
 /** Code units per `String.fromCharCode` call. */
-const PIECE = 8192;
+const CHUNK_SIZE = 8192;
 
 /** Builds a flat string. Appending one character at a time builds a rope thirty times as large. */
 export function textOfUnits(units: readonly number[]): string {
   let text = "";
-  for (let at = 0; at < units.length; at += PIECE)
-    text += String.fromCharCode(...units.slice(at, at + PIECE));
+  for (let at = 0; at < units.length; at += CHUNK_SIZE)
+    text += String.fromCharCode(...units.slice(at, at + CHUNK_SIZE));
   return text;
 }
 
@@ -19,8 +19,8 @@ export function textOfBytes(bytes: Uint8Array): string {
   const parts: string[] = [];
   let units: number[] = [];
   for (let at = 0; at < bytes.length;) {
-    const length = sequenceAt(bytes, at);
-    if (length === 0) units.push(ESCAPED + (bytes[at++] as number));
+    const length = sequenceLengthAt(bytes, at);
+    if (length === 0) units.push(ESCAPE_BASE + (bytes[at++] as number));
     else {
       let point = (bytes[at] as number) & (length === 1 ? 0x7f : 0xff >> (length + 1));
       for (let i = 1; i < length; i++) point = (point << 6) | ((bytes[at + i] as number) & 0x3f);
@@ -28,7 +28,7 @@ export function textOfBytes(bytes: Uint8Array): string {
       if (point < 0x1_0000) units.push(point);
       else units.push(0xd7c0 + (point >> 10), 0xdc00 + (point & 0x3ff));
     }
-    if (units.length < PIECE) continue;
+    if (units.length < CHUNK_SIZE) continue;
     parts.push(String.fromCharCode(...units));
     units = [];
   }
@@ -36,7 +36,7 @@ export function textOfBytes(bytes: Uint8Array): string {
 }
 
 /** Returns the length of the UTF-8 sequence at `at`, or 0 if it is invalid. */
-function sequenceAt(bytes: Uint8Array, at: number): number {
+function sequenceLengthAt(bytes: Uint8Array, at: number): number {
   const first = bytes[at] as number;
   if (first < 0x80) return 1;
   const length =
@@ -65,7 +65,7 @@ export function bytesOfText(text: string): Uint8Array<ArrayBuffer> {
   for (let i = 0; i < text.length; i++) {
     const point = text.codePointAt(i) as number;
     if (point < 0x80) bytes[size++] = point;
-    else if (point > ESCAPED + 0x7f && point <= ESCAPED + 0xff) bytes[size++] = point - ESCAPED;
+    else if (point > ESCAPE_BASE + 0x7f && point <= ESCAPE_BASE + 0xff) bytes[size++] = point - ESCAPE_BASE;
     else {
       const more = point < 0x800 ? 1 : point < 0x1_0000 ? 2 : 3;
       bytes[size++] = ((0xff00 >> (more + 1)) & 0xff) | (point >> (6 * more));
@@ -78,27 +78,27 @@ export function bytesOfText(text: string): Uint8Array<ArrayBuffer> {
 
 /** A streaming decoder that handles characters split across chunks. */
 export class BytesReader {
-  #left: Uint8Array = new Uint8Array();
+  #pending: Uint8Array = new Uint8Array();
 
-  read(piece: Uint8Array): string {
-    const all = new Uint8Array(this.#left.length + piece.length);
-    all.set(this.#left);
-    all.set(piece, this.#left.length);
-    const whole = all.length - begunAtEnd(all);
-    this.#left = all.slice(whole);
+  read(chunk: Uint8Array): string {
+    const all = new Uint8Array(this.#pending.length + chunk.length);
+    all.set(this.#pending);
+    all.set(chunk, this.#pending.length);
+    const whole = all.length - incompleteTailLength(all);
+    this.#pending = all.slice(whole);
     return textOfBytes(all.subarray(0, whole));
   }
 
   /** Flushes the pending bytes at the end of the stream. */
   end(): string {
-    const left = textOfBytes(this.#left);
-    this.#left = new Uint8Array();
+    const left = textOfBytes(this.#pending);
+    this.#pending = new Uint8Array();
     return left;
   }
 }
 
 /** Counts the trailing bytes that may start an incomplete character. */
-function begunAtEnd(bytes: Uint8Array): number {
+function incompleteTailLength(bytes: Uint8Array): number {
   for (let back = 1; back <= Math.min(3, bytes.length); back++) {
     const byte = bytes[bytes.length - back] as number;
     if (byte < 0x80) return 0;

@@ -1,5 +1,5 @@
 /** Like `decodeURIComponent`, but returns malformed input unchanged. */
-export function decoded(text: string): string {
+export function percentDecode(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {

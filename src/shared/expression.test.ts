@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { compileExpression, ExpressionError } from "./expression";
 import { trimEnd } from "./trim";
-import { fits, wildcards } from "./wildcards";
+import { matchesWildcards, parseWildcards } from "./wildcards";
 
 const A = "a".repeat(20_000);
 
@@ -49,7 +49,7 @@ describe("wildcard patterns", () => {
     [`${"*a".repeat(1000)}b`, A, false],
     ["*".repeat(2000), A, true],
   ])("%s", (pattern, text, fitting) => {
-    expect(fits(text, wildcards(pattern, "*"))).toBe(fitting);
+    expect(matchesWildcards(text, parseWildcards(pattern, "*"))).toBe(fitting);
   });
 });
 

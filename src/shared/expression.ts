@@ -3,15 +3,15 @@
  * engine can backtrack exponentially.
  */
 import type { RE2JS, RE2JSSyntaxException } from "re2js";
-import { Late } from "./late";
+import { Lazy } from "./late";
 
 /** The prefix of Go's `regexp` errors. */
-const COMPLAINT = "error parsing regexp: ";
+const ERROR_PREFIX = "error parsing regexp: ";
 /**
  * Each matching step costs time proportional to the expression's size, so this error comes far earlier than in Go:
  * at 10,000 characters, or 5,000 with repetitions expanded.
  */
-const TOO_LARGE = `${COMPLAINT}expression too large`;
+const TOO_LARGE = `${ERROR_PREFIX}expression too large`;
 const MAX_LENGTH = 10_000;
 const MAX_SIZE = 5_000;
 
@@ -21,7 +21,7 @@ export interface ExpressionLibrary {
   readonly RE2JSSyntaxException: typeof RE2JSSyntaxException;
 }
 
-export const expressionLibrary = new Late<ExpressionLibrary>("the library for expressions");
+export const expressionLibrary = new Lazy<ExpressionLibrary>("the library for expressions");
 
 /** An invalid or oversized expression. */
 export class ExpressionError extends Error {}
@@ -64,7 +64,7 @@ export class Expression {
  * @throws ExpressionError with the message of Go's `regexp.Compile` if the expression is invalid
  */
 export function compileExpression(source: string, ignoreCase = false, longest = false): Expression {
-  const size = source.length > MAX_LENGTH ? Number.POSITIVE_INFINITY : writtenOut(source);
+  const size = source.length > MAX_LENGTH ? Number.POSITIVE_INFINITY : expandedSize(source);
   if (size > MAX_SIZE) throw new ExpressionError(TOO_LARGE);
   const { RE2JS: re2, RE2JSSyntaxException: SyntaxException } = expressionLibrary.get();
   try {
@@ -77,23 +77,23 @@ export function compileExpression(source: string, ignoreCase = false, longest = 
 }
 
 /** An escape, a character class, a repetition, or a single character. */
-const PIECE = /\\.|\[\^?\]?(?:\[:\w*:\]|\\.|[^\]\\])*\]|\{(?<least>\d{1,4})(?:,(?<most>\d{0,4}))?\}|./gsu;
+const TOKEN = /\\.|\[\^?\]?(?:\[:\w*:\]|\\.|[^\]\\])*\]|\{(?<least>\d{1,4})(?:,(?<most>\d{0,4}))?\}|./gsu;
 
 /** Estimates the number of terms after expanding repetitions such as `{2,5}`. */
-function writtenOut(source: string): number {
+function expandedSize(source: string): number {
   const open = [0];
   let last = 0;
-  for (const { 0: piece, groups } of source.matchAll(PIECE)) {
-    if (piece === "(") {
+  for (const { 0: token, groups } of source.matchAll(TOKEN)) {
+    if (token === "(") {
       open.push(0);
       continue;
     }
-    if (piece === ")" && open.length > 1) last = open.pop() ?? 0;
+    if (token === ")" && open.length > 1) last = open.pop() ?? 0;
     else if (groups?.["least"] === undefined) last = 1;
     else last *= Math.max(Number(groups["least"]), Number(groups["most"] ?? 0)) - 1;
     open[open.length - 1] = (open.at(-1) ?? 0) + Math.max(last, 0);
     // `TOKEN` does not handle \Q…\E quoting, so assume the worst case.
-    if (piece === "\\Q") return source.length * 1000;
+    if (token === "\\Q") return source.length * 1000;
   }
   return open.reduce((sum, size) => sum + size, 0);
 }

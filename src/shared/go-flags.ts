@@ -32,7 +32,7 @@ export class FlagError extends Error {}
 export class HelpRequest extends Error {}
 
 /** Like `goFlags`, but does not throw. For programs that format their own errors. */
-export function tryGoFlags(words: readonly string[], declared: string, style: FlagStyle = {}): GoFlags {
+export function tryGoFlags(argv: readonly string[], declared: string, style: FlagStyle = {}): GoFlags {
   const known = [...declared.matchAll(/([^\s=?]+)([=?]?)/g)].flatMap(([, names = "", mark]) => {
     const [key = "", ...others] = names.split(",");
     const short = others.find((name) => name.length === 1);
@@ -40,7 +40,7 @@ export function tryGoFlags(words: readonly string[], declared: string, style: Fl
   });
   const found: { key: string; text: string; isOn: boolean }[] = [];
   let problem: string | undefined;
-  const { args, argsBeforeDash } = scanFlags(words, {
+  const { args, argsBeforeDash } = scanFlags(argv, {
     ...style,
     known,
     bareValue: ({ mark }) => (mark === "=" ? undefined : "true"),
@@ -69,8 +69,8 @@ export function tryGoFlags(words: readonly string[], declared: string, style: Fl
  * @param usage the help text of a program that does real work when run without arguments
  * @throws FlagError, HelpRequest
  */
-export function goFlags(words: readonly string[], declared: string, style?: FlagStyle, usage = ""): GoFlags {
-  const flags = tryGoFlags(words, `${declared} help,h`, style);
+export function goFlags(argv: readonly string[], declared: string, style?: FlagStyle, usage = ""): GoFlags {
+  const flags = tryGoFlags(argv, `${declared} help,h`, style);
   if (flags.problem !== undefined) throw new FlagError(flags.problem);
   if (flags.has("help")) throw new HelpRequest(usage);
   return flags;

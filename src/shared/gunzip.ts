@@ -2,9 +2,9 @@
 import { Gunzip, Inflate } from "fflate";
 
 /** Small, because a chunk can expand a thousandfold before the limit is checked. */
-const PIECE = 32 * 1024;
+const CHUNK_SIZE = 32 * 1024;
 /** Bytes in the gzip header and trailer. */
-const FRAME = 18;
+const GZIP_OVERHEAD = 18;
 
 export interface Gunzipped {
   readonly bytes: Uint8Array;
@@ -12,22 +12,22 @@ export interface Gunzipped {
   readonly isWhole: boolean;
 }
 
-class TooMuch extends Error {}
+class SizeLimitError extends Error {}
 
 /** Returns undefined if the output exceeds `maxBytes`. */
-export function gunzip(packed: Uint8Array, most: number): Gunzipped | undefined {
-  const found = unpack(Gunzip, packed, most);
-  return found && { ...found, isWhole: found.isWhole && packed.length > FRAME };
+export function gunzip(packed: Uint8Array, maxBytes: number): Gunzipped | undefined {
+  const found = unpack(Gunzip, packed, maxBytes);
+  return found && { ...found, isWhole: found.isWhole && packed.length > GZIP_OVERHEAD };
 }
 
 /** Like `gunzip`, for the raw DEFLATE data in zip files. */
-export const inflate = (packed: Uint8Array, most: number): Gunzipped | undefined =>
-  unpack(Inflate, packed, most);
+export const inflate = (packed: Uint8Array, maxBytes: number): Gunzipped | undefined =>
+  unpack(Inflate, packed, maxBytes);
 
 function unpack(
   Stream: typeof Gunzip | typeof Inflate,
   packed: Uint8Array,
-  most: number,
+  maxBytes: number,
 ): Gunzipped | undefined {
   const chunks: Uint8Array[] = [];
   let size = 0;
@@ -35,14 +35,14 @@ function unpack(
   const stream = new Stream((chunk, isLast) => {
     chunks.push(chunk);
     size += chunk.length;
-    if (size > most) throw new TooMuch();
+    if (size > maxBytes) throw new SizeLimitError();
     isWhole ||= isLast;
   });
   try {
-    for (let at = 0; at < packed.length; at += PIECE)
-      stream.push(packed.subarray(at, at + PIECE), at + PIECE >= packed.length);
+    for (let at = 0; at < packed.length; at += CHUNK_SIZE)
+      stream.push(packed.subarray(at, at + CHUNK_SIZE), at + CHUNK_SIZE >= packed.length);
   } catch (e) {
-    if (e instanceof TooMuch) return undefined;
+    if (e instanceof SizeLimitError) return undefined;
     isWhole = false;
   }
   const bytes = new Uint8Array(size);

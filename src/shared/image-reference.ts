@@ -48,13 +48,13 @@ function splitRegistry(name: string): { registry: string; path: string } {
   if (first === "localhost" || first.includes(".") || first.includes(":")) {
     const path = name.slice(slash + 1);
     if (first !== "docker.io" && first !== "index.docker.io") return { registry: first, path };
-    return ofHub(path);
+    return onDockerHub(path);
   }
-  return ofHub(name);
+  return onDockerHub(name);
 }
 
 /** Docker Hub's official images may omit the `library/` prefix. */
-const ofHub = (path: string): { registry: string; path: string } => ({
+const onDockerHub = (path: string): { registry: string; path: string } => ({
   registry: "docker.io",
   path: path.includes("/") ? path : `library/${path}`,
 });

@@ -1,9 +1,9 @@
 /** The kinds that `kubectl rollout` supports. */
-export const ROLLED_OUT: ReadonlySet<string> = new Set(["Deployment", "StatefulSet", "DaemonSet"]);
+export const ROLLOUT_KINDS: ReadonlySet<string> = new Set(["Deployment", "StatefulSet", "DaemonSet"]);
 
 /** Returns the command that restarts a workload, such as `Deployment/default/web`, and waits for the rollout. */
-export function restartLine(workload: string): string {
+export function restartCommandLine(workload: string): string {
   const [kind = "", namespace = "", name = ""] = workload.split("/");
-  const whose = `${kind.toLowerCase()}/${name} -n ${namespace}`;
-  return `kubectl rollout restart ${whose} && kubectl rollout status ${whose}`;
+  const target = `${kind.toLowerCase()}/${name} -n ${namespace}`;
+  return `kubectl rollout restart ${target} && kubectl rollout status ${target}`;
 }

@@ -17,7 +17,7 @@ export class MaxDepthError extends SyntaxError {
 export const isTooDeep = (value: unknown, left = MAX_DEPTH): boolean =>
   typeof value === "object" &&
   value !== null &&
-  (left === 0 || Object.values(value).some((one) => isTooDeep(one, left - 1)));
+  (left === 0 || Object.values(value).some((child) => isTooDeep(child, left - 1)));
 
 /** The `Parser` of the `yaml` package, which keeps open nodes on an explicit stack. */
 interface YamlParser<Token> {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { meantPod } from "./meant-pod";
+import { suggestPod } from "./meant-pod";
 
 const pod = (namespace: string, keeper: string, end: string) => ({
   namespace,
@@ -14,15 +14,15 @@ it.each([
   ["web", { key: "keeper", wanted: "web-6d4cf56db6-mnmbb" }],
   ["coredns", { key: "keeper", wanted: "coredns-6d4cf56db6-bgjs6 -n kube-system" }],
   ["coredns-6d4cf56db6-bgjs6", { key: "namespace", is: "kube-system" }],
-])("suggests the intended pod for %s", (name, meant) => {
+])("suggests the intended pod for %s", (name, suggestion) => {
   for (const printed of [
     `Error from server (NotFound): pods "${name}" not found\n`,
     `error: error from server (NotFound): pods "${name}" not found in namespace "default"\n`,
   ])
-    expect(meantPod(printed, PODS)).toMatchObject(meant);
+    expect(suggestPod(printed, PODS)).toMatchObject(suggestion);
 });
 
 it("suggests nothing for an unrelated name or a successful command", () => {
-  expect(meantPod('Error from server (NotFound): pods "eb" not found', PODS)).toBeUndefined();
-  expect(meantPod('pod "web" deleted', PODS)).toBeUndefined();
+  expect(suggestPod('Error from server (NotFound): pods "eb" not found', PODS)).toBeUndefined();
+  expect(suggestPod('pod "web" deleted', PODS)).toBeUndefined();
 });

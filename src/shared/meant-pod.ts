@@ -1,6 +1,6 @@
 /** Suggests the intended pod when kubectl reports that a pod was not found. */
 
-interface Named {
+interface PodNames {
   readonly namespace: string;
   readonly name: string;
   readonly shortName: string;
@@ -8,7 +8,7 @@ interface Named {
   readonly workload: string;
 }
 
-export type Meant =
+export type PodSuggestion =
   /** The user typed the shortened name shown on the stage. */
   | { readonly key: "short"; readonly is: string; readonly wanted: string }
   /** The user typed the name of the pod's workload. */
@@ -18,16 +18,16 @@ export type Meant =
 
 const NOT_FOUND = /\(NotFound\): pods "([^"]+)" not found/;
 
-const typed = ({ name, namespace }: Named): string =>
+const kubectlArgs = ({ name, namespace }: PodNames): string =>
   namespace === "default" ? name : `${name} -n ${namespace}`;
 
-export function meantPod(printed: string, pods: readonly Named[]): Meant | undefined {
+export function suggestPod(printed: string, pods: readonly PodNames[]): PodSuggestion | undefined {
   const is = NOT_FOUND.exec(printed)?.[1];
   if (is === undefined) return undefined;
   const elsewhere = pods.find(({ name }) => name === is);
   if (elsewhere) return { key: "namespace", name: is, is: elsewhere.namespace, wanted: "" };
-  const whole = pods.find(({ shortName }) => shortName === is);
-  if (whole) return { key: "short", is, wanted: typed(whole) };
-  const kept = pods.find(({ workload }) => workload.endsWith(`/${is}`));
-  return kept && { key: "keeper", is, wanted: typed(kept) };
+  const byShortName = pods.find(({ shortName }) => shortName === is);
+  if (byShortName) return { key: "short", is, wanted: kubectlArgs(byShortName) };
+  const owned = pods.find(({ workload }) => workload.endsWith(`/${is}`));
+  return owned && { key: "keeper", is, wanted: kubectlArgs(owned) };
 }

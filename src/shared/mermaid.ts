@@ -13,7 +13,7 @@ export const mermaidText = (text: string): string =>
 const MAX_TEXT_SIZE = 50_000;
 const MAX_EDGES = 500;
 
-const isDrawn = (text: string): boolean =>
+const isRenderable = (text: string): boolean =>
   text.length < MAX_TEXT_SIZE && (text.match(/ -\.?->/g)?.length ?? 0) < MAX_EDGES;
 
 /**
@@ -22,5 +22,5 @@ const isDrawn = (text: string): boolean =>
  */
 export function withinLimits(count: number, write: (count: number) => string): string {
   const text = write(count);
-  return count === 0 || isDrawn(text) ? text : withinLimits(Math.floor(0.92 * count), write);
+  return count === 0 || isRenderable(text) ? text : withinLimits(Math.floor(0.92 * count), write);
 }

@@ -36,10 +36,10 @@ export function parseBool(text: string): boolean | undefined {
  * @returns the positional arguments, and how many came before `--`
  */
 export function scanFlags<F extends FlagName>(
-  words: readonly string[],
+  argv: readonly string[],
   { known, bareValue, set, refuse, stopsAtFirstArgument = false, oneDash = false }: FlagSet<F>,
 ): { readonly args: readonly string[]; readonly argsBeforeDash: number | undefined } {
-  const rest = [...words];
+  const rest = [...argv];
   const take = (flag: F, joined: string | undefined, typed: string): void => {
     const value = joined ?? bareValue(flag) ?? rest.shift();
     if (value === undefined) refuse(`flag needs an argument: ${typed}`);
@@ -58,22 +58,23 @@ export function scanFlags<F extends FlagName>(
     }
     return undefined;
   };
-  const read = (word: string): void => {
-    if (/^--[-=]/.test(word)) return refuse(`bad flag syntax: ${word}`);
-    const isLong = word.startsWith("--");
-    const [name = "", joined] = word.slice(isLong ? 2 : 1).split(/=(.*)/s);
-    const flag = isLong || oneDash ? known.find((one) => one.name === normalize(name)) : undefined;
+  const read = (token: string): void => {
+    if (/^--[-=]/.test(token)) return refuse(`bad flag syntax: ${token}`);
+    const isLong = token.startsWith("--");
+    const [name = "", joined] = token.slice(isLong ? 2 : 1).split(/=(.*)/s);
+    const flag =
+      isLong || oneDash ? known.find((candidate) => candidate.name === normalize(name)) : undefined;
     if (flag !== undefined) return take(flag, joined, `${oneDash ? "-" : "--"}${name}`);
-    const unknown = isLong ? name : shorthands(word.slice(1));
+    const unknown = isLong ? name : shorthands(token.slice(1));
     if (unknown === undefined) return;
     if (oneDash) refuse(`flag provided but not defined: -${name}`);
-    else refuse(isLong ? `unknown flag: --${name}` : `unknown shorthand flag: '${unknown}' in ${word}`);
+    else refuse(isLong ? `unknown flag: --${name}` : `unknown shorthand flag: '${unknown}' in ${token}`);
   };
   const args: string[] = [];
   while (rest.length > 0 && rest[0] !== "--" && !(stopsAtFirstArgument && args.length > 0)) {
-    const word = rest.shift() ?? "";
-    if (word.startsWith("-") && word !== "-") read(word);
-    else args.push(word);
+    const token = rest.shift() ?? "";
+    if (token.startsWith("-") && token !== "-") read(token);
+    else args.push(token);
   }
   const hasDash = rest[0] === "--";
   return {

@@ -13,7 +13,7 @@ export function listIn(value: unknown): readonly unknown[] {
 
 /** Returns the strings in an array; empty for a non-array. */
 export const textsIn = (value: unknown): readonly string[] =>
-  listIn(value).filter((one) => typeof one === "string");
+  listIn(value).filter((item) => typeof item === "string");
 
 /** Returns the records in an array; empty for a non-array. */
 export const recordsIn = (value: unknown): readonly Record<string, unknown>[] =>

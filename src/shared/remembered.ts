@@ -2,20 +2,20 @@
  * Memoizes a pure function of one argument. The cache is cleared when it reaches `maxSize`. Results must not be
  * mutated.
  */
-export function remembered<A, R>(most: number, answer: (asked: A) => R): (asked: A) => R {
-  const known = new Map<A, R>();
-  return (asked) => {
-    const found = known.get(asked);
+export function memoize<A, R>(maxSize: number, compute: (arg: A) => R): (arg: A) => R {
+  const cache = new Map<A, R>();
+  return (arg) => {
+    const found = cache.get(arg);
     if (found !== undefined) return found;
-    const made = answer(asked);
-    if (known.size >= most) known.clear();
-    known.set(asked, made);
-    return made;
+    const result = compute(arg);
+    if (cache.size >= maxSize) cache.clear();
+    cache.set(arg, result);
+    return result;
   };
 }
 
 /** Returns a getter that creates its value on the first call. */
 export function once<T extends object>(make: () => T): () => T {
-  let made: T | undefined;
-  return () => (made ??= make());
+  let result: T | undefined;
+  return () => (result ??= make());
 }

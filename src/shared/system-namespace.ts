@@ -1,2 +1,2 @@
-export const isOfSystem = ({ namespace }: { readonly namespace: string }): boolean =>
+export const isInSystemNamespace = ({ namespace }: { readonly namespace: string }): boolean =>
   namespace === "kube-system";

@@ -16,12 +16,12 @@ export interface TarEntry {
 }
 
 const BLOCK = 512;
-const NAME = 100;
+const NAME_LENGTH = 100;
 /** Type flags: regular entries first, then metadata headers that apply to following entries. */
 const TYPES = { file: "0", link: "2", folder: "5" } as const;
 const LONG_NAME = "L";
 const EXTENDED = "x";
-const OF_ALL = "g";
+const GLOBAL_HEADER = "g";
 
 /** Returns the archive as a byte string (see `textOfBytes`). */
 export function writeTar(entries: readonly TarEntry[]): string {
@@ -29,17 +29,17 @@ export function writeTar(entries: readonly TarEntry[]): string {
   for (const entry of entries) {
     const name = bytesOfText(entry.kind === "folder" ? `${entry.name}/` : entry.name);
     const content = entry.kind === "file" ? bytesOfText(entry.text) : new Uint8Array();
-    if (name.length > NAME) {
+    if (name.length > NAME_LENGTH) {
       blocks.push(
         header({ ...entry, kind: "file" }, bytesOfText("././@LongLink"), name.length + 1, LONG_NAME),
       );
       blocks.push(padded(name, 1));
     }
-    blocks.push(header(entry, name.subarray(0, NAME), content.length, TYPES[entry.kind]));
+    blocks.push(header(entry, name.subarray(0, NAME_LENGTH), content.length, TYPES[entry.kind]));
     blocks.push(padded(content));
   }
   blocks.push(new Uint8Array(2 * BLOCK));
-  return textOfBytes(joined(blocks));
+  return textOfBytes(concatBytes(blocks));
 }
 
 function header(
@@ -59,7 +59,7 @@ function header(
   put(136, octal(time, 11));
   put(148, " ".repeat(8));
   put(156, type);
-  if (kind === "link") block.set(bytesOfText(text).subarray(0, NAME), 157);
+  if (kind === "link") block.set(bytesOfText(text).subarray(0, NAME_LENGTH), 157);
   put(257, "ustar\u000000");
   const sum = block.reduce((total, byte) => total + byte, 0);
   put(148, `${sum.toString(8).padStart(6, "0")}\0 `);
@@ -73,7 +73,7 @@ function padded(content: Uint8Array, zeros = 0): Uint8Array {
   return all;
 }
 
-function joined(blocks: readonly Uint8Array[]): Uint8Array {
+function concatBytes(blocks: readonly Uint8Array[]): Uint8Array {
   const all = new Uint8Array(blocks.reduce((sum, block) => sum + block.length, 0));
   let at = 0;
   for (const block of blocks) {
@@ -103,14 +103,14 @@ export function readTar(archive: string): readonly TarEntry[] | undefined {
  * Calls `onEntry` for each entry up to the first damaged one.
  * @returns whether the archive is intact
  */
-export function unpackTar(bytes: Uint8Array, take: (entry: PackedEntry) => void): boolean {
+export function unpackTar(bytes: Uint8Array, onEntry: (entry: PackedEntry) => void): boolean {
   let longName: string | undefined;
   let at = 0;
   while (at + BLOCK <= bytes.length) {
     const block = bytes.subarray(at, at + BLOCK);
     if (block[0] === 0) return true;
     if (!isHeader(block)) return false;
-    const field = (from: number, length: number): string => upToZero(block.subarray(from, from + length));
+    const field = (from: number, length: number): string => readCString(block.subarray(from, from + length));
     const number = (from: number, length: number): number =>
       Number.parseInt(field(from, length).trim(), 8) || 0;
     const size = number(124, 12);
@@ -118,20 +118,20 @@ export function unpackTar(bytes: Uint8Array, take: (entry: PackedEntry) => void)
     if (content.length < size) return false;
     at += BLOCK + Math.ceil(size / BLOCK) * BLOCK;
     const type = field(156, 1) || TYPES.file;
-    if (type === LONG_NAME) longName = upToZero(content);
+    if (type === LONG_NAME) longName = readCString(content);
     else if (type === EXTENDED) longName = /(?:^|\n)\d+ path=([^\n]*)\n/.exec(textOfBytes(content))?.[1];
-    if (type === LONG_NAME || type === EXTENDED || type === OF_ALL) continue;
+    if (type === LONG_NAME || type === EXTENDED || type === GLOBAL_HEADER) continue;
     const prefix = field(345, 155);
-    const name = longName ?? (prefix === "" ? field(0, NAME) : `${prefix}/${field(0, NAME)}`);
+    const name = longName ?? (prefix === "" ? field(0, NAME_LENGTH) : `${prefix}/${field(0, NAME_LENGTH)}`);
     longName = undefined;
-    take({
+    onEntry({
       name: name.replace(/(.)\/+$/, "$1"),
       kind: type === TYPES.folder || name.endsWith("/") ? "folder" : type === TYPES.link ? "link" : "file",
       mode: number(100, 8) & 0o7777,
       uid: number(108, 8),
       gid: number(116, 8),
       time: number(136, 12),
-      target: field(157, NAME),
+      target: field(157, NAME_LENGTH),
       content,
     });
   }
@@ -139,12 +139,12 @@ export function unpackTar(bytes: Uint8Array, take: (entry: PackedEntry) => void)
 }
 
 function isHeader(block: Uint8Array): boolean {
-  const told = Number.parseInt(upToZero(block.subarray(148, 156)).trim(), 8);
+  const checksum = Number.parseInt(readCString(block.subarray(148, 156)).trim(), 8);
   const sum = block.reduce((total, byte, i) => total + (i >= 148 && i < 156 ? 32 : byte), 0);
-  return told === sum;
+  return checksum === sum;
 }
 
-function upToZero(bytes: Uint8Array): string {
+function readCString(bytes: Uint8Array): string {
   const end = bytes.indexOf(0);
   return textOfBytes(end < 0 ? bytes : bytes.subarray(0, end));
 }

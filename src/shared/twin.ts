@@ -12,7 +12,7 @@ export interface Twin {
   /** API objects as stored in etcd: in a served version, without `managedFields`. */
   readonly objects: readonly TwinObject[];
   /** Stub behaviours that reproduce the dumped state of containers whose images have no model. */
-  readonly deeds: readonly TwinDeed[];
+  readonly deeds: readonly StubBehavior[];
   /** Everything that was omitted or synthesized. */
   readonly guesses: readonly Guess[];
 }
@@ -33,7 +33,7 @@ export interface TwinObject {
   readonly [field: string]: unknown;
 }
 
-export interface TwinDeed {
+export interface StubBehavior {
   readonly namespace: string;
   /** Limits the behaviour to one pod. By default it applies to all pods with such a container. */
   readonly pod?: string;
@@ -78,12 +78,12 @@ export interface Guess {
   readonly subjects: readonly string[];
 }
 
-const ENDINGS = /(?:\.(?:json|ya?ml|txt|tar|tgz|gz|zip|xz))+$/i;
+const FILE_EXTENSIONS = /(?:\.(?:json|ya?ml|txt|tar|tgz|gz|zip|xz))+$/i;
 
 /** Derives a twin's display name from the chosen files or folders. */
 export function nameOfTwin(chosen: Iterable<string>): string {
   const [first = "", ...others] = new Set(chosen);
-  const name = first.replace(ENDINGS, "");
+  const name = first.replace(FILE_EXTENSIONS, "");
   return others.length === 0 ? name : `${name} …`;
 }
 

@@ -4,48 +4,48 @@
  */
 import { isRecord } from "./record";
 
-type Holder = Readonly<Record<string, unknown>>;
+type Ancestor = Readonly<Record<string, unknown>>;
 
 /**
  * Returns whether a real cluster would act on this value.
  * @param ancestors the objects that contain the field, outermost first
  */
-type Matters = (value: unknown, holders: readonly Holder[]) => boolean;
+type HasEffect = (value: unknown, ancestors: readonly Ancestor[]) => boolean;
 
 /** As in Go, a zero or empty value counts as unset. */
-const set: Matters = (value) =>
+const isSet: HasEffect = (value) =>
   Boolean(value) && (typeof value !== "object" || Object.keys(value as object).length > 0);
 /** A non-root user has no capabilities to drop. */
-const setForRoot: Matters = (value, holders) =>
-  set(value, holders) &&
-  !holders.some(
+const isSetForRoot: HasEffect = (value, ancestors) =>
+  isSet(value, ancestors) &&
+  !ancestors.some(
     ({ securityContext: of }) => isRecord(of) && (of["runAsNonRoot"] === true || Boolean(of["runAsUser"])),
   );
 
-export const UNHEEDED: Readonly<Record<string, Readonly<Record<string, Matters>>>> = {
+export const IGNORED_API_FIELDS: Readonly<Record<string, Readonly<Record<string, HasEffect>>>> = {
   // Only chown, network changes and setting the clock check capabilities in the simulation.
   Capabilities: {
-    drop: (value, holders) =>
-      setForRoot(value, holders) &&
+    drop: (value, ancestors) =>
+      isSetForRoot(value, ancestors) &&
       !/"(?:ALL|(?:CAP_)?(?:CHOWN|NET_ADMIN|SYS_TIME))"/.test(JSON.stringify(value)),
   },
-  GRPCAction: { service: set },
-  PersistentVolumeClaimSpec: { dataSource: set, dataSourceRef: set, volumeAttributesClassName: set },
-  PersistentVolumeSpec: { mountOptions: set },
-  StorageClass: { mountOptions: set },
-  CSIDriverSpec: { storageCapacity: set },
-  ServiceSpec: { healthCheckNodePort: set, trafficDistribution: set },
-  Endpoint: { hints: set },
-  DeviceClassSpec: { extendedResourceName: set },
-  DeviceConstraint: { distinctAttribute: set },
-  ExactDeviceRequest: { adminAccess: set },
-  Device: { allowMultipleAllocations: set, bindingConditions: set, consumesCounters: set },
-  ResourceSliceSpec: { perDeviceNodeSelection: set, sharedCounters: set },
-  LimitedPriorityLevelConfiguration: { borrowingLimitPercent: set, lendablePercent: set },
-  ExemptPriorityLevelConfiguration: { lendablePercent: set, nominalConcurrencyShares: set },
+  GRPCAction: { service: isSet },
+  PersistentVolumeClaimSpec: { dataSource: isSet, dataSourceRef: isSet, volumeAttributesClassName: isSet },
+  PersistentVolumeSpec: { mountOptions: isSet },
+  StorageClass: { mountOptions: isSet },
+  CSIDriverSpec: { storageCapacity: isSet },
+  ServiceSpec: { healthCheckNodePort: isSet, trafficDistribution: isSet },
+  Endpoint: { hints: isSet },
+  DeviceClassSpec: { extendedResourceName: isSet },
+  DeviceConstraint: { distinctAttribute: isSet },
+  ExactDeviceRequest: { adminAccess: isSet },
+  Device: { allowMultipleAllocations: isSet, bindingConditions: isSet, consumesCounters: isSet },
+  ResourceSliceSpec: { perDeviceNodeSelection: isSet, sharedCounters: isSet },
+  LimitedPriorityLevelConfiguration: { borrowingLimitPercent: isSet, lendablePercent: isSet },
+  ExemptPriorityLevelConfiguration: { lendablePercent: isSet, nominalConcurrencyShares: isSet },
 };
 
 /** The names that Help lists, the same in every language. */
-export const UNHEEDED_NAMES: readonly string[] = Object.entries(UNHEEDED).flatMap(([type, fields]) =>
-  Object.keys(fields).map((field) => `${type}.${field}`),
+export const IGNORED_API_FIELD_NAMES: readonly string[] = Object.entries(IGNORED_API_FIELDS).flatMap(
+  ([type, fields]) => Object.keys(fields).map((field) => `${type}.${field}`),
 );

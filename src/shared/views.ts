@@ -33,10 +33,10 @@ export const DEFAULT_VIEW: ViewState = {
 /** Parses `objects`, `objects/NAMESPACE`, `sequence/DEPTH` or `sequence/DEPTH/ROOT`. */
 export function viewOfPath(path: string): ViewState | undefined {
   const [name, detail, root = ""] = path.split("/");
-  const view = VIEWS.find((one) => one === name);
+  const view = VIEWS.find((candidate) => candidate === name);
   if (view === undefined) return undefined;
   if (view !== "sequence") return { ...DEFAULT_VIEW, view, namespace: detail || null };
-  const depth = DEPTHS.find((one) => one === (detail ?? DEFAULT_VIEW.depth));
+  const depth = DEPTHS.find((candidate) => candidate === (detail ?? DEFAULT_VIEW.depth));
   return depth && { ...DEFAULT_VIEW, view, depth, root: /^\d+$/.test(root) ? Number(root) : null };
 }
 

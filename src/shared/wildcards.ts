@@ -4,14 +4,18 @@
 export type Wildcard = "any text" | ((character: string) => boolean);
 
 /** Parses a pattern in which everything except `metacharacters` is literal. */
-export function wildcards(pattern: string, signs: "*" | "*?"): Wildcard[] {
+export function parseWildcards(pattern: string, metacharacters: "*" | "*?"): Wildcard[] {
   return Array.from(pattern, (c) =>
-    c === "*" ? "any text" : c === "?" && signs === "*?" ? () => true : (other: string) => other === c,
+    c === "*"
+      ? "any text"
+      : c === "?" && metacharacters === "*?"
+        ? () => true
+        : (other: string) => other === c,
   );
 }
 
 /** Returns whether the whole text matches. A mismatch backtracks only to the last star. */
-export function fits(text: string, pattern: readonly Wildcard[]): boolean {
+export function matchesWildcards(text: string, pattern: readonly Wildcard[]): boolean {
   const characters = Array.from(text);
   let at = 0;
   let place = 0;

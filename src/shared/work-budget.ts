@@ -6,18 +6,18 @@
 let active: WorkBudget | undefined;
 
 export class WorkBudget {
-  #left: number;
-  readonly #refusal: () => Error;
+  #remaining: number;
+  readonly #createError: () => Error;
 
   /** @param units one unit is roughly the cost of copying a character or an item */
-  constructor(units: number, refusal: () => Error) {
-    this.#left = units;
-    this.#refusal = refusal;
+  constructor(units: number, createError: () => Error) {
+    this.#remaining = units;
+    this.#createError = createError;
   }
 
   spend(units: number): void {
-    this.#left -= units;
-    if (this.#left < 0) throw this.#refusal();
+    this.#remaining -= units;
+    if (this.#remaining < 0) throw this.#createError();
   }
 }
 

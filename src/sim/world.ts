@@ -1,5 +1,5 @@
 /** The core's only interface to third-party products. `src/late` populates it from `src/world`. */
-import { Late } from "../shared/late";
+import { Lazy } from "../shared/late";
 import type { Host } from "./kernel/host";
 import type { Program } from "./kernel/process";
 import type { Registries } from "./node/runtime/image-catalog";
@@ -49,11 +49,11 @@ export type Traits = { readonly [K in keyof Trait]?: Readonly<Record<string, Tra
 
 export const world = {
   /** These two alone are there before a cluster boots. */
-  units: new Late<readonly InstalledUnit[]>("the services of other products"),
-  traits: new Late<readonly Traits[]>("the traits of other products"),
-  images: new Late<Registries>("the images of the world"),
-  tools: new Late<ReadonlyMap<string, Tool>>("the tools of other products"),
-  sites: new Late<Sites>("the world outside"),
+  units: new Lazy<readonly InstalledUnit[]>("the services of other products"),
+  traits: new Lazy<readonly Traits[]>("the traits of other products"),
+  images: new Lazy<Registries>("the images of the world"),
+  tools: new Lazy<ReadonlyMap<string, Tool>>("the tools of other products"),
+  sites: new Lazy<Sites>("the world outside"),
 } as const;
 
 export const installedUnit = (name: string): InstalledUnit | undefined =>

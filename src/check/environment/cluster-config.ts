@@ -1,6 +1,6 @@
 /** Builds the twin and the configuration that a check starts from. */
 import { Cluster } from "../../late/whole";
-import { DUMP_REQUEST, type Twin, type TwinDeed } from "../../shared/twin";
+import { DUMP_REQUEST, type Twin, type StubBehavior } from "../../shared/twin";
 import type { ClusterConfig } from "../../sim/cluster/commands";
 import { twinConfig } from "../../sim/cluster/twin/twin-config";
 import { keepTwin } from "../../sim/cluster/twin/twins";
@@ -33,7 +33,7 @@ function withoutMasters({ machines }: Cluster, objects: readonly DumpObject[]): 
 }
 
 /** The configuration that boots the twin with these stubs. */
-export function configOf(twin: Twin, deeds: readonly TwinDeed[], seed: number): ClusterConfig {
+export function configOf(twin: Twin, deeds: readonly StubBehavior[], seed: number): ClusterConfig {
   const stubbed: Twin = { ...twin, deeds: [...twin.deeds, ...deeds] };
   const hash = keepTwin(stubbed);
   if (!hash.ok) throw new Error(hash.error);

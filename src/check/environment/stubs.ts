@@ -1,5 +1,5 @@
 /** Stubs: containers that are assumed to work, because they depend on something that is not modelled. */
-import type { TwinDeed } from "../../shared/twin";
+import type { StubBehavior } from "../../shared/twin";
 import type { Container, PodSpec, Volume } from "../../sim/api/types";
 import { containerFingerprint } from "../../sim/cluster/twin/container-fingerprint";
 import type { RecordedGap } from "../../sim/cluster/container-runs";
@@ -112,8 +112,11 @@ export function planStubs(
 }
 
 /** The stubs in the form that a twin stores. */
-export const stubBehaviours = (containers: readonly DeclaredContainer[], stubs: Stubs): readonly TwinDeed[] =>
-  containers.flatMap((declared): readonly TwinDeed[] => {
+export const stubBehaviours = (
+  containers: readonly DeclaredContainer[],
+  stubs: Stubs,
+): readonly StubBehavior[] =>
+  containers.flatMap((declared): readonly StubBehavior[] => {
     const { key, namespace, container } = declared;
     const reason = stubs.get(key);
     if (reason === undefined) return [];

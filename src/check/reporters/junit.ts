@@ -1,6 +1,6 @@
 /** The report as JUnit XML: one test case for the startup, and one for each scenario. */
 import { printable } from "../../server/printable";
-import { escapedMarkup } from "../../shared/markup";
+import { escapeMarkup } from "../../shared/markup";
 import type { Report } from "./report";
 import { titleOf } from "./sections";
 import { neverWorking } from "./verdict";
@@ -43,9 +43,9 @@ export function junitOf(report: Report): string {
     '<?xml version="1.0" encoding="UTF-8"?>',
     `<testsuite name="kubarium try" ${totals}>`,
     ...cases.map(({ name, result, lines }) => {
-      const message = escapedMarkup(lines.map(printable).join("\n"));
+      const message = escapeMarkup(lines.map(printable).join("\n"));
       const child = result === "passed" ? "" : `<${result} message="${message}"/>`;
-      return `  <testcase classname="kubarium try" name="${escapedMarkup(printable(name))}">${child}</testcase>`;
+      return `  <testcase classname="kubarium try" name="${escapeMarkup(printable(name))}">${child}</testcase>`;
     }),
     "</testsuite>",
     "",

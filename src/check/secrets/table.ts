@@ -1,5 +1,5 @@
 /** One placeholder for each secret value. Placeholders are sequential, so they reveal nothing about the value. */
-import { decoded } from "../../shared/decoded";
+import { percentDecode } from "../../shared/decoded";
 
 const NUMBER_OR_BOOLEAN = /^(?:-?\d{1,15}(?:\.\d{1,15})?|true|false|yes|no|on|off|)$/i;
 /** `db`, `db.shop.svc:5432`. */
@@ -60,7 +60,7 @@ export class SecretTable {
     const placeholder = this.#forUrl(value) ?? this.#next(HOST.test(value) ? ".example.org" : "");
     // The UTF-8 round trip removes lone surrogates, on which encodeURIComponent throws.
     const inUrl = encodeURIComponent(Buffer.from(value).toString());
-    for (const form of [value, inUrl, decoded(value), JSON.stringify(value).slice(1, -1)])
+    for (const form of [value, inUrl, percentDecode(value), JSON.stringify(value).slice(1, -1)])
       if (!this.#placeholders.has(form)) this.#placeholders.set(form, placeholder);
     return placeholder;
   }

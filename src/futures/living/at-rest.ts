@@ -3,7 +3,7 @@ import { isMachinePart } from "../../scene/machine-part";
 import { nodeGraceTimer } from "../../scene/outlook";
 import { clusterHealthOf } from "../../scene/standing";
 import { changedAt } from "../../scene/true-time";
-import { isOfSystem } from "../../shared/system-namespace";
+import { isInSystemNamespace } from "../../shared/system-namespace";
 import { controllerOf, isPodReady, isPodTerminal, podCondition } from "../../sim/api/objects/meta";
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
@@ -50,6 +50,9 @@ export function isSteadyState(cluster: Cluster, deadline: Micros): boolean {
       return isEnding || controllerOf(pod)?.kind === "DaemonSet";
     const isTainted = recorded.nodes.get(node)?.spec.taints?.some(({ effect }) => effect === "NoExecute");
     if (isEnding || isTainted === true || !isPodReady(pod)) return false;
-    return isOfSystem(pod.metadata) || !(mayRestart(cluster, pod) || hasPendingTimer(kernel, pod, deadline));
+    return (
+      isInSystemNamespace(pod.metadata) ||
+      !(mayRestart(cluster, pod) || hasPendingTimer(kernel, pod, deadline))
+    );
   });
 }

@@ -2,7 +2,7 @@
  * A rolling update with a ReadWriteOnce disk finishes only if the new pod lands on the old pod's node. Cordoning
  * that node makes the result independent of the scheduler's choice.
  */
-import { restartLine } from "../../shared/kubectl-rollout";
+import { restartCommandLine } from "../../shared/kubectl-rollout";
 import { podCondition } from "../../sim/api/objects/meta";
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
@@ -45,7 +45,9 @@ export function* runCordoned(
 ): Generator<Cluster, ScenarioResult | undefined, undefined> {
   const { what, length = DEFAULT_SCENARIO_DURATION } = variation;
   if (what.key !== "restart") return undefined;
-  const command = scenarioShellCommand(`kubectl cordon ${hosts.join(" ")} && ${restartLine(what.workload)}`);
+  const command = scenarioShellCommand(
+    `kubectl cordon ${hosts.join(" ")} && ${restartCommandLine(what.workload)}`,
+  );
   const run = runScenarioOn(
     cluster,
     cluster.kernel.now,

@@ -3,7 +3,7 @@ import { Lexer, parseDocument, Parser } from "yaml";
 import { readConfig } from "../../sim/cluster/config";
 import { DEFAULT_CLUSTER } from "../../sim/cluster/default-cluster";
 import { isTooDeep, shallowYamlTokens, TOO_DEEP } from "../../shared/max-depth";
-import { shown } from "../../shared/shown";
+import { describeInput } from "../../shared/shown";
 import type { ClusterConfig } from "../../worker/protocol/protocol";
 import type { Course, Lesson } from "./lesson";
 import { LESSON_FORMAT } from "./lesson";
@@ -47,7 +47,7 @@ const MINUTES = /^\s*(\d+(?:\.\d+)?)(?:\s*min(?:utes)?)?\s*$/;
 /** Converts any YAML value to a string. */
 function textOf(input: unknown): string {
   if (typeof input === "string") return input;
-  return input === undefined || input === null ? "" : shown(input);
+  return input === undefined || input === null ? "" : describeInput(input);
 }
 
 /** `text` starts on the line after the opening `---`, and is undefined without front matter. */
@@ -75,7 +75,7 @@ export function readFrontMatter(text: string | undefined, findings: ProblemColle
   const matched = MINUTES.exec(textOf(fields["minutes"]))?.[1];
   const minutes = matched === undefined ? fields["minutes"] : Number(matched);
   if (format !== undefined && format !== LESSON_FORMAT)
-    findings.add(lineOf("format"), "other-format", { format: shown(format) });
+    findings.add(lineOf("format"), "other-format", { format: describeInput(format) });
   if (minutes !== undefined && typeof minutes !== "number")
     findings.add(lineOf("minutes"), "wrong-field", { field: "minutes", takes: "a number" });
   return {

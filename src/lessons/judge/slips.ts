@@ -2,7 +2,7 @@
  * Detects common learner mistakes: near misses of a step's task. They are derived from the step's moves and
  * conditions and from the scene, so lessons need not declare them.
  */
-import { meantPod, type Meant } from "../../shared/meant-pod";
+import { suggestPod, type PodSuggestion } from "../../shared/meant-pod";
 import type { MarkView, Scene } from "../../worker/protocol/protocol";
 import type { Value } from "../format/condition";
 import type { Step } from "../format/lesson";
@@ -18,7 +18,7 @@ export type LearnerMistake =
   | { readonly key: "image"; readonly is: string; readonly wanted: string }
   /** The right action on the wrong target. */
   | { readonly key: "other"; readonly is: string; readonly wanted: string }
-  | Meant
+  | PodSuggestion
   /** The object is in the wrong namespace. */
   | { readonly key: "namespace"; readonly is: string; readonly wanted: string; readonly name: string }
   /** The object's name is misspelled. */
@@ -140,7 +140,7 @@ export const findLearnerMistake = (
   activity: LearnerActivity,
 ): LearnerMistake | undefined =>
   anticipatedMistake(step, context) ??
-  meantPod(activity.printed, Object.values(context.scene.pods)) ??
+  suggestPod(activity.printed, Object.values(context.scene.pods)) ??
   wrongImage(step, context) ??
   misplaced(step, context) ??
   wrongTarget(step, context, activity);

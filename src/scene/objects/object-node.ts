@@ -2,7 +2,7 @@
 import { own } from "../../shared/own";
 import { afterFirst, baseName } from "../../shared/path";
 import { at, textIn, textsIn } from "../../shared/record";
-import { isOfSystem } from "../../shared/system-namespace";
+import { isInSystemNamespace } from "../../shared/system-namespace";
 import { controllerOf } from "../../sim/api/objects/meta";
 import { podSummary } from "../../sim/api/printing/pod";
 import { compileLabelMap, compileLabelSelector, type Selector } from "../../sim/api/requests/selector";
@@ -122,7 +122,7 @@ function summaryOf(object: ApiObject): Summary | undefined {
 function noteOf({ kind, metadata }: ApiObject): ObjectNode["note"] {
   if (metadata.deletionTimestamp !== undefined) return "ending";
   const { namespace } = metadata;
-  if (namespace === undefined || isOfSystem({ namespace })) return undefined;
+  if (namespace === undefined || isInSystemNamespace({ namespace })) return undefined;
   const writers = (metadata.managedFields ?? []).filter(({ subresource }) => !subresource);
   const isWritten = writers.some(({ manager = "" }) => /^(?:kubectl|helm)/.test(manager));
   if (metadata.ownerReferences?.length) return undefined;

@@ -1,7 +1,7 @@
 /** Builds the Objects view for a point in time. */
 import { compareText } from "../../shared/compare";
 import { FNV_START, hex8, mixText } from "../../shared/hash";
-import { isOfSystem } from "../../shared/system-namespace";
+import { isInSystemNamespace } from "../../shared/system-namespace";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { fold } from "./fold";
 import { graphOf } from "./graph";
@@ -27,7 +27,7 @@ function namespaceOf(stored: StoredObjects, { selected, told = [], lastNamespace
     if (namespace === undefined) continue;
     const mark = markOf(subject, object);
     if (mark === selected) return namespace;
-    if (isOfSystem({ namespace })) continue;
+    if (isInSystemNamespace({ namespace })) continue;
     if (object.kind === "Pod") withPods.add(namespace);
     const isCaptioned = told.includes(uid) || told.includes(mark.slice(mark.indexOf(":") + 1));
     if (isCaptioned && (captionNamespace === undefined || namespace === lastNamespace))

@@ -2,7 +2,7 @@
  * Defaulting and validation of kinds that only users and installers write, and Service validation. Loaded lazily
  * after boot.
  */
-import { Late } from "../../shared/late";
+import { Lazy } from "../../shared/late";
 import type { ResourceDefinition } from "./resource";
 import type { FieldError } from "./field-error";
 import type { Shape } from "./schema/shape";
@@ -169,4 +169,4 @@ export interface LateRules {
   readonly webhooks: Rules<WebhookConfiguration>;
 }
 
-export const lateRules = new Late<LateRules>("the rules of kinds that only people write");
+export const lateRules = new Lazy<LateRules>("the rules of kinds that only people write");

@@ -1,4 +1,4 @@
-import { Late } from "../../shared/late";
+import { Lazy } from "../../shared/late";
 import { persistentVolumeClaims } from "../api/kinds/persistent-volume-claim";
 import { persistentVolumes } from "../api/kinds/persistent-volume";
 import type { InformerFactory } from "../client/informer-factory";
@@ -6,7 +6,7 @@ import type { Task } from "../kernel/task";
 import type { CloudTools } from "./tools";
 
 /** The driver of the cloud's disks. */
-export const startDiskDriver = new Late<(tools: CloudTools, informers: InformerFactory) => void>(
+export const startDiskDriver = new Lazy<(tools: CloudTools, informers: InformerFactory) => void>(
   "the driver of the cloud's disks",
 );
 

@@ -1,6 +1,6 @@
 import { assert } from "../../shared/assert";
 import { FNV_START, hex8, mixText } from "../../shared/hash";
-import { Late } from "../../shared/late";
+import { Lazy } from "../../shared/late";
 import { ok, type Result } from "../../shared/result";
 import { muteEvents } from "../client/event-recorder";
 import { Kernel, type OnFault } from "../kernel/kernel";
@@ -25,7 +25,7 @@ const BOOT_LIMIT = 240 * SECOND;
 const SETTLE = 2 * SECOND;
 
 /** Ends the boot of a twin with its self-check. */
-export const twinSettling = new Late<(cluster: Cluster) => Iterable<void>>("the self-check of twins");
+export const twinSettling = new Lazy<(cluster: Cluster) => Iterable<void>>("the self-check of twins");
 
 export interface ClusterOptions {
   /** The number of messages that the trace keeps. */

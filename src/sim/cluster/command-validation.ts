@@ -1,6 +1,6 @@
 /** Validators for command fields. Each `…Error` returns a message, or undefined for valid input. */
 import { isTooDeep } from "../../shared/max-depth";
-import { shown } from "../../shared/shown";
+import { describeInput } from "../../shared/shown";
 import type { HttpRequestSpec } from "./commands";
 
 /** Maximum length of a path with its query, in characters; above any server's limit. */
@@ -11,7 +11,7 @@ const MAX_DEPTH = 250;
 export function requestError(request: HttpRequestSpec | undefined): string | undefined {
   const { method, path, headers, body, duplicateFields } = request ?? ({} as Partial<HttpRequestSpec>);
   if (!["GET", "POST", "PUT", "PATCH", "DELETE"].includes(method as string))
-    return `unknown method ${shown(method)}`;
+    return `unknown method ${describeInput(method)}`;
   if (typeof path !== "string" || !path.startsWith("/")) return "a request needs a path";
   if (path.length > MAX_TEXT) return "the path of a request is too long";
   if (headers !== undefined && !isTexts(headers)) return "the headers of a request must be texts";

@@ -8,7 +8,7 @@
 import { FAULT_TARGETS, type FaultCommand } from "../../shared/faults";
 import type { MachineSpec } from "../../shared/machine-spec";
 import { err, ok } from "../../shared/result";
-import { shown } from "../../shared/shown";
+import { describeInput } from "../../shared/shown";
 import type { ShellInput } from "../terminal/terminal";
 import { CHANNEL, type StreamInput } from "../api/requests/http";
 import type { Cluster } from "./cluster";
@@ -219,7 +219,7 @@ export const COMMANDS: { readonly [T in keyof CommandByType]: CommandDefinition<
     strings: ["fault", "target"],
     validate: ({ fault, on, seconds }) => {
       if (!Object.hasOwn(FAULT_TARGETS, fault))
-        return `unknown fault ${shown(fault)}; there are: ${Object.keys(FAULT_TARGETS).join(", ")}`;
+        return `unknown fault ${describeInput(fault)}; there are: ${Object.keys(FAULT_TARGETS).join(", ")}`;
       if (typeof on !== "boolean") return "fault needs on: true or false";
       return rangeError("seconds", seconds ?? 0, -1e9, 1e9);
     },

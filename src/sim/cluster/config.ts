@@ -1,6 +1,6 @@
 import { isRecord } from "../../shared/record";
 import { own } from "../../shared/own";
-import { shown } from "../../shared/shown";
+import { describeInput } from "../../shared/shown";
 import type { ClusterConfig } from "./commands";
 import { DEFAULT_CLUSTER } from "./default-cluster";
 import { integer, machineFaults, plainMachines, type ConfigFault, type Field } from "./machine-config";
@@ -47,7 +47,7 @@ export function configError(config: ClusterConfig): string | undefined {
 export const faultText = ({ what, takes, known = [], value }: ConfigFault): string =>
   takes === undefined
     ? `there is no ${what}, only ${known.join(", ")}`
-    : `${what} must be ${takes}, not ${shown(value)}`;
+    : `${what} must be ${takes}, not ${describeInput(value)}`;
 
 /** Reads a user-written configuration. Missing and invalid fields get their defaults. */
 export function readConfig(

@@ -1,6 +1,6 @@
 import { isRecord } from "../../shared/record";
 import { err, ok, type Result } from "../../shared/result";
-import { shown } from "../../shared/shown";
+import { describeInput } from "../../shared/shown";
 import { MOST_CHECKPOINTS } from "./checkpoints";
 import { isTexts } from "./command-validation";
 import type { Checkpoint, ClusterConfig, Command, History, HistoryEntry } from "./commands";
@@ -23,7 +23,7 @@ export function parseHistory(input: unknown): Result<History, string> {
   if (!entries.ok) return entries;
   const made = { version: HISTORY_VERSION, config: config.value, entries: entries.value } as const;
   if (version === 1) return ok({ ...made, engine: "", checkpoints: [] });
-  if (!isEngine(engine)) return err(`a history needs the id of its engine, not ${shown(engine)}`);
+  if (!isEngine(engine)) return err(`a history needs the id of its engine, not ${describeInput(engine)}`);
   const checkpoints = parseCheckpoints(input["checkpoints"]);
   return checkpoints.ok ? ok({ ...made, engine, checkpoints: checkpoints.value }) : checkpoints;
 }
@@ -32,7 +32,7 @@ export function parseHistory(input: unknown): Result<History, string> {
 export function versionError(what: string, version: unknown, newest: number): string {
   return typeof version === "number" && version > newest
     ? `this ${what} is from a newer release: its format has version ${version}, and this release reads up to ${newest}`
-    : `unknown ${what} version ${shown(version)}`;
+    : `unknown ${what} version ${describeInput(version)}`;
 }
 
 export function parseConfig(input: unknown): Result<ClusterConfig, string> {
@@ -89,7 +89,7 @@ export function strangerIn(
   ...known: readonly (readonly string[])[]
 ): string | undefined {
   const stranger = Object.keys(value).find((name) => !known.some((names) => names.includes(name)));
-  return stranger === undefined ? undefined : `${what} has no ${shown(stranger)}`;
+  return stranger === undefined ? undefined : `${what} has no ${describeInput(stranger)}`;
 }
 
 /** Validates a command's shape. Whether its host exists is checked when it executes. */
@@ -98,7 +98,7 @@ export function commandError(command: unknown): string | undefined {
   const type = (command as Command).type;
   if (typeof type !== "string") return "a command needs a type";
   const fields = Object.hasOwn(COMMANDS, type) ? COMMANDS[type].strings : undefined;
-  if (fields === undefined) return `unknown command ${shown(type)}`;
+  if (fields === undefined) return `unknown command ${describeInput(type)}`;
   for (const f of fields) {
     if (typeof (command as unknown as Record<string, unknown>)[f] !== "string")
       return `${type} needs a text "${f}"`;

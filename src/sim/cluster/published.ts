@@ -1,11 +1,11 @@
 /** Finds the address at which external users reach the Service `web`. */
-import { Late } from "../../shared/late";
+import { Lazy } from "../../shared/late";
 import type { Network } from "../kernel/network";
 import type { Site } from "../node/traffic/users";
 import type { Recorded } from "./recorded";
 
 /** Finds the name that an Ingress or a Gateway gives to a Service. */
-export const namedSites = new Late<(recorded: Recorded, service: string) => Site | undefined>(
+export const namedSites = new Lazy<(recorded: Recorded, service: string) => Site | undefined>(
   "what finds sites by their names",
 );
 

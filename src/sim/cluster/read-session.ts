@@ -1,7 +1,7 @@
 /** Parses and validates a saved session from untrusted text. */
 import { isRecord } from "../../shared/record";
 import { err, ok, type Result } from "../../shared/result";
-import { shown } from "../../shared/shown";
+import { describeInput } from "../../shared/shown";
 import { SECOND } from "../kernel/time";
 import type { HistoryEntry } from "./commands";
 import { ENGINE } from "./engine";
@@ -34,7 +34,7 @@ export function readSession(text: string): Result<SavedSession, string> {
   const read = readJson(text);
   if (!read.ok) return err(`this text is no saved session: ${read.error}`);
   const input = read.value;
-  if (!isRecord(input)) return err(`this text is no saved session, but ${shown(input)}`);
+  if (!isRecord(input)) return err(`this text is no saved session, but ${describeInput(input)}`);
   if (Object.hasOwn(input, "objects")) return beginTwin(input);
   const kinds = ["lines", "history", "entries"].filter((name) => Object.hasOwn(input, name));
   switch (kinds.join(" and ")) {
@@ -70,7 +70,7 @@ function parseSession(input: Readonly<Record<string, unknown>>): Result<SavedSes
   if (twin !== undefined && !twin.ok) return twin;
   if (twin !== undefined && twin.value !== config.value.twin)
     return err("its twin is not the one that its configuration names");
-  if (!isEngine(engine)) return err(`a session needs the id of its engine, not ${shown(engine)}`);
+  if (!isEngine(engine)) return err(`a session needs the id of its engine, not ${describeInput(engine)}`);
   if (!Array.isArray(list) || list.length === 0) return err("a session needs a list of lines");
   const lines: SavedLine[] = [];
   let entries = 0;
@@ -83,12 +83,14 @@ function parseSession(input: Readonly<Record<string, unknown>>): Result<SavedSes
       return err(`its lines have more than ${MOST_ENTRIES / 1e6} million entries together`);
   }
   if (!Number.isInteger(current) || lines[current as number] === undefined)
-    return err(`current must be the number of a line, from 0 to ${lines.length - 1}, not ${shown(current)}`);
+    return err(
+      `current must be the number of a line, from 0 to ${lines.length - 1}, not ${describeInput(current)}`,
+    );
   return ok({ config: config.value, lines, current: current as number });
 }
 
 function parseLine(input: unknown, before: readonly SavedLine[], usual: string): Result<SavedLine, string> {
-  if (!isRecord(input)) return err(`a line must be an object, not ${shown(input)}`);
+  if (!isRecord(input)) return err(`a line must be an object, not ${describeInput(input)}`);
   const {
     name,
     time,
@@ -99,7 +101,7 @@ function parseLine(input: unknown, before: readonly SavedLine[], usual: string):
   } = input as Partial<WrittenLine>;
   if (typeof name !== "string" || name.length > LONGEST_NAME)
     return err(`a line needs a name of at most ${LONGEST_NAME} characters`);
-  if (!isEngine(engine)) return err(`its engine must be an id, not ${shown(engine)}`);
+  if (!isEngine(engine)) return err(`its engine must be an id, not ${describeInput(engine)}`);
   const shared = like === undefined ? ok([]) : sharedEntries(like, before);
   if (!shared.ok) return shared;
   const own = parseEntries(rest);

@@ -1,5 +1,5 @@
 /** The saved session format, which README.md describes. The format calls branches "lines". */
-import { Late } from "../../shared/late";
+import { Lazy } from "../../shared/late";
 import type { Checkpoint, ClusterConfig, History, HistoryEntry } from "./commands";
 import { ENGINE, HISTORY_VERSION } from "./engine";
 import { twinText } from "./twin/twins";
@@ -41,7 +41,7 @@ export interface WrittenLine {
 }
 
 /** The lazily loaded session parser. */
-export const sessionReader = new Late<typeof readSession>("what reads saved sessions");
+export const sessionReader = new Lazy<typeof readSession>("what reads saved sessions");
 
 /** Serializes a session with one entry per text line. Entries shared by branches are written once. */
 export function writeSession({ config, lines, current }: SavedSession): string {

@@ -1,5 +1,5 @@
 /** The keys that sign and verify ServiceAccount tokens. A component reads them once, when it starts. */
-import { Late } from "../../shared/late";
+import { Lazy } from "../../shared/late";
 import { ok, type Result } from "../../shared/result";
 import type { TokenKeys } from "../api/pki/signed-claims";
 import type { ContainerContext } from "../node/runtime/container-context";
@@ -9,7 +9,7 @@ import { flagValues, hostPathOf } from "./component-flags";
 /** Undefined stands for the key pair that the cluster was created with. */
 type Loaded<T> = Result<T | undefined, string>;
 
-export const keyFileReader = new Late<{
+export const keyFileReader = new Lazy<{
   apiServer(context: ContainerContext): Loaded<TokenKeys>;
   controllerManager(context: ContainerContext): Loaded<string>;
 }>("the reader of ServiceAccount keys");

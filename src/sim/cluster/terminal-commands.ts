@@ -1,6 +1,6 @@
 import { resolvePath } from "../../shared/path";
 import { err, ok, type Result } from "../../shared/result";
-import { shown } from "../../shared/shown";
+import { describeInput } from "../../shared/shown";
 import { FILE_LIMIT } from "../userland/disk-files";
 import type { ShellInput } from "../terminal/terminal";
 import type { Cluster } from "./cluster";
@@ -47,7 +47,7 @@ function inputError(input: unknown): string | undefined {
         ? undefined
         : "input of kind edited needs a text or null";
     default:
-      return `unknown kind of input ${shown(kind)}`;
+      return `unknown kind of input ${describeInput(kind)}`;
   }
 }
 

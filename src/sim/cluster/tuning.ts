@@ -1,5 +1,5 @@
 /** Flags that set a control plane component's timers, leader election and controllers. The parser is lazy. */
-import { Late } from "../../shared/late";
+import { Lazy } from "../../shared/late";
 import type { Result } from "../../shared/result";
 import type { Extras } from "../apiserver/extras/extras";
 import type { ElectionConfig } from "../client/leader-election";
@@ -18,7 +18,7 @@ export type TunedComponent = "apiServer" | "manager" | "scheduler" | "cloudManag
 export type TunedProgram = (context: ContainerContext, tuning: Tuning) => Program;
 
 /** The error is a program that reports the bad value and exits. */
-export const tuningParser = new Late<
+export const tuningParser = new Lazy<
   (component: TunedComponent, words: readonly string[]) => Result<Tuning, Program>
 >("the timers of components");
 

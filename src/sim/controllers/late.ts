@@ -4,7 +4,7 @@
  * has an informer for every kind.
  */
 import { assert } from "../../shared/assert";
-import { Late } from "../../shared/late";
+import { Lazy } from "../../shared/late";
 import type { ResourceDefinition } from "../api/resource";
 import type { ApiObject } from "../api/types";
 import type { Task } from "../kernel/task";
@@ -14,7 +14,7 @@ import type { Controller, ControllerEntry } from "./table";
 type Maker = ControllerEntry["make"];
 
 /** The code of the controllers, by name. */
-export const lateControllers = new Late<Readonly<Record<string, Maker>>>("the controllers of rare kinds");
+export const lateControllers = new Lazy<Readonly<Record<string, Maker>>>("the controllers of rare kinds");
 
 /** A kind whose objects start a controller. `when` filters the objects on add and update. */
 export interface Trigger<T extends ApiObject = ApiObject> {

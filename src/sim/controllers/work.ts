@@ -2,7 +2,7 @@
  * Lazily loaded sync logic for objects that exist only once a user creates them. The controllers themselves watch
  * from the start.
  */
-import { Late } from "../../shared/late";
+import { Lazy } from "../../shared/late";
 import type { CronTurn } from "./cronjob/turn";
 import type { releasePod } from "./job/finalizers";
 import type { BudgetLook } from "./disruption/look";
@@ -31,4 +31,4 @@ export interface LateWork {
   readonly usedOf: typeof usedOf;
 }
 
-export const lateWork = new Late<LateWork>("the work of controllers for what is rare");
+export const lateWork = new Lazy<LateWork>("the work of controllers for what is rare");

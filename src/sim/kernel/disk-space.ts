@@ -1,5 +1,5 @@
 /** Disk space accounting. It starts only when usage is queried or a large file is written. */
-import { Late } from "../../shared/late";
+import { Lazy } from "../../shared/late";
 import { isRecord } from "../../shared/record";
 import type { Disk } from "./disk";
 import type { Host } from "./host";
@@ -24,7 +24,7 @@ export interface DiskSpace {
 export const diskSpaces = new WeakMap<Disk, DiskSpace>();
 
 /** Starts accounting for a machine's disk. */
-export const diskSpaceOf = new Late<(host: Host) => DiskSpace>("the count of a disk's space");
+export const diskSpaceOf = new Lazy<(host: Host) => DiskSpace>("the count of a disk's space");
 
 /** The declared size of a non-text file, if it has one. */
 export const statedSize = (content: unknown): number | undefined =>

@@ -1,18 +1,18 @@
 /** Files present on every machine for administrators to inspect. The simulation ignores their content. */
 import type { Host } from "../kernel/host";
 import { ProgramFile, type Folders } from "../userland/files";
-import { Late } from "../../shared/late";
+import { Lazy } from "../../shared/late";
 
 /** The text of one, on a machine; `api`: where its API server is. */
-export const machineFile = new Late<(path: string, host: Host, api: string) => string>(
+export const machineFile = new Lazy<(path: string, host: Host, api: string) => string>(
   "the files of machines",
 );
 
 /** Lays what a running machine has below `/proc` behind the files of its disk. */
-export const liveFiles = new Late<(host: Host, disk: Folders) => Folders>("the files of processes");
+export const liveFiles = new Lazy<(host: Host, disk: Folders) => Folders>("the files of processes");
 
 /** gzip compression. `unpack` returns an error message on failure. */
-export const gzipped = new Late<{
+export const gzipped = new Lazy<{
   readonly pack: (text: string) => string;
   readonly unpack: (bytes: Uint8Array) => Uint8Array | string;
 }>("what packs files");

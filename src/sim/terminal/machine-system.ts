@@ -1,4 +1,4 @@
-import { Late } from "../../shared/late";
+import { Lazy } from "../../shared/late";
 import { baseName } from "../../shared/path";
 import type { Host } from "../kernel/host";
 import type { Process, Program } from "../kernel/process";
@@ -16,7 +16,7 @@ import { world } from "../world";
 const NO_LANGUAGES =
   "Small programs run in containers: docker run --rm python:3 python -c …; jq . formats JSON";
 
-export const sandboxProcesses = new Late<(host: Host) => readonly Child[]>("the processes of sandboxes");
+export const sandboxProcesses = new Lazy<(host: Host) => readonly Child[]>("the processes of sandboxes");
 
 /** What a machine provides to all of its shells. */
 export interface Machine {

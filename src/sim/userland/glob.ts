@@ -1,5 +1,5 @@
 import { resolvePath } from "../../shared/path";
-import { fits, type Wildcard } from "../../shared/wildcards";
+import { matchesWildcards, type Wildcard } from "../../shared/wildcards";
 import { TooMuch } from "./effort";
 import type { Folders } from "./files";
 
@@ -38,7 +38,7 @@ const MOST_WORK = 100_000_000;
 export function matches(text: string, pattern: string): boolean {
   if (text.length * pattern.length > MOST_WORK && pattern.includes("*"))
     throw new TooMuch("Kubarium stops searches that take so long");
-  return fits(text, globPattern(pattern));
+  return matchesWildcards(text, globPattern(pattern));
 }
 
 /** A pattern (`*`, `?`, `[a-z]`) of a text, or of one segment of a path. */
@@ -89,7 +89,8 @@ export function matchFiles(pattern: string, cwd: string, files: Folders): readon
       for (const entry of names) {
         const name = entry.replace(/\/$/, "");
         if (name.startsWith(".") && !segment.startsWith(".")) continue;
-        if (fits(name, test)) next.push(base === "" || base === "/" ? base + name : `${base}/${name}`);
+        if (matchesWildcards(name, test))
+          next.push(base === "" || base === "/" ? base + name : `${base}/${name}`);
       }
     }
     found = next;

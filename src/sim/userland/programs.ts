@@ -1,5 +1,5 @@
 /** The shell and programs for machines and containers, shared by all clusters. */
-import { Late } from "../../shared/late";
+import { Lazy } from "../../shared/late";
 import type { Result } from "../../shared/result";
 import type { Interpreter } from "./interpreter";
 import type { ShellProgram } from "./shell-io";
@@ -20,10 +20,10 @@ export interface Programs {
   };
 }
 
-export const programs = new Late<Programs>("the shell and its programs");
+export const programs = new Lazy<Programs>("the shell and its programs");
 
 /** What only machines of a cluster have: those who look after them want it. */
-export const machinePrograms = new Late<ReadonlyMap<string, ShellProgram>>("the programs of machines");
+export const machinePrograms = new Lazy<ReadonlyMap<string, ShellProgram>>("the programs of machines");
 
 /** What exercises call now and then on any machine. */
-export const workshopPrograms = new Late<ReadonlyMap<string, ShellProgram>>("gzip, git and their like");
+export const workshopPrograms = new Lazy<ReadonlyMap<string, ShellProgram>>("gzip, git and their like");

@@ -1,5 +1,5 @@
 /** Derives stub behaviour from the dump's container statuses, for images without a model. */
-import type { TwinDeed } from "../../shared/twin";
+import type { StubBehavior } from "../../shared/twin";
 import { horizontalPodAutoscalers } from "../../sim/api/kinds/horizontal-pod-autoscaler";
 import { pods } from "../../sim/api/kinds/pod";
 import { milliValue, value } from "../../sim/api/notation/quantity";
@@ -15,13 +15,13 @@ const NO_IMAGE = new Set(["ImagePullBackOff", "ErrImagePull", "ErrImageNeverPull
 /** The assumed share of requested resources in use, when the dump has no figure. */
 const HALF = 0.5;
 
-type Deed = Pick<TwinDeed, "does" | "exitCode">;
+type Deed = Pick<StubBehavior, "does" | "exitCode">;
 
 /**
  * Stubs for all pods that should run. Each group of like containers gets one default stub, which also covers later
  * pods.
  */
-export function behavioursOf(cluster: Cluster): readonly TwinDeed[] {
+export function behavioursOf(cluster: Cluster): readonly StubBehavior[] {
   const shares = sharesOfProcessor(cluster);
   const alike = new Map<string, Done[]>();
   for (const pod of cluster.of(pods)) {
@@ -49,7 +49,7 @@ function behavioursOfGroup(
   cluster: Cluster,
   group: readonly Done[],
   shares: ReadonlyMap<string, number>,
-): readonly TwinDeed[] {
+): readonly StubBehavior[] {
   const well = group.find(({ deed }) => deed.does === "runs" || deed.exitCode === 0);
   const usual = well ?? group[0];
   if (usual === undefined) return [];
@@ -82,7 +82,7 @@ function canRun(cluster: Cluster, { pod, container }: Done): boolean {
   return isModelled(container, pod.spec) && !readsUnknown(cluster, pod, container);
 }
 
-function deedOf({ pod, container, deed }: Done, shares: ReadonlyMap<string, number>): TwinDeed {
+function deedOf({ pod, container, deed }: Done, shares: ReadonlyMap<string, number>): StubBehavior {
   const { cpu, memory } = container.resources?.requests ?? {};
   const share = shares.get(workloadOf(pod)) ?? HALF;
   return {

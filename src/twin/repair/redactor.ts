@@ -1,5 +1,5 @@
 /** Replaces values with numbered placeholders. Equal values get the same placeholder. */
-import { decoded } from "../../shared/decoded";
+import { percentDecode } from "../../shared/decoded";
 import { ADDRESS_NAMES, COMMON_WORDS, SETTING_NAMES } from "./allowlist";
 
 export interface Redacted<T = string> {
@@ -168,7 +168,7 @@ export class Redactor {
   #url(text: string): string | undefined {
     const [, scheme = "", user, password, host = "", port = "", path = ""] = URL_PARTS.exec(text) ?? [];
     if (!COMMON_WORDS.has(scheme) || !this.#isPlain(host, true)) return undefined;
-    const secret = password === undefined ? "" : `:${this.hide(decoded(password))}`;
+    const secret = password === undefined ? "" : `:${this.hide(percentDecode(password))}`;
     const login = user === undefined ? "" : `${this.value("user", user)}${secret}@`;
     return `${scheme}://${login}${host}${port}${this.path(path).kept}`;
   }

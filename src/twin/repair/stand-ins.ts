@@ -1,5 +1,5 @@
 /** Stubs modelled programs that would fail because the twin omits some of their settings. */
-import type { TwinDeed } from "../../shared/twin";
+import type { StubBehavior } from "../../shared/twin";
 import { pods } from "../../sim/api/kinds/pod";
 import { replicaSets } from "../../sim/api/kinds/replica-set";
 import { isPodTerminal } from "../../sim/api/objects/meta";
@@ -22,10 +22,10 @@ const readsMachine = ({ volumeMounts = [] }: Container, { volumes = [] }: PodSpe
       SETTINGS_PATH.test(mountPath) && volumes.some((one) => one.name === name && one.hostPath),
   );
 
-const keyOf = ({ namespace, container, image }: TwinDeed): string => `${namespace} ${container} ${image}`;
+const keyOf = ({ namespace, container, image }: StubBehavior): string => `${namespace} ${container} ${image}`;
 
 /** Adds a stub for each such container that has none, also in templates without pods, such as a CronJob's. */
-export function withStandIns(cluster: Cluster, deeds: readonly TwinDeed[]): readonly TwinDeed[] {
+export function withStandIns(cluster: Cluster, deeds: readonly StubBehavior[]): readonly StubBehavior[] {
   const redactor = redactorOf(cluster);
   const cast = new Set(deeds.filter(({ pod }) => pod === undefined).map(keyOf));
   const past = new Set<StoredObject>([
@@ -40,7 +40,7 @@ export function withStandIns(cluster: Cluster, deeds: readonly TwinDeed[]): read
     for (const container of containersOf(spec)) {
       const { name, image = "", restartPolicy } = container;
       const ends = !spec.containers.includes(container) && restartPolicy !== "Always";
-      const deed: TwinDeed = { namespace, container: name, image, does: ends ? "ends" : "runs" };
+      const deed: StubBehavior = { namespace, container: name, image, does: ends ? "ends" : "runs" };
       if (cast.has(keyOf(deed)) || imageOf({ image }) === undefined) continue;
       if (/^(?:kube-system$|openshift-)/.test(namespace) && SYSTEM.test(name)) continue;
       const isLost =

@@ -1,6 +1,6 @@
 /** Drains a node by running kubectl on the workstation, and shows its errors as toasts. */
 import { create } from "zustand";
-import { complaintIn, drainLine } from "../../shared/kubectl-drain";
+import { parseDrainError, drainCommandLine } from "../../shared/kubectl-drain";
 import { text } from "../i18n/text";
 import { noteKubectl } from "../store/kubectl-log";
 import { send } from "../store/session";
@@ -16,7 +16,7 @@ const WIDTH = 200;
 
 /** The message for a line of kubectl's stderr; undefined for warnings. */
 export function complaintOf(line: string): string | undefined {
-  const complaint = complaintIn(line);
+  const complaint = parseDrainError(line);
   if (complaint?.retry === undefined) return complaint?.text;
   return text.drain.retried(complaint.text, complaint.retry);
 }
@@ -38,7 +38,7 @@ function listen(node: string, session: string): () => void {
 }
 
 export function drain(node: string): void {
-  const line = drainLine(node);
+  const line = drainCommandLine(node);
   const session = `drain-${node}`;
   const stop = listen(node, session);
   useDrains.setState({ [node]: "" });

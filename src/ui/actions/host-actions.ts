@@ -1,7 +1,7 @@
 /** Actions on machines and their network links. */
 import type { Command, HostView } from "../../worker/protocol/protocol";
 import { SLOW_DISK } from "../../shared/faults";
-import { drainLine } from "../../shared/kubectl-drain";
+import { drainCommandLine } from "../../shared/kubectl-drain";
 import { firstPart } from "../../shared/path";
 import { text } from "../i18n/text";
 import { run } from "../store/session";
@@ -122,7 +122,7 @@ const drainAction: Action = {
   main: ({ entity }) => (isDraining(entity?.id) ? text.selection.stop : text.menu.drain),
   label: ({ entity }) => (isDraining(entity?.id) ? text.menu.stopDraining : text.menu.drain),
   of: (label, name) => text.menu.of(label, name),
-  kubectl: ({ entity }) => (isDraining(entity?.id) ? "" : drainLine(entity?.id ?? "")),
+  kubectl: ({ entity }) => (isDraining(entity?.id) ? "" : drainCommandLine(entity?.id ?? "")),
   shown: (context) => hostOf(context)?.node !== undefined,
   harms: ({ entity }) => (isDraining(entity?.id) ? undefined : entity?.id),
   perform: ({ entity }) => {

@@ -1,7 +1,7 @@
 /** The "What if" actions. The scenario store is loaded lazily. */
 import type { Knob, Scenario } from "../../futures/experiment";
 import type { Question } from "../../futures/questions";
-import { ROLLED_OUT } from "../../shared/kubectl-rollout";
+import { ROLLOUT_KINDS } from "../../shared/kubectl-rollout";
 import { text } from "../i18n/text";
 import { followsClass } from "../store/classes";
 import type { Breaking } from "../store/futures";
@@ -78,7 +78,7 @@ export const whatIfRestartAction: Action = {
   id: "what-if-restart",
   group: "selected",
   label: () => text.top.whatIfRestart,
-  shown: (context) => ROLLED_OUT.has(kindOf(context)),
+  shown: (context) => ROLLOUT_KINDS.has(kindOf(context)),
   enabled: () => !followsClass(),
   perform: () => askWhatIf("restart workload"),
 };

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, type RefObject } from "react";
-import { STILL } from "../../shared/stillness";
+import { REDUCED_MOTION_QUERY } from "../../shared/stillness";
 
 const TIMING = { duration: 450, easing: "ease-in-out" };
 
@@ -8,7 +8,7 @@ export function useReorderAnimation(batch: ReadonlySet<string>): RefObject<HTMLO
   const list = useRef<HTMLOListElement>(null);
   const tops = useRef(new WeakMap<Element, number>());
   useLayoutEffect(() => {
-    const glides = batch.size === 0 && !matchMedia(STILL).matches;
+    const glides = batch.size === 0 && !matchMedia(REDUCED_MOTION_QUERY).matches;
     const items = Array.from(list.current?.querySelectorAll("li") ?? [], (item) => ({
       item,
       top: item.offsetTop,

@@ -1,5 +1,5 @@
 import { createContext, useContext, useSyncExternalStore } from "react";
-import { STILL } from "../../shared/stillness";
+import { REDUCED_MOTION_QUERY } from "../../shared/stillness";
 
 /** Subscribes to a media query. */
 export function useMedia(query: string): boolean {
@@ -13,7 +13,7 @@ export function useMedia(query: string): boolean {
   );
 }
 
-export const useReducedMotion = (): boolean => useMedia(STILL);
+export const useReducedMotion = (): boolean => useMedia(REDUCED_MOTION_QUERY);
 
 let size = "";
 

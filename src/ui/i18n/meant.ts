@@ -1,8 +1,8 @@
 /** Markdown hint for a user who typed a pod name that does not exist in the namespace. */
-import type { Meant } from "../../shared/meant-pod";
+import type { PodSuggestion } from "../../shared/meant-pod";
 import { text } from "./text";
 
-export function sayMeant(meant: Meant): string {
+export function sayMeant(meant: PodSuggestion): string {
   const { short, keeper, namespace } = text.meant;
   switch (meant.key) {
     case "short":

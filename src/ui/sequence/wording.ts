@@ -1,6 +1,6 @@
 /** Labels and captions for lanes and rows. */
 import type { Lane, Root, Row, SequenceView } from "../../scene/sequence/types";
-import { capital } from "../../shared/capital";
+import { capitalize } from "../../shared/capital";
 import { controllerName } from "../i18n/controllers";
 import { sequenceWords } from "../i18n/sequence";
 import { withShortNames } from "../i18n/short-names";
@@ -37,7 +37,7 @@ export function nameOf(lane: Lane): LaneName {
   if (isHub(lane))
     return { title: words.apiServer, below: words.withEtcd, spoken: words.the(words.apiServer) };
   if (loop !== "") {
-    const title = TITLES.get(loop) ?? capital(controllerName(loop));
+    const title = TITLES.get(loop) ?? capitalize(controllerName(loop));
     return { title, below: words.controller, spoken: words.theController(title) };
   }
   const title = process === "kube-apiserver" ? words.apiServer : (TITLES.get(process) ?? process);
@@ -92,7 +92,7 @@ export function sentenceOf(row: Row, { lanes }: SequenceView): Spoken {
   const isName = lanes.some(({ process }) => sentence.startsWith(`${process || "kubectl"} `));
   return {
     subject: actor?.title ?? "",
-    sentence: isName ? sentence : capital(sentence),
+    sentence: isName ? sentence : capitalize(sentence),
     more: aside ?? more,
   };
 }

@@ -1,7 +1,7 @@
 /** Renders a machine's pods, and the badge into which system pods collapse. */
 import { memo, useMemo } from "react";
 import type { ReactNode } from "react";
-import { isOfSystem } from "../../shared/system-namespace";
+import { isInSystemNamespace } from "../../shared/system-namespace";
 import { Cross } from "../components/glyphs";
 import { text } from "../i18n/text";
 import type { CardPlan } from "./layout/card-plans";
@@ -61,7 +61,7 @@ export const MachinePods = memo(function MachinePods({ id, plan, places }: Machi
         <PodStack pods={pods} single={plan.pods.h < 100} />
       </div>
     );
-  const system = pods.filter(isOfSystem).length;
+  const system = pods.filter(isInSystemNamespace).length;
   return (
     <>
       {[...left].map(

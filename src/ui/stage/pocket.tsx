@@ -3,7 +3,7 @@ import { clsx } from "clsx";
 import { memo, useEffect, useMemo, useRef } from "react";
 import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { isOfSystem } from "../../shared/system-namespace";
+import { isInSystemNamespace } from "../../shared/system-namespace";
 import { useUi } from "../store/ui-store";
 import { Crown } from "../components/glyphs";
 import { InTurn, useAllThere } from "../components/in-turn";
@@ -128,7 +128,7 @@ function useParts(host: HostView | undefined): Record<"opened" | "stopped", Host
 
 /** Collapsed system pods: one dot for each of the first few. */
 function SystemDots({ host }: { readonly host: string }): ReactNode {
-  const pods = usePodsOf(host).filter(isOfSystem);
+  const pods = usePodsOf(host).filter(isInSystemNamespace);
   const { systemPods, toggleSystemPods } = useUnfolded();
   if (pods.length === 0) return null;
   return (

@@ -1,5 +1,5 @@
 /** Derives each machine's pod layout requirements from its pods and the current caption. */
-import { isOfSystem } from "../../shared/system-namespace";
+import { isInSystemNamespace } from "../../shared/system-namespace";
 import type { PodView } from "../../worker/protocol/protocol";
 import type { PodNeeds } from "./layout/pod-places";
 import { isAbnormal } from "./pod-level";
@@ -21,7 +21,7 @@ export function podNeeds(
   for (const pod of pods) {
     const isTold = told.includes(pod.uid);
     if (isTold) named.push(pod.slot);
-    if (!isOfSystem(pod)) continue;
+    if (!isInSystemNamespace(pod)) continue;
     (unfolded || isTold || told.includes(pod.workload) || isAbnormal(pod, truth) ? opened : folded).push(
       pod.slot,
     );
@@ -31,7 +31,7 @@ export function podNeeds(
 
 /** Characters to reserve for user pod names: the 80th percentile, so a rare long name is truncated. */
 export function lettersOf(pods: readonly PodView[]): number {
-  const own = pods.filter((pod) => !isOfSystem(pod));
+  const own = pods.filter((pod) => !isInSystemNamespace(pod));
   const lengths = (own.length > 0 ? own : pods)
     .map(({ shortName }) => shortName.length)
     .toSorted((a, b) => a - b);

@@ -2,7 +2,7 @@ import { useState } from "react";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
 import type { HostView, WorkloadView } from "../../worker/protocol/protocol";
-import { isOfSystem } from "../../shared/system-namespace";
+import { isInSystemNamespace } from "../../shared/system-namespace";
 import { isMoving, slotsNeeded } from "./crowd";
 
 const workloadsOf = (state: ClusterState): WorkloadView[] =>
@@ -11,7 +11,8 @@ const workloadsOf = (state: ClusterState): WorkloadView[] =>
 /** Slots used by user pods on the fullest of these machines. */
 export function takenOn(state: ClusterState, hosts: readonly string[]): number {
   const lists = listsOf(state);
-  const last = (id: string): number => lists.podsOf[id]?.findLast((pod) => !isOfSystem(pod))?.slot ?? -1;
+  const last = (id: string): number =>
+    lists.podsOf[id]?.findLast((pod) => !isInSystemNamespace(pod))?.slot ?? -1;
   return hosts.reduce((most, id) => Math.max(most, last(id) + 1), 0);
 }
 

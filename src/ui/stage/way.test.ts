@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { handsIn } from "../../shared/hands";
+import { actorsFromPaths } from "../../shared/hands";
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { stagePicture } from "./testing/stage-picture";
 import { wayOf } from "./way";
@@ -16,7 +16,7 @@ it("draws one line per actor, and each number once", () => {
       at: 0,
       cause: 0,
       weight: 1,
-      ...handsIn(ways.slice(0, count)),
+      ...actorsFromPaths(ways.slice(0, count)),
     };
     return wayOf(layout, { captions: [beat], first: undefined });
   };

@@ -1,5 +1,5 @@
 /** Numbered paths across the stage: through the actors of one decision, or along a chain of causes. */
-import { handsOf } from "../../shared/hands";
+import { actorPathsOf } from "../../shared/hands";
 import { firstPart } from "../../shared/path";
 import { currentScene } from "../store/cluster-store";
 import type { CaptionView } from "../../worker/protocol/protocol";
@@ -42,7 +42,7 @@ function endsOf({ about, path = [] }: CaptionView): string[] {
 
 /** A write continues from the API server to the etcd on the same machine. */
 const stagePaths = (beat: CaptionView): (readonly string[])[] =>
-  handsOf(beat).map((path) => (beat.wrote ? [...path, `${firstPart(path.at(-1) ?? "")}/etcd`] : path));
+  actorPathsOf(beat).map((path) => (beat.wrote ? [...path, `${firstPart(path.at(-1) ?? "")}/etcd`] : path));
 
 const pathText = ({ points }: Route): string => `M${points.join(" ")}`;
 

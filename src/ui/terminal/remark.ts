@@ -1,5 +1,5 @@
 /** Adds a hint to kubectl's output when the user typed a name as the stage shortens it. */
-import { meantPod } from "../../shared/meant-pod";
+import { suggestPod } from "../../shared/meant-pod";
 import { sayMeant } from "../i18n/meant";
 import { shortNames } from "../i18n/short-names";
 import { text } from "../i18n/text";
@@ -17,7 +17,7 @@ function meantNode(printed: string): string | undefined {
 /** Returns plain text, or "" if no hint applies. */
 export function remarkOn(printed: string): string {
   const node = meantNode(printed);
-  const pod = meantPod(printed, Object.values(currentScene()?.pods ?? {}));
+  const pod = suggestPod(printed, Object.values(currentScene()?.pods ?? {}));
   const said = node === undefined ? pod && sayMeant(pod) : text.meant.short(node);
   return (said ?? "").replaceAll(/\*\*|`/g, "");
 }

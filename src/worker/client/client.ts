@@ -2,7 +2,7 @@
  * The page's client for the worker. Starts it, matches replies to requests, passes snapshots and frames to the
  * store, and acknowledges each once it could be drawn. Reports an unresponsive worker.
  */
-import { STILL_FRAME_MS } from "../../shared/stillness";
+import { REDUCED_MOTION_FRAME_MS } from "../../shared/stillness";
 import { isStill } from "./stillness";
 import type {
   Ack,
@@ -158,7 +158,7 @@ const HIDDEN_ACK_MS = 250;
 
 function whenDrawn(then: () => void): void {
   if (document.hidden) setTimeout(then, HIDDEN_ACK_MS);
-  else if (isStill()) setTimeout(then, STILL_FRAME_MS);
+  else if (isStill()) setTimeout(then, REDUCED_MOTION_FRAME_MS);
   else requestAnimationFrame(then);
 }
 

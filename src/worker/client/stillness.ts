@@ -1,3 +1,4 @@
-import { STILL } from "../../shared/stillness";
+import { REDUCED_MOTION_QUERY } from "../../shared/stillness";
 
-export const isStill = (): boolean => typeof matchMedia === "function" && matchMedia(STILL).matches;
+export const isStill = (): boolean =>
+  typeof matchMedia === "function" && matchMedia(REDUCED_MOTION_QUERY).matches;

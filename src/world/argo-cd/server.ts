@@ -8,7 +8,7 @@ import { backTo, button, fieldsOf, form, sheet } from "../kit/forms";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import { behave, MIB, type Answer, type Asked, type Call } from "../kit/runtime";
 import { password } from "../kit/secrets";
-import { at, escapedMarkup, sha256, textIn } from "../kit/shared";
+import { at, escapeMarkup, sha256, textIn } from "../kit/shared";
 import { standInAnswer } from "../kit/stand-in";
 import { hashIn, refusal, SECRET, withPassword } from "./admin-password";
 import { APPLICATIONS } from "./applications";
@@ -58,14 +58,14 @@ function* listed(client: RestClient, namespace: string, toSync: string): Task<An
     const begun = yield* client.patch(APPLICATIONS, namespace, toSync, { type: "merge", body });
     return begun.ok
       ? backTo("/applications")
-      : shown(escapedMarkup(`Unable to sync: ${begun.error.message}`), 400);
+      : shown(escapeMarkup(`Unable to sync: ${begun.error.message}`), 400);
   }
   const found = yield* client.list(APPLICATIONS, namespace);
-  if (!found.ok) return shown(escapedMarkup(`Unable to load data: ${found.error.message}`), 500);
+  if (!found.ok) return shown(escapeMarkup(`Unable to load data: ${found.error.message}`), 500);
   const rows = found.value.items.map((app) => {
     const last = at(app, "operation") === undefined ? at(app, "status.operationState.message") : "Syncing";
     const texts = [...COLUMNS.map((path) => at(app, path)), last];
-    const cells = texts.map((text) => `<td>${escapedMarkup(typeof text === "string" ? text : "")}</td>`);
+    const cells = texts.map((text) => `<td>${escapeMarkup(typeof text === "string" ? text : "")}</td>`);
     return `<tr>${cells.join("")}<td>${form("/applications", button("sync", app.metadata.name, "Sync"))}</td></tr>\n`;
   });
   const head = ["Name", "Sync", "Health", "Repository", "Last sync"]
@@ -78,7 +78,7 @@ function* listed(client: RestClient, namespace: string, toSync: string): Task<An
 
 function* visited(client: RestClient, namespace: string, asked: Asked): Task<Answer> {
   const kept = yield* client.get(secrets, namespace, SECRET);
-  if (!kept.ok) return shown(escapedMarkup(`Unable to load data: ${kept.error.message}`), 500);
+  if (!kept.ok) return shown(escapeMarkup(`Unable to load data: ${kept.error.message}`), 500);
   const field = (name: string): string => textIn(fieldsOf(asked), name);
   // A new password ends all sessions.
   const token = sha256(utf8(hashIn(kept.value)));

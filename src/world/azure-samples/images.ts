@@ -4,7 +4,7 @@ import { ordinary, runs, type Entry } from "../kit/entry";
 import { button, fieldsOf, form, sheet } from "../kit/forms";
 import { MS, type Process, type Task } from "../kit/kernel";
 import { behave, MIB, type Answer, type Asked, type Call, type Passed } from "../kit/runtime";
-import { at, escapedMarkup, readJson, recordsIn, textIn } from "../kit/shared";
+import { at, escapeMarkup, readJson, recordsIn, textIn } from "../kit/shared";
 import { front } from "../kit/web-app";
 import { AMQP, AMQP_PORT } from "../rabbitmq/tools";
 import { askRedis } from "../redis/images";
@@ -29,7 +29,7 @@ function* vote(asked: Asked, call: Call): Task<Answer> {
     if (chosen === name) yield* ask("INCR", name);
     const count = yield* ask("GET", name);
     if (typeof count !== "string") return FAILED;
-    counts.push(escapedMarkup(`${name} - ${count}`));
+    counts.push(escapeMarkup(`${name} - ${count}`));
   }
   counting.add(call.process);
   const buttons = [...options.map((name) => button("vote", name)), button("vote", "reset", "Reset")];
@@ -85,7 +85,7 @@ function store(asked: Asked): Answer {
   const row = ({ id, name, price }: Record<string, unknown>): string =>
     form(
       "/",
-      `<p>${escapedMarkup(`${String(name)}, ${String(price)}`)} ${button("id", String(id), "Order")}</p>`,
+      `<p>${escapeMarkup(`${String(name)}, ${String(price)}`)} ${button("id", String(id), "Order")}</p>`,
     );
   const read = (reply: string): Answer => page(recordsIn(readJson(reply)).map(row).join("\n"));
   return passing({ url: catalogue, read }, page("<p>The products could not be fetched.</p>"));

@@ -4,7 +4,7 @@ import { runs, type Entry } from "../kit/entry";
 import { button } from "../kit/forms";
 import { SECOND, type Task } from "../kit/kernel";
 import type { Answer, Asked, Call, Executable } from "../kit/runtime";
-import { escapedMarkup, readJson, textIn } from "../kit/shared";
+import { escapeMarkup, readJson, textIn } from "../kit/shared";
 import { front, page } from "../kit/web-app";
 import { askRedis, command } from "../redis/images";
 import type { Reply } from "../sql-databases/place";
@@ -29,7 +29,7 @@ function vote(asked: Asked, { context, process, variables }: Call): Answer {
   const voter =
     /\bvoter_id=(\w+)/.exec(asked.headers["cookie"] ?? "")?.[1] ?? newId(process, "voters").slice(-12);
   const [a, b] = [variables.get("OPTION_A") ?? "Cats", variables.get("OPTION_B") ?? "Dogs"];
-  const title = escapedMarkup(`${a} vs ${b}!`);
+  const title = escapeMarkup(`${a} vs ${b}!`);
   const form = `<form method="POST">${button("vote", "a", a)} ${button("vote", "b", b)}</form>`;
   const shown = page(title, `${form}\nProcessed by container ID ${context.sandbox.name}`);
   const answer = { ...shown, headers: { ...shown.headers, "set-cookie": `voter_id=${voter}; Path=/` } };

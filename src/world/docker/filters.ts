@@ -1,5 +1,5 @@
 /** List filters, such as `--filter status=exited`. */
-import { fits, wildcards } from "../kit/shared";
+import { matchesWildcards, parseWildcards } from "../kit/shared";
 
 /** Predicates by filter name. */
 type Tests<T> = Readonly<Record<string, (thing: T, wanted: string) => boolean>>;
@@ -29,5 +29,5 @@ export function covers([first, ...rest]: readonly string[], path: readonly strin
   if (name === undefined) return false;
   return first === "**"
     ? covers([first, ...rest], others)
-    : fits(name, wildcards(first, "*?")) && covers(rest, others);
+    : matchesWildcards(name, parseWildcards(first, "*?")) && covers(rest, others);
 }

@@ -1,5 +1,5 @@
 /** Simulates the output of `go build` and `go install` in an image, with one file per program. */
-import { baseName, compiledFrom, resolvePath } from "../kit/shared";
+import { baseName, goBinaryFrom, resolvePath } from "../kit/shared";
 import type { Stage } from "./stage";
 
 export function goBuild(stage: Stage, [verb, ...args]: readonly string[]): void {
@@ -16,6 +16,6 @@ export function goBuild(stage: Stage, [verb, ...args]: readonly string[]): void 
   const name = baseName(named?.replace(/\.go$/, "") ?? module ?? folder);
   const wanted = args.find((_, i) => args[i - 1] === "-o") ?? (verb === "install" ? `/go/bin/${name}` : name);
   const path = resolvePath(folder, wanted.endsWith("/") ? wanted + name : wanted);
-  stage.files = { ...files, [path]: compiledFrom(files[source] ?? "") };
+  stage.files = { ...files, [path]: goBinaryFrom(files[source] ?? "") };
   stage.scripts = new Set([...stage.scripts, path]);
 }

@@ -18,12 +18,12 @@ import {
   type ImageRecord,
 } from "../kit/runtime";
 import {
-  fits,
+  matchesWildcards,
   goFlags,
   longHash,
   parseImageReference,
   resolvePath,
-  wildcards,
+  parseWildcards,
   writeTar,
 } from "../kit/shared";
 import { credentials, type ShellIo } from "../kit/shell";
@@ -107,7 +107,7 @@ export function list(io: ShellIo, args: readonly string[]): number {
     dangling: (image, value) => String(isDangling(image)) === value,
     reference: (image, value) =>
       [nameOf(image), nameOf(image).replace(/:[^:]*$/, "")].some((name) =>
-        fits(name, wildcards(value, "*?")),
+        matchesWildcards(name, parseWildcards(value, "*?")),
       ),
   });
   if (typeof isShown === "string") {

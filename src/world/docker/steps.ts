@@ -2,7 +2,7 @@
 import { loadImage, type CriClient } from "../kit/containerd";
 import { MS, type Task } from "../kit/kernel";
 import { shimsOf } from "../kit/runtime";
-import { fits, resolvePath, wildcards } from "../kit/shared";
+import { matchesWildcards, resolvePath, parseWildcards } from "../kit/shared";
 import { below, commandsOf, parseScript, type Folders, type ShellIo, type Word } from "../kit/shell";
 import { PLAIN, removed, started, statusOf } from "./engine";
 import { goBuild } from "./go-build";
@@ -161,10 +161,10 @@ export function copyStep(
 function namesLike(files: Source, context: string, pattern: string): readonly string[] {
   const slash = pattern.lastIndexOf("/");
   const folder = resolvePath(context, pattern.slice(0, slash + 1) || ".");
-  const wanted = wildcards(pattern.slice(slash + 1), "*?");
+  const wanted = parseWildcards(pattern.slice(slash + 1), "*?");
   return (files.list(folder) ?? [])
     .map((name) => name.replace(/\/$/, ""))
-    .filter((name) => fits(name, wanted))
+    .filter((name) => matchesWildcards(name, wanted))
     .map((name) => resolvePath(folder, name))
     .filter((path) => files.isFile(path) || files.isFolder(path));
 }

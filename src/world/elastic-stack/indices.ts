@@ -1,7 +1,16 @@
 /** Elasticsearch indices: indexing, counting and word search. */
 import { bodyOf, json, plain } from "../kit/answers";
 import type { Answer, Asked } from "../kit/runtime";
-import { at, compareText, fits, isRecord, jsonOrText, textIn, textOrJson, wildcards } from "../kit/shared";
+import {
+  at,
+  compareText,
+  matchesWildcards,
+  isRecord,
+  jsonOrText,
+  textIn,
+  textOrJson,
+  parseWildcards,
+} from "../kit/shared";
 import { FileError, inColumns, type Files } from "../kit/shell";
 
 const DATA = "/usr/share/elasticsearch/data";
@@ -140,7 +149,11 @@ export class Indices {
     const missing = wanted.find((one) => !one.includes("*") && !this.#all.has(one));
     if (missing !== undefined) return refusal(404, "index_not_found_exception", `no such index [${missing}]`);
     if (wanted.some((one) => one.startsWith("-"))) return beyond("leaving out indices");
-    return answer([...this.#all].filter(([name]) => wanted.some((one) => fits(name, wildcards(one, "*")))));
+    return answer(
+      [...this.#all].filter(([name]) =>
+        wanted.some((one) => matchesWildcards(name, parseWildcards(one, "*"))),
+      ),
+    );
   }
 
   /** undefined: that is no document. */

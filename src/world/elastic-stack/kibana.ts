@@ -3,7 +3,7 @@ import { html, json, later, plain } from "../kit/answers";
 import { debian, type Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
 import { MIB, namesOf, versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
-import { at, escapedMarkup, isRecord, jsonOrText, recordsIn, textIn } from "../kit/shared";
+import { at, escapeMarkup, isRecord, jsonOrText, recordsIn, textIn } from "../kit/shared";
 import { fetchUrl, parseUrl } from "../kit/shell";
 import { standIn, UNKNOWN } from "../kit/stand-in";
 
@@ -31,7 +31,7 @@ function rowOf({ _source: source }: Readonly<Record<string, unknown>>): string {
     typeof message === "string" ? message : "",
     JSON.stringify(others),
   ];
-  return `<tr>${cells.map((cell) => `<td>${escapedMarkup(cell)}</td>`).join("")}</tr>\n`;
+  return `<tr>${cells.map((cell) => `<td>${escapeMarkup(cell)}</td>`).join("")}</tr>\n`;
 }
 
 function* discover({ path, query: { index = "*", q = "" } }: Asked, call: Call): Task<Answer> {
@@ -47,16 +47,16 @@ function* discover({ path, query: { index = "*", q = "" } }: Asked, call: Call):
     `/${pattern}/_search?size=50&sort=@timestamp:desc&q=${encodeURIComponent(q || "*")}`,
   );
   const links = recordsIn(indices).map((one) => {
-    const name = escapedMarkup(textIn(one, "index"));
-    return `<li><a href="?index=${name}">${name}</a>: ${escapedMarkup(textIn(one, "docs.count"))} documents</li>\n`;
+    const name = escapeMarkup(textIn(one, "index"));
+    return `<li><a href="?index=${name}">${name}</a>: ${escapeMarkup(textIn(one, "docs.count"))} documents</li>\n`;
   });
   const rows = recordsIn(at(found, "hits.hits")).map(rowOf).join("");
   const problem =
-    escapedMarkup(textIn(at(found, "error"), "reason")) || "No results match your search criteria";
+    escapeMarkup(textIn(at(found, "error"), "reason")) || "No results match your search criteria";
   const parts = [
     `<ul>\n${links.join("")}</ul>`,
-    `<form><label>Index pattern <input name="index" value="${escapedMarkup(index)}"></label> ` +
-      `<label>Search <input name="q" value="${escapedMarkup(q)}"></label> <button>Refresh</button></form>`,
+    `<form><label>Index pattern <input name="index" value="${escapeMarkup(index)}"></label> ` +
+      `<label>Search <input name="q" value="${escapeMarkup(q)}"></label> <button>Refresh</button></form>`,
     rows === ""
       ? `<p>${problem}</p>`
       : `<table cellpadding="4">\n<tr><th>Time</th><th>Message</th><th>Other fields</th></tr>\n${rows}</table>`,

@@ -5,7 +5,7 @@ import { alpine, type Entry } from "../kit/entry";
 import { MINUTE, SECOND, type Micros, type Process, type Task } from "../kit/kernel";
 import { TOKEN } from "../kit/pod-client";
 import { MIB, namesOf, type Answer, type Asked, type Call } from "../kit/runtime";
-import { at as within, escapedMarkup, isRecord, readJson, recordsIn, textIn } from "../kit/shared";
+import { at as within, escapeMarkup, isRecord, readJson, recordsIn, textIn } from "../kit/shared";
 import { dialled, fetchUrl, FileError, resolve, type HttpFailure } from "../kit/shell";
 import { hello } from "../kit/web-app";
 import { METHOD } from "../sql-databases/server";
@@ -72,7 +72,7 @@ function webAppMysql(_: Asked, call: Call): Answer {
       `<!doctype html>\n<title>Hello from Flask</title>\n` +
         `<body style="background: ${wrong === undefined ? "#39b54b" : "#ff3f3f"};"></body>\n` +
         `<h1>${wrong === undefined ? "Successfully connected" : "Failed connecting"} to the MySQL database.</h1>\n` +
-        `<h2>Environment Variables: ${escapedMarkup(shown + (wrong ?? ""))}</h2>\n` +
+        `<h2>Environment Variables: ${escapeMarkup(shown + (wrong ?? ""))}</h2>\n` +
         `<p>From ${context.sandbox.name}!</p>\n`,
     ),
   );
@@ -95,7 +95,7 @@ function podDashboard(asked: Asked, { files, variables }: Call): Answer {
     );
     const shown = within(said, "kind") === "Status" ? `<p>${textIn(said, "message")}</p>\n` : pods.join("");
     return html(
-      `<h1>${escapedMarkup(variables.get("APP_NAME") ?? "My Kubernetes Dashboard")}</h1>\n${shown}` +
+      `<h1>${escapeMarkup(variables.get("APP_NAME") ?? "My Kubernetes Dashboard")}</h1>\n${shown}` +
         '<form method="post"><label>Token <input name="token"></label> <button>Load Dashboard</button></form>\n',
     );
   };
@@ -201,7 +201,7 @@ function connectivityTest(asked: Asked, call: Call): Answer {
       const said =
         host === undefined ? "" : ((yield* obstacleTo(call, host, Number(port) || 80)) ?? "Success!");
       return html(
-        `<h1>${escapedMarkup(call.variables.get("APP_NAME") ?? "Connectivity Test App")}</h1>\n<form method="post">` +
+        `<h1>${escapeMarkup(call.variables.get("APP_NAME") ?? "Connectivity Test App")}</h1>\n<form method="post">` +
           '<label>Host Name <input name="host"></label> <label>Host Port <input name="port" size="5"></label> ' +
           `<button>Test</button></form>\n<p>${said}</p>\n`,
       );

@@ -1,10 +1,10 @@
 /** Falco is installed on every node, but runs only once started. */
-import { Late } from "../../shared/late";
+import { Lazy } from "../../shared/late";
 import type { Program } from "../kit/kernel";
 import type { InstalledUnit } from "../kit/shell";
 import type { FALCO } from "./files";
 
-export const service = new Late<{ readonly program: Program; readonly files: typeof FALCO }>("Falco");
+export const service = new Lazy<{ readonly program: Program; readonly files: typeof FALCO }>("Falco");
 
 export const UNITS: readonly InstalledUnit[] = [
   {

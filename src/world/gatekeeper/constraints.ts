@@ -10,7 +10,7 @@ import {
   type LabelSelector,
 } from "../kit/api";
 import type { Custom } from "../kit/operands";
-import { at, fits, isRecord, recordsIn, textIn, textsIn, wildcards } from "../kit/shared";
+import { at, matchesWildcards, isRecord, recordsIn, textIn, textsIn, parseWildcards } from "../kit/shared";
 import { Policy, RegoError } from "../open-policy-agent/rego/evaluate";
 import { readModule } from "../open-policy-agent/rego/reader";
 import { RegoSyntaxError, type Module } from "../open-policy-agent/rego/syntax";
@@ -76,7 +76,7 @@ const isSelector = (value: unknown): value is LabelSelector => isRecord(value);
 const selects = (selector: unknown, labels: Labels | undefined): boolean =>
   !isSelector(selector) || compileLabelSelector(selector).matches(labels ?? {});
 const isOneOf = (name: string, patterns: readonly string[]): boolean =>
-  patterns.some((pattern) => fits(name, wildcards(pattern, "*")));
+  patterns.some((pattern) => matchesWildcards(name, parseWildcards(pattern, "*")));
 
 /** Is an object one of those that a constraint is about? */
 export function isAbout(

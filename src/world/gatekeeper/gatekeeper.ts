@@ -20,7 +20,7 @@ import type { Custom } from "../kit/operands";
 import { definedAs, isAmong, reviewOf, type PolicyEngine } from "../kit/policy-engine";
 import { reconcile } from "../kit/reconcile";
 import type { Call } from "../kit/runtime";
-import { at, fits, isRecord, recordsIn, textIn, textsIn, wildcards } from "../kit/shared";
+import { at, matchesWildcards, isRecord, recordsIn, textIn, textsIn, parseWildcards } from "../kit/shared";
 import { isAbout, readTemplate, violationsOf, type Template } from "./constraints";
 import { mutated } from "./mutators";
 
@@ -213,7 +213,10 @@ export class Gatekeeper implements PolicyEngine {
     return [...this.#configs.values()].some(({ spec }) =>
       recordsIn(at(spec, "match")).some(({ processes, excludedNamespaces }) => {
         const isMeant = textsIn(processes).some((one) => one === "*" || one === process);
-        return isMeant && textsIn(excludedNamespaces).some((one) => fits(namespace, wildcards(one, "*")));
+        return (
+          isMeant &&
+          textsIn(excludedNamespaces).some((one) => matchesWildcards(namespace, parseWildcards(one, "*")))
+        );
       }),
     );
   }

@@ -2,7 +2,7 @@
 import { bodyOf, json } from "../kit/answers";
 import type { Task } from "../kit/kernel";
 import type { Answer, Asked, Call } from "../kit/runtime";
-import { at, escapedMarkup, isRecord, longHash, readJson, recordsIn, textIn, textsIn } from "../kit/shared";
+import { at, escapeMarkup, isRecord, longHash, readJson, recordsIn, textIn, textsIn } from "../kit/shared";
 import { FileError } from "../kit/shell";
 import { documentOf, wordAt } from "../prometheus/config";
 import { tag } from "../prometheus/serving";
@@ -110,7 +110,7 @@ export class Dashboards {
     if (path.startsWith("/d/"))
       return board ? yield* panelsOf(board, query) : [tag("h1", "Dashboard not found")];
     const link = (one: Board): string =>
-      `<p><a href="${urlOf(one)}">${escapedMarkup(wordAt(one, "title"))}</a></p>`;
+      `<p><a href="${urlOf(one)}">${escapeMarkup(wordAt(one, "title"))}</a></p>`;
     return [tag("h1", "Dashboards"), ...this.#all().map(link)];
   }
 }

@@ -12,7 +12,7 @@ import {
   type Call,
   type Executable,
 } from "../kit/runtime";
-import { at, escapedMarkup, jsonOrText, own, recordsIn, sha256 } from "../kit/shared";
+import { at, escapeMarkup, jsonOrText, own, recordsIn, sha256 } from "../kit/shared";
 import { fetchUrl, FileError, parseUrl } from "../kit/shell";
 import { documentOf, labelsIn, wordAt } from "../prometheus/config";
 import { fieldsOf, form, input, page, portOf, redirect, serve, table, tag } from "../prometheus/serving";
@@ -259,8 +259,8 @@ class Grafana {
       if (source === undefined) return shown(tag("p", "There is no data source yet."));
       const options = all.map(
         (one) =>
-          `<option value="${escapedMarkup(one.uid)}"${one === source ? " selected" : ""}>` +
-          `${escapedMarkup(one.name)}</option>`,
+          `<option value="${escapeMarkup(one.uid)}"${one === source ? " selected" : ""}>` +
+          `${escapeMarkup(one.name)}</option>`,
       );
       const choice = `<p><label>Data source <select name="source">${options.join("")}</select></label></p>`;
       const result = expr === "" ? "" : resultTable(yield* this.#query(source, expr));

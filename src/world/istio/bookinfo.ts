@@ -4,7 +4,7 @@ import { decodeBase64, encodeBase64, queryOf } from "../kit/api";
 import type { Entry } from "../kit/entry";
 import { MS, SECOND, type Micros, type Task } from "../kit/kernel";
 import { namesOf, type Answer, type Asked, type Call } from "../kit/runtime";
-import { at, escapedMarkup, jsonOrText, recordsIn, textIn } from "../kit/shared";
+import { at, escapeMarkup, jsonOrText, recordsIn, textIn } from "../kit/shared";
 import { fetchUrl } from "../kit/shell";
 import { hello } from "../kit/web-app";
 
@@ -46,7 +46,7 @@ function* fetched(call: Call, name: string, id: string, user: string, asked: Ask
 
 const shown = (value: unknown, path: string): string => {
   const found = at(value, path);
-  return typeof found === "number" ? String(found) : typeof found === "string" ? escapedMarkup(found) : "";
+  return typeof found === "number" ? String(found) : typeof found === "string" ? escapeMarkup(found) : "";
 };
 
 const failed = (name: string, { value }: Got): string =>
@@ -82,7 +82,7 @@ function page(user: string, ...parts: readonly string[]): Answer {
     '<form method="post" action="login"><input name="username" placeholder="Username" aria-label="Username"> ' +
     '<input name="passwd" type="password" placeholder="Password" aria-label="Password"> ' +
     "<button>Sign in</button></form>";
-  const who = user === "" ? form : `<p>${escapedMarkup(user)} <a href="logout">Sign out</a></p>`;
+  const who = user === "" ? form : `<p>${escapeMarkup(user)} <a href="logout">Sign out</a></p>`;
   return html(
     '<!DOCTYPE html>\n<html>\n<head>\n<meta charset="utf-8">\n<title>Simple Bookstore App</title>\n</head>\n' +
       `<body style="font-family: sans-serif">\n<h2>BookInfo Sample</h2>\n` +

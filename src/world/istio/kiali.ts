@@ -3,7 +3,7 @@ import { html, later, plain } from "../kit/answers";
 import type { Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
 import { namesOf, type Answer, type Call } from "../kit/runtime";
-import { at, compareText, escapedMarkup, jsonOrText, listIn, recordsIn, textIn } from "../kit/shared";
+import { at, compareText, escapeMarkup, jsonOrText, listIn, recordsIn, textIn } from "../kit/shared";
 import { fetchUrl } from "../kit/shell";
 import { hello } from "../kit/web-app";
 import { ROOT } from "./access";
@@ -35,7 +35,7 @@ function* graph(call: Call): Task<Answer> {
     const end = (side: string): string =>
       `${textIn(metric, `${side}_workload_namespace`)}/${textIn(metric, `${side}_workload`)}`;
     const cells = [end("source"), end("destination"), textIn(metric, "response_code")];
-    const row = cells.map((cell) => `<td>${escapedMarkup(cell)}</td>`).join("");
+    const row = cells.map((cell) => `<td>${escapeMarkup(cell)}</td>`).join("");
     edges.set(row, (edges.get(row) ?? 0) + Number(listIn(value)[1]));
   }
   if (edges.size === 0) return page("<p>Empty Graph: no requests have been counted yet.</p>");

@@ -2,7 +2,7 @@
 import { bodyOf, html } from "./answers";
 import { queryOf } from "./api";
 import type { Answer, Asked } from "./runtime";
-import { escapedMarkup, isRecord, readJson } from "./shared";
+import { escapeMarkup, isRecord, readJson } from "./shared";
 
 const isForm = ({ headers }: Asked): boolean => /urlencoded/.test(headers["content-type"] ?? "");
 
@@ -19,19 +19,19 @@ export function fieldsOf(asked: Asked): Readonly<Record<string, unknown>> {
 /** @param body HTML */
 export const sheet = (title: string, body: string): Answer =>
   html(
-    `<!DOCTYPE html>\n<html>\n<head><title>${escapedMarkup(title)}</title></head>\n` +
-      `<body style="font-family:sans-serif;max-width:40em;margin:2em auto">\n<h1>${escapedMarkup(title)}</h1>\n` +
+    `<!DOCTYPE html>\n<html>\n<head><title>${escapeMarkup(title)}</title></head>\n` +
+      `<body style="font-family:sans-serif;max-width:40em;margin:2em auto">\n<h1>${escapeMarkup(title)}</h1>\n` +
       `${body}\n</body>\n</html>\n`,
   );
 
 export const form = (action: string, inside: string): string =>
-  `<form method="POST" action="${escapedMarkup(action)}">${inside}</form>`;
+  `<form method="POST" action="${escapeMarkup(action)}">${inside}</form>`;
 
 export const button = (name: string, value: string, label = value): string =>
-  `<button name="${name}" value="${escapedMarkup(value)}">${escapedMarkup(label)}</button>`;
+  `<button name="${name}" value="${escapeMarkup(value)}">${escapeMarkup(label)}</button>`;
 
 export const backTo = (location: string): Answer => ({ status: 302, headers: { location }, body: "" });
 
 /** Express's response for an unknown route. */
 export const cannot = ({ method, path }: Asked): Answer =>
-  html(`<pre>Cannot ${method} ${escapedMarkup(path)}</pre>\n`, 404);
+  html(`<pre>Cannot ${method} ${escapeMarkup(path)}</pre>\n`, 404);

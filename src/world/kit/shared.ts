@@ -1,9 +1,9 @@
 /** Re-exports of utilities shared with the core. */
 export { bytesOfText, textOfBytes } from "../../shared/bytes-text";
-export { capital } from "../../shared/capital";
+export { capitalize } from "../../shared/capital";
 export { compareCodePoints, compareText } from "../../shared/compare";
-export { compiledFrom, LOADER, sourceIn } from "../../shared/compiled";
-export { decoded } from "../../shared/decoded";
+export { goBinaryFrom, GO_LOADER, goSourceOf } from "../../shared/compiled";
+export { percentDecode } from "../../shared/decoded";
 export { md5, sha1, sha256, sha512 } from "../../shared/digests";
 export { compileExpression, ExpressionError, type Expression } from "../../shared/expression";
 export {
@@ -19,16 +19,16 @@ export { gzip } from "../../shared/gzip";
 export { longHash } from "../../shared/hash";
 export { originOf, parseImageReference, type ImageReference } from "../../shared/image-reference";
 export { ipNumber, ipText } from "../../shared/ipv4";
-export { escapedMarkup } from "../../shared/markup";
+export { escapeMarkup } from "../../shared/markup";
 export { applyMergePatch } from "../../shared/merge-patch";
 export { own } from "../../shared/own";
 export { afterFirst, baseName, firstPart, resolvePath } from "../../shared/path";
 export { CNI_PLUGINS, programText } from "../../shared/program-text";
 export { jsonOrText, parseJson, readJson, textOrJson } from "../../shared/read-json";
 export { at, isRecord, listIn, recordsIn, textIn, textsIn } from "../../shared/record";
-export { remembered } from "../../shared/remembered";
+export { memoize } from "../../shared/remembered";
 export { err, ok, type Result } from "../../shared/result";
 export { quotedWords, shellWord } from "../../shared/shell-word";
 export { readTar, writeTar, type TarEntry } from "../../shared/tar";
-export { fits, wildcards } from "../../shared/wildcards";
+export { matchesWildcards, parseWildcards } from "../../shared/wildcards";
 export { lengthOf, spend, withBudget, WorkBudget } from "../../shared/work-budget";

@@ -1,5 +1,5 @@
 /** Static file serving. */
-import { decoded, resolvePath } from "./shared";
+import { percentDecode, resolvePath } from "./shared";
 import { FileError, type Folders } from "./shell";
 
 /** What lies at an address: a page, a folder without one, what may not be read, or nothing. */
@@ -27,7 +27,7 @@ export const TYPES: Readonly<Record<string, string>> = {
 
 /** Looks up the path of an address below a folder. */
 export function findPage(files: Folders, root: string, address: string, index: readonly string[]): Found {
-  const path = resolvePath("/", root + resolvePath("/", decoded(address)));
+  const path = resolvePath("/", root + resolvePath("/", percentDecode(address)));
   if (files.isFolder(path)) {
     if (!address.endsWith("/")) return { kind: "slash" };
     const name = index.find((n) => files.isFile(resolvePath(path, n)));

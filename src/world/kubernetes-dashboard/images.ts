@@ -9,7 +9,7 @@ import { button, form, sentIn } from "../kit/forms";
 import { SECOND, type Task } from "../kit/kernel";
 import { TOKEN } from "../kit/pod-client";
 import { behave, MIB, namesOf, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
-import { escapedMarkup, readJson, textIn } from "../kit/shared";
+import { escapeMarkup, readJson, textIn } from "../kit/shared";
 import { fetchUrl } from "../kit/shell";
 import { change } from "./changes";
 import { addressOf, notice, page, type Api } from "./markup";
@@ -43,7 +43,7 @@ function loginPage(call: Call, problem?: string): Answer {
   const token = '<label>Enter token <input name="token" type="password" required></label> ';
   return page(
     "",
-    `<h2>Token</h2>${notice(problem)}<p>${escapedMarkup("kubectl -n NAMESPACE create token SERVICE_ACCOUNT")}</p>` +
+    `<h2>Token</h2>${notice(problem)}<p>${escapeMarkup("kubectl -n NAMESPACE create token SERVICE_ACCOUNT")}</p>` +
       form("?", token + button("do", "login", "Sign in")) +
       (hasFlag(call, "enable-skip-login") ? form("?", button("do", "skip", "Skip")) : ""),
   );

@@ -3,7 +3,7 @@ import { html } from "../kit/answers";
 import type { ResourceDefinition } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import type { Answer } from "../kit/runtime";
-import { escapedMarkup } from "../kit/shared";
+import { escapeMarkup } from "../kit/shared";
 
 /** The API, as whoever has signed in. `problem`: why it has refused. */
 export type Api = (
@@ -48,7 +48,7 @@ export const addressOf = (query: Fields): string =>
     .join("&")}`;
 
 export const link = (query: Fields, text: string): string =>
-  `<a href="${escapedMarkup(addressOf(query))}">${escapedMarkup(text)}</a>`;
+  `<a href="${escapeMarkup(addressOf(query))}">${escapeMarkup(text)}</a>`;
 
 export const notice = (problem: string | undefined): string =>
-  problem === undefined ? "" : `<p role="alert">${escapedMarkup(problem)}</p>\n`;
+  problem === undefined ? "" : `<p role="alert">${escapeMarkup(problem)}</p>\n`;

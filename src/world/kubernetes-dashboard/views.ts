@@ -3,7 +3,7 @@ import { findByName, type ResourceDefinition } from "../kit/api";
 import { button, form } from "../kit/forms";
 import type { Task } from "../kit/kernel";
 import type { Answer } from "../kit/runtime";
-import { at, escapedMarkup, isRecord, readJson, recordsIn, textIn } from "../kit/shared";
+import { at, escapeMarkup, isRecord, readJson, recordsIn, textIn } from "../kit/shared";
 import { programs } from "../kit/shell";
 import { addressOf, ALL, link, notice, page, pathOf, type Api, type Fields } from "./markup";
 
@@ -38,7 +38,7 @@ function* list(api: Api, kind: ResourceDefinition, namespace: string): Task<stri
     ];
     const texts = shown.map((i) => String(Array.isArray(cells) ? cells[i] : ""));
     const to = { kind: kind.resource, namespace: place || namespace, name };
-    const all = texts.map((one, i) => (i === 0 ? link(to, one) : escapedMarkup(one)));
+    const all = texts.map((one, i) => (i === 0 ? link(to, one) : escapeMarkup(one)));
     return `<tr><td>${[...(hasPlace ? [place] : []), ...all].join("<td>")}\n`;
   });
   const head = [...(hasPlace ? ["Namespace"] : []), ...shown.map((i) => textIn(columns[i], "name"))];
@@ -52,7 +52,7 @@ function* list(api: Api, kind: ResourceDefinition, namespace: string): Task<stri
 function* one(api: Api, kind: ResourceDefinition, namespace: string, name: string): Task<string> {
   const path = pathOf(kind, namespace, name);
   const { text, problem } = yield* api("GET", path);
-  const title = `<h2>${kind.kind} ${escapedMarkup(name)}</h2>\n`;
+  const title = `<h2>${kind.kind} ${escapeMarkup(name)}</h2>\n`;
   const object = readJson(text);
   if (problem !== undefined || !isRecord(object)) return title + notice(problem);
   const here = addressOf({ kind: kind.resource, namespace, name });
@@ -62,13 +62,13 @@ function* one(api: Api, kind: ResourceDefinition, namespace: string, name: strin
     `value="${replicas}"></label> `;
   const { metadata } = object;
   const plain = { ...object, metadata: { ...(isRecord(metadata) && metadata), managedFields: undefined } };
-  const written = escapedMarkup(programs.get().yaml.write(plain));
+  const written = escapeMarkup(programs.get().yaml.write(plain));
   const yaml = `<textarea name="yaml" rows="20" aria-label="YAML">${written}</textarea>`;
   let logs = "";
   for (const container of kind.resource === "pods" ? recordsIn(at(object["spec"], "containers")) : []) {
     const named = textIn(container, "name");
     const log = yield* api("GET", `${path}/log?container=${named}&tailLines=${MOST}`, { accept: "*/*" });
-    logs += `\n<h2>Logs from ${named}</h2>\n${notice(log.problem) || `<pre>${escapedMarkup(log.text)}</pre>`}`;
+    logs += `\n<h2>Logs from ${named}</h2>\n${notice(log.problem) || `<pre>${escapeMarkup(log.text)}</pre>`}`;
   }
   return (
     title +
@@ -106,15 +106,14 @@ function creating(namespace: string): string {
 
 function navigation(kind: string, namespace: string, namespaces: readonly string[]): string {
   const options = [...new Set([namespace, ...namespaces, ALL])].map(
-    (name) =>
-      `<option value="${escapedMarkup(name)}">${name === ALL ? "All namespaces" : escapedMarkup(name)}`,
+    (name) => `<option value="${escapeMarkup(name)}">${name === ALL ? "All namespaces" : escapeMarkup(name)}`,
   );
   const links = (names: string): string =>
     kindsOf(names)
       .map((one) => link({ kind: one.resource, namespace }, titleOf(one)))
       .join(" ");
   return (
-    `<form action="?"><input type="hidden" name="kind" value="${escapedMarkup(kind)}"><label>Namespace ` +
+    `<form action="?"><input type="hidden" name="kind" value="${escapeMarkup(kind)}"><label>Namespace ` +
     `<select name="namespace">${options.join("")}</select></label> <button>Show</button> ` +
     `${link({ kind: "create", namespace }, "+ Create")}</form>\n` +
     `<b>${link({ namespace }, "Workloads")}</b> ${links(WORKLOADS)}\n` +

@@ -4,7 +4,7 @@ import type { Entry } from "../kit/entry";
 import { sentIn } from "../kit/forms";
 import type { Task } from "../kit/kernel";
 import type { Answer, Asked, Call } from "../kit/runtime";
-import { escapedMarkup, jsonOrText } from "../kit/shared";
+import { escapeMarkup, jsonOrText } from "../kit/shared";
 import { front, page } from "../kit/web-app";
 import { askRedis, command } from "../redis/images";
 
@@ -28,7 +28,7 @@ function frontPage(asked: Asked, book: Book): Answer {
     const trouble = messages === undefined || isLost ? "<p>redis does not answer.</p>\n" : "";
     return page(
       "Guestbook",
-      `${form}\n${trouble}${shown.map((one) => `<div>${escapedMarkup(one)}</div>\n`).join("")}`,
+      `${form}\n${trouble}${shown.map((one) => `<div>${escapeMarkup(one)}</div>\n`).join("")}`,
     );
   });
 }

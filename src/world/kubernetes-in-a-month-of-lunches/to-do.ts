@@ -3,7 +3,7 @@ import { bodyOf, html, later, plain } from "../kit/answers";
 import type { Entry } from "../kit/entry";
 import type { Task } from "../kit/kernel";
 import type { Answer, Asked, Call } from "../kit/runtime";
-import { decoded, err, ok, readJson, resolvePath, textsIn, type Result } from "../kit/shared";
+import { percentDecode, err, ok, readJson, resolvePath, textsIn, type Result } from "../kit/shared";
 import { FileError } from "../kit/shell";
 import { ask } from "../sql-databases/talk";
 import { dotnet, page, serve, settingsOf } from "./applications";
@@ -66,7 +66,7 @@ function* listed(call: Call, settings: Settings, asked: Asked): Task<Answer> {
   const field =
     asked.method === "POST" ? /(?:^|&)(?:ToDo\.)?Item=([^&]+)/.exec(bodyOf(asked))?.[1] : undefined;
   if (asked.path === "/new" && field === undefined) return html(page("<h1>New Item</h1>", FORM));
-  const added = field === undefined ? undefined : decoded(field.replaceAll("+", " "));
+  const added = field === undefined ? undefined : percentDecode(field.replaceAll("+", " "));
   const isShared = settings.get("database:provider")?.toLowerCase() === "postgres";
   const items = isShared ? yield* inPostgres(call, settings, added) : inFile(call, settings, added);
   if (!items.ok) {

@@ -17,7 +17,7 @@ import {
   type DnsType,
   type Executable,
 } from "../kit/runtime";
-import { escapedMarkup, readJson, textIn } from "../kit/shared";
+import { escapeMarkup, readJson, textIn } from "../kit/shared";
 import { candidates, fetchUrl, parseUrl, question } from "../kit/shell";
 import { findPage } from "../kit/site";
 import { kuardPage } from "./kuard-page";
@@ -184,7 +184,7 @@ function answer(asked: Asked, call: Call): Answer {
     const found = findPage(call.files, "/", path.slice(3), []);
     if (found.kind === "page") return plain(found.text);
     if (found.kind !== "folder") return MISSING;
-    const names = (call.files.list(found.path) ?? []).map(escapedMarkup);
+    const names = (call.files.list(found.path) ?? []).map(escapeMarkup);
     return html(`<pre>\n${names.map((one) => `<a href="${one}">${one}</a>\n`).join("")}</pre>\n`);
   }
   if (path !== "/" && !path.startsWith("/-/")) return MISSING;

@@ -4,13 +4,13 @@ import { queryOf } from "../kit/api";
 import { button, sentIn } from "../kit/forms";
 import type { Task } from "../kit/kernel";
 import { MIB, type Answer, type Asked } from "../kit/runtime";
-import { at, escapedMarkup, isRecord, readJson, recordsIn, textIn } from "../kit/shared";
+import { at, escapeMarkup, isRecord, readJson, recordsIn, textIn } from "../kit/shared";
 
 type Api = (method: string, path: string, body?: unknown) => Task<unknown>;
 type Tab = (api: Api, fields: Readonly<Record<string, string>>, asked: Asked) => Task<string>;
 
 const row = (cells: readonly unknown[]): string =>
-  `<tr><td>${cells.map((cell) => escapedMarkup(String(cell))).join("<td>")}\n`;
+  `<tr><td>${cells.map((cell) => escapeMarkup(String(cell))).join("<td>")}\n`;
 
 const table = (rows: readonly (readonly unknown[])[]): string => `<table>\n${rows.map(row).join("")}</table>`;
 
@@ -66,9 +66,9 @@ const TABS: Readonly<Record<string, readonly [title: string, tab: Tab]>> = {
     function* (api, { name, type = "A" }) {
       const said = name === undefined ? "" : yield* api("POST", "/dns/api", { name, type });
       return (
-        `<form method="post"><label>DNS Type <input name="type" size="5" value="${escapedMarkup(type)}"></label> ` +
-        `<label>Name <input name="name" value="${escapedMarkup(name ?? "")}"></label> <button>Query</button></form>\n` +
-        `<pre>${escapedMarkup(typeof said === "string" ? said : textIn(said, "result"))}</pre>`
+        `<form method="post"><label>DNS Type <input name="type" size="5" value="${escapeMarkup(type)}"></label> ` +
+        `<label>Name <input name="name" value="${escapeMarkup(name ?? "")}"></label> <button>Query</button></form>\n` +
+        `<pre>${escapeMarkup(typeof said === "string" ? said : textIn(said, "result"))}</pre>`
       );
     },
   ],

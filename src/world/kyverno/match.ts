@@ -1,7 +1,7 @@
 /** Matches Kyverno rules to objects, and presents workloads to them as pods. */
 import type { Review } from "../kit/admission-review";
 import { compileLabelSelector, type ApiObject, type LabelSelector } from "../kit/api";
-import { at, fits, isRecord, recordsIn, textIn, textsIn, wildcards } from "../kit/shared";
+import { at, matchesWildcards, isRecord, recordsIn, textIn, textsIn, parseWildcards } from "../kit/shared";
 
 export const CONTROLLERS = [
   "DaemonSet",
@@ -99,7 +99,7 @@ function isFiltered(
   const wanted = at(filter, "resources");
   const metadata: ApiObject["metadata"] = (object ?? oldObject)?.metadata ?? {};
   const isNamed = (name: string, patterns: readonly string[]): boolean =>
-    patterns.length === 0 || patterns.some((one) => fits(name, wildcards(one, "*?")));
+    patterns.length === 0 || patterns.some((one) => matchesWildcards(name, parseWildcards(one, "*?")));
   const kinds = textsIn(at(wanted, "kinds"));
   if (kinds.length > 0 && !kinds.some((one) => isKind(one, kind, review.subResource ?? ""))) return false;
   const name = metadata.name ?? metadata.generateName ?? "";
@@ -119,7 +119,9 @@ function isFiltered(
     const its = textIn(one, "name");
     if (one["kind"] === "ServiceAccount")
       return username === `system:serviceaccount:${textIn(one, "namespace")}:${its}`;
-    return one["kind"] === "Group" ? groups.includes(its) : fits(username, wildcards(its, "*?"));
+    return one["kind"] === "Group"
+      ? groups.includes(its)
+      : matchesWildcards(username, parseWildcards(its, "*?"));
   });
   const roles = textsIn(at(filter, "clusterRoles"));
   // Of roles, an engine here knows only who has all rights.
@@ -137,7 +139,8 @@ function isKind(wanted: string, { group, version, kind }: Review["kind"], subres
   const [below = ""] = at < 0 ? [] : parts.slice(at + 1);
   const before = at > 0 ? parts.slice(0, at) : [];
   const [itsVersion = "*", itsGroup = before.length === 1 ? "" : "*"] = [...before].reverse();
-  const isLike = (text: string, pattern: string): boolean => fits(text, wildcards(pattern, "*?"));
+  const isLike = (text: string, pattern: string): boolean =>
+    matchesWildcards(text, parseWildcards(pattern, "*?"));
   return (
     isLike(kind, name) &&
     below === subresource &&

@@ -1,6 +1,6 @@
 /** Kyverno patterns: an object's required shape, with anchors for optional parts. */
 import { compareQuantities, parseGoDuration, quantityProblem } from "../kit/api";
-import { fits, isRecord, listIn, own, wildcards } from "../kit/shared";
+import { matchesWildcards, isRecord, listIn, own, parseWildcards } from "../kit/shared";
 
 /** Where an object is not as it has to be; `skips`: the rule does not concern it. */
 export interface Mismatch {
@@ -42,7 +42,7 @@ function isOne(value: unknown, pattern: string): boolean {
     return sign === "!" || (sign.startsWith(">") && order > 0) || (sign.startsWith("<") && order < 0);
   }
   if (!["string", "number", "boolean"].includes(typeof value) || (sign !== "" && sign !== "!")) return false;
-  return fits(String(value), wildcards(wanted, "*?")) === (sign === "");
+  return matchesWildcards(String(value), parseWildcards(wanted, "*?")) === (sign === "");
 }
 
 /** Two durations or quantities; undefined: they are neither. */
@@ -84,7 +84,7 @@ function mapMismatch(object: Values, pattern: Values, path: string): Mismatch | 
   }
   for (const { key, wanted } of rest) {
     const names = key.includes("*")
-      ? Object.keys(object).filter((name) => fits(name, wildcards(key, "*?")))
+      ? Object.keys(object).filter((name) => matchesWildcards(name, parseWildcards(key, "*?")))
       : [key];
     for (const name of names.length === 0 ? [key] : names) {
       const value = own(object, name);

@@ -8,7 +8,7 @@ import { backTo, button, cannot, fieldsOf, form, sheet } from "../kit/forms";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import { isOpen } from "../kit/probes";
 import { behave, MIB, type Answer, type Asked, type Call } from "../kit/runtime";
-import { escapedMarkup, readJson, recordsIn, resolvePath, textIn } from "../kit/shared";
+import { escapeMarkup, readJson, recordsIn, resolvePath, textIn } from "../kit/shared";
 import { FileError } from "../kit/shell";
 import { MYSQL } from "../sql-databases/mysql";
 import { ask } from "../sql-databases/talk";
@@ -95,7 +95,7 @@ function page(items: readonly Item[], script: string): Answer {
   const empty = /<p className="text-center">(.*?)<\/p>/.exec(script)?.[1] ?? "";
   const add = /submitting \? ['"].*?['"] : ['"](.*?)['"]/.exec(script)?.[1] ?? "";
   const rows = items.map(({ id, name, completed }) => {
-    const text = completed ? `<s>${escapedMarkup(name)}</s>` : escapedMarkup(name);
+    const text = completed ? `<s>${escapeMarkup(name)}</s>` : escapeMarkup(name);
     return form(
       "/",
       `${button("toggle", id, completed ? "☑" : "☐")} ${text} ${button("remove", id, "Remove")}`,
@@ -103,9 +103,9 @@ function page(items: readonly Item[], script: string): Answer {
   });
   const adding = form(
     "/",
-    `<input name="name" placeholder="New Item"> <button>${escapedMarkup(add)}</button>`,
+    `<input name="name" placeholder="New Item"> <button>${escapeMarkup(add)}</button>`,
   );
-  return sheet("Todo App", `${adding}\n${rows.join("\n") || `<p>${escapedMarkup(empty)}</p>`}`);
+  return sheet("Todo App", `${adding}\n${rows.join("\n") || `<p>${escapeMarkup(empty)}</p>`}`);
 }
 
 function* answer(asked: Asked, call: Call, { all, put }: Keeper, script: string): Task<Answer> {

@@ -3,7 +3,7 @@ import { json, plain } from "../kit/answers";
 import { decodeBase64 } from "../kit/api";
 import { backTo, cannot, fieldsOf, form, sheet } from "../kit/forms";
 import type { Answer, Asked, Call } from "../kit/runtime";
-import { escapedMarkup, readJson, textIn } from "../kit/shared";
+import { escapeMarkup, readJson, textIn } from "../kit/shared";
 import { documentsIn, METHOD, MONGO } from "./server";
 
 const quoted = JSON.stringify;
@@ -70,11 +70,11 @@ export function mongoExpress(asked: Asked, { variables }: Call): Answer {
     sheet("Mongo Express", `<p><a href="/">Home</a></p>\n<p>${kind}s: ${items.join(" ")}</p>\n${maker}`);
   if (kind === "Document")
     return ask(database, `${documents}.find()`, (reply) =>
-      page(documentsIn(reply).map((one) => `<br><code>${escapedMarkup(JSON.stringify(one))}</code>`)),
+      page(documentsIn(reply).map((one) => `<br><code>${escapeMarkup(JSON.stringify(one))}</code>`)),
     );
   const link = (name: string): string => `<a href="/db/${database && `${database}/`}${name}">${name}</a>`;
   return ask(database, database === "" ? "show dbs" : "show collections", (reply) =>
-    page((escapedMarkup(textIn(readJson(reply), "out")).match(/^\S+/gm) ?? []).map(link)),
+    page((escapeMarkup(textIn(readJson(reply), "out")).match(/^\S+/gm) ?? []).map(link)),
   );
 }
 
@@ -100,7 +100,7 @@ export function profile(asked: Asked, { variables, process, err }: Call): Answer
   const page = (found: unknown): Answer => {
     const rows = Object.entries(PROFILE).map(
       ([name, usual]) =>
-        `<p>${name}: <input name="${name}" value="${escapedMarkup(textIn(found, name) || usual)}"></p>\n`,
+        `<p>${name}: <input name="${name}" value="${escapeMarkup(textIn(found, name) || usual)}"></p>\n`,
     );
     return sheet(
       "User profile",

@@ -1,7 +1,7 @@
 /** mongosh and the legacy `mongo` shell. */
 import { SECOND, type Task } from "../kit/kernel";
 import type { Call, Executable } from "../kit/runtime";
-import { decoded, isRecord, readJson } from "../kit/shared";
+import { percentDecode, isRecord, readJson } from "../kit/shared";
 import { fetchUrl, options } from "../kit/shell";
 import { isOpen } from "./reader";
 import { METHOD, MONGO, type Reply } from "./server";
@@ -62,8 +62,8 @@ export const mongosh = (old: boolean): Executable =>
     const to: Login = {
       host: host ?? "127.0.0.1",
       port: Number(given.value("P") ?? port ?? at ?? MONGO),
-      user: given.value("u") ?? decoded(who ?? ""),
-      password: given.value("p") ?? decoded(secret ?? ""),
+      user: given.value("u") ?? percentDecode(who ?? ""),
+      password: given.value("p") ?? percentDecode(secret ?? ""),
       database: (where === undefined ? named : what) || "test",
     };
     const hello = yield* ask(call, to, "", old);

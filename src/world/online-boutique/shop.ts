@@ -3,7 +3,7 @@ import { bodyOf, json, later, newId, plain } from "../kit/answers";
 import { backTo, button, fieldsOf, form, sheet } from "../kit/forms";
 import { SECOND, type Process, type Task } from "../kit/kernel";
 import { namesOf, type Answer, type Asked, type Call } from "../kit/runtime";
-import { err, escapedMarkup, ok, readJson, recordsIn, textIn, textsIn, type Result } from "../kit/shared";
+import { err, escapeMarkup, ok, readJson, recordsIn, textIn, textsIn, type Result } from "../kit/shared";
 import { fetchUrl, parseUrl } from "../kit/shell";
 import { standInAnswer } from "../kit/stand-in";
 import { askRedis } from "../redis/images";
@@ -63,7 +63,7 @@ function* rpc(call: Call, service: string, method: string, ...words: readonly st
 function failed(call: Call, what: string, why: string, status = 500): Answer {
   const error = `${what}: ${why}`;
   call.out(`${JSON.stringify({ error, message: "request error", severity: "error" })}\n`);
-  return { ...sheet("Online Boutique", `<h2>Uh, oh!</h2>\n<pre>${escapedMarkup(error)}</pre>`), status };
+  return { ...sheet("Online Boutique", `<h2>Uh, oh!</h2>\n<pre>${escapeMarkup(error)}</pre>`), status };
 }
 
 function* shop(asked: Asked, call: Call, user: string): Task<Answer> {

@@ -2,7 +2,7 @@
 import { plain } from "../kit/answers";
 import type { Task } from "../kit/kernel";
 import { hostnameOf, versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
-import { escapedMarkup, own } from "../kit/shared";
+import { escapeMarkup, own } from "../kit/shared";
 import { MYSQL } from "../sql-databases/mysql";
 import { ask } from "../sql-databases/talk";
 import { Beyond, isTrue, Partly, runPage, textOf, type Run, type Value } from "./pages";
@@ -82,7 +82,7 @@ class Page implements Run {
       getenv: () => variables.get(textOf(first)) ?? false,
       gethostname: () => hostnameOf(context),
       header: () => this.#header(textOf(first)),
-      htmlspecialchars: () => escapedMarkup(textOf(first)),
+      htmlspecialchars: () => escapeMarkup(textOf(first)),
       http_response_code: () => (this.status = Number(textOf(first)) || this.status),
       isset: () => first !== null,
       mysqli_close: () => true,
@@ -109,7 +109,7 @@ class Page implements Run {
   #information(): null {
     const { variables, context } = this.#call;
     const rows = [["System", `Linux ${hostnameOf(context)}`], ...variables].map(
-      (cells) => `<tr>${cells.map((cell) => `<td>${escapedMarkup(cell)}</td>`).join("")}</tr>\n`,
+      (cells) => `<tr>${cells.map((cell) => `<td>${escapeMarkup(cell)}</td>`).join("")}</tr>\n`,
     );
     return this.echo(
       `<html><head><title>PHP ${this.version} - phpinfo()</title></head>\n` +

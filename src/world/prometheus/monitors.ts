@@ -1,7 +1,7 @@
 /** Generates Prometheus's configuration files and pod from the operator's monitors and rules. */
 import { compileLabelSelector, decodeBase64, encodeBase64, readYaml, SelectorError } from "../kit/api";
 import { textAt, type Custom, type DesiredState, type Read } from "../kit/operands";
-import { at, isRecord, listIn, recordsIn, remembered, textsIn } from "../kit/shared";
+import { at, isRecord, listIn, recordsIn, memoize, textsIn } from "../kit/shared";
 import { labelName, readConfig } from "./config";
 import { readRules } from "./rules";
 import { Refusal } from "./store";
@@ -169,7 +169,7 @@ function moreJobs({ spec, metadata }: Custom, read: Read): readonly object[] {
 }
 
 /** Prometheus's error for a file, or "" if it is valid. */
-const faultOf = remembered(200, (text: string): string => {
+const faultOf = memoize(200, (text: string): string => {
   try {
     if (text.startsWith('{"groups"')) readRules("", text, "30s");
     else readConfig(text);

@@ -1,7 +1,7 @@
 /** Parses and formats Prometheus durations, numbers, patterns and metrics pages. */
 import { EPOCH_SECONDS } from "../kit/api";
 import { MS, SECOND, type Micros } from "../kit/kernel";
-import { compileExpression, ExpressionError, remembered } from "../kit/shared";
+import { compileExpression, ExpressionError, memoize } from "../kit/shared";
 import { Refusal, type Labels } from "./store";
 
 const DURATION = /^(?:(\d+)y)?(?:(\d+)w)?(?:(\d+)d)?(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?(?:(\d+)ms)?$/;
@@ -23,10 +23,10 @@ export const numberText = (value: number): string =>
 /** Gives the groups of a text that fits as a whole, and false for others. */
 export type Pattern = (text: string) => readonly string[] | false;
 
-export const patternOf = remembered(200, (source: string): Pattern => {
+export const patternOf = memoize(200, (source: string): Pattern => {
   try {
     const expression = compileExpression(`^(?s:${source})$`);
-    return remembered(2000, (text: string) => {
+    return memoize(2000, (text: string) => {
       const [spans] = expression.all(text);
       return spans !== undefined && spans.map(([from, to]) => (from < 0 ? "" : text.slice(from, to)));
     });

@@ -2,7 +2,7 @@
 import { formatMicroTime } from "../kit/api";
 import { MS, SECOND, type Micros, type Process } from "../kit/kernel";
 import type { Call } from "../kit/runtime";
-import { fits, resolvePath, wildcards } from "../kit/shared";
+import { matchesWildcards, resolvePath, parseWildcards } from "../kit/shared";
 import { intervalOf, readConfig, type Config, type Job } from "./config";
 import { Discovery } from "./discovery";
 import { follow, readRules, type Group } from "./rules";
@@ -60,10 +60,10 @@ export class Prometheus {
       const config = readConfig(text);
       const groups = config.ruleFiles.flatMap((pattern) => {
         const whole = resolvePath(home, pattern);
-        const [folder, form] = [resolvePath(whole, ".."), wildcards(whole, "*?")];
+        const [folder, form] = [resolvePath(whole, ".."), parseWildcards(whole, "*?")];
         const found = (files.list(folder) ?? [])
           .map((name) => resolvePath(folder, name))
-          .filter((one) => fits(one, form));
+          .filter((one) => matchesWildcards(one, form));
         return found.flatMap((one) => readRules((path = one), files.read(one) ?? "", config.ruleInterval));
       });
       const old = new Map(this.groups.flatMap(({ rules }) => rules.map((rule) => [rule.key, rule] as const)));

@@ -1,7 +1,7 @@
 /** Evaluates instant PromQL queries over the parse tree from Prometheus's own grammar. */
 import { parser } from "@prometheus-io/lezer-promql";
 import { SECOND, type Micros } from "../kit/kernel";
-import { own, remembered } from "../kit/shared";
+import { own, memoize } from "../kit/shared";
 import { chosen, EACH, FOLDS, nameless, operate, OVER_TIME, type Vector } from "./arithmetic";
 import { durationOf, numberOf, patternOf, unixOf } from "./notation";
 import { Beyond, Refusal, textOf, type Labels, type Sample, type Series, type Store } from "./store";
@@ -36,7 +36,7 @@ function rebound(node: Node): Node {
 }
 
 /** @throws Refusal when it is no PromQL */
-export const readQuery = remembered(200, (query: string): Node => {
+export const readQuery = memoize(200, (query: string): Node => {
   if (query.length > LONGEST) throw new Beyond(`queries of more than ${LONGEST} characters`);
   const cursor = parser.parse(query).cursor();
   const read = (): Node => {

@@ -4,7 +4,7 @@ import { queryOf } from "../kit/api";
 import { busybox, ordinary, type Entry } from "../kit/entry";
 import { MS, type Task } from "../kit/kernel";
 import { behave, MIB, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
-import { escapedMarkup, isRecord } from "../kit/shared";
+import { escapeMarkup, isRecord } from "../kit/shared";
 import { UNKNOWN } from "../kit/stand-in";
 import { labelsIn } from "./config";
 import type { Labels } from "./store";
@@ -51,12 +51,12 @@ const STYLE =
 
 /** @param links their texts, and where they lead */
 export function page(title: string, links: Labels, parts: readonly string[], status = 200): Answer {
-  const nav = Object.entries(links).map(([text, to]) => `<a href="${escapedMarkup(to)}">${text}</a>`);
+  const nav = Object.entries(links).map(([text, to]) => `<a href="${escapeMarkup(to)}">${text}</a>`);
   const head = `<!DOCTYPE html>\n<html><head><title>${title}</title><style>${STYLE}</style></head>`;
   return html(`${head}\n<body><nav>${nav.join(" ")}</nav>\n${parts.join("\n")}\n</body></html>\n`, status);
 }
 
-export const tag = (name: string, text: string): string => `<${name}>${escapedMarkup(text)}</${name}>`;
+export const tag = (name: string, text: string): string => `<${name}>${escapeMarkup(text)}</${name}>`;
 
 export function table(heads: readonly string[], rows: readonly (readonly string[])[]): string {
   const line = (cells: readonly string[], name: string): string =>
@@ -65,7 +65,7 @@ export function table(heads: readonly string[], rows: readonly (readonly string[
 }
 
 export const input = (label: string, name: string, value = "", type = "text"): string =>
-  `<p><label>${label} <input type="${type}" name="${name}" value="${escapedMarkup(value)}" size="60"></label></p>`;
+  `<p><label>${label} <input type="${type}" name="${name}" value="${escapeMarkup(value)}" size="60"></label></p>`;
 
 export const form = (
   method: "get" | "post",
@@ -73,7 +73,7 @@ export const form = (
   button: string,
   ...inputs: readonly string[]
 ): string =>
-  `<form method="${method}" action="${escapedMarkup(action)}">${inputs.join("")}<button>${button}</button></form>`;
+  `<form method="${method}" action="${escapeMarkup(action)}">${inputs.join("")}<button>${button}</button></form>`;
 
 export const image = (
   program: string,

@@ -2,7 +2,7 @@
 import { reasonOf } from "../kit/answers";
 import { SECOND, type Micros, type Task } from "../kit/kernel";
 import { namesOf, type Call } from "../kit/runtime";
-import { at, own, remembered } from "../kit/shared";
+import { at, own, memoize } from "../kit/shared";
 import { credentials, fetchUrl, parseUrl, type HttpFailure } from "../kit/shell";
 import { wordAt, type Job } from "./config";
 import { durationOf, labelsOf, readPage } from "./notation";
@@ -75,9 +75,9 @@ export class Target {
     store.add(this.key, began, [...about, ...samples]);
   }
 
-  readonly #about = remembered(8, (__name__: string): Labels => ({ __name__, ...this.labels }));
+  readonly #about = memoize(8, (__name__: string): Labels => ({ __name__, ...this.labels }));
 
-  readonly #labelsOf = remembered(MOST_SAMPLES, (head: string): Labels | false => {
+  readonly #labelsOf = memoize(MOST_SAMPLES, (head: string): Labels | false => {
     const said = tidy(labelsOf(head));
     const clashes = Object.entries(said).filter(([name]) => own(this.labels, name) !== undefined);
     const moved = Object.fromEntries(clashes.map(([name, value]) => [`exported_${name}`, value]));

@@ -1,6 +1,6 @@
 /** The Redis commands that lessons use. */
 import type { Micros } from "../kit/kernel";
-import { fits, own, wildcards } from "../kit/shared";
+import { matchesWildcards, own, parseWildcards } from "../kit/shared";
 
 export type Reply =
   | string
@@ -201,8 +201,8 @@ const COMMANDS: Readonly<Record<string, readonly [least: number, command: Comman
   keys: [
     1,
     ({ values }, [text = "*"]) => {
-      const pattern = wildcards(text, "*?");
-      return [...values.keys()].filter((key) => fits(key, pattern));
+      const pattern = parseWildcards(text, "*?");
+      return [...values.keys()].filter((key) => matchesWildcards(key, pattern));
     },
   ],
   dbsize: [0, ({ values }) => values.size],

@@ -1,5 +1,5 @@
 /** SQL expressions. */
-import { fits, own } from "../kit/shared";
+import { matchesWildcards, own } from "../kit/shared";
 import type { Reader } from "./reader";
 import { SqlError } from "./trouble";
 
@@ -37,7 +37,7 @@ function like(value: Value, pattern: Value, isMysql: boolean): boolean {
   const signs = Array.from(form ?? "", (c) =>
     c === "%" ? "any text" : (other: string) => c === "_" || other === c,
   );
-  return fits(text ?? "", signs);
+  return matchesWildcards(text ?? "", signs);
 }
 
 /** Operators by ascending precedence. */

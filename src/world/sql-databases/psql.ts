@@ -2,7 +2,7 @@
 import type { Task } from "../kit/kernel";
 import { versionOf, type Call, type Executable } from "../kit/runtime";
 import { NEWEST } from "../kit/server-versions";
-import { decoded } from "../kit/shared";
+import { percentDecode } from "../kit/shared";
 import { options, type Options } from "../kit/shell";
 import type { Reply } from "./place";
 import { statementsIn, type Statement } from "./reader";
@@ -88,7 +88,7 @@ export function loginToPostgres({ variables }: Call, given: Options): Login {
   const address = /^postgres(?:ql)?:\/\/(?:([^:@/]*)(?::([^@/]*))?@)?([^:/?]*)(?::(\d+))?(?:\/([^?]*))?/.exec(
     named ?? "",
   );
-  const [, who, secret, where, port, what] = address?.map((part) => part && decoded(part)) ?? [];
+  const [, who, secret, where, port, what] = address?.map((part) => part && percentDecode(part)) ?? [];
   const user =
     given.value("U") ?? given.rest[1] ?? who ?? variables.get("PGUSER") ?? variables.get("USER") ?? "root";
   return {

@@ -5,7 +5,7 @@ import type { Entry } from "../kit/entry";
 import { backTo, sentIn } from "../kit/forms";
 import type { Task } from "../kit/kernel";
 import { versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
-import { escapedMarkup } from "../kit/shared";
+import { escapeMarkup } from "../kit/shared";
 import { front, page } from "../kit/web-app";
 import { ask } from "../sql-databases/talk";
 
@@ -45,7 +45,7 @@ function* site(asked: Asked, call: Call): Task<Answer> {
   const title =
     (typeof kept === "string" ? undefined : kept.rows?.[0]?.[0]) ?? call.variables.get("WORDPRESS_BLOG_NAME");
   if (typeof title === "string")
-    return page(escapedMarkup(title), "Hello world! Here WordPress has no posts and no login.");
+    return page(escapeMarkup(title), "Hello world! Here WordPress has no posts and no login.");
   if (asked.path !== INSTALL) return backTo(INSTALL);
   const { weblog_title: wanted = "" } = sentIn(asked);
   if (wanted === "") return page("WordPress &rsaquo; Installation", FORM);

@@ -1,4 +1,4 @@
-import { Late } from "../../../shared/late";
+import { Lazy } from "../../../shared/late";
 import type { Result } from "../../../shared/result";
 import type { Schema } from "../custom/schema";
 import type { FieldError } from "../field-error";
@@ -14,4 +14,4 @@ export interface Cel {
   schemaRuleProblems(schema: Schema, field: string): FieldError[];
 }
 
-export const cel = new Late<Cel>("what reads CEL");
+export const cel = new Lazy<Cel>("what reads CEL");

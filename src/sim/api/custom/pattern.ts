@@ -1,9 +1,9 @@
 /** Schema patterns, which use Go's regular expression syntax. */
 import { compileExpression, ExpressionError, type Expression } from "../../../shared/expression";
-import { remembered } from "../../../shared/remembered";
+import { memoize } from "../../../shared/remembered";
 
 /** The expression, or what is wrong with it. */
-export const patternOf: (text: string) => Expression | ExpressionError = remembered(512, read);
+export const patternOf: (text: string) => Expression | ExpressionError = memoize(512, read);
 
 function read(text: string): Expression | ExpressionError {
   try {

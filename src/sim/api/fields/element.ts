@@ -6,7 +6,7 @@
 import { compareText } from "../../../shared/compare";
 import { readJson } from "../../../shared/read-json";
 import { isRecord } from "../../../shared/record";
-import { remembered } from "../../../shared/remembered";
+import { memoize } from "../../../shared/remembered";
 
 /** Members of an object in their own order, as keys of list items have it. */
 type KeyFields = Readonly<Record<string, unknown>>;
@@ -14,7 +14,7 @@ type KeyFields = Readonly<Record<string, unknown>>;
 /** Elements that are remembered: kinds have some hundred names, labels and annotations any number. */
 const REMEMBERED = 4096;
 
-export const fieldElement: (name: string) => string = remembered(REMEMBERED, (name) => `f:${name}`);
+export const fieldElement: (name: string) => string = memoize(REMEMBERED, (name) => `f:${name}`);
 
 export function valueElement(value: unknown): string {
   return `v:${JSON.stringify(sortedValue(value))}`;
@@ -27,8 +27,8 @@ export function valueElement(value: unknown): string {
 const KEY_DEFAULTS: Readonly<Record<string, string>> = { protocol: "TCP" };
 
 /** Nearly all lists have one key, a text: `type` of conditions, `name` of containers. */
-const namedBy = remembered(REMEMBERED, (key: string) =>
-  remembered(REMEMBERED, (name: string) => `k:${JSON.stringify({ [key]: name })}`),
+const namedBy = memoize(REMEMBERED, (key: string) =>
+  memoize(REMEMBERED, (name: string) => `k:${JSON.stringify({ [key]: name })}`),
 );
 
 /** The item of a list of type map; `keys` in alphabetical order. Undefined for an item without any of its keys. */
@@ -91,7 +91,7 @@ export function compareElements(a: string, b: string): number {
 }
 
 /** The value of an element `k:` or `v:`, of an object its names and values in turn. */
-const parsedElement = remembered(REMEMBERED, (element: string): unknown => {
+const parsedElement = memoize(REMEMBERED, (element: string): unknown => {
   const value = JSON.parse(element.slice(2)) as unknown;
   return element.startsWith("k") ? Object.entries(value as object).flat() : value;
 });

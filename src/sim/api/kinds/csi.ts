@@ -52,8 +52,8 @@ export const csiNodes = defineResource<CsiNode>({
     column("Drivers", ({ spec }) => (spec.drivers ?? []).length, { type: "integer" }),
     ageColumn(),
   ],
-  validate: (node) => lateRules.given?.csiNode.validate(node) ?? [],
-  validateUpdate: (next, prev) => lateRules.given?.csiNode.validateUpdate(next, prev) ?? [],
+  validate: (node) => lateRules.ifLoaded?.csiNode.validate(node) ?? [],
+  validateUpdate: (next, prev) => lateRules.ifLoaded?.csiNode.validateUpdate(next, prev) ?? [],
 });
 
 export const csiStorageCapacities = defineResource<CsiStorageCapacity>({

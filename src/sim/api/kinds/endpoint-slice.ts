@@ -62,9 +62,9 @@ export const endpointSlices = defineResource<EndpointSlice>({
     if (same && endpoints === slice.endpoints) return slice;
     return ports === undefined ? { ...slice, endpoints } : { ...slice, endpoints, ports };
   },
-  validate: (slice) => lateRules.given?.endpointSlice.validate(slice) ?? [],
+  validate: (slice) => lateRules.ifLoaded?.endpointSlice.validate(slice) ?? [],
   validateUpdate(next, prev) {
-    const errors = lateRules.given?.endpointSlice.validate(next) ?? [];
+    const errors = lateRules.ifLoaded?.endpointSlice.validate(next) ?? [];
     immutable(next.addressType, prev.addressType, "addressType", errors);
     return errors;
   },

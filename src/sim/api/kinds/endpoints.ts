@@ -60,8 +60,8 @@ export const endpoints = defineResource<Endpoints>({
       ? obj
       : { ...obj, subsets };
   },
-  validate: (obj) => lateRules.given?.endpoints.validate(obj) ?? [],
+  validate: (obj) => lateRules.ifLoaded?.endpoints.validate(obj) ?? [],
   validateUpdate: (next, prev) =>
-    deepEqual(next.subsets, prev.subsets) ? [] : (lateRules.given?.endpoints.validate(next) ?? []),
+    deepEqual(next.subsets, prev.subsets) ? [] : (lateRules.ifLoaded?.endpoints.validate(next) ?? []),
   deprecation: DEPRECATED,
 });

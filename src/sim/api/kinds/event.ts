@@ -51,7 +51,7 @@ function validate(event: Event): FieldError[] {
   const fits =
     about === "" ? namespace === "default" || namespace === "kube-system" : isNewer || namespace === about;
   const errors = fits ? [] : [invalid("involvedObject.namespace", about, "does not match event.namespace")];
-  return isNewer ? [...errors, ...(lateRules.given?.event.validate(event) ?? [])] : errors;
+  return isNewer ? [...errors, ...(lateRules.ifLoaded?.event.validate(event) ?? [])] : errors;
 }
 
 /** What Go writes even if nothing is in it. */
@@ -94,6 +94,6 @@ export const events = defineResource<Event>({
     type: (event) => event.type ?? "",
   },
   columns,
-  defaults: defaults,
+  defaults,
   validate,
 });

@@ -43,7 +43,7 @@ function kernelText({ status: { nodeInfo } }: Node): string {
 }
 
 function validate(node: Node): FieldError[] {
-  const errors = lateRules.given?.node.validateAlways(node) ?? [];
+  const errors = lateRules.ifLoaded?.node.validateAlways(node) ?? [];
   if (node.spec.taints !== undefined) validateTaints(node.spec.taints, "metadata.taints", errors);
   return errors;
 }
@@ -60,7 +60,7 @@ function validateUpdate(next: Node, prev: Node): FieldError[] {
   }
   const before = prev.spec.podCIDRs ?? [];
   const after = next.spec.podCIDRs ?? [];
-  if (String(before) !== String(after)) errors.push(...(lateRules.given?.node.validate(next) ?? []));
+  if (String(before) !== String(after)) errors.push(...(lateRules.ifLoaded?.node.validate(next) ?? []));
   if (before.length > 0 && String(before) !== String(after)) {
     errors.push(
       forbiddenField("spec.podCIDRs", 'node updates may not change podCIDR except from "" to valid'),
@@ -121,7 +121,7 @@ export const nodes = defineResource<Node>({
     if (capacity === undefined || allocatable !== undefined) return node;
     return { ...node, status: { ...node.status, allocatable: capacity } };
   },
-  validate: (node) => [...validate(node), ...(lateRules.given?.node.validate(node) ?? [])],
+  validate: (node) => [...validate(node), ...(lateRules.ifLoaded?.node.validate(node) ?? [])],
   validateUpdate,
   validateStatusUpdate: validateUpdate,
 });

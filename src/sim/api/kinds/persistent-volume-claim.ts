@@ -6,7 +6,7 @@ import type { PersistentVolumeClaim } from "../types";
 import { accessModesCell, VOLUME_COLUMNS } from "./volume-parts";
 
 const prepare = (claim: PersistentVolumeClaim): PersistentVolumeClaim =>
-  lateRules.given?.persistentVolumeClaim.prepare(claim) ?? claim;
+  lateRules.ifLoaded?.persistentVolumeClaim.prepare(claim) ?? claim;
 
 export const persistentVolumeClaims = defineResource<PersistentVolumeClaim>({
   group: "",
@@ -39,9 +39,9 @@ export const persistentVolumeClaims = defineResource<PersistentVolumeClaim>({
   },
   prepareCreate: prepare,
   prepareUpdate: prepare,
-  warnings: (claim, prev) => (prev === undefined ? (lateRules.given?.warnings.storage(claim) ?? []) : []),
-  validate: (claim) => lateRules.given?.persistentVolumeClaim.validate(claim) ?? [],
-  validateUpdate: (next, prev) => lateRules.given?.persistentVolumeClaim.validateUpdate(next, prev) ?? [],
+  warnings: (claim, prev) => (prev === undefined ? (lateRules.ifLoaded?.warnings.storage(claim) ?? []) : []),
+  validate: (claim) => lateRules.ifLoaded?.persistentVolumeClaim.validate(claim) ?? [],
+  validateUpdate: (next, prev) => lateRules.ifLoaded?.persistentVolumeClaim.validateUpdate(next, prev) ?? [],
   validateStatusUpdate: (next, prev) =>
-    lateRules.given?.persistentVolumeClaim.validateStatusUpdate(next, prev) ?? [],
+    lateRules.ifLoaded?.persistentVolumeClaim.validateStatusUpdate(next, prev) ?? [],
 });

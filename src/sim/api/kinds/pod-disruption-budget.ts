@@ -35,5 +35,5 @@ export const podDisruptionBudgets = defineResource<PodDisruptionBudget>({
   validate: (budget) => lateRules.get().disruptionBudget.validate(budget),
   validateUpdate: (next, prev) =>
     next.spec === prev.spec ? [] : lateRules.get().disruptionBudget.validate(next),
-  validateStatusUpdate: (next) => lateRules.given?.disruptionBudget.validateStatusUpdate(next) ?? [],
+  validateStatusUpdate: (next) => lateRules.ifLoaded?.disruptionBudget.validateStatusUpdate(next) ?? [],
 });

@@ -37,7 +37,7 @@ function gracePeriod(pod: Pod, options: DeleteOptions): number {
 /** Warnings for a new pod or a changed spec. */
 function warnings(pod: Pod, prev: Pod | undefined): string[] {
   if (prev !== undefined && (prev.spec === pod.spec || deepEqual(prev.spec, pod.spec))) return [];
-  const texts = lateRules.given?.warnings.pod(pod.spec, pod.metadata) ?? [];
+  const texts = lateRules.ifLoaded?.warnings.pod(pod.spec, pod.metadata) ?? [];
   return prev === undefined ? [...nameWarnings(pod, "the Pod's hostname"), ...texts] : texts;
 }
 
@@ -69,7 +69,7 @@ export const pods = defineResource<Pod>({
     return spec === pod.spec ? pod : { ...pod, spec };
   },
   prepareCreate(pod) {
-    const whole = podRules.given?.prepare(pod) ?? pod;
+    const whole = podRules.ifLoaded?.prepare(pod) ?? pod;
     return { ...whole, status: initialStatus(whole) };
   },
   prepareStatusUpdate(next, prev) {
@@ -77,9 +77,9 @@ export const pods = defineResource<Pod>({
     if (kept === undefined || next.status.qosClass !== undefined) return next;
     return { ...next, status: { ...next.status, qosClass: kept } };
   },
-  validate: (pod) => podRules.given?.validate(pod) ?? [],
-  validateUpdate: (next, prev) => podRules.given?.validateUpdate(next, prev) ?? [],
-  validateStatusUpdate: (next, prev) => podRules.given?.validateStatus(next, prev) ?? [],
+  validate: (pod) => podRules.ifLoaded?.validate(pod) ?? [],
+  validateUpdate: (next, prev) => podRules.ifLoaded?.validateUpdate(next, prev) ?? [],
+  validateStatusUpdate: (next, prev) => podRules.ifLoaded?.validateStatus(next, prev) ?? [],
   warnings,
   gracefulDelete: gracePeriod,
 });

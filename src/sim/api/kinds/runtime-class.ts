@@ -12,9 +12,9 @@ export const runtimeClasses = defineResource<RuntimeClass>({
   namespaced: false,
   columns: [nameColumn(), column("Handler", (rc) => rc.handler), ageColumn()],
   allowCreateOnUpdate: true,
-  validate: (given) => lateRules.given?.runtimeClass.validate(given) ?? [],
+  validate: (given) => lateRules.ifLoaded?.runtimeClass.validate(given) ?? [],
   validateUpdate(next, prev) {
-    const errors = lateRules.given?.runtimeClass.validate(next) ?? [];
+    const errors = lateRules.ifLoaded?.runtimeClass.validate(next) ?? [];
     immutable(next.handler, prev.handler, "handler", errors);
     return errors;
   },

@@ -44,7 +44,7 @@ function validate(secret: Secret): FieldError[] {
     const value = secret.data?.[key];
     const field = `data[${key}]`;
     if (value === undefined || (value === "" && key === "ssh-privatekey")) errors.push(required(field));
-    else if (key.startsWith(".docker")) errors.push(...(lateRules.given?.secret.validate(secret) ?? []));
+    else if (key.startsWith(".docker")) errors.push(...(lateRules.ifLoaded?.secret.validate(secret) ?? []));
   }
   if (secret.type === "kubernetes.io/basic-auth") {
     const { username, password } = secret.data ?? {};
@@ -74,7 +74,7 @@ export const secrets = defineResource<Secret>({
   ],
   defaults,
   prepareUpdate: (next, prev) => (next.type === undefined && prev.type ? { ...next, type: prev.type } : next),
-  warnings: (secret) => lateRules.given?.warnings.secret(secret) ?? [],
+  warnings: (secret) => lateRules.ifLoaded?.warnings.secret(secret) ?? [],
   validate,
   validateUpdate(next, prev) {
     const errors = validate(next);

@@ -22,8 +22,8 @@ export const serviceCidrs = defineResource<ServiceCidr>({
   emptyStatus: {},
   subresources: { status: STATUS },
   columns: [nameColumn(), column("CIDRs", ({ spec }) => (spec.cidrs ?? []).join(",")), ageColumn()],
-  validate: (range) => lateRules.given?.serviceCidr.validate(range) ?? [],
-  validateUpdate: (next, prev) => lateRules.given?.serviceCidr.validateUpdate(next, prev) ?? [],
+  validate: (range) => lateRules.ifLoaded?.serviceCidr.validate(range) ?? [],
+  validateUpdate: (next, prev) => lateRules.ifLoaded?.serviceCidr.validateUpdate(next, prev) ?? [],
 });
 
 export const ipAddresses = defineResource<IpAddress>({
@@ -41,10 +41,10 @@ export const ipAddresses = defineResource<IpAddress>({
       return [kind, ...(namespace === "" ? [] : [namespace]), name].join("/");
     }),
   ],
-  nameRule: (name) => lateRules.given?.ipAddress.nameComplaints(name) ?? [],
-  validate: (address) => lateRules.given?.ipAddress.validate(address) ?? [],
+  nameRule: (name) => lateRules.ifLoaded?.ipAddress.nameComplaints(name) ?? [],
+  validate: (address) => lateRules.ifLoaded?.ipAddress.validate(address) ?? [],
   validateUpdate(next, prev) {
-    const errors = lateRules.given?.ipAddress.validate(next) ?? [];
+    const errors = lateRules.ifLoaded?.ipAddress.validate(next) ?? [];
     immutable(next.spec.parentRef, prev.spec.parentRef, "spec.parentRef", errors);
     return errors;
   },

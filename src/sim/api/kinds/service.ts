@@ -178,8 +178,8 @@ export const services = defineResource<Service>({
   defaults,
   prepareUpdate: carryAllocations,
   // Those that a cluster makes by itself are valid, and there are no others before the rules have come.
-  validate: (service) => lateRules.given?.service.validate(service) ?? [],
-  validateUpdate: (next, prev) => lateRules.given?.service.validateUpdate(next, prev) ?? [],
-  validateStatusUpdate: (next, prev) => lateRules.given?.service.validateStatusUpdate(next, prev) ?? [],
-  warnings: (service) => lateRules.given?.service.warnings(service) ?? [],
+  validate: (service) => lateRules.ifLoaded?.service.validate(service) ?? [],
+  validateUpdate: (next, prev) => lateRules.ifLoaded?.service.validateUpdate(next, prev) ?? [],
+  validateStatusUpdate: (next, prev) => lateRules.ifLoaded?.service.validateStatusUpdate(next, prev) ?? [],
+  warnings: (service) => lateRules.ifLoaded?.service.warnings(service) ?? [],
 });

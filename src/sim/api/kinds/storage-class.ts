@@ -44,6 +44,6 @@ export const storageClasses = defineResource<StorageClass>({
     const { reclaimPolicy = "Delete", volumeBindingMode = "Immediate" } = storageClass;
     return { ...storageClass, reclaimPolicy, volumeBindingMode };
   },
-  validate: (storageClass) => lateRules.given?.storageClass.validate(storageClass) ?? [],
-  validateUpdate: (next, prev) => lateRules.given?.storageClass.validateUpdate(next, prev) ?? [],
+  validate: (storageClass) => lateRules.ifLoaded?.storageClass.validate(storageClass) ?? [],
+  validateUpdate: (next, prev) => lateRules.ifLoaded?.storageClass.validateUpdate(next, prev) ?? [],
 });

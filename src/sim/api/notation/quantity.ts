@@ -4,7 +4,7 @@
  * Values are exact: a bigint of billionths, the notation's finest unit. The same strings recur, so parsing uses a
  * bounded cache and the hot path is one map lookup.
  */
-import { remembered } from "../../../shared/remembered";
+import { memoize } from "../../../shared/remembered";
 
 type QuantityFormat = "BinarySI" | "DecimalSI" | "DecimalExponent";
 
@@ -65,7 +65,7 @@ export function compareQuantities(a: string, b: string): number {
   return left < right ? -1 : left > right ? 1 : 0;
 }
 
-const lookUp = remembered(CACHE_SIZE, parseUncached);
+const lookUp = memoize(CACHE_SIZE, parseUncached);
 
 /** Builds a quantity from billionths. */
 function quantityOf(nano: bigint, format: QuantityFormat): Quantity {
@@ -186,7 +186,7 @@ function formatBinary(whole: bigint): string {
 }
 
 /** The canonical form of a text, as the server stores it (`0.5` → `500m`); what is no quantity stays as it is. */
-export const canonicalQuantity = remembered(CACHE_SIZE, (text: string): string => {
+export const canonicalQuantity = memoize(CACHE_SIZE, (text: string): string => {
   const parsed = lookUp(text);
   return typeof parsed === "string" ? text : formatQuantity(parsed);
 });

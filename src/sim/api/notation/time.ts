@@ -6,7 +6,7 @@
  * current day and second is kept because most calls in a row fall into the same second.
  */
 import { assert } from "../../../shared/assert";
-import { remembered } from "../../../shared/remembered";
+import { memoize } from "../../../shared/remembered";
 import { civilFromDays, daysFromCivil } from "./civil";
 
 const SECOND = 1_000_000;
@@ -61,7 +61,7 @@ function dateText(days: number): string {
 const PARSE_CACHE_SIZE = 4096;
 /** Of texts up to this length, without decimals: the others hardly ever come twice. */
 const PARSE_CACHE_LENGTH = 20;
-const parseShort = remembered(PARSE_CACHE_SIZE, parseUncached);
+const parseShort = memoize(PARSE_CACHE_SIZE, parseUncached);
 
 /**
  * Microseconds of an RFC 3339 time (any number of decimals, `Z` or a numeric offset).

@@ -1,6 +1,6 @@
 /** Password files in `htpasswd` format: lines of `NAME:HASH`. */
 import { md5Bytes, sha1 } from "../../../shared/digests";
-import { remembered } from "../../../shared/remembered";
+import { memoize } from "../../../shared/remembered";
 import { decodeBase64, encodeBytes, utf8 } from "../notation/base64";
 
 export const SALT_LETTERS = "./0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
@@ -28,7 +28,7 @@ export const bySha = (password: string): string =>
   `{SHA}${encodeBytes((sha1(utf8(password)).match(/../g) ?? []).map((pair) => Number.parseInt(pair, 16)))}`;
 
 /** Of `SALT$PASSWORD`. It is slow on purpose, and whoever is let in shows the same again and again. */
-const knownApr1 = remembered(256, (both: string): string => {
+const knownApr1 = memoize(256, (both: string): string => {
   const at = both.indexOf("$");
   return apr1(both.slice(at + 1), both.slice(0, at));
 });

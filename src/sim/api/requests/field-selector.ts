@@ -1,7 +1,7 @@
 /**
  * Field selectors: `spec.nodeName=worker-1,status.phase!=Failed` (apimachinery `pkg/fields/selector.go`).
  */
-import { remembered } from "../../../shared/remembered";
+import { memoize } from "../../../shared/remembered";
 import type { ResourceDefinition } from "../resource";
 import { SelectorError } from "./selector";
 import type { ApiObject } from "../types";
@@ -23,7 +23,7 @@ export interface FieldSelector {
 }
 
 /** Parses the text. Throws `SelectorError` with upstream's message. */
-export const parseFieldRequirements = remembered(1024, (text: string): readonly FieldRequirement[] =>
+export const parseFieldRequirements = memoize(1024, (text: string): readonly FieldRequirement[] =>
   splitTerms(text)
     .filter((term) => term !== "")
     .map(parseTerm),

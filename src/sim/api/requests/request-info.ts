@@ -1,7 +1,7 @@
 /**
  * Derives a request's verb and resource from its method and path (apiserver `pkg/endpoints/request/requestinfo.go`).
  */
-import { remembered } from "../../../shared/remembered";
+import { memoize } from "../../../shared/remembered";
 import type { Verb } from "../resource";
 import { isPathSegment } from "../validation/names";
 import { parseFieldRequirements } from "./field-selector";
@@ -119,7 +119,7 @@ export function isTrue(value: string | undefined): boolean {
 }
 
 /** Memoized, because a few thousand paths cover nearly all requests. */
-export const parsePath: (path: string) => ResourcePath = remembered(8192, parsePathUncached);
+export const parsePath: (path: string) => ResourcePath = memoize(8192, parsePathUncached);
 
 function other(path: string): ResourcePath {
   return {

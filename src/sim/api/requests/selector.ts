@@ -4,7 +4,7 @@
  */
 import { compareText } from "../../../shared/compare";
 import { assert } from "../../../shared/assert";
-import { remembered } from "../../../shared/remembered";
+import { memoize } from "../../../shared/remembered";
 import type { LabelSelector, Labels } from "../types";
 import { isLabelValue, isQualifiedName } from "../validation/names";
 
@@ -157,7 +157,7 @@ export function compileLabelMap(labels: Labels | undefined): Selector {
 }
 
 /** Compiles the string form, e.g. `app=web,tier in (a,b),!beta`. Throws `SelectorError` with upstream's message. */
-export const parseLabelSelector = remembered(1024, (text: string): Selector =>
+export const parseLabelSelector = memoize(1024, (text: string): Selector =>
   text === "" ? EVERYTHING : new RequirementList(new Parser(text).parse()),
 );
 

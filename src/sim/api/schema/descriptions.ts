@@ -2,12 +2,12 @@
  * Type and field descriptions for OpenAPI and `kubectl explain`. Loaded lazily, shared by all clusters, and without
  * effect on the simulation.
  */
-import { Late } from "../../../shared/late";
+import { Lazy } from "../../../shared/late";
 
 /** Texts by schema name and field; a type itself is under `""`. */
 export type Descriptions = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
-export const descriptions = new Late<Descriptions>("what is said of the API's types");
+export const descriptions = new Lazy<Descriptions>("what is said of the API's types");
 
 /** The description of a type or one of its fields, if any. */
 export function descriptionOf(schema: string, field = ""): string | undefined {

@@ -2,7 +2,7 @@
  * Entry points for pod and pod template validation. The rules (`rules/pod`) load lazily: until the first user
  * request, only the cluster's own pods exist, and those are valid.
  */
-import { Late } from "../../../shared/late";
+import { Lazy } from "../../../shared/late";
 import type { FieldError } from "../field-error";
 import type { Pod, PodSpec, PodTemplateSpec } from "../types";
 
@@ -22,9 +22,9 @@ export interface PodRules {
   validateTemplate(template: PodTemplateSpec, field: string): FieldError[];
 }
 
-export const podRules = new Late<PodRules>("the checks of pods");
+export const podRules = new Lazy<PodRules>("the checks of pods");
 
 /** Errors of the template of a workload. */
 export function validatePodTemplate(template: PodTemplateSpec, field: string): FieldError[] {
-  return podRules.given?.validateTemplate(template, field) ?? [];
+  return podRules.ifLoaded?.validateTemplate(template, field) ?? [];
 }

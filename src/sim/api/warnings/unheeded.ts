@@ -1,6 +1,6 @@
 import { compareText } from "../../../shared/compare";
 import { isRecord } from "../../../shared/record";
-import { UNHEEDED } from "../../../shared/unheeded";
+import { IGNORED_API_FIELDS } from "../../../shared/unheeded";
 import type { Shape } from "../schema/shape";
 import { shapeOf } from "../schema/shapes";
 import type { ApiObject } from "../types";
@@ -18,7 +18,7 @@ function canHave(shape: Shape): boolean {
   if (known !== undefined) return known;
   // Types may hold themselves.
   leads.set(shape, false);
-  const can = Object.hasOwn(UNHEEDED, shape.struct) || Object.values(shape.fields).some(canHave);
+  const can = Object.hasOwn(IGNORED_API_FIELDS, shape.struct) || Object.values(shape.fields).some(canHave);
   leads.set(shape, can);
   return can;
 }
@@ -43,7 +43,7 @@ function find(
     return;
   }
   const within = [...holders, value];
-  const fields = UNHEEDED[shape.struct];
+  const fields = IGNORED_API_FIELDS[shape.struct];
   for (const key in value) {
     const isSet = fields?.[key]?.(value[key], within) === true;
     if (!isSet && typeof value[key] !== "object") continue;

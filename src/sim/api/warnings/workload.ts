@@ -19,7 +19,7 @@ export function templateWarnings<T extends ApiObject>(
     if (prev !== undefined && specOf(obj) === specOf(prev)) return [];
     const template = templateOf(obj);
     const texts =
-      (template?.spec && lateRules.given?.warnings.pod(template.spec, template.metadata, path)) ?? [];
+      (template?.spec && lateRules.ifLoaded?.warnings.pod(template.spec, template.metadata, path)) ?? [];
     return named && prev === undefined ? [...nameWarnings(obj, "Pod names and hostnames"), ...texts] : texts;
   };
 }

@@ -2,7 +2,7 @@
  * Applies the defaults of a namespace's LimitRanges and enforces their bounds
  * (`plugin/pkg/admission/limitranger/admission.go`). Few namespaces have any, so the implementation loads lazily.
  */
-import { Late } from "../../../shared/late";
+import { Lazy } from "../../../shared/late";
 import { limitRanges } from "../../api/kinds/limit-range";
 import { persistentVolumeClaims } from "../../api/kinds/persistent-volume-claim";
 import { pods } from "../../api/kinds/pod";
@@ -12,7 +12,7 @@ import type { AdmissionAttributes, AdmissionPlugin, Verdict } from "./plugin";
 
 type Step = (attributes: AdmissionAttributes, items: readonly LimitRangeItem[]) => Verdict;
 
-export const limitByRanges = new Late<{ readonly fill: Step; readonly check: Step }>(
+export const limitByRanges = new Lazy<{ readonly fill: Step; readonly check: Step }>(
   "the limits of namespaces",
 );
 

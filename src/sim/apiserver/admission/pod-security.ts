@@ -2,7 +2,7 @@
  * Enforces the Pod Security Standards selected by namespace labels (`plugin/pkg/admission/security/podsecurity`).
  * Few namespaces have them, so the checks load lazily.
  */
-import { Late } from "../../../shared/late";
+import { Lazy } from "../../../shared/late";
 import { namespaces } from "../../api/kinds/namespace";
 import { pods } from "../../api/kinds/pod";
 import type { Labels } from "../../api/types";
@@ -22,7 +22,7 @@ const WITH_TEMPLATE = new Set([
 ]);
 
 /** Judges a write; `labels` are those of the pod's namespace, or what a namespace is to have. */
-export const podSecurityStandards = new Late<
+export const podSecurityStandards = new Lazy<
   (attributes: AdmissionAttributes, environment: AdmissionEnvironment, labels: Labels) => Verdict
 >("the Pod Security Standards");
 

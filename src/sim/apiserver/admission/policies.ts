@@ -2,7 +2,7 @@
  * The MutatingAdmissionPolicy and ValidatingAdmissionPolicy plugins (apiserver `pkg/admission/plugin/policy`). Few
  * clusters have policies, so the evaluator loads lazily.
  */
-import { Late } from "../../../shared/late";
+import { Lazy } from "../../../shared/late";
 import {
   mutatingAdmissionPolicyBindings,
   validatingAdmissionPolicyBindings,
@@ -12,10 +12,10 @@ import type { AdmissionAttributes, AdmissionEnvironment, AdmissionPlugin, Verdic
 
 type Evaluate = (attributes: AdmissionAttributes, environment: AdmissionEnvironment) => Verdict;
 
-export const judgeByPolicies = new Late<Evaluate>("the policies of admission");
-export const changeByPolicies = new Late<Evaluate>("the policies that change what is written");
+export const judgeByPolicies = new Lazy<Evaluate>("the policies of admission");
+export const changeByPolicies = new Lazy<Evaluate>("the policies that change what is written");
 
-const plugin = (name: string, bindings: ResourceDefinition, evaluate: Late<Evaluate>): AdmissionPlugin => ({
+const plugin = (name: string, bindings: ResourceDefinition, evaluate: Lazy<Evaluate>): AdmissionPlugin => ({
   name,
   judges: evaluate === judgeByPolicies,
   // Else nobody could take back a policy that refuses everything.

@@ -1,5 +1,5 @@
 /** The admission webhook plugins: each installed webhook is called for the writes that match its rules. */
-import { Late } from "../../../shared/late";
+import { Lazy } from "../../../shared/late";
 import {
   mutatingWebhookConfigurations,
   validatingWebhookConfigurations,
@@ -10,7 +10,7 @@ import type { Task } from "../../kernel/task";
 import type { AdmissionAttributes, AdmissionEnvironment, AdmissionPlugin, Verdict } from "./plugin";
 
 /** Calls the webhooks of all configurations of one kind, in sequence. */
-export const webhookCalls = new Late<
+export const webhookCalls = new Lazy<
   (
     configurations: ResourceDefinition<WebhookConfiguration>,
     attributes: AdmissionAttributes,

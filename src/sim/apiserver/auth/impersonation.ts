@@ -4,7 +4,7 @@
  *
  * A repeated header arrives as one, with comma-separated values.
  */
-import { decoded } from "../../../shared/decoded";
+import { percentDecode } from "../../../shared/decoded";
 import { err, ok, type Result } from "../../../shared/result";
 import { internalError } from "../../api/requests/status";
 import type { Status } from "../../api/types";
@@ -104,7 +104,7 @@ function question(user: User, group: string, resource: string, name: string): Au
 function readHeaders(headers: Headers): Wanted {
   const extra: Record<string, readonly string[]> = {};
   for (const [header, text] of Object.entries(headers)) {
-    if (header.startsWith(EXTRA)) extra[decoded(header.slice(EXTRA.length))] = valuesOf(text);
+    if (header.startsWith(EXTRA)) extra[percentDecode(header.slice(EXTRA.length))] = valuesOf(text);
   }
   return {
     name: headers["impersonate-user"] ?? "",

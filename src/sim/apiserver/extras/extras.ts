@@ -1,5 +1,5 @@
 /** API server features that need a command line flag. No cluster starts with such a flag, so the code loads lazily. */
-import { Late } from "../../../shared/late";
+import { Lazy } from "../../../shared/late";
 import type { Result } from "../../../shared/result";
 import type { ApiRequest, ApiResponse } from "../../api/requests/http";
 import type { RequestInfo } from "../../api/requests/request-info";
@@ -71,6 +71,6 @@ export interface OwnFiles {
 }
 
 /** Builds the features from flags, or returns the error that prevents startup. */
-export const readExtras = new Late<
+export const readExtras = new Lazy<
   (flags: ReadonlyMap<string, string>, files: OwnFiles) => Result<Extras, string>
 >("what API servers are told by flags");

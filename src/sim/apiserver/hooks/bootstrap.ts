@@ -57,7 +57,7 @@ export function* bootstrap(server: Server): Task {
     while (!(yield* ensure(server, wanted))) yield RETRY;
   }
   // Only a request or a dump changes a role, and both wait for the lazy modules.
-  const reconcile = lateDoors.given?.reconcilePolicy;
+  const reconcile = lateDoors.ifLoaded?.reconcilePolicy;
   if (reconcile === undefined) return;
   for (const wanted of policy)
     while (!(yield* reconcile(server, wanted.def, wanted.object))) {

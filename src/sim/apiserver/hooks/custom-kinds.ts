@@ -1,12 +1,12 @@
 /** Watches CustomResourceDefinitions. Few clusters have any, so their controllers load lazily. */
-import { Late } from "../../../shared/late";
+import { Lazy } from "../../../shared/late";
 import { customResourceDefinitions } from "../../api/kinds/custom-resource-definition";
 import { Mailbox, type Task } from "../../kernel/task";
 import { SECOND, type Micros } from "../../kernel/time";
 import type { Server } from "../server";
 import type { cleanUp, settleNames } from "./custom-kinds/definitions";
 
-export const definitionWork = new Late<{
+export const definitionWork = new Lazy<{
   readonly cleanUp: typeof cleanUp;
   readonly settleNames: typeof settleNames;
 }>("what is done for definitions of kinds");

@@ -1,5 +1,5 @@
 /** API server handlers that only users and their tools need. */
-import { Late } from "../../../shared/late";
+import { Lazy } from "../../../shared/late";
 import type { applyJsonPatch } from "../../api/patch/json-patch";
 import type { allComponentStatuses, componentStatus } from "../registry/health-of-components";
 import type { onlyResize } from "../../api/validation/pod-resize";
@@ -51,4 +51,4 @@ export interface LateDoors {
   readonly reconcilePolicy: typeof reconcilePolicy;
 }
 
-export const lateDoors = new Late<LateDoors>("what only people ask an API server for");
+export const lateDoors = new Lazy<LateDoors>("what only people ask an API server for");

@@ -2,7 +2,7 @@
  * Updates an object's managed fields on every write (apimachinery `pkg/util/managedfields/fieldmanager.go`,
  * apiserver `pkg/endpoints/handlers/{create,update,patch}.go`).
  */
-import { remembered } from "../../../shared/remembered";
+import { memoize } from "../../../shared/remembered";
 import { copyWith } from "../../api/copy";
 import { forbiddenField, invalid as invalidField, required, tooLong } from "../../api/field-error";
 import type { FieldError } from "../../api/field-error";
@@ -23,7 +23,7 @@ const NAME_MAX = 128;
 const PRINTABLE = /^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u;
 
 /** The default field manager: the user agent up to its first slash (`managerOrUserAgent`). */
-export const managerOfAgent = remembered(1000, (userAgent: string | undefined = ""): string => {
+export const managerOfAgent = memoize(1000, (userAgent: string | undefined = ""): string => {
   let name = "";
   let bytes = 0;
   for (const character of userAgent.split("/", 1)[0] ?? "") {

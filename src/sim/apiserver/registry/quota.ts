@@ -1,5 +1,5 @@
 /** ResourceQuota admission. Few namespaces have quotas, so the implementation loads lazily. */
-import { Late } from "../../../shared/late";
+import { Lazy } from "../../../shared/late";
 import { resourceQuotas } from "../../api/kinds/resource-quota";
 import type { ApiObject, Status } from "../../api/types";
 import type { Task } from "../../kernel/task";
@@ -7,7 +7,7 @@ import type { Server } from "../server";
 import type { Scope } from "./scope";
 
 /** Charges an object that is created, or what an update makes it use more; the refusal if a quota is exceeded. */
-export const chargeQuotas = new Late<
+export const chargeQuotas = new Lazy<
   (server: Server, scope: Scope, object: ApiObject, old: ApiObject | undefined) => Task<Status | undefined>
 >("the charges of quotas");
 

@@ -93,7 +93,7 @@ export class ServiceAllocator {
     old: Service | undefined,
     taken: ReadonlySet<string>,
   ): Result<Allocation, Status> {
-    const errors = lateRules.given?.service.validateSupport(service) ?? [];
+    const errors = lateRules.ifLoaded?.service.validateSupport(service) ?? [];
     if (errors.length > 0) return err(invalid("", services.kind, service.metadata.name, errors));
     const before = old === undefined ? [] : heldBy(old);
     const withIp = this.#withClusterIp(service, before, taken);

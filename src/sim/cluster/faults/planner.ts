@@ -1,5 +1,5 @@
 import type { FaultCommand } from "../../../shared/faults";
-import { Late } from "../../../shared/late";
+import { Lazy } from "../../../shared/late";
 import type { Host } from "../../kernel/host";
 import type { Cluster } from "../cluster";
 import type { Plan } from "../plan";
@@ -7,4 +7,4 @@ import type { Plan } from "../plan";
 export type FaultPlanner = (cluster: Cluster, command: FaultCommand) => Plan;
 export type MachineFaultPlanner = (host: Host, command: FaultCommand, cluster: Cluster) => Plan;
 
-export const faultPlanner = new Late<FaultPlanner>("what makes faults");
+export const faultPlanner = new Lazy<FaultPlanner>("what makes faults");

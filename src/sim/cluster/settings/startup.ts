@@ -1,5 +1,5 @@
 /** Sends edited command lines of the control plane through the lazy settings check. */
-import { Late } from "../../../shared/late";
+import { Lazy } from "../../../shared/late";
 import type { ComponentName } from "../../../shared/simulated-settings";
 import type { Host } from "../../kernel/host";
 import type { Program } from "../../kernel/process";
@@ -15,7 +15,7 @@ export interface ComponentStart {
   readonly kubeadmArgs: readonly string[];
 }
 
-export const settingsChecker = new Late<{
+export const settingsChecker = new Lazy<{
   isFlag(component: ComponentName, name: string): boolean;
   checkCommandLine(start: ComponentStart, program: ImageProgram): Program;
 }>("the flags of components");

@@ -1,5 +1,5 @@
 /** A stub program that behaves as the dump describes its container. */
-import type { TwinDeed } from "../../../shared/twin";
+import type { StubBehavior } from "../../../shared/twin";
 import { MS, SECOND } from "../../kernel/time";
 import type { ContainerContext, ImageProgram } from "../../node/runtime/container-context";
 import { MIB, ORDINARY } from "../../node/runtime/image-catalog";
@@ -15,7 +15,7 @@ const MEMORY = 24 * MIB;
 const RUN = 2 * SECOND;
 
 /** @param keepsRunning keep running as in the dump, even if the container is expected to exit */
-export function acting(deed: TwinDeed, stays: boolean): ImageProgram {
+export function acting(deed: StubBehavior, stays: boolean): ImageProgram {
   return (context) =>
     function* main(process) {
       process.isGo = false;
@@ -24,7 +24,7 @@ export function acting(deed: TwinDeed, stays: boolean): ImageProgram {
     };
 }
 
-function partOf(deed: TwinDeed, stays: boolean, { container, host, ip }: ContainerContext): Behaviour {
+function partOf(deed: StubBehavior, stays: boolean, { container, host, ip }: ContainerContext): Behaviour {
   const { memoryLimit } = container.resources;
   const wanted = Math.max(deed.memoryBytes ?? 0, MEMORY);
   const part: Behaviour = {

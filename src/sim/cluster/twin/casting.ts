@@ -1,5 +1,5 @@
 /** Decides which program runs in each container of a twin. */
-import type { Twin, TwinDeed } from "../../../shared/twin";
+import type { Twin, StubBehavior } from "../../../shared/twin";
 import { controllerOf, objectKey } from "../../api/objects/meta";
 import type { Container, Pod } from "../../api/types";
 import type { Cast } from "../../node/runtime/cast";
@@ -27,7 +27,7 @@ interface Played {
 
 export class Casting implements Cast {
   readonly startup = STARTUP;
-  readonly #deeds = new Map<string, TwinDeed>();
+  readonly #deeds = new Map<string, StubBehavior>();
   /** Names and images for which the fingerprint has to be computed. */
   readonly #fingerprinted = new Set<string>();
   readonly #parts = new Map<string, ImageProgram>();
@@ -82,7 +82,7 @@ export class Casting implements Cast {
   }
 
   /** The stub behaviour of a container; undefined if it runs its image's program. */
-  deedOf(pod: Named, container: Container): TwinDeed | undefined {
+  deedOf(pod: Named, container: Container): StubBehavior | undefined {
     const { name, image = "" } = container;
     const own = this.#deeds.get(inPod(pod.namespace, pod.name, name));
     if (own?.image === image) return own;

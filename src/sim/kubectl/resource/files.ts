@@ -1,5 +1,5 @@
 /** `-f`, `-R` and `-k`: which files, and the objects in them. */
-import { fits, wildcards } from "../../../shared/wildcards";
+import { matchesWildcards, parseWildcards } from "../../../shared/wildcards";
 import { trimEnd } from "../../../shared/trim";
 import type { Task } from "../../kernel/task";
 import { parseLabelSelector, SelectorError, type Selector } from "../../api/requests/selector";
@@ -256,7 +256,7 @@ function glob(context: Place, pattern: string): string[] {
   const folder = pattern.slice(0, at + 1);
   const last = pattern.slice(at + 1);
   if (!/[*?]/.test(last)) return [];
-  const wanted = wildcards(last, "*?");
+  const wanted = parseWildcards(last, "*?");
   const entries = context.io.files.list(resolvePath(context.io, folder === "" ? "." : folder)) ?? [];
-  return entries.filter((e) => fits(e, wanted)).map((e) => folder + e.replace(/\/$/, ""));
+  return entries.filter((e) => matchesWildcards(e, wanted)).map((e) => folder + e.replace(/\/$/, ""));
 }

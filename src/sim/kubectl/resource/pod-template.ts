@@ -1,5 +1,5 @@
 /** Pod specifications in objects (kubectl `pkg/polymorphichelpers/updatepodspec.go`). */
-import { fits, wildcards } from "../../../shared/wildcards";
+import { matchesWildcards, parseWildcards } from "../../../shared/wildcards";
 import type { Container, PodSpec } from "../../api/types";
 import { fail } from "../cli/failure";
 import type { AnyObject, Info } from "./info";
@@ -54,5 +54,5 @@ export function mapContainers(spec: PodSpec, change: (container: Container) => C
 
 /** Does a name match a pattern with `*`? */
 export function matchesName(name: string, pattern: string): boolean {
-  return fits(name, wildcards(pattern, "*"));
+  return matchesWildcards(name, parseWildcards(pattern, "*"));
 }

@@ -1,5 +1,5 @@
 /** Resolves cluster names from cached API objects (CoreDNS `plugin/kubernetes`). */
-import { Late } from "../../../shared/late";
+import { Lazy } from "../../../shared/late";
 import type { EndpointSlice, Service } from "../../api/types";
 import type { DnsAnswer, DnsType } from "../../wire/dns";
 
@@ -28,7 +28,7 @@ export interface Place {
 }
 
 /** Record types that only users query. */
-export const rareRecords = new Late<{
+export const rareRecords = new Lazy<{
   /** Answers an SRV query. */
   readonly servicesAt: (name: string, places: readonly Place[]) => DnsAnswer;
   /** Answers a PTR query. */

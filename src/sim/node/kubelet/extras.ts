@@ -1,5 +1,5 @@
 /** Lazily loaded kubelet features, enabled only by editing its configuration files. */
-import { Late } from "../../../shared/late";
+import { Lazy } from "../../../shared/late";
 import { ok, type Result } from "../../../shared/result";
 import { klogS } from "../../api/klog";
 import type { Container, Pod } from "../../api/types";
@@ -31,7 +31,7 @@ export function giveUp(process: Process, [where, message, err]: LastWords): void
 
 export const MEMORY_STATE = "/var/lib/kubelet/memory_manager_state";
 
-export const kubeletExtras = new Late<{
+export const kubeletExtras = new Lazy<{
   start(process: Process, options: KubeletOptions): Result<Extras, LastWords>;
   takeMemory(host: Host, pod: Pod, container: Container): void;
   freeMemory(host: Host, podUid: string): void;

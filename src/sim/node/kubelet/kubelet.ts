@@ -1,4 +1,4 @@
-import { Late } from "../../../shared/late";
+import { Lazy } from "../../../shared/late";
 import { err } from "../../../shared/result";
 import { nodes } from "../../api/kinds/node";
 import { pods } from "../../api/kinds/pod";
@@ -75,7 +75,7 @@ export function kubeletProgram(options: KubeletOptions): Program {
 }
 
 /** Needed only by a user-edited configuration. */
-export const servingCertificate = new Late<(process: Process, client: RestClient, node: string) => Task>(
+export const servingCertificate = new Lazy<(process: Process, client: RestClient, node: string) => Task>(
   "a kubelet's request for a certificate",
 );
 

@@ -1,5 +1,5 @@
-import { Late } from "../../../shared/late";
+import { Lazy } from "../../../shared/late";
 import type { MetricsApi } from "./metrics-api";
 
 /** Loaded on demand, because only users and autoscalers query metrics. */
-export const metricsApi = new Late<typeof MetricsApi>("the API of metrics");
+export const metricsApi = new Lazy<typeof MetricsApi>("the API of metrics");

@@ -1,4 +1,4 @@
-import { Late } from "../../../shared/late";
+import { Lazy } from "../../../shared/late";
 import { networkPolicies } from "../../api/kinds/network-policy";
 import type { PluginPolicy } from "../../api/objects/plugin-policy";
 import { PORTS } from "../../api/ports";
@@ -80,7 +80,7 @@ export interface Enforcing {
 }
 
 /** Writes the firewall of a node for as long as there are policies. */
-export const enforcement = new Late<(agent: Enforcing) => Task>("what enforces NetworkPolicies");
+export const enforcement = new Lazy<(agent: Enforcing) => Task>("what enforces NetworkPolicies");
 
 /**
  * The agent of a node's network plugin: turns NetworkPolicies into rules of the node's firewall. While there are none

@@ -1,9 +1,9 @@
-import { Late } from "../../../shared/late";
+import { Lazy } from "../../../shared/late";
 import type { Exchange } from "../../kernel/connection";
 import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 
 /** Connects whoever is at the other end of an exchange to ports of a pod (`port-forward`). */
-export const portForwarding = new Late<(runtime: Process, exchange: Exchange, sandboxId: string) => Task>(
+export const portForwarding = new Lazy<(runtime: Process, exchange: Exchange, sandboxId: string) => Task>(
   "the forwarding of ports",
 );

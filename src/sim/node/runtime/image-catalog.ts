@@ -3,7 +3,7 @@
  * lazily. Sizes are the rounded compressed layer sizes of the real images. Shared layers are pulled and stored once.
  */
 import { MS, SECOND } from "../../kernel/time";
-import { Late } from "../../../shared/late";
+import { Lazy } from "../../../shared/late";
 import { longHash } from "../../../shared/hash";
 import { own } from "../../../shared/own";
 import { parseImageReference, type ImageReference } from "../../../shared/image-reference";
@@ -107,7 +107,7 @@ function component(size: number, programs?: Image["programs"]): Image {
 }
 
 /** A component's flag help, or undefined if it is not modeled. */
-export const componentHelp = new Late<(name: string) => string | undefined>("the help of components");
+export const componentHelp = new Lazy<(name: string) => string | undefined>("the help of components");
 
 /** A component image whose binary prints its version or flags when run manually. */
 const asked = (name: string, size: number): Image => ({

@@ -3,7 +3,7 @@
  * containers survive a containerd crash, and a new containerd recovers them along with the exit codes of any that
  * ended. All shim state is lost on power-off.
  */
-import { byLines } from "../../../shared/by-lines";
+import { createLineBuffer } from "../../../shared/by-lines";
 import { Future } from "../../kernel/future";
 import type { Host } from "../../kernel/host";
 import type { ExitStatus, Process, Program } from "../../kernel/process";
@@ -54,7 +54,7 @@ export class ContainerShim {
   readonly viewers = new Set<Output>();
   readonly terminal: Terminal | undefined;
   readonly #live: Pipe;
-  readonly #output = byLines((line) => this.log(line));
+  readonly #output = createLineBuffer((line) => this.log(line));
   readonly #shims: Shims;
   readonly #stop: StopAction;
   #process: Process | undefined;

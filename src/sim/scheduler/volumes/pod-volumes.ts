@@ -2,7 +2,7 @@
  * Scheduling for pods with volume or device claims. Typical clusters have none, so the informers (claims, volumes,
  * classes) and lazily loaded plugins are created for the first such pod.
  */
-import { Late } from "../../../shared/late";
+import { Lazy } from "../../../shared/late";
 import { claimsDevices, deviceClaimsOf } from "../../api/objects/device-claims";
 import { claimKeysOf, hasClaims } from "../../api/objects/pod-claims";
 import type { Node, Pod } from "../../api/types";
@@ -45,11 +45,11 @@ export interface VolumeTools {
   readonly isWanted: (pod: Pod) => boolean;
 }
 
-export const volumeScheduling = new Late<(tools: VolumeTools) => VolumeScheduling>(
+export const volumeScheduling = new Lazy<(tools: VolumeTools) => VolumeScheduling>(
   "how pods with claims are scheduled",
 );
 
-export const deviceScheduling = new Late<(tools: VolumeTools) => VolumeScheduling>(
+export const deviceScheduling = new Lazy<(tools: VolumeTools) => VolumeScheduling>(
   "how devices are given out",
 );
 

@@ -1,6 +1,6 @@
 /** User-defined systemd services. Their commands run on the machine and log to its journal. */
 import { parseTimespan } from "./timespan";
-import { byLines } from "../../../shared/by-lines";
+import { createLineBuffer } from "../../../shared/by-lines";
 import { baseName } from "../../../shared/path";
 import { err, ok, type Result } from "../../../shared/result";
 import { quotedWords } from "../../../shared/shell-word";
@@ -114,7 +114,7 @@ export function* runUnattended(
 
 /** Runs its commands one after the other, up to the first that fails. @returns the exit code of that */
 function* runCommands(process: Process, system: System, said: Settings): Task<number> {
-  const lines = byLines((line) => process.output?.(line));
+  const lines = createLineBuffer((line) => process.output?.(line));
   const out = lines.write;
   const place = placeOf(process, system, { keyboard: emptyPipe(process.kernel), out, err: out });
   const { screen } = place;

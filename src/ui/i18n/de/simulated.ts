@@ -1,6 +1,6 @@
 /** German notes on the simulation's scope. Must match the English ones in number and order. */
 import { describeSettings } from "../../../shared/simulated-settings";
-import { UNHEEDED_NAMES } from "../../../shared/unheeded";
+import { IGNORED_API_FIELD_NAMES } from "../../../shared/unheeded";
 import { KINDS } from "../kinds";
 import type { Words } from "../text";
 
@@ -70,7 +70,7 @@ export const simulated: Words["simulated"] = {
       ...describeSettings(),
     ],
     "Grenzen der API": [
-      `Felder, nach denen nichts handelt; eine Warnung sagt es dem, der eines setzt: ${UNHEEDED_NAMES.join(", ")}.`,
+      `Felder, nach denen nichts handelt; eine Warnung sagt es dem, der eines setzt: ${IGNORED_API_FIELD_NAMES.join(", ")}.`,
       `APIServices reichen Anfragen weiter, aber keine Watches; einer mit einem Ersatz dahinter ist nicht verfügbar.
         Gelöschte Namespaces warten auf ihn, aber kubectl beklagt ihn hier nicht. Die eigenen Arten von
         Kubernetes lassen sich keinem übergeben. Ein Ersatz für einen Konvertierungs-Webhook ändert nur apiVersion,

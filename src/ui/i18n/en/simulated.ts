@@ -1,6 +1,6 @@
 /** The simulation's scope and its differences from real Kubernetes v1.36. Update it with every change. */
 import { describeSettings } from "../../../shared/simulated-settings";
-import { UNHEEDED_NAMES } from "../../../shared/unheeded";
+import { IGNORED_API_FIELD_NAMES } from "../../../shared/unheeded";
 import { KINDS } from "../kinds";
 
 /** Statements by their heading. What concerns another product stands in its `product.yaml`. */
@@ -54,7 +54,7 @@ const topics: Sections = {
     ...describeSettings(),
   ],
   "Limits of the API": [
-    `Fields that nothing acts on, as a warning says to whoever sets one: ${UNHEEDED_NAMES.join(", ")}.`,
+    `Fields that nothing acts on, as a warning says to whoever sets one: ${IGNORED_API_FIELD_NAMES.join(", ")}.`,
     `APIServices pass requests on, but no watches; one with a stand-in behind it is not available. Deleted namespaces
       wait for such a one, but kubectl here does not complain of it. Kubernetes’ own kinds cannot be given to one. A
       stand-in for a conversion webhook changes only apiVersion, with a warning.`,

@@ -2,7 +2,7 @@
 import { decodeBase64, encodeBase64, GoFloat, utf8 } from "../../kit/api";
 import { finiteText, goQuote, TemplateError, type Fn } from "../../kit/kubectl";
 import {
-  capital,
+  capitalize,
   compileExpression,
   ExpressionError,
   lengthOf,
@@ -137,7 +137,7 @@ export const TEXT_FUNCTIONS: Readonly<Record<string, Fn>> = {
     textOf(text).length > numberOf(width) ? `${truncated(numberOf(width) - 3, text)}...` : textOf(text),
   b64dec: ([text]) => decoded(text),
   b64enc: texts((text = "") => encodeBase64(text)),
-  camelcase: texts((text = "") => words(text).map(capital).join("")),
+  camelcase: texts((text = "") => words(text).map(capitalize).join("")),
   cat: (args) =>
     args
       .filter((arg) => arg !== undefined && arg !== null)

@@ -13,7 +13,7 @@ import {
   type Call,
   type OnTerm,
 } from "../../kit/runtime";
-import { baseName, LOADER, resolvePath, sourceIn } from "../../kit/shared";
+import { baseName, GO_LOADER, resolvePath, goSourceOf } from "../../kit/shared";
 import { FileError, labourOf } from "../../kit/shell";
 import { standIn } from "../../kit/stand-in";
 import { weightIn } from "./bulk";
@@ -203,10 +203,10 @@ function* live(call: Run, { text, path, language, isWhole = false, served }: Sou
 
 /** What runs under a name that nobody knows: a program that somebody has compiled here, or a stand-in. */
 export function compiled(call: Call): Task<number> {
-  const name = call.words[baseName(call.words[0] ?? "") === baseName(LOADER) ? 1 : 0] ?? "";
+  const name = call.words[baseName(call.words[0] ?? "") === baseName(GO_LOADER) ? 1 : 0] ?? "";
   const folders = [call.cwd, ...(name.includes("/") ? [] : `${PATH}:/go/bin:/`.split(":"))];
   for (const path of folders.map((folder) => resolvePath(folder, name))) {
-    const text = call.files.isFile(path) ? sourceIn(call.files.read(path)) : undefined;
+    const text = call.files.isFile(path) ? goSourceOf(call.files.read(path)) : undefined;
     if (text !== undefined) return runOwn(call, { text, path, language: "Go" });
   }
   return standIn(call);

@@ -1,6 +1,13 @@
 /** Rego built-ins (openpolicyagent.org, "Built-in Functions"). They return undefined for invalid arguments. */
 import { milliValue, quantityProblem } from "../../kit/api";
-import { compileExpression, ExpressionError, fits, isRecord, listIn, wildcards } from "../../kit/shared";
+import {
+  compileExpression,
+  ExpressionError,
+  matchesWildcards,
+  isRecord,
+  listIn,
+  parseWildcards,
+} from "../../kit/shared";
 import { compare, isSame, jsonOf, partsOf, RegoSet, textOf, typeOf } from "./values";
 
 type Value = unknown;
@@ -140,7 +147,7 @@ export const FUNCTIONS: Readonly<Record<string, Called>> = {
     return starts.map((start, i) => value.slice(start, found[i]?.[0] ?? value.length));
   }),
   "glob.match": (pattern, _signs, value) =>
-    isText(pattern) && isText(value) ? fits(value, wildcards(pattern, "*?")) : undefined,
+    isText(pattern) && isText(value) ? matchesWildcards(value, parseWildcards(pattern, "*?")) : undefined,
   "array.concat": (a, b) => [...items(a), ...items(b)],
   "array.slice": (all, from, to) =>
     isNumber(from) && isNumber(to) ? items(all).slice(Math.max(0, from), Math.max(0, to)) : undefined,

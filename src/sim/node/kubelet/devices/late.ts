@@ -1,7 +1,7 @@
-import { Late } from "../../../../shared/late";
+import { Lazy } from "../../../../shared/late";
 import type { prepareDevices, releaseDevices } from "./prepare";
 
-export const devices = new Late<{
+export const devices = new Lazy<{
   readonly prepare: typeof prepareDevices;
   readonly release: typeof releaseDevices;
 }>("how devices get to containers");

@@ -1,5 +1,5 @@
 /** The kubelet interface used by its node managers. The disk and shutdown managers load lazily. */
-import { Late } from "../../../../shared/late";
+import { Lazy } from "../../../../shared/late";
 import type { Pod } from "../../../api/types";
 import type { EventRecorder } from "../../../client/event-recorder";
 import type { Process } from "../../../kernel/process";
@@ -34,7 +34,7 @@ export interface KubeletControl {
 
 export const kubeletControls = new WeakMap<Process, KubeletControl>();
 
-export const diskMonitor = new Late<(kubelet: KubeletControl) => Task>("a kubelet's care for its disk");
+export const diskMonitor = new Lazy<(kubelet: KubeletControl) => Task>("a kubelet's care for its disk");
 
 const POLL: Micros = 250 * MS;
 

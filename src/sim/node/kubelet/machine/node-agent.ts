@@ -1,4 +1,4 @@
-import { Late } from "../../../../shared/late";
+import { Lazy } from "../../../../shared/late";
 import { klogS } from "../../../api/klog";
 import { deepEqual } from "../../../api/deep-equal";
 import { nodes } from "../../../api/kinds/node";
@@ -17,7 +17,7 @@ import { initialNode, nodeStatus, sameConditions, type NodeFacts, type NodeHealt
 
 type NodeStatus = Node["status"];
 
-export const clientCertificate = new Late<typeof keepClientCertificate>("a kubelet's own certificate");
+export const clientCertificate = new Lazy<typeof keepClientCertificate>("a kubelet's own certificate");
 
 /** Registers the node and reports its status (`pkg/kubelet/kubelet_node_status.go`). */
 export class NodeAgent {

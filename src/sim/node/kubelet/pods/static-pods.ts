@@ -1,6 +1,6 @@
 import { assertDefined } from "../../../../shared/assert";
 import { longHash } from "../../../../shared/hash";
-import { Late } from "../../../../shared/late";
+import { Lazy } from "../../../../shared/late";
 import { ok, type Result } from "../../../../shared/result";
 import { klogS } from "../../../api/klog";
 import { errorText } from "../../../api/field-error";
@@ -17,10 +17,10 @@ import { CONFIG_HASH, CONFIG_SOURCE, fullName } from "./pod-kind";
 export type StaticPodsChanged = (pods: readonly Pod[]) => void;
 
 /** Only manifests that somebody has written can name anything of the API. */
-export const apiReference = new Late<(pod: Pod) => string | undefined>("what static pods may not name");
+export const apiReference = new Lazy<(pod: Pod) => string | undefined>("what static pods may not name");
 
 /** The text at an address, or why there is none. Only a configuration that somebody has written names one. */
-export const manifestAt = new Late<(process: Process, url: string) => Task<Result<string, string>>>(
+export const manifestAt = new Lazy<(process: Process, url: string) => Task<Result<string, string>>>(
   "what fetches a static pod",
 );
 

@@ -2,7 +2,7 @@
  * The kubelet's server on port 10250 (`pkg/kubelet/server/server.go`): container logs, streaming sessions and
  * metrics.
  */
-import { Late } from "../../../../shared/late";
+import { Lazy } from "../../../../shared/late";
 import { PORTS } from "../../../api/ports";
 import { httpOnly, SELF_SIGNED, type ApiRequest, type ApiResponse } from "../../../api/requests/http";
 import type { Exchange } from "../../../kernel/connection";
@@ -18,8 +18,8 @@ const METRICS = "/metrics/resource";
 const FORWARDED = "x-forwarded-uri";
 
 /** Endpoints that only users request. */
-export const lateAnswers = new Late<typeof answerPeople>("what people ask a kubelet for");
-export const lateBearers = new Late<typeof bearerOf>("tokens at a kubelet");
+export const lateAnswers = new Lazy<typeof answerPeople>("what people ask a kubelet for");
+export const lateBearers = new Lazy<typeof bearerOf>("tokens at a kubelet");
 
 /** Opens the port: every request is a thread of the kubelet. */
 export function serveKubelet(parts: ServerParts): void {

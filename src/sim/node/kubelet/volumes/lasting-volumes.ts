@@ -2,7 +2,7 @@
  * Volumes that outlive their pods: claims, NFS exports and unsupported types. Few clusters use them, so the
  * implementation loads lazily and is instantiated for the first pod that has one.
  */
-import { Late } from "../../../../shared/late";
+import { Lazy } from "../../../../shared/late";
 import type { Pod, Volume } from "../../../api/types";
 import type { Task } from "../../../kernel/task";
 import type { VolumeParts } from "./volume-parts";
@@ -41,7 +41,7 @@ export interface LastingVolumes {
 }
 
 /** The code of it. */
-export const lastingVolumes = new Late<(parts: VolumeParts) => LastingVolumes>(
+export const lastingVolumes = new Lazy<(parts: VolumeParts) => LastingVolumes>(
   "the code of volumes that outlive their pods",
 );
 

@@ -1,4 +1,4 @@
-import { remembered } from "../../../../shared/remembered";
+import { memoize } from "../../../../shared/remembered";
 
 /** Under which name a host accounts for a container's processes; the kubelet reads use by these, as cAdvisor does. */
 export function containerGroup(podUid: string, container: string): string {
@@ -13,12 +13,9 @@ interface GroupedContainer {
 /**
  * Parses a container's cgroup name; undefined for other names. Memoized, as each scrape calls it for every process.
  */
-export const containerOfGroup = remembered(
-  4096,
-  (group: string | undefined): GroupedContainer | undefined => {
-    const [head, podUid, container] = group?.split("/") ?? [];
-    return head !== "kubepods" || podUid === undefined || container === undefined
-      ? undefined
-      : { podUid, container };
-  },
-);
+export const containerOfGroup = memoize(4096, (group: string | undefined): GroupedContainer | undefined => {
+  const [head, podUid, container] = group?.split("/") ?? [];
+  return head !== "kubepods" || podUid === undefined || container === undefined
+    ? undefined
+    : { podUid, container };
+});

@@ -1,5 +1,5 @@
 /** AppArmor and seccomp confinement. Few containers have a profile, so the parsers load lazily. */
-import { Late } from "../../../../shared/late";
+import { Lazy } from "../../../../shared/late";
 import type { Host } from "../../../kernel/host";
 import type { ContainerConfig } from "../cri/types";
 import { imageOf } from "../image-catalog";
@@ -18,7 +18,7 @@ export interface Confinement {
   allows(host: Host, config: ContainerConfig, call: SystemCall, program: string | undefined): boolean;
 }
 
-export const confinement = new Late<Confinement>("what reads profiles of AppArmor and seccomp");
+export const confinement = new Lazy<Confinement>("what reads profiles of AppArmor and seccomp");
 
 const textAt = (host: Host, path: string): string | undefined => {
   const content = host.disk.read(path);
