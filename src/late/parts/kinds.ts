@@ -5,7 +5,7 @@ import { ingressViews } from "../../scene/way-views";
 import { lazyIngress } from "../../scene/ways";
 import { whyIngressOrGateway } from "../../scene/why/ingress";
 import { guardsOf, explainPolicy, whyShutOut, whyStopped } from "../../scene/why/policy";
-import { lateRules } from "../../sim/api/late-rules";
+import { lazyRules } from "../../sim/api/late-rules";
 import { rulesOfPods } from "../../sim/api/rules/pod/rules";
 import { rules } from "../../sim/api/rules/rules";
 import { podRules } from "../../sim/api/validation/pods";
@@ -63,7 +63,7 @@ lateWork.provide({
   usedOf,
 });
 enforcement.provide(enforce);
-lateRules.provide(rules);
+lazyRules.provide(rules);
 podRules.provide(rulesOfPods);
 podSecurityStandards.provide(judge);
 namedSites.provide(siteByName);

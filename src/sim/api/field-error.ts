@@ -57,7 +57,7 @@ export function invalid(field: string, value: unknown, detail: string): FieldErr
 }
 
 /** One error for each thing that is wrong with a value. */
-export function complain(
+export function addInvalidErrors(
   texts: readonly string[],
   field: string,
   value: unknown,

@@ -62,7 +62,7 @@ type CheckUpdate<T> = (next: T, prev: T) => FieldError[];
 
 export type EventDraft = ApiObject & Partial<Omit<Event, keyof ApiObject>>;
 
-export interface LateRules {
+export interface LazyRules {
   readonly apiService: Rules<ApiService>;
   readonly autoscaler: WithDefaults<HorizontalPodAutoscaler> & {
     readonly validateUpdate: CheckUpdate<HorizontalPodAutoscaler>;
@@ -169,4 +169,4 @@ export interface LateRules {
   readonly webhooks: Rules<WebhookConfiguration>;
 }
 
-export const lateRules = new Lazy<LateRules>("the rules of kinds that only people write");
+export const lazyRules = new Lazy<LazyRules>("the rules of kinds that only people write");

@@ -1,11 +1,11 @@
 /** The protocol served on a port, which determines how its messages are decoded for display. */
-export type Speech = "api" | "etcd" | "raft" | "cri" | "http" | "dns" | "cloud" | "ssh";
+export type PortProtocol = "api" | "etcd" | "raft" | "cri" | "http" | "dns" | "cloud" | "ssh";
 
 interface Listener {
   readonly port: number | string;
   /** Process that listens there; in pods of their own network, the container. */
   readonly by: string;
-  readonly speech: Speech;
+  readonly speech: PortProtocol;
 }
 
 const KUBE_PROXY = "kube-proxy";

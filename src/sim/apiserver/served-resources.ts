@@ -3,7 +3,7 @@
  * (apiextensions-apiserver `pkg/apiserver/customresource_handler.go`).
  */
 import { customResourceDefinitions } from "../api/kinds/custom-resource-definition";
-import { lateRules } from "../api/late-rules";
+import { lazyRules } from "../api/late-rules";
 import { conditionHolds } from "../api/objects/meta";
 import { findResource, resources } from "../api/registry";
 import type { ResourceDefinition } from "../api/resource";
@@ -59,7 +59,7 @@ export class ServedResources {
       this.#caches.removeCustom(name);
     } else {
       if (known !== undefined && isSame(known.crd, crd)) return;
-      const definitions = lateRules.get().definition.resources(crd);
+      const definitions = lazyRules.get().definition.resources(crd);
       this.#custom.set(name, { crd, definitions });
       this.#caches.addCustom(name, definitions);
     }

@@ -1,7 +1,7 @@
 /** Collects and deduplicates the objects of imported kinds from a dump's documents. */
 import { isRecord } from "../../shared/record";
 import type { ResourceDefinition } from "../../sim/api/resource";
-import { takenKind } from "../../sim/api/renewal/kinds";
+import { findMigratableKind } from "../../sim/api/renewal/kinds";
 import { kindNamed } from "../kinds";
 
 export type Fields = Readonly<Record<string, unknown>>;
@@ -64,7 +64,7 @@ export class ObjectsFound {
     path: string,
     madeAt: number,
   ): void {
-    const def = kind === undefined ? undefined : takenKind(object["apiVersion"], kind);
+    const def = kind === undefined ? undefined : findMigratableKind(object["apiVersion"], kind);
     if (def === undefined) {
       const left = kind ?? "?";
       this.leftOut.set(left, (this.leftOut.get(left) ?? 0) + 1);

@@ -5,7 +5,7 @@ import { ObjectsFound, type DumpObject } from "./objects";
 import { problemOf, type Problem } from "./problem";
 import { textOf } from "./text";
 import { unpacked, type Unpacked } from "./unpack";
-import { takenKind } from "../../sim/api/renewal/kinds";
+import { findMigratableKind } from "../../sim/api/renewal/kinds";
 
 /** A file that the user selected. Its bytes are read only if its name suggests that it holds objects. */
 export interface DumpFile {
@@ -57,4 +57,4 @@ function takeFile(file: Unpacked, found: ObjectsFound, problems: Problem[]): voi
 const dumped = (bytes: Uint8Array): string => textOf(bytes) ?? new TextDecoder().decode(bytes);
 
 const isWanted = (kind: string): boolean =>
-  kind === "" || kind === "List" || takenKind(undefined, kind.replace(/List$/, "")) !== undefined;
+  kind === "" || kind === "List" || findMigratableKind(undefined, kind.replace(/List$/, "")) !== undefined;

@@ -11,7 +11,7 @@ import { controllerOf, controllerRef, isPodActive, youngest } from "../../sim/ap
 import { findKind } from "../../sim/api/registry";
 import { POD_TEMPLATE_HASH, withoutHash } from "../../sim/api/objects/pod-template";
 import type { Labels, OwnerReference, Pod, ReplicaSet, StoredObject } from "../../sim/api/types";
-import { takenKind } from "../../sim/api/renewal/kinds";
+import { findMigratableKind } from "../../sim/api/renewal/kinds";
 import { madeUid, titleOf, type Repair } from "./cluster";
 import { draftOf } from "./owner-drafts";
 import { stored } from "./served";
@@ -22,14 +22,14 @@ export const rebuildOwners: Repair = (cluster) => {
   const missing = new Map<string, { readonly ref: OwnerReference; readonly pods: Pod[] }>();
   for (const pod of cluster.of(pods)) {
     const ref = controllerOf(pod);
-    if (ref === undefined || known.has(ref.uid) || takenKind(ref.apiVersion, ref.kind) === undefined)
+    if (ref === undefined || known.has(ref.uid) || findMigratableKind(ref.apiVersion, ref.kind) === undefined)
       continue;
     const group = missing.get(ref.uid);
     if (group === undefined) missing.set(ref.uid, { ref, pods: [pod] });
     else group.pods.push(pod);
   }
   const put = [...missing.values()].flatMap(({ ref, pods: own }) => {
-    const def = takenKind(ref.apiVersion, ref.kind);
+    const def = findMigratableKind(ref.apiVersion, ref.kind);
     const [first] = own;
     if (def === undefined || first === undefined) return [];
     const body = draftOf(ref, own);
@@ -94,7 +94,7 @@ export const forgetOwners: Repair = (cluster) => {
   const put = cluster.all.flatMap((object) => {
     const { ownerReferences = [] } = object.metadata;
     const isServed = ({ apiVersion, kind }: OwnerReference): boolean =>
-      (takenKind(apiVersion, kind) ?? findKind(apiVersion, kind)) !== undefined;
+      (findMigratableKind(apiVersion, kind) ?? findKind(apiVersion, kind)) !== undefined;
     const kept = ownerReferences.filter((ref) => known.has(ref.uid) || !isServed(ref));
     return kept.length === ownerReferences.length
       ? []
@@ -107,7 +107,9 @@ export const forgetOwners: Repair = (cluster) => {
 export const tellOfStrangers: Repair = (cluster) => {
   const strangers = cluster.of(pods).filter((pod) => {
     const ref = controllerOf(pod);
-    return ref !== undefined && isPodActive(pod) && takenKind(ref.apiVersion, ref.kind) === undefined;
+    return (
+      ref !== undefined && isPodActive(pod) && findMigratableKind(ref.apiVersion, ref.kind) === undefined
+    );
   });
   return { guesses: { noSuccessors: strangers.map(titleOf) } };
 };

@@ -2,7 +2,7 @@
 import { assert } from "../../shared/assert";
 import { isRecord, recordsIn } from "../../shared/record";
 import { formatTime } from "../../sim/api/notation/time";
-import { fitted } from "../../sim/api/renewal/fitted";
+import { coerceToShape } from "../../sim/api/renewal/fitted";
 import { renewed, renewedRef } from "../../sim/api/renewal/renew";
 import { findKind } from "../../sim/api/registry";
 import type { ResourceDefinition } from "../../sim/api/resource";
@@ -40,7 +40,7 @@ function read(apiVersion: string, kind: string, given: Fields): ApiObject | unde
   const { object, problem } = decodeObject(apiVersion, kind, body);
   if (problem === undefined) return object;
   const shape = shapeOf(apiVersion, kind);
-  const rest = shape && fitted(body, shape);
+  const rest = shape && coerceToShape(body, shape);
   if (!isRecord(rest)) return undefined;
   const again = decodeObject(apiVersion, kind, {
     ...rest,

@@ -9,25 +9,25 @@ import { CelError } from "./values";
 export type { Scope } from "./evaluate";
 
 const programs = new Map<string, Result<Node, string>>();
-const MOST_KEPT = 500;
+const MAX_CACHED_PROGRAMS = 500;
 
 /** Reads an expression; an error as the API server reports it. */
 export function readCel(text: string): Result<Node, string> {
   const known = programs.get(text);
   if (known !== undefined) return known;
-  if (programs.size >= MOST_KEPT) programs.clear();
+  if (programs.size >= MAX_CACHED_PROGRAMS) programs.clear();
   let made: Result<Node, string>;
   try {
     made = ok(parseCel(text));
   } catch (e) {
     if (!(e instanceof CelSyntaxError)) throw e;
-    made = err(complaint(text, `Syntax error: ${e.message}`, e.at));
+    made = err(compileError(text, `Syntax error: ${e.message}`, e.at));
   }
   programs.set(text, made);
   return made;
 }
 
-export const complaint = (text: string, what: string, at: number): string =>
+export const compileError = (text: string, what: string, at: number): string =>
   `compilation failed: ERROR: <input>:1:${at + 1}: ${what}\n | ${text}\n | ${".".repeat(at)}^`;
 
 /** Why an expression makes no sense where only these names are known; undefined: it does. */
@@ -36,7 +36,7 @@ export function celProblem(text: string, names: readonly string[]): string | und
   if (!node.ok) return node.error;
   const name = undeclared(node.value, new Set(names));
   if (name === undefined) return undefined;
-  return complaint(
+  return compileError(
     text,
     `undeclared reference to '${name}' (in container '')`,
     Math.max(0, text.indexOf(name)),

@@ -20,7 +20,7 @@ import {
 export type Scope = (name: string) => unknown;
 
 /** Steps that one expression may take. */
-const MOST = 1_000_000;
+const MAX_STEPS = 1_000_000;
 /** Names of types, which are values as well. */
 export const TYPES: ReadonlySet<string> = new Set([
   "int",
@@ -57,7 +57,7 @@ class Evaluation {
   #steps = 0;
 
   of(node: Node, scope: Scope): unknown {
-    if (++this.#steps > MOST) throw new CelError("operation cancelled: actual cost limit exceeded");
+    if (++this.#steps > MAX_STEPS) throw new CelError("operation cancelled: actual cost limit exceeded");
     switch (node.kind) {
       case "value":
         return node.value;

@@ -49,7 +49,7 @@ export const failed = (expression: string, error: string): Failure => ({
 });
 
 /** Is a write one of those that a policy's conditions mean? What is wrong with a condition, if none rules it out. */
-export function isMeant({ matchConditions = [] }: CelPolicy, scope: Scope): boolean | Failure {
+export function matchesConditions({ matchConditions = [] }: CelPolicy, scope: Scope): boolean | Failure {
   let broken: Failure | undefined;
   for (const { expression } of matchConditions) {
     const result = celValue(expression, scope);
@@ -62,7 +62,7 @@ export function isMeant({ matchConditions = [] }: CelPolicy, scope: Scope): bool
 /** What is wrong with a write. */
 export function* failuresOf(policy: CelPolicy, scope: Scope): Generator<Failure> {
   const strict = policy.failurePolicy !== "Ignore";
-  const meant = isMeant(policy, scope);
+  const meant = matchesConditions(policy, scope);
   if (typeof meant === "object" && strict) yield meant;
   if (meant !== true) return;
   for (const { expression, message, messageExpression, reason } of policy.validations ?? []) {

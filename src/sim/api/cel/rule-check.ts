@@ -6,7 +6,7 @@ import { own } from "../../../shared/own";
 import { recordsIn, textIn } from "../../../shared/record";
 import { additionalOf, propertyOf, type Schema } from "../custom/schema";
 import { forbiddenField, invalid, type FieldError } from "../field-error";
-import { complaint, readCel } from "./cel";
+import { compileError, readCel } from "./cel";
 import { MACROS } from "./evaluate";
 import type { Node } from "./syntax";
 import { unescaped } from "./values";
@@ -147,7 +147,7 @@ function ruleProblem(text: string, schema: Schema, field: string, times: number)
   const factor = (times * check.of(node.value, new Map([["self", schema]])).cost) / BUDGET;
   if (check.problem !== undefined) {
     const [what, near] = check.problem;
-    return invalid(field, text, complaint(text, what, Math.max(0, text.indexOf(near))));
+    return invalid(field, text, compileError(text, what, Math.max(0, text.indexOf(near))));
   }
   if (factor <= 1) return undefined;
   return forbiddenField(

@@ -68,7 +68,7 @@ const LIMITS: ReadonlyMap<string, number> = new Map([
   ["float", 3.402_823_567_797_336_6e38],
 ]);
 
-function complain(path: string, value: unknown, text: string, errors: FieldError[]): void {
+function addInvalid(path: string, value: unknown, text: string, errors: FieldError[]): void {
   errors.push(invalid(path, value, `${path} in body ${text}`));
 }
 
@@ -77,14 +77,14 @@ function checkString(value: string, schema: Schema, path: string, errors: FieldE
   const length = value.length === 0 ? 0 : Array.from(value).length;
   if (maxLength !== undefined && length > maxLength) errors.push(tooLong(path, maxLength));
   if (minLength !== undefined && length < minLength) {
-    complain(path, value, `should be at least ${minLength} chars long`, errors);
+    addInvalid(path, value, `should be at least ${minLength} chars long`, errors);
   }
   const wanted = pattern === undefined ? undefined : patternOf(pattern);
   if (wanted instanceof Expression && !wanted.test(value)) {
-    complain(path, value, `should match '${pattern}'`, errors);
+    addInvalid(path, value, `should match '${pattern}'`, errors);
   }
   if (format !== undefined && formatProblem(format, value)) {
-    complain(path, value, `must be of type ${format}: ${JSON.stringify(value)}`, errors);
+    addInvalid(path, value, `must be of type ${format}: ${JSON.stringify(value)}`, errors);
   }
 }
 
@@ -96,18 +96,18 @@ function checkNumber(value: number, schema: Schema, path: string, errors: FieldE
     errors.push(invalid("", "", `Checked value must be of type ${type} with format ${format} in ${path}`));
   }
   if (multipleOf !== undefined && !Number.isInteger(value / multipleOf)) {
-    complain(path, value, `should be a multiple of ${multipleOf}`, errors);
+    addInvalid(path, value, `should be a multiple of ${multipleOf}`, errors);
   }
   if (maximum !== undefined) {
     const exclusive = schema.exclusiveMaximum === true;
     if (exclusive ? value >= maximum : value > maximum) {
-      complain(path, value, `should be less than ${exclusive ? "" : "or equal to "}${maximum}`, errors);
+      addInvalid(path, value, `should be less than ${exclusive ? "" : "or equal to "}${maximum}`, errors);
     }
   }
   if (minimum !== undefined) {
     const exclusive = schema.exclusiveMinimum === true;
     if (exclusive ? value <= minimum : value < minimum) {
-      complain(path, value, `should be greater than ${exclusive ? "" : "or equal to "}${minimum}`, errors);
+      addInvalid(path, value, `should be greater than ${exclusive ? "" : "or equal to "}${minimum}`, errors);
     }
   }
 }
@@ -115,11 +115,11 @@ function checkNumber(value: number, schema: Schema, path: string, errors: FieldE
 function checkList(value: readonly unknown[], schema: Schema, path: string, errors: FieldError[]): void {
   const { minItems, maxItems, uniqueItems, items } = schema;
   if (minItems !== undefined && value.length < minItems) {
-    complain(path, value.length, `should have at least ${minItems} items`, errors);
+    addInvalid(path, value.length, `should have at least ${minItems} items`, errors);
   }
   if (maxItems !== undefined && value.length > maxItems) errors.push(tooMany(path, value.length, maxItems));
   if (uniqueItems === true && firstDuplicate(value, (item) => item) !== undefined) {
-    complain(path, value, "shouldn't contain duplicates", errors);
+    addInvalid(path, value, "shouldn't contain duplicates", errors);
   }
   if (items !== undefined) value.forEach((item, i) => check(item, items, `${path}[${i}]`, errors));
   const listType = schema["x-kubernetes-list-type"];
@@ -156,7 +156,7 @@ function checkObject(
   const { minProperties, maxProperties } = schema;
   const count = Object.keys(value).length;
   if (minProperties !== undefined && count < minProperties) {
-    complain(path, count, `should have at least ${minProperties} properties`, errors);
+    addInvalid(path, count, `should have at least ${minProperties} properties`, errors);
   }
   if (maxProperties !== undefined && count > maxProperties) errors.push(tooMany(path, count, maxProperties));
   const additional = additionalOf(schema);

@@ -39,7 +39,7 @@ export interface ResetFields {
 }
 
 /** Restricts a set to the paths that the subresource may write. */
-export function through(set: MaybeSet, { except }: ResetFields): MaybeSet {
+export function filterWritable(set: MaybeSet, { except }: ResetFields): MaybeSet {
   return except === undefined ? set : below(set, except);
 }
 
@@ -96,7 +96,7 @@ export function compareObjects({ before, after, shape }: Versioned, reset: Reset
   for (const name in left) if (right[name] === undefined) look(name);
   const found = parts.finish(false, false);
   if (reset.except === undefined || found === SAME) return found;
-  return { changed: through(found.changed, reset), removed: through(found.removed, reset) };
+  return { changed: filterWritable(found.changed, reset), removed: filterWritable(found.removed, reset) };
 }
 
 const NOTHING: object = Object.freeze({});

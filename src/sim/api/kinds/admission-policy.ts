@@ -1,6 +1,6 @@
 /** Admission policies: CEL expressions that validate or mutate objects on write. */
 import { ageColumn, column, nameColumn } from "../columns";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";
 import type {
@@ -48,8 +48,8 @@ export const validatingAdmissionPolicies = defineResource<ValidatingAdmissionPol
     paramKindColumn(),
     ageColumn(),
   ],
-  defaults: (policy) => lateRules.get().policy.defaults(policy),
-  validate: (policy) => lateRules.get().policy.validate(policy),
+  defaults: (policy) => lazyRules.get().policy.defaults(policy),
+  validate: (policy) => lazyRules.get().policy.validate(policy),
 });
 
 export const validatingAdmissionPolicyBindings = defineResource<ValidatingAdmissionPolicyBinding>({
@@ -59,8 +59,8 @@ export const validatingAdmissionPolicyBindings = defineResource<ValidatingAdmiss
   generation: true,
   spec: true,
   columns: bindingColumns(),
-  defaults: (binding) => lateRules.get().policyBinding.defaults(binding),
-  validate: (binding) => lateRules.get().policyBinding.validate(binding),
+  defaults: (binding) => lazyRules.get().policyBinding.defaults(binding),
+  validate: (binding) => lazyRules.get().policyBinding.validate(binding),
 });
 
 export const mutatingAdmissionPolicies = defineResource<MutatingAdmissionPolicy>({
@@ -74,8 +74,8 @@ export const mutatingAdmissionPolicies = defineResource<MutatingAdmissionPolicy>
     paramKindColumn(),
     ageColumn(),
   ],
-  defaults: (policy) => lateRules.get().mutatingPolicy.defaults(policy),
-  validate: (policy) => lateRules.get().mutatingPolicy.validate(policy),
+  defaults: (policy) => lazyRules.get().mutatingPolicy.defaults(policy),
+  validate: (policy) => lazyRules.get().mutatingPolicy.validate(policy),
 });
 
 export const mutatingAdmissionPolicyBindings = defineResource<MutatingAdmissionPolicyBinding>({
@@ -84,6 +84,6 @@ export const mutatingAdmissionPolicyBindings = defineResource<MutatingAdmissionP
   resource: "mutatingadmissionpolicybindings",
   spec: true,
   columns: bindingColumns(),
-  defaults: (binding) => lateRules.get().mutatingPolicyBinding.defaults(binding),
-  validate: (binding) => lateRules.get().mutatingPolicyBinding.validate(binding),
+  defaults: (binding) => lazyRules.get().mutatingPolicyBinding.defaults(binding),
+  validate: (binding) => lazyRules.get().mutatingPolicyBinding.validate(binding),
 });

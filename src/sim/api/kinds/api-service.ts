@@ -1,5 +1,5 @@
 import { ageColumn, column, nameColumn } from "../columns";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";
 import type { ApiService } from "../types";
@@ -31,6 +31,6 @@ export const apiServices = defineResource<ApiService>({
     column("Available", availableCell),
     ageColumn(),
   ],
-  defaults: (service) => lateRules.get().apiService.defaults?.(service) ?? service,
-  validate: (service) => lateRules.get().apiService.validate(service),
+  defaults: (service) => lazyRules.get().apiService.defaults?.(service) ?? service,
+  validate: (service) => lazyRules.get().apiService.validate(service),
 });

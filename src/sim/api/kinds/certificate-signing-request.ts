@@ -3,7 +3,7 @@ import { isPathSegment } from "../validation/names";
 import { humanDuration } from "../notation/duration";
 import { duplicate, invalid, required } from "../field-error";
 import type { FieldError } from "../field-error";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { NONE } from "../printing/cells";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";
@@ -96,7 +96,7 @@ export const certificateSigningRequests = defineResource<CertificateSigningReque
   ],
   // The requester and the request are immutable.
   prepareUpdate: (next, prev) => ({ ...next, spec: prev.spec }),
-  validate: (csr) => lateRules.get().certificateSigningRequest.validate(csr),
+  validate: (csr) => lazyRules.get().certificateSigningRequest.validate(csr),
   validateUpdate(next, prev) {
     const errors: FieldError[] = [];
     immutable(next.spec, prev.spec, "spec", errors);

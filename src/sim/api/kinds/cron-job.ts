@@ -1,7 +1,7 @@
 import { templateWarnings } from "../warnings/workload";
 import { ageColumn, column, nameColumn } from "../columns";
 import { translateTimestamp } from "../notation/duration";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { integerColumn, NONE, orNone, selectorCell, templateColumns } from "../printing/cells";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";
@@ -37,8 +37,8 @@ export const cronJobs = defineResource<CronJob>({
       (job) => selectorCell(job.spec.jobTemplate?.spec?.selector),
     ),
   ],
-  defaults: (job) => lateRules.get().cronJob.defaults(job),
-  validate: (job) => lateRules.get().cronJob.validate(job),
-  validateUpdate: (next, prev) => lateRules.get().cronJob.validateUpdate(next, prev),
+  defaults: (job) => lazyRules.get().cronJob.defaults(job),
+  validate: (job) => lazyRules.get().cronJob.validate(job),
+  validateUpdate: (next, prev) => lazyRules.get().cronJob.validateUpdate(next, prev),
   warnings: templateWarnings("spec.jobTemplate.spec.template", (c) => c.spec.jobTemplate?.spec?.template),
 });

@@ -1,6 +1,6 @@
 /** The kinds through which CSI drivers describe themselves. */
 import { ageColumn, column, nameColumn } from "../columns";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { NONE } from "../printing/cells";
 import { defineResource, nextGeneration } from "../resource";
 import type { CsiDriver, CsiNode, CsiStorageCapacity } from "../types";
@@ -31,10 +31,10 @@ export const csiDrivers = defineResource<CsiDriver>({
     ),
     ageColumn(),
   ],
-  defaults: (driver) => lateRules.get().csiDriver.defaults?.(driver) ?? driver,
-  validate: (driver) => lateRules.get().csiDriver.validate(driver),
+  defaults: (driver) => lazyRules.get().csiDriver.defaults?.(driver) ?? driver,
+  validate: (driver) => lazyRules.get().csiDriver.validate(driver),
   validateUpdate(next, prev) {
-    const rules = lateRules.get().csiDriver;
+    const rules = lazyRules.get().csiDriver;
     return [...rules.validate(next), ...rules.validateUpdate(next, prev)];
   },
 });
@@ -52,8 +52,8 @@ export const csiNodes = defineResource<CsiNode>({
     column("Drivers", ({ spec }) => (spec.drivers ?? []).length, { type: "integer" }),
     ageColumn(),
   ],
-  validate: (node) => lateRules.ifLoaded?.csiNode.validate(node) ?? [],
-  validateUpdate: (next, prev) => lateRules.ifLoaded?.csiNode.validateUpdate(next, prev) ?? [],
+  validate: (node) => lazyRules.ifLoaded?.csiNode.validate(node) ?? [],
+  validateUpdate: (next, prev) => lazyRules.ifLoaded?.csiNode.validateUpdate(next, prev) ?? [],
 });
 
 export const csiStorageCapacities = defineResource<CsiStorageCapacity>({
@@ -66,9 +66,9 @@ export const csiStorageCapacities = defineResource<CsiStorageCapacity>({
     column("StorageClassName", (capacity) => capacity.storageClassName),
     column("Capacity", ({ capacity }) => capacity ?? UNSET),
   ],
-  validate: (capacity) => lateRules.get().csiStorageCapacity.validate(capacity),
+  validate: (capacity) => lazyRules.get().csiStorageCapacity.validate(capacity),
   validateUpdate(next, prev) {
-    const rules = lateRules.get().csiStorageCapacity;
+    const rules = lazyRules.get().csiStorageCapacity;
     return [...rules.validate(next), ...rules.validateUpdate(next, prev)];
   },
 });

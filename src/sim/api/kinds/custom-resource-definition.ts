@@ -1,5 +1,5 @@
 import { column, nameColumn } from "../columns";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";
 import type { CustomResourceDefinition } from "../types";
@@ -53,7 +53,7 @@ export const customResourceDefinitions = defineResource<CustomResourceDefinition
   },
   prepareCreate: withStored,
   prepareUpdate: withStored,
-  validate: (crd) => lateRules.get().definition.validate(crd),
+  validate: (crd) => lazyRules.get().definition.validate(crd),
   validateUpdate: (next, prev) =>
-    next.spec === prev.spec ? [] : lateRules.get().definition.validateUpdate(next, prev),
+    next.spec === prev.spec ? [] : lazyRules.get().definition.validateUpdate(next, prev),
 });

@@ -11,7 +11,7 @@ import type { DaemonSet, IntOrString } from "../types";
 import { validateNonNegative } from "../validation/resources";
 import {
   amountOf,
-  validateAtMostAll,
+  validateMax100Percent,
   validateCollisionCount,
   validateIntOrPercent,
   validateSelector,
@@ -87,7 +87,7 @@ function validateStrategy(strategy: Strategy, errors: FieldError[]): void {
 
 function validateBound(value: IntOrString | undefined, field: string, errors: FieldError[]): void {
   validateIntOrPercent(value, field, errors);
-  validateAtMostAll(value, field, errors);
+  validateMax100Percent(value, field, errors);
 }
 
 function withTemplateGeneration(set: DaemonSet, generation: number): DaemonSet {

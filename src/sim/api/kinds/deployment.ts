@@ -11,7 +11,7 @@ import type { Deployment } from "../types";
 import { validateNonNegative } from "../validation/resources";
 import {
   amountOf,
-  validateAtMostAll,
+  validateMax100Percent,
   validateAvailable,
   validateCollisionCount,
   validateCounts,
@@ -93,7 +93,7 @@ function validateRollingUpdate(rolling: RollingUpdate, errors: FieldError[]): vo
     const text = "may not be 0 when `maxSurge` is 0";
     errors.push(invalid(`${field}.maxUnavailable`, maxUnavailable, text));
   }
-  validateAtMostAll(maxUnavailable, `${field}.maxUnavailable`, errors);
+  validateMax100Percent(maxUnavailable, `${field}.maxUnavailable`, errors);
 }
 
 export const deployments = defineResource<Deployment>({

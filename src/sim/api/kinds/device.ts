@@ -2,7 +2,7 @@
 import { ageColumn, column, nameColumn } from "../columns";
 import { deepEqual } from "../deep-equal";
 import { invalid } from "../field-error";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";
 import type { DeviceClass, ResourceClaim, ResourceClaimTemplate, ResourceSlice } from "../types";
@@ -38,8 +38,8 @@ export const resourceClaims = defineResource<ResourceClaim>({
   emptyStatus: {},
   subresources: { status: STATUS },
   columns: [nameColumn(), column("State", claimState), ageColumn()],
-  defaults: (claim) => ({ ...claim, spec: lateRules.get().deviceClaim.defaults(claim.spec) }),
-  validate: ({ spec }) => lateRules.get().deviceClaim.validate(spec, "spec"),
+  defaults: (claim) => ({ ...claim, spec: lazyRules.get().deviceClaim.defaults(claim.spec) }),
+  validate: ({ spec }) => lazyRules.get().deviceClaim.validate(spec, "spec"),
   validateUpdate: (next, prev) =>
     deepEqual(next.spec, prev.spec) ? [] : [invalid("spec", next.spec, SETTLED)],
 });
@@ -52,9 +52,9 @@ export const resourceClaimTemplates = defineResource<ResourceClaimTemplate>({
   generation: false,
   defaults: (template) => {
     const { spec } = template;
-    return { ...template, spec: { ...spec, spec: lateRules.get().deviceClaim.defaults(spec.spec ?? {}) } };
+    return { ...template, spec: { ...spec, spec: lazyRules.get().deviceClaim.defaults(spec.spec ?? {}) } };
   },
-  validate: ({ spec }) => lateRules.get().deviceClaim.validate(spec.spec ?? {}, "spec.spec"),
+  validate: ({ spec }) => lazyRules.get().deviceClaim.validate(spec.spec ?? {}, "spec.spec"),
   validateUpdate: (next, prev) =>
     deepEqual(next.spec, prev.spec) ? [] : [invalid("spec", next.spec, SETTLED)],
 });

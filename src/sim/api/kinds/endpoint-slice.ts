@@ -1,5 +1,5 @@
 import { ageColumn, column, nameColumn } from "../columns";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { defineResource } from "../resource";
 import type { EndpointSlice } from "../types";
 import { immutable } from "../validation/object-meta";
@@ -62,9 +62,9 @@ export const endpointSlices = defineResource<EndpointSlice>({
     if (same && endpoints === slice.endpoints) return slice;
     return ports === undefined ? { ...slice, endpoints } : { ...slice, endpoints, ports };
   },
-  validate: (slice) => lateRules.ifLoaded?.endpointSlice.validate(slice) ?? [],
+  validate: (slice) => lazyRules.ifLoaded?.endpointSlice.validate(slice) ?? [],
   validateUpdate(next, prev) {
-    const errors = lateRules.ifLoaded?.endpointSlice.validate(next) ?? [];
+    const errors = lazyRules.ifLoaded?.endpointSlice.validate(next) ?? [];
     immutable(next.addressType, prev.addressType, "addressType", errors);
     return errors;
   },

@@ -1,6 +1,6 @@
 import { ageColumn, column, nameColumn } from "../columns";
 import { deepEqual } from "../deep-equal";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { NONE } from "../printing/cells";
 import { defineResource } from "../resource";
 import type { Endpoints } from "../types";
@@ -60,8 +60,8 @@ export const endpoints = defineResource<Endpoints>({
       ? obj
       : { ...obj, subsets };
   },
-  validate: (obj) => lateRules.ifLoaded?.endpoints.validate(obj) ?? [],
+  validate: (obj) => lazyRules.ifLoaded?.endpoints.validate(obj) ?? [],
   validateUpdate: (next, prev) =>
-    deepEqual(next.subsets, prev.subsets) ? [] : (lateRules.ifLoaded?.endpoints.validate(next) ?? []),
+    deepEqual(next.subsets, prev.subsets) ? [] : (lazyRules.ifLoaded?.endpoints.validate(next) ?? []),
   deprecation: DEPRECATED,
 });

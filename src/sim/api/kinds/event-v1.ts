@@ -6,7 +6,7 @@ import type { Column } from "../columns";
 import { defineResource } from "../resource";
 import type { ApiObject, Event, EventV1 } from "../types";
 import { events } from "./event";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 
 const RENAMED: readonly (readonly [core: string, v1: string])[] = [
   ["involvedObject", "regarding"],
@@ -43,7 +43,7 @@ export const eventsV1 = defineResource<EventV1>({
     hubGroup: "",
     toHub: (obj) => rename(obj, "v1", TO_CORE),
     fromHub: (obj) => rename(obj, "events.k8s.io/v1", TO_V1),
-    validate: (ofHub, next, prev) => lateRules.get().event.validateV1(ofHub, next, prev),
+    validate: (ofHub, next, prev) => lazyRules.get().event.validateV1(ofHub, next, prev),
   },
   // Stored events have the core form; selectors and tables work on those.
   fields: {

@@ -6,7 +6,7 @@ import { invalid } from "../field-error";
 import type { FieldError } from "../field-error";
 import { defineResource } from "../resource";
 import type { Event } from "../types";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { isPathSegment } from "../validation/names";
 
 function objectCell(event: Event): string {
@@ -51,7 +51,7 @@ function validate(event: Event): FieldError[] {
   const fits =
     about === "" ? namespace === "default" || namespace === "kube-system" : isNewer || namespace === about;
   const errors = fits ? [] : [invalid("involvedObject.namespace", about, "does not match event.namespace")];
-  return isNewer ? [...errors, ...(lateRules.ifLoaded?.event.validate(event) ?? [])] : errors;
+  return isNewer ? [...errors, ...(lazyRules.ifLoaded?.event.validate(event) ?? [])] : errors;
 }
 
 /** What Go writes even if nothing is in it. */

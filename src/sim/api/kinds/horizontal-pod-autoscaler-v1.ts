@@ -1,6 +1,6 @@
 /** The `autoscaling/v1` view of autoscalers (converted in `rules/autoscaler-v1`). */
 import type { Column } from "../columns";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";
 import type { HorizontalPodAutoscalerV1 } from "../types";
@@ -20,8 +20,8 @@ export const horizontalPodAutoscalersV1 = defineResource<HorizontalPodAutoscaler
   conversion: {
     hubGroup: "autoscaling",
     hub: horizontalPodAutoscalers,
-    toHub: (object) => lateRules.get().autoscalerV1.toHub(object),
-    fromHub: (object) => lateRules.get().autoscalerV1.fromHub(object),
+    toHub: (object) => lazyRules.get().autoscalerV1.toHub(object),
+    fromHub: (object) => lazyRules.get().autoscalerV1.fromHub(object),
   },
   columns: horizontalPodAutoscalers.columns as unknown as readonly Column<HorizontalPodAutoscalerV1>[],
 });

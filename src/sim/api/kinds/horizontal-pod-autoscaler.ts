@@ -1,5 +1,5 @@
 import { ageColumn, column, nameColumn } from "../columns";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { integerColumn } from "../printing/cells";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";
@@ -59,9 +59,9 @@ export const horizontalPodAutoscalers = defineResource<HorizontalPodAutoscaler>(
     integerColumn("Replicas", ({ status }) => status.currentReplicas, "Replicas that the target has."),
     ageColumn(),
   ],
-  defaults: (hpa) => lateRules.get().autoscaler.defaults(hpa),
-  validate: (hpa) => lateRules.get().autoscaler.validate(hpa),
+  defaults: (hpa) => lazyRules.get().autoscaler.defaults(hpa),
+  validate: (hpa) => lazyRules.get().autoscaler.validate(hpa),
   validateUpdate: (next, prev) =>
-    next.spec === prev.spec ? [] : lateRules.get().autoscaler.validateUpdate(next, prev),
-  validateStatusUpdate: (next) => lateRules.get().autoscaler.validateStatusUpdate(next),
+    next.spec === prev.spec ? [] : lazyRules.get().autoscaler.validateUpdate(next, prev),
+  validateStatusUpdate: (next) => lazyRules.get().autoscaler.validateStatusUpdate(next),
 });

@@ -1,5 +1,5 @@
 import { ageColumn, classColumn, column } from "../columns";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { NONE } from "../printing/cells";
 import { defineResource } from "../resource";
 import type { IngressClass } from "../types";
@@ -26,7 +26,7 @@ export const ingressClasses = defineResource<IngressClass>({
     column("Parameters", parametersCell),
     ageColumn(),
   ],
-  defaults: (ingressClass) => lateRules.get().ingressClass.defaults(ingressClass),
-  validate: (ingressClass) => lateRules.get().ingressClass.validate(ingressClass),
-  validateUpdate: (next, prev) => lateRules.get().ingressClass.validateUpdate(next, prev),
+  defaults: (ingressClass) => lazyRules.get().ingressClass.defaults(ingressClass),
+  validate: (ingressClass) => lazyRules.get().ingressClass.validate(ingressClass),
+  validateUpdate: (next, prev) => lazyRules.get().ingressClass.validateUpdate(next, prev),
 });

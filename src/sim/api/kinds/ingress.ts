@@ -1,6 +1,6 @@
 import { compareText } from "../../../shared/compare";
 import { ageColumn, column, nameColumn } from "../columns";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { NONE } from "../printing/cells";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";
@@ -54,9 +54,9 @@ export const ingresses = defineResource<Ingress>({
     column("Ports", ({ spec }) => ((spec.tls?.length ?? 0) > 0 ? "80, 443" : "80")),
     ageColumn(),
   ],
-  validate: (ingress) => lateRules.get().ingress.validate(ingress),
-  validateUpdate: (next, prev) => lateRules.get().ingress.validateUpdate(next, prev),
-  validateStatusUpdate: (next) => lateRules.get().ingress.validateStatusUpdate(next),
+  validate: (ingress) => lazyRules.get().ingress.validate(ingress),
+  validateUpdate: (next, prev) => lazyRules.get().ingress.validateUpdate(next, prev),
+  validateStatusUpdate: (next) => lazyRules.get().ingress.validateStatusUpdate(next),
   warnings(ingress, prev) {
     const old = prev === undefined && ingress.metadata.annotations?.[INGRESS_CLASS_ANNOTATION] !== undefined;
     if (!old || ingress.spec?.ingressClassName !== undefined) return [];

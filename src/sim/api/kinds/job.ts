@@ -1,7 +1,7 @@
 import { templateWarnings } from "../warnings/workload";
 import { ageColumn, column, nameColumn } from "../columns";
 import { humanDuration } from "../notation/duration";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { conditionHolds } from "../objects/meta";
 import { workloadColumns } from "../printing/cells";
 import { defineResource } from "../resource";
@@ -49,10 +49,10 @@ export const jobs = defineResource<Job>({
     ageColumn(),
     ...workloadColumns<Job>(),
   ],
-  defaults: (job) => lateRules.get().job.defaults(job),
-  prepareCreate: (job) => lateRules.get().job.prepareCreate(job),
-  validate: (job) => lateRules.get().job.validate(job),
-  validateUpdate: (next, prev) => lateRules.get().job.validateUpdate(next, prev),
-  validateStatusUpdate: (next, prev) => lateRules.get().job.validateStatusUpdate(next, prev),
+  defaults: (job) => lazyRules.get().job.defaults(job),
+  prepareCreate: (job) => lazyRules.get().job.prepareCreate(job),
+  validate: (job) => lazyRules.get().job.validate(job),
+  validateUpdate: (next, prev) => lazyRules.get().job.validateUpdate(next, prev),
+  validateStatusUpdate: (next, prev) => lazyRules.get().job.validateStatusUpdate(next, prev),
   warnings: templateWarnings("spec.template", (job) => job.spec.template, true),
 });

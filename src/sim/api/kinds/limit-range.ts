@@ -1,5 +1,5 @@
 import { column, nameColumn } from "../columns";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { defineResource } from "../resource";
 import type { LimitRange } from "../types";
 
@@ -24,6 +24,6 @@ export const limitRanges = defineResource<LimitRange>({
       description: "When the object was created.",
     }),
   ],
-  defaults: (range) => lateRules.get().limitRange.defaults(range),
-  validate: (range) => lateRules.get().limitRange.validate(range),
+  defaults: (range) => lazyRules.get().limitRange.defaults(range),
+  validate: (range) => lazyRules.get().limitRange.validate(range),
 });

@@ -1,5 +1,5 @@
 import { ageColumn, column, nameColumn } from "../columns";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { selectorCell } from "../printing/cells";
 import { defineResource } from "../resource";
 import type { NetworkPolicy } from "../types";
@@ -14,8 +14,8 @@ export const networkPolicies = defineResource<NetworkPolicy>({
   namespaced: true,
   spec: true,
   columns: [nameColumn(), column("Pod-Selector", ({ spec }) => selectorCell(spec.podSelector)), ageColumn()],
-  defaults: (policy) => lateRules.get().networkPolicy.defaults(policy),
-  validate: (policy) => lateRules.get().networkPolicy.validate(policy),
+  defaults: (policy) => lazyRules.get().networkPolicy.defaults(policy),
+  validate: (policy) => lazyRules.get().networkPolicy.validate(policy),
   validateUpdate: (next, prev) =>
-    next.spec === prev.spec ? [] : lateRules.get().networkPolicy.validateUpdate(next, prev),
+    next.spec === prev.spec ? [] : lazyRules.get().networkPolicy.validateUpdate(next, prev),
 });

@@ -2,7 +2,7 @@ import { compareText } from "../../../shared/compare";
 import { ageColumn, column, nameColumn } from "../columns";
 import { duplicate, forbiddenField } from "../field-error";
 import type { FieldError } from "../field-error";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { findCondition } from "../objects/meta";
 import { NONE, orNone } from "../printing/cells";
 import { defineResource } from "../resource";
@@ -43,7 +43,7 @@ function kernelText({ status: { nodeInfo } }: Node): string {
 }
 
 function validate(node: Node): FieldError[] {
-  const errors = lateRules.ifLoaded?.node.validateAlways(node) ?? [];
+  const errors = lazyRules.ifLoaded?.node.validateAlways(node) ?? [];
   if (node.spec.taints !== undefined) validateTaints(node.spec.taints, "metadata.taints", errors);
   return errors;
 }
@@ -60,7 +60,7 @@ function validateUpdate(next: Node, prev: Node): FieldError[] {
   }
   const before = prev.spec.podCIDRs ?? [];
   const after = next.spec.podCIDRs ?? [];
-  if (String(before) !== String(after)) errors.push(...(lateRules.ifLoaded?.node.validate(next) ?? []));
+  if (String(before) !== String(after)) errors.push(...(lazyRules.ifLoaded?.node.validate(next) ?? []));
   if (before.length > 0 && String(before) !== String(after)) {
     errors.push(
       forbiddenField("spec.podCIDRs", 'node updates may not change podCIDR except from "" to valid'),
@@ -121,7 +121,7 @@ export const nodes = defineResource<Node>({
     if (capacity === undefined || allocatable !== undefined) return node;
     return { ...node, status: { ...node.status, allocatable: capacity } };
   },
-  validate: (node) => [...validate(node), ...(lateRules.ifLoaded?.node.validate(node) ?? [])],
+  validate: (node) => [...validate(node), ...(lazyRules.ifLoaded?.node.validate(node) ?? [])],
   validateUpdate,
   validateStatusUpdate: validateUpdate,
 });

@@ -1,12 +1,12 @@
 import { ageColumn, column, nameColumn } from "../columns";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";
 import type { PersistentVolumeClaim } from "../types";
 import { accessModesCell, VOLUME_COLUMNS } from "./volume-parts";
 
 const prepare = (claim: PersistentVolumeClaim): PersistentVolumeClaim =>
-  lateRules.ifLoaded?.persistentVolumeClaim.prepare(claim) ?? claim;
+  lazyRules.ifLoaded?.persistentVolumeClaim.prepare(claim) ?? claim;
 
 export const persistentVolumeClaims = defineResource<PersistentVolumeClaim>({
   group: "",
@@ -39,9 +39,9 @@ export const persistentVolumeClaims = defineResource<PersistentVolumeClaim>({
   },
   prepareCreate: prepare,
   prepareUpdate: prepare,
-  warnings: (claim, prev) => (prev === undefined ? (lateRules.ifLoaded?.warnings.storage(claim) ?? []) : []),
-  validate: (claim) => lateRules.ifLoaded?.persistentVolumeClaim.validate(claim) ?? [],
-  validateUpdate: (next, prev) => lateRules.ifLoaded?.persistentVolumeClaim.validateUpdate(next, prev) ?? [],
+  warnings: (claim, prev) => (prev === undefined ? (lazyRules.ifLoaded?.warnings.storage(claim) ?? []) : []),
+  validate: (claim) => lazyRules.ifLoaded?.persistentVolumeClaim.validate(claim) ?? [],
+  validateUpdate: (next, prev) => lazyRules.ifLoaded?.persistentVolumeClaim.validateUpdate(next, prev) ?? [],
   validateStatusUpdate: (next, prev) =>
-    lateRules.ifLoaded?.persistentVolumeClaim.validateStatusUpdate(next, prev) ?? [],
+    lazyRules.ifLoaded?.persistentVolumeClaim.validateStatusUpdate(next, prev) ?? [],
 });

@@ -1,5 +1,5 @@
 import { ageColumn, column, nameColumn } from "../columns";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";
 import type { PersistentVolume } from "../types";
@@ -40,8 +40,8 @@ export const persistentVolumes = defineResource<PersistentVolume>({
     if (spec.hostPath !== undefined) made.hostPath = { ...spec.hostPath, type: spec.hostPath.type ?? "" };
     return { ...volume, spec: made };
   },
-  warnings: (volume, prev) => (prev === undefined ? lateRules.get().warnings.storage(volume) : []),
-  validate: (volume) => lateRules.get().persistentVolume.validate(volume),
+  warnings: (volume, prev) => (prev === undefined ? lazyRules.get().warnings.storage(volume) : []),
+  validate: (volume) => lazyRules.get().persistentVolume.validate(volume),
   validateUpdate: (next, prev) =>
-    next.spec === prev.spec ? [] : lateRules.get().persistentVolume.validateUpdate(next, prev),
+    next.spec === prev.spec ? [] : lazyRules.get().persistentVolume.validateUpdate(next, prev),
 });

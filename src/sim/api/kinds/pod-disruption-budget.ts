@@ -1,5 +1,5 @@
 import { ageColumn, column, nameColumn } from "../columns";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { integerColumn } from "../printing/cells";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";
@@ -32,8 +32,8 @@ export const podDisruptionBudgets = defineResource<PodDisruptionBudget>({
     ),
     ageColumn(),
   ],
-  validate: (budget) => lateRules.get().disruptionBudget.validate(budget),
+  validate: (budget) => lazyRules.get().disruptionBudget.validate(budget),
   validateUpdate: (next, prev) =>
-    next.spec === prev.spec ? [] : lateRules.get().disruptionBudget.validate(next),
-  validateStatusUpdate: (next) => lateRules.ifLoaded?.disruptionBudget.validateStatusUpdate(next) ?? [],
+    next.spec === prev.spec ? [] : lazyRules.get().disruptionBudget.validate(next),
+  validateStatusUpdate: (next) => lazyRules.ifLoaded?.disruptionBudget.validateStatusUpdate(next) ?? [],
 });

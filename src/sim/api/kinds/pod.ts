@@ -1,4 +1,4 @@
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { nameWarnings } from "../warnings/workload";
 import { deepEqual } from "../deep-equal";
 import { defaultPodSpec } from "../defaults/pod-spec";
@@ -37,7 +37,7 @@ function gracePeriod(pod: Pod, options: DeleteOptions): number {
 /** Warnings for a new pod or a changed spec. */
 function warnings(pod: Pod, prev: Pod | undefined): string[] {
   if (prev !== undefined && (prev.spec === pod.spec || deepEqual(prev.spec, pod.spec))) return [];
-  const texts = lateRules.ifLoaded?.warnings.pod(pod.spec, pod.metadata) ?? [];
+  const texts = lazyRules.ifLoaded?.warnings.pod(pod.spec, pod.metadata) ?? [];
   return prev === undefined ? [...nameWarnings(pod, "the Pod's hostname"), ...texts] : texts;
 }
 

@@ -1,6 +1,6 @@
 import { compareText } from "../../../shared/compare";
 import { ageColumn, column, nameColumn } from "../columns";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";
 import type { ResourceQuota } from "../types";
@@ -29,7 +29,7 @@ export const resourceQuotas = defineResource<ResourceQuota>({
     column("Limit", (quota) => usedCell(quota, true)),
     ageColumn(),
   ],
-  validate: (quota) => lateRules.get().resourceQuota.validate(quota),
-  validateUpdate: (next, prev) => lateRules.get().resourceQuota.validateUpdate(next, prev),
-  validateStatusUpdate: (next) => lateRules.get().resourceQuota.validateStatusUpdate(next),
+  validate: (quota) => lazyRules.get().resourceQuota.validate(quota),
+  validateUpdate: (next, prev) => lazyRules.get().resourceQuota.validateUpdate(next, prev),
+  validateStatusUpdate: (next) => lazyRules.get().resourceQuota.validateStatusUpdate(next),
 });

@@ -1,5 +1,5 @@
 import { ageColumn, column, nameColumn } from "../columns";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { defineResource } from "../resource";
 import type { RuntimeClass } from "../types";
 import { immutable } from "../validation/object-meta";
@@ -12,9 +12,9 @@ export const runtimeClasses = defineResource<RuntimeClass>({
   namespaced: false,
   columns: [nameColumn(), column("Handler", (rc) => rc.handler), ageColumn()],
   allowCreateOnUpdate: true,
-  validate: (given) => lateRules.ifLoaded?.runtimeClass.validate(given) ?? [],
+  validate: (given) => lazyRules.ifLoaded?.runtimeClass.validate(given) ?? [],
   validateUpdate(next, prev) {
-    const errors = lateRules.ifLoaded?.runtimeClass.validate(next) ?? [];
+    const errors = lazyRules.ifLoaded?.runtimeClass.validate(next) ?? [];
     immutable(next.handler, prev.handler, "handler", errors);
     return errors;
   },

@@ -4,7 +4,7 @@ import { ageColumn, column, nameColumn } from "../columns";
 import { required } from "../field-error";
 import type { FieldError } from "../field-error";
 import { integerColumn } from "../printing/cells";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { defineResource } from "../resource";
 import type { Secret } from "../types";
 import { validateData, validateImmutable, validateSize } from "../validation/data";
@@ -44,7 +44,7 @@ function validate(secret: Secret): FieldError[] {
     const value = secret.data?.[key];
     const field = `data[${key}]`;
     if (value === undefined || (value === "" && key === "ssh-privatekey")) errors.push(required(field));
-    else if (key.startsWith(".docker")) errors.push(...(lateRules.ifLoaded?.secret.validate(secret) ?? []));
+    else if (key.startsWith(".docker")) errors.push(...(lazyRules.ifLoaded?.secret.validate(secret) ?? []));
   }
   if (secret.type === "kubernetes.io/basic-auth") {
     const { username, password } = secret.data ?? {};
@@ -74,7 +74,7 @@ export const secrets = defineResource<Secret>({
   ],
   defaults,
   prepareUpdate: (next, prev) => (next.type === undefined && prev.type ? { ...next, type: prev.type } : next),
-  warnings: (secret) => lateRules.ifLoaded?.warnings.secret(secret) ?? [],
+  warnings: (secret) => lazyRules.ifLoaded?.warnings.secret(secret) ?? [],
   validate,
   validateUpdate(next, prev) {
     const errors = validate(next);

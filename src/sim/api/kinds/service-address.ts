@@ -1,6 +1,6 @@
 /** ServiceCIDR and IPAddress: the ranges for Service IPs, and each allocated IP. */
 import { ageColumn, column, nameColumn } from "../columns";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { NONE } from "../printing/cells";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";
@@ -22,8 +22,8 @@ export const serviceCidrs = defineResource<ServiceCidr>({
   emptyStatus: {},
   subresources: { status: STATUS },
   columns: [nameColumn(), column("CIDRs", ({ spec }) => (spec.cidrs ?? []).join(",")), ageColumn()],
-  validate: (range) => lateRules.ifLoaded?.serviceCidr.validate(range) ?? [],
-  validateUpdate: (next, prev) => lateRules.ifLoaded?.serviceCidr.validateUpdate(next, prev) ?? [],
+  validate: (range) => lazyRules.ifLoaded?.serviceCidr.validate(range) ?? [],
+  validateUpdate: (next, prev) => lazyRules.ifLoaded?.serviceCidr.validateUpdate(next, prev) ?? [],
 });
 
 export const ipAddresses = defineResource<IpAddress>({
@@ -41,10 +41,10 @@ export const ipAddresses = defineResource<IpAddress>({
       return [kind, ...(namespace === "" ? [] : [namespace]), name].join("/");
     }),
   ],
-  nameRule: (name) => lateRules.ifLoaded?.ipAddress.nameComplaints(name) ?? [],
-  validate: (address) => lateRules.ifLoaded?.ipAddress.validate(address) ?? [],
+  nameRule: (name) => lazyRules.ifLoaded?.ipAddress.nameComplaints(name) ?? [],
+  validate: (address) => lazyRules.ifLoaded?.ipAddress.validate(address) ?? [],
   validateUpdate(next, prev) {
-    const errors = lateRules.ifLoaded?.ipAddress.validate(next) ?? [];
+    const errors = lazyRules.ifLoaded?.ipAddress.validate(next) ?? [];
     immutable(next.spec.parentRef, prev.spec.parentRef, "spec.parentRef", errors);
     return errors;
   },

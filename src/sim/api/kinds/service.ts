@@ -1,6 +1,6 @@
 import { deepEqual } from "../deep-equal";
 import { ageColumn, column, nameColumn } from "../columns";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { labelsCell, NONE } from "../printing/cells";
 import { defineResource } from "../resource";
 import { SERVICE_PROXY, STATUS } from "../requests/subresources";
@@ -178,8 +178,8 @@ export const services = defineResource<Service>({
   defaults,
   prepareUpdate: carryAllocations,
   // Those that a cluster makes by itself are valid, and there are no others before the rules have come.
-  validate: (service) => lateRules.ifLoaded?.service.validate(service) ?? [],
-  validateUpdate: (next, prev) => lateRules.ifLoaded?.service.validateUpdate(next, prev) ?? [],
-  validateStatusUpdate: (next, prev) => lateRules.ifLoaded?.service.validateStatusUpdate(next, prev) ?? [],
-  warnings: (service) => lateRules.ifLoaded?.service.warnings(service) ?? [],
+  validate: (service) => lazyRules.ifLoaded?.service.validate(service) ?? [],
+  validateUpdate: (next, prev) => lazyRules.ifLoaded?.service.validateUpdate(next, prev) ?? [],
+  validateStatusUpdate: (next, prev) => lazyRules.ifLoaded?.service.validateStatusUpdate(next, prev) ?? [],
+  warnings: (service) => lazyRules.ifLoaded?.service.warnings(service) ?? [],
 });

@@ -1,6 +1,6 @@
 import { templateWarnings } from "../warnings/workload";
 import { ageColumn, column, nameColumn } from "../columns";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { containerColumns } from "../printing/cells";
 import { defineResource } from "../resource";
 import { compileLabelSelector } from "../requests/selector";
@@ -29,11 +29,11 @@ export const statefulSets = defineResource<StatefulSet>({
     ageColumn(),
     ...containerColumns<StatefulSet>((set) => set.spec.template, true),
   ],
-  defaults: (set) => lateRules.get().statefulSet.defaults(set),
-  prepareCreate: (set) => lateRules.get().statefulSet.prepare(set),
-  prepareUpdate: (set) => lateRules.get().statefulSet.prepare(set),
-  validate: (set) => lateRules.get().statefulSet.validate(set),
-  validateUpdate: (next, prev) => lateRules.get().statefulSet.validateUpdate(next, prev),
-  validateStatusUpdate: (next, prev) => lateRules.get().statefulSet.validateStatusUpdate(next, prev),
+  defaults: (set) => lazyRules.get().statefulSet.defaults(set),
+  prepareCreate: (set) => lazyRules.get().statefulSet.prepare(set),
+  prepareUpdate: (set) => lazyRules.get().statefulSet.prepare(set),
+  validate: (set) => lazyRules.get().statefulSet.validate(set),
+  validateUpdate: (next, prev) => lazyRules.get().statefulSet.validateUpdate(next, prev),
+  validateStatusUpdate: (next, prev) => lazyRules.get().statefulSet.validateStatusUpdate(next, prev),
   warnings: templateWarnings("spec.template", (set) => set.spec.template),
 });

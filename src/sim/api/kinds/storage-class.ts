@@ -1,5 +1,5 @@
 import { ageColumn, classColumn, column } from "../columns";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { youngest } from "../objects/meta";
 import { defineResource } from "../resource";
 import type { StorageClass } from "../types";
@@ -44,6 +44,6 @@ export const storageClasses = defineResource<StorageClass>({
     const { reclaimPolicy = "Delete", volumeBindingMode = "Immediate" } = storageClass;
     return { ...storageClass, reclaimPolicy, volumeBindingMode };
   },
-  validate: (storageClass) => lateRules.ifLoaded?.storageClass.validate(storageClass) ?? [],
-  validateUpdate: (next, prev) => lateRules.ifLoaded?.storageClass.validateUpdate(next, prev) ?? [],
+  validate: (storageClass) => lazyRules.ifLoaded?.storageClass.validate(storageClass) ?? [],
+  validateUpdate: (next, prev) => lazyRules.ifLoaded?.storageClass.validateUpdate(next, prev) ?? [],
 });

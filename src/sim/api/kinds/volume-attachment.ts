@@ -1,5 +1,5 @@
 import { ageColumn, column, nameColumn } from "../columns";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";
 import type { VolumeAttachment } from "../types";
@@ -22,11 +22,11 @@ export const volumeAttachments = defineResource<VolumeAttachment>({
     column("Attached", ({ status }) => status.attached, { type: "boolean" }),
     ageColumn(),
   ],
-  validate: (attachment) => lateRules.get().volumeAttachment.validate(attachment),
+  validate: (attachment) => lazyRules.get().volumeAttachment.validate(attachment),
   validateUpdate(next, prev) {
-    const errors = lateRules.get().volumeAttachment.validate(next);
+    const errors = lazyRules.get().volumeAttachment.validate(next);
     immutable(next.spec, prev.spec, "spec", errors);
     return errors;
   },
-  validateStatusUpdate: (next) => lateRules.get().volumeAttachment.validate(next),
+  validateStatusUpdate: (next) => lazyRules.get().volumeAttachment.validate(next),
 });

@@ -1,7 +1,7 @@
 import { ageColumn, column, nameColumn } from "../columns";
 import { deepEqual } from "../deep-equal";
 import { forbiddenField } from "../field-error";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { defineResource } from "../resource";
 import type { VolumeAttributesClass } from "../types";
 import { storedOnly } from "../warnings/stored-only";
@@ -14,9 +14,9 @@ export const volumeAttributesClasses = defineResource<VolumeAttributesClass>({
   shortNames: ["vac"],
   namespaced: false,
   columns: [nameColumn(), column("DriverName", (c) => c.driverName), ageColumn()],
-  validate: (attributes) => lateRules.get().volumeAttributesClass.validate(attributes),
+  validate: (attributes) => lazyRules.get().volumeAttributesClass.validate(attributes),
   validateUpdate: (next, prev) => [
-    ...lateRules.get().volumeAttributesClass.validate(next),
+    ...lazyRules.get().volumeAttributesClass.validate(next),
     ...(next.driverName === prev.driverName
       ? []
       : [forbiddenField("driverName", "updates to driverName are forbidden.")]),

@@ -1,5 +1,5 @@
 import { ageColumn, column, nameColumn } from "../columns";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import { defineResource, type ResourceDefinition } from "../resource";
 import type { WebhookConfiguration } from "../types";
 
@@ -17,8 +17,8 @@ function webhookConfigurations(which: "Mutating" | "Validating"): ResourceDefini
       column("Webhooks", ({ webhooks = [] }) => webhooks.length, { type: "integer" }),
       ageColumn(),
     ],
-    defaults: (config) => lateRules.get().webhooks.defaults?.(config) ?? config,
-    validate: (config) => lateRules.get().webhooks.validate(config),
+    defaults: (config) => lazyRules.get().webhooks.defaults?.(config) ?? config,
+    validate: (config) => lazyRules.get().webhooks.validate(config),
   });
 }
 

@@ -45,9 +45,9 @@ function effective(
     const actual = status?.resources;
     if (actual === undefined) return container;
     const { resources } = container;
-    const held = most(actual.requests, status?.allocatedResources);
-    const requests = infeasible ? held : most(resources?.requests, held);
-    const limits = infeasible ? actual.limits : most(resources?.limits, actual.limits);
+    const held = maxAmounts(actual.requests, status?.allocatedResources);
+    const requests = infeasible ? held : maxAmounts(resources?.requests, held);
+    const limits = infeasible ? actual.limits : maxAmounts(resources?.limits, actual.limits);
     if (same(requests, resources?.requests) && same(limits, resources?.limits)) return container;
     changed = true;
     return {
@@ -59,7 +59,7 @@ function effective(
 }
 
 /** The larger amount of each resource. */
-function most(a: Amounts | undefined, b: Amounts | undefined): Record<string, string> | undefined {
+function maxAmounts(a: Amounts | undefined, b: Amounts | undefined): Record<string, string> | undefined {
   if (a === undefined || b === undefined || a === b) return a ?? b;
   const made: Record<string, string> = { ...a };
   for (const [name, amount] of Object.entries(b)) {

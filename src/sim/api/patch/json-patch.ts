@@ -170,7 +170,7 @@ function edit(
   if (part === "__proto__") throw missing(path);
   const last = depth === path.length - 1;
   if (Array.isArray(node)) {
-    const list = mine(own, node as unknown[], () => (node as unknown[]).slice());
+    const list = ensureOwned(own, node as unknown[], () => (node as unknown[]).slice());
     if (last) how.inList(list, part, path);
     else {
       const index = listIndex(part, list.length - 1, path);
@@ -179,7 +179,7 @@ function edit(
     return list;
   }
   if (!isRecord(node)) throw missing(path);
-  const object = mine<Record<string, unknown>>(own, node as Record<string, unknown>, () =>
+  const object = ensureOwned<Record<string, unknown>>(own, node as Record<string, unknown>, () =>
     Object.assign({}, node),
   );
   if (last) how.inObject(object, part, path);
@@ -191,7 +191,7 @@ function edit(
 }
 
 /** Copy on write: returns the object itself if this patch created it, otherwise a copy. */
-function mine<T extends object>(own: WeakSet<object>, object: T, copy: () => T): T {
+function ensureOwned<T extends object>(own: WeakSet<object>, object: T, copy: () => T): T {
   if (own.has(object)) return object;
   const made = copy();
   own.add(made);

@@ -8,16 +8,16 @@ import { parseTime } from "../notation/time";
 import { fits, plainBase64 } from "../schema/scalars";
 import type { ScalarShape, Shape } from "../schema/shape";
 
-export function fitted(value: unknown, shape: Shape): unknown {
-  if (typeof shape === "string") return fittedScalar(value, shape);
+export function coerceToShape(value: unknown, shape: Shape): unknown {
+  if (typeof shape === "string") return coerceScalar(value, shape);
   if ("list" in shape) {
     const items: readonly unknown[] = Array.isArray(value) ? value : [];
-    return items.map((item) => fitted(item, shape.list)).filter((item) => item !== undefined);
+    return items.map((item) => coerceToShape(item, shape.list)).filter((item) => item !== undefined);
   }
   if (!isRecord(value)) return undefined;
   const made = Object.entries(value).flatMap(([key, member]) => {
     const own = "map" in shape ? shape.map : shape.fields[key];
-    const kept = own === undefined ? undefined : fitted(member, own);
+    const kept = own === undefined ? undefined : coerceToShape(member, own);
     return kept === undefined ? [] : [[key, kept] as const];
   });
   return Object.fromEntries(made);
@@ -27,7 +27,7 @@ const YES = /^(?:true|yes|on)$/i;
 const NO = /^(?:false|no|off)$/i;
 const LOOSE_TIME = /^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d(?:\.\d+)?) ?(?:([+-]\d\d):?(\d\d)|Z)?$/;
 
-function fittedScalar(value: unknown, shape: ScalarShape): unknown {
+function coerceScalar(value: unknown, shape: ScalarShape): unknown {
   if (shape === "any" || shape === "object" || fits(value, shape)) return value;
   if (typeof value !== "string" && typeof value !== "number" && typeof value !== "boolean") return undefined;
   const text = String(value);

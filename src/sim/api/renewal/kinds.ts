@@ -2,7 +2,7 @@
 import { resources } from "../registry";
 import type { ResourceDefinition } from "../resource";
 
-const TAKEN: readonly ResourceDefinition[] = [
+const MIGRATABLE_KINDS: readonly ResourceDefinition[] = [
   "namespaces nodes pods services configmaps serviceaccounts",
   "replicationcontrollers deployments replicasets statefulsets daemonsets controllerrevisions jobs cronjobs",
   "persistentvolumes persistentvolumeclaims storageclasses",
@@ -15,7 +15,7 @@ const TAKEN: readonly ResourceDefinition[] = [
   ),
 );
 
-const byKind = new Map(TAKEN.map((def) => [def.kind, def]));
+const byKind = new Map(MIGRATABLE_KINDS.map((def) => [def.kind, def]));
 
 /** What was served in the group `extensions` before it had one of its own. */
 const ONCE_EXTENSIONS: ReadonlySet<string> = new Set([
@@ -27,7 +27,7 @@ const ONCE_EXTENSIONS: ReadonlySet<string> = new Set([
 ]);
 
 /** The current definition for an `apiVersion` and `kind`; undefined if unsupported. */
-export function takenKind(apiVersion: unknown, kind: string): ResourceDefinition | undefined {
+export function findMigratableKind(apiVersion: unknown, kind: string): ResourceDefinition | undefined {
   const def = byKind.get(kind);
   if (def === undefined || typeof apiVersion !== "string" || apiVersion === "") return def;
   const group = apiVersion.includes("/") ? apiVersion.slice(0, apiVersion.indexOf("/")) : "";

@@ -2,17 +2,17 @@
 import { isRecord, recordsIn } from "../../../shared/record";
 import type { ResourceDefinition } from "../resource";
 import { shapeOf } from "../schema/shapes";
-import { fitted } from "./fitted";
-import { takenKind } from "./kinds";
+import { coerceToShape } from "./fitted";
+import { findMigratableKind } from "./kinds";
 
 type Fields = Readonly<Record<string, unknown>>;
 
 /** An object as somebody would write it today; undefined: nobody has that kind. */
 export function modern(object: Fields): Fields | undefined {
-  const def = takenKind(object["apiVersion"], String(object["kind"]));
+  const def = findMigratableKind(object["apiVersion"], String(object["kind"]));
   const shape = def && shapeOf(def.apiVersion, def.kind);
   if (def === undefined || shape === undefined) return undefined;
-  const made = fitted({ ...object, ...renewed(def, object) }, shape);
+  const made = coerceToShape({ ...object, ...renewed(def, object) }, shape);
   const kept = Object.entries(isRecord(made) ? made : {}).filter(([key]) => !RENEWED.has(key));
   return { apiVersion: def.apiVersion, kind: def.kind, ...Object.fromEntries(kept) };
 }
@@ -22,7 +22,7 @@ const RENEWED: ReadonlySet<string> = new Set(["apiVersion", "kind", "status"]);
 
 /** Controllers find what is named by the version that has it today. */
 export function renewedRef(ref: Fields): Fields {
-  const def = takenKind(ref["apiVersion"], String(ref["kind"]));
+  const def = findMigratableKind(ref["apiVersion"], String(ref["kind"]));
   return def === undefined ? ref : { ...ref, apiVersion: def.apiVersion };
 }
 

@@ -10,7 +10,7 @@ export interface SocksRequest {
   readonly socks: Destination;
 }
 
-export interface SocksAnswer {
+export interface SocksResponse {
   /** Why the destination was not reached. */
   readonly problem?: string;
   /** It was reached, and proves to be this. */
@@ -21,4 +21,4 @@ export const isSocksRequest = (request: unknown): request is SocksRequest =>
   isRecord(request) && isRecord(request["socks"]);
 
 /** Whether the response shows that the proxy reached the destination. */
-export const isOpened = (answer: unknown): boolean => isRecord(answer) && "certificate" in answer;
+export const isOpened = (response: unknown): boolean => isRecord(response) && "certificate" in response;

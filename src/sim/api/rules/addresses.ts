@@ -40,7 +40,7 @@ export function isIpv6(text: string): boolean {
   return bits.length === 128 && !bits.startsWith(MAPPED);
 }
 
-export function ipComplaints(text: string): readonly string[] {
+export function ipErrors(text: string): readonly string[] {
   if (PLAIN_IPV4.test(text)) return [];
   const found = read(text);
   if (found === undefined) return ["must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)"];
@@ -60,14 +60,14 @@ function canonical(bits: string): string {
 }
 
 /** Validates an IP or CIDR in a newer field, which accepts only the canonical form. */
-export function strictComplaints(text: string): readonly string[] {
+export function strictAddressErrors(text: string): readonly string[] {
   const [ip = "", length] = text.split("/", 2);
-  const complaints = length === undefined ? ipComplaints(text) : cidrComplaints(text);
+  const messages = length === undefined ? ipErrors(text) : cidrErrors(text);
   const form = [canonical(read(ip)?.bits ?? ""), ...(length === undefined ? [] : [length])].join("/");
-  return complaints.length > 0 || form === text ? complaints : [`must be in canonical form ("${form}")`];
+  return messages.length > 0 || form === text ? messages : [`must be in canonical form ("${form}")`];
 }
 
-export function cidrComplaints(text: string): readonly string[] {
+export function cidrErrors(text: string): readonly string[] {
   const slash = text.indexOf("/");
   const length = text.slice(slash + 1);
   const found = slash < 0 || !/^\d+$/.test(length) ? undefined : read(text.slice(0, slash));
@@ -82,21 +82,21 @@ export function cidrComplaints(text: string): readonly string[] {
 }
 
 /** Validates an IP that is used as a traffic destination. */
-export function destinationComplaints(text: string): readonly string[] {
+export function destinationIpErrors(text: string): readonly string[] {
   const { bits } = read(text) ?? { bits: "" };
   const begins = (v4: string, v6: string): boolean => bits.startsWith(bits.length === 32 ? v4 : v6);
-  const complaints: string[] = [];
-  if (!bits.includes("1")) complaints.push(`may not be unspecified (${text})`);
+  const messages: string[] = [];
+  if (!bits.includes("1")) messages.push(`may not be unspecified (${text})`);
   if (begins("01111111", `${"0".repeat(127)}1`)) {
-    complaints.push("may not be in the loopback range (127.0.0.0/8, ::1/128)");
+    messages.push("may not be in the loopback range (127.0.0.0/8, ::1/128)");
   }
   if (begins("1010100111111110", "1111111010")) {
-    complaints.push("may not be in the link-local range (169.254.0.0/16, fe80::/10)");
+    messages.push("may not be in the link-local range (169.254.0.0/16, fe80::/10)");
   }
   if (begins("111000000000000000000000", "1111111100000010")) {
-    complaints.push("may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)");
+    messages.push("may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)");
   }
-  return complaints;
+  return messages;
 }
 
 const ABOUT_NOTATION = /: must (?:be a valid (?:IP|CIDR)|not (?:have (?:leading|an IPv4|bits)|be an IPv4))/;

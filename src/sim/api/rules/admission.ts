@@ -4,7 +4,7 @@
  */
 import { cel } from "../cel/slot";
 import {
-  complain,
+  addInvalidErrors,
   duplicate,
   forbiddenField,
   invalid,
@@ -13,7 +13,7 @@ import {
   tooMany,
   type FieldError,
 } from "../field-error";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import type {
   MutatingAdmissionPolicy,
   MutatingAdmissionPolicyBinding,
@@ -65,7 +65,7 @@ const ACTIONS = ["Audit", "Deny", "Warn"];
 
 const withScope = <T extends object>(rule: T): T => ({ scope: "*", ...rule });
 
-export const webhooks: LateRules["webhooks"] = {
+export const webhooks: LazyRules["webhooks"] = {
   defaults(config) {
     if (config.webhooks === undefined) return config;
     const isMutating = config.kind.startsWith("Mutating");
@@ -140,7 +140,7 @@ function validateReviewVersions(versions: readonly string[], field: string, erro
   const known = REVIEW_VERSIONS.join(", ");
   for (const [i, version] of versions.entries()) {
     const texts = versions.indexOf(version) < i ? ["duplicate version"] : isDns1035Label(version, false);
-    complain(texts, `${field}[${i}]`, version, errors);
+    addInvalidErrors(texts, `${field}[${i}]`, version, errors);
   }
   if (versions.length === 0) errors.push(required(field, `must specify one of ${known}`));
   else if (!versions.some((version) => REVIEW_VERSIONS.includes(version)))
@@ -195,7 +195,7 @@ function validateConditions(conditions: readonly Expression[], at: string, error
   for (const [i, { name = "", expression = "" }] of conditions.entries()) {
     if (expression.trim() === "") errors.push(required(`${at}[${i}].expression`));
     if (name === "") errors.push(required(`${at}[${i}].name`));
-    else complain(isQualifiedName(name), `${at}[${i}].name`, name, errors);
+    else addInvalidErrors(isQualifiedName(name), `${at}[${i}].name`, name, errors);
     const first = conditions.findIndex((condition) => condition.name === name);
     if (name !== "" && first < i) errors.push(duplicate(`${at}[${i}].name`, name));
   }
@@ -214,7 +214,7 @@ function validateMatch(
       const { resourceNames = [] } = rule;
       for (const [j, name] of resourceNames.entries()) {
         const field = `${at}.${key}[${i}].resourceNames[${j}]`;
-        complain(isPathSegment(name, false), field, name, errors);
+        addInvalidErrors(isPathSegment(name, false), field, name, errors);
         if (resourceNames.indexOf(name) < j) errors.push(duplicate(field, name));
       }
       validateRule(rule as Rule, `${at}.${key}[${i}]`, errors);
@@ -231,15 +231,15 @@ function validateParamKind({ apiVersion = "", kind = "" }: NonNullable<Policy["p
     errors.push(invalid(`${at}.apiVersion`, apiVersion, `unexpected GroupVersion string: ${apiVersion}`));
   } else {
     const [group = "", version = ""] = parts.length === 1 ? ["", apiVersion] : parts;
-    if (group !== "") complain(isDns1123Subdomain(group, false), `${at}.apiVersion`, group, errors);
+    if (group !== "") addInvalidErrors(isDns1123Subdomain(group, false), `${at}.apiVersion`, group, errors);
     if (version === "") errors.push(invalid(`${at}.apiVersion`, apiVersion, "version must be specified"));
-    else complain(isDns1035Label(version, false), `${at}.apiVersion`, version, errors);
+    else addInvalidErrors(isDns1035Label(version, false), `${at}.apiVersion`, version, errors);
   }
   if (kind === "") errors.push(required(`${at}.kind`));
   else {
     const texts = isDns1035Label(kind.toLowerCase(), false);
     const text = "may have mixed case, but should otherwise match: ";
-    complain(texts.length > 0 ? [text + texts.join(",")] : [], `${at}.kind`, kind, errors);
+    addInvalidErrors(texts.length > 0 ? [text + texts.join(",")] : [], `${at}.kind`, kind, errors);
   }
   return errors;
 }
@@ -296,7 +296,7 @@ function validateAnnotations(name: string, list: Annotations, errors: FieldError
   }
   for (const [i, { key = "", valueExpression = "" }] of list.entries()) {
     const at = `${field}[${i}]`;
-    complain(isQualifiedName(`${name}/${key}`), `${at}.key`, `${name}/${key}`, errors);
+    addInvalidErrors(isQualifiedName(`${name}/${key}`), `${at}.key`, `${name}/${key}`, errors);
     const { length } = valueExpression.trim();
     if (length === 0 || length > EXPRESSION_MAX) {
       const text =
@@ -345,7 +345,7 @@ function validatePolicy(spec: Policy): FieldError[] {
   return errors;
 }
 
-export const policy: LateRules["policy"] = {
+export const policy: LazyRules["policy"] = {
   defaults: withPolicyDefaults,
   validate({ metadata, spec }) {
     const errors = validatePolicy(spec);
@@ -382,7 +382,7 @@ function validateParamRef(reference: ParamRef, errors: FieldError[]): void {
   const { name = "", selector, parameterNotFoundAction: action } = reference;
   const at = "spec.paramRef";
   const both = "name and selector are mutually exclusive";
-  if (name !== "") complain(isPathSegment(name, false), `${at}.name`, name, errors);
+  if (name !== "") addInvalidErrors(isPathSegment(name, false), `${at}.name`, name, errors);
   if (name !== "" && selector !== undefined) errors.push(forbiddenField(`${at}.name`, both));
   if (selector !== undefined) validateLabelSelector(selector, `${at}.selector`, errors);
   if (name !== "" && selector !== undefined) errors.push(forbiddenField(`${at}.selector`, both));
@@ -404,7 +404,7 @@ function validateBinding(spec: MutatingAdmissionPolicyBinding["spec"]): FieldErr
   return errors;
 }
 
-export const policyBinding: LateRules["policyBinding"] = {
+export const policyBinding: LazyRules["policyBinding"] = {
   defaults: withBindingDefaults,
   validate({ spec }) {
     const errors = validateBinding(spec);
@@ -458,7 +458,7 @@ function validateMutation(mutation: Mutation, at: string, errors: FieldError[]):
   }
 }
 
-export const mutatingPolicy: LateRules["mutatingPolicy"] = {
+export const mutatingPolicy: LazyRules["mutatingPolicy"] = {
   defaults: withPolicyDefaults,
   validate({ spec }) {
     const { mutations = [], reinvocationPolicy = "" } = spec;
@@ -474,7 +474,7 @@ export const mutatingPolicy: LateRules["mutatingPolicy"] = {
   },
 };
 
-export const mutatingPolicyBinding: LateRules["mutatingPolicyBinding"] = {
+export const mutatingPolicyBinding: LazyRules["mutatingPolicyBinding"] = {
   defaults: withBindingDefaults,
   validate({ spec }) {
     const errors = validateBinding(spec);

@@ -1,11 +1,11 @@
 /** `k8s.io/kube-aggregator/pkg/apis/apiregistration/{validation/validation,v1/defaults}.go`. */
 import { invalid, required, type FieldError } from "../field-error";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import { isDns1035Label, isDns1123Subdomain } from "../validation/names";
 
 const PRIORITY_MAX = { group: 20_000, version: 1000 };
 
-export const apiService: LateRules["apiService"] = {
+export const apiService: LazyRules["apiService"] = {
   defaults(obj) {
     const { service } = obj.spec;
     if (service === undefined || service.port !== undefined) return obj;

@@ -19,13 +19,13 @@ export function validateMetric(metric: HpaMetric, field: string, errors: FieldEr
   const type = metric.type ?? "";
   if (type === "") errors.push(required(`${field}.type`, "must specify a metric source type"));
   // Upstream reports this error twice.
-  const complaint = METRIC_TYPES.includes(type) ? [] : [notSupported(`${field}.type`, type, METRIC_TYPES)];
-  errors.push(...complaint);
+  const typeErrors = METRIC_TYPES.includes(type) ? [] : [notSupported(`${field}.type`, type, METRIC_TYPES)];
+  errors.push(...typeErrors);
   const present = SOURCES.filter((name) => metric[name] !== undefined);
   const [first] = present;
   if (first !== undefined) validateSource(metric, first, `${field}.${first}`, errors);
   const expected = (type.slice(0, 1).toLowerCase() + type.slice(1)) as SourceName;
-  if (complaint.length > 0) errors.push(...complaint);
+  if (typeErrors.length > 0) errors.push(...typeErrors);
   else if (metric[expected] === undefined) {
     const text = "must populate information for the given metric source";
     errors.push(required(`${field}.${expected}`, text));

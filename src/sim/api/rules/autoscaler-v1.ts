@@ -3,7 +3,7 @@
  * (`pkg/apis/autoscaling/v1/conversion.go`, `pkg/apis/autoscaling/annotations.go`).
  */
 import { isRecord } from "../../../shared/record";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import { decodeObject } from "../schema/decode";
 import type {
   ApiObject,
@@ -202,4 +202,4 @@ function fromHub(object: ApiObject): ApiObject {
   return made as unknown as ApiObject;
 }
 
-export const autoscalerV1: LateRules["autoscalerV1"] = { toHub, fromHub };
+export const autoscalerV1: LazyRules["autoscalerV1"] = { toHub, fromHub };

@@ -1,6 +1,6 @@
 import { forbiddenField, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import type { HorizontalPodAutoscaler, HpaScalingRules } from "../types";
 import { validateMetric } from "./autoscaler-metrics";
 import { validateObjectReference } from "../validation/object-reference";
@@ -124,7 +124,7 @@ function validateRules(
   if (tolerance !== undefined) validateQuantity(tolerance, `${field}.tolerance`, errors);
 }
 
-export const autoscaler: LateRules["autoscaler"] = {
+export const autoscaler: LazyRules["autoscaler"] = {
   defaults,
   validate: (hpa) => validate(hpa),
   validateUpdate: (next, prev) => validate(next, prev.spec.scaleTargetRef.apiVersion ?? ""),

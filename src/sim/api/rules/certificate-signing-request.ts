@@ -1,7 +1,7 @@
 /** `pkg/apis/certificates/validation/validation.go`. */
 import { decodeBase64, utf8 } from "../notation/base64";
 import { duplicate, invalid, invalidBytes, notSupported, required, type FieldError } from "../field-error";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import { findBlock } from "../pki/read-pem";
 import { readRequest } from "../pki/request";
 import type { CertificateSigningRequest } from "../types";
@@ -90,7 +90,7 @@ function validateSigner(signer: string, field: string, errors: FieldError[]): vo
   }
 }
 
-export const certificateSigningRequest: LateRules["certificateSigningRequest"] = {
+export const certificateSigningRequest: LazyRules["certificateSigningRequest"] = {
   validate,
   organizations(request) {
     const { subject = [] } = readRequest(decodeBase64(request) ?? "") ?? {};

@@ -1,5 +1,5 @@
 /** Conditions as all newer kinds have them (apimachinery `pkg/apis/meta/v1/validation`). */
-import { complain, duplicate, invalid, notSupported, required, tooLong } from "../field-error";
+import { addInvalidErrors, duplicate, invalid, notSupported, required, tooLong } from "../field-error";
 import type { FieldError } from "../field-error";
 import { isQualifiedName } from "../validation/names";
 
@@ -29,7 +29,7 @@ export function validateConditions(list: readonly Condition[] = [], field: strin
     const { type = "", status = "", reason = "", message = "", observedGeneration = 0 } = condition;
     if (seen.has(type)) errors.push(duplicate(`${at}.type`, type));
     seen.add(type);
-    complain(isQualifiedName(type), `${at}.type`, type, errors);
+    addInvalidErrors(isQualifiedName(type), `${at}.type`, type, errors);
     if (!STATUSES.includes(status)) errors.push(notSupported(`${at}.status`, status, STATUSES));
     if (observedGeneration < 0) {
       const text = "must be greater than or equal to zero";

@@ -1,7 +1,7 @@
 import { defaultPodTemplate } from "../defaults/pod-spec";
 import { invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import { parseSchedule } from "../notation/cron";
 import { findTimeZone } from "../notation/time-zone";
 import type { CronJob } from "../types";
@@ -98,7 +98,7 @@ function validateTemplate(spec: Spec, errors: FieldError[]): void {
   }
 }
 
-export const cronJob: LateRules["cronJob"] = {
+export const cronJob: LazyRules["cronJob"] = {
   defaults: (job) => ({ ...job, spec: defaultSpec(job.spec) }),
   validate(job) {
     const errors = validate(job.spec, undefined);

@@ -1,6 +1,6 @@
 /** Defaults and validation of ResourceClaim specs (`pkg/apis/resource/{validation/validation,v1/defaults}.go`). */
 import { duplicate, invalid, notSupported, required, type FieldError } from "../field-error";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import type { DeviceSubRequest } from "../types";
 import { isDns1123Label, isDns1123Subdomain } from "../validation/names";
 
@@ -32,7 +32,7 @@ function validateName(name: string, at: string, seen: Set<string>, errors: Field
   seen.add(name);
 }
 
-export const deviceClaim: LateRules["deviceClaim"] = {
+export const deviceClaim: LazyRules["deviceClaim"] = {
   defaults(claim) {
     const requests = claim.devices?.requests?.map((request) => ({
       ...request,

@@ -1,16 +1,16 @@
 /** Validation of PodDisruptionBudgets (`pkg/apis/policy/validation/validation.go`). */
 import { invalid, notSupported } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import { validateNonNegative } from "../validation/resources";
 import { validateLabelSelector } from "../validation/scheduling";
-import { validateAtMostAll, validateIntOrPercent } from "../validation/workload";
+import { validateMax100Percent, validateIntOrPercent } from "../validation/workload";
 import { validateConditions } from "./conditions";
 
 const UNHEALTHY_POLICIES: readonly string[] = ["AlwaysAllow", "IfHealthyBudget"];
 const COUNTS = ["disruptionsAllowed", "currentHealthy", "desiredHealthy", "expectedPods"] as const;
 
-export const disruptionBudget: LateRules["disruptionBudget"] = {
+export const disruptionBudget: LazyRules["disruptionBudget"] = {
   validate({ spec }) {
     const errors: FieldError[] = [];
     if (spec.minAvailable !== undefined && spec.maxUnavailable !== undefined) {
@@ -20,7 +20,7 @@ export const disruptionBudget: LateRules["disruptionBudget"] = {
       const value = spec[key];
       if (value === undefined) continue;
       validateIntOrPercent(value, `spec.${key}`, errors);
-      validateAtMostAll(value, `spec.${key}`, errors);
+      validateMax100Percent(value, `spec.${key}`, errors);
     }
     if (spec.selector !== undefined) validateLabelSelector(spec.selector, "spec.selector", errors);
     const policy = spec.unhealthyPodEvictionPolicy;

@@ -1,13 +1,13 @@
 /** Validation of EndpointSlices and Endpoints (`pkg/apis/discovery/validation/validation.go`, `ValidateEndpoints`). */
-import { complain, duplicate, invalid, notSupported, required, tooMany } from "../field-error";
+import { addInvalidErrors, duplicate, invalid, notSupported, required, tooMany } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import type { Endpoints, EndpointSlice } from "../types";
 import { isDns1123Label, isDns1123Subdomain, isLabelValue, isQualifiedName } from "../validation/names";
 import type { NameRule } from "../validation/names";
 import { validateLabels } from "../validation/object-meta";
 import { oneOf, portNumber, PROTOCOLS } from "../validation/ports";
-import { destinationComplaints, ipComplaints, isIpv6 } from "./addresses";
+import { destinationIpErrors, ipErrors, isIpv6 } from "./addresses";
 
 type Subset = NonNullable<Endpoints["subsets"]>[number];
 type Endpoint = EndpointSlice["endpoints"][number];
@@ -29,10 +29,10 @@ interface Owner {
 
 function validateOwner({ hostname, nodeName }: Owner, field: string, errors: FieldError[]): void {
   if (nodeName !== undefined) {
-    complain(isDns1123Subdomain(nodeName, false), `${field}.nodeName`, nodeName, errors);
+    addInvalidErrors(isDns1123Subdomain(nodeName, false), `${field}.nodeName`, nodeName, errors);
   }
   if (hostname !== undefined)
-    complain(isDns1123Label(hostname, false), `${field}.hostname`, hostname, errors);
+    addInvalidErrors(isDns1123Label(hostname, false), `${field}.hostname`, hostname, errors);
 }
 
 function validateSubset(subset: Subset, field: string, errors: FieldError[]): void {
@@ -44,26 +44,26 @@ function validateSubset(subset: Subset, field: string, errors: FieldError[]): vo
     for (const [i, address] of list.entries()) {
       const at = `${field}.${key}[${i}]`;
       const ip = address.ip ?? "";
-      const complaints = ipComplaints(ip);
-      complain(complaints, `${at}.ip`, ip, errors);
+      const messages = ipErrors(ip);
+      addInvalidErrors(messages, `${at}.ip`, ip, errors);
       validateOwner(address, at, errors);
-      if (complaints.length === 0) complain(destinationComplaints(ip), `${at}.ip`, ip, errors);
+      if (messages.length === 0) addInvalidErrors(destinationIpErrors(ip), `${at}.ip`, ip, errors);
     }
   }
   for (const [i, port] of ports.entries()) {
     const at = `${field}.ports[${i}]`;
     const { name = "", appProtocol } = port;
-    if (name !== "") complain(isDns1123Label(name, false), `${at}.name`, name, errors);
+    if (name !== "") addInvalidErrors(isDns1123Label(name, false), `${at}.name`, name, errors);
     else if (ports.length > 1) errors.push(required(`${at}.name`));
     portNumber(port.port, `${at}.port`, errors);
     oneOf(port.protocol, PROTOCOLS, `${at}.protocol`, errors);
     if (appProtocol !== undefined) {
-      complain(isQualifiedName(appProtocol), `${at}.appProtocol`, appProtocol, errors);
+      addInvalidErrors(isQualifiedName(appProtocol), `${at}.appProtocol`, appProtocol, errors);
     }
   }
 }
 
-export const endpoints: LateRules["endpoints"] = {
+export const endpoints: LazyRules["endpoints"] = {
   validate({ subsets = [] }) {
     const errors: FieldError[] = [];
     for (const [i, subset] of subsets.entries()) validateSubset(subset, `subsets[${i}]`, errors);
@@ -79,21 +79,21 @@ function validatePorts(ports: readonly SlicePort[], errors: FieldError[]): void 
   const names = new Set<string>();
   for (const [i, { name = "", protocol, appProtocol }] of ports.entries()) {
     const at = `ports[${i}]`;
-    if (name !== "") complain(isDns1123Label(name, false), `${at}.name`, name, errors);
+    if (name !== "") addInvalidErrors(isDns1123Label(name, false), `${at}.name`, name, errors);
     if (names.has(name)) errors.push(duplicate(`${at}.name`, name));
     names.add(name);
     oneOf(protocol, PROTOCOLS, `${at}.protocol`, errors);
     if (appProtocol !== undefined) {
-      complain(isQualifiedName(appProtocol), `${at}.appProtocol`, appProtocol, errors);
+      addInvalidErrors(isQualifiedName(appProtocol), `${at}.appProtocol`, appProtocol, errors);
     }
   }
 }
 
 /** Validates a fully qualified domain name. */
-function fullNameComplaints(name: string): readonly string[] {
+function fqdnErrors(name: string): readonly string[] {
   const bare = name.endsWith(".") ? name.slice(0, -1) : name;
-  const complaints = isDns1123Subdomain(bare, false);
-  if (complaints.length > 0) return complaints;
+  const messages = isDns1123Subdomain(bare, false);
+  if (messages.length > 0) return messages;
   if (!bare.includes(".")) return ["should be a domain with at least two segments separated by dots"];
   return bare.split(".").flatMap((label) => isDns1123Label(label, false));
 }
@@ -102,14 +102,14 @@ function validateAddress(address: string, type: string, field: string, errors: F
   const at = field.replace(/\[\d+\]$/, "");
   if (type === "FQDN") {
     if (address === "") errors.push(required(field));
-    else complain(fullNameComplaints(address), field, address, errors);
+    else addInvalidErrors(fqdnErrors(address), field, address, errors);
     return;
   }
-  const complaints = ipComplaints(address);
-  complain(complaints, field, address, errors);
-  if (complaints.length > 0) return;
+  const messages = ipErrors(address);
+  addInvalidErrors(messages, field, address, errors);
+  if (messages.length > 0) return;
   if (isIpv6(address) !== (type === "IPv6")) errors.push(invalid(at, address, `must be an ${type} address`));
-  complain(destinationComplaints(address), field, address, errors);
+  addInvalidErrors(destinationIpErrors(address), field, address, errors);
 }
 
 function validateHints(hints: Hints, rule: NameRule, field: string, errors: FieldError[]): void {
@@ -122,7 +122,7 @@ function validateHints(hints: Hints, rule: NameRule, field: string, errors: Fiel
     const at = `${field}[${i}].name`;
     if (names.has(name)) errors.push(duplicate(at, name));
     names.add(name);
-    complain(rule(name, false), at, name, errors);
+    addInvalidErrors(rule(name, false), at, name, errors);
   }
 }
 
@@ -145,7 +145,7 @@ function validateEndpoint(endpoint: Endpoint, type: string, field: string, error
   validateHints(forNodes, isDns1123Subdomain, `${field}.hints.forNodes`, errors);
 }
 
-export const endpointSlice: LateRules["endpointSlice"] = {
+export const endpointSlice: LazyRules["endpointSlice"] = {
   validate(slice) {
     const { ports = [] } = slice;
     const addressType = slice.addressType ?? "";

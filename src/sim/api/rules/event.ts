@@ -1,7 +1,7 @@
 /** Events of the newer form, which have an `eventTime` (`pkg/apis/core/validation/events.go`). */
 import { deepEqual } from "../deep-equal";
-import { complain, invalid, required, type FieldError } from "../field-error";
-import type { EventDraft, LateRules } from "../late-rules";
+import { addInvalidErrors, invalid, required, type FieldError } from "../field-error";
+import type { EventDraft, LazyRules } from "../late-rules";
 import { isDns1123Subdomain, isQualifiedName } from "../validation/names";
 import { immutable } from "../validation/object-meta";
 
@@ -30,7 +30,7 @@ const FIXED = [
 function validateNew(given: EventDraft, errors: FieldError[]): void {
   const { metadata, eventTime, type = "", firstTimestamp, lastTimestamp, count, source } = given;
   if (metadata.name)
-    complain(isDns1123Subdomain(metadata.name, false), "metadata.name", metadata.name, errors);
+    addInvalidErrors(isDns1123Subdomain(metadata.name, false), "metadata.name", metadata.name, errors);
   if (eventTime === undefined) errors.push(required("eventTime"));
   if (type !== "Normal" && type !== "Warning") errors.push(invalid("type", "", `has invalid value: ${type}`));
   const old = { firstTimestamp, lastTimestamp, count, source: source?.component ?? source?.host };
@@ -39,11 +39,11 @@ function validateNew(given: EventDraft, errors: FieldError[]): void {
   }
 }
 
-export const event: LateRules["event"] = {
+export const event: LazyRules["event"] = {
   validate(given) {
     const { reportingComponent: reporter = "" } = given;
     const errors = reporter === "" ? [required("reportingComponent")] : [];
-    complain(isQualifiedName(reporter), "reportingComponent", reporter, errors);
+    addInvalidErrors(isQualifiedName(reporter), "reportingComponent", reporter, errors);
     for (const [field, max] of LENGTHS) {
       const { length } = given[field] ?? "";
       if (length === 0 && field !== "message") errors.push(required(field));

@@ -1,6 +1,6 @@
-import { complain, forbiddenField, invalid, notSupported, required } from "../field-error";
+import { addInvalidErrors, forbiddenField, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import type { IngressClass } from "../types";
 import { isDns1123Label, isDns1123Subdomain, isPathSegment } from "../validation/names";
 import { immutable } from "../validation/object-meta";
@@ -43,11 +43,11 @@ function validate({ spec }: IngressClass): FieldError[] {
   const { apiGroup, scope, namespace } = parameters;
   const field = "spec.parameters";
   if (apiGroup !== undefined)
-    complain(isDns1123Subdomain(apiGroup, false), `${field}.apiGroup`, apiGroup, errors);
+    addInvalidErrors(isDns1123Subdomain(apiGroup, false), `${field}.apiGroup`, apiGroup, errors);
   for (const key of ["kind", "name"] as const) {
     const given = parameters[key] ?? "";
     if (given === "") errors.push(required(`${field}.${key}`, `${key} is required`));
-    else complain(isPathSegment(given, false), `${field}.${key}`, given, errors);
+    else addInvalidErrors(isPathSegment(given, false), `${field}.${key}`, given, errors);
   }
   const text = `\`parameters.scope\` is set to '${scope}'`;
   if (scope === undefined) errors.push(required(`${field}.scope`));
@@ -55,11 +55,11 @@ function validate({ spec }: IngressClass): FieldError[] {
   else if (scope === "Cluster") {
     if (namespace !== undefined) errors.push(forbiddenField(`${field}.namespace`, text));
   } else if (namespace === undefined) errors.push(required(`${field}.namespace`, text));
-  else complain(isDns1123Label(namespace, false), `${field}.namespace`, namespace, errors);
+  else addInvalidErrors(isDns1123Label(namespace, false), `${field}.namespace`, namespace, errors);
   return errors;
 }
 
-export const ingressClass: LateRules["ingressClass"] = {
+export const ingressClass: LazyRules["ingressClass"] = {
   defaults(ingressClass) {
     const { spec } = ingressClass;
     if (spec.parameters === undefined || spec.parameters.scope !== undefined) return ingressClass;

@@ -1,10 +1,10 @@
 /**
  * Validation of Ingresses (`pkg/apis/networking/validation/validation.go`).
  */
-import { complain, invalid, notSupported, required } from "../field-error";
+import { addInvalidErrors, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
 import { INGRESS_CLASS_ANNOTATION } from "../kinds/ingress";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import type { Ingress, IngressBackend } from "../types";
 import { isDns1123Label, isDns1123Subdomain, isPortName, isPortNumber } from "../validation/names";
 import { validateObjectReference } from "../validation/object-reference";
@@ -20,7 +20,7 @@ const BAD_SUFFIXES = ["/..", "/."];
 function validateIngress({ spec }: Ingress, prev?: Ingress): FieldError[] {
   const errors: FieldError[] = [];
   const { rules: before = [], tls = [] } = prev?.spec ?? {};
-  const oddSecrets = tls.some((one) => secretComplaints(one).length > 0);
+  const oddSecrets = tls.some((one) => secretNameErrors(one).length > 0);
   const oddRules = before.some((rule) => {
     const found: FieldError[] = [];
     if (isWildcard(rule)) validatePaths(rule, "", found);
@@ -38,10 +38,10 @@ function validateIngress({ spec }: Ingress, prev?: Ingress): FieldError[] {
   for (const [i, given] of (spec.tls ?? []).entries()) {
     for (const [j, host] of (given.hosts ?? []).entries()) {
       const at = `spec.tls[${i}].hosts[${j}]`;
-      for (const text of hostComplaints(host)) errors.push(invalid(at, host, text));
+      for (const text of hostErrors(host)) errors.push(invalid(at, host, text));
     }
-    const complaints = oddSecrets ? [] : secretComplaints(given);
-    complain(complaints, `spec.tls[${i}].secretName`, given.secretName, errors);
+    const complaints = oddSecrets ? [] : secretNameErrors(given);
+    addInvalidErrors(complaints, `spec.tls[${i}].secretName`, given.secretName, errors);
   }
   const name = spec.ingressClassName;
   if (name !== undefined) {
@@ -53,7 +53,7 @@ function validateIngress({ spec }: Ingress, prev?: Ingress): FieldError[] {
 
 const isWildcard = ({ host = "" }: IngressRule): boolean => host.includes("*");
 
-const secretComplaints = ({ secretName }: { readonly secretName?: string }): readonly string[] =>
+const secretNameErrors = ({ secretName }: { readonly secretName?: string }): readonly string[] =>
   secretName ? isDns1123Subdomain(secretName, false) : [];
 
 function validatePaths({ http }: IngressRule, field: string, errors: FieldError[]): void {
@@ -71,7 +71,7 @@ function validatePaths({ http }: IngressRule, field: string, errors: FieldError[
   }
 }
 
-function hostComplaints(host: string): readonly string[] {
+function hostErrors(host: string): readonly string[] {
   if (!host.includes("*")) return isDns1123Subdomain(host, false);
   const complaints = host.startsWith("*.") ? isDns1123Subdomain(host.slice(2), false) : [WILDCARD];
   return complaints.length > 0 ? [WILDCARD] : [];
@@ -84,7 +84,7 @@ const WILDCARD =
 
 function validateHost(host: string, field: string, errors: FieldError[]): void {
   if (isIp(host)) errors.push(invalid(field, host, "must be a DNS name, not an IP address"));
-  for (const text of hostComplaints(host)) errors.push(invalid(field, host, text));
+  for (const text of hostErrors(host)) errors.push(invalid(field, host, text));
 }
 
 function validatePath(path: string, type: string, field: string, errors: FieldError[]): void {
@@ -174,7 +174,7 @@ function validateNew(ingress: Ingress): FieldError[] {
   return errors;
 }
 
-export const ingress: LateRules["ingress"] = {
+export const ingress: LazyRules["ingress"] = {
   validate: validateNew,
   validateUpdate: (next, prev) => (next.spec === prev.spec ? [] : validateIngress(next, prev)),
   validateStatusUpdate: validateStatus,

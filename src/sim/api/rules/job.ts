@@ -1,7 +1,7 @@
 import { defaultPodTemplate } from "../defaults/pod-spec";
 import { invalid, required } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import { conditionStatus } from "../objects/meta";
 import { compileLabelSelector } from "../requests/selector";
 import type { Job, JobSpec } from "../types";
@@ -132,7 +132,7 @@ function isOpen({ spec, status }: Job): boolean {
   return status.startTime === undefined || conditionStatus(status.conditions, "Suspended") === "True";
 }
 
-export const job: LateRules["job"] = {
+export const job: LazyRules["job"] = {
   defaults: (given) => ({ ...given, spec: defaultSpec(given.spec) }),
   prepareCreate,
   validate: (given) => validate(given, true),

@@ -1,6 +1,6 @@
 import { duplicate, forbiddenField, invalid, required } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import { compareQuantities, milliValue, parseQuantity, quantityProblem } from "../notation/quantity";
 import type { LimitRange, LimitRangeItem } from "../types";
 import { isQualifiedName } from "../validation/names";
@@ -24,7 +24,7 @@ function listOf(item: LimitRangeItem, name: (typeof BOUNDS)[number]): Quantities
   return (item[name] ?? {}) as Quantities;
 }
 
-function complaint(pattern: string, ...values: readonly string[]): string {
+function formatMessage(pattern: string, ...values: readonly string[]): string {
   let text = pattern;
   for (const value of values) text = text.replace("%s", value);
   return text;
@@ -67,7 +67,7 @@ function validateOrder(item: LimitRangeItem, at: string, errors: FieldError[]): 
     for (const [name, text] of Object.entries(listOf(item, low))) {
       const bound = highs[name];
       if (bound === undefined || compareQuantities(text, bound) <= 0) continue;
-      errors.push(invalid(`${at}.${low}[${name}]`, text, complaint(pattern, text, bound)));
+      errors.push(invalid(`${at}.${low}[${name}]`, text, formatMessage(pattern, text, bound)));
     }
     if (low !== "min") continue;
     for (const other of ["defaultRequest", "default"] as const) {
@@ -134,7 +134,7 @@ function defaultItem(item: LimitRangeItem): LimitRangeItem {
   return made;
 }
 
-export const limitRange: LateRules["limitRange"] = {
+export const limitRange: LazyRules["limitRange"] = {
   defaults(range) {
     const limits = (range.spec.limits ?? []).map(defaultItem);
     return { ...range, spec: { ...range.spec, limits } };

@@ -1,9 +1,9 @@
 import { forbiddenField, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import { isPartOf, parseCidr } from "../notation/cidr";
 import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from "../types";
-import { cidrComplaints, withoutKeptAddresses } from "./addresses";
+import { cidrErrors, withoutKeptAddresses } from "./addresses";
 import { isPortName, isPortNumber } from "../validation/names";
 import { validateLabelSelector } from "../validation/scheduling";
 
@@ -38,12 +38,12 @@ function validateBlock({ cidr, except = [] }: IPBlock, field: string, errors: Fi
     errors.push(required(`${field}.cidr`));
     return;
   }
-  for (const text of cidrComplaints(cidr)) errors.push(invalid(`${field}.cidr`, cidr, text));
+  for (const text of cidrErrors(cidr)) errors.push(invalid(`${field}.cidr`, cidr, text));
   const block = parseCidr(cidr);
   if (block === undefined) return;
   for (const [i, text] of except.entries()) {
     const at = `${field}.except[${i}]`;
-    for (const complaint of cidrComplaints(text)) errors.push(invalid(at, text, complaint));
+    for (const complaint of cidrErrors(text)) errors.push(invalid(at, text, complaint));
     const part = parseCidr(text);
     if (part !== undefined && !isPartOf(part, block)) {
       errors.push(invalid(at, text, "must be a strict subset of `cidr`"));
@@ -112,7 +112,7 @@ function withDefaults(policy: NetworkPolicy): NetworkPolicy {
   return { ...policy, spec: made };
 }
 
-export const networkPolicy: LateRules["networkPolicy"] = {
+export const networkPolicy: LazyRules["networkPolicy"] = {
   defaults: withDefaults,
   validate,
   validateUpdate: (next, prev) => withoutKeptAddresses(validate(next), () => validate(prev)),

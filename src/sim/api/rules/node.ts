@@ -1,15 +1,15 @@
 /** Validation of a Node's status and pod CIDRs (`ValidateNode`). */
-import { complain, duplicate, invalid } from "../field-error";
+import { addInvalidErrors, duplicate, invalid } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import type { Node } from "../types";
 import { isWholeResource } from "../validation/quota-names";
 import { validateQuantity } from "../validation/resources";
-import { cidrComplaints } from "./addresses";
+import { cidrErrors } from "./addresses";
 import { isExtended } from "./resources";
 
 /** Newer than the types' package. */
-interface Told extends NonNullable<Node["status"]> {
+interface ReportedStatus extends NonNullable<Node["status"]> {
   readonly declaredFeatures?: readonly string[];
 }
 interface NodeInfo extends Partial<NonNullable<Node["status"]["nodeInfo"]>> {
@@ -25,7 +25,7 @@ function validateAlways({ status }: Node): FieldError[] {
       validateQuantity(amount, `status.${key}.${name}`, errors, isExtended(name) || isWholeResource(name));
     }
   }
-  const { declaredFeatures = [] }: Told = status;
+  const { declaredFeatures = [] }: ReportedStatus = status;
   validateFeatures(declaredFeatures, errors);
   return errors;
 }
@@ -37,11 +37,11 @@ function validateFeatures(features: readonly string[], errors: FieldError[]): vo
     const before = features[i - 1] ?? "";
     if (name === before) errors.push(duplicate(at, name));
     else if (name < before) errors.push(invalid(at, name, "list must be sorted alphabetically"));
-    complain(featureComplaints(name), at, name, errors);
+    addInvalidErrors(featureNameErrors(name), at, name, errors);
   }
 }
 
-function featureComplaints(name: string): readonly string[] {
+function featureNameErrors(name: string): readonly string[] {
   const text = `invalid feature name ${JSON.stringify(name)}: must`;
   if (name.length > NAME_MAX) return [`${text} be no more than ${NAME_MAX} characters`];
   if (/^([A-Z][A-Za-z0-9]*)(\/[A-Za-z0-9]+)*$/.test(name)) return [];
@@ -61,7 +61,7 @@ function validate({ spec, status }: Node): FieldError[] {
   }
   const field = "spec.podCIDRs";
   for (const [i, cidr] of podCIDRs.entries()) {
-    for (const text of cidrComplaints(cidr)) errors.push(invalid(`${field}[${i}]`, cidr, text));
+    for (const text of cidrErrors(cidr)) errors.push(invalid(`${field}[${i}]`, cidr, text));
   }
   const families = new Set(podCIDRs.map((cidr) => cidr.includes(":")));
   if (families.size < podCIDRs.length) {
@@ -70,4 +70,4 @@ function validate({ spec, status }: Node): FieldError[] {
   return errors;
 }
 
-export const node: LateRules["node"] = { validate, validateAlways };
+export const node: LazyRules["node"] = { validate, validateAlways };

@@ -1,9 +1,9 @@
 /** Validation of claims for volumes (`pkg/apis/core/validation/validation.go` ValidatePersistentVolumeClaimSpec). */
 import { deepEqual } from "../deep-equal";
-import { complain, forbiddenField, invalid, notSupported, required } from "../field-error";
+import { addInvalidErrors, forbiddenField, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
 import { BETA_CLASS } from "../kinds/volume-parts";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import { compareQuantities } from "../notation/quantity";
 import type { PersistentVolumeClaim } from "../types";
 import { isDns1123Label, isDns1123Subdomain, isQualifiedName } from "../validation/names";
@@ -12,7 +12,7 @@ import { validatePositiveQuantity, validateQuantity } from "../validation/resour
 import { validateLabelSelector } from "../validation/scheduling";
 import { validateAccessModes, validateClassAndMode } from "../validation/volume-claim";
 import { isNative } from "./resources";
-import { whatChanged } from "./what-changed";
+import { formatUpdateDiff } from "./what-changed";
 
 type Spec = PersistentVolumeClaim["spec"];
 type Source = NonNullable<Spec["dataSourceRef"]>;
@@ -102,7 +102,7 @@ function validateUpdate(next: PersistentVolumeClaim, prev: PersistentVolumeClaim
     restore(rest, before, "volumeAttributesClassName");
   }
   if (!deepEqual(rest, before))
-    errors.push(forbiddenField("spec", IMMUTABLE + whatChanged(CLAIM, before, rest)));
+    errors.push(forbiddenField("spec", IMMUTABLE + formatUpdateDiff(CLAIM, before, rest)));
   const wanted = next.spec.resources?.requests?.["storage"] ?? "0";
   const has = prev.status.capacity?.["storage"] ?? "0";
   // An expansion under way can be made smaller, but not taken back.
@@ -142,7 +142,7 @@ function mayNameClass(
 /** Only what is stored can be counted: `storage`, or something with a domain of its own. */
 function validateAmountName(name: string, field: string, errors: FieldError[]): void {
   const complaints = isQualifiedName(name);
-  complain(complaints, field, name, errors);
+  addInvalidErrors(complaints, field, name, errors);
   if (complaints.length === 0 && isNative(name) && name !== "storage") {
     errors.push(notSupported(field, name, ["storage"]));
   }
@@ -166,7 +166,7 @@ function validateStatusUpdate({ status }: PersistentVolumeClaim): FieldError[] {
   return errors;
 }
 
-export const persistentVolumeClaim: LateRules["persistentVolumeClaim"] = {
+export const persistentVolumeClaim: LazyRules["persistentVolumeClaim"] = {
   prepare: withSources,
   validate,
   validateUpdate,

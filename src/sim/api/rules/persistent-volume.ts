@@ -2,7 +2,7 @@
 import { deepEqual } from "../deep-equal";
 import { forbiddenField, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import { resolvePath } from "../../../shared/path";
 import type { PersistentVolume } from "../types";
 import { isDns1123Label, isDns1123Subdomain } from "../validation/names";
@@ -12,7 +12,7 @@ import { validateAccessModes, validateClassAndMode } from "../validation/volume-
 import { validateNoBacksteps } from "./pod/paths";
 import { validateSource } from "./pod/sources";
 import { validateDriverName } from "./storage";
-import { whatChanged } from "./what-changed";
+import { formatUpdateDiff } from "./what-changed";
 import { goValue, NODE_SELECTOR_TERM } from "../go-value";
 
 type Spec = PersistentVolume["spec"];
@@ -169,7 +169,7 @@ function validateUpdate(next: PersistentVolume, prev: PersistentVolume): FieldEr
     errors.push(
       forbiddenField(
         field,
-        `${field} is immutable after creation${whatChanged("PersistentVolume", was, is)}`,
+        `${field} is immutable after creation${formatUpdateDiff("PersistentVolume", was, is)}`,
       ),
     );
   }
@@ -208,4 +208,4 @@ function relabelled({ nodeAffinity: before }: Spec, { nodeAffinity: now }: Spec)
 const isNewer = (label: string | undefined, older: string): string | undefined =>
   NEWER.get(older) === label ? label : undefined;
 
-export const persistentVolume: LateRules["persistentVolume"] = { validate, validateUpdate };
+export const persistentVolume: LazyRules["persistentVolume"] = { validate, validateUpdate };

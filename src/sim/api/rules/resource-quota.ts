@@ -1,6 +1,6 @@
 import { invalid, required } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import type { ResourceQuota } from "../types";
 import { isStandardQuota, isWholeResource, validateQuotaResource } from "../validation/quota-names";
 import { validateQuantity } from "../validation/resources";
@@ -96,7 +96,7 @@ function validate(quota: ResourceQuota): FieldError[] {
   return errors;
 }
 
-export const resourceQuota: LateRules["resourceQuota"] = {
+export const resourceQuota: LazyRules["resourceQuota"] = {
   validate,
   validateUpdate(next, prev) {
     const errors = validate(next);

@@ -1,10 +1,10 @@
 import { customResources } from "../custom/custom-resources";
 import { validateDefinition, validateDefinitionUpdate } from "../custom/validate-definition";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import { goTypeOfField } from "../schema/go-types";
 import { podWarnings } from "../warnings/pod-spec";
 import { secretWarnings, storageWarnings } from "../warnings/data";
-import { unheededWarnings } from "../warnings/unheeded";
+import { ignoredFieldWarnings } from "../warnings/unheeded";
 import { mutatingPolicy, mutatingPolicyBinding, policy, policyBinding, webhooks } from "./admission";
 import { apiService } from "./api-service";
 import { autoscaler } from "./autoscaler";
@@ -32,7 +32,7 @@ import { statefulSet } from "./stateful-set";
 import { csiDriver, csiNode, csiStorageCapacity, storageClass, volumeAttributesClass } from "./storage";
 import { volumeAttachment } from "./volume-attachment";
 
-export const rules: LateRules = {
+export const rules: LazyRules = {
   apiService,
   autoscaler,
   autoscalerV1,
@@ -72,7 +72,7 @@ export const rules: LateRules = {
   serviceCidr,
   statefulSet,
   storageClass,
-  unheeded: unheededWarnings,
+  unheeded: ignoredFieldWarnings,
   volumeAttachment,
   volumeAttributesClass,
   warnings: { pod: podWarnings, secret: secretWarnings, storage: storageWarnings },

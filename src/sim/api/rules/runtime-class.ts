@@ -1,8 +1,8 @@
 /** `pkg/apis/node/validation/validation.go`. */
 import { deepEqual } from "../deep-equal";
-import { complain, duplicate, type FieldError } from "../field-error";
+import { addInvalidErrors, duplicate, type FieldError } from "../field-error";
 import { goValue } from "../go-value";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import { isDns1123Label } from "../validation/names";
 import { validateLabels } from "../validation/object-meta";
 import { validateTolerations } from "../validation/scheduling";
@@ -11,10 +11,10 @@ import { validateResources } from "./resources";
 /** The fields that identify a toleration. */
 const TOLERATION = { Key: "", Operator: "", Value: "", Effect: "" };
 
-export const runtimeClass: LateRules["runtimeClass"] = {
+export const runtimeClass: LazyRules["runtimeClass"] = {
   validate({ handler, overhead, scheduling: { nodeSelector = {}, tolerations = [] } = {} }) {
     const errors: FieldError[] = [];
-    complain(isDns1123Label(handler ?? "", false), "handler", handler, errors);
+    addInvalidErrors(isDns1123Label(handler ?? "", false), "handler", handler, errors);
     validateResources({ limits: overhead?.podFixed ?? {} }, new Set(), "overhead", errors);
     validateLabels(nodeSelector, "scheduling.nodeSelector", errors);
     // Upstream names the field twice.

@@ -1,7 +1,7 @@
 /** Validation of Secrets that hold registry credentials. */
 import { isRecord } from "../../../shared/record";
 import { invalid } from "../field-error";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import { decodeBase64 } from "../notation/base64";
 import { inspectJson } from "../text/json";
 
@@ -15,7 +15,7 @@ function recordProblem(text: string): string | undefined {
   return `json: cannot unmarshal ${kind} into Go value of type map[string]interface {}`;
 }
 
-export const secret: LateRules["secret"] = {
+export const secret: LazyRules["secret"] = {
   validate: ({ data = {} }) =>
     [".dockercfg", ".dockerconfigjson"].flatMap((key) => {
       const value = data[key];

@@ -1,11 +1,11 @@
 /** Validation of ServiceCIDRs and IPAddresses (`pkg/apis/networking/validation`). */
-import { complain, invalid, required } from "../field-error";
+import { addInvalidErrors, invalid, required } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import type { ServiceCidr } from "../types";
 import { isDns1123Subdomain, isPathSegment } from "../validation/names";
 import { immutable } from "../validation/object-meta";
-import { cidrComplaints, strictComplaints } from "./addresses";
+import { cidrErrors, strictAddressErrors } from "./addresses";
 
 const FIELD = "spec.cidrs";
 
@@ -14,8 +14,8 @@ function validateRange({ spec: { cidrs = [] } }: ServiceCidr): FieldError[] {
   if (cidrs.length === 0) return [required(FIELD, "at least one CIDR required")];
   if (cidrs.length > 2) return [invalid(FIELD, { cidrs }, "may only hold up to 2 values")];
   for (const [i, cidr] of cidrs.entries()) {
-    const complaints = cidr.includes("/") ? strictComplaints(cidr) : cidrComplaints(cidr);
-    complain(complaints, `${FIELD}[${i}]`, cidr, errors);
+    const complaints = cidr.includes("/") ? strictAddressErrors(cidr) : cidrErrors(cidr);
+    addInvalidErrors(complaints, `${FIELD}[${i}]`, cidr, errors);
   }
   if (errors.length === 0 && new Set(cidrs.map((cidr) => cidr.includes(":"))).size < cidrs.length) {
     const text = "may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64";
@@ -35,25 +35,25 @@ function validateRangeUpdate(next: ServiceCidr, prev: ServiceCidr): FieldError[]
   return grows ? [...errors, ...validateRange(next)] : errors;
 }
 
-export const serviceCidr: LateRules["serviceCidr"] = {
+export const serviceCidr: LazyRules["serviceCidr"] = {
   validate: validateRange,
   validateUpdate: validateRangeUpdate,
 };
 
-export const ipAddress: LateRules["ipAddress"] = {
-  nameComplaints: strictComplaints,
+export const ipAddress: LazyRules["ipAddress"] = {
+  nameComplaints: strictAddressErrors,
   validate({ spec: { parentRef } }) {
     const errors: FieldError[] = [];
     const field = "spec.parentRef";
     if (parentRef === undefined) return [required(field)];
     const { group, namespace } = parentRef;
-    if (group) complain(isDns1123Subdomain(group, false), `${field}.group`, group, errors);
+    if (group) addInvalidErrors(isDns1123Subdomain(group, false), `${field}.group`, group, errors);
     for (const key of ["resource", "name"] as const) {
       const given = parentRef[key] ?? "";
       if (given === "") errors.push(required(`${field}.${key}`));
-      else complain(isPathSegment(given, false), `${field}.${key}`, given, errors);
+      else addInvalidErrors(isPathSegment(given, false), `${field}.${key}`, given, errors);
     }
-    if (namespace) complain(isPathSegment(namespace, false), `${field}.namespace`, namespace, errors);
+    if (namespace) addInvalidErrors(isPathSegment(namespace, false), `${field}.namespace`, namespace, errors);
     return errors;
   },
 };

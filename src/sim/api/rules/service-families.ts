@@ -5,7 +5,7 @@
 import { duplicate, invalid, notSupported } from "../field-error";
 import type { FieldError } from "../field-error";
 import type { Service } from "../types";
-import { ipComplaints, isIpv6 } from "./addresses";
+import { ipErrors, isIpv6 } from "./addresses";
 
 type Spec = Service["spec"];
 
@@ -85,7 +85,7 @@ function validateIps(ips: readonly string[], errors: FieldError[]): boolean {
       valid = false;
       continue;
     }
-    for (const text of ipComplaints(ip)) {
+    for (const text of ipErrors(ip)) {
       errors.push(invalid(`spec.clusterIPs[${i}]`, ip, text));
       valid = false;
     }

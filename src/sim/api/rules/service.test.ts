@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { create, createErrors, definitionOf, draft, service, updateErrors } from "../../testing/kinds";
 import { errorText } from "../field-error";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import type { ApiObject } from "../types";
 
 const ports = [{ port: 80 }];
@@ -308,7 +308,7 @@ it.each<[object, ...string[]]>([
   ],
 ])("gets no address for %j", (spec, ...messages) => {
   expect(
-    lateRules
+    lazyRules
       .get()
       .service.validateSupport(create(service(spec)))
       .map(errorText),

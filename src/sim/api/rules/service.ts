@@ -2,13 +2,13 @@
 import { duplicate, forbiddenField, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
 import { isExposed, isHealthChecked } from "../kinds/service";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import { addressBits } from "../notation/cidr";
 import type { Service, ServicePort } from "../types";
 import { isDns1123Label, isDns1123Subdomain, isQualifiedName } from "../validation/names";
 import { validateLabels } from "../validation/object-meta";
 import { oneOf, portNumber, PROTOCOLS, validatePort } from "../validation/ports";
-import { cidrComplaints, destinationComplaints, ipComplaints, withoutKeptAddresses } from "./addresses";
+import { cidrErrors, destinationIpErrors, ipErrors, withoutKeptAddresses } from "./addresses";
 import { clusterIpsOf, validateFamilies, validateFamiliesUpdate, validateSupport } from "./service-families";
 
 type Spec = Service["spec"];
@@ -76,8 +76,8 @@ function validateWhole(service: Service): FieldError[] {
   if (spec.selector !== undefined) validateLabels(spec.selector, "spec.selector", errors);
   validateAffinity(spec, errors);
   for (const [i, ip] of (spec.externalIPs ?? []).entries()) {
-    const complaints = ipComplaints(ip);
-    for (const text of complaints.length > 0 ? complaints : destinationComplaints(ip)) {
+    const complaints = ipErrors(ip);
+    for (const text of complaints.length > 0 ? complaints : destinationIpErrors(ip)) {
       errors.push(invalid(`spec.externalIPs[${i}]`, ip, text));
     }
   }
@@ -167,7 +167,7 @@ function validateLoadBalancing({ metadata, spec }: Service, errors: FieldError[]
   const list = ranges.length > 0 || !annotated?.trim() ? ranges : annotated.split(",");
   for (const [i, range] of list.entries()) {
     const at = list === ranges ? `${field}[${i}]` : field;
-    for (const text of cidrComplaints(range.trim())) errors.push(invalid(at, range.trim(), text));
+    for (const text of cidrErrors(range.trim())) errors.push(invalid(at, range.trim(), text));
   }
   if (!isBalanced && spec.allocateLoadBalancerNodePorts !== undefined) {
     errors.push(forbiddenField("spec.allocateLoadBalancerNodePorts", FOR_LOAD_BALANCERS));
@@ -214,7 +214,7 @@ function validateStatus({ spec, status }: Service): FieldError[] {
   }
   for (const [i, { ip, ipMode, hostname }] of list.entries()) {
     const at = `${field}[${i}]`;
-    for (const text of ip ? ipComplaints(ip) : []) errors.push(invalid(`${at}.ip`, ip, text));
+    for (const text of ip ? ipErrors(ip) : []) errors.push(invalid(`${at}.ip`, ip, text));
     if (ipMode !== undefined) {
       if (!ip) errors.push(forbiddenField(`${at}.ipMode`, "may not be specified when `ip` is not set"));
       else oneOf(ipMode, ["Proxy", "VIP"], `${at}.ipMode`, errors);
@@ -253,7 +253,7 @@ function warnings({ metadata, spec }: Service): string[] {
   return said.flatMap(([applies, text]) => (applies ? [text] : []));
 }
 
-export const service: LateRules["service"] = {
+export const service: LazyRules["service"] = {
   validate,
   validateUpdate,
   validateSupport,

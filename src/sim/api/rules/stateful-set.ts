@@ -3,7 +3,7 @@ import { defaultPodTemplate } from "../defaults/pod-spec";
 import { forbiddenField, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
 import { specDefaults } from "../kinds/workload-parts";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import type { PodTemplateSpec, StatefulSet } from "../types";
 import { isDns1123Label } from "../validation/names";
 import { validateNonNegative } from "../validation/resources";
@@ -158,7 +158,7 @@ function validateServiceName(name: string | undefined, errors: FieldError[]): vo
   for (const text of isDns1123Label(name, false)) errors.push(invalid("spec.serviceName", name, text));
 }
 
-export const statefulSet: LateRules["statefulSet"] = {
+export const statefulSet: LazyRules["statefulSet"] = {
   defaults,
   prepare: withoutGated,
   validate: (set) => validate(set, true),

@@ -5,7 +5,7 @@
 import { compareText } from "../../../shared/compare";
 import { deepEqual } from "../deep-equal";
 import {
-  complain,
+  addInvalidErrors,
   duplicate,
   forbiddenField,
   invalid,
@@ -14,7 +14,7 @@ import {
   tooLong,
 } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import type { CsiDriver, CsiNode, StorageClass } from "../types";
 import { isDns1123Subdomain, isQualifiedName } from "../validation/names";
 import { immutable } from "../validation/object-meta";
@@ -36,13 +36,13 @@ const TOKEN_SECONDS = [600, 4_294_967_296] as const;
 export function validateDriverName(name: string, field: string): FieldError[] {
   if (name === "") return [required(field)];
   const errors = name.length > DRIVER_NAME_MAX ? [tooLong(field, DRIVER_NAME_MAX)] : [];
-  complain(isDns1123Subdomain(name.toLowerCase(), false), field, name, errors);
+  addInvalidErrors(isDns1123Subdomain(name.toLowerCase(), false), field, name, errors);
   return errors;
 }
 
 function validateProvisioner(name = "", field: string, errors: FieldError[]): void {
   if (name === "") errors.push(required(field));
-  else complain(isQualifiedName(name.toLowerCase()), field, name, errors);
+  else addInvalidErrors(isQualifiedName(name.toLowerCase()), field, name, errors);
 }
 
 export const sizeOf = (texts: Readonly<Record<string, string>>): number =>
@@ -67,7 +67,7 @@ function validateTopologies(terms: Terms, errors: FieldError[]): void {
       for (const [k, value] of values.entries()) {
         if (values.indexOf(value) < k) errors.push(duplicate(`${at}[${j}].values[${k}]`, value));
       }
-      complain(isQualifiedName(key), `${at}[${j}].key`, key, errors);
+      addInvalidErrors(isQualifiedName(key), `${at}[${j}].key`, key, errors);
       if (list.findIndex((other) => (other.key ?? "") === key) < j)
         errors.push(duplicate(`${at}[${j}].key`, key));
     }
@@ -82,7 +82,7 @@ function validateTopologies(terms: Terms, errors: FieldError[]): void {
 const meaning = ({ matchLabelExpressions: list = [] }: Terms[number]): object =>
   Object.fromEntries(list.map(({ key, values }) => [key, [...(values ?? [])].sort(compareText)]));
 
-export const storageClass: LateRules["storageClass"] = {
+export const storageClass: LazyRules["storageClass"] = {
   validate(given) {
     const { parameters = {}, reclaimPolicy, volumeBindingMode, allowedTopologies = [] } = given;
     const errors: FieldError[] = [];
@@ -125,7 +125,7 @@ function validateTokens(tokens: NonNullable<CsiDriver["spec"]["tokenRequests"]>,
   }
 }
 
-export const csiDriver: LateRules["csiDriver"] = {
+export const csiDriver: LazyRules["csiDriver"] = {
   defaults: (driver) => ({
     ...driver,
     spec: {
@@ -185,11 +185,11 @@ function validateNodeDriver(
   for (const [i, key] of topologyKeys.entries()) {
     if (key === "") errors.push(required(at));
     if (topologyKeys.indexOf(key) < i) errors.push(duplicate(at, key));
-    complain(isQualifiedName(key), at, key, errors);
+    addInvalidErrors(isQualifiedName(key), at, key, errors);
   }
 }
 
-export const csiNode: LateRules["csiNode"] = {
+export const csiNode: LazyRules["csiNode"] = {
   validate({ spec }) {
     const drivers = spec.drivers ?? [];
     const errors: FieldError[] = [];
@@ -218,13 +218,18 @@ export const csiNode: LateRules["csiNode"] = {
   },
 };
 
-export const csiStorageCapacity: LateRules["csiStorageCapacity"] = {
+export const csiStorageCapacity: LazyRules["csiStorageCapacity"] = {
   validate(room) {
     const { nodeTopology, capacity, maximumVolumeSize } = room;
     const storageClassName = room.storageClassName ?? "";
     const errors: FieldError[] = [];
     if (nodeTopology !== undefined) validateLabelSelector(nodeTopology, "nodeTopology", errors);
-    complain(isDns1123Subdomain(storageClassName, false), "storageClassName", storageClassName, errors);
+    addInvalidErrors(
+      isDns1123Subdomain(storageClassName, false),
+      "storageClassName",
+      storageClassName,
+      errors,
+    );
     if (capacity !== undefined) validateQuantity(capacity, "capacity", errors);
     if (maximumVolumeSize !== undefined) validateQuantity(maximumVolumeSize, "maximumVolumeSize", errors);
     return errors;
@@ -237,7 +242,7 @@ export const csiStorageCapacity: LateRules["csiStorageCapacity"] = {
   },
 };
 
-export const volumeAttributesClass: LateRules["volumeAttributesClass"] = {
+export const volumeAttributesClass: LazyRules["volumeAttributesClass"] = {
   validate({ driverName, parameters = {} }) {
     const errors: FieldError[] = [];
     validateProvisioner(driverName, "driverName", errors);

@@ -1,7 +1,7 @@
 /** Validation of VolumeAttachments (`pkg/apis/storage/validation/validation.go`). */
-import { complain, forbiddenField, invalid, required, tooLong } from "../field-error";
+import { addInvalidErrors, forbiddenField, invalid, required, tooLong } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LateRules } from "../late-rules";
+import type { LazyRules } from "../late-rules";
 import type { PersistentVolume, VolumeAttachment } from "../types";
 import { isDns1123Subdomain } from "../validation/names";
 import { persistentVolume } from "./persistent-volume";
@@ -50,7 +50,7 @@ function validateAttachmentStatus(status: VolumeAttachment["status"], errors: Fi
   }
 }
 
-export const volumeAttachment: LateRules["volumeAttachment"] = {
+export const volumeAttachment: LazyRules["volumeAttachment"] = {
   validate({ metadata, spec, status }) {
     const errors = validateDriverName(spec.attacher ?? "", "spec.attacher");
     const { inlineVolumeSpec, persistentVolumeName: name } = spec.source ?? {};
@@ -59,7 +59,7 @@ export const volumeAttachment: LateRules["volumeAttachment"] = {
     if (inlineVolumeSpec !== undefined && name !== undefined)
       errors.push(forbiddenField("spec.source", text));
     const nodeName = spec.nodeName ?? "";
-    complain(isDns1123Subdomain(nodeName, false), "spec.nodeName", nodeName, errors);
+    addInvalidErrors(isDns1123Subdomain(nodeName, false), "spec.nodeName", nodeName, errors);
     validateAttachmentStatus(status, errors);
     if (inlineVolumeSpec !== undefined && name === undefined)
       errors.push(...inlineErrors(metadata, inlineVolumeSpec));
@@ -68,7 +68,7 @@ export const volumeAttachment: LateRules["volumeAttachment"] = {
         required("spec.source.persistentVolumeName", "must specify non empty persistentVolumeName"),
       );
     if (name !== undefined) {
-      complain(isDns1123Subdomain(name, false), "spec.source.persistentVolumeName", name, errors);
+      addInvalidErrors(isDns1123Subdomain(name, false), "spec.source.persistentVolumeName", name, errors);
     }
     return errors;
   },

@@ -46,7 +46,7 @@ function compare(
 }
 
 /** @param kind of the core group, whose specs these are */
-export function whatChanged(kind: string, before: object, after: object): string {
+export function formatUpdateDiff(kind: string, before: object, after: object): string {
   const lines: string[] = [];
   compare(before, after, shapeOf("v1", kind)?.fields["spec"], "", lines);
   return `\n${lines.join("\n")}\n`;

@@ -6,7 +6,7 @@
 import { afterFirst } from "../../../shared/path";
 import { isRecord } from "../../../shared/record";
 import { membersBefore } from "../copy";
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import type { ApiObject } from "../types";
 import {
   plainBase64,
@@ -128,7 +128,7 @@ function mismatch(value: unknown, shape: Shape, place: Place): DecodeError {
 /** The Go type of a place. Only people send wrong types, so the rules are there by then. */
 function typeAt(place: Place, shape: Shape): string {
   const { struct, key } = place.kind === "item" ? (place.parent ?? place) : place;
-  return lateRules.ifLoaded?.goTypeOfField(struct, String(key), shape) ?? goType(shape);
+  return lazyRules.ifLoaded?.goTypeOfField(struct, String(key), shape) ?? goType(shape);
 }
 
 /** The same in the words of apimachinery `pkg/runtime/converter.go`. */

@@ -1,7 +1,7 @@
 import type { YAMLError } from "yaml";
 
 /** An error and its source: the scanner counts lines from one, the parser from zero. */
-interface Complaint {
+interface GoYamlError {
   readonly of: "scanner" | "parser";
   readonly line: number;
   readonly what: string;
@@ -14,12 +14,12 @@ export function yamlProblem(text: string, errors: readonly YAMLError[]): string 
   if (first === undefined) return undefined;
   // Among several errors at one position, prefer the one that names the offending token.
   const same = found.filter(({ pos }) => pos[0] === first.pos[0]);
-  const { of, line, what } = complaintOf(text, same.find(({ code }) => TELLING.has(code)) ?? first);
+  const { of, line, what } = toGoYamlError(text, same.find(({ code }) => SPECIFIC_CODES.has(code)) ?? first);
   // What is wrong in the first line has no number.
   return line === 0 ? what : `line ${of === "scanner" ? line + 1 : line}: ${what}`;
 }
 
-const TELLING: ReadonlySet<string> = new Set([
+const SPECIFIC_CODES: ReadonlySet<string> = new Set([
   "BAD_SCALAR_START",
   "BAD_ALIAS",
   "TAB_AS_INDENT",
@@ -27,10 +27,10 @@ const TELLING: ReadonlySet<string> = new Set([
 ]);
 const NO_TOKEN = "found character that cannot start any token";
 
-function complaintOf(text: string, { code, message, pos: [at] }: YAMLError): Complaint {
+function toGoYamlError(text: string, { code, message, pos: [at] }: YAMLError): GoYamlError {
   const here = lineOf(text, at);
-  const scanner = (what: string, line = here): Complaint => ({ of: "scanner", line, what });
-  const parser = (what: string, line = here): Complaint => ({ of: "parser", line, what });
+  const scanner = (what: string, line = here): GoYamlError => ({ of: "scanner", line, what });
+  const parser = (what: string, line = here): GoYamlError => ({ of: "parser", line, what });
   switch (code) {
     case "TAB_AS_INDENT":
       return scanner(
@@ -92,7 +92,7 @@ interface Open {
 }
 
 /** The first line that begins in a column where nothing that is open goes on, and what goes on nearest to it. */
-function misplaced(text: string): Complaint | undefined {
+function misplaced(text: string): GoYamlError | undefined {
   const open: Open[] = [];
   /** Lines beyond this column are part of a text. */
   let inText = Infinity;

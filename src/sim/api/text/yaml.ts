@@ -59,8 +59,8 @@ function firstDocument(text: string): Document {
 /** More than anybody indents. */
 const DEEP = " ".repeat(200);
 /** Each under-indented value that is repaired costs a reparse, so beyond this many the error is reported. */
-const MOST_MOVED = 100;
-const TOO_FAR_LEFT = /^Missing closing (["'])quote|^Flow .* sufficiently indented and end with a ([}\]])/;
+const MAX_REINDENTS = 100;
+const UNDER_INDENTED = /^Missing closing (["'])quote|^Flow .* sufficiently indented and end with a ([}\]])/;
 const QUOTED_OR_BRACKET = /"(?:\\.|[^"\\])*"|'[^']*'|[{}[\]]/gs;
 
 /** What is quoted or in brackets may go on in any column: the parser reads lines that stand too far left moved in. */
@@ -70,12 +70,12 @@ export function parseYaml(text: string): Pick<Reading, "doc" | "text"> {
   let moved = text;
   for (let round = 0; doc.errors.length > 0; round++) {
     const [error] = doc.errors;
-    const [, quote, bracket] = TOO_FAR_LEFT.exec(error?.message ?? "") ?? [];
+    const [, quote, bracket] = UNDER_INDENTED.exec(error?.message ?? "") ?? [];
     const from = moved.lastIndexOf("\n", error?.pos[0]);
     const end =
       quote === undefined ? (bracket && endOfBrackets(moved, from)) || -1 : moved.indexOf(quote, from);
     const inner = moved.slice(from, end);
-    if (from < 0 || end < 0 || round === MOST_MOVED || inner.startsWith(`\n${DEEP}`)) return first;
+    if (from < 0 || end < 0 || round === MAX_REINDENTS || inner.startsWith(`\n${DEEP}`)) return first;
     moved = moved.slice(0, from) + inner.replaceAll("\n", `\n${DEEP}`) + moved.slice(end);
     doc = firstDocument(moved);
   }

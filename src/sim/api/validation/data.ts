@@ -50,12 +50,12 @@ function utf8Length(text: string): number {
 
 /** Returns the validation errors for a ConfigMap or Secret key. */
 export function isConfigKey(key: string): readonly string[] {
-  const complaints: string[] = [];
-  if (key.length > KEY_MAX) complaints.push(maxLengthText(KEY_MAX));
-  if (!keyShape(key)) complaints.push(BAD_KEY);
-  if (key === "." || key === "..") complaints.push(`must not be '${key}'`);
-  else if (key.startsWith("..")) complaints.push("must not start with '..'");
-  return complaints;
+  const messages: string[] = [];
+  if (key.length > KEY_MAX) messages.push(maxLengthText(KEY_MAX));
+  if (!keyShape(key)) messages.push(BAD_KEY);
+  if (key === "." || key === "..") messages.push(`must not be '${key}'`);
+  else if (key.startsWith("..")) messages.push("must not start with '..'");
+  return messages;
 }
 
 function keyShape(key: string): boolean {

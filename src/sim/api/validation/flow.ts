@@ -112,12 +112,12 @@ function validatePathRule(rule: Partial<FlowPathRule>, at: string, errors: Field
   validateList(nonResourceURLs, `${at}.nonResourceURLs`, none, "non-resource URLs", errors);
   if (nonResourceURLs.includes(ALL)) return;
   for (const [i, path] of nonResourceURLs.entries()) {
-    const text = complaintOfPath(path);
+    const text = pathError(path);
     if (text !== undefined) errors.push(invalid(`${at}.nonResourceURLs[${i}]`, path, text));
   }
 }
 
-function complaintOfPath(path: string): string | undefined {
+function pathError(path: string): string | undefined {
   if (path === "") return "must not be empty";
   if (path === "/") return undefined;
   if (!path.startsWith("/")) return "must start with slash";

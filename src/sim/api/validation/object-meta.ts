@@ -2,7 +2,7 @@
  * Validation of metadata (apimachinery `pkg/api/validation/objectmeta.go`).
  */
 import { deepEqual } from "../deep-equal";
-import { complain, forbiddenField, invalid, required, tooLong } from "../field-error";
+import { addInvalidErrors, forbiddenField, invalid, required, tooLong } from "../field-error";
 import type { FieldError } from "../field-error";
 import type { ObjectMeta, OwnerReference } from "../types";
 import { isDns1123Label, isLabelValue, isQualifiedName } from "./names";
@@ -33,7 +33,7 @@ export function validateObjectMeta(
   if (namespaced) {
     const { namespace = "" } = meta;
     if (namespace === "") errors.push(required(`${field}.namespace`));
-    else complain(isDns1123Label(namespace, false), `${field}.namespace`, namespace, errors);
+    else addInvalidErrors(isDns1123Label(namespace, false), `${field}.namespace`, namespace, errors);
   } else if (meta.namespace !== undefined && meta.namespace !== "") {
     errors.push(forbiddenField(`${field}.namespace`, "not allowed on this type"));
   }
@@ -152,7 +152,7 @@ export const isUnqualified = (finalizer: string): boolean =>
   !finalizer.includes("/") && !STANDARD_FINALIZERS.has(finalizer);
 
 function validateFinalizers(list: readonly string[], field: string, errors: FieldError[]): void {
-  for (const finalizer of list) complain(isQualifiedName(finalizer), field, finalizer, errors);
+  for (const finalizer of list) addInvalidErrors(isQualifiedName(finalizer), field, finalizer, errors);
   for (const [i, finalizer] of list.entries()) validateFinalizer(finalizer, `${field}[${i}]`, errors);
 }
 

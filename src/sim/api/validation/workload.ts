@@ -150,7 +150,11 @@ export function validateIntOrPercent(
   }
 }
 
-export function validateAtMostAll(value: IntOrString | undefined, field: string, errors: FieldError[]): void {
+export function validateMax100Percent(
+  value: IntOrString | undefined,
+  field: string,
+  errors: FieldError[],
+): void {
   if ((percentOf(value) ?? 0) > 100) errors.push(invalid(field, value, "must not be greater than 100%"));
 }
 

@@ -39,30 +39,30 @@ const OLD_VOLUMES: Readonly<Record<string, string>> = {
 const WHOLE_BYTES = ["memory", "ephemeral-storage"];
 const NO_SELECTOR = "a null labelSelector results in matching no pod";
 
-type Say = (text: string) => void;
+type Warn = (text: string) => void;
 
 /** Warnings for a pod's spec and metadata; `base` is the path of their parent, "" for a pod. */
 export function podWarnings(spec: PodSpec, meta: ObjectMeta | undefined, base = ""): string[] {
   const texts: string[] = [];
-  const say: Say = (text) => texts.push(base === "" ? text : `${base}.${text}`);
+  const warn: Warn = (text) => texts.push(base === "" ? text : `${base}.${text}`);
   const annotations = meta?.annotations ?? {};
-  nodeLabels(spec, say);
+  nodeLabels(spec, warn);
   for (const [name, since, field] of OLD_ANNOTATIONS) {
     if (!Object.hasOwn(annotations, name)) continue;
-    say(`metadata.annotations[${name}]: non-functional in ${since}; use the "${field}" field instead`);
+    warn(`metadata.annotations[${name}]: non-functional in ${since}; use the "${field}" field instead`);
   }
-  volumes(spec, say);
-  repeated(spec, say);
-  wholeBytes(spec.overhead, "spec.overhead", say);
-  profiles(spec, annotations, say);
-  for (const [container, path] of containersOf(spec)) containerWarnings(container, path, say);
-  ports(spec, base, say);
+  volumes(spec, warn);
+  repeated(spec, warn);
+  wholeBytes(spec.overhead, "spec.overhead", warn);
+  profiles(spec, annotations, warn);
+  for (const [container, path] of containersOf(spec)) containerWarnings(container, path, warn);
+  ports(spec, base, warn);
   if ((spec.terminationGracePeriodSeconds ?? 0) < 0) {
-    say(
+    warn(
       "spec.terminationGracePeriodSeconds: must be >= 0; negative values are invalid and will be treated as 1",
     );
   }
-  podAffinity(spec, say);
+  podAffinity(spec, warn);
   return texts;
 }
 
@@ -83,16 +83,16 @@ function oldLabel(label: string): string | undefined {
   return `deprecated since ${since}; use "${instead}" instead`;
 }
 
-function nodeLabels(spec: PodSpec, say: Say): void {
+function nodeLabels(spec: PodSpec, warn: Warn): void {
   for (const label of Object.keys(spec.nodeSelector ?? {})) {
     const old = oldLabel(label);
-    if (old !== undefined) say(`spec.nodeSelector[${label}]: ${old}`);
+    if (old !== undefined) warn(`spec.nodeSelector[${label}]: ${old}`);
   }
   const affinity = spec.affinity?.nodeAffinity;
   const expressions = (list: readonly { key: string }[] | undefined, path: string): void => {
     for (const [i, { key }] of (list ?? []).entries()) {
       const old = oldLabel(key);
-      if (old !== undefined) say(`${path}.matchExpressions[${i}].key: ${key} is ${old}`);
+      if (old !== undefined) warn(`${path}.matchExpressions[${i}].key: ${key} is ${old}`);
     }
   };
   const path = "spec.affinity.nodeAffinity";
@@ -111,61 +111,61 @@ function nodeLabels(spec: PodSpec, say: Say): void {
   for (const [i, spread] of (spec.topologySpreadConstraints ?? []).entries()) {
     const old = oldLabel(spread.topologyKey);
     const at = `spec.topologySpreadConstraints[${i}]`;
-    if (old !== undefined) say(`${at}.topologyKey: ${spread.topologyKey} is ${old}`);
-    if (spread.labelSelector === undefined) say(`${at}.labelSelector: ${NO_SELECTOR}`);
+    if (old !== undefined) warn(`${at}.topologyKey: ${spread.topologyKey} is ${old}`);
+    if (spread.labelSelector === undefined) warn(`${at}.labelSelector: ${NO_SELECTOR}`);
   }
 }
 
-function volumes(spec: PodSpec, say: Say): void {
+function volumes(spec: PodSpec, warn: Warn): void {
   for (const [i, volume] of (spec.volumes ?? []).entries()) {
     for (const [plugin, what] of Object.entries(OLD_VOLUMES)) {
       if (!Object.hasOwn(volume, plugin)) continue;
       // Upstream's path has the name of the field in Go.
-      say(`spec.volumes[${i}].${plugin === "storageos" ? "storageOS" : plugin}: ${what}`);
+      warn(`spec.volumes[${i}].${plugin === "storageos" ? "storageOS" : plugin}: ${what}`);
     }
   }
 }
 
-function repeated(spec: PodSpec, say: Say): void {
+function repeated(spec: PodSpec, warn: Warn): void {
   const seenIps = new Set<string>();
   for (const [i, { ip = "" }] of (spec.hostAliases ?? []).entries()) {
-    if (seenIps.has(ip)) say(`spec.hostAliases[${i}].ip: duplicate ip ${JSON.stringify(ip)}`);
+    if (seenIps.has(ip)) warn(`spec.hostAliases[${i}].ip: duplicate ip ${JSON.stringify(ip)}`);
     seenIps.add(ip);
   }
   const seenNames = new Set<string>();
   for (const [i, { name = "" }] of (spec.imagePullSecrets ?? []).entries()) {
     const at = `spec.imagePullSecrets[${i}].name`;
-    if (seenNames.has(name)) say(`${at}: duplicate name ${JSON.stringify(name)}`);
-    if (name === "") say(`${at}: invalid empty name ""`);
+    if (seenNames.has(name)) warn(`${at}: duplicate name ${JSON.stringify(name)}`);
+    if (name === "") warn(`${at}: invalid empty name ""`);
     seenNames.add(name);
   }
 }
 
-function wholeBytes(amounts: Readonly<Record<string, string>> | undefined, path: string, say: Say): void {
+function wholeBytes(amounts: Readonly<Record<string, string>> | undefined, path: string, warn: Warn): void {
   for (const name of WHOLE_BYTES) {
     const amount = amounts?.[name];
     if (amount === undefined || milliValue(amount) % 1000 === 0) continue;
-    say(`${path}[${name}]: fractional byte value ${JSON.stringify(amount)} is invalid, must be an integer`);
+    warn(`${path}[${name}]: fractional byte value ${JSON.stringify(amount)} is invalid, must be an integer`);
   }
 }
 
-function profiles(spec: PodSpec, annotations: Labels, say: Say): void {
+function profiles(spec: PodSpec, annotations: Labels, warn: Warn): void {
   const old = (name: string): void => {
     if (!Object.hasOwn(annotations, name)) return;
-    say(`metadata.annotations[${name}]: non-functional in v1.27+; use the "seccompProfile" field instead`);
+    warn(`metadata.annotations[${name}]: non-functional in v1.27+; use the "seccompProfile" field instead`);
   };
   if (spec.securityContext?.seccompProfile === undefined) old(SECCOMP_POD);
   for (const [container] of containersOf(spec)) {
     if (container.securityContext?.seccompProfile === undefined) old(SECCOMP_CONTAINER + container.name);
     const name = APPARMOR_CONTAINER + container.name;
     if (!Object.hasOwn(annotations, name)) continue;
-    say(`metadata.annotations[${name}]: deprecated since v1.30; use the "appArmorProfile" field instead`);
+    warn(`metadata.annotations[${name}]: deprecated since v1.30; use the "appArmorProfile" field instead`);
   }
 }
 
-function containerWarnings(container: Container, path: string, say: Say): void {
-  wholeBytes(container.resources?.limits, `${path}.resources.limits`, say);
-  wholeBytes(container.resources?.requests, `${path}.resources.requests`, say);
+function containerWarnings(container: Container, path: string, warn: Warn): void {
+  wholeBytes(container.resources?.limits, `${path}.resources.limits`, warn);
+  wholeBytes(container.resources?.requests, `${path}.resources.requests`, warn);
   const seen = new Set<string>();
   for (const [i, variable] of (container.env ?? []).entries()) {
     const { name, value = "", valueFrom } = variable;
@@ -174,13 +174,13 @@ function containerWarnings(container: Container, path: string, say: Say): void {
     const hides = valueFrom !== undefined || value === own || !value.includes(own);
     if (seen.has(name) && hides) {
       const text = `hides previous definition of ${JSON.stringify(name)}, which may be dropped when using apply`;
-      say(`${path}.env[${i}]: ${text}`);
+      warn(`${path}.env[${i}]: ${text}`);
     }
     seen.add(name);
   }
 }
 
-function ports(spec: PodSpec, base: string, say: Say): void {
+function ports(spec: PodSpec, base: string, warn: Warn): void {
   const known = new Map<string, { port: ContainerPort; path: string }[]>();
   const named = new Map<string, string>();
   const whole = (path: string): string => (base === "" ? path : `${base}.${path}`);
@@ -188,18 +188,18 @@ function ports(spec: PodSpec, base: string, say: Say): void {
     for (const [i, port] of (container.ports ?? []).entries()) {
       const path = `${at}.ports[${i}]`;
       if ((port.hostIP ?? "") !== "" && !port.hostPort)
-        say(`${path}: hostIP set without hostPort: ${goPort(port)}`);
+        warn(`${path}: hostIP set without hostPort: ${goPort(port)}`);
       const key = `${port.containerPort}/${port.protocol ?? "TCP"}`;
       const others = known.get(key) ?? [];
       for (const other of others) {
         const clash = portClash(port, other.port);
-        if (clash !== undefined) say(`${path}: ${clash} port definition with ${whole(other.path)}`);
+        if (clash !== undefined) warn(`${path}: ${clash} port definition with ${whole(other.path)}`);
       }
       known.set(key, [...others, { port, path }]);
       const first = named.get(port.name ?? "");
       if (first !== undefined) {
         const effect = `services and probes that select ports by name will use ${first}`;
-        say(`${path}: duplicate port name ${JSON.stringify(port.name)} with ${first}, ${effect}`);
+        warn(`${path}: duplicate port name ${JSON.stringify(port.name)} with ${first}, ${effect}`);
       } else if (port.name) named.set(port.name, whole(path));
     }
   }
@@ -224,20 +224,20 @@ function goPort({
   return `{Name:${name} HostPort:${hostPort} ContainerPort:${containerPort} Protocol:${protocol} HostIP:${hostIP}}`;
 }
 
-function podAffinity(spec: PodSpec, say: Say): void {
+function podAffinity(spec: PodSpec, warn: Warn): void {
   for (const field of ["podAffinity", "podAntiAffinity"] as const) {
     const affinity = spec.affinity?.[field];
     const path = `spec.affinity.${field}`;
     const required = affinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
     for (const [i, term] of required.entries()) {
       if (term.labelSelector !== undefined) continue;
-      say(`${path}.requiredDuringSchedulingIgnoredDuringExecution[${i}].labelSelector: ${NO_SELECTOR}`);
+      warn(`${path}.requiredDuringSchedulingIgnoredDuringExecution[${i}].labelSelector: ${NO_SELECTOR}`);
     }
     const preferred = affinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [];
     for (const [i, { podAffinityTerm }] of preferred.entries()) {
       if (podAffinityTerm.labelSelector !== undefined) continue;
       const at = `${path}.preferredDuringSchedulingIgnoredDuringExecution[${i}].podAffinityTerm`;
-      say(`${at}.labelSelector: ${NO_SELECTOR}`);
+      warn(`${at}.labelSelector: ${NO_SELECTOR}`);
     }
   }
 }

@@ -62,7 +62,7 @@ function fieldsOf(obj: ApiObject | undefined): ReadonlyMap<string, string> {
 }
 
 /** Warns about newly set fields that the simulation ignores. */
-export function unheededWarnings(obj: ApiObject, prev: ApiObject | undefined): string[] {
+export function ignoredFieldWarnings(obj: ApiObject, prev: ApiObject | undefined): string[] {
   const found = fieldsOf(obj);
   if (found.size === 0) return [];
   const before = fieldsOf(prev);

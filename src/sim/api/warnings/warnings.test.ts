@@ -6,7 +6,7 @@ import { pods } from "../kinds/pod";
 import { services } from "../kinds/service";
 import type { Deployment, Ingress, Pod, PodSpec, Service } from "../types";
 import { podWarnings } from "./pod-spec";
-import { unheededWarnings } from "./unheeded";
+import { ignoredFieldWarnings } from "./unheeded";
 
 const spec = (more: object = {}): PodSpec =>
   ({ containers: [{ name: "c", image: "i" }], ...more }) as PodSpec;
@@ -192,13 +192,15 @@ describe("warnings of kinds", () => {
     const probe = `${at}.containers[1].livenessProbe.grpc.service`;
     const text = `nothing in the simulation acts on ${probe}, ${at}.containers[1].securityContext.capabilities.drop`;
     const odd = made({ livenessProbe, ...drops });
-    expect(unheededWarnings(odd, undefined)).toEqual([text]);
-    expect(unheededWarnings(odd, odd)).toEqual([]);
-    expect(unheededWarnings(made({ securityContext: { capabilities: { drop: [] } } }), undefined)).toEqual(
+    expect(ignoredFieldWarnings(odd, undefined)).toEqual([text]);
+    expect(ignoredFieldWarnings(odd, odd)).toEqual([]);
+    expect(
+      ignoredFieldWarnings(made({ securityContext: { capabilities: { drop: [] } } }), undefined),
+    ).toEqual([]);
+    expect(ignoredFieldWarnings(made(drops), undefined)).toHaveLength(1);
+    expect(ignoredFieldWarnings(made(drops, { securityContext: { runAsNonRoot: true } }), undefined)).toEqual(
       [],
     );
-    expect(unheededWarnings(made(drops), undefined)).toHaveLength(1);
-    expect(unheededWarnings(made(drops, { securityContext: { runAsNonRoot: true } }), undefined)).toEqual([]);
   });
 
   it("are told for a Service and an Ingress", () => {

@@ -2,7 +2,7 @@
  * Warnings for created and updated workloads (`pkg/registry/apps`, `pkg/registry/batch`: WarningsOnCreate,
  * WarningsOnUpdate).
  */
-import { lateRules } from "../late-rules";
+import { lazyRules } from "../late-rules";
 import type { ApiObject, PodTemplateSpec } from "../types";
 import { isDns1123Label } from "../validation/names";
 
@@ -19,7 +19,7 @@ export function templateWarnings<T extends ApiObject>(
     if (prev !== undefined && specOf(obj) === specOf(prev)) return [];
     const template = templateOf(obj);
     const texts =
-      (template?.spec && lateRules.ifLoaded?.warnings.pod(template.spec, template.metadata, path)) ?? [];
+      (template?.spec && lazyRules.ifLoaded?.warnings.pod(template.spec, template.metadata, path)) ?? [];
     return named && prev === undefined ? [...nameWarnings(obj, "Pod names and hostnames"), ...texts] : texts;
   };
 }

@@ -1,7 +1,7 @@
 /** Applies MutatingAdmissionPolicies to a write (apiserver `pkg/admission/plugin/policy/mutating`). */
 import { isRecord } from "../../../shared/record";
 import { celValue } from "../../api/cel/cel";
-import { failed, isMeant, scopeOf, type Failure } from "../../api/cel/judge";
+import { failed, matchesConditions, scopeOf, type Failure } from "../../api/cel/judge";
 import { merge } from "../../api/fields/merge";
 import { mutatingAdmissionPolicies, mutatingAdmissionPolicyBindings } from "../../api/kinds/admission-policy";
 import { isApiObject } from "../../api/objects/meta";
@@ -48,7 +48,7 @@ function changed(
   environment: AdmissionEnvironment,
 ): Failure | undefined {
   const scope = () => scopeOf(spec, namesOf(param, attributes, environment));
-  const meant = isMeant(spec, scope());
+  const meant = matchesConditions(spec, scope());
   if (meant !== true) return meant === false ? undefined : meant;
   for (const mutation of spec.mutations ?? []) {
     const { expression = "" } = mutation.applyConfiguration ?? mutation.jsonPatch ?? {};

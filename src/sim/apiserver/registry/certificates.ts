@@ -2,7 +2,7 @@
  * Admission of CertificateSigningRequests: approval, signing and subject restrictions
  * (`plugin/pkg/admission/certificates/{approval,signing,subjectrestriction}`).
  */
-import { lateRules } from "../../api/late-rules";
+import { lazyRules } from "../../api/late-rules";
 import { forbidden } from "../../api/requests/status";
 import { formatTime } from "../../api/notation/time";
 import type { CertificateSigningRequest, Status } from "../../api/types";
@@ -48,7 +48,7 @@ export function checkSubject(
 ): Status | undefined {
   if (spec.signerName !== FOR_USERS) return undefined;
   if (
-    !lateRules
+    !lazyRules
       .get()
       .certificateSigningRequest.organizations(spec.request ?? "")
       .includes(MASTERS)

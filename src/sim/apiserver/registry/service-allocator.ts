@@ -10,7 +10,7 @@ import { err, ok, type Result } from "../../../shared/result";
 import { invalid as invalidField } from "../../api/field-error";
 import { services } from "../../api/kinds/service";
 import { DEFAULT_SERVICE_CIDR, ipAddresses, serviceCidrs } from "../../api/kinds/service-address";
-import { lateRules } from "../../api/late-rules";
+import { lazyRules } from "../../api/late-rules";
 import { isDeleting } from "../../api/objects/meta";
 import { storageKey } from "../../api/registry";
 import { invalid } from "../../api/requests/status";
@@ -93,7 +93,7 @@ export class ServiceAllocator {
     old: Service | undefined,
     taken: ReadonlySet<string>,
   ): Result<Allocation, Status> {
-    const errors = lateRules.ifLoaded?.service.validateSupport(service) ?? [];
+    const errors = lazyRules.ifLoaded?.service.validateSupport(service) ?? [];
     if (errors.length > 0) return err(invalid("", services.kind, service.metadata.name, errors));
     const before = old === undefined ? [] : heldBy(old);
     const withIp = this.#withClusterIp(service, before, taken);

@@ -2,7 +2,7 @@
  * `Warning` response headers (apiserver `pkg/endpoints/filters/warning.go`, apimachinery `pkg/util/net/http.go`
  * NewWarningHeader).
  */
-import { lateRules } from "../../api/late-rules";
+import { lazyRules } from "../../api/late-rules";
 import type { ApiResponse } from "../../api/requests/http";
 import type { ApiObject } from "../../api/types";
 import type { Scope } from "./scope";
@@ -56,5 +56,5 @@ const CONTROLS = /[\u0000-\u001f\u007f]/g;
 export function warnOf(scope: Scope, object: ApiObject, prev: ApiObject | undefined): void {
   if (scope.quiet) return;
   for (const text of scope.hub.warnings(object, prev)) warn(scope, text);
-  for (const text of lateRules.ifLoaded?.unheeded(object, prev) ?? []) warn(scope, text);
+  for (const text of lazyRules.ifLoaded?.unheeded(object, prev) ?? []) warn(scope, text);
 }

@@ -3,7 +3,7 @@
  * polls discovery every 30 s.
  */
 import { customResourceDefinitions } from "../../api/kinds/custom-resource-definition";
-import { lateRules } from "../../api/late-rules";
+import { lazyRules } from "../../api/late-rules";
 import { conditionStatus } from "../../api/objects/meta";
 import { findKind, resources } from "../../api/registry";
 import type { ResourceDefinition } from "../../api/resource";
@@ -64,7 +64,7 @@ export class ServedKinds {
       return;
     }
     const known = this.#custom.get(name)?.[0];
-    const versions = lateRules.get().definition.resources(crd);
+    const versions = lazyRules.get().definition.resources(crd);
     this.#custom.set(name, versions);
     const [stored] = versions;
     if (stored === undefined || known?.apiVersion === stored.apiVersion) return;

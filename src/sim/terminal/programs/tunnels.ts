@@ -1,6 +1,6 @@
 /** Client and server sides of `ssh -L` and `-D` port forwarding. */
 import { err, ok, type Result } from "../../../shared/result";
-import { isSocksRequest, type Destination, type SocksAnswer } from "../../api/requests/socks";
+import { isSocksRequest, type Destination, type SocksResponse } from "../../api/requests/socks";
 import type { Connection, Exchange } from "../../kernel/connection";
 import type { Process } from "../../kernel/process";
 import { isPassedOn, join } from "../../kernel/relay";
@@ -31,11 +31,11 @@ export function* forward(
   const error = yield* far?.open() ?? [];
   if (far !== undefined && error === undefined) {
     join(exchange.connection, far);
-    exchange.respond({ certificate: far.certificate } satisfies SocksAnswer);
+    exchange.respond({ certificate: far.certificate } satisfies SocksResponse);
     return;
   }
   const how = error === "refused" ? "Connection refused" : "Connection timed out";
-  exchange.respond({ problem: found.ok ? how : "Name or service not known" } satisfies SocksAnswer);
+  exchange.respond({ problem: found.ok ? how : "Name or service not known" } satisfies SocksResponse);
 }
 
 /** Parses `-L [ADDRESS:]PORT:HOST:PORT` and `-D [ADDRESS:]PORT`. */
@@ -70,11 +70,11 @@ export function openTunnel(
     complain(`bind [${local ? "127.0.0.1" : "0.0.0.0"}]:${port}: Address already in use\n`);
     return false;
   }
-  function* open(near: Connection, destination: Destination, then: (opened: SocksAnswer) => void): Task {
+  function* open(near: Connection, destination: Destination, then: (opened: SocksResponse) => void): Task {
     const far = process.connect(way.ip, way.port, { identity: near.identity });
     const answer = yield* far.call({ method: "forward", destination } satisfies SshRequest, { timeout: 0 });
     // sshd responds with this type.
-    const opened = answer.ok ? (answer.value as SocksAnswer) : { problem: "Connection reset by peer" };
+    const opened = answer.ok ? (answer.value as SocksResponse) : { problem: "Connection reset by peer" };
     if (opened.problem === undefined) join(near, far);
     else {
       far.close();
@@ -85,7 +85,7 @@ export function openTunnel(
   process.listenFor(port, {
     local,
     onConnect(near, answer) {
-      const go = ({ problem, certificate }: SocksAnswer): void => {
+      const go = ({ problem, certificate }: SocksResponse): void => {
         answer(certificate);
         if (problem !== undefined) near.abort();
       };

@@ -1,5 +1,5 @@
 /** Validation of a pod's ResourceClaim statuses, including the claim for extended resources. */
-import { complain, duplicate, invalid, required } from "../../field-error";
+import { addInvalidErrors, duplicate, invalid, required } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import type { PodSpec, PodStatus } from "../../types";
 import { isDns1123Label, isDns1123Subdomain } from "../../validation/names";
@@ -18,7 +18,7 @@ type Status = PodStatus & {
   };
 };
 
-export function validateClaims(
+export function validateClaimStatuses(
   { resourceClaimStatuses: list = [], extendedResourceClaimStatus: extended }: Status,
   spec: PodSpec,
   errors: FieldError[],
@@ -32,7 +32,7 @@ export function validateClaims(
     if (seen.has(name)) errors.push(duplicate(field, name));
     seen.add(name);
     if (resourceClaimName !== undefined)
-      complain(isDns1123Subdomain(resourceClaimName, false), field, resourceClaimName, errors);
+      addInvalidErrors(isDns1123Subdomain(resourceClaimName, false), field, resourceClaimName, errors);
   }
   if (extended === undefined) return;
   const field = "status.extendedResourceClaimStatus";
@@ -41,7 +41,7 @@ export function validateClaims(
     errors.push(required(`${field}.requestMappings`, "at least one request mapping is required"));
   validateMappings(requestMappings, spec, field, errors);
   if (claim === "") errors.push(required(`${field}.resourceClaimName`));
-  else complain(isDns1123Subdomain(claim, false), `${field}.resourceClaimName`, claim, errors);
+  else addInvalidErrors(isDns1123Subdomain(claim, false), `${field}.resourceClaimName`, claim, errors);
 }
 
 function validateMappings(
@@ -62,7 +62,7 @@ function validateMappings(
     if (container === undefined) errors.push(invalid(`${at}.containerName`, containerName, entry));
     else if (container.resources?.requests?.[resourceName] === undefined)
       errors.push(invalid(`${at}.resourceName`, resourceName, asked));
-    complain(isDns1123Label(requestName, false), `${field}.requestName`, requestName, errors);
+    addInvalidErrors(isDns1123Label(requestName, false), `${field}.requestName`, requestName, errors);
     const key = [containerName, resourceName, requestName].join(" ");
     if (seen.has(key)) {
       errors.push(

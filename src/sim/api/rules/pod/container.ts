@@ -55,7 +55,7 @@ export function validateContainer(
       return;
     }
   }
-  validateLife(container, context, field, errors);
+  validateHooksAndProbes(container, context, field, errors);
   if (role === "main") validateRestart(container, false, field, errors);
 }
 
@@ -88,7 +88,7 @@ function validateAlone(
 }
 
 /** What happens between its start and its end. */
-function validateLife(
+function validateHooksAndProbes(
   { lifecycle, livenessProbe, readinessProbe, startupProbe }: Container,
   { grace }: ContainerContext,
   field: string,

@@ -3,7 +3,7 @@ import { forbiddenField, invalid, required, tooLong } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import type { PodSpec } from "../../types";
 import { isDns1123Label, isDns1123Subdomain, maxLengthText } from "../../validation/names";
-import { ipComplaints } from "../addresses";
+import { ipErrors } from "../addresses";
 
 /** As the C library of Linux has it. */
 const NAMESERVERS_MAX = 3;
@@ -21,7 +21,7 @@ const BAD_SEARCH =
   `'${LABEL}(\\.${LABEL})*')`;
 
 function validateIp(ip: string, field: string, errors: FieldError[]): void {
-  for (const text of ipComplaints(ip)) errors.push(invalid(field, ip, text));
+  for (const text of ipErrors(ip)) errors.push(invalid(field, ip, text));
 }
 
 /** `dnsPolicy: None` requires explicit nameservers. */

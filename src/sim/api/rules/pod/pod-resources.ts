@@ -45,7 +45,7 @@ export function validateClaims(spec: PodSpec, of: string, errors: FieldError[]):
  * With pod-level limits, requests default to the sum of the containers' requests, or else to the limits
  * (`defaultPodRequests`).
  */
-export function withWholeRequests(spec: PodSpec): PodSpec {
+export function withPodLevelRequests(spec: PodSpec): PodSpec {
   const { limits = {}, requests } = spec.resources ?? {};
   if (Object.keys(limits).length === 0) return spec;
   const { overhead: _overhead, ...own } = spec;

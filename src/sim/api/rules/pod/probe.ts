@@ -46,11 +46,11 @@ export function validateProbe(
 }
 
 type Way = keyof Handler;
-const WAYS: readonly Way[] = ["exec", "httpGet", "tcpSocket", "grpc", "sleep"];
+const HANDLER_TYPES: readonly Way[] = ["exec", "httpGet", "tcpSocket", "grpc", "sleep"];
 
 /** Exactly one handler type must be set. */
 function validateHandler(handler: Handler, grace: number, field: string, errors: FieldError[]): void {
-  const [first, ...others] = WAYS.filter((way) => handler[way] !== undefined);
+  const [first, ...others] = HANDLER_TYPES.filter((way) => handler[way] !== undefined);
   if (first === undefined) {
     errors.push(required(field, "must specify a handler type"));
     return;

@@ -37,11 +37,11 @@ const RESOURCES: readonly string[] = [
 ];
 const BYTES = ["1", "1k", "1M", "1G", "1T", "1P", "1E", "1Ki", "1Mi", "1Gi", "1Ti", "1Pi", "1Ei"];
 
-export type Asker = "variable" | "file";
+export type DownwardApiConsumer = "variable" | "file";
 
 export function validateFieldRef(
   { apiVersion, fieldPath }: NonNullable<Source["fieldRef"]>,
-  asker: Asker,
+  asker: DownwardApiConsumer,
   field: string,
   errors: FieldError[],
 ): void {
@@ -76,7 +76,7 @@ export function validateFieldRef(
 
 export function validateResourceRef(
   { containerName, resource: named, divisor }: NonNullable<Source["resourceFieldRef"]>,
-  asker: Asker,
+  asker: DownwardApiConsumer,
   field: string,
   errors: FieldError[],
 ): void {

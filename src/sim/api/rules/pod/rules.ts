@@ -13,7 +13,7 @@ import {
 } from "./annotations";
 import { validateImageName } from "./container";
 import { validateEphemeralUpdate } from "./ephemeral";
-import { withWholeRequests } from "./pod-resources";
+import { withPodLevelRequests } from "./pod-resources";
 import { validatePodSpec } from "./spec";
 import { validateStatus } from "./status";
 import { validateSpecUpdate } from "./update";
@@ -105,7 +105,7 @@ function validateTemplate(template: PodTemplateSpec, field: string): FieldError[
 }
 
 function prepare(pod: Pod): Pod {
-  const spec = withWholeRequests(withLabelKeys(pod.spec, pod.metadata.labels ?? {}));
+  const spec = withPodLevelRequests(withLabelKeys(pod.spec, pod.metadata.labels ?? {}));
   return spec === pod.spec ? pod : { ...pod, spec };
 }
 

@@ -13,8 +13,8 @@ const PROFILE_MAX = 4095;
 const SYSCTL_MAX = 253;
 const SYSCTL = String.raw`^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$`;
 /** Sysctls scoped to the network namespace and to the IPC namespace. */
-const OF_NETWORK = /^net[./]/;
-const OF_IPC = /^(kernel[./](shm|msg|sem)|fs[./]mqueue[./])/;
+const NETWORK_SYSCTL = /^net[./]/;
+const IPC_SYSCTL = /^(kernel[./](shm|msg|sem)|fs[./]mqueue[./])/;
 
 export function validatePodSecurity(spec: PodSpec, of: string, errors: FieldError[]): void {
   const field = `${of}.securityContext`;
@@ -29,14 +29,14 @@ export function validatePodSecurity(spec: PodSpec, of: string, errors: FieldErro
     errors.push(invalid(`${field}.shareProcessNamespace`, true, text));
   }
   validateSysctls(spec, `${field}.sysctls`, errors);
-  oneIfGiven(context, "fsGroupChangePolicy", ["Always", "OnRootMismatch"], field, errors);
+  oneOfIfSet(context, "fsGroupChangePolicy", ["Always", "OnRootMismatch"], field, errors);
   validateSeccomp(context.seccompProfile, `${field}.seccompProfile`, errors);
   validateAppArmor(context.appArmorProfile, `${field}.appArmorProfile`, errors);
-  oneIfGiven(context, "supplementalGroupsPolicy", ["Merge", "Strict"], field, errors);
-  oneIfGiven(context, "seLinuxChangePolicy", ["MountOption", "Recursive"], field, errors);
+  oneOfIfSet(context, "supplementalGroupsPolicy", ["Merge", "Strict"], field, errors);
+  oneOfIfSet(context, "seLinuxChangePolicy", ["MountOption", "Recursive"], field, errors);
 }
 
-function oneIfGiven(
+function oneOfIfSet(
   context: object,
   key: string,
   supported: readonly string[],
@@ -61,9 +61,9 @@ function validateSysctls(
       const text = `must have at most ${SYSCTL_MAX} characters and match regex ${SYSCTL}`;
       errors.push(invalid(at, name, text));
     } else if (seen.has(name)) errors.push(duplicate(at, name));
-    if (hostNetwork === true && OF_NETWORK.test(name)) {
+    if (hostNetwork === true && NETWORK_SYSCTL.test(name)) {
       errors.push(invalid(at, name, "may not be specified when 'hostNetwork' is true"));
-    } else if (hostIPC === true && OF_IPC.test(name)) {
+    } else if (hostIPC === true && IPC_SYSCTL.test(name)) {
       errors.push(invalid(at, name, "may not be specified when 'hostIPC' is true"));
     }
     seen.add(name);
@@ -78,7 +78,7 @@ export function validateContainerSecurity(
 ): void {
   const { runAsUser, runAsGroup, procMount, privileged, allowPrivilegeEscalation, capabilities } = context;
   validateIds({ runAsUser, runAsGroup }, field, errors);
-  oneIfGiven(context, "procMount", ["Default", "Unmasked"], field, errors);
+  oneOfIfSet(context, "procMount", ["Default", "Unmasked"], field, errors);
   if (procMount === "Unmasked" && hostUsers) {
     errors.push(invalid(`${field}.procMount`, procMount, "`hostUsers` must be false to use `Unmasked`"));
   }

@@ -1,12 +1,12 @@
 /** Validation of pod status updates (`ValidatePodStatusUpdate`). */
-import { complain, forbiddenField, invalid } from "../../field-error";
+import { addInvalidErrors, forbiddenField, invalid } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import { couldRestartAll, restartsAfter } from "../../objects/restarts";
 import type { Container, ContainerStatus, Pod, PodCondition, PodSpec, PodStatus } from "../../types";
 import { isDns1123Subdomain, isQualifiedName } from "../../validation/names";
 import { immutable } from "../../validation/object-meta";
-import { ipComplaints, isIpv6, withoutKeptAddresses } from "../addresses";
-import { validateClaims } from "./claimed";
+import { ipErrors, isIpv6, withoutKeptAddresses } from "../addresses";
+import { validateClaimStatuses } from "./claimed";
 import { validateHealth } from "./health";
 
 const typeIn = ({ type }: { readonly type?: string }): string => type ?? "";
@@ -18,7 +18,7 @@ export function validateStatus(next: Pod, prev: Pod): FieldError[] {
   validateGeneration(now, "status", errors);
   for (const [i, condition] of (now.conditions ?? []).entries()) {
     const type = typeIn(condition);
-    complain(isQualifiedName(type), `status.conditions[${i}].Type`, type, errors);
+    addInvalidErrors(isQualifiedName(type), `status.conditions[${i}].Type`, type, errors);
     validateGeneration(condition, `status.conditions[${i}]`, errors);
   }
   const { nominatedNodeName: node = "" } = now;
@@ -38,7 +38,7 @@ export function validateStatus(next: Pod, prev: Pod): FieldError[] {
     validateHealth(now[list], next.spec, `status.${list}`, errors);
   }
   if (before.qosClass !== undefined) immutable(now.qosClass, before.qosClass, "status.qosClass", errors);
-  validateClaims(now, next.spec, errors);
+  validateClaimStatuses(now, next.spec, errors);
   if (now.podIPs === before.podIPs && now.hostIPs === before.hostIPs) return errors;
   errors.push(...withoutKeptAddresses(addressErrors(now), () => addressErrors(before)));
   return errors;
@@ -89,7 +89,7 @@ function validateEnded(
 /** At most one address per IP family. */
 function validateIps(list: readonly { readonly ip?: string }[], field: string, errors: FieldError[]): void {
   for (const [i, { ip = "" }] of list.entries()) {
-    for (const text of ipComplaints(ip)) errors.push(invalid(`${field}[${i}]`, ip, text));
+    for (const text of ipErrors(ip)) errors.push(invalid(`${field}[${i}]`, ip, text));
   }
   if (list.length < 2 || new Set(list.map(({ ip = "" }) => isIpv6(ip))).size === list.length) return;
   errors.push(invalid(field, list, "may specify no more than one IP for each IP family"));

@@ -3,7 +3,7 @@ import { deepEqual } from "../../deep-equal";
 import { forbiddenField, invalid } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import type { Container, NodeSelectorTerm, PodSpec, Toleration } from "../../types";
-import { whatChanged } from "../what-changed";
+import { formatUpdateDiff } from "../what-changed";
 import { goValue, NODE_SELECTOR_TERM } from "../../go-value";
 
 const UPDATE_FORBIDDEN =
@@ -31,7 +31,7 @@ export function validateSpecUpdate(next: PodSpec, prev: PodSpec, errors: FieldEr
   if (gates.size > 0) validatePlacement(next, prev, errors);
   const [before, now] = [fixedPart(prev, prev), fixedPart(next, prev)];
   if (deepEqual(now, before)) return;
-  errors.push(forbiddenField("spec", UPDATE_FORBIDDEN + whatChanged("Pod", before, now)));
+  errors.push(forbiddenField("spec", UPDATE_FORBIDDEN + formatUpdateDiff("Pod", before, now)));
 }
 
 function validatePlacement(next: PodSpec, prev: PodSpec, errors: FieldError[]): void {
