@@ -10,7 +10,7 @@ import { rulesOfPods } from "../../sim/api/rules/pod/rules";
 import { rules } from "../../sim/api/rules/rules";
 import { podRules } from "../../sim/api/validation/pods";
 import { podSecurityStandards } from "../../sim/apiserver/admission/pod-security";
-import { judge } from "../../sim/apiserver/admission/pod-security/standards";
+import { evaluatePodSecurity } from "../../sim/apiserver/admission/pod-security/standards";
 import { startDriver } from "../../sim/cloud/csi/driver";
 import { definitionWork } from "../../sim/apiserver/hooks/custom-kinds";
 import { cleanUp, settleNames } from "../../sim/apiserver/hooks/custom-kinds/definitions";
@@ -65,7 +65,7 @@ lateWork.provide({
 enforcement.provide(enforce);
 lazyRules.provide(rules);
 podRules.provide(rulesOfPods);
-podSecurityStandards.provide(judge);
+podSecurityStandards.provide(evaluatePodSecurity);
 namedSites.provide(siteByName);
 rareRecords.provide({ servicesAt, ownersOf });
 volumeScheduling.provide(scheduleVolumes);

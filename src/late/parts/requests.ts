@@ -6,18 +6,18 @@ import { onlyResize } from "../../sim/api/validation/pod-resize";
 import { callWebhooks } from "../../sim/apiserver/admission/webhook-calls";
 import { webhookCalls } from "../../sim/apiserver/admission/webhooks";
 import { watchApiServices } from "../../sim/apiserver/aggregation/availability";
-import { passOn } from "../../sim/apiserver/aggregation/pass-on";
+import { proxyToApiService } from "../../sim/apiserver/aggregation/pass-on";
 import { Impersonation } from "../../sim/apiserver/auth/impersonation";
 import { missingRights } from "../../sim/apiserver/auth/missing-rights";
 import { settleApiServices } from "../../sim/apiserver/hooks/api-services";
 import { publishAuthentication } from "../../sim/apiserver/hooks/deferred";
-import { expectNewcomers } from "../../sim/apiserver/hooks/newcomers";
+import { ensureNodeBootstrapBindings } from "../../sim/apiserver/hooks/newcomers";
 import { reconcilePolicy } from "../../sim/apiserver/hooks/reconcile-policy";
 import { documentAt } from "../../sim/apiserver/http/documents";
-import { lateDoors } from "../../sim/apiserver/http/late-doors";
+import { lazyHandlers } from "../../sim/apiserver/http/late-doors";
 import { proxyRequest } from "../../sim/apiserver/http/proxy";
 import * as certificates from "../../sim/apiserver/registry/certificates";
-import { Converting } from "../../sim/apiserver/registry/conversion";
+import { ConvertingStorage } from "../../sim/apiserver/registry/conversion";
 import { evictPod } from "../../sim/apiserver/registry/eviction";
 import { allComponentStatuses, componentStatus } from "../../sim/apiserver/registry/health-of-components";
 import { podLogs } from "../../sim/apiserver/registry/pod-logs";
@@ -42,7 +42,7 @@ lateBearers.provide(bearerOf);
 lateAnswers.provide(answerPeople);
 clientCertificate.provide(keepClientCertificate);
 resizing.provide({ resizeContainers, resizeMessage });
-lateDoors.provide({
+lazyHandlers.provide({
   applyJsonPatch,
   certificates,
   documentAt,
@@ -51,10 +51,10 @@ lateDoors.provide({
   allComponentStatuses,
   settleApiServices,
   watchApiServices,
-  passOn,
+  passOn: proxyToApiService,
   publishAuthentication,
-  expectNewcomers,
-  Converting,
+  expectNewcomers: ensureNodeBootstrapBindings,
+  Converting: ConvertingStorage,
   podLogs,
   podSession,
   podPorts,

@@ -12,7 +12,8 @@ const READ_BEFORE_WRITE_WINDOW = 200 * MS;
 const isHousekeeping = ({ info }: RequestRound): boolean =>
   /^(?:events|leases)$|reviews$/.test(info.resource) || info.subresource === "token";
 
-const isDenied = ({ answer }: RequestRound): boolean => answer?.status === 401 || answer?.status === 403;
+const isDenied = ({ response: answer }: RequestRound): boolean =>
+  answer?.status === 401 || answer?.status === 403;
 
 /** kubectl sends discovery requests before the actual one. */
 const isDiscovery = ({ info }: RequestRound): boolean =>
@@ -21,7 +22,7 @@ const isDiscovery = ({ info }: RequestRound): boolean =>
 function matters(round: Round): boolean {
   if (!(round instanceof RequestRound)) return false;
   if (isOperatorRequest(round)) return !isDiscovery(round) || isDenied(round);
-  const changedNothing = round.answer !== undefined && round.answer.status < 400 && !round.stored;
+  const changedNothing = round.response !== undefined && round.response.status < 400 && !round.stored;
   return !isHousekeeping(round) && !changedNothing && (!isRead(round) || isDenied(round));
 }
 

@@ -55,10 +55,8 @@ function refusalOf(round: RequestRound, status: number, message: string): Stop {
   return ["storage", isBlockedByEtcd(round, round.process.now) ? "etcd" : "other"];
 }
 
-const responseAt = (
-  { answer: response, endedAt = Infinity }: RequestRound,
-  time: number,
-): RequestRound["answer"] => (endedAt <= time ? response : undefined);
+const responseAt = ({ response, endedAt = Infinity }: RequestRound, time: number): RequestRound["response"] =>
+  endedAt <= time ? response : undefined;
 
 const hasDied = ({ endedAt, process }: RequestRound, time: number): boolean =>
   endedAt === undefined && !process.alive && time >= process.now;

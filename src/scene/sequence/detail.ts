@@ -78,7 +78,7 @@ function payloadsOf(
   if (fact?.kind !== "object") return [];
   if (kind === "watch") return [undefined, fact.data.next ?? fact.data.prev];
   const round = requestBehind(cluster, fact);
-  return round ? [round.request, responseTo(round.request) ?? round.answer] : [];
+  return round ? [round.request, responseTo(round.request) ?? round.response] : [];
 }
 
 export function detailOf(cluster: Cluster, step: Step, messages: readonly Message[], row: number): Detail {

@@ -31,7 +31,7 @@ import { kubernetesService } from "./hooks/kubernetes-service";
 import { ensureServiceCidr } from "./hooks/service-cidr";
 import { HandlerChain } from "./http/handler-chain";
 import { Health } from "./http/health";
-import { lateDoors } from "./http/late-doors";
+import { lazyHandlers } from "./http/late-doors";
 import { RequestCounts } from "./http/request-counts";
 import { ServiceAllocator } from "./registry/service-allocator";
 import { ServedResources } from "./served-resources";
@@ -119,7 +119,7 @@ function awaitRemotes(server: Server): void {
   server.caches.of(apiServices).listeners.push(({ object }) => {
     if (hasBegun || at(object, "spec.service") === undefined) return;
     hasBegun = true;
-    inBackground(server.process, "api services", lateDoors.get().watchApiServices(server));
+    inBackground(server.process, "api services", lazyHandlers.get().watchApiServices(server));
   });
 }
 

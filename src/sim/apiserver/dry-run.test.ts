@@ -121,7 +121,7 @@ const CONTENT = {
   apply: "application/apply-patch+yaml",
 } as const;
 
-interface Ask {
+interface WriteRequest {
   readonly what: string;
   readonly method: ApiRequest["method"];
   readonly path: string;
@@ -150,7 +150,7 @@ beforeAll(() => {
   });
 });
 
-function send(ask: Ask, dry: boolean) {
+function send(ask: WriteRequest, dry: boolean) {
   const { method, path, body, dryBody, type, query = {} } = ask;
   const byQuery = dry && dryBody === undefined;
   const extras: RequestExtras = {
@@ -165,15 +165,15 @@ function send(ask: Ask, dry: boolean) {
 }
 
 /** Sends the request as a dry run, then for real. */
-function both(ask: Ask): ApiObject {
+function both(ask: WriteRequest): ApiObject {
   const dry = send(ask, true);
   expect([dry.changed, dry.answer.status], `${ask.what}: ${JSON.stringify(dry.answer.body)}`).toEqual([
     [],
     ask.method === "POST" ? 201 : 200,
   ]);
-  const earnest = send(ask, false);
-  expect(earnest.answer.status, ask.what).toBe(dry.answer.status);
-  expect(earnest.changed.length, `${ask.what} changes something`).toBeGreaterThan(0);
+  const persisted = send(ask, false);
+  expect(persisted.answer.status, ask.what).toBe(dry.answer.status);
+  expect(persisted.changed.length, `${ask.what} changes something`).toBeGreaterThan(0);
   return dry.answer.body as ApiObject;
 }
 
@@ -201,7 +201,7 @@ function sampleOf(def: ResourceDefinition): ApiObject {
 
 const annotated = (value: string) => ({ metadata: { annotations: { said: value } } });
 
-function patches(def: ResourceDefinition, path: string): Ask[] {
+function patches(def: ResourceDefinition, path: string): WriteRequest[] {
   const json = [{ op: "add", path: "/metadata/annotations/json", value: "j" }];
   const { apiVersion, kind } = def;
   const config = { apiVersion, kind, metadata: { name: nameOf(def), labels: { applied: "yes" } } };
@@ -228,7 +228,7 @@ describe("a dry run changes nothing and takes nothing", () => {
   it.each(KINDS)("of %s", (_name, def) => {
     const collection = pathOf(def);
     const path = `${collection}/${nameOf(def)}`;
-    const create: Ask = { what: "create", method: "POST", path: collection, body: sampleOf(def) };
+    const create: WriteRequest = { what: "create", method: "POST", path: collection, body: sampleOf(def) };
     const made = both(create);
     expect(made.metadata.resourceVersion).toBeUndefined();
     const stored = world.get(path).body as ApiObject;
@@ -249,7 +249,7 @@ describe("a dry run changes nothing and takes nothing", () => {
         query: { labelSelector },
         dryBody,
       },
-    ] as Ask[]) {
+    ] as WriteRequest[]) {
       if (ask.what.startsWith("delete collection") && !def.verbs.includes("deletecollection")) continue;
       const { answer, changed } = send(ask, true);
       expect([answer.status, changed], ask.what).toEqual([200, []]);
@@ -325,7 +325,7 @@ describe("a dry run by other doors", () => {
       headers: { "content-type": CONTENT.merge },
     });
     const path = `${POD}/evicted/eviction`;
-    const ask: Ask = { what: "eviction", method: "POST", path, body: eviction("evicted") };
+    const ask: WriteRequest = { what: "eviction", method: "POST", path, body: eviction("evicted") };
     const byBody = send({ ...ask, dryBody: eviction("evicted", { dryRun: ["All"] }) }, true);
     expect([byBody.answer.status, byBody.changed]).toEqual([201, []]);
     const twice = send({ ...ask, body: eviction("evicted", { dryRun: ["All"] }) }, true);
@@ -340,7 +340,7 @@ describe("a dry run by other doors", () => {
     expect(world.get(`${budgets}/one`).body).toMatchObject({ status: { disruptionsAllowed: 0 } });
   });
 
-  it.each<[string, string, Ask["method"], unknown, string?]>([
+  it.each<[string, string, WriteRequest["method"], unknown, string?]>([
     [
       "binding",
       `${POD}/bound/binding`,

@@ -122,7 +122,7 @@ function collectionOf({ apiVersion, group, namespaced, resource }: Named): strin
   return `/${group === "" ? "api" : "apis"}/${apiVersion}${space}/${resource}`;
 }
 
-class Doors {
+class FuzzClient {
   /** Requests that got no valid response, with their bodies. */
   wrong: string[] = [];
   readonly #world = new ApiWorld();
@@ -135,8 +135,8 @@ class Doors {
   send(method: HttpMethod, path: string, body: unknown, headers = {}): number {
     const { status, body: answer } = this.#world.request(method, path, { body, headers });
     const { kind, code, message } = answer as Status;
-    const isAnswer = status < 400 || (kind === "Status" && code === status);
-    if (!isAnswer || message?.includes("panic")) {
+    const isValidResponse = status < 400 || (kind === "Status" && code === status);
+    if (!isValidResponse || message?.includes("panic")) {
       this.wrong.push(`${method} ${path} ${JSON.stringify(body)}: ${message}`);
     }
     return status;
@@ -151,7 +151,7 @@ class Doors {
 }
 
 describe("a body of holes", () => {
-  const doors = new Doors();
+  const doors = new FuzzClient();
 
   it.each(resources.map((def) => [`${def.resource} (${def.apiVersion})`, def] as const))(
     "%s",
@@ -205,7 +205,7 @@ const ODD: readonly unknown[] = [
 const ROUNDS = 40;
 
 describe("a body of odd values at random places", () => {
-  const doors = new Doors();
+  const doors = new FuzzClient();
   const real = (resources as readonly ResourceDefinition[]).filter((def) => !def.virtual);
 
   it.each(real.map((def) => [`${def.resource} (${def.apiVersion})`, def] as const))("%s", (what, def) => {

@@ -24,7 +24,7 @@ const remove = (on: ApiWorld, path: string): void => {
 };
 
 /** The values generated for a few objects after running `before`. */
-function madeUp(before: (on: ApiWorld) => void): unknown {
+function generatedValues(before: (on: ApiWorld) => void): unknown {
   const on = world();
   before(on);
   const named = create(on, CONFIG_MAPS, configMap("made"));
@@ -38,7 +38,7 @@ function madeUp(before: (on: ApiWorld) => void): unknown {
 }
 
 describe("what a server makes up", () => {
-  const plain = madeUp(() => {});
+  const plain = generatedValues(() => {});
 
   it.each<[string, (on: ApiWorld) => void]>([
     ["other names", (on) => void create(on, PODS, pod({ generateName: "db-" }))],
@@ -67,7 +67,7 @@ describe("what a server makes up", () => {
       (on) => void Array.from({ length: 9 }, () => on.kernel.rng("apiserver/master-1").next()),
     ],
   ])("is the same after %s", (_what, before) => {
-    expect(madeUp(before)).toEqual(plain);
+    expect(generatedValues(before)).toEqual(plain);
   });
 });
 

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from "vitest";
 import type { ObjectMeta, PodSpec, Status } from "../api/types";
 import { SECOND } from "../kernel/time";
 import { ApiWorld } from "../testing/api-world";
-import { complaintsOf } from "./admission/pod-security/standards";
+import { podSecurityViolations } from "./admission/pod-security/standards";
 import type { Level } from "./admission/pod-security/levels";
 
 const LABEL = "pod-security.kubernetes.io/";
@@ -20,7 +20,9 @@ const strict = {
 
 function textsOf(level: Level, spec: object, version = Infinity, meta: ObjectMeta = {}): string[] {
   const whole = { containers: [strict], ...spec } as PodSpec;
-  return complaintsOf({ level, version }, whole, meta).map(({ reason, detail }) => `${reason} (${detail})`);
+  return podSecurityViolations({ level, version }, whole, meta).map(
+    ({ reason, detail }) => `${reason} (${detail})`,
+  );
 }
 
 describe("the standards", () => {

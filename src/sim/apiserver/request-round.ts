@@ -27,7 +27,7 @@ interface Step {
   readonly at: Micros;
 }
 
-const MOST_STEPS = 24;
+const MAX_STEPS = 24;
 
 /** By the body of the refusal. */
 const refusals = new WeakMap<object, Round>();
@@ -56,7 +56,7 @@ export class RequestRound extends Round {
   stored: ApiObject | undefined;
   /** By program: on how many watches any API server has sent the change. */
   readonly watchers = new Map<string, number>();
-  answer: { readonly status: number; readonly message: string; readonly items: number } | undefined;
+  response: { readonly status: number; readonly message: string; readonly items: number } | undefined;
 
   constructor(process: Process, { connection: { client }, call, request }: Exchange, info: RequestInfo) {
     // A request from the workstation never counts as system activity, whatever its namespace.
@@ -68,20 +68,20 @@ export class RequestRound extends Round {
   }
 
   enter(gate: Gate, plugin = "", verdict?: Status): void {
-    this.steps[Math.min(this.steps.length, MOST_STEPS)] = { gate, plugin, at: this.process.now };
+    this.steps[Math.min(this.steps.length, MAX_STEPS)] = { gate, plugin, at: this.process.now };
     this.verdict = verdict;
   }
 
-  told({ name }: Process, { metadata }: ApiObject): void {
+  recordWatchEvent({ name }: Process, { metadata }: ApiObject): void {
     if (metadata.uid === this.stored?.metadata.uid)
       this.watchers.set(name, (this.watchers.get(name) ?? 0) + 1);
   }
 
   /** Without a response a stream has begun. */
-  answered({ status = 200, body }: Partial<ApiResponse> = {}): void {
+  recordResponse({ status = 200, body }: Partial<ApiResponse> = {}): void {
     const record = isRecord(body) ? body : {};
     const items = listIn(record["items"] ?? record["rows"]).length;
-    this.answer = { status, message: textIn(body, "message"), items };
+    this.response = { status, message: textIn(body, "message"), items };
     if (status >= 400) refusals.set(record, this);
     this.process.kernel.rounds?.end(this);
   }

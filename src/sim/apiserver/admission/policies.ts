@@ -12,12 +12,12 @@ import type { AdmissionAttributes, AdmissionEnvironment, AdmissionPlugin, Verdic
 
 type Evaluate = (attributes: AdmissionAttributes, environment: AdmissionEnvironment) => Verdict;
 
-export const judgeByPolicies = new Lazy<Evaluate>("the policies of admission");
-export const changeByPolicies = new Lazy<Evaluate>("the policies that change what is written");
+export const validateByPolicies = new Lazy<Evaluate>("the policies of admission");
+export const mutateByPolicies = new Lazy<Evaluate>("the policies that change what is written");
 
 const plugin = (name: string, bindings: ResourceDefinition, evaluate: Lazy<Evaluate>): AdmissionPlugin => ({
   name,
-  judges: evaluate === judgeByPolicies,
+  judges: evaluate === validateByPolicies,
   // Else nobody could take back a policy that refuses everything.
   handles: ({ group }) => group !== "admissionregistration.k8s.io",
   admit: (attributes, environment) =>
@@ -27,10 +27,10 @@ const plugin = (name: string, bindings: ResourceDefinition, evaluate: Lazy<Evalu
 export const mutatingAdmissionPolicy = plugin(
   "MutatingAdmissionPolicy",
   mutatingAdmissionPolicyBindings,
-  changeByPolicies,
+  mutateByPolicies,
 );
 export const validatingAdmissionPolicy = plugin(
   "ValidatingAdmissionPolicy",
   validatingAdmissionPolicyBindings,
-  judgeByPolicies,
+  validateByPolicies,
 );

@@ -38,7 +38,7 @@ export function* callWebhooks(
   for (const { metadata } of caches.of(configurations).all()) {
     for (const webhook of caches.find(configurations, "", metadata.name ?? "")?.webhooks ?? []) {
       if (!concerns(webhook, attributes, environment)) continue;
-      const answer = yield* ask(webhook, attributes, environment);
+      const answer = yield* callWebhook(webhook, attributes, environment);
       if (typeof answer === "string") {
         const { name, failurePolicy } = webhook;
         const why = `failed calling webhook ${JSON.stringify(name)}: failed to call webhook: ${answer}`;
@@ -100,7 +100,7 @@ function matches(rule: Rule, { def, subresource, operation }: AdmissionAttribute
  * Returns the webhook's response, a string if the call failed, or undefined if the backend has no opinion, as with
  * unmodelled programs.
  */
-function* ask(
+function* callWebhook(
   { clientConfig, timeoutSeconds = 10 }: Webhook,
   attributes: AdmissionAttributes,
   { caches, process }: AdmissionEnvironment,

@@ -18,7 +18,7 @@ import { guaranteedUpdate, KEEP } from "../registry/guaranteed-update";
 import { trackAs } from "../registry/manage";
 import { ownScope, type Scope } from "../registry/scope";
 import type { Server } from "../server";
-import { call, type Called } from "./call";
+import { call, type CallResult } from "./call";
 
 export type Condition = Readonly<Record<"status" | "reason" | "message", string>>;
 
@@ -44,14 +44,17 @@ const findings = new WeakMap<Server, Map<string, Finding>>();
 const failed = (reason: string, message: string): Condition => ({ status: "False", reason, message });
 export const nameOf = ({ group, version }: Remote): string => `${version}.${group}`;
 
-function doorOf({ caches }: Server, { service: { namespace = "", name = "", port = 443 } = {} }: Remote) {
+function resolveBackend(
+  { caches }: Server,
+  { service: { namespace = "", name = "", port = 443 } = {} }: Remote,
+) {
   const [service, behind] = [caches.find(services, namespace, name), caches.find(endpoints, namespace, name)];
   return { namespace, name, port, service, behind, ip: service?.spec.clusterIP ?? "" };
 }
 
 /** A failure that is evident from the cluster's objects, without probing. */
-function obstacle(server: Server, remote: Remote): Condition | undefined {
-  const { namespace, name, port, service, behind } = doorOf(server, remote);
+function precheckFailure(server: Server, remote: Remote): Condition | undefined {
+  const { namespace, name, port, service, behind } = resolveBackend(server, remote);
   const which = `service/${name} in "${namespace}"`;
   if (service === undefined) return failed("ServiceNotFound", `${which} is not present`);
   const door = service.spec.ports?.find((one) => one.port === port);
@@ -63,18 +66,18 @@ function obstacle(server: Server, remote: Remote): Condition | undefined {
 }
 
 export function findingOf(server: Server, remote: Remote): Finding {
-  const condition = obstacle(server, remote);
+  const condition = precheckFailure(server, remote);
   return condition ? { condition } : (findings.get(server)?.get(nameOf(remote)) ?? { condition: PASSED });
 }
 
 /** Proxies a request for a user: headers carry the identity, and the front-proxy certificate vouches for them. */
-export function askFor(
+export function requestAsUser(
   server: Server,
   remote: Remote,
   user: Pick<User, "name" | "groups">,
   request: ApiRequest,
-): Task<Result<Called, string>> {
-  const { namespace, name, port, ip } = doorOf(server, remote);
+): Task<Result<CallResult, string>> {
+  const { namespace, name, port, ip } = resolveBackend(server, remote);
   const kept = Object.entries(request.headers).filter(
     ([header]) => !/^(?:authorization$|x-remote-|impersonate-)/.test(header),
   );
@@ -93,13 +96,13 @@ export function askFor(
 
 function* probe(server: Server, remote: Remote): Task<Finding> {
   const path = `/apis/${remote.group}/${remote.version}`;
-  const { ip, port } = doorOf(server, remote);
+  const { ip, port } = resolveBackend(server, remote);
   const url = `https://${ip}:${port}${path}`;
   const lost = (why: string): Finding => ({
     condition: failed("FailedDiscoveryCheck", `failing or missing response from ${url}: ${why}`),
   });
   const request: ApiRequest = { method: "GET", path, query: {}, headers: {}, body: undefined };
-  const asked = yield* askFor(server, remote, AGGREGATOR, request);
+  const asked = yield* requestAsUser(server, remote, AGGREGATOR, request);
   if (!asked.ok) return lost(`Get "${url}": ${asked.error}`);
   const { status, body } = asked.value.response;
   if (status >= 300) return lost(`bad status from ${url}: ${status}`);
@@ -121,7 +124,7 @@ export function* watchApiServices(server: Server): Task {
       if (!remotes.some(({ spec }) => nameOf(spec) === name)) found.delete(name);
     for (const { metadata, spec } of remotes) {
       const name = nameOf(spec);
-      const condition = obstacle(server, spec);
+      const condition = precheckFailure(server, spec);
       const state = JSON.stringify([metadata.uid, spec, condition]);
       const last = resting.get(name);
       if (last?.state === state && server.kernel.now < last.until) continue;

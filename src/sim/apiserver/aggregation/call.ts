@@ -25,7 +25,7 @@ export interface Callee {
   readonly timeout: Micros;
 }
 
-export interface Called {
+export interface CallResult {
   readonly response: ApiResponse;
   /** Stand-ins have no certificate, nor have most models. */
   readonly isSecure: boolean;
@@ -33,7 +33,11 @@ export interface Called {
 
 const UNVERIFIED = "tls: failed to verify certificate: x509: certificate";
 
-function distrust(process: Process, certificate: unknown, { host, caBundle }: Callee): string | undefined {
+function certificateError(
+  process: Process,
+  certificate: unknown,
+  { host, caBundle }: Callee,
+): string | undefined {
   if (certificate === undefined || caBundle === undefined) return undefined;
   const [shown, trust] = [certificateFor(certificate, host), decodeBase64(caBundle) ?? ""];
   const outOfDate = verifyDates(shown, process);
@@ -44,7 +48,11 @@ function distrust(process: Process, certificate: unknown, { host, caBundle }: Ca
 }
 
 /** Returns the response, or Go's error message. */
-export function* call(process: Process, callee: Callee, request: ApiRequest): Task<Result<Called, string>> {
+export function* call(
+  process: Process,
+  callee: Callee,
+  request: ApiRequest,
+): Task<Result<CallResult, string>> {
   const { ip, port, identity, timeout } = callee;
   const connection = process.connect(ip, port, { dialTimeout: timeout, ...(identity && { identity }) });
   try {
@@ -53,7 +61,7 @@ export function* call(process: Process, callee: Callee, request: ApiRequest): Ta
       return err(
         `dial tcp ${ip}:${port}: ${closed === "refused" ? "connect: connection refused" : "i/o timeout"}`,
       );
-    const wrong = distrust(process, connection.certificate, callee);
+    const wrong = certificateError(process, connection.certificate, callee);
     if (wrong !== undefined) return err(wrong);
     const answer = yield* connection.call(request, { timeout });
     if (!answer.ok) return err(answer.error === "timeout" ? "context deadline exceeded" : "EOF");

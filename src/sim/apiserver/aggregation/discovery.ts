@@ -59,17 +59,19 @@ function versionEntry(server: Server, remote: Remote): object {
 export function withRemotes(
   server: Server,
   request: ApiRequest,
-  ask: (request: ApiRequest) => ApiResponse | undefined,
+  serveLocal: (request: ApiRequest) => ApiResponse | undefined,
 ): ApiResponse | undefined {
   // Omit backends that are only stand-ins, which would make every client report errors.
   const remotes = remotesOf(server).filter((one) => findingOf(server, one).isPage !== true);
   const groups = byGroup(remotes);
   if (request.path !== "/apis" || groups.length === 0) {
     const asked = groups.find(([name]) => request.path.replace(/\/$/, "") === `/apis/${name}`);
-    return ask(request) ?? (asked && reply(200, { kind: "APIGroup", apiVersion: "v1", ...apiGroup(asked) }));
+    return (
+      serveLocal(request) ?? (asked && reply(200, { kind: "APIGroup", apiVersion: "v1", ...apiGroup(asked) }))
+    );
   }
   const { "if-none-match": _known, ...headers } = request.headers;
-  const answer = ask({ ...request, headers });
+  const answer = serveLocal({ ...request, headers });
   if (answer === undefined) return undefined;
   const list = answer.body as { readonly groups?: unknown[]; readonly items?: unknown[] };
   if (list.groups !== undefined) {

@@ -6,14 +6,19 @@ import type { User } from "../auth/user";
 import type { Remote } from "../http/aggregator";
 import { reply, TEXT_HEADERS } from "../http/reply";
 import type { Server } from "../server";
-import { askFor, findingOf } from "./availability";
+import { requestAsUser, findingOf } from "./availability";
 
 const UNAVAILABLE = reply(503, "service unavailable\n", TEXT_HEADERS);
 
 /** The request has already been authorized. */
-export function* passOn(server: Server, remote: Remote, user: User, request: ApiRequest): Task<ApiResponse> {
+export function* proxyToApiService(
+  server: Server,
+  remote: Remote,
+  user: User,
+  request: ApiRequest,
+): Task<ApiResponse> {
   if (findingOf(server, remote).condition.status !== "True") return UNAVAILABLE;
-  const asked = yield* askFor(server, remote, user, request);
+  const asked = yield* requestAsUser(server, remote, user, request);
   if (!asked.ok) return reply(503, `error trying to reach service: ${asked.error}\n`, TEXT_HEADERS);
   const { response } = asked.value;
   // A backend that returns a web page is about to fail its availability check.

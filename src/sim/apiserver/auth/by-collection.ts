@@ -1,5 +1,5 @@
 /** The cache is cleared when it exceeds this size. */
-const COLLECTIONS = 4096;
+const MAX_COLLECTIONS = 4096;
 
 /** What was found out about requests, by their collection and verb. */
 export class ByCollection<T> {
@@ -10,7 +10,7 @@ export class ByCollection<T> {
   }
 
   set(collection: string, verb: string, found: T): void {
-    if (this.#known.size >= COLLECTIONS) this.#known.clear();
+    if (this.#known.size >= MAX_COLLECTIONS) this.#known.clear();
     this.#known.set(collection, [...(this.#known.get(collection) ?? []), { verb, found }]);
   }
 }

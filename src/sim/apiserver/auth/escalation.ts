@@ -11,11 +11,11 @@ import type { ResourceDefinition } from "../../api/resource";
 import { notFound } from "../../api/requests/status";
 import type { ApiObject, ClusterRole, PolicyRule, Role, RoleBinding, RoleRef, Status } from "../../api/types";
 import { RBAC_GROUP } from "../../api/validation/rbac";
-import { lateDoors } from "../http/late-doors";
+import { lazyHandlers } from "../http/late-doors";
 import type { Authorizer } from "./authorizer";
 import { LOOPBACK, MASTERS, type User } from "./user";
 
-export interface EscalationQuestion {
+export interface EscalationRequest {
   readonly def: ResourceDefinition;
   readonly user: User;
   readonly namespace: string;
@@ -28,14 +28,14 @@ const ROLES = new Set<ResourceDefinition>([roles, clusterRoles]);
 const BINDINGS = new Set<ResourceDefinition>([roleBindings, clusterRoleBindings]);
 
 /** The 403 of a write that would give more than its writer has. */
-export function checkEscalation(authorizer: Authorizer, asked: EscalationQuestion): Status | undefined {
+export function checkEscalation(authorizer: Authorizer, asked: EscalationRequest): Status | undefined {
   const { def, user } = asked;
   if (def.group !== RBAC_GROUP || user === LOOPBACK || user.groups.includes(MASTERS)) return undefined;
   if (ROLES.has(def)) return checkRole(authorizer, asked);
   return BINDINGS.has(def) ? checkBinding(authorizer, asked) : undefined;
 }
 
-function checkRole(authorizer: Authorizer, asked: EscalationQuestion): Status | undefined {
+function checkRole(authorizer: Authorizer, asked: EscalationRequest): Status | undefined {
   const { def, object, old } = asked;
   const next = object as Role | ClusterRole;
   const prev = old as Role | ClusterRole | undefined;
@@ -46,7 +46,7 @@ function checkRole(authorizer: Authorizer, asked: EscalationQuestion): Status | 
   const rules = [...(next.rules ?? [])];
   // What a role will aggregate is not known: that takes everything.
   if (aggregates !== undefined) rules.push(...EVERYTHING);
-  return lateDoors.get().missingRights(authorizer, asked, rules);
+  return lazyHandlers.get().missingRights(authorizer, asked, rules);
 }
 
 const EVERYTHING: readonly PolicyRule[] = [
@@ -54,7 +54,7 @@ const EVERYTHING: readonly PolicyRule[] = [
   { verbs: ["*"], nonResourceURLs: ["*"] },
 ];
 
-function checkBinding(authorizer: Authorizer, asked: EscalationQuestion): Status | undefined {
+function checkBinding(authorizer: Authorizer, asked: EscalationRequest): Status | undefined {
   const { namespace, object, old } = asked;
   const { roleRef, subjects } = object as RoleBinding;
   const before = old as RoleBinding | undefined;
@@ -65,12 +65,12 @@ function checkBinding(authorizer: Authorizer, asked: EscalationQuestion): Status
   if (may(authorizer, asked, "bind", resource, roleRef.name)) return undefined;
   const rules = authorizer.rbac.rulesOfRef(roleRef, namespace);
   if (rules === undefined) return notFound({ group: RBAC_GROUP, resource }, roleRef.name);
-  return lateDoors.get().missingRights(authorizer, asked, rules);
+  return lazyHandlers.get().missingRights(authorizer, asked, rules);
 }
 
 function may(
   authorizer: Authorizer,
-  { user, namespace }: EscalationQuestion,
+  { user, namespace }: EscalationRequest,
   verb: string,
   resource: RoleRef["name"],
   name: string,

@@ -4,12 +4,12 @@ import { uncovered } from "../../api/objects/policy-rules";
 import { forbidden } from "../../api/requests/status";
 import type { PolicyRule, Status } from "../../api/types";
 import type { Authorizer } from "./authorizer";
-import type { EscalationQuestion } from "./escalation";
+import type { EscalationRequest } from "./escalation";
 
 /** The refusal that names what a writer of rights does not hold. */
 export function missingRights(
   authorizer: Authorizer,
-  { def, object, user, namespace }: EscalationQuestion,
+  { def, object, user, namespace }: EscalationRequest,
   wanted: readonly PolicyRule[],
 ): Status | undefined {
   const held = authorizer.rbac.rulesIn(user, namespace);

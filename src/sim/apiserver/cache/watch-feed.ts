@@ -18,7 +18,7 @@ import type { Process } from "../../kernel/process";
 import { within, TIMED_OUT, type Task } from "../../kernel/task";
 import { MS, SECOND, type Micros } from "../../kernel/time";
 import type { EtcdPort } from "../storage/etcd-port";
-import { decode, recordUnheard, recordWrite, removalOf, StoredValue } from "../storage/stored-value";
+import { decode, recordUnacknowledged, recordWrite, removalOf, StoredValue } from "../storage/stored-value";
 import { IDENTITY, type Transformer } from "../storage/transformer";
 import type { Cacher } from "./cacher";
 import type { Caches } from "./caches";
@@ -145,7 +145,7 @@ export class WatchFeed {
       if (revision === 0) ({ revision } = read.value);
       lists.push({ cacher, entries: read.value.entries });
     }
-    recordUnheard(
+    recordUnacknowledged(
       this.#kernel,
       lists.flatMap(({ entries }) => entries),
     );

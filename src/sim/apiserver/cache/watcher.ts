@@ -98,7 +98,7 @@ export class Watcher implements Waiter {
     if (quiet === false) {
       const { client } = this.exchange.connection;
       const round = client.kernel.rounds?.behind.get(client.kernel.context.story);
-      if (round instanceof RequestRound) round.told(client, object);
+      if (round instanceof RequestRound) round.recordWatchEvent(client, object);
     }
     if (this.#present !== undefined) this.#out.push({ type, object: this.#present(object) }, quiet);
     else this.#out.push(wire ?? { type, object }, quiet);

@@ -4,7 +4,7 @@ import type { ApiResponse } from "../../api/requests/http";
 import { resources } from "../../api/registry";
 import { defineResource } from "../../api/resource";
 import { KUBERNETES_VERSION } from "../../api/version";
-import { aggregatedVersion, discoveryAnswer } from "./discovery";
+import { aggregatedVersion, discoveryResponse } from "./discovery";
 import { compareVersions, groupsOf } from "./groups";
 
 type Doc = Record<string, any>;
@@ -13,7 +13,7 @@ const V2 = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList
 const V2BETA1 = "application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList";
 
 const ask = (path: string, headers = {}, of = resources): ApiResponse | undefined =>
-  discoveryAnswer(of, { method: "GET", path, query: {}, headers, body: undefined }, KUBERNETES_VERSION);
+  discoveryResponse(of, { method: "GET", path, query: {}, headers, body: undefined }, KUBERNETES_VERSION);
 const body = (path: string, headers = {}, of = resources): Doc => ask(path, headers, of)?.body as Doc;
 
 describe("aggregatedVersion", () => {

@@ -21,7 +21,7 @@ const known = new WeakMap<readonly ResourceDefinition[], Documents>();
  * The document at the path of a request; undefined where there is none.
  * @param version the server's own
  */
-export function discoveryAnswer(
+export function discoveryResponse(
   resources: readonly ResourceDefinition[],
   request: ApiRequest,
   version: string,
@@ -33,7 +33,7 @@ export function discoveryAnswer(
   if (plain === "/api" || plain === "/apis") {
     const version = aggregatedVersion(headers["accept"] ?? "");
     if (version !== undefined) {
-      return unlessKnown(aggregatedAnswer(documents, version, resources, plain === "/api"), headers);
+      return unlessKnown(aggregatedResponse(documents, version, resources, plain === "/api"), headers);
     }
     return reply(200, documents.byPath.get(plain), { ...JSON_HEADERS, vary: "Accept" });
   }
@@ -78,7 +78,7 @@ export function aggregatedVersion(accept: string): AggregatedVersion | undefined
   return undefined;
 }
 
-function aggregatedAnswer(
+function aggregatedResponse(
   { aggregated }: Documents,
   version: AggregatedVersion,
   resources: readonly ResourceDefinition[],

@@ -1,7 +1,7 @@
 /** Decides which requests are audited, and at which level (apiserver `pkg/audit/policy/checker.go`). */
 import { isRecord, listIn, recordsIn, textsIn } from "../../../shared/record";
 import { err, ok, type Result } from "../../../shared/result";
-import type { OwnFiles, Served } from "./extras";
+import type { OwnFiles, ServedRequest } from "./extras";
 
 export const LEVELS = ["None", "Metadata", "Request", "RequestResponse"] as const;
 export type Level = (typeof LEVELS)[number];
@@ -33,7 +33,7 @@ export interface Policy {
 }
 
 /** What is to be written of a request. */
-export interface Wanted {
+export interface AuditDecision {
   readonly level: Level;
   readonly omitted: readonly string[];
   readonly omitManagedFields: boolean;
@@ -90,7 +90,10 @@ function ruleOf(level: Level, given: Readonly<Record<string, unknown>>): Rule {
 }
 
 /** The first rule that fits decides. */
-export function wantedOf(policy: Policy, served: Pick<Served, "info" | "user">): Wanted {
+export function evaluateAuditPolicy(
+  policy: Policy,
+  served: Pick<ServedRequest, "info" | "user">,
+): AuditDecision {
   const rule = policy.rules.find((one) => fits(one, served));
   return {
     level: rule?.level ?? "None",
@@ -101,7 +104,7 @@ export function wantedOf(policy: Policy, served: Pick<Served, "info" | "user">):
 
 const isIn = (list: readonly string[], value: string): boolean => list.length === 0 || list.includes(value);
 
-function fits(rule: Rule, { info, user }: Pick<Served, "info" | "user">): boolean {
+function fits(rule: Rule, { info, user }: Pick<ServedRequest, "info" | "user">): boolean {
   if (!isIn(rule.users, user.name) || !isIn(rule.verbs, info.verb)) return false;
   if (rule.userGroups.length > 0 && !user.groups.some((group) => isIn(rule.userGroups, group))) return false;
   const { resources, namespaces, nonResourceURLs } = rule;
@@ -120,7 +123,7 @@ function fits(rule: Rule, { info, user }: Pick<Served, "info" | "user">): boolea
 
 function covers(
   { group, resources, resourceNames }: Resources,
-  { group: asked, resource, subresource, name }: Served["info"],
+  { group: asked, resource, subresource, name }: ServedRequest["info"],
 ): boolean {
   if (group !== asked) return false;
   if (resources.length === 0) return true;

@@ -6,11 +6,18 @@ import { scatter } from "../../kernel/scatter";
 import type { Process } from "../../kernel/process";
 import type { Micros } from "../../kernel/time";
 import { uuid } from "../identity";
-import { LEVELS, readPolicy, wantedOf, type Level, type Stage, type Wanted } from "./audit-policy";
-import type { Extras, OwnFiles, Served } from "./extras";
+import {
+  LEVELS,
+  readPolicy,
+  evaluateAuditPolicy,
+  type Level,
+  type Stage,
+  type AuditDecision,
+} from "./audit-policy";
+import type { Extras, OwnFiles, ServedRequest } from "./extras";
 
 /** So many events are kept: older ones go, as they do with `--audit-log-maxsize`. */
-const MOST = 4000;
+const MAX_LINES = 4000;
 
 /** A file whose lines are written when somebody reads them. */
 class AuditLog {
@@ -19,12 +26,12 @@ class AuditLog {
 
   add(line: () => string): void {
     this.#lines.push(line);
-    if (this.#lines.length > 2 * MOST) this.#lines = this.#lines.slice(-MOST);
+    if (this.#lines.length > 2 * MAX_LINES) this.#lines = this.#lines.slice(-MAX_LINES);
   }
 
   asText(): string {
     return this.#lines
-      .slice(-MOST)
+      .slice(-MAX_LINES)
       .map((line) => `${line()}\n`)
       .join("");
   }
@@ -58,7 +65,7 @@ export function readAudit(
     log.add(line);
   };
   return ok((process, served) => {
-    const wanted = wantedOf(policy.value, served);
+    const wanted = evaluateAuditPolicy(policy.value, served);
     if (wanted.level === "None") return;
     const id = uuid(scatter(process.kernel.seed, `audit ${process.host.name} ${served.asked} ${++events}`));
     const now = process.wallTime;
@@ -76,8 +83,8 @@ const reaches = (level: Level, needed: Level): boolean => LEVELS.indexOf(level) 
 
 /** Fields in the order in which Go writes them. */
 function eventOf(
-  { info, user, request, response, source, asked }: Served,
-  { level, omitManagedFields }: Wanted,
+  { info, user, request, response, source, asked }: ServedRequest,
+  { level, omitManagedFields }: AuditDecision,
   { id, stage, at }: { readonly id: string; readonly stage: Stage; readonly at: Micros },
 ): object {
   const { path, query } = request;

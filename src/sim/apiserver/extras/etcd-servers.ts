@@ -9,7 +9,7 @@ import { SECOND, type Micros } from "../../kernel/time";
 import type { Extras, OwnFiles } from "./extras";
 
 /** So long a server tries before it gives up, and between two tries. */
-const PATIENCE: Micros = 20 * SECOND;
+const CONNECT_TIMEOUT: Micros = 20 * SECOND;
 const PAUSE: Micros = 4 * SECOND;
 
 const UNTRUSTED =
@@ -30,13 +30,13 @@ export function readEtcd(flags: ReadonlyMap<string, string>, files: OwnFiles): E
   const servers = flags.get("etcd-servers");
   if (servers === undefined && isTrusted) return undefined;
   return function* find(process) {
-    const end = process.now + PATIENCE;
+    const end = process.now + CONNECT_TIMEOUT;
     while (process.now < end) {
       for (const server of (servers ?? "127.0.0.1:2379").split(",")) {
         const address = server.replace(/^https?:\/\//, "").replace(/\/$/, "");
         const [, ip = "", port = ""] =
           /^(.*):(\d+)$/.exec(address.replace(/^localhost:/, "127.0.0.1:")) ?? [];
-        const found = yield* trouble(process, address, ip, Number(port));
+        const found = yield* connectionError(process, address, ip, Number(port));
         if (found === undefined && isTrusted) return ip;
         const why = found ?? UNTRUSTED;
         const to = `{Addr: "${address}", ServerName: "${address}", }`;
@@ -53,7 +53,12 @@ export function readEtcd(flags: ReadonlyMap<string, string>, files: OwnFiles): E
   };
 }
 
-function* trouble(process: Process, address: string, ip: string, port: number): Task<string | undefined> {
+function* connectionError(
+  process: Process,
+  address: string,
+  ip: string,
+  port: number,
+): Task<string | undefined> {
   const dialing = "transport: Error while dialing: dial tcp";
   if (ip === "") return `${dialing}: address ${address}: missing port in address`;
   if (!/^[\d.]+$/.test(ip)) return `${dialing}: lookup ${ip}: no such host`;

@@ -15,7 +15,7 @@ import type { Server } from "../server";
 import type { Transformer } from "../storage/transformer";
 
 /** A completed request. */
-export interface Served {
+export interface ServedRequest {
   readonly info: RequestInfo;
   readonly user: User;
   readonly request: ApiRequest;
@@ -27,7 +27,7 @@ export interface Served {
 
 export interface Extras {
   /** `--audit-policy-file` */
-  readonly audit?: (process: Process, served: Served) => void;
+  readonly audit?: (process: Process, served: ServedRequest) => void;
   /** `--encryption-provider-config` */
   readonly transformer?: Transformer;
   /** One of its providers is a plugin, and none listens. */

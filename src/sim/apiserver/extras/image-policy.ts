@@ -16,7 +16,7 @@ import { refuse, type AdmissionAttributes, type AdmissionPlugin } from "../admis
  */
 export type Post = (process: Process, cluster: unknown, body: object) => Task<Result<unknown, string>>;
 
-const MOST = 1024;
+const MAX_CACHED_RESPONSES = 1024;
 
 function specOf({ object, subresource, namespace }: AdmissionAttributes): object {
   const lists = subresource === "" ? ["containers", "initContainers"] : ["ephemeralContainers"];
@@ -45,7 +45,7 @@ export function imagePolicy(
     const status = at(answer.value, "status");
     const seconds =
       at(status, "allowed") === true ? Number(policy["allowTTL"]) || 300 : Number(policy["denyTTL"]) || 30;
-    if (known.size >= MOST) known.clear();
+    if (known.size >= MAX_CACHED_RESPONSES) known.clear();
     known.set(key, { status, until: process.now + seconds * SECOND });
     return ok(status);
   }

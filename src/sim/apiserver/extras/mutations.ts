@@ -15,7 +15,10 @@ import { concerns, denied, namesOf, paramsOf } from "./policies";
 type Policy = MutatingAdmissionPolicy["spec"];
 type Mutation = NonNullable<Policy["mutations"]>[number];
 
-export function change(attributes: AdmissionAttributes, environment: AdmissionEnvironment): Verdict {
+export function applyMutatingPolicies(
+  attributes: AdmissionAttributes,
+  environment: AdmissionEnvironment,
+): Verdict {
   const { caches } = environment;
   // Whoever removes an object leaves nothing to change.
   if (attributes.object === undefined) return undefined;

@@ -36,7 +36,10 @@ const CODES: Readonly<Record<string, number>> = {
   RequestEntityTooLarge: 413,
 };
 
-export function judge(attributes: AdmissionAttributes, environment: AdmissionEnvironment): Verdict {
+export function evaluateValidatingPolicies(
+  attributes: AdmissionAttributes,
+  environment: AdmissionEnvironment,
+): Verdict {
   const { caches } = environment;
   const bindings = caches
     .of(validatingAdmissionPolicyBindings)

@@ -88,7 +88,7 @@ export class PriorityLevel {
       this.#queues = Array.from({ length: queuing?.queues ?? 0 }, () => new Queue());
       this.#hands = new Map();
     }
-    this.#seatWaiting();
+    this.#dispatchWaiting();
   }
 
   /** Acquires seats if they are free and no request is queued. */
@@ -100,7 +100,7 @@ export class PriorityLevel {
 
   release(seats: number): void {
     this.inUse -= seats;
-    if (this.waiting > 0) this.#seatWaiting();
+    if (this.waiting > 0) this.#dispatchWaiting();
   }
 
   /**
@@ -109,7 +109,7 @@ export class PriorityLevel {
    * @param gone settles when the client cancels
    * @returns false if the queue is full, the wait timed out, or the client cancelled
    */
-  *wait(flow: string, seats: number, patience: Micros, gone: Future<void>): Task<boolean> {
+  *wait(flow: string, seats: number, timeout: Micros, gone: Future<void>): Task<boolean> {
     const { queuing } = this.#limits;
     if (queuing === undefined) return false;
     const queue = this.#shortest(this.#handOf(flow, queuing));
@@ -118,7 +118,7 @@ export class PriorityLevel {
     this.#enqueue(queue, request);
     const leaving: Waiter = { settled: () => request.outcome.resolve("gone") };
     gone.addWaiter(leaving);
-    yield* within(request.outcome, patience);
+    yield* within(request.outcome, timeout);
     gone.removeWaiter(leaving);
     if (request.outcome.value === "seated") return true;
     this.#leave(queue, request);
@@ -163,7 +163,7 @@ export class PriorityLevel {
     const at = queue.requests.indexOf(request);
     if (at >= 0) this.#remove(queue, at);
     // Whoever left may have been too wide for what is free.
-    this.#seatWaiting();
+    this.#dispatchWaiting();
   }
 
   #remove(queue: Queue, at: number): Waiting {
@@ -174,7 +174,7 @@ export class PriorityLevel {
     return request;
   }
 
-  #seatWaiting(): void {
+  #dispatchWaiting(): void {
     while (this.waiting > 0) {
       const queue = this.#next();
       const first = queue?.requests[0];

@@ -13,7 +13,7 @@ import { deleteObject } from "../registry/delete";
 import { ownScope } from "../registry/scope";
 import type { Server } from "../server";
 import { make } from "./bootstrap";
-import { ensureOld } from "./deferred";
+import { ensureBackdated } from "./deferred";
 
 const LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 /** What kinds of the API itself are worth to clients that look for one, and custom ones. */
@@ -83,6 +83,6 @@ function* settle(server: Server, { metadata, spec, condition, like }: Wanted): T
   // This version has been delegated to an aggregated server.
   if (server.caches.find(apiServices, "", name)?.spec.service !== undefined) return;
   const object: ApiObject & Pick<ApiService, "spec"> = { ...make(apiServices, { name, ...metadata }), spec };
-  yield* ensureOld(server, apiServices, object, like);
+  yield* ensureBackdated(server, apiServices, object, like);
   yield* noteCondition(server, name, condition);
 }

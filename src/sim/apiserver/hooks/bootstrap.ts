@@ -19,7 +19,7 @@ import {
   type BootstrapBinding,
   type BootstrapRole,
 } from "../auth/bootstrap-policy";
-import { lateDoors } from "../http/late-doors";
+import { lazyHandlers } from "../http/late-doors";
 import { createObject } from "../registry/create";
 import { ownScope } from "../registry/scope";
 import type { Server } from "../server";
@@ -57,7 +57,7 @@ export function* bootstrap(server: Server): Task {
     while (!(yield* ensure(server, wanted))) yield RETRY;
   }
   // Only a request or a dump changes a role, and both wait for the lazy modules.
-  const reconcile = lateDoors.ifLoaded?.reconcilePolicy;
+  const reconcile = lazyHandlers.ifLoaded?.reconcilePolicy;
   if (reconcile === undefined) return;
   for (const wanted of policy)
     while (!(yield* reconcile(server, wanted.def, wanted.object))) {

@@ -31,7 +31,7 @@ export function* rewrite(
 }
 
 /** Makes an object unless it is there. @param like what it is as old as; default: the cluster */
-export function* ensureOld(
+export function* ensureBackdated(
   server: Server,
   def: ResourceDefinition,
   object: ApiObject,
@@ -75,7 +75,7 @@ export function* publishAuthentication(server: Server, name: string): Task {
     ...make(configMaps, { name, namespace: SYSTEM }),
     data,
   };
-  if (known === undefined) yield* ensureOld(server, configMaps, object);
+  if (known === undefined) yield* ensureBackdated(server, configMaps, object);
   else if (Object.keys(data).some((key) => data[key] !== known[key]))
     yield* rewrite(server, configMaps, object, (old) => ({ ...old, data }));
 }

@@ -7,7 +7,7 @@ import type { Task } from "../../kernel/task";
 import type { Server } from "../server";
 import { settleApiServices } from "./api-services";
 import { make } from "./bootstrap";
-import { ensureOld } from "./deferred";
+import { ensureBackdated } from "./deferred";
 
 const apiGroup = "rbac.authorization.k8s.io";
 const REQUESTS = "system:certificates.k8s.io:certificatesigningrequests";
@@ -23,7 +23,7 @@ const BINDINGS = [
   { name: "kubeadm:kubelet-bootstrap", group: NEWCOMERS, role: "system:node-bootstrapper" },
 ];
 
-export function* expectNewcomers(server: Server): Task {
+export function* ensureNodeBootstrapBindings(server: Server): Task {
   // As long as one is there, those that somebody has taken away stay away.
   if (BINDINGS.some(({ name }) => server.caches.find(clusterRoleBindings, "", name))) return;
   // A cluster that kubeadm makes has no metrics-server: one that comes later brings its own APIService.
@@ -32,6 +32,6 @@ export function* expectNewcomers(server: Server): Task {
     const roleRef = { apiGroup, kind: "ClusterRole", name: role };
     const subjects = [{ apiGroup, kind: "Group", name: group }];
     const given = { ...make(clusterRoleBindings, { name }), roleRef, subjects };
-    yield* ensureOld(server, clusterRoleBindings, given);
+    yield* ensureBackdated(server, clusterRoleBindings, given);
   }
 }

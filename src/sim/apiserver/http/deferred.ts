@@ -8,7 +8,7 @@ import type { Task } from "../../kernel/task";
 import type { Scope } from "../registry/scope";
 import type { Server } from "../server";
 import { METRICS, unregisteredMetrics } from "./aggregator";
-import { lateDoors } from "./late-doors";
+import { lazyHandlers } from "./late-doors";
 
 const AUTHENTICATION = "extension-apiserver-authentication";
 
@@ -21,11 +21,11 @@ export function deferredFor(server: Server, scope: Scope, body: unknown): Task |
   if (hub === configMaps) {
     const isListed = isPerson && verb === "list" && query["resourceVersion"] === undefined;
     return name === AUTHENTICATION || isListed
-      ? lateDoors.get().publishAuthentication(server, AUTHENTICATION)
+      ? lazyHandlers.get().publishAuthentication(server, AUTHENTICATION)
       : undefined;
   }
   if (hub === secrets && textIn(body, "type") === "bootstrap.kubernetes.io/token")
-    return lateDoors.get().expectNewcomers(server);
+    return lazyHandlers.get().expectNewcomers(server);
   if (!isPerson) return undefined;
   const isRead = hub === apiServices && ["get", "list", "watch"].includes(verb);
   const changes =
@@ -33,6 +33,6 @@ export function deferredFor(server: Server, scope: Scope, body: unknown): Task |
       ? verb !== "create"
       : hub === services && verb === "delete" && name === METRICS.service.name;
   return isRead || (changes && unregisteredMetrics(server) !== undefined)
-    ? lateDoors.get().settleApiServices(server)
+    ? lazyHandlers.get().settleApiServices(server)
     : undefined;
 }

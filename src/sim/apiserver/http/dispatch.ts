@@ -20,15 +20,15 @@ import type { Task } from "../../kernel/task";
 import type { User } from "../auth/user";
 import { bindPod } from "../registry/binding";
 import { readOther } from "../registry/body";
-import type { Converting } from "../registry/conversion";
+import type { ConvertingStorage } from "../registry/conversion";
 import { createObject } from "../registry/create";
 import { deleteCollection, deleteObject } from "../registry/delete";
 import { readDeleteOptions } from "../registry/delete-options";
-import type { Outcome } from "../registry/guaranteed-update";
+import type { WriteOutcome } from "../registry/guaranteed-update";
 import { checkManagerOptions, managerOfAgent } from "../registry/manage";
 import { isApply, patchObject } from "../registry/patch";
 import { getObject, listObjects } from "../registry/read";
-import { answerReview } from "../registry/reviews";
+import { handleReview } from "../registry/reviews";
 import { checkWriteOptions } from "../registry/field-validation";
 import type { Scope } from "../registry/scope";
 import { requestToken } from "../registry/token-request";
@@ -38,7 +38,7 @@ import { watchObjects } from "../registry/watch";
 import type { Server } from "../server";
 import { checkAccept } from "./accept";
 import { deferredFor } from "./deferred";
-import { lateDoors } from "./late-doors";
+import { lazyHandlers } from "./late-doors";
 import {
   isPlain,
   presentationOf,
@@ -60,7 +60,7 @@ const RETURN_DELETED = new Set(
 const INCLUDED = new Set(["", "Metadata", "Object", "None"]);
 
 /** The object itself, and parts of it that are written like it. */
-const OBJECT_DOORS = new Set(["", "status", "finalize", "approval"]);
+const OBJECT_SUBRESOURCES = new Set(["", "status", "finalize", "approval"]);
 
 const NO_HEADERS: Readonly<Record<string, string>> = Object.freeze({});
 
@@ -71,7 +71,7 @@ interface Call {
   readonly exchange: Exchange;
   readonly shown: Presentation;
   /** undefined: no webhook converts the kind. */
-  readonly converting: Converting | undefined;
+  readonly converting: ConvertingStorage | undefined;
   /** Extra response headers for a watch. */
   readonly streamHeaders: Readonly<Record<string, string>>;
 }
@@ -109,17 +109,17 @@ export function* dispatch(
     notes: newNotes(request.duplicateFields),
   };
   const shown = presentationOf(def, hub, request.headers["accept"], info.query);
-  const storage = conversion && new (lateDoors.get().Converting)(server, scope, conversion.stored);
+  const storage = conversion && new (lazyHandlers.get().Converting)(server, scope, conversion.stored);
   const serving = storage === undefined ? server : { ...server, storage };
   const call: Call = { server: serving, scope, request, exchange, shown, streamHeaders, converting: storage };
   const wrong = checkCall(call);
   const missing = deferredFor(server, scope, request.body);
   if (missing !== undefined) yield* missing;
-  const serve = OBJECT_DOORS.has(info.subresource) ? serveObject : serveSubresource;
-  const answer = wrong === undefined ? yield* serve(call) : refusal(wrong);
-  if (answer === undefined) return undefined;
+  const serve = OBJECT_SUBRESOURCES.has(info.subresource) ? serveObject : serveSubresource;
+  const apiResponse = wrong === undefined ? yield* serve(call) : refusal(wrong);
+  if (apiResponse === undefined) return undefined;
   if (def.deprecation !== undefined) warn(scope, def.deprecation);
-  return withWarnings(answer, scope);
+  return withWarnings(apiResponse, scope);
 }
 
 /** What is wrong with a request before anything is looked up. */
@@ -129,7 +129,7 @@ function checkCall({ scope, request, shown }: Call): Status | undefined {
   if (shown.table && !INCLUDED.has(shown.includeObject)) {
     return badRequest(`unrecognized includeObject value: ${JSON.stringify(shown.includeObject)}`);
   }
-  if (!OBJECT_DOORS.has(scope.subresource)) return undefined;
+  if (!OBJECT_SUBRESOURCES.has(scope.subresource)) return undefined;
   return checkPath(scope) ?? checkAccept(request.headers["accept"], scope.verb);
 }
 
@@ -173,7 +173,7 @@ function* serveObject(call: Call): Task<ApiResponse | undefined> {
       return showObject(call, yield* createObject(server, scope, body), 201);
     case "get": {
       const read = yield* scope.def.virtual
-        ? lateDoors.get().componentStatus(server, scope)
+        ? lazyHandlers.get().componentStatus(server, scope)
         : getObject(server, scope);
       return showObject(call, read.ok && converting ? yield* converting.object(read.value) : read);
     }
@@ -181,7 +181,7 @@ function* serveObject(call: Call): Task<ApiResponse | undefined> {
       return yield* showList(
         call,
         yield* scope.def.virtual
-          ? lateDoors.get().allComponentStatuses(server, scope)
+          ? lazyHandlers.get().allComponentStatuses(server, scope)
           : listObjects(server, scope),
       );
     case "watch":
@@ -210,7 +210,7 @@ function* serveVirtual({ server, scope, request }: Call): Task<ApiResponse> {
     const bound = yield* bindPod(server, { ...scope, def: pods, hub: pods, name }, body);
     return bound.ok ? reply(201, bound.value) : refusal(bound.error);
   }
-  const answered = answerReview(server, scope, body);
+  const answered = handleReview(server, scope, body);
   return answered.ok ? reply(201, answered.value) : refusal(answered.error);
 }
 
@@ -261,35 +261,35 @@ function* serveSubresource(call: Call): Task<ApiResponse | undefined> {
     case "resize update":
       return showUpdated(call, yield* updateObject(server, scope, body));
     case "log get":
-      return yield* lateDoors.get().podLogs(server, scope, exchange);
+      return yield* lazyHandlers.get().podLogs(server, scope, exchange);
     case "exec get":
     case "exec create":
-      return yield* lateDoors.get().podSession(server, scope, exchange, "exec");
+      return yield* lazyHandlers.get().podSession(server, scope, exchange, "exec");
     case "attach get":
     case "attach create":
-      return yield* lateDoors.get().podSession(server, scope, exchange, "attach");
+      return yield* lazyHandlers.get().podSession(server, scope, exchange, "attach");
     case "portforward get":
     case "portforward create":
-      return yield* lateDoors.get().podPorts(server, scope, exchange);
+      return yield* lazyHandlers.get().podPorts(server, scope, exchange);
     case "binding create":
-      return answer(201, yield* bindPod(server, scope, body));
+      return apiResponse(201, yield* bindPod(server, scope, body));
     case "eviction create":
-      return answer(201, yield* lateDoors.get().evictPod(server, scope, body));
+      return apiResponse(201, yield* lazyHandlers.get().evictPod(server, scope, body));
     case "token create":
-      return answer(201, yield* requestToken(server, scope, body));
+      return apiResponse(201, yield* requestToken(server, scope, body));
     case "scale get":
       return yield* serveScale(call);
     case "scale update":
-      return answer(200, yield* lateDoors.get().updateScale(server, scope, body));
+      return apiResponse(200, yield* lazyHandlers.get().updateScale(server, scope, body));
     case "scale patch":
-      return answer(200, yield* lateDoors.get().patchScale(server, scope, contentType, body));
+      return apiResponse(200, yield* lazyHandlers.get().patchScale(server, scope, contentType, body));
     default:
       return refusal(serviceUnavailable(`${shown.def.resource}/${scope.subresource} is not served`));
   }
 }
 
 function* serveScale(call: Call): Task<ApiResponse> {
-  const { scales, getScale } = lateDoors.get();
+  const { scales, getScale } = lazyHandlers.get();
   const shown = { ...call.shown, def: scales, hub: scales };
   return showObject({ ...call, shown }, yield* getScale(call.server, call.scope));
 }
@@ -300,7 +300,7 @@ function bodyType(def: ResourceDefinition, sub: Subresource): { apiVersion: stri
   return { apiVersion: group === "" ? version : `${group}/${version}`, kind };
 }
 
-function answer(status: number, result: Result<unknown, Status>): ApiResponse {
+function apiResponse(status: number, result: Result<unknown, Status>): ApiResponse {
   return result.ok ? reply(status, result.value) : refusal(result.error);
 }
 
@@ -323,7 +323,7 @@ function* showList({ server, shown, converting }: Call, read: Result<ApiList, St
     : refusal(result.error);
 }
 
-function showDeleted(call: Call, result: Result<Outcome, Status>): ApiResponse {
+function showDeleted(call: Call, result: Result<WriteOutcome, Status>): ApiResponse {
   if (!result.ok) return refusal(result.error);
   const { object, removed } = result.value;
   const { def } = call.scope;

@@ -4,16 +4,16 @@ import { newKey } from "../../api/pki/keys";
 import type { ApiRequest, ApiResponse } from "../../api/requests/http";
 import { versionOf } from "../../api/version";
 import { describedResources, withRemotes } from "../aggregation/discovery";
-import { discoveryAnswer } from "../discovery/discovery";
-import { openApiAnswer } from "../openapi/openapi";
+import { discoveryResponse } from "../discovery/discovery";
+import { openApiResponse } from "../openapi/openapi";
 import type { Server } from "../server";
-import { metricsAnswer } from "./metrics";
+import { metricsResponse } from "./metrics";
 import { reply } from "./reply";
 
 const JWKS = "/openid/v1/jwks";
 
 /** Who signs the tokens of ServiceAccounts, for those who are to believe them (`pkg/serviceaccount`). */
-function issuerAnswer(path: string): ApiResponse {
+function issuerResponse(path: string): ApiResponse {
   const issuer = "https://kubernetes.default.svc.cluster.local";
   if (path !== JWKS)
     return reply(200, {
@@ -39,13 +39,13 @@ function issuerAnswer(path: string): ApiResponse {
 
 /** undefined: no document lies at that path. */
 export function documentAt(server: Server, request: ApiRequest): ApiResponse | undefined {
-  if (request.path === "/metrics") return metricsAnswer(server);
+  if (request.path === "/metrics") return metricsResponse(server);
   if (request.path === "/.well-known/openid-configuration" || request.path === JWKS)
-    return issuerAnswer(request.path);
+    return issuerResponse(request.path);
   const resources = server.served.all();
   const version = versionOf(server.process);
-  const answer = withRemotes(server, request, (r) => discoveryAnswer(resources, r, version));
-  if (answer === undefined) return openApiAnswer(describedResources(server), request, version);
+  const answer = withRemotes(server, request, (r) => discoveryResponse(resources, r, version));
+  if (answer === undefined) return openApiResponse(describedResources(server), request, version);
   if (server.unsimulated === undefined || request.path !== "/apis") return answer;
   return {
     ...answer,

@@ -23,7 +23,7 @@ import { timeoutOf } from "../storage/retrying-etcd";
 import { remoteFor } from "./aggregator";
 import { dispatch } from "./dispatch";
 import type { Health } from "./health";
-import { lateDoors } from "./late-doors";
+import { lazyHandlers } from "./late-doors";
 import { JSON_HEADERS, refusal, reply, TEXT_HEADERS } from "./reply";
 import { RequestRound, requestRound } from "../request-round";
 
@@ -67,7 +67,7 @@ export class HandlerChain {
       const info = requestInfoOf(request.method, request.path, request.query);
       if (!exchange.quiet) round = kernel.rounds?.begin(new RequestRound(process, exchange, info), false);
       else if (kernel.rounds) process.quietRounds++;
-      const user = this.#whoAsks(identity, request, info, round);
+      const user = this.#resolveUser(identity, request, info, round);
       if (user.ok) {
         if (round) round.user = user.value;
         response = yield* etcd.withDeadline(info, exchange, this.#serve(info, user.value, request, exchange));
@@ -77,7 +77,7 @@ export class HandlerChain {
     } catch (error) {
       response = this.#recover(error, exchange, request);
     }
-    round?.answered(response);
+    round?.recordResponse(response);
     if (response === undefined) return;
     if (response.status >= 400) this.refusedTotal++;
     exchange.respond(response);
@@ -97,7 +97,7 @@ export class HandlerChain {
     return undefined;
   }
 
-  #whoAsks(
+  #resolveUser(
     identity: unknown,
     { headers }: ApiRequest,
     info: RequestInfo,
@@ -126,7 +126,7 @@ export class HandlerChain {
     let asked = false;
     for (const name in headers) if (name.startsWith(IMPERSONATE)) asked = true;
     if (!asked) return ok(caller);
-    this.#impersonation ??= new (lateDoors.get().Impersonation)(this.#server.authorizer);
+    this.#impersonation ??= new (lazyHandlers.get().Impersonation)(this.#server.authorizer);
     return this.#impersonation.apply(caller, headers);
   }
 
@@ -138,20 +138,20 @@ export class HandlerChain {
     exchange: Exchange,
   ): Task<ApiResponse | undefined> {
     if (isAttached(info)) {
-      return this.#denied(info, user) ?? (yield* this.#answer(info, user, request, exchange, undefined));
+      return this.#denied(info, user) ?? (yield* this.#route(info, user, request, exchange, undefined));
     }
     const flow = this.#flows.flowOf(user, info);
     const { level } = flow;
     const seats = this.#flows.seatsOf(flow, info, info.verb === "list" ? this.#stored(info) : 0);
     if (!level.take(seats)) {
       const key = this.#flows.keyOf(flow, user, info);
-      const seated = yield* level.wait(key, seats, patienceOf(info), exchange.closed);
+      const seated = yield* level.wait(key, seats, queueTimeoutOf(info), exchange.closed);
       if (!seated)
         return withFlow(refusal(tooManyRequests("Too many requests, please try again later.", 1)), flow);
     }
     this.#working++;
     try {
-      const response = this.#denied(info, user) ?? (yield* this.#answer(info, user, request, exchange, flow));
+      const response = this.#denied(info, user) ?? (yield* this.#route(info, user, request, exchange, flow));
       return response && withFlow(response, flow);
     } finally {
       this.#working--;
@@ -175,7 +175,7 @@ export class HandlerChain {
     return decision.allowed ? undefined : refusal(accessDenied(asked, decision.reason));
   }
 
-  #answer(
+  #route(
     info: RequestInfo,
     user: User,
     request: ApiRequest,
@@ -183,18 +183,18 @@ export class HandlerChain {
     flow: Flow | undefined,
   ): Task<ApiResponse | undefined> {
     const remote = remoteFor(this.#server, info);
-    if (remote !== undefined) return lateDoors.get().passOn(this.#server, remote, user, request);
+    if (remote !== undefined) return lazyHandlers.get().passOn(this.#server, remote, user, request);
     if (isProxied(info))
-      return lateDoors.get().proxyRequest({ server: this.#server, info, request, exchange });
+      return lazyHandlers.get().proxyRequest({ server: this.#server, info, request, exchange });
     if (info.isResource) return dispatch(this.#server, info, user, request, exchange, flow?.headers);
-    return this.#answerOther(info, request);
+    return this.#serveNonResource(info, request);
   }
 
   /** What is about no resource: health, discovery, schemas. */
-  *#answerOther(info: RequestInfo, request: ApiRequest): Task<ApiResponse> {
-    const health = yield* this.#health.answer(info.path, info.query);
+  *#serveNonResource(info: RequestInfo, request: ApiRequest): Task<ApiResponse> {
+    const health = yield* this.#health.handle(info.path, info.query);
     if (health !== undefined) return health;
-    const document = lateDoors.get().documentAt(this.#server, request);
+    const document = lazyHandlers.get().documentAt(this.#server, request);
     if (document === undefined) return refusal(pathNotFound());
     return request.method === "GET" ? document : reply(405, "405: Method Not Allowed", TEXT_HEADERS);
   }
@@ -211,7 +211,7 @@ function isProxied({ isResource, group, resource, subresource }: RequestInfo): b
 }
 
 /** How long a request may wait for its turn. */
-function patienceOf(info: RequestInfo): Micros {
+function queueTimeoutOf(info: RequestInfo): Micros {
   return Math.floor(timeoutOf(info) / WAITING_PART);
 }
 

@@ -68,7 +68,7 @@ export class Health {
   }
 
   /** Serves a health path; undefined for any other path. */
-  *answer(path: string, query: Readonly<Record<string, string>>): Task<ApiResponse | undefined> {
+  *handle(path: string, query: Readonly<Record<string, string>>): Task<ApiResponse | undefined> {
     const slash = path.indexOf("/", 1);
     const group = slash < 0 ? path.slice(1) : path.slice(1, slash);
     const all = this.#checks.get(group);

@@ -4,15 +4,15 @@ import type { applyJsonPatch } from "../../api/patch/json-patch";
 import type { allComponentStatuses, componentStatus } from "../registry/health-of-components";
 import type { onlyResize } from "../../api/validation/pod-resize";
 import type { watchApiServices } from "../aggregation/availability";
-import type { passOn } from "../aggregation/pass-on";
+import type { proxyToApiService } from "../aggregation/pass-on";
 import type { Impersonation } from "../auth/impersonation";
 import type { settleApiServices } from "../hooks/api-services";
 import type { publishAuthentication } from "../hooks/deferred";
-import type { expectNewcomers } from "../hooks/newcomers";
+import type { ensureNodeBootstrapBindings } from "../hooks/newcomers";
 import type { reconcilePolicy } from "../hooks/reconcile-policy";
 import type { missingRights } from "../auth/missing-rights";
 import type * as certificates from "../registry/certificates";
-import type { Converting } from "../registry/conversion";
+import type { ConvertingStorage } from "../registry/conversion";
 import type { evictPod } from "../registry/eviction";
 import type { podLogs } from "../registry/pod-logs";
 import type { podPorts, podSession } from "../registry/pod-sessions";
@@ -21,7 +21,7 @@ import type { getScale, patchScale, scales, updateScale } from "../registry/scal
 import type { documentAt } from "./documents";
 import type { proxyRequest } from "./proxy";
 
-export interface LateDoors {
+export interface LazyHandlers {
   readonly applyJsonPatch: typeof applyJsonPatch;
   /** Rules for requesting, approving and signing certificates. */
   readonly certificates: typeof certificates;
@@ -32,10 +32,10 @@ export interface LateDoors {
   readonly allComponentStatuses: typeof allComponentStatuses;
   readonly settleApiServices: typeof settleApiServices;
   readonly watchApiServices: typeof watchApiServices;
-  readonly passOn: typeof passOn;
+  readonly passOn: typeof proxyToApiService;
   readonly publishAuthentication: typeof publishAuthentication;
-  readonly expectNewcomers: typeof expectNewcomers;
-  readonly Converting: typeof Converting;
+  readonly expectNewcomers: typeof ensureNodeBootstrapBindings;
+  readonly Converting: typeof ConvertingStorage;
   readonly podLogs: typeof podLogs;
   readonly podSession: typeof podSession;
   readonly podPorts: typeof podPorts;
@@ -51,4 +51,4 @@ export interface LateDoors {
   readonly reconcilePolicy: typeof reconcilePolicy;
 }
 
-export const lateDoors = new Lazy<LateDoors>("what only people ask an API server for");
+export const lazyHandlers = new Lazy<LazyHandlers>("what only people ask an API server for");

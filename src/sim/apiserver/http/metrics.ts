@@ -24,7 +24,7 @@ function family(name: string, type: "counter" | "gauge", help: string, rows: rea
   return [`# HELP ${name} ${help}`, `# TYPE ${name} ${type}`, ...lines.toSorted(compareText)].join("\n");
 }
 
-export function metricsAnswer(server: Server): ApiResponse {
+export function metricsResponse(server: Server): ApiResponse {
   const { process, caches, requests, served } = server;
   const version = versionInfo(versionOf(process));
   const { major, minor, gitVersion, gitCommit, gitTreeState, buildDate, goVersion, compiler, platform } =

@@ -6,9 +6,9 @@ const LEADING = "href|src|action|cite|data|poster|formaction|background|longdesc
 const LINK = new RegExp(String.raw`(<[a-z][^<>]*?\s(?:${LEADING})\s*=\s*["'])(\/(?!\/)[^"']*)`, "gi");
 
 /** Rewrites a response's links to go through the proxy subresource. */
-export function withLinksTo(door: string, response: ApiResponse): ApiResponse {
+export function withLinksTo(proxyPrefix: string, response: ApiResponse): ApiResponse {
   const { headers, body } = response;
-  const through = (path: string): string => (path.startsWith(door) ? path : door + path);
+  const through = (path: string): string => (path.startsWith(proxyPrefix) ? path : proxyPrefix + path);
   const { location, "content-type": type = "" } = headers as Record<string, string | undefined>;
   const moved = location?.startsWith("/") === true && !location.startsWith("//");
   const isPage = typeof body === "string" && type.startsWith("text/html");

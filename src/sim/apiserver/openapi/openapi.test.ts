@@ -3,7 +3,7 @@ import { resources } from "../../api/registry";
 import { defineResource } from "../../api/resource";
 import type { ApiRequest, ApiResponse } from "../../api/requests/http";
 import { KUBERNETES_VERSION } from "../../api/version";
-import { openApiAnswer } from "./openapi";
+import { openApiResponse } from "./openapi";
 
 type Doc = Record<string, any>;
 
@@ -15,10 +15,10 @@ const get = (path: string, query = {}, headers = {}): ApiRequest => ({
   body: undefined,
 });
 const ask = (path: string, query = {}, headers = {}): ApiResponse | undefined =>
-  openApiAnswer(resources, get(path, query, headers), KUBERNETES_VERSION);
+  openApiResponse(resources, get(path, query, headers), KUBERNETES_VERSION);
 const bodyOf = (answer: ApiResponse | undefined): any => answer?.body;
 const document = (path: string, of = resources): Doc =>
-  openApiAnswer(of, get(`/openapi/v3/${path}`), KUBERNETES_VERSION)?.body as Doc;
+  openApiResponse(of, get(`/openapi/v3/${path}`), KUBERNETES_VERSION)?.body as Doc;
 const index = bodyOf(ask("/openapi/v3")).paths as Record<string, { serverRelativeURL: string }>;
 
 /** Every `$ref` in a document. */
@@ -51,7 +51,7 @@ describe("the index", () => {
 
   it("changes a hash with the resources of the group version, and no other", () => {
     const fewer = resources.filter((def) => def.kind !== "Deployment");
-    const then = bodyOf(openApiAnswer(fewer, get("/openapi/v3"), KUBERNETES_VERSION)).paths;
+    const then = bodyOf(openApiResponse(fewer, get("/openapi/v3"), KUBERNETES_VERSION)).paths;
     expect(then["apis/apps/v1"]).not.toEqual(index["apis/apps/v1"]);
     expect(then["api/v1"]).toEqual(index["api/v1"]);
   });

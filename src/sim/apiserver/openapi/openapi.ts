@@ -18,14 +18,14 @@ const YEAR = 31_536_000;
  * The document at the path of a request; undefined where there is none.
  * @param version the server's own
  */
-export function openApiAnswer(
+export function openApiResponse(
   resources: readonly ResourceDefinition[],
   request: ApiRequest,
   version: string,
 ): ApiResponse | undefined {
   const { path, query, headers } = request;
   const accept = headers["accept"] ?? "*/*";
-  if (path === "/openapi/v2") return v2Answer(accept, version);
+  if (path === "/openapi/v2") return v2Response(accept, version);
   if (path !== "/openapi/v3" && !path.startsWith("/openapi/v3/")) return undefined;
   if (!accepts(accept, "application/json")) return refusal(notAcceptable(["application/json"]));
   const { index, hashes, document } = openApiDocuments(resources, version);
@@ -48,7 +48,7 @@ export function openApiAnswer(
   return unlessKnown(answer, headers);
 }
 
-function v2Answer(accept: string, version: string): ApiResponse {
+function v2Response(accept: string, version: string): ApiResponse {
   const protobuf = /proto-openapi\.spec\.v2[.@]v1\.0\+protobuf/.test(accept);
   if (protobuf) return reply(200, EMPTY_V2, { "content-type": V2_PROTOBUF });
   if (!accepts(accept, "application/json")) return refusal(notAcceptable(["application/json", V2_PROTOBUF]));

@@ -13,7 +13,7 @@ import type { ConversionWebhook } from "../../api/custom/custom-resources";
 import type { ApiObject, Status } from "../../api/types";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
-import { call, type Called } from "../aggregation/call";
+import { call, type CallResult } from "../aggregation/call";
 import { uidOfUnique } from "../identity";
 import type { Server } from "../server";
 import { plainError } from "../storage/errors";
@@ -27,7 +27,7 @@ function* post(
   { caches, process }: Server,
   { clientConfig }: ConversionWebhook,
   body: object,
-): Task<Result<Called, string>> {
+): Task<Result<CallResult, string>> {
   const { service, url = "", caBundle = "" } = clientConfig ?? {};
   const address =
     service === undefined

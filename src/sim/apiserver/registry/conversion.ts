@@ -15,7 +15,7 @@ import type { Scope } from "./scope";
 
 type Event = WatchEvent & { readonly object: ApiObject };
 
-export class Converting extends Storage {
+export class ConvertingStorage extends Storage {
   readonly #server: Server;
   readonly #scope: Scope;
   readonly #storedVersion: string;

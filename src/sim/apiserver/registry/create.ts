@@ -13,7 +13,7 @@ import type { Task } from "../../kernel/task";
 import { checkEscalation } from "../auth/escalation";
 import { nameFrom, nextUid, noteUid, uidOfUnique } from "../identity";
 import type { Server } from "../server";
-import { lateDoors } from "../http/late-doors";
+import { lazyHandlers } from "../http/late-doors";
 import { plainError, storageFailure } from "../storage/errors";
 import type { WriteExtras } from "../storage/storage";
 import { readObject } from "./body";
@@ -141,7 +141,7 @@ function* prepare(
   if (refused !== undefined) return err(refused);
   const admitted = attributes.object as ApiObject;
   if (hub === certificateSigningRequests) {
-    const wrong = lateDoors.get().certificates.checkSubject(scope, admitted as CertificateSigningRequest);
+    const wrong = lazyHandlers.get().certificates.checkSubject(scope, admitted as CertificateSigningRequest);
     if (wrong !== undefined) return err(wrong);
   }
   const escalated = checkEscalation(server.authorizer, { ...attributes, object: admitted });

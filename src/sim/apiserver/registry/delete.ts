@@ -24,7 +24,7 @@ import type { Task } from "../../kernel/task";
 import { SECOND, type Micros } from "../../kernel/time";
 import type { Server } from "../server";
 import { withTermination } from "./definition-conditions";
-import { guaranteedUpdate, KEEP, type Outcome, type Plan } from "./guaranteed-update";
+import { guaranteedUpdate, KEEP, type WriteOutcome, type Plan } from "./guaranteed-update";
 import { listObjects } from "./read";
 import { groupResource, type Scope } from "./scope";
 import { hasFinalizers } from "./update";
@@ -33,7 +33,7 @@ import { warn } from "./warnings";
 export const ORPHAN = "orphan";
 export const FOREGROUND = "foregroundDeletion";
 /** The warning for deleting a Job without a propagation policy (`pkg/registry/batch/job/storage/storage.go`). */
-const PODS_STAY =
+const ORPHANED_PODS_WARNING =
   "child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them " +
   "or set propagationPolicy=Orphan to suppress this warning";
 
@@ -42,9 +42,9 @@ export function* deleteObject(
   server: Server,
   scope: Scope,
   options: DeleteOptions,
-): Task<Result<Outcome, Status>> {
-  const says = options.propagationPolicy !== undefined || options.orphanDependents !== undefined;
-  if (scope.hub === jobs && !says) warn(scope, PODS_STAY);
+): Task<Result<WriteOutcome, Status>> {
+  const hasPolicy = options.propagationPolicy !== undefined || options.orphanDependents !== undefined;
+  if (scope.hub === jobs && !hasPolicy) warn(scope, ORPHANED_PODS_WARNING);
   const first = yield* guaranteedUpdate(server, scope, (existing) =>
     admitDeletion(server, scope, options, existing),
   );

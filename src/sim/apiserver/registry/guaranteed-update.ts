@@ -28,7 +28,7 @@ export type Planner = (
   taken: ReadonlySet<string>,
 ) => Result<Plan, Status> | Task<Result<Plan, Status>>;
 
-export interface Outcome {
+export interface WriteOutcome {
   readonly object: ApiObject;
   /** The object is gone; `object` is its last state. */
   readonly removed: boolean;
@@ -44,7 +44,7 @@ export function* guaranteedUpdate(
   server: Server,
   scope: Scope,
   planner: Planner,
-): Task<Result<Outcome, Status>> {
+): Task<Result<WriteOutcome, Status>> {
   const key = keyOf(scope);
   let taken = NONE_TAKEN;
   const cacher = server.caches.of(scope.hub);
@@ -112,7 +112,7 @@ function carryOut(
   return storage.replace(key, revision, object, write, claims === undefined ? {} : { claims });
 }
 
-function dryRun(plan: Plan, existing: ApiObject): Outcome {
+function dryRun(plan: Plan, existing: ApiObject): WriteOutcome {
   if (plan.act === "put") return { object: plan.object, removed: false };
   return { object: existing, removed: plan.act === "remove" };
 }

@@ -14,29 +14,36 @@ import { transportText } from "./kubelet-proxy";
 import type { Scope } from "./scope";
 
 const LOCALHOST = "127.0.0.1";
-const ASK: ApiRequest = { method: "GET", path: "/healthz", query: {}, headers: {}, body: undefined };
+const HEALTH_REQUEST: ApiRequest = {
+  method: "GET",
+  path: "/healthz",
+  query: {},
+  headers: {},
+  body: undefined,
+};
 
 type Health = Result<string, string>;
 type Check = (server: Server) => Task<Health>;
 
-const answerOf = (port: number): Check =>
+const httpCheck = (port: number): Check =>
   function* check({ process }) {
     const connection = process.connect(LOCALHOST, port);
-    const answer = yield* connection.call(ASK);
+    const answer = yield* connection.call(HEALTH_REQUEST);
     connection.close();
-    if (!answer.ok) return err(transportText(ASK, `${LOCALHOST}:${port}`, answer.error, connection));
+    if (!answer.ok)
+      return err(transportText(HEALTH_REQUEST, `${LOCALHOST}:${port}`, answer.error, connection));
     return ok(isRecord(answer.value) ? String(answer.value["body"]) : "");
   };
 
-function* askEtcd({ storage }: Server): Task<Health> {
+function* checkEtcd({ storage }: Server): Task<Health> {
   const read = yield* storage.currentRevision();
   return read.ok ? ok("ok") : err(read.error.message ?? "");
 }
 
 const CHECKS = new Map<string, Check>([
-  ["scheduler", answerOf(PORTS.scheduler.port)],
-  ["controller-manager", answerOf(PORTS.controllerManager.port)],
-  ["etcd-0", askEtcd],
+  ["scheduler", httpCheck(PORTS.scheduler.port)],
+  ["controller-manager", httpCheck(PORTS.controllerManager.port)],
+  ["etcd-0", checkEtcd],
 ]);
 
 function* statusOf(server: Server, { def }: Scope, name: string, check: Check): Task<ComponentStatus> {

@@ -72,7 +72,7 @@ export function* proxyToKubelet(
   connection.close();
   if (upstream.streaming) return undefined;
   const fine = response.status >= 200 && response.status <= 206;
-  return fine || about === undefined ? response : refusal(complaint(response, about));
+  return fine || about === undefined ? response : refusal(toErrorStatus(response, about));
 }
 
 /** Both ways, until the kubelet's stream ends or its connection breaks. */
@@ -92,7 +92,10 @@ function* passInput(upstream: Exchange, exchange: Exchange): Task {
 }
 
 /** What a kubelet's refusal becomes (apiserver `pkg/registry/generic/rest/response_checker.go`). */
-function complaint({ status, body }: ApiResponse, about: GroupResource & { readonly name: string }): Status {
+function toErrorStatus(
+  { status, body }: ApiResponse,
+  about: GroupResource & { readonly name: string },
+): Status {
   const why = typeof body === "string" ? body.trim() : "";
   if (status === 400) return badRequest(why);
   if (status === 500) return internalError(why);

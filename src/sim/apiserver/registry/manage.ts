@@ -129,8 +129,8 @@ export type Manage = (
 ) => ApiObject;
 
 /** Tracks a write to a subresource: the manager that changes a field owns it. */
-export function trackAs(door: string): Manage {
-  return (server, scope, wanted, existing) => track(server, scope, wanted, existing, door);
+export function trackAs(subresource: string): Manage {
+  return (server, scope, wanted, existing) => track(server, scope, wanted, existing, subresource);
 }
 
 /** A create, an update or a patch: who changes a field owns it. */
@@ -145,14 +145,14 @@ function track(
   scope: Scope,
   wanted: ApiObject,
   existing: ApiObject | undefined,
-  door: string,
+  subresource: string,
 ): ApiObject {
   if (wanted === existing) return wanted;
   const managers = trackUpdate(
-    startingManagers(existing, wanted, door),
-    managerOf(scope, door, "Update"),
+    startingManagers(existing, wanted, subresource),
+    managerOf(scope, subresource, "Update"),
     atVersions(scope, existing, wanted),
-    resetBy(scope, door),
+    resetBy(scope, subresource),
     formatTime(process.wallTime),
   );
   return withManagers(wanted, managers);

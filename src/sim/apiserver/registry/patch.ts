@@ -16,7 +16,7 @@ import {
 import type { ApiObject, Status } from "../../api/types";
 import type { Task } from "../../kernel/task";
 import type { Server } from "../server";
-import { lateDoors } from "../http/late-doors";
+import { lazyHandlers } from "../http/late-doors";
 import { plainError } from "../storage/errors";
 import { applyObject } from "./apply";
 import { checkName, readObject } from "./body";
@@ -46,7 +46,7 @@ export function makePatcher(
   if (misshapen !== undefined) return err(badRequest(misshapen));
   switch (type) {
     case JSON_PATCH:
-      return ok((target) => attempt(() => lateDoors.get().applyJsonPatch(target, body), rejected));
+      return ok((target) => attempt(() => lazyHandlers.get().applyJsonPatch(target, body), rejected));
     case MERGE_PATCH:
       return ok((target) => attempt(() => applyMergePatch(target, body), badRequest));
     case STRATEGIC_PATCH: {

@@ -26,9 +26,9 @@ const FLAGS = ["follow", "previous", "timestamps"] as const;
 export function* podLogs(server: Server, scope: Scope, exchange: Exchange): Task<ApiResponse | undefined> {
   const options = logQuery(scope.query, scope.name);
   if (!options.ok) return refusal(options.error);
-  const asked = yield* askedContainer(server, scope);
-  if (!asked.ok) return refusal(asked.error);
-  const { pod, container } = asked.value;
+  const requested = yield* requestedContainer(server, scope);
+  if (!requested.ok) return refusal(requested.error);
+  const { pod, container } = requested.value;
   const { nodeName = "" } = pod.spec;
   // Nobody runs it yet: there is nothing to read.
   if (nodeName === "") return reply(204, "", TEXT_HEADERS);
@@ -41,7 +41,7 @@ export function* podLogs(server: Server, scope: Scope, exchange: Exchange): Task
 }
 
 /** The pod of a request, and the container that it is about. */
-export function* askedContainer(
+export function* requestedContainer(
   server: Server,
   scope: Scope,
 ): Task<Result<{ readonly pod: Pod; readonly container: string }, Status>> {
@@ -53,13 +53,13 @@ export function* askedContainer(
 }
 
 /** Resolves the container name, which is required if the pod has several. */
-function containerOf(pod: Pod, asked: string): Result<string, Status> {
+function containerOf(pod: Pod, requested: string): Result<string, Status> {
   const { containers, initContainers = [], ephemeralContainers = [] } = pod.spec;
   const { name: podName } = pod.metadata;
-  if (asked !== "") {
+  if (requested !== "") {
     const all = [...containers, ...initContainers, ...ephemeralContainers];
-    if (all.some((c) => c.name === asked)) return ok(asked);
-    return err(badRequest(`container ${asked} is not valid for pod ${podName}`));
+    if (all.some((c) => c.name === requested)) return ok(requested);
+    return err(badRequest(`container ${requested} is not valid for pod ${podName}`));
   }
   const [only] = containers;
   if (only !== undefined && containers.length === 1) return ok(only.name);
@@ -72,15 +72,15 @@ function containerOf(pod: Pod, asked: string): Result<string, Status> {
 
 /** Validates the options and builds the query for the kubelet. */
 function logQuery(query: Query, name: string): Result<Query, Status> {
-  const asked: Record<string, string> = {};
-  for (const key of FLAGS) if (isTrue(query[key])) asked[key] = "true";
+  const requested: Record<string, string> = {};
+  for (const key of FLAGS) if (isTrue(query[key])) requested[key] = "true";
   for (const key of NUMBERS) {
     const text = query[key];
     if (text === undefined || text === "") continue;
     if (!/^[+-]?\d+$/.test(text)) {
       return err(badRequest(`strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax`));
     }
-    asked[key] = String(Number(text));
+    requested[key] = String(Number(text));
   }
   const { sinceTime = "" } = query as Record<string, string | undefined>;
   if (sinceTime !== "") {
@@ -89,15 +89,15 @@ function logQuery(query: Query, name: string): Result<Query, Status> {
         badRequest(`parsing time ${JSON.stringify(sinceTime)} as "2006-01-02T15:04:05Z07:00": cannot parse`),
       );
     }
-    asked["sinceTime"] = sinceTime;
+    requested["sinceTime"] = sinceTime;
   }
-  const errors = problems(asked);
-  return errors.length === 0 ? ok(asked) : err(invalid("", "PodLogOptions", name, errors));
+  const errors = problems(requested);
+  return errors.length === 0 ? ok(requested) : err(invalid("", "PodLogOptions", name, errors));
 }
 
-function problems(asked: Record<string, string | undefined>): FieldError[] {
+function problems(requested: Record<string, string | undefined>): FieldError[] {
   const errors: FieldError[] = [];
-  const { tailLines, limitBytes, sinceSeconds, sinceTime } = asked;
+  const { tailLines, limitBytes, sinceSeconds, sinceTime } = requested;
   const notNegative = "must be greater than or equal to 0";
   const positive = "must be greater than 0";
   if (tailLines !== undefined && Number(tailLines) < 0) {

@@ -11,7 +11,7 @@ import type { Task } from "../../kernel/task";
 import { refusal } from "../http/reply";
 import type { Server } from "../server";
 import { kubeletOf, proxyToKubelet } from "./kubelet-proxy";
-import { askedContainer } from "./pod-logs";
+import { requestedContainer } from "./pod-logs";
 import { getObject } from "./read";
 import type { Scope } from "./scope";
 
@@ -32,14 +32,14 @@ export function* podSession(
   what: "exec" | "attach",
 ): Task<ApiResponse | undefined> {
   const request = exchange.request as ApiRequest;
-  const asked = yield* askedContainer(server, scope);
+  const asked = yield* requestedContainer(server, scope);
   if (!asked.ok) return refusal(asked.error);
   const { pod, container } = asked.value;
   const flags = FLAGS.filter(([name]) => isTrue(scope.query[name]));
   if (!flags.some(([name]) => name !== "tty")) {
     return refusal(badRequest("you must specify at least 1 of stdin, stdout, stderr"));
   }
-  return yield* converse(server, pod, toKubelet(request, scope, what, container), exchange);
+  return yield* relaySession(server, pod, toKubelet(request, scope, what, container), exchange);
 }
 
 /** Connects the client to ports of a pod; undefined: it is over. */
@@ -48,11 +48,11 @@ export function* podPorts(server: Server, scope: Scope, exchange: Exchange): Tas
   if (!read.ok) return refusal(read.error);
   const path = `/portForward/${scope.namespace}/${scope.name}`;
   const request: ApiRequest = { method: "POST", path, query: {}, headers: UPGRADE, body: undefined };
-  return yield* converse(server, read.value as Pod, request, exchange);
+  return yield* relaySession(server, read.value as Pod, request, exchange);
 }
 
 /** Sends the request to the pod's kubelet, then relays the stream in both directions. */
-function* converse(
+function* relaySession(
   server: Server,
   pod: Pod,
   toKubelet: ApiRequest,

@@ -24,7 +24,7 @@ import type { Scope } from "./scope";
 type AccessSpec = NonNullable<SelfSubjectAccessReview["spec"]>;
 
 /** POST to one of the virtual kinds. */
-export function answerReview(server: Server, scope: Scope, body: unknown): Result<ApiObject, Status> {
+export function handleReview(server: Server, scope: Scope, body: unknown): Result<ApiObject, Status> {
   if (typeof body !== "object" || body === null)
     return err(badRequest("the body of the request is no object"));
   const { def } = scope;

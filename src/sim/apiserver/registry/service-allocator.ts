@@ -24,7 +24,7 @@ import { ownedByServer } from "./manage";
 
 const IP_KEY = `${ipAddresses.storagePrefix}/`;
 const PORT_KEY = "/registry/ranges/servicenodeports/";
-const USUAL_PORTS = { first: 30_000, count: 2768 };
+const DEFAULT_NODE_PORTS = { first: 30_000, count: 2768 };
 const ADDRESS_LABELS = {
   "ipaddress.kubernetes.io/ip-family": "IPv4",
   "ipaddress.kubernetes.io/managed-by": "ipallocator.k8s.io",
@@ -53,19 +53,19 @@ export class ServiceAllocator {
   readonly #kernel: Kernel;
   /** The range of all addresses, as `10.96.0.0/12`. */
   readonly cidr: string;
-  readonly #usual: Range;
+  readonly #defaultRange: Range;
   /** Those that were added, by the names of their objects. */
   readonly #added = new Map<string, Range>();
   /** Keys of allocations that this API server knows of, with the Service that holds them. */
   readonly #held = new Map<string, string>();
 
-  readonly #nodePorts: typeof USUAL_PORTS;
+  readonly #nodePorts: typeof DEFAULT_NODE_PORTS;
 
-  constructor(caches: Caches, kernel: Kernel, cidr: string, nodePorts = USUAL_PORTS) {
+  constructor(caches: Caches, kernel: Kernel, cidr: string, nodePorts = DEFAULT_NODE_PORTS) {
     this.#nodePorts = nodePorts;
     this.#kernel = kernel;
     this.cidr = cidr;
-    this.#usual = rangeOf(cidr);
+    this.#defaultRange = rangeOf(cidr);
     caches.of(serviceCidrs).listeners.push(({ object }) => {
       const { name = "" } = object.metadata;
       const range = caches.find(serviceCidrs, "", name);
@@ -84,7 +84,7 @@ export class ServiceAllocator {
 
   /** The first address of the range: that of the Service `kubernetes`. */
   get first(): string {
-    return ipText(this.#usual.base + 1);
+    return ipText(this.#defaultRange.base + 1);
   }
 
   /** Gives a Service what it needs beyond what `old` has. `taken`: allocations that proved to be someone else's. */
@@ -202,7 +202,7 @@ export class ServiceAllocator {
   }
 
   get #ranges(): readonly Range[] {
-    return [this.#usual, ...this.#added.values()];
+    return [this.#defaultRange, ...this.#added.values()];
   }
 
   #freeIp(service: Service, taken: ReadonlySet<string>): string | undefined {

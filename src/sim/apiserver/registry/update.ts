@@ -14,11 +14,11 @@ import { podRules } from "../../api/validation/pods";
 import type { Task } from "../../kernel/task";
 import type { AdmissionAttributes } from "../admission/plugin";
 import { checkEscalation } from "../auth/escalation";
-import { lateDoors } from "../http/late-doors";
+import { lazyHandlers } from "../http/late-doors";
 import type { Server } from "../server";
 import { checkName, readObject } from "./body";
 import { createObject } from "./create";
-import { guaranteedUpdate, type Outcome, type Plan } from "./guaranteed-update";
+import { guaranteedUpdate, type WriteOutcome, type Plan } from "./guaranteed-update";
 import { trackWrite, withManagers, type Manage } from "./manage";
 import { chargeQuotas, isQuotaed } from "./quota";
 import { renewalOf } from "./renewal";
@@ -40,7 +40,7 @@ const CONDITIONAL = new Set([
 ]);
 
 /** Subresources that are the object itself, of which only a part may be written. */
-const DOORS = new Set(["status", "approval", "finalize"]);
+const PARTIAL_SUBRESOURCES = new Set(["status", "approval", "finalize"]);
 
 /** Turns the present state into what the client wants it to be. */
 export type Change = (existing: ApiObject) => Result<ApiObject, Status>;
@@ -78,7 +78,7 @@ export function changeObject(
   scope: Scope,
   change: Change,
   manage: Manage = trackWrite,
-): Task<Result<Outcome, Status>> {
+): Task<Result<WriteOutcome, Status>> {
   return guaranteedUpdate(server, scope, (existing, taken) =>
     planChange(server, scope, change, manage, existing, taken),
   );
@@ -97,16 +97,16 @@ function* planChange(
   if (!wanted.ok) return wanted;
   const outdated = checkPreconditions(scope, wanted.value, existing);
   if (outdated !== undefined) return err(outdated);
-  const onObject = !DOORS.has(scope.subresource);
+  const onObject = !PARTIAL_SUBRESOURCES.has(scope.subresource);
   const round = requestRound(server.kernel, scope.user);
   if (round) round.sent = wanted.value;
   const whole = onObject ? scope.hub.applyDefaults(wanted.value) : wanted.value;
   const resizes = scope.subresource === "resize";
-  const counted = resizes ? lateDoors.get().onlyResize(whole as Pod, existing as Pod) : whole;
+  const counted = resizes ? lazyHandlers.get().onlyResize(whole as Pod, existing as Pod) : whole;
   const managed = manage(server, scope, counted, existing);
   if (scope.subresource === "ephemeralcontainers")
     return yield* planEphemeral(server, scope, managed as Pod, existing as Pod);
-  if (resizes) return yield* lateDoors.get().planResize(server, scope, managed as Pod, existing as Pod);
+  if (resizes) return yield* lazyHandlers.get().planResize(server, scope, managed as Pod, existing as Pod);
   if (onObject) return yield* planObject(server, scope, managed, existing, taken);
   if (scope.subresource === "status") return yield* planStatus(server, scope, managed, existing);
   if (scope.subresource === "approval") return planApproval(server, scope, managed, existing);
@@ -160,7 +160,7 @@ function* planStatus(
   if (refused !== undefined) return err(refused);
   const object = hub.prepareForStatusUpdate(attributes.object as ApiObject, existing);
   if (hub === certificateSigningRequests) {
-    const { checkSignerRight, isSigning } = lateDoors.get().certificates;
+    const { checkSignerRight, isSigning } = lazyHandlers.get().certificates;
     const [next, prev] = [object as CertificateSigningRequest, existing as CertificateSigningRequest];
     const denied = isSigning(next, prev)
       ? checkSignerRight(server.authorizer, scope, prev, "sign")
@@ -181,7 +181,7 @@ function planApproval(
 ): Result<Plan, Status> {
   const { hub } = scope;
   const prev = existing as CertificateSigningRequest;
-  const { checkSignerRight, withTimes } = lateDoors.get().certificates;
+  const { checkSignerRight, withTimes } = lazyHandlers.get().certificates;
   const denied = checkSignerRight(authorizer, scope, prev, "approve");
   if (denied !== undefined) return err(denied);
   const object = withTimes(withApproval(wanted as CertificateSigningRequest, prev), process.wallTime);

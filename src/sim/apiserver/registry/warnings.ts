@@ -29,10 +29,10 @@ export function warn({ notes }: Scope, text: string): void {
 }
 
 /** Adds the collected warnings to a response. */
-export function withWarnings(answer: ApiResponse, { notes }: Scope): ApiResponse {
+export function withWarnings(response: ApiResponse, { notes }: Scope): ApiResponse {
   const { warnings } = notes;
-  if (warnings.length === 0) return answer;
-  return { ...answer, headers: { ...answer.headers, warning: warningHeader(warnings) } };
+  if (warnings.length === 0) return response;
+  return { ...response, headers: { ...response.headers, warning: warningHeader(warnings) } };
 }
 
 /** Several warnings as one header; each is a code, an agent that is not named, and a quoted text. */

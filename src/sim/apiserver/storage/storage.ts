@@ -17,7 +17,7 @@ import {
   encryptionKeyOf,
   isSameKey,
   noteRemoval,
-  recordUnheard,
+  recordUnacknowledged,
   recordWrite,
   type StoredValue,
   type Write,
@@ -69,7 +69,7 @@ export class Storage {
   *get(key: string): Task<Result<ApiObject | undefined, Status>> {
     const read = yield* this.etcd.range({ key });
     if (!read.ok) return err(storageFailure(read.error));
-    recordUnheard(this.#kernel, read.value.entries);
+    recordUnacknowledged(this.#kernel, read.value.entries);
     return this.#decrypt(read.value.entries[0]);
   }
 
@@ -141,7 +141,7 @@ export class Storage {
   }
 
   #lost(entry: KeyValue | undefined, revision: number): Result<Swap, Status> {
-    if (entry !== undefined) recordUnheard(this.#kernel, [entry]);
+    if (entry !== undefined) recordUnacknowledged(this.#kernel, [entry]);
     const claimTaken = (entry?.modRevision ?? 0) === revision;
     // A create only learns that the key exists.
     const current = revision === 0 ? ok(objectOf(entry)) : this.#decrypt(entry);

@@ -123,16 +123,18 @@ export function recordWrite(kernel: Kernel, write: Write): void {
 }
 
 /** Records writes that are first seen in these entries, because their writer died before the acknowledgement. */
-export function recordUnheard(kernel: Kernel, entries: readonly KeyValue[]): void {
-  const unheard = entries.filter(({ value }) => value instanceof StoredValue && isUnheard(value.write));
-  if (unheard.length === 0) return;
+export function recordUnacknowledged(kernel: Kernel, entries: readonly KeyValue[]): void {
+  const unacknowledged = entries.filter(
+    ({ value }) => value instanceof StoredValue && isUnacknowledged(value.write),
+  );
+  if (unacknowledged.length === 0) return;
   const reader = kernel.context;
-  unheard.sort((a, b) => a.modRevision - b.modRevision);
-  for (const { value } of unheard) if (value instanceof StoredValue) recordWrite(kernel, value.write);
+  unacknowledged.sort((a, b) => a.modRevision - b.modRevision);
+  for (const { value } of unacknowledged) if (value instanceof StoredValue) recordWrite(kernel, value.write);
   kernel.adopt(reader);
 }
 
-const isUnheard = ({ quiet, fact }: Write): boolean => !quiet && fact === 0;
+const isUnacknowledged = ({ quiet, fact }: Write): boolean => !quiet && fact === 0;
 
 /** Who removed an object: the value is gone from etcd, but everyone who knew the object knows this reference. */
 const removals = new WeakMap<ApiObject, Write>();

@@ -8,12 +8,12 @@ import { compareText } from "../../../../shared/compare";
 import type { Container, ObjectMeta, PodSpec } from "../../../api/types";
 
 /** What a check has against a pod: why in a word or two, and what exactly. */
-export interface Complaint {
+export interface PodSecurityViolation {
   readonly reason: string;
   readonly detail: string;
 }
 
-export type CheckPod = (spec: PodSpec, meta: ObjectMeta, version: number) => Complaint | undefined;
+export type CheckPod = (spec: PodSpec, meta: ObjectMeta, version: number) => PodSecurityViolation | undefined;
 
 type Context = NonNullable<Container["securityContext"]>;
 
@@ -43,7 +43,7 @@ function setters(isPod: boolean, containers: readonly string[]): string | undefi
   return found.length === 0 ? undefined : found.join(" and ");
 }
 
-const complain = (reason: string, detail: string | undefined): Complaint | undefined =>
+const toViolation = (reason: string, detail: string | undefined): PodSecurityViolation | undefined =>
   detail === undefined ? undefined : { reason, detail };
 
 /** Pods of Windows have no use for what only Linux knows. */
@@ -79,7 +79,7 @@ export const appArmorProfile: CheckPod = (spec, { annotations = {} }) => {
     ...(named === undefined ? [] : [named]),
     ...(notes.length > 0 ? [plural(notes.length, "annotation")] : []),
   ];
-  return complain(
+  return toViolation(
     plural(values.length, "forbidden AppArmor profile"),
     `${who.join(" and ")} must not set AppArmor profile type to ${quoted(values)}`,
   );
@@ -103,7 +103,7 @@ function added(spec: PodSpec, isGood: (capability: string) => boolean): string |
 }
 
 export const baselineCapabilities: CheckPod = (spec) =>
-  complain(
+  toViolation(
     "non-default capabilities",
     added(spec, (capability) => DEFAULT_CAPABILITIES.has(capability)),
   );
@@ -121,12 +121,12 @@ export const restrictedCapabilities: CheckPod = (spec, _meta, version) => {
       : [`${named("container", keeping)} must set securityContext.capabilities.drop=["ALL"]`]),
     ...(adding === undefined ? [] : [adding]),
   ];
-  return complain("unrestricted capabilities", details.length === 0 ? undefined : details.join("; "));
+  return toViolation("unrestricted capabilities", details.length === 0 ? undefined : details.join("; "));
 };
 
 export const hostNamespaces: CheckPod = (spec) => {
   const used = (["hostNetwork", "hostPID", "hostIPC"] as const).filter((field) => spec[field] === true);
-  return complain(
+  return toViolation(
     "host namespaces",
     used.length === 0 ? undefined : used.map((field) => `${field}=true`).join(", "),
   );
@@ -134,7 +134,7 @@ export const hostNamespaces: CheckPod = (spec) => {
 
 export const hostPathVolumes: CheckPod = (spec) => {
   const volumes = (spec.volumes ?? []).filter(({ hostPath }) => hostPath !== undefined).map((v) => v.name);
-  return complain("hostPath volumes", volumes.length === 0 ? undefined : named("volume", volumes));
+  return toViolation("hostPath volumes", volumes.length === 0 ? undefined : named("volume", volumes));
 };
 
 export const hostPorts: CheckPod = (spec) => {
@@ -145,7 +145,7 @@ export const hostPorts: CheckPod = (spec) => {
   const ports = sorted(containersOf(spec).flatMap(portsOf));
   const use = plural(containers.length, "uses", "use");
   const detail = `${named("container", containers)} ${use} ${plural(ports.length, "hostPort")} ${ports.join(", ")}`;
-  return complain("hostPort", detail);
+  return toViolation("hostPort", detail);
 };
 
 export const hostProbes: CheckPod = (spec) => {
@@ -158,7 +158,7 @@ export const hostProbes: CheckPod = (spec) => {
   const hosts = sorted(containersOf(spec).flatMap(hostsOf));
   const use = plural(containers.length, "uses", "use");
   const what = plural(hosts.length, "hostProbeOrHostLifecycle", "hostProbesOrHostLifecycles");
-  return complain(
+  return toViolation(
     "hostProbesOrHostLifecycle",
     `${named("container", containers)} ${use} ${what} ${quoted(hosts)}`,
   );
@@ -167,7 +167,7 @@ export const hostProbes: CheckPod = (spec) => {
 export const privileged: CheckPod = (spec) => {
   const containers = namesOf(spec, (c) => c.securityContext?.privileged === true);
   const text = `${named("container", containers)} must not set securityContext.privileged=true`;
-  return complain("privileged", containers.length === 0 ? undefined : text);
+  return toViolation("privileged", containers.length === 0 ? undefined : text);
 };
 
 export const procMount: CheckPod = (spec, _meta, version) => {
@@ -175,7 +175,7 @@ export const procMount: CheckPod = (spec, _meta, version) => {
   const containers = isApart(spec, version) ? [] : namesOf(spec, (c) => valueOf(c) !== "Default");
   const values = sorted(containersOf(spec).map(valueOf)).filter((value) => value !== "Default");
   const text = `${named("container", containers)} must not set securityContext.procMount to ${quoted(values)}`;
-  return complain("procMount", containers.length === 0 ? undefined : text);
+  return toViolation("procMount", containers.length === 0 ? undefined : text);
 };
 
 const SELINUX_TYPES = ["", "container_t", "container_init_t", "container_kvm_t"];
@@ -198,7 +198,7 @@ export const seLinuxOptions: CheckPod = (spec, _meta, version) => {
     ...(all.some(({ user }) => user) ? ["user may not be set"] : []),
     ...(all.some(({ role }) => role) ? ["role may not be set"] : []),
   ];
-  return complain(
+  return toViolation(
     "seLinuxOptions",
     `${who} set forbidden securityContext.seLinuxOptions: ${what.join("; ")}`,
   );
@@ -216,7 +216,7 @@ export const baselineSeccomp: CheckPod = (spec) => {
   if (who === undefined) return undefined;
   const values = [ofPod, ...containersOf(spec).map((c) => c.securityContext?.seccompProfile?.type)];
   const text = `${who} must not set securityContext.seccompProfile.type to ${quoted(sorted(values.filter(isBad)))}`;
-  return complain("seccompProfile", text);
+  return toViolation("seccompProfile", text);
 };
 
 export const restrictedSeccomp: CheckPod = (spec, meta, version) => {
@@ -227,14 +227,14 @@ export const restrictedSeccomp: CheckPod = (spec, meta, version) => {
   const text =
     `pod or ${named("container", containers)} must set securityContext.seccompProfile.type to ` +
     '"RuntimeDefault" or "Localhost"';
-  return complain("seccompProfile", containers.length === 0 ? undefined : text);
+  return toViolation("seccompProfile", containers.length === 0 ? undefined : text);
 };
 
 export const sysctls: CheckPod = (spec, _meta, version) => {
   const bad = (spec.securityContext?.sysctls ?? [])
     .map(({ name }) => name)
     .filter((name) => !(Object.hasOwn(SAFE_SYSCTLS, name) && version >= (SAFE_SYSCTLS[name] ?? 0)));
-  return complain("forbidden sysctls", bad.length === 0 ? undefined : bad.join(", "));
+  return toViolation("forbidden sysctls", bad.length === 0 ? undefined : bad.join(", "));
 };
 
 export const windowsHostProcess: CheckPod = (spec) => {
@@ -243,14 +243,14 @@ export const windowsHostProcess: CheckPod = (spec) => {
     namesOf(spec, (c) => c.securityContext?.windowsOptions?.hostProcess === true),
   );
   const text = `${who} must not set securityContext.windowsOptions.hostProcess=true`;
-  return complain("hostProcess", who === undefined ? undefined : text);
+  return toViolation("hostProcess", who === undefined ? undefined : text);
 };
 
 export const allowPrivilegeEscalation: CheckPod = (spec, _meta, version) => {
   if (isWindows(spec, version)) return undefined;
   const containers = namesOf(spec, (c) => c.securityContext?.allowPrivilegeEscalation !== false);
   const text = `${named("container", containers)} must set securityContext.allowPrivilegeEscalation=false`;
-  return complain("allowPrivilegeEscalation != false", containers.length === 0 ? undefined : text);
+  return toViolation("allowPrivilegeEscalation != false", containers.length === 0 ? undefined : text);
 };
 
 const PLAIN_VOLUMES = new Set([
@@ -271,7 +271,7 @@ export const restrictedVolumes: CheckPod = (spec) => {
   if (bad.length === 0) return undefined;
   const names = sorted(bad.map(({ name }) => name));
   const types = named("restricted volume type", sorted(bad.map(typeOf)));
-  return complain(
+  return toViolation(
     "restricted volume types",
     `${named("volume", names)} ${plural(names.length, "uses", "use")} ${types}`,
   );
@@ -285,10 +285,10 @@ export const runAsNonRoot: CheckPod = (spec, _meta, version) => {
     ofPod === false,
     namesOf(spec, (c) => c.securityContext?.runAsNonRoot === false),
   );
-  if (who !== undefined) return complain(reason, `${who} must not set securityContext.runAsNonRoot=false`);
+  if (who !== undefined) return toViolation(reason, `${who} must not set securityContext.runAsNonRoot=false`);
   const containers = ofPod ? [] : namesOf(spec, (c) => c.securityContext?.runAsNonRoot === undefined);
   const text = `pod or ${named("container", containers)} must set securityContext.runAsNonRoot=true`;
-  return complain(reason, containers.length === 0 ? undefined : text);
+  return toViolation(reason, containers.length === 0 ? undefined : text);
 };
 
 export const runAsUser: CheckPod = (spec, _meta, version) => {
@@ -297,5 +297,5 @@ export const runAsUser: CheckPod = (spec, _meta, version) => {
     spec.securityContext?.runAsUser === 0,
     namesOf(spec, (c) => c.securityContext?.runAsUser === 0),
   );
-  return complain("runAsUser=0", who === undefined ? undefined : `${who} must not set runAsUser=0`);
+  return toViolation("runAsUser=0", who === undefined ? undefined : `${who} must not set runAsUser=0`);
 };

@@ -14,7 +14,7 @@ export interface Standard {
   readonly version: number;
 }
 
-export interface Asked {
+export interface NamespaceStandards {
   readonly enforce: Standard;
   readonly warn: Standard;
   readonly errors: readonly FieldError[];
@@ -22,7 +22,7 @@ export interface Asked {
 
 const PREFIX = "pod-security.kubernetes.io/";
 
-export function standardsOf(labels: Labels): Asked {
+export function standardsOf(labels: Labels): NamespaceStandards {
   const errors: FieldError[] = [];
   const refuse = (label: string, value: string, text: string): void =>
     void errors.push(invalid(`metadata.labels[${label}]`, value, text));
@@ -43,10 +43,10 @@ export function standardsOf(labels: Labels): Asked {
   const enforce = standard("enforce", "restricted");
   standard("audit", "privileged");
   const warn = standard("warn", "privileged");
-  const says = (label: string): boolean => own(labels, PREFIX + label) !== undefined;
+  const hasLabel = (label: string): boolean => own(labels, PREFIX + label) !== undefined;
   // The warn level defaults to the enforce level.
-  if (says("warn") || own(labels, `${PREFIX}enforce`) !== enforce.level) return { enforce, warn, errors };
-  return { enforce, warn: says("warn-version") ? { ...warn, level: enforce.level } : enforce, errors };
+  if (hasLabel("warn") || own(labels, `${PREFIX}enforce`) !== enforce.level) return { enforce, warn, errors };
+  return { enforce, warn: hasLabel("warn-version") ? { ...warn, level: enforce.level } : enforce, errors };
 }
 
 /** As messages name it, e.g. `restricted:latest`. */

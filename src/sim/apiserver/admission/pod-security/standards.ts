@@ -18,7 +18,7 @@ import type {
 import type { Caches } from "../../cache/caches";
 import { refuse, type AdmissionAttributes, type AdmissionEnvironment, type Verdict } from "../plugin";
 import * as checks from "./checks";
-import type { CheckPod, Complaint } from "./checks";
+import type { CheckPod, PodSecurityViolation } from "./checks";
 import { LEVELS, standardsOf, standardText, type Standard } from "./levels";
 
 interface Check {
@@ -53,7 +53,11 @@ const RESTRICTED: readonly Check[] = [
 const SECCOMP = "seccomp.security.alpha.kubernetes.io/";
 
 /** What a standard has against a pod. */
-export function complaintsOf({ level, version }: Standard, spec: PodSpec, meta: ObjectMeta): Complaint[] {
+export function podSecurityViolations(
+  { level, version }: Standard,
+  spec: PodSpec,
+  meta: ObjectMeta,
+): PodSecurityViolation[] {
   if (level === "privileged") return [];
   const isThere = ({ since = 0 }: Check): boolean => version >= since;
   const strict = level === "restricted" ? RESTRICTED.filter(isThere) : [];
@@ -63,10 +67,10 @@ export function complaintsOf({ level, version }: Standard, spec: PodSpec, meta: 
   return [...basic, ...strict].flatMap(({ check }) => check(spec, meta, version) ?? []);
 }
 
-const inFull = (complaints: readonly Complaint[]): string =>
+const inFull = (complaints: readonly PodSecurityViolation[]): string =>
   complaints.map(({ reason, detail }) => `${reason} (${detail})`).join(", ");
 
-export function judge(
+export function evaluatePodSecurity(
   attributes: AdmissionAttributes,
   { caches }: AdmissionEnvironment,
   labels: Labels,
@@ -79,14 +83,14 @@ export function judge(
   const { spec, metadata = {} } = found;
   if (def === pods) {
     if (old !== undefined && !isSignificant(found as Pod, old as Pod)) return undefined;
-    const complaints = complaintsOf(enforce, spec, metadata);
+    const complaints = podSecurityViolations(enforce, spec, metadata);
     if (complaints.length > 0)
       return refuse(
         attributes,
         `violates PodSecurity ${JSON.stringify(standardText(enforce))}: ${inFull(complaints)}`,
       );
   }
-  const complaints = complaintsOf(warn, spec, metadata);
+  const complaints = podSecurityViolations(warn, spec, metadata);
   if (complaints.length > 0)
     notes?.warnings.push(
       `would violate PodSecurity ${JSON.stringify(standardText(warn))}: ${inFull(complaints)}`,
@@ -142,7 +146,7 @@ function warningsOfPods(caches: Caches, namespace: string, standard: Standard): 
   const byReasons = new Map<string, string[]>();
   for (const object of caches.of(pods).inNamespace(namespace)) {
     const { spec, metadata } = object as Pod;
-    const reasons = complaintsOf(standard, spec, metadata).map(({ reason }) => reason);
+    const reasons = podSecurityViolations(standard, spec, metadata).map(({ reason }) => reason);
     if (reasons.length === 0) continue;
     const key = reasons.join(", ");
     byReasons.set(key, [...(byReasons.get(key) ?? []), metadata.name]);

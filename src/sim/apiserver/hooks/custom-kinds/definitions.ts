@@ -20,7 +20,7 @@ type Names = CustomResourceDefinition["spec"]["names"];
 
 /** How often it is looked whether all objects of a kind are gone, and how long before that is called overdue. */
 const POLL: Micros = 1 * SECOND;
-const PATIENCE: Micros = 60 * SECOND;
+const CLEANUP_TIMEOUT: Micros = 60 * SECOND;
 
 function scopeOf(server: Server, name: string): Scope {
   return { ...ownScope(server, customResourceDefinitions, "update", "", name), subresource: "status" };
@@ -156,7 +156,7 @@ function* empty(server: Server, name: string): Task<boolean> {
     const { namespace = "", name: own = "" } = object.metadata;
     yield* deleteObject(server, { ...ownScope(server, def, "delete", namespace, own), hub }, {});
   }
-  const until = server.kernel.now + PATIENCE;
+  const until = server.kernel.now + CLEANUP_TIMEOUT;
   while (cache.size > 0) {
     if (server.kernel.now >= until) return false;
     yield POLL;

@@ -39,7 +39,7 @@ export function* chargeQuotas(
   for (const found of server.caches.of(resourceQuotas).inNamespace(namespace)) {
     const quota = found as ResourceQuota;
     if (!isInScope(quota, hub, object)) continue;
-    const unspecified = old === undefined ? whatIsMissing(scope, quota, object) : undefined;
+    const unspecified = old === undefined ? checkRequiredResources(scope, quota, object) : undefined;
     if (unspecified !== undefined) return unspecified;
     if (Object.keys(delta).some((name) => quota.status.hard?.[name] !== undefined)) concerned.push(quota);
   }
@@ -105,7 +105,7 @@ function exceeded(
 }
 
 /** Containers must specify the resources that a quota tracks (`pkg/quota/v1/evaluator/core/pods.go`). */
-function whatIsMissing(scope: Scope, quota: ResourceQuota, object: ApiObject): Status | undefined {
+function checkRequiredResources(scope: Scope, quota: ResourceQuota, object: ApiObject): Status | undefined {
   if (scope.hub !== pods) return undefined;
   const { spec } = object as Pod;
   const lacking: string[] = [];
