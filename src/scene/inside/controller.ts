@@ -1,6 +1,6 @@
 /** The inside view of a controller manager: its loops, and one round of the selected loop. */
 import { SyncRound } from "../../sim/client/sync-round";
-import { watchedIn } from "../../sim/client/watched";
+import { introspectionOf } from "../../sim/client/watched";
 import { CLOUD_CONTROLLERS } from "../../sim/cloud/cloud-controller-manager";
 import { CONTROLLERS } from "../../sim/controllers/table";
 import type { Round } from "../../sim/kernel/round";
@@ -46,7 +46,7 @@ function picture({
   const busy = new Set<string>();
   for (const one of log?.trail?.rounds ?? [])
     if (one.process.id === id && !busy.has(one.loop) && matters(one)) busy.add(one.loop);
-  const queues = (process && watchedIn(process))?.queues.filter((queue) => queue.loop === loop) ?? [];
+  const queues = (process && introspectionOf(process))?.queues.filter((queue) => queue.loop === loop) ?? [];
   return {
     kind: "controller",
     loops: [...new Set([...loops(name), ...(log?.rings.get(id)?.keys() ?? [])])].map((one) => ({

@@ -4,7 +4,7 @@ import { compileFieldSelector } from "../../sim/api/requests/field-selector";
 import { parseLabelSelector } from "../../sim/api/requests/selector";
 import type { ApiObject } from "../../sim/api/types";
 import { objectKey } from "../../sim/api/objects/meta";
-import { watchedIn, type WatchedInformer } from "../../sim/client/watched";
+import { introspectionOf, type InspectedInformer } from "../../sim/client/watched";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Process } from "../../sim/kernel/process";
 import { SECOND } from "../../sim/kernel/time";
@@ -15,7 +15,7 @@ const DELIVERY_GRACE = SECOND;
 /** Older facts no longer hold their objects. */
 const MAX_FACTS = 4000;
 
-function hasMissed(informer: WatchedInformer, object: ApiObject, isDeleted: boolean): boolean {
+function hasMissed(informer: InspectedInformer, object: ApiObject, isDeleted: boolean): boolean {
   const { def, options, resourceVersion } = informer;
   const { namespace = object.metadata.namespace, fieldSelector = "", labelSelector = "" } = options;
   if (resourceVersion === "" || namespace !== object.metadata.namespace) return false;
@@ -28,8 +28,8 @@ function hasMissed(informer: WatchedInformer, object: ApiObject, isDeleted: bool
 }
 
 export function staleCacheOf({ kernel: { trace, now } }: Cluster, process: Process): StaleCache | undefined {
-  const informers = new Map<string, WatchedInformer[]>();
-  for (const informer of watchedIn(process)?.informers ?? [])
+  const informers = new Map<string, InspectedInformer[]>();
+  for (const informer of introspectionOf(process)?.informers ?? [])
     if (!informers.get(informer.def.resource)?.push(informer))
       informers.set(informer.def.resource, [informer]);
   let stale: StaleCache | undefined;

@@ -16,7 +16,7 @@ describe("EventCorrelator", () => {
     const c = new EventCorrelator();
     const first = c.correlate(EVENT, 0);
     expect(first?.previous).toBeUndefined();
-    c.wrote(first!.key, { name: "web.1", count: 1, firstTimestamp: "t" });
+    c.recordWrite(first!.key, { name: "web.1", count: 1, firstTimestamp: "t" });
     expect(c.correlate(EVENT, SECOND)?.previous).toEqual({ name: "web.1", count: 1, firstTimestamp: "t" });
     expect(c.correlate(numbered(1), SECOND)?.previous).toBeUndefined();
   });
@@ -24,7 +24,7 @@ describe("EventCorrelator", () => {
   it("forgets an event not seen for over two hours", () => {
     const c = new EventCorrelator();
     const { key } = c.correlate(EVENT, 0)!;
-    c.wrote(key, { name: "web.1", count: 1, firstTimestamp: "t" });
+    c.recordWrite(key, { name: "web.1", count: 1, firstTimestamp: "t" });
     expect(c.correlate(EVENT, 100 * MINUTE)?.previous?.name).toBe("web.1");
     expect(c.correlate(EVENT, 230 * MINUTE)?.previous).toBeUndefined();
   });

@@ -12,7 +12,7 @@ const SIMILAR_INTERVAL: Micros = 10 * MINUTE;
 const SPAM_BURST = 25;
 const SPAM_QPS = 1 / 300;
 /** After this time the bucket has refilled and the Event has expired from etcd, so the cache entry is useless. */
-const KEPT: Micros = 125 * MINUTE;
+const ENTRY_TTL: Micros = 125 * MINUTE;
 export const COMBINED_PREFIX = "(combined from similar events): ";
 
 /** An Event to correlate. `source` identifies the component and host. */
@@ -41,14 +41,14 @@ export interface EventKey {
 }
 
 /** The write to make: a new Event, or a count update of `previous`. */
-export interface Correlated {
+export interface CorrelationResult {
   readonly key: EventKey;
   readonly message: string;
   readonly previous: EventRecord | undefined;
 }
 
 /** An object's Events with the same type and reason. The rate limit keeps `keys` short. */
-interface Similar {
+interface SimilarEvents {
   readonly type: string;
   readonly reason: string;
   messages: readonly string[];
@@ -57,22 +57,22 @@ interface Similar {
 }
 
 /** The Events from one source about one object. */
-interface Said {
+interface ObjectEvents {
   readonly bucket: TokenBucket;
-  similar: readonly Similar[];
+  similar: readonly SimilarEvents[];
   used: Micros;
 }
 
 export class EventCorrelator {
   /** Ordered from least to most recently used. */
-  readonly #said = new Map<string, Said>();
+  readonly #cache = new Map<string, ObjectEvents>();
 
   /** Returns the write to make for an Event, or undefined to drop it. */
-  correlate(event: EventContent, now: Micros): Correlated | undefined {
-    const said = this.#of(`${event.source}|${event.object}`, now);
-    const similar = similarTo(event, said, now);
-    const combined = tooManyAlike(similar, event.message, now);
-    if (!said.bucket.tryTake(now)) return undefined;
+  correlate(event: EventContent, now: Micros): CorrelationResult | undefined {
+    const entry = this.#entryFor(`${event.source}|${event.object}`, now);
+    const similar = similarTo(event, entry, now);
+    const combined = shouldCombine(similar, event.message, now);
+    if (!entry.bucket.tryTake(now)) return undefined;
     const key = keyOf(similar, combined ? undefined : event.message, now);
     return {
       key,
@@ -81,38 +81,38 @@ export class EventCorrelator {
     };
   }
 
-  wrote(key: EventKey, record: EventRecord): void {
+  recordWrite(key: EventKey, record: EventRecord): void {
     key.written = record;
   }
 
-  #of(about: string, now: Micros): Said {
-    let said = this.#said.get(about);
-    if (said === undefined) this.#makeRoom(now);
-    else this.#said.delete(about);
-    said ??= { bucket: new TokenBucket(SPAM_QPS, SPAM_BURST), similar: [], used: now };
-    said.used = now;
-    this.#said.set(about, said);
-    return said;
+  #entryFor(about: string, now: Micros): ObjectEvents {
+    let entry = this.#cache.get(about);
+    if (entry === undefined) this.#evict(now);
+    else this.#cache.delete(about);
+    entry ??= { bucket: new TokenBucket(SPAM_QPS, SPAM_BURST), similar: [], used: now };
+    entry.used = now;
+    this.#cache.set(about, entry);
+    return entry;
   }
 
   /** Evicts expired entries, and the least recently used ones if the cache is full. */
-  #makeRoom(now: Micros): void {
-    for (const [oldest, { used }] of this.#said) {
-      if (this.#said.size < CACHE_SIZE && now - used <= KEPT) return;
-      this.#said.delete(oldest);
+  #evict(now: Micros): void {
+    for (const [oldest, { used }] of this.#cache) {
+      if (this.#cache.size < CACHE_SIZE && now - used <= ENTRY_TTL) return;
+      this.#cache.delete(oldest);
     }
   }
 }
 
-function similarTo({ type, reason }: EventContent, said: Said, now: Micros): Similar {
-  const known = said.similar.find((similar) => similar.reason === reason && similar.type === type);
+function similarTo({ type, reason }: EventContent, entry: ObjectEvents, now: Micros): SimilarEvents {
+  const known = entry.similar.find((similar) => similar.reason === reason && similar.type === type);
   if (known !== undefined) return known;
-  const made: Similar = { type, reason, messages: [], keys: [], last: now };
-  said.similar = said.similar.concat(made);
-  return made;
+  const created: SimilarEvents = { type, reason, messages: [], keys: [], last: now };
+  entry.similar = entry.similar.concat(created);
+  return created;
 }
 
-function tooManyAlike(similar: Similar, message: string, now: Micros): boolean {
+function shouldCombine(similar: SimilarEvents, message: string, now: Micros): boolean {
   const recent = now - similar.last > SIMILAR_INTERVAL ? [] : similar.messages;
   const messages = recent.includes(message) ? recent : recent.concat(message);
   const tooMany = messages.length >= MAX_SIMILAR;
@@ -122,8 +122,8 @@ function tooManyAlike(similar: Similar, message: string, now: Micros): boolean {
   return tooMany;
 }
 
-function keyOf(similar: Similar, message: string | undefined, now: Micros): EventKey {
-  const kept = similar.keys.filter(({ used }) => now - used <= KEPT);
+function keyOf(similar: SimilarEvents, message: string | undefined, now: Micros): EventKey {
+  const kept = similar.keys.filter(({ used }) => now - used <= ENTRY_TTL);
   const known = kept.find((key) => key.message === message);
   const key = known ?? { message, written: undefined, used: now };
   key.used = now;

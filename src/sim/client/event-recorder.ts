@@ -9,7 +9,7 @@ import type { KernelEvent } from "../kernel/event-queue";
 import type { Kernel } from "../kernel/kernel";
 import { Mailbox, type Task } from "../kernel/task";
 import { SECOND } from "../kernel/time";
-import { EventCorrelator, type Correlated } from "./event-correlator";
+import { EventCorrelator, type CorrelationResult } from "./event-correlator";
 import type { RestClient } from "./rest-client";
 import { isNotFound, TRANSPORT } from "./transport-error";
 
@@ -27,7 +27,7 @@ export interface ObjectRef {
 
 export type EventType = "Normal" | "Warning";
 
-interface Queued {
+interface QueuedEvent {
   readonly ref: ObjectRef;
   readonly type: EventType;
   readonly reason: string;
@@ -62,12 +62,12 @@ export function objectRef(obj: ApiObject, fieldPath?: string): ObjectRef {
   };
 }
 
-const silent = new WeakSet<Kernel>();
+const mutedKernels = new WeakSet<Kernel>();
 
 /** Suppresses Events while a cluster is being restored to the state of another. */
 export function muteEvents(kernel: Kernel, mute: boolean): void {
-  if (mute) silent.add(kernel);
-  else silent.delete(kernel);
+  if (mute) mutedKernels.add(kernel);
+  else mutedKernels.delete(kernel);
 }
 
 export class EventRecorder {
@@ -76,7 +76,7 @@ export class EventRecorder {
   readonly #host: string | undefined;
   readonly #source: string;
   readonly #correlator = new EventCorrelator();
-  readonly #queue: Mailbox<Queued>;
+  readonly #queue: Mailbox<QueuedEvent>;
   #running = false;
   #sequence: number;
   #dropped = 0;
@@ -99,7 +99,7 @@ export class EventRecorder {
   /** Queues an Event about an object and returns at once. The Event is dropped if it cannot be written. */
   event(about: ObjectRef | ApiObject, type: EventType, reason: string, message: string): void {
     const { process } = this.#client;
-    if (silent.has(process.kernel)) return;
+    if (mutedKernels.has(process.kernel)) return;
     if (this.#queue.size >= QUEUE_SIZE) {
       this.#dropped++;
       return;
@@ -115,40 +115,40 @@ export class EventRecorder {
   *#run(): Task {
     const { kernel } = this.#client.process;
     for (;;) {
-      const item: Queued = yield* this.#queue.receive();
+      const item: QueuedEvent = yield* this.#queue.receive();
       kernel.adopt(item.context);
       const { ref } = item;
       const object = identityOf(ref);
       const { type, reason, message } = item;
-      const what = this.#correlator.correlate(
+      const correlated = this.#correlator.correlate(
         { source: this.#source, object, type, reason, message },
         item.at,
       );
-      if (what !== undefined) yield* this.#deliver(item, what);
+      if (correlated !== undefined) yield* this.#deliver(item, correlated);
     }
   }
 
-  *#deliver(item: Queued, what: Correlated): Task {
+  *#deliver(item: QueuedEvent, correlated: CorrelationResult): Task {
     const rng = this.#client.process.kernel.rng(`events/${this.#client.process.id}`);
     for (let tries = 0; tries < MAX_TRIES; tries++) {
-      if (yield* this.#write(item, what)) return;
+      if (yield* this.#write(item, correlated)) return;
       yield tries === 0 ? rng.below(RETRY) : RETRY;
     }
   }
 
   /** Writes one Event. Returns false if the server is unreachable; a rejected Event is not retried. */
-  *#write(item: Queued, what: Correlated): Task<boolean> {
-    const { previous } = what;
+  *#write(item: QueuedEvent, correlated: CorrelationResult): Task<boolean> {
+    const { previous } = correlated;
     const at = formatTime(item.date);
     const namespace = item.ref.namespace || "default";
     if (previous !== undefined) {
       const count = previous.count + 1;
       const patched = yield* this.#client.patch<Event>(events, namespace, previous.name, {
         type: "strategic",
-        body: { count, lastTimestamp: at, message: what.message },
+        body: { count, lastTimestamp: at, message: correlated.message },
       });
       if (patched.ok) {
-        this.#correlator.wrote(what.key, { ...previous, count });
+        this.#correlator.recordWrite(correlated.key, { ...previous, count });
         return true;
       }
       // NotFound means that the Event expired, so a new one is created.
@@ -156,15 +156,15 @@ export class EventRecorder {
     }
     const count = (previous?.count ?? 0) + 1;
     const firstTimestamp = previous?.firstTimestamp ?? at;
-    const draft = this.#draft(item, what.message, namespace, firstTimestamp, count);
-    const made = yield* this.#client.create<Event>(events, namespace, draft);
-    if (!made.ok) return made.error.reason !== TRANSPORT;
-    this.#correlator.wrote(what.key, { name: made.value.metadata.name, count, firstTimestamp });
+    const draft = this.#draft(item, correlated.message, namespace, firstTimestamp, count);
+    const result = yield* this.#client.create<Event>(events, namespace, draft);
+    if (!result.ok) return result.error.reason !== TRANSPORT;
+    this.#correlator.recordWrite(correlated.key, { name: result.value.metadata.name, count, firstTimestamp });
     return true;
   }
 
   #draft(
-    item: Queued,
+    item: QueuedEvent,
     message: string,
     namespace: string,
     firstTimestamp: string,
@@ -199,10 +199,10 @@ export class EventRecorder {
 }
 
 function compact(ref: ObjectRef): Event["involvedObject"] {
-  const made: Event["involvedObject"] = { apiVersion: ref.apiVersion, kind: ref.kind, name: ref.name };
-  if (ref.namespace) made.namespace = ref.namespace;
-  if (ref.uid !== undefined) made.uid = ref.uid;
-  if (ref.resourceVersion !== undefined) made.resourceVersion = ref.resourceVersion;
-  if (ref.fieldPath !== undefined) made.fieldPath = ref.fieldPath;
-  return made;
+  const result: Event["involvedObject"] = { apiVersion: ref.apiVersion, kind: ref.kind, name: ref.name };
+  if (ref.namespace) result.namespace = ref.namespace;
+  if (ref.uid !== undefined) result.uid = ref.uid;
+  if (ref.resourceVersion !== undefined) result.resourceVersion = ref.resourceVersion;
+  if (ref.fieldPath !== undefined) result.fieldPath = ref.fieldPath;
+  return result;
 }

@@ -152,11 +152,11 @@ describe("Informer", () => {
   });
 
   it("replays existing objects to a handler added later", () => {
-    const late: string[] = [];
-    informer.addHandler({ onAdd: (o) => late.push(o.metadata.name) });
+    const added: string[] = [];
+    informer.addHandler({ onAdd: (o) => added.push(o.metadata.name) });
     world.api.create(configMaps, map("b"));
     world.run(1);
-    expect(late).toEqual(["a", "b"]);
+    expect(added).toEqual(["a", "b"]);
   });
 });
 

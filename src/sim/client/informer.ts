@@ -7,7 +7,7 @@ import { ObjectStore, type IndexFunction } from "./object-store";
 import { Reflector, type ReflectorOptions, type ReflectorSink } from "./reflector";
 import type { RestClient } from "./rest-client";
 import { syncRound } from "./sync-round";
-import { watchedIn, type Watched } from "./watched";
+import { introspectionOf, type ClientIntrospection } from "./watched";
 
 export type InformerOptions = ReflectorOptions;
 
@@ -36,14 +36,14 @@ export class Informer<T extends ApiObject> implements ReflectorSink<T> {
   readonly #handlers: InformerHandler<T>[] = [];
   readonly #reflector: Reflector<T>;
   readonly #process: Process;
-  readonly #watched: Watched | undefined;
+  readonly #watched: ClientIntrospection | undefined;
   #started = false;
 
   constructor(client: RestClient, def: ResourceDefinition<T>, options: InformerOptions = {}) {
     this.def = def;
     this.options = options;
     this.#process = client.process;
-    this.#watched = watchedIn(client.process);
+    this.#watched = introspectionOf(client.process);
     this.synced = new Future(client.process.kernel);
     this.#reflector = new Reflector(client, def, options, this);
   }
@@ -141,23 +141,23 @@ export class Informer<T extends ApiObject> implements ReflectorSink<T> {
     const old = this.#store.set(obj);
     if (old !== undefined && old.metadata.uid !== obj.metadata.uid) {
       this.#store.delete(objectKey(old));
-      this.#tell(old);
+      this.#notify(old);
       this.upsert(obj);
     } else if (old === undefined || old.metadata.resourceVersion !== obj.metadata.resourceVersion)
-      this.#tell(old, obj);
+      this.#notify(old, obj);
   }
 
   /** Called by the reflector. */
   remove(obj: T): void {
-    if (this.#store.delete(objectKey(obj)) !== undefined) this.#tell(obj);
+    if (this.#store.delete(objectKey(obj)) !== undefined) this.#notify(obj);
   }
 
   #drop(key: string): void {
     const old = this.#store.delete(key);
-    if (old !== undefined) this.#tell(old);
+    if (old !== undefined) this.#notify(old);
   }
 
-  #tell(old: T | undefined, next?: T): void {
+  #notify(old: T | undefined, next?: T): void {
     const watched = this.#watched;
     if (watched) watched.change = { def: this.def, old, next };
     for (const handler of this.#handlers) {

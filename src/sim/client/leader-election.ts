@@ -99,12 +99,12 @@ export class LeaderElector {
     }
     this.#leading = true;
     this.#log("I", 272, "Successfully acquired lease");
-    this.#tell("became leader");
+    this.#reportTransition("became leader");
     this.#options.onStartedLeading();
     yield* this.#renew();
     this.#leading = false;
     this.#log("I", 298, "Failed to renew lease", "context deadline exceeded");
-    this.#tell("stopped leading");
+    this.#reportTransition("stopped leading");
   }
 
   /** Renews every retry period, and returns when a renewal misses its deadline. */
@@ -124,7 +124,7 @@ export class LeaderElector {
   *#tryAcquireOrRenew(timeout: Micros): Task<boolean> {
     const { namespace, name, identity } = this.#options;
     // Fast path: the leader's cached Lease is probably current, which saves a GET.
-    if (this.#leading && this.#observed !== undefined && this.#valid()) {
+    if (this.#leading && this.#observed !== undefined && this.#isLeaseValid()) {
       if (yield* this.#write(this.#observed, timeout)) return true;
     }
     const found = yield* this.#client.get(leases, namespace, name, { quiet: true, timeout });
@@ -136,11 +136,11 @@ export class LeaderElector {
     const lease = found.value;
     if (this.#observed?.metadata.resourceVersion !== lease.metadata.resourceVersion) this.#observe(lease);
     const holder = lease.spec.holderIdentity ?? "";
-    if (holder !== "" && holder !== identity && this.#valid()) return false;
+    if (holder !== "" && holder !== identity && this.#isLeaseValid()) return false;
     return yield* this.#write(lease, timeout);
   }
 
-  #valid(): boolean {
+  #isLeaseValid(): boolean {
     // The duration is the holder's, which may differ from this candidate's.
     return this.#observedAt + (this.#observed?.spec.leaseDurationSeconds ?? 0) * SECOND > this.#process.now;
   }
@@ -158,10 +158,10 @@ export class LeaderElector {
       metadata: { name, namespace },
       spec: this.#spec(undefined),
     };
-    const made = yield* this.#client.create(leases, namespace, draft, { timeout });
-    if (made.ok) this.#observe(made.value);
-    else this.#log("E", 459, "Error initially creating lease lock", made.error.message);
-    return made.ok;
+    const created = yield* this.#client.create(leases, namespace, draft, { timeout });
+    if (created.ok) this.#observe(created.value);
+    else this.#log("E", 459, "Error initially creating lease lock", created.error.message);
+    return created.ok;
   }
 
   *#write(lease: Lease, timeout: Micros): Task<boolean> {
@@ -194,12 +194,12 @@ export class LeaderElector {
     klogS(this.#process, severity, `leaderelection.go:${line}`, message, values);
   }
 
-  #tell(what: "became leader" | "stopped leading"): void {
+  #reportTransition(transition: "became leader" | "stopped leading"): void {
     const { namespace, name, identity, recorder } = this.#options;
-    const leading = what === "became leader";
+    const leading = transition === "became leader";
     this.#process.fact("leader", `leases/${namespace}/${name}`, { identity, leading });
     if (this.#observed !== undefined) {
-      recorder?.event(this.#observed, "Normal", "LeaderElection", `${identity} ${what}`);
+      recorder?.event(this.#observed, "Normal", "LeaderElection", `${identity} ${transition}`);
     }
   }
 }

@@ -6,52 +6,52 @@ import type { Informer } from "./informer";
  * Overlays an informer's cache with a component's own completed or intended writes until the informer catches up, so
  * that the component does not repeat them.
  */
-export class Newest<T extends ApiObject> {
+export class AssumeCache<T extends ApiObject> {
   readonly #informer: Informer<T>;
-  readonly #own = new Map<string, T>();
+  readonly #overlay = new Map<string, T>();
 
   constructor(informer: Informer<T>) {
     this.#informer = informer;
-    const told = (obj: T): void => {
+    const onObserved = (obj: T): void => {
       const key = objectKey(obj);
-      const own = this.#own.get(key);
-      if (own !== undefined && versionOf(obj) >= versionOf(own)) this.#own.delete(key);
+      const own = this.#overlay.get(key);
+      if (own !== undefined && versionOf(obj) >= versionOf(own)) this.#overlay.delete(key);
     };
     informer.addHandler({
-      onUpdate: (_old, obj) => told(obj),
-      onDelete: (obj) => this.#own.delete(objectKey(obj)),
+      onUpdate: (_old, obj) => onObserved(obj),
+      onDelete: (obj) => this.#overlay.delete(objectKey(obj)),
     });
   }
 
   get(key: string): T | undefined {
-    return this.#own.get(key) ?? this.#informer.get(key);
+    return this.#overlay.get(key) ?? this.#informer.get(key);
   }
 
   *values(): Generator<T> {
-    for (const obj of this.#informer.values()) yield this.#own.get(objectKey(obj)) ?? obj;
+    for (const obj of this.#informer.values()) yield this.#overlay.get(objectKey(obj)) ?? obj;
   }
 
   /** Returns the informer's version, ignoring the overlay. */
-  told(key: string): T | undefined {
+  getObserved(key: string): T | undefined {
     return this.#informer.get(key);
   }
 
   /** Records the server's response to a write. */
-  wrote(obj: T): T {
+  recordWrite(obj: T): T {
     const known = this.#informer.get(objectKey(obj));
     // Do not resurrect an object that is already deleted.
-    if (known !== undefined && versionOf(obj) > versionOf(known)) this.#own.set(objectKey(obj), obj);
+    if (known !== undefined && versionOf(obj) > versionOf(known)) this.#overlay.set(objectKey(obj), obj);
     return obj;
   }
 
   /** Records an intended write. */
   assume(obj: T): void {
-    this.#own.set(objectKey(obj), obj);
+    this.#overlay.set(objectKey(obj), obj);
   }
 
   /** Discards an assumed write. */
   forget(key: string): void {
-    this.#own.delete(key);
+    this.#overlay.delete(key);
   }
 }
 

@@ -13,7 +13,7 @@ export type Noun =
   | "disruption";
 
 /** Phrases without parameters. */
-export type Saying =
+export type FixedPhrase =
   | "nothing"
   | "nothing: suspended"
   | "none"
@@ -100,5 +100,5 @@ export interface Phrases {
 
 /** A user-facing description of a controller's comparison or action. The page translates it. */
 export type Phrase =
-  | Saying
+  | FixedPhrase
   | { readonly [K in keyof Phrases]: readonly [key: K, ...values: Readonly<Phrases[K]>] }[keyof Phrases];

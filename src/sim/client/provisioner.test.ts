@@ -8,7 +8,7 @@ import { err, ok } from "../../shared/result";
 import { fakeWorld } from "../testing/fake-world";
 import { EventRecorder } from "./event-recorder";
 import { InformerFactory } from "./informer-factory";
-import { Provisioner, type NotMade, type VolumeMaker } from "./provisioner";
+import { Provisioner, type ProvisionFailure, type VolumeBackend } from "./provisioner";
 
 const CLASS = { apiVersion: "storage.k8s.io/v1", kind: "StorageClass", metadata: { name: "standard" } };
 const CLAIM = {
@@ -22,10 +22,10 @@ const CLAIM = {
  * Fails the first provisioning attempt, and deletes its claim meanwhile.
  * @returns the volumes and the number of attempts
  */
-function deletedAfter(failure: NotMade) {
+function deletedAfter(failure: ProvisionFailure) {
   const world = fakeWorld();
   let orders = 0;
-  const maker: VolumeMaker = {
+  const maker: VolumeBackend = {
     name: "disks",
     *make() {
       yield 1;

@@ -22,7 +22,7 @@ import type { RestClient } from "./rest-client";
 import { isAlreadyExists, isNotFound } from "./transport-error";
 import { WorkQueue } from "./work-queue";
 
-export interface Order {
+export interface ProvisionRequest {
   /** The name of the new PersistentVolume. */
   readonly name: string;
   readonly claim: PersistentVolumeClaim;
@@ -33,24 +33,24 @@ export interface Order {
   readonly storage: string;
 }
 
-export interface NotMade {
+export interface ProvisionFailure {
   readonly message: string;
   /** The result is unknown, so the volume may have been created. */
   readonly isOpen?: boolean;
 }
 
 /** Creates and deletes the backing storage: a driver, or a script that creates folders. */
-export interface VolumeMaker {
+export interface VolumeBackend {
   /** The provisioner name in StorageClasses. */
   readonly name: string;
   /** Additional provisioner names that it handles. */
   readonly aliases?: ReadonlySet<string>;
   /** Creates the storage, and returns its specific spec fields: source, size and node affinity. */
-  make(order: Order): Task<Result<Partial<PersistentVolume["spec"]>, NotMade>>;
+  make(request: ProvisionRequest): Task<Result<Partial<PersistentVolume["spec"]>, ProvisionFailure>>;
   remove(volume: PersistentVolume): Task<Result<unknown, string>>;
 }
 
-export interface ProvisionerTools {
+export interface ProvisionerDeps {
   readonly process: Process;
   readonly client: RestClient;
   readonly recorder: EventRecorder;
@@ -59,99 +59,104 @@ export interface ProvisionerTools {
 
 /** Stays on a volume until its backing storage is deleted. */
 const FINALIZER = "external-provisioner.volume.kubernetes.io/finalizer";
-const FIRST_RETRY = SECOND;
-const LAST_RETRY = 5 * MINUTE;
+const MIN_RETRY_DELAY = SECOND;
+const MAX_RETRY_DELAY = 5 * MINUTE;
 /** Distinguishes queue keys of volumes (names) from those of claims (UIDs). */
-const VOLUME = "/";
+const VOLUME_KEY_PREFIX = "/";
 const BY_UID = "uid";
 
 export class Provisioner {
   readonly queue: WorkQueue;
-  readonly #maker: VolumeMaker;
-  readonly #tools: ProvisionerTools;
+  readonly #backend: VolumeBackend;
+  readonly #deps: ProvisionerDeps;
   readonly #claims: Informer<PersistentVolumeClaim>;
   readonly #volumes: Informer<PersistentVolume>;
   readonly #classes: Informer<StorageClass>;
   readonly #nodes: Informer<Node>;
   /** Claims, by UID, whose storage may already exist. Provisioning finishes even if the claim is deleted. */
-  readonly #open = new Map<string, PersistentVolumeClaim>();
+  readonly #inProgress = new Map<string, PersistentVolumeClaim>();
 
-  constructor(maker: VolumeMaker, tools: ProvisionerTools) {
-    const { informers, process } = tools;
-    this.#maker = maker;
-    this.#tools = tools;
+  constructor(backend: VolumeBackend, deps: ProvisionerDeps) {
+    const { informers, process } = deps;
+    this.#backend = backend;
+    this.#deps = deps;
     this.#claims = informers.informer(persistentVolumeClaims);
     this.#volumes = informers.informer(persistentVolumes);
     this.#classes = informers.informer(storageClasses);
     this.#nodes = informers.informer(nodes);
-    this.queue = new WorkQueue(process, maker.name, new ExponentialLimiter(FIRST_RETRY, LAST_RETRY));
+    this.queue = new WorkQueue(
+      process,
+      backend.name,
+      new ExponentialLimiter(MIN_RETRY_DELAY, MAX_RETRY_DELAY),
+    );
     this.#claims.index(BY_UID, ({ metadata }) => metadata.uid);
     const claim = (obj: PersistentVolumeClaim): void => {
-      if (this.#isWanted(obj)) this.queue.add(obj.metadata.uid);
+      if (this.#shouldProvision(obj)) this.queue.add(obj.metadata.uid);
     };
     const volume = (obj: PersistentVolume): void => {
-      if (this.#isLeft(obj) || this.#isKept(obj)) this.queue.add(VOLUME + obj.metadata.name);
+      if (this.#shouldDelete(obj) || this.#isRetained(obj))
+        this.queue.add(VOLUME_KEY_PREFIX + obj.metadata.name);
     };
     this.#claims.addHandler({ onAdd: claim, onUpdate: (_old, obj) => claim(obj) });
     this.#volumes.addHandler({ onAdd: volume, onUpdate: (_old, obj) => volume(obj) });
   }
 
   start(): void {
-    this.#tools.process.spawn(this.#maker.name, this.#begin());
+    this.#deps.process.spawn(this.#backend.name, this.#startWorkers());
   }
 
-  *#begin(): Task {
+  *#startWorkers(): Task {
     for (const { synced } of [this.#claims, this.#volumes, this.#classes, this.#nodes]) yield* synced;
     // Provisioning is slow, so several workers run concurrently.
     for (let i = 0; i < 4; i++)
-      this.#tools.process.spawn(
-        this.#maker.name,
+      this.#deps.process.spawn(
+        this.#backend.name,
         this.queue.work((key) => this.#sync(key)),
       );
   }
 
   /** Returns false to retry. */
   *#sync(key: string): Task<boolean> {
-    if (key.startsWith(VOLUME)) {
-      const volume = this.#volumes.get(key.slice(VOLUME.length));
+    if (key.startsWith(VOLUME_KEY_PREFIX)) {
+      const volume = this.#volumes.get(key.slice(VOLUME_KEY_PREFIX.length));
       if (volume === undefined) return true;
-      if (this.#isKept(volume)) return yield* this.#free(volume.metadata.name);
-      return !this.#isLeft(volume) || (yield* this.#remove(volume));
+      if (this.#isRetained(volume)) return yield* this.#removeFinalizer(volume.metadata.name);
+      return !this.#shouldDelete(volume) || (yield* this.#remove(volume));
     }
-    const claim = this.#claims.byIndex(BY_UID, key)[0] ?? this.#open.get(key);
-    const isDone = claim === undefined || !this.#isWanted(claim) || (yield* this.#provision(claim));
-    if (isDone) this.#open.delete(key);
+    const claim = this.#claims.byIndex(BY_UID, key)[0] ?? this.#inProgress.get(key);
+    const isDone = claim === undefined || !this.#shouldProvision(claim) || (yield* this.#provision(claim));
+    if (isDone) this.#inProgress.delete(key);
     return isDone;
   }
 
-  #isWanted(claim: PersistentVolumeClaim): boolean {
-    if (isDeleting(claim) && !this.#open.has(claim.metadata.uid)) return false;
+  #shouldProvision(claim: PersistentVolumeClaim): boolean {
+    if (isDeleting(claim) && !this.#inProgress.has(claim.metadata.uid)) return false;
     if ((claim.spec.volumeName ?? "") !== "") return false;
-    if (!this.#answersTo(annotationOf(claim, BINDING.provisioner))) return false;
+    if (!this.#handles(annotationOf(claim, BINDING.provisioner))) return false;
     // The volume may exist but not be bound yet.
     return this.#volumes.get(nameFor(claim)) === undefined;
   }
 
-  #answersTo(provisioner: string | undefined): boolean {
-    const { name, aliases } = this.#maker;
+  #handles(provisioner: string | undefined): boolean {
+    const { name, aliases } = this.#backend;
     return provisioner !== undefined && (provisioner === name || aliases?.has(provisioner) === true);
   }
 
-  #isLeft(volume: PersistentVolume): boolean {
-    const isOurs = this.#answersTo(annotationOf(volume, BINDING.provisionedBy));
+  #shouldDelete(volume: PersistentVolume): boolean {
+    const isOurs = this.#handles(annotationOf(volume, BINDING.provisionedBy));
     const isFree = volume.status.phase === "Released" || volume.status.phase === "Failed";
     return isOurs && isFree && volume.spec.persistentVolumeReclaimPolicy === "Delete";
   }
 
   /** True if the volume has the finalizer but its data is to be kept, so it may be deleted without its storage. */
-  #isKept(volume: PersistentVolume): boolean {
+  #isRetained(volume: PersistentVolume): boolean {
     const isMarked = volume.metadata.finalizers?.includes(FINALIZER) === true;
-    const isOurs = this.#answersTo(annotationOf(volume, BINDING.provisionedBy));
+    const isOurs = this.#handles(annotationOf(volume, BINDING.provisionedBy));
     return isOurs && isMarked && volume.spec.persistentVolumeReclaimPolicy !== "Delete";
   }
 
   *#provision(claim: PersistentVolumeClaim): Task<boolean> {
-    const { recorder, client } = this.#tools;
+    const { recorder, client } = this.#deps;
     const className = storageClassOf(claim) ?? "";
     const storageClass = this.#classes.get(className);
     if (storageClass === undefined) return true;
@@ -161,25 +166,29 @@ export class Provisioner {
     const about = `External provisioner is provisioning volume for claim "${objectKey(claim)}"`;
     recorder.event(claim, "Normal", "Provisioning", about);
     const name = nameFor(claim);
-    const order: Order = { name, claim, storageClass, node, storage: requestedStorage(claim) };
+    const request: ProvisionRequest = { name, claim, storageClass, node, storage: requestedStorage(claim) };
     const { uid } = claim.metadata;
-    const made = yield* this.#maker.make(order);
-    if (made.ok || made.error.isOpen === true) this.#open.set(uid, claim);
-    else this.#open.delete(uid);
-    if (!made.ok) {
-      const why = `failed to provision volume with StorageClass "${className}": ${made.error.message}`;
+    const result = yield* this.#backend.make(request);
+    if (result.ok || result.error.isOpen === true) this.#inProgress.set(uid, claim);
+    else this.#inProgress.delete(uid);
+    if (!result.ok) {
+      const why = `failed to provision volume with StorageClass "${className}": ${result.error.message}`;
       recorder.event(claim, "Warning", "ProvisioningFailed", why);
       return false;
     }
-    const created = yield* client.create(persistentVolumes, undefined, this.#volumeFor(order, made.value));
+    const created = yield* client.create(
+      persistentVolumes,
+      undefined,
+      this.#volumeFor(request, result.value),
+    );
     if (!created.ok && !isAlreadyExists(created.error)) return false;
     if (this.#claims.countIndex(BY_UID, uid) > 0)
       recorder.event(claim, "Normal", "ProvisioningSucceeded", `Successfully provisioned volume ${name}`);
     return true;
   }
 
-  #volumeFor(order: Order, own: Partial<PersistentVolume["spec"]>): PersistentVolume {
-    const { name, claim, storageClass, storage } = order;
+  #volumeFor(request: ProvisionRequest, own: Partial<PersistentVolume["spec"]>): PersistentVolume {
+    const { name, claim, storageClass, storage } = request;
     const policy = storageClass.reclaimPolicy ?? "Delete";
     const draft = {
       apiVersion: "v1",
@@ -187,7 +196,7 @@ export class Provisioner {
       metadata: {
         name,
         annotations: {
-          [BINDING.provisionedBy]: annotationOf(claim, BINDING.provisioner) ?? this.#maker.name,
+          [BINDING.provisionedBy]: annotationOf(claim, BINDING.provisioner) ?? this.#backend.name,
         },
         ...(policy === "Delete" && { finalizers: [FINALIZER] }),
       },
@@ -211,7 +220,7 @@ export class Provisioner {
     const { namespace, name, resourceVersion } = claim.metadata;
     const annotations = { [BINDING.selectedNode]: null };
     const body = { metadata: { resourceVersion, annotations } };
-    const patched = yield* this.#tools.client.patch(persistentVolumeClaims, namespace, name, {
+    const patched = yield* this.#deps.client.patch(persistentVolumeClaims, namespace, name, {
       type: "merge",
       body,
     });
@@ -219,9 +228,9 @@ export class Provisioner {
   }
 
   *#remove(volume: PersistentVolume): Task<boolean> {
-    const { recorder, client } = this.#tools;
+    const { recorder, client } = this.#deps;
     const { name } = volume.metadata;
-    const removed = yield* this.#maker.remove(volume);
+    const removed = yield* this.#backend.remove(volume);
     if (!removed.ok) {
       recorder.event(volume, "Warning", "VolumeFailedDelete", removed.error);
       return false;
@@ -230,11 +239,11 @@ export class Provisioner {
       const gone = yield* client.delete(persistentVolumes, undefined, name);
       if (!gone.ok) return isNotFound(gone.error);
     }
-    return yield* this.#free(name);
+    return yield* this.#removeFinalizer(name);
   }
 
-  *#free(name: string): Task<boolean> {
-    const { client } = this.#tools;
+  *#removeFinalizer(name: string): Task<boolean> {
+    const { client } = this.#deps;
     const live = yield* client.get(persistentVolumes, undefined, name);
     if (!live.ok) return isNotFound(live.error);
     const { finalizers = [], resourceVersion } = live.value.metadata;

@@ -36,7 +36,7 @@ export interface ReflectorSink<T> {
  * The step after a watch ends: resume the `watch`, `relist`, or list at the latest revision because the last one
  * `expired`.
  */
-type Next = "watch" | "relist" | "expired";
+type WatchResult = "watch" | "relist" | "expired";
 
 const WATCH_MIN_SECONDS = 300;
 
@@ -48,7 +48,7 @@ export class Reflector<T extends ApiObject> {
   readonly #rng: Rng;
   readonly #backoff: Backoff;
   #resourceVersion = "";
-  #historyLost = false;
+  #isRevisionExpired = false;
   /** Only the first attempt can be part of a story. Automatic repeats are quiet. */
   #quiet: boolean | undefined;
   #lists = 0;
@@ -88,7 +88,7 @@ export class Reflector<T extends ApiObject> {
   /** Runs as long as its process, or until it is stopped. */
   *run(): Task {
     while (!this.#stopped) {
-      if (yield* this.#list()) yield* this.#follow();
+      if (yield* this.#list()) yield* this.#watch();
       this.#quiet = true;
       yield this.#backoff.next(this.#client.process.kernel.now);
     }
@@ -97,7 +97,7 @@ export class Reflector<T extends ApiObject> {
   *#list(): Task<boolean> {
     const { namespace, fieldSelector, labelSelector } = this.#options;
     let resourceVersion: string | undefined = this.#resourceVersion === "" ? "0" : this.#resourceVersion;
-    if (this.#historyLost) resourceVersion = undefined;
+    if (this.#isRevisionExpired) resourceVersion = undefined;
     const quiet = this.#quiet;
     const result = yield* this.#client.list(this.#def, namespace, {
       fieldSelector,
@@ -106,12 +106,12 @@ export class Reflector<T extends ApiObject> {
       quiet,
     });
     if (!result.ok) {
-      if (isExpired(result.error)) this.#historyLost = true;
+      if (isExpired(result.error)) this.#isRevisionExpired = true;
       this.#logFailure(result.error.message ?? "");
       return false;
     }
     if (this.#stopped) return false;
-    this.#historyLost = false;
+    this.#isRevisionExpired = false;
     this.#lists++;
     this.#resourceVersion = result.value.resourceVersion;
     this.#sink.replace(result.value.items);
@@ -130,7 +130,7 @@ export class Reflector<T extends ApiObject> {
   }
 
   /** Watches from the listed revision until a relist is needed. */
-  *#follow(): Task {
+  *#watch(): Task {
     while (!this.#stopped) {
       const started = this.#client.process.kernel.now;
       const result = yield* this.#client.watch(this.#def, this.#options.namespace, {
@@ -142,27 +142,27 @@ export class Reflector<T extends ApiObject> {
       });
       this.#quiet = true;
       if (!result.ok) {
-        if (!this.#worthWaiting(result.error)) return;
+        if (!this.#isRetriable(result.error)) return;
         yield this.#backoff.next(this.#client.process.kernel.now);
         continue;
       }
       const next = yield* this.#consume(result.value, started);
       if (next === "watch") continue;
-      if (next === "expired") this.#historyLost = true;
+      if (next === "expired") this.#isRevisionExpired = true;
       return;
     }
   }
 
   /** A server that is down or overloaded will still have the revision when it recovers. */
-  #worthWaiting(status: Status): boolean {
+  #isRetriable(status: Status): boolean {
     if (isExpired(status)) {
-      this.#historyLost = true;
+      this.#isRevisionExpired = true;
       return false;
     }
     return transportErrorOf(status) === "refused" || status.code === 429;
   }
 
-  *#consume(stream: WatchStream<T>, started: number): Task<Next> {
+  *#consume(stream: WatchStream<T>, started: number): Task<WatchResult> {
     const { inbox } = stream;
     const sink = this.#sink;
     let seen = 0;

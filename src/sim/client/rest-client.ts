@@ -76,7 +76,7 @@ export interface DeleteRequestOptions extends RequestOptions {
 }
 
 /** A list's items and revision. */
-export interface Listed<T> {
+export interface ListResult<T> {
   readonly items: readonly T[];
   readonly resourceVersion: string;
   /** Token of the next page; `""` at the end. */
@@ -163,7 +163,7 @@ export class RestClient {
     def: ResourceDefinition<T>,
     namespace: string | undefined,
     options: ListOptions = {},
-  ): Task<Result<Listed<T>, Status>> {
+  ): Task<Result<ListResult<T>, Status>> {
     const path = resourcePath(def, namespace);
     const query = listQuery(options);
     const result = yield* this.#call<ApiList<T>>(
@@ -269,9 +269,9 @@ export class RestClient {
     for (let attempt = 0; ; attempt++) {
       yield* this.#throttle();
       const exchange = this.#start(request, options.quiet, options.timeout);
-      const answer = this.#answerOf(request, exchange, yield exchange.response);
-      if (!answer.ok) return answer;
-      const response = answer.value;
+      const reply = this.#toResponse(request, exchange, yield exchange.response);
+      if (!reply.ok) return reply;
+      const response = reply.value;
       if (response.status === 200) return ok(new WatchStream<T>(exchange));
       const wait = retryAfter(response);
       if (wait === undefined || attempt >= MAX_RETRIES) return err(response.body as Status);
@@ -282,14 +282,14 @@ export class RestClient {
   /** Sends an arbitrary request, for non-resource paths and callers that handle HTTP themselves. */
   *raw(request: ApiRequest, options: RequestOptions = {}): Task<Result<ApiResponse, Status>> {
     yield* this.#throttle();
-    const known = { ...request, headers: this.#headers(request.headers) };
-    const exchange = this.#start(known, options.quiet, options.timeout);
-    return this.#answerOf(known, exchange, yield exchange.response);
+    const authorized = { ...request, headers: this.#headers(request.headers) };
+    const exchange = this.#start(authorized, options.quiet, options.timeout);
+    return this.#toResponse(authorized, exchange, yield exchange.response);
   }
 
-  #headers(usual: Headers): Headers {
+  #headers(defaults: Headers): Headers {
     const token = this.#options.token?.();
-    return token === undefined ? usual : copyWith(usual, { authorization: `Bearer ${token}` });
+    return token === undefined ? defaults : copyWith(defaults, { authorization: `Bearer ${token}` });
   }
 
   get #address(): string {
@@ -315,7 +315,7 @@ export class RestClient {
       if (pause > 0) yield pause;
       const request: ApiRequest = { method, path, query, headers: this.#headers(headers), body };
       const exchange = this.#start(request, quiet, timeout);
-      const result = this.#answerOf(request, exchange, yield exchange.response);
+      const result = this.#toResponse(request, exchange, yield exchange.response);
       let wait: number | undefined;
       if (result.ok) {
         const { status, body } = result.value;
@@ -336,13 +336,13 @@ export class RestClient {
     return this.#channel.start(request, { timeout, quiet });
   }
 
-  #answerOf(request: ApiRequest, { connection }: Exchange, answer: RpcResult): Result<ApiResponse, Status> {
-    if (answer.ok) return ok(answer.value as ApiResponse);
+  #toResponse(request: ApiRequest, { connection }: Exchange, reply: RpcResult): Result<ApiResponse, Status> {
+    if (reply.ok) return ok(reply.value as ApiResponse);
     return err(
       transportStatus(
         request,
         this.#address,
-        answer.error,
+        reply.error,
         connection.server !== undefined,
         connection.tlsError,
       ),

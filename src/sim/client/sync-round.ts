@@ -24,7 +24,7 @@ export interface CacheRead {
   readonly revision: string;
 }
 
-const MOST = { reads: 3, members: 24 };
+const LIMITS = { reads: 3, members: 24 };
 
 export class SyncRound extends Round {
   /** The change that triggered the round; undefined for a timer. */
@@ -46,13 +46,13 @@ export class SyncRound extends Round {
   /** Records only reads before the first API call, which show the cache that the sync started from. */
   read(read: CacheRead): void {
     const isNew = this.reads.every(({ def }) => def !== read.def);
-    if (isNew && this.callCount === 0 && this.reads.length < MOST.reads) this.reads.push(read);
+    if (isNew && this.callCount === 0 && this.reads.length < LIMITS.reads) this.reads.push(read);
   }
 
   count(members: Iterable<ApiObject>, all: number): void {
     if (this.memberCount !== undefined) return;
     this.memberCount = all;
-    for (const member of members) if (this.members.push(member) === MOST.members) break;
+    for (const member of members) if (this.members.push(member) === LIMITS.members) break;
   }
 
   /** Records a decision. The first one with an action is kept. */

@@ -6,32 +6,32 @@ import type { Micros } from "../kernel/time";
 import type { ReflectorOptions } from "./reflector";
 import type { WatchChange } from "./sync-round";
 
-export interface WatchedInformer {
+export interface InspectedInformer {
   readonly def: ResourceDefinition;
   readonly options: ReflectorOptions;
   readonly resourceVersion: string;
   get(key: string): ApiObject | undefined;
 }
 
-interface WatchedQueue {
+interface InspectedQueue {
   readonly loop: string;
   readonly length: number;
   delayed(): readonly { readonly key: string; readonly readyAt: Micros }[];
   numRequeues(key: string): number;
 }
 
-export interface Watched {
-  readonly informers: Set<WatchedInformer>;
-  readonly queues: WatchedQueue[];
+export interface ClientIntrospection {
+  readonly informers: Set<InspectedInformer>;
+  readonly queues: InspectedQueue[];
   /** The change that an informer is currently dispatching to its handlers. */
   change: WatchChange | undefined;
 }
 
-const all = new WeakMap<Process, Watched>();
+const byProcess = new WeakMap<Process, ClientIntrospection>();
 
 /** Returns undefined if rounds are not recorded. */
-export function watchedIn(process: Process): Watched | undefined {
-  if (process.kernel.rounds && !all.has(process))
-    all.set(process, { informers: new Set(), queues: [], change: undefined });
-  return all.get(process);
+export function introspectionOf(process: Process): ClientIntrospection | undefined {
+  if (process.kernel.rounds && !byProcess.has(process))
+    byProcess.set(process, { informers: new Set(), queues: [], change: undefined });
+  return byProcess.get(process);
 }

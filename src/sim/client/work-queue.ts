@@ -10,9 +10,9 @@ import type { Task } from "../kernel/task";
 import type { Micros } from "../kernel/time";
 import { DefaultLimiter, type RateLimiter } from "./rate-limiter";
 import { SyncRound, syncRound, type WatchChange } from "./sync-round";
-import { watchedIn, type Watched } from "./watched";
+import { introspectionOf, type ClientIntrospection } from "./watched";
 
-interface Waiting {
+interface DelayedKey {
   readonly key: string;
   readonly readyAt: Micros;
   readonly timer: KernelEvent;
@@ -22,7 +22,7 @@ export class WorkQueue {
   readonly name: string;
   /** The controller's name. Differs from `name` for a controller's second queue. */
   readonly loop: string;
-  readonly #watched: Watched | undefined;
+  readonly #introspection: ClientIntrospection | undefined;
   /** The change that enqueued each key, for its round. */
   readonly #changes = new Map<string, WatchChange>();
   readonly #process: Process;
@@ -33,16 +33,16 @@ export class WorkQueue {
   /** Keys that need processing, each with the event that added it. */
   readonly #dirty = new Map<string, KernelEvent>();
   readonly #processing = new Set<string>();
-  readonly #waiting = new Map<string, Waiting>();
-  readonly #idle: Future<void>[] = [];
+  readonly #waiting = new Map<string, DelayedKey>();
+  readonly #idleWorkers: Future<void>[] = [];
 
   constructor(process: Process, name: string, limiter: RateLimiter = new DefaultLimiter()) {
     this.#process = process;
     this.#kernel = process.kernel;
     this.name = name;
     this.loop = name.replace(/(?<=-controller)[-/].*/, "");
-    this.#watched = watchedIn(process);
-    this.#watched?.queues.push(this);
+    this.#introspection = introspectionOf(process);
+    this.#introspection?.queues.push(this);
     this.#limiter = limiter;
   }
 
@@ -88,7 +88,7 @@ export class WorkQueue {
       if (known.readyAt <= readyAt) return;
       this.#kernel.cancel(known.timer);
     }
-    const timer = this.#process.after(delay, (k: string) => this.#due(k), key);
+    const timer = this.#process.after(delay, (k: string) => this.#onDelayElapsed(k), key);
     this.#waiting.set(key, { key, readyAt, timer });
   }
 
@@ -114,7 +114,7 @@ export class WorkQueue {
   *get(): Task<string> {
     while (this.#head === this.#queue.length) {
       const wake = new Future<void>(this.#kernel);
-      this.#idle.push(wake);
+      this.#idleWorkers.push(wake);
       yield wake;
     }
     const key = this.#shift();
@@ -153,18 +153,18 @@ export class WorkQueue {
 
   /** The change that enqueues a key overrides one that only scheduled a delayed add. */
   #noteChange(key: string): void {
-    const change = this.#watched?.change;
+    const change = this.#introspection?.change;
     if (change && !(this.#changes.has(key) && this.#dirty.has(key))) this.#changes.set(key, change);
   }
 
-  #due(key: string): void {
+  #onDelayElapsed(key: string): void {
     this.#waiting.delete(key);
     if (this.#process.alive) this.add(key);
   }
 
   #push(key: string): void {
     this.#queue.push(key);
-    this.#idle.shift()?.resolve();
+    this.#idleWorkers.shift()?.resolve();
   }
 
   #shift(): string {

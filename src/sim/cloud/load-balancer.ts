@@ -3,7 +3,7 @@ import type { Process, Program } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import { SECOND } from "../kernel/time";
 import type { ApiRequest, ApiResponse } from "../api/requests/http";
-import { actByTimeAlone } from "../client/time-alone";
+import { clearCause } from "../client/time-alone";
 import { Channel } from "../kernel/connection";
 import type { BalancedPort, LoadBalancerSpec } from "./cloud-api";
 
@@ -95,7 +95,7 @@ export class LoadBalancer {
     process.view = this.#view();
     this.#listen(process);
     for (;;) {
-      actByTimeAlone(process.kernel);
+      clearCause(process.kernel);
       for (const target of this.#targets) process.spawn(`check ${target.name}`, this.#check(process, target));
       yield CHECK_INTERVAL;
     }

@@ -4,7 +4,7 @@ export { Informer } from "../../sim/client/informer";
 export { InformerFactory } from "../../sim/client/informer-factory";
 export { classProblem, startedControllers, type ClassOptions } from "../../sim/client/ingress-classes";
 export { LeaderElector } from "../../sim/client/leader-election";
-export { Provisioner, type Order, type VolumeMaker } from "../../sim/client/provisioner";
+export { Provisioner, type ProvisionRequest, type VolumeBackend } from "../../sim/client/provisioner";
 export { ExponentialLimiter } from "../../sim/client/rate-limiter";
 export { resourcePath, RestClient } from "../../sim/client/rest-client";
 export { isAlreadyExists, isNotFound } from "../../sim/client/transport-error";

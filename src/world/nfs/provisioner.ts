@@ -4,9 +4,9 @@ import {
   EventRecorder,
   InformerFactory,
   Provisioner,
-  type Order,
+  type ProvisionRequest,
   type RestClient,
-  type VolumeMaker,
+  type VolumeBackend,
 } from "../kit/client";
 import type { Task } from "../kit/kernel";
 import type { Call } from "../kit/runtime";
@@ -17,9 +17,9 @@ const MOUNTED = "/persistentvolumes";
 export function* makeFolders(client: RestClient, { process, files, variables }: Call): Task {
   const name = variables.get("PROVISIONER_NAME") ?? "";
   const [server = "", path = ""] = ["NFS_SERVER", "NFS_PATH"].map((key) => variables.get(key));
-  const maker: VolumeMaker = {
+  const maker: VolumeBackend = {
     name,
-    *make({ claim: { metadata }, name: volume, storageClass }: Order) {
+    *make({ claim: { metadata }, name: volume, storageClass }: ProvisionRequest) {
       const pattern = storageClass.parameters?.["pathPattern"];
       const folder =
         pattern?.replaceAll(

@@ -1,7 +1,7 @@
 import { compareText } from "../../../shared/compare";
 import { DISK_DRIVER } from "../../api/kinds/storage-class";
 import { value } from "../../api/notation/quantity";
-import type { NotMade, Order, VolumeMaker } from "../../client/provisioner";
+import type { ProvisionFailure, ProvisionRequest, VolumeBackend } from "../../client/provisioner";
 import type { Informer } from "../../client/informer";
 import type { Node, PersistentVolume } from "../../api/types";
 import type { Task } from "../../kernel/task";
@@ -39,7 +39,7 @@ export function gibFor(storage: string): number {
 }
 
 /** Makes a disk for each claim. */
-export class DiskMaker implements VolumeMaker {
+export class DiskMaker implements VolumeBackend {
   readonly name = DISK_DRIVER;
   readonly aliases = OTHERS;
   readonly #cloud: CloudClient;
@@ -50,7 +50,7 @@ export class DiskMaker implements VolumeMaker {
     this.#nodes = nodes;
   }
 
-  *make(order: Order): Task<Result<Partial<PersistentVolume["spec"]>, NotMade>> {
+  *make(order: ProvisionRequest): Task<Result<Partial<PersistentVolume["spec"]>, ProvisionFailure>> {
     const { name, claim, storage } = order;
     if (claim.spec.selector !== undefined) return err({ message: "claim Selector is not supported" });
     const shared = (claim.spec.accessModes ?? []).some((mode) => !ALONE.has(mode));
@@ -76,7 +76,7 @@ export class DiskMaker implements VolumeMaker {
   }
 
   /** That of the node; without one any that the class allows, evenly. */
-  #zoneFor({ node, storageClass, claim }: Order): string | undefined {
+  #zoneFor({ node, storageClass, claim }: ProvisionRequest): string | undefined {
     if (node !== undefined) return own(node.metadata.labels, ZONE);
     const allowed = (storageClass.allowedTopologies ?? []).flatMap(({ matchLabelExpressions = [] }) =>
       matchLabelExpressions.flatMap(({ key, values }) => (key === ZONE ? values : [])),

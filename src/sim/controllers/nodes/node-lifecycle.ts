@@ -25,7 +25,7 @@ import { Engine, type SyncError } from "../framework/engine";
 import { NodeHealths, silencedConditions, type ReadyStatus } from "./node-health";
 import { PODS_BY_NODE, podsByNode } from "../pods/pods-by-node";
 import type { Controller } from "../table";
-import { actByTimeAlone } from "../../client/time-alone";
+import { clearCause } from "../../client/time-alone";
 import { ZoneQueue } from "./zone-queue";
 import { EVICTION_RATE, judgeZones, zoneKey, type ZoneCount, type ZoneState } from "./zone-state";
 
@@ -146,9 +146,9 @@ class NodeLifecycle {
     yield* this.#pods.synced;
     this.#process.spawn(`${NAME} taints`, this.#taintInTurn());
     for (;;) {
-      actByTimeAlone(this.#process.kernel);
+      clearCause(this.#process.kernel);
       yield* this.#monitor();
-      actByTimeAlone(this.#process.kernel);
+      clearCause(this.#process.kernel);
       yield this.#config?.monitorPeriod ?? MONITOR_PERIOD;
     }
   }
@@ -404,7 +404,7 @@ class NodeLifecycle {
   /** Taints nodes NoExecute as fast as their zones' rates allow. */
   *#taintInTurn(): Task {
     for (;;) {
-      actByTimeAlone(this.#process.kernel);
+      clearCause(this.#process.kernel);
       const at = this.#nextTurn();
       if (at === undefined) {
         yield this.#queued.wait();

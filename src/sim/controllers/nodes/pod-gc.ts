@@ -10,7 +10,7 @@ import { formatTime } from "../../api/notation/time";
 import type { Node, Pod } from "../../api/types";
 import type { RestClient } from "../../client/rest-client";
 import { isNotFound } from "../../client/transport-error";
-import { actByTimeAlone } from "../../client/time-alone";
+import { clearCause } from "../../client/time-alone";
 import type { KernelEvent } from "../../kernel/event-queue";
 import type { Task } from "../../kernel/task";
 import { SECOND, type Micros } from "../../kernel/time";
@@ -43,11 +43,11 @@ export function podGarbageCollector(context: ControllerContext): Controller {
   });
 
   function* sync(key: string): Task<SyncError> {
-    actByTimeAlone(process.kernel);
+    clearCause(process.kernel);
     engine.queue.addAfter(key, CHECK_PERIOD);
     for (const pod of excess([...podInformer.values()], threshold)) yield* remove(pod);
     for (const pod of podInformer.list()) {
-      actByTimeAlone(process.kernel);
+      clearCause(process.kernel);
       if (podInformer.get(`${pod.metadata.namespace}/${pod.metadata.name}`) !== pod) continue;
       const node = pod.spec.nodeName === undefined ? undefined : nodeInformer.get(pod.spec.nodeName);
       if (pod.spec.nodeName === undefined) {

@@ -8,7 +8,7 @@ import { objectKey } from "../../api/objects/meta";
 import type { HorizontalPodAutoscaler } from "../../api/types";
 import type { Informer } from "../../client/informer";
 import { indexByNamespace } from "../../client/lister";
-import { actByTimeAlone } from "../../client/time-alone";
+import { clearCause } from "../../client/time-alone";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
 import type { ControllerContext } from "../framework/context";
@@ -57,7 +57,7 @@ class Autoscaling implements Controller {
   *#sync(key: string): Task<SyncError> {
     const hpa = this.#informer.get(key);
     if (hpa === undefined) return undefined;
-    actByTimeAlone(this.#tools.process.kernel);
+    clearCause(this.#tools.process.kernel);
     this.engine.queue.addAfter(key, SYNC_PERIOD);
     return yield* new (lateWork.get().AutoscalerLook)(this.#tools).run(hpa, this.#memoryOf(key));
   }

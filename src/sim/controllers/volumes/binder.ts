@@ -6,7 +6,7 @@ import { storageClasses } from "../../api/kinds/storage-class";
 import { joinKey, objectKey } from "../../api/objects/meta";
 import type { PersistentVolume, PersistentVolumeClaim } from "../../api/types";
 import type { Informer } from "../../client/informer";
-import { Newest } from "../../client/newest";
+import { AssumeCache } from "../../client/newest";
 import { Signal, type Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
 import type { ControllerContext } from "../framework/context";
@@ -41,8 +41,8 @@ class VolumeBinder implements Controller {
     indexByClaim(podInformer);
     const client = context.client(NAME);
     const recorder = context.recorder("persistentvolume-controller");
-    const volumes = new Newest(this.#volumes);
-    const claims = new Newest(this.#claims);
+    const volumes = new AssumeCache(this.#volumes);
+    const claims = new AssumeCache(this.#claims);
     // One worker each: two claims must not look at the same volume at once.
     const byClaim = new Engine(process, { name: NAME, workers: 1, sync: (key) => this.#syncClaim(key) });
     const byVolume = new Engine(process, {

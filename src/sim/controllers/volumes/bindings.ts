@@ -9,7 +9,7 @@ import { formatTime } from "../../api/notation/time";
 import type { ApiObject, PersistentVolume, PersistentVolumeClaim, Status } from "../../api/types";
 import { annotationOf, BINDING, boundVolume } from "../../api/objects/volume-binding";
 import type { EventRecorder } from "../../client/event-recorder";
-import type { Newest } from "../../client/newest";
+import type { AssumeCache } from "../../client/newest";
 import type { RestClient } from "../../client/rest-client";
 import type { Task } from "../../kernel/task";
 import { ok, type Result } from "../../../shared/result";
@@ -25,14 +25,14 @@ export type Telling = readonly [type: "Normal" | "Warning", reason: string, mess
 export class Bindings {
   readonly #client: RestClient;
   readonly #recorder: EventRecorder;
-  readonly #volumes: Newest<PersistentVolume>;
-  readonly #claims: Newest<PersistentVolumeClaim>;
+  readonly #volumes: AssumeCache<PersistentVolume>;
+  readonly #claims: AssumeCache<PersistentVolumeClaim>;
 
   constructor(
     client: RestClient,
     recorder: EventRecorder,
-    volumes: Newest<PersistentVolume>,
-    claims: Newest<PersistentVolumeClaim>,
+    volumes: AssumeCache<PersistentVolume>,
+    claims: AssumeCache<PersistentVolumeClaim>,
   ) {
     this.#client = client;
     this.#recorder = recorder;
@@ -42,12 +42,12 @@ export class Bindings {
 
   *writeVolume(volume: PersistentVolume, subresource?: "status"): Written<PersistentVolume> {
     const written = yield* this.#client.update(persistentVolumes, volume, { subresource });
-    return written.ok ? ok(this.#volumes.wrote(written.value)) : written;
+    return written.ok ? ok(this.#volumes.recordWrite(written.value)) : written;
   }
 
   *writeClaim(claim: PersistentVolumeClaim, subresource?: "status"): Written<PersistentVolumeClaim> {
     const written = yield* this.#client.update(persistentVolumeClaims, claim, { subresource });
-    return written.ok ? ok(this.#claims.wrote(written.value)) : written;
+    return written.ok ? ok(this.#claims.recordWrite(written.value)) : written;
   }
 
   /** Sets a volume's phase, and records the event only if the phase changes. */

@@ -15,7 +15,7 @@ import {
   waitsForConsumer,
 } from "../../api/objects/volume-binding";
 import type { EventRecorder } from "../../client/event-recorder";
-import type { Newest } from "../../client/newest";
+import type { AssumeCache } from "../../client/newest";
 import type { Informer } from "../../client/informer";
 import type { Task } from "../../kernel/task";
 import type { Engine, SyncError } from "../framework/engine";
@@ -26,8 +26,8 @@ import { provisionerOf } from "./provisioners";
 export interface BinderTools {
   readonly bindings: Bindings;
   readonly recorder: EventRecorder;
-  readonly volumes: Newest<PersistentVolume>;
-  readonly claims: Newest<PersistentVolumeClaim>;
+  readonly volumes: AssumeCache<PersistentVolume>;
+  readonly claims: AssumeCache<PersistentVolumeClaim>;
   readonly classes: Informer<StorageClass>;
   readonly pods: Informer<Pod>;
 }

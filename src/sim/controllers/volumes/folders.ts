@@ -5,17 +5,17 @@
 import { FOLDERS, FOLDERS_HOME } from "../../api/kinds/storage-class";
 import { requestedStorage } from "../../api/objects/volume-binding";
 import { candidateName } from "../../client/leader-election";
-import { Provisioner, type Order, type VolumeMaker } from "../../client/provisioner";
+import { Provisioner, type ProvisionRequest, type VolumeBackend } from "../../client/provisioner";
 import type { ControllerContext } from "../framework/context";
 import type { Controller } from "../table";
 import { err, ok } from "../../../shared/result";
 
 const MODES: ReadonlySet<string> = new Set(["ReadWriteOnce", "ReadWriteOncePod"]);
 
-const maker: VolumeMaker = {
+const maker: VolumeBackend = {
   name: FOLDERS,
   // oxlint-disable-next-line require-yield -- the kubelet makes the folder when a pod needs it
-  *make({ name, claim, node }: Order) {
+  *make({ name, claim, node }: ProvisionRequest) {
     if ((claim.spec.accessModes ?? []).some((mode) => !MODES.has(mode)))
       return err({
         message: "NodePath only supports ReadWriteOnce and ReadWriteOncePod (1.22+) access modes",

@@ -10,7 +10,7 @@ import { versionOf } from "../../api/version";
 import { Informer } from "../../client/informer";
 import { RestClient } from "../../client/rest-client";
 import type { WatchChange } from "../../client/sync-round";
-import { watchedIn } from "../../client/watched";
+import { introspectionOf } from "../../client/watched";
 import type { Exchange } from "../../kernel/connection";
 import { Future } from "../../kernel/future";
 import type { Process, Program } from "../../kernel/process";
@@ -133,7 +133,7 @@ class KubeProxy implements KubeProxyView {
   }
 
   #touch(key: string): void {
-    this.#dirty.set(key, watchedIn(this.#process)?.change);
+    this.#dirty.set(key, introspectionOf(this.#process)?.change);
     if (this.#ready) this.#schedule();
   }
 

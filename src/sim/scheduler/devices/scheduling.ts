@@ -10,7 +10,7 @@ import { isDeleting, joinKey, objectKey } from "../../api/objects/meta";
 import { matchesNodeSelectorTerm } from "../../api/objects/node-affinity";
 import type { DeviceClass, DeviceResult, Node, Pod, ResourceClaim, ResourceSlice } from "../../api/types";
 import type { Informer } from "../../client/informer";
-import { Newest } from "../../client/newest";
+import { AssumeCache } from "../../client/newest";
 import type { RestClient } from "../../client/rest-client";
 import type { Task } from "../../kernel/task";
 import { STORAGE } from "../framework/events";
@@ -25,14 +25,14 @@ const TOO_FEW = no("cannot allocate all claims");
 
 export class DeviceScheduling implements VolumeScheduling {
   readonly #client: RestClient;
-  readonly #claims: Newest<ResourceClaim>;
+  readonly #claims: AssumeCache<ResourceClaim>;
   readonly #slices: Informer<ResourceSlice>;
   readonly #classes: Informer<DeviceClass>;
 
   constructor({ client, informers, queue }: VolumeTools) {
     const told = informers.informer(resourceClaims);
     this.#client = client;
-    this.#claims = new Newest(told);
+    this.#claims = new AssumeCache(told);
     this.#slices = informers.informer(resourceSlices);
     this.#classes = informers.informer(deviceClasses);
     const event = { kind: STORAGE, what: "storage" } as const;
@@ -113,7 +113,7 @@ export class DeviceScheduling implements VolumeScheduling {
       }
       if (claim.ok) {
         this.#claims.forget(objectKey(claim.value));
-        this.#claims.wrote(claim.value);
+        this.#claims.recordWrite(claim.value);
         return undefined;
       }
       if (claim.error.code !== 409 || tries === 0) return claim.error.message ?? "";

@@ -70,12 +70,12 @@ export class VolumeReservation implements Reservation {
     for (const [i, volume] of this.#volumes.entries()) {
       const written = yield* client.update(persistentVolumes, volume);
       if (!written.ok) return written.error;
-      this.#volumes[i] = this.#stores.volumes.wrote(written.value);
+      this.#volumes[i] = this.#stores.volumes.recordWrite(written.value);
     }
     for (const [i, claim] of this.#provisioned.entries()) {
       const written = yield* client.update(persistentVolumeClaims, claim);
       if (!written.ok) return written.error;
-      this.#provisioned[i] = this.#stores.claims.wrote(written.value);
+      this.#provisioned[i] = this.#stores.claims.recordWrite(written.value);
     }
     return undefined;
   }
@@ -87,7 +87,7 @@ export class VolumeReservation implements Reservation {
       return `pod does not exist any more: pod "${metadata.name}" not found`;
     const { volumes, claims } = this.#stores;
     for (const written of this.#volumes) {
-      const volume = volumes.told(written.metadata.name);
+      const volume = volumes.getObserved(written.metadata.name);
       if (volume === undefined)
         return `failed to check binding: could not find v1.PersistentVolume "${written.metadata.name}"`;
       if (versionOf(volume) < versionOf(written)) return false;
@@ -95,20 +95,20 @@ export class VolumeReservation implements Reservation {
         return `ClaimRef got reset for pv "${written.metadata.name}"`;
     }
     for (const written of this.#provisioned) {
-      const claim = claims.told(objectKey(written));
+      const claim = claims.getObserved(objectKey(written));
       if (claim !== undefined && versionOf(claim) < versionOf(written)) return false;
       // Whoever cannot make the volume takes the node's name off: another one is to be tried.
       if (claim === undefined || annotationOf(claim, BINDING.selectedNode) !== this.#node.metadata.name) {
         return `provisioning failed for PVC "${written.metadata.name}"`;
       }
-      const volume = volumes.told(claim.spec.volumeName ?? "");
+      const volume = volumes.getObserved(claim.spec.volumeName ?? "");
       if (volume !== undefined && !isReachableFrom(volume, this.#node)) {
         const { name } = this.#node.metadata;
         return `pv "${volume.metadata.name}" node affinity doesn't match node "${name}": no matching NodeSelectorTerms`;
       }
     }
     return [...this.#claims, ...this.#provisioned].every((claim) => {
-      const told = claims.told(objectKey(claim));
+      const told = claims.getObserved(objectKey(claim));
       return told !== undefined && isFullyBound(told);
     });
   }

@@ -5,7 +5,7 @@ import { storageClasses } from "../../api/kinds/storage-class";
 import { objectKey } from "../../api/objects/meta";
 import { claimKeysOf } from "../../api/objects/pod-claims";
 import type { PersistentVolumeClaim, Pod } from "../../api/types";
-import { Newest } from "../../client/newest";
+import { AssumeCache } from "../../client/newest";
 import { STORAGE } from "../framework/events";
 import { volumeBinding } from "../plugins/volume-binding";
 import { volumeRestrictions } from "../plugins/volume-restrictions";
@@ -19,7 +19,7 @@ export function scheduleVolumes(tools: VolumeTools): VolumeScheduling {
   const claims = informers.informer(persistentVolumeClaims);
   const volumes = informers.informer(persistentVolumes);
   const classes = informers.informer(storageClasses);
-  const stores: Stores = { claims: new Newest(claims), volumes: new Newest(volumes), classes };
+  const stores: Stores = { claims: new AssumeCache(claims), volumes: new AssumeCache(volumes), classes };
   const changed = (): void => queue.moveAll({ kind: STORAGE, what: "storage" });
   const claimChanged = (claim: PersistentVolumeClaim): void => {
     const key = objectKey(claim);

@@ -17,11 +17,11 @@ import {
   waitsForConsumer,
 } from "../../api/objects/volume-binding";
 import type { Informer } from "../../client/informer";
-import type { Newest } from "../../client/newest";
+import type { AssumeCache } from "../../client/newest";
 
 export interface Stores {
-  readonly claims: Newest<PersistentVolumeClaim>;
-  readonly volumes: Newest<PersistentVolume>;
+  readonly claims: AssumeCache<PersistentVolumeClaim>;
+  readonly volumes: AssumeCache<PersistentVolume>;
   readonly classes: Informer<StorageClass>;
 }
 

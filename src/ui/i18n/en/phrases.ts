@@ -1,10 +1,10 @@
 /** English phrases for controllers' comparisons and actions. */
-import type { Noun, Phrases, Saying } from "../../../scene/phrases";
+import type { Noun, Phrases, FixedPhrase } from "../../../scene/phrases";
 import { plural } from "./plural";
 
 export interface PhraseWords {
   /** Short ones are their own key in English. */
-  readonly sayings: Readonly<Record<Saying, string>> | null;
+  readonly sayings: Readonly<Record<FixedPhrase, string>> | null;
   readonly phrases: { readonly [K in keyof Phrases]: (...values: Phrases[K]) => string };
   readonly wanted: (want: string, have: string) => string;
   readonly compared: (want: string, have: string, action: string) => string;
