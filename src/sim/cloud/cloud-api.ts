@@ -86,7 +86,7 @@ export interface CloudError {
   readonly message: string;
 }
 
-type Answer<T> = Task<Result<T, CloudError>>;
+type CloudCall<T> = Task<Result<T, CloudError>>;
 
 const HEADERS = { accept: "application/json", "user-agent": "cloud-controller-manager" };
 const POLL_LIMIT = 10 * SECOND;
@@ -102,69 +102,69 @@ export class CloudClient {
   }
 
   /** A machine by name; undefined if there is none. */
-  *machine(name: string): Answer<Machine | undefined> {
+  *machine(name: string): CloudCall<Machine | undefined> {
     const found = yield* this.#call<Machine>("GET", `/v1/machines/${name}`, undefined, POLL_LIMIT);
     return found.ok || found.error.code !== 404 ? found : ok(undefined);
   }
 
-  *machines(): Answer<readonly Machine[]> {
+  *machines(): CloudCall<readonly Machine[]> {
     return yield* this.#call("GET", "/v1/machines", undefined, POLL_LIMIT);
   }
 
-  *routes(): Answer<readonly CloudRoute[]> {
+  *routes(): CloudCall<readonly CloudRoute[]> {
     return yield* this.#call("GET", "/v1/routes", undefined, POLL_LIMIT, true);
   }
 
-  *createRoute(route: CloudRoute): Answer<unknown> {
+  *createRoute(route: CloudRoute): CloudCall<unknown> {
     return yield* this.#call("POST", "/v1/routes", route, POLL_LIMIT, false);
   }
 
-  *deleteRoute(cidr: string): Answer<unknown> {
+  *deleteRoute(cidr: string): CloudCall<unknown> {
     return yield* this.#call("DELETE", `/v1/routes/${cidr.replace("/", "-")}`, undefined, POLL_LIMIT, false);
   }
 
   /** Creates or updates a load balancer, and returns once it exists. */
-  *ensureLoadBalancer(name: string, spec: LoadBalancerSpec): Answer<LoadBalancerInfo> {
+  *ensureLoadBalancer(name: string, spec: LoadBalancerSpec): CloudCall<LoadBalancerInfo> {
     return yield* this.#call("PUT", `/v1/load-balancers/${name}`, spec, ORDER_LIMIT, false);
   }
 
   /** Gives a load balancer back; that there is none is fine. */
-  *deleteLoadBalancer(name: string): Answer<unknown> {
+  *deleteLoadBalancer(name: string): CloudCall<unknown> {
     return yield* this.#call("DELETE", `/v1/load-balancers/${name}`, undefined, ORDER_LIMIT, false);
   }
 
   /** A disk by name; undefined if there is none. */
-  *disk(name: string): Answer<CloudDisk | undefined> {
+  *disk(name: string): CloudCall<CloudDisk | undefined> {
     const found = yield* this.#call<CloudDisk>("GET", `/v1/disks/${name}`, undefined, POLL_LIMIT);
     return found.ok || found.error.code !== 404 ? found : ok(undefined);
   }
 
   /** Creates the disk if needed, and returns once it exists. */
-  *ensureDisk(name: string, spec: DiskSpec): Answer<CloudDisk> {
+  *ensureDisk(name: string, spec: DiskSpec): CloudCall<CloudDisk> {
     return yield* this.#call("PUT", `/v1/disks/${name}`, spec, ORDER_LIMIT, false);
   }
 
   /** Gives a disk back, and what is on it; that there is none is fine. Code 409: a machine has it. */
-  *deleteDisk(name: string): Answer<unknown> {
+  *deleteDisk(name: string): CloudCall<unknown> {
     return yield* this.#call("DELETE", `/v1/disks/${name}`, undefined, ORDER_LIMIT, false);
   }
 
   /** Makes a disk larger, also one in use. */
-  *resizeDisk(name: string, gib: number): Answer<CloudDisk> {
+  *resizeDisk(name: string, gib: number): CloudCall<CloudDisk> {
     return yield* this.#call("PATCH", `/v1/disks/${name}`, { gib }, ORDER_LIMIT, false);
   }
 
   /** Returns once the disk is attached. Idempotent; code 409 if another machine has it. */
-  *attachDisk(disk: string, machine: string): Answer<CloudDisk> {
+  *attachDisk(disk: string, machine: string): CloudCall<CloudDisk> {
     return yield* this.#call("POST", "/v1/attachments", { disk, machine }, ORDER_LIMIT, false);
   }
 
   /** Takes a disk off a machine; that it is not there is fine. Code 409: it is mounted there, and not forced. */
-  *detachDisk(disk: string, machine: string, force = false): Answer<unknown> {
+  *detachDisk(disk: string, machine: string, force = false): CloudCall<unknown> {
     return yield* this.#call("DELETE", "/v1/attachments", { disk, machine, force }, ORDER_LIMIT, false);
   }
 
-  *#call<T>(method: HttpMethod, path: string, body: unknown, timeout: Micros, quiet?: boolean): Answer<T> {
+  *#call<T>(method: HttpMethod, path: string, body: unknown, timeout: Micros, quiet?: boolean): CloudCall<T> {
     const request: ApiRequest = { method, path, query: {}, headers: HEADERS, body };
     const answer = yield* this.#channel.call(request, quiet === undefined ? { timeout } : { timeout, quiet });
     if (!answer.ok) return err({ code: 0, message: `${method} ${path}: ${answer.error}` });

@@ -208,7 +208,7 @@ describe("a Service of type LoadBalancer", () => {
   }
 
   /** Sends a user's request and returns the name of the worker that responded. */
-  function ask(ip: string, port = 80): unknown {
+  function sendRequest(ip: string, port = 80): unknown {
     let answer: unknown = "nothing";
     world.node.start(`user-${world.kernel.newPid()}`, function* (process) {
       const result = yield* new Channel(process, ip, port).call("hello", { timeout: 1_000_000 });
@@ -235,11 +235,10 @@ describe("a Service of type LoadBalancer", () => {
       ]),
     );
     world.run(5);
-    expect([ask(address()), ask(address())].toSorted((a, b) => compareText(String(a), String(b)))).toEqual([
-      "worker-1",
-      "worker-2",
-    ]);
-    expect(ask(address(), 81)).toBe("refused");
+    expect(
+      [sendRequest(address()), sendRequest(address())].toSorted((a, b) => compareText(String(a), String(b))),
+    ).toEqual(["worker-1", "worker-2"]);
+    expect(sendRequest(address(), 81)).toBe("refused");
   });
 
   it("keeps users away from nodes that do not answer", () => {
@@ -248,7 +247,7 @@ describe("a Service of type LoadBalancer", () => {
     world.run(30);
     workers[0]!.processes.get("web")!.kill();
     world.run(15);
-    expect([1, 2, 3].map(() => ask(address()))).toEqual(["worker-2", "worker-2", "worker-2"]);
+    expect([1, 2, 3].map(() => sendRequest(address()))).toEqual(["worker-2", "worker-2", "worker-2"]);
     const view = cloudHost.processes.get("lb-default-web")?.view as CloudLoadBalancerView;
     expect(view.targets).toEqual([
       { name: "worker-1", healthy: false },
@@ -262,7 +261,7 @@ describe("a Service of type LoadBalancer", () => {
     world.run(30);
     workers[0]!.packetRules = ({ port }, incoming) => (incoming && port === 30080 ? "drop" : undefined);
     world.run(15);
-    expect([1, 2, 3].map(() => ask(address()))).toEqual(["worker-2", "worker-2", "worker-2"]);
+    expect([1, 2, 3].map(() => sendRequest(address()))).toEqual(["worker-2", "worker-2", "worker-2"]);
   });
 
   it("works on while the cloud's API is out, and comes back when it is killed", () => {
@@ -270,10 +269,10 @@ describe("a Service of type LoadBalancer", () => {
     order();
     world.run(30);
     cloud.outage = true;
-    expect(ask(address())).toMatch(/^worker-/);
+    expect(sendRequest(address())).toMatch(/^worker-/);
     cloudHost.processes.get("lb-default-web")!.kill();
     world.run(10);
-    expect(ask(address())).toMatch(/^worker-/);
+    expect(sendRequest(address())).toMatch(/^worker-/);
   });
 
   it("follows nodes that leave", () => {
@@ -297,7 +296,7 @@ describe("a Service of type LoadBalancer", () => {
     world.run(6);
     expect(service()).toBeUndefined();
     expect(cloud.loadBalancerCount).toBe(0);
-    expect(ask(ip)).not.toMatch(/^worker-/);
+    expect(sendRequest(ip)).not.toMatch(/^worker-/);
   });
 
   it("gives its load balancer back when it becomes another type", () => {

@@ -18,7 +18,7 @@ import {
 } from "./cloud-api";
 import { Disks, type CloudDiskSpec } from "./disks";
 import { LoadBalancer, type Target } from "./load-balancer";
-import { orderProblem } from "./orders";
+import { cloudRequestError } from "./orders";
 import { done, failed } from "./responses";
 
 const GIB = 1024 * 1024 * 1024;
@@ -106,18 +106,18 @@ export class Cloud {
     process.listen(
       PORTS.cloud.port,
       httpOnly((exchange) => {
-        if (!this.outage) process.spawn("request", this.#answer(process, exchange));
+        if (!this.outage) process.spawn("request", this.#handleRequest(process, exchange));
       }),
     );
     for (const balancer of this.#balancers.values()) this.#supervise(process, balancer);
     for (;;) yield 60 * MINUTE;
   }
 
-  *#answer(process: Process, exchange: Exchange): Task {
+  *#handleRequest(process: Process, exchange: Exchange): Task {
     const request = exchange.request as ApiRequest;
     const [, , kind = "", ...rest] = request.path.split("/");
     const what = `${request.method} ${kind}`;
-    const problem = orderProblem(what, request.body);
+    const problem = cloudRequestError(what, request.body);
     const response =
       problem === undefined
         ? yield* this.#handle(process, what, rest.join("/"), request.body)

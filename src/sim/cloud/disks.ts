@@ -70,7 +70,7 @@ export class Disks {
   *handle(what: string, name: string, body: unknown): Task<ApiResponse> {
     switch (what) {
       case "GET disks":
-        return name === "" ? done(this.all) : this.#answer(name);
+        return name === "" ? done(this.all) : this.#diskResponse(name);
       case "PUT disks":
         return yield* this.#ensure(name, body as DiskSpec);
       case "PATCH disks":
@@ -86,7 +86,7 @@ export class Disks {
     }
   }
 
-  #answer(name: string): ApiResponse {
+  #diskResponse(name: string): ApiResponse {
     const disk = this.#disks.get(name);
     return disk === undefined ? notFound(name) : done(describe(disk));
   }
@@ -105,7 +105,7 @@ export class Disks {
     else if (known.zone !== zone || known.medium.bytes < gib * GIB) {
       return failed(409, `disk ${name} already exists with another size or zone`);
     }
-    return this.#answer(name);
+    return this.#diskResponse(name);
   }
 
   *#resize(name: string, gib: number): Task<ApiResponse> {
@@ -116,7 +116,7 @@ export class Disks {
     if (disk === undefined) return notFound(name);
     if (gib * GIB < disk.medium.bytes) return failed(400, `disk ${name} cannot become smaller`);
     disk.medium.bytes = gib * GIB;
-    return this.#answer(name);
+    return this.#diskResponse(name);
   }
 
   *#delete(name: string): Task<ApiResponse> {
@@ -144,7 +144,7 @@ export class Disks {
     if (!holders.has(machine) && this.#countOn(machine) >= DISKS_PER_MACHINE) {
       return failed(409, `machine ${machine} has ${DISKS_PER_MACHINE} disks: no more can be attached`);
     }
-    if (holders.get(machine) !== undefined) return this.#answer(name);
+    if (holders.get(machine) !== undefined) return this.#diskResponse(name);
     // The first request reserves the disk, however long attaching takes.
     holders.set(machine, undefined);
     yield this.#time(`attach ${machine}`, name, ATTACH_TIME);
@@ -154,7 +154,7 @@ export class Disks {
       holders.set(machine, device);
       place.host.devices.set(name, device);
     }
-    return this.#answer(name);
+    return this.#diskResponse(name);
   }
 
   *#detach({ disk: name, machine, force }: Attachment): Task<ApiResponse> {

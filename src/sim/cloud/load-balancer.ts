@@ -14,7 +14,7 @@ const CHECK_INTERVAL = 5 * SECOND;
 const CHECK_LIMIT = 2 * SECOND;
 const CHECKS_ALIKE = 2;
 /** Machines that get connections and checks; of more, a subset is used. */
-const MOST_TARGETS = 50;
+const MAX_TARGETS = 50;
 
 /** A machine behind a load balancer. */
 export interface Target {
@@ -74,7 +74,7 @@ export class LoadBalancer {
     this.#ports = ports;
     this.#localOnly = localOnly;
     this.#targets = targets
-      .slice(0, MOST_TARGETS)
+      .slice(0, MAX_TARGETS)
       .map((t) => known.get(t.name) ?? { ...t, healthy: undefined, contradictions: 0, channel: undefined });
     if (this.#process !== undefined) this.#listen(this.#process);
   }
@@ -120,7 +120,9 @@ export class LoadBalancer {
   }
 
   *#check(process: Process, target: TargetState): Task {
-    const healthy = this.#localOnly ? yield* this.#knock(process, target) : yield* ask(process, target);
+    const healthy = this.#localOnly
+      ? yield* this.#knock(process, target)
+      : yield* checkProxyHealth(process, target);
     this.#note(process, target, healthy);
   }
 
@@ -164,7 +166,7 @@ export class LoadBalancer {
 }
 
 /** Probes whether a machine can forward connections. */
-function* ask(process: Process, target: TargetState): Task<boolean> {
+function* checkProxyHealth(process: Process, target: TargetState): Task<boolean> {
   target.channel ??= new Channel(process, target.ip, PORTS.proxyHealth.port, { dialTimeout: CHECK_LIMIT });
   const answer = yield* target.channel.call(HEALTH_CHECK, { timeout: CHECK_LIMIT, quiet: true });
   return answer.ok && (answer.value as ApiResponse).status === 200;

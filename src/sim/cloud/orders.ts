@@ -15,7 +15,7 @@ const NEEDED: Readonly<Record<string, Readonly<Record<string, Check>>>> = {
   "POST routes": { cidr: isBlock, machine: isText },
   "PUT load-balancers": {
     service: isText,
-    ports: isListOf((port) => says(port, { port: isPort, nodePort: isPort }) === undefined),
+    ports: isListOf((port) => checkFields(port, { port: isPort, nodePort: isPort }) === undefined),
     machines: isListOf(isText),
   },
   "PUT disks": { gib: isNumber, zone: isText },
@@ -25,7 +25,7 @@ const NEEDED: Readonly<Record<string, Readonly<Record<string, Check>>>> = {
 };
 
 /** The first member that a value lacks, or has wrong. */
-function says(value: unknown, needed: Readonly<Record<string, Check>>): string | undefined {
+function checkFields(value: unknown, needed: Readonly<Record<string, Check>>): string | undefined {
   const given = (typeof value === "object" && value !== null ? value : {}) as Readonly<
     Record<string, unknown>
   >;
@@ -33,7 +33,7 @@ function says(value: unknown, needed: Readonly<Record<string, Check>>): string |
 }
 
 /** What is wrong with the body of an order, e.g. of `PUT disks`; undefined: nothing. */
-export function orderProblem(what: string, body: unknown): string | undefined {
-  const wrong = says(body, NEEDED[what] ?? {});
+export function cloudRequestError(what: string, body: unknown): string | undefined {
+  const wrong = checkFields(body, NEEDED[what] ?? {});
   return wrong === undefined ? undefined : `${what}: ${wrong} is missing or wrong`;
 }

@@ -14,7 +14,7 @@ import type { CloudTools } from "./tools";
 const NAME = "node-route-controller";
 const RECONCILE_PERIOD = 10 * SECOND;
 /** Routes that are created at once. */
-const MOST_AT_ONCE = 200;
+const MAX_CONCURRENT = 200;
 
 /**
  * Has the cloud send packets for pods to the machine of their node (upstream
@@ -75,7 +75,7 @@ export class RouteController {
       threads.push(
         this.#tools.process.spawn(`route ${name}`, inRound(this.#tools.process, NAME, name, task)),
       );
-      if (threads.length < MOST_AT_ONCE) continue;
+      if (threads.length < MAX_CONCURRENT) continue;
       for (const thread of threads) yield* thread.done;
       threads = [];
     }

@@ -30,7 +30,7 @@ export class ServiceController {
   readonly #tools: CloudTools;
   readonly #services: Informer<Service>;
   /** The machines last sent to each load balancer. */
-  readonly #told = new Map<string, readonly string[]>();
+  readonly #syncedMachines = new Map<string, readonly string[]>();
 
   constructor(tools: CloudTools, services: Informer<Service>) {
     this.#tools = tools;
@@ -65,21 +65,21 @@ export class ServiceController {
 
   #nodeChanged(old: Node | undefined, node: Node | undefined): void {
     if ((old !== undefined && isEligible(old)) === (node !== undefined && isEligible(node))) return;
-    for (const key of this.#told.keys()) this.queue.add(key);
+    for (const key of this.#syncedMachines.keys()) this.queue.add(key);
   }
 
   /** False if it has to be tried again. */
   *#sync(key: string): Task<boolean> {
     const service = this.#services.get(key);
     if (service === undefined) {
-      this.#told.delete(key);
+      this.#syncedMachines.delete(key);
       return true;
     }
     const wanted = wantsBalancer(service) && !isDeleting(service);
     if (!wanted) return yield* this.#remove(key, service);
     const machines = this.#machines();
-    const made = (service.status.loadBalancer?.ingress ?? []).length > 0 && this.#told.has(key);
-    const known = this.#told.get(key);
+    const made = (service.status.loadBalancer?.ingress ?? []).length > 0 && this.#syncedMachines.has(key);
+    const known = this.#syncedMachines.get(key);
     syncRound(this.#tools.process)?.compare(
       balancerTo(machines),
       known ? balancerTo(known) : "none",
@@ -106,7 +106,7 @@ export class ServiceController {
       this.#tools.recorder.event(service, "Warning", "SyncLoadBalancerFailed", why);
       return false;
     }
-    this.#told.set(key, machines);
+    this.#syncedMachines.set(key, machines);
     const ingress = [{ ip: made.value.ip, ipMode: "VIP" }];
     const written = yield* this.#tools.client.patch(services, namespace, name, {
       type: "merge",
@@ -129,8 +129,8 @@ export class ServiceController {
       this.#tools.recorder.event(service, "Warning", "UpdateLoadBalancerFailed", why);
       return false;
     }
-    const same = deepEqual(this.#told.get(key), machines);
-    this.#told.set(key, machines);
+    const same = deepEqual(this.#syncedMachines.get(key), machines);
+    this.#syncedMachines.set(key, machines);
     if (machines.length === 0) this.#noMachines(service);
     else if (same)
       this.#tools.recorder.event(service, "Normal", "EnsuredLoadBalancer", "Ensured load balancer");
@@ -155,7 +155,7 @@ export class ServiceController {
       this.#tools.recorder.event(service, "Warning", "SyncLoadBalancerFailed", why);
       return false;
     }
-    this.#told.delete(key);
+    this.#syncedMachines.delete(key);
     const { name, namespace } = service.metadata;
     if ((service.status.loadBalancer?.ingress ?? []).length > 0 && !isDeleting(service)) {
       yield* this.#tools.client.patch(services, namespace, name, {

@@ -7,7 +7,7 @@ import type { Node, PersistentVolume } from "../../api/types";
 import type { Task } from "../../kernel/task";
 import { own } from "../../../shared/own";
 import { err, ok, type Result } from "../../../shared/result";
-import { OF_FOLDERS, OTHERS } from "./others";
+import { HOST_PATH_PROVISIONERS, OTHERS } from "./others";
 import { REGION, type CloudClient, type CloudError } from "../cloud-api";
 
 /** Disks are reached from the machines of their zone; of all if shared, or of a class with `replication: regional`. */
@@ -63,7 +63,9 @@ export class DiskMaker implements VolumeBackend {
     if (!made.ok) return err({ message: cloudError(made.error), isOpen: made.error.code === 0 });
     const matchExpressions = [{ key: regional ? REGIONS : ZONE, operator: "In", values: [zone] }];
     return ok({
-      capacity: { storage: OF_FOLDERS.has(order.storageClass.provisioner) ? storage : `${gib}Gi` },
+      capacity: {
+        storage: HOST_PATH_PROVISIONERS.has(order.storageClass.provisioner) ? storage : `${gib}Gi`,
+      },
       csi: { driver: DISK_DRIVER, volumeHandle: name, fsType: "ext4" },
       nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions }] } },
     });

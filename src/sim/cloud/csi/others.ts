@@ -1,5 +1,5 @@
 /** Host path provisioners of single-node clusters. Their volumes have exactly the requested size. */
-export const OF_FOLDERS: ReadonlySet<string> = new Set(
+export const HOST_PATH_PROVISIONERS: ReadonlySet<string> = new Set(
   "k8s.io/minikube-hostpath microk8s.io/hostpath docker.io/hostpath rancher.io/local-path".split(" "),
 );
 
@@ -13,5 +13,5 @@ export const OTHERS: ReadonlySet<string> = new Set([
     "dobs.csi.digitalocean.com linodebs.csi.linode.com csi.hetzner.cloud block.csi.vultr.com " +
     "vpc.block.csi.ibm.io blockvolume.csi.oraclecloud.com diskplugin.csi.alibabacloud.com"
   ).split(" "),
-  ...OF_FOLDERS,
+  ...HOST_PATH_PROVISIONERS,
 ]);
