@@ -39,7 +39,7 @@ export function runUntil(
 export function request(cluster: Cluster, spec: HttpRequestSpec): void {
   const id = `bench-${cluster.kernel.now}`;
   const statuses: number[] = [];
-  cluster.onAnswer(id, (response) => statuses.push(response.status));
+  cluster.onResponse(id, (response) => statuses.push(response.status));
   const applied = cluster.apply({ type: "http", id, request: spec });
   if (!applied.ok) throw new Error(applied.error);
   runUntil(cluster, 120 * SECOND, `${spec.method} ${spec.path} is answered`, () => statuses.length > 0);

@@ -1,7 +1,7 @@
 import { Cluster } from "../late/whole";
 import { configOfTwin } from "../server/twin/config";
 import { DEFAULT_CLUSTER } from "../sim/cluster/default-cluster";
-import { keepTwin } from "../sim/cluster/twin/twins";
+import { registerTwin } from "../sim/cluster/twin/twins";
 import { twinConfig } from "../sim/cluster/twin/twin-config";
 import { madeUpCluster, type Size } from "../twin/made-up";
 import { readTwin } from "../twin/read-twin";
@@ -13,7 +13,7 @@ async function syntheticConfig(size: Size): Promise<ClusterConfig> {
   const text = JSON.stringify({ apiVersion: "v1", kind: "List", items: madeUpCluster(size) });
   const bytes = new TextEncoder().encode(text);
   const twin = await readTwin([{ path: "cluster.json", bytes: () => bytes }], "made up");
-  const hash = keepTwin(twin);
+  const hash = registerTwin(twin);
   if (!hash.ok) throw new Error(hash.error);
   return twinConfig(twin, hash.value);
 }

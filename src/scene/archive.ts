@@ -59,9 +59,9 @@ class Archive {
   #readEtcd(): void {
     const { recorded, kernel } = this.#cluster;
     recorded.refresh();
-    if (recorded.startedOver === this.#startedOver || recorded.revision <= 1) return;
+    if (recorded.resetCount === this.#startedOver || recorded.revision <= 1) return;
     const isFirst = this.#startedOver === undefined;
-    this.#startedOver = recorded.startedOver;
+    this.#startedOver = recorded.resetCount;
     const at = isFirst ? 0 : kernel.now;
     if (!isFirst) for (const subject of this.#versions.keys()) this.#add(subject, { at, object: undefined });
     for (const { value, modRevision } of recorded.entries()) {

@@ -4,7 +4,7 @@
  */
 import { baseName } from "../shared/path";
 import { roundOfRefusal } from "../sim/apiserver/request-round";
-import { outcomeOf } from "../sim/cluster/calls";
+import { callOutcomeOf } from "../sim/cluster/calls";
 import type { Fact, Trace } from "../sim/kernel/trace";
 import { apiCallOf } from "./message-view";
 import type { CaptionView } from "./types";
@@ -33,7 +33,7 @@ export function rejectionCaption(trace: Trace, fact: Fact): CaptionView | undefi
       return { ...base, key: "no-answer", values: { error: "" } };
     if (sent.kind !== "response") continue;
     const { request, response } = apiCallOf(sent);
-    const { status, message = "" } = outcomeOf({
+    const { status, message = "" } = callOutcomeOf({
       status: 0,
       headers: {},
       body: undefined,

@@ -3,7 +3,7 @@ import { bytesOfText } from "../shared/bytes-text";
 import { serviceUnavailable } from "../sim/api/requests/status";
 import type { Status } from "../sim/api/types";
 import type { HttpRequestSpec } from "../sim/cluster/commands";
-import type { Answer } from "../sim/cluster/workstation";
+import type { WorkstationResponse } from "../sim/cluster/workstation";
 import type { Backend } from "./backend";
 import type { RequestTime } from "./request-time";
 
@@ -31,7 +31,7 @@ export function forwardRequest(
     let items: StreamingBody | undefined;
     let encode = bodyEncoder(time, {});
     const cancelCall = (): void => call.cancel();
-    const respond = (response: Answer, more: boolean): Response => {
+    const respond = (response: WorkstationResponse, more: boolean): Response => {
       if (response.status === 0) return unavailableResponse(request.path, response.error);
       encode = bodyEncoder(time, response);
       if (!more) return bufferedResponse(response, encode);
@@ -77,7 +77,7 @@ function unavailableResponse(path: string, error: string): Response {
 /** Encodes a body or stream item: bytes unchanged, strings as text, anything else as a line of JSON. */
 type BodyEncoder = (payload: unknown) => Uint8Array<ArrayBuffer>;
 
-function bodyEncoder(time: RequestTime, { body, headers }: Partial<Answer>): BodyEncoder {
+function bodyEncoder(time: RequestTime, { body, headers }: Partial<WorkstationResponse>): BodyEncoder {
   const type = headers?.["content-type"] ?? (typeof body === "string" ? "text/plain" : "application/json");
   const isText = type.startsWith("text/");
   return (payload) => {
@@ -141,7 +141,7 @@ class StreamingBody {
   }
 }
 
-function bufferedResponse({ status, headers, body }: Answer, encode: BodyEncoder): Response {
+function bufferedResponse({ status, headers, body }: WorkstationResponse, encode: BodyEncoder): Response {
   const bytes = body === undefined ? encoder.encode("") : encode(body);
   // Omit Content-Type: clients would apply it to their cached document.
   if (NO_BODY.has(status)) return new Response(null, { status, headers: toLatin1Headers(headers) });
@@ -156,7 +156,7 @@ function bufferedResponse({ status, headers, body }: Answer, encode: BodyEncoder
 }
 
 /** Encodes header values as UTF-8 bytes, as Go servers do (e.g. `Warning`). Node expects one character per byte. */
-export function toLatin1Headers(headers: Answer["headers"]): Record<string, string> {
+export function toLatin1Headers(headers: WorkstationResponse["headers"]): Record<string, string> {
   const texts = Object.entries(headers).map(([name, value]): [string, string] => [
     name,
     Buffer.from(value, "utf8").toString("latin1"),

@@ -11,7 +11,7 @@ import { CHANNEL, type StreamInput, type StreamOutput } from "../sim/api/request
 import { badRequest, methodNotSupported, forbidden } from "../sim/api/requests/status";
 import type { Status } from "../sim/api/types";
 import type { HttpRequestSpec } from "../sim/cluster/commands";
-import type { Answer } from "../sim/cluster/workstation";
+import type { WorkstationResponse } from "../sim/cluster/workstation";
 import type { Backend } from "./backend";
 import { Tunnel } from "./forward/tunnel";
 import type { Guard } from "./guard";
@@ -44,7 +44,7 @@ export class UpgradeHandler {
   });
   readonly #open = new OpenSockets();
   /** Recent rejections by path. A rejected client immediately retries over SPDY. */
-  readonly #rejections = new Map<string, Answer>();
+  readonly #rejections = new Map<string, WorkstationResponse>();
 
   constructor(backend: Backend, guard: () => Guard) {
     this.#backend = backend;
@@ -101,7 +101,7 @@ export class UpgradeHandler {
     socket.once("close", () => call.cancel());
   }
 
-  #remember(path: string, rejection: Answer): void {
+  #remember(path: string, rejection: WorkstationResponse): void {
     this.#rejections.set(path, rejection);
     for (const oldest of this.#rejections.keys()) {
       if (this.#rejections.size <= MAX_REJECTIONS) return;

@@ -2,7 +2,7 @@ import { STATUS_CODES } from "node:http";
 import type { Duplex } from "node:stream";
 import { serviceUnavailable } from "../sim/api/requests/status";
 import type { Status } from "../sim/api/types";
-import type { Answer } from "../sim/cluster/workstation";
+import type { WorkstationResponse } from "../sim/cluster/workstation";
 
 /** Rejects a protocol upgrade with an HTTP response, and closes the connection. */
 export function rejectUpgrade(socket: Duplex, status: Status): void {
@@ -10,7 +10,7 @@ export function rejectUpgrade(socket: Duplex, status: Status): void {
 }
 
 /** Like `rejectUpgrade`, but forwards the API server's response. */
-export function rejectUpgradeWith(socket: Duplex, response: Answer): void {
+export function rejectUpgradeWith(socket: Duplex, response: WorkstationResponse): void {
   const status = response.status === 0 ? 503 : response.status;
   const body = response.status === 0 ? serviceUnavailable(response.error) : response.body;
   const text = typeof body === "string" ? body : JSON.stringify(body);

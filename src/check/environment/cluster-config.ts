@@ -3,7 +3,7 @@ import { Cluster } from "../../late/whole";
 import { DUMP_REQUEST, type Twin, type StubBehavior } from "../../shared/twin";
 import type { ClusterConfig } from "../../sim/cluster/commands";
 import { twinConfig } from "../../sim/cluster/twin/twin-config";
-import { keepTwin } from "../../sim/cluster/twin/twins";
+import { registerTwin } from "../../sim/cluster/twin/twins";
 import { textIn } from "../../shared/record";
 import type { DumpObject } from "../../twin/reading/objects";
 import { readDump } from "../../twin/reading/read-dump";
@@ -35,7 +35,7 @@ function withoutMasters({ machines }: Cluster, objects: readonly DumpObject[]): 
 /** The configuration that boots the twin with these stubs. */
 export function configOf(twin: Twin, deeds: readonly StubBehavior[], seed: number): ClusterConfig {
   const stubbed: Twin = { ...twin, deeds: [...twin.deeds, ...deeds] };
-  const hash = keepTwin(stubbed);
+  const hash = registerTwin(stubbed);
   if (!hash.ok) throw new Error(hash.error);
   return { ...twinConfig(stubbed, hash.value), seed };
 }

@@ -6,7 +6,7 @@ import "../../late/whole";
 import type { ScenarioResult, Scenario } from "../../futures/experiment";
 import { runScenario, type BranchPoint } from "../../futures/living/live";
 import { isRecord } from "../../shared/record";
-import { keepTwin, twinNamed } from "../../sim/cluster/twin/twins";
+import { registerTwin, twinByHash } from "../../sim/cluster/twin/twins";
 import { reportFault } from "../../worker/report-fault";
 
 /** A new thread starts with a cold JIT, so fewer batches do not pay for it. */
@@ -86,7 +86,7 @@ export async function runScenarios(
     past,
     variations,
     counters,
-    twin: twinNamed(past.history.config.twin ?? ""),
+    twin: twinByHash(past.history.config.twin ?? ""),
   };
   const workerCount =
     Math.min(threads, Math.floor(batchesOf(variations).length / MIN_BATCHES_PER_THREAD)) - 1;
@@ -110,7 +110,7 @@ const isTask = (data: unknown): data is Task => isRecord(data) && data["task"] =
 
 function serve(data: unknown): void {
   if (isMainThread || !isTask(data)) return;
-  keepTwin(data.twin);
+  registerTwin(data.twin);
   runBatches(data, (message) => parentPort?.postMessage(message));
 }
 

@@ -12,7 +12,7 @@ import { configOf } from "../environment/cluster-config";
 /** Starts a twin as the page does, and says what does not work in it. A server goes on answering meanwhile. */
 export async function selfCheck(twin: Twin): Promise<readonly string[]> {
   const cluster = new Cluster(configOf(twin, [], 1), { onFault: reportFault });
-  for (const _ of cluster.booting()) await setImmediate();
+  for (const _ of cluster.bootInSteps()) await setImmediate();
   const faults = twinFaultsOf(cluster);
   return faults.length === 0 ? [twinWords().works] : faultLines(faults);
 }

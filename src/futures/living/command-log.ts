@@ -45,7 +45,7 @@ export class CommandLog {
     if (line !== undefined) this.lines.push(line);
     if (command.type !== "http") return;
     this.pendingRequests++;
-    cluster.onAnswer(id, ({ status, body, error }) => {
+    cluster.onResponse(id, ({ status, body, error }) => {
       this.pendingRequests--;
       if (status < 200 || status >= 300)
         this.errors.push(error || textIn(body, "message") || `HTTP ${status}`);

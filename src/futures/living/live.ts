@@ -56,7 +56,7 @@ export function* runScenario(
   length: Micros = scenario.length ?? DEFAULT_SCENARIO_DURATION,
   options?: ScenarioRunOptions,
 ): Generator<Cluster, ScenarioResult, undefined> {
-  const cluster = yield* Cluster.relive(history, time, options);
+  const cluster = yield* Cluster.replayInSteps(history, time, options);
   return yield* runScenarioOn(cluster, cluster.kernel.now, scenario, length, options);
 }
 

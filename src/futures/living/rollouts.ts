@@ -34,10 +34,10 @@ export function* runRolloutScenarios(
   onResult: (result: ScenarioResult, scenario: Scenario) => void,
   options?: ScenarioRunOptions,
 ): Generator<Cluster, void, undefined> {
-  const initial = yield* Cluster.relive(past.history, past.time, options);
+  const initial = yield* Cluster.replayInSteps(past.history, past.time, options);
   const unused = [initial];
   function* freshCluster(): Generator<Cluster, Cluster, undefined> {
-    return unused.pop() ?? (yield* Cluster.relive(past.history, past.time, options));
+    return unused.pop() ?? (yield* Cluster.replayInSteps(past.history, past.time, options));
   }
   let shared: Cluster | undefined;
   const { recorded } = initial;

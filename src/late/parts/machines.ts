@@ -18,7 +18,7 @@ import { ufw } from "../../sim/terminal/programs/firewall/ufw";
 import { journalctl } from "../../sim/terminal/programs/journalctl";
 import { lsmod, modprobe, service, swapoff, swapon } from "../../sim/terminal/programs/kernel-modules";
 import { kubeadmWith } from "../../sim/terminal/programs/kubeadm/kubeadm";
-import { withLiveFiles } from "../../sim/cluster/live-files";
+import { withProcFiles } from "../../sim/cluster/live-files";
 import { ctr } from "../../sim/terminal/programs/crictl/ctr";
 import { liveFiles, machineFile } from "../../sim/terminal/files";
 import { textOfMachineFile } from "../../sim/terminal/programs/machine-files";
@@ -46,7 +46,7 @@ diskSpaceOf.provide(diskUsageOf);
 diskMonitor.provide(monitorDisk);
 kubeletExtras.provide({ start: startExtras, takeMemory, freeMemory });
 sandboxProcesses.provide(pausesOn);
-liveFiles.provide(withLiveFiles);
+liveFiles.provide(withProcFiles);
 machineFile.provide(textOfMachineFile);
 machinePrograms.provide(
   new Map([

@@ -2,10 +2,10 @@
 import { checkTwin, twinFaultsOf } from "../../scene/twin-check";
 import { twinFaults } from "../../scene/twin-faults";
 import { twinSettling } from "../../sim/cluster/cluster";
-import { Restored } from "../../sim/cluster/twin/restored";
-import { restoring } from "../../sim/cluster/twin/restoring";
+import { RestoredTwin } from "../../sim/cluster/twin/restored";
+import { twinRestorer } from "../../sim/cluster/twin/restoring";
 import { settle } from "../../sim/cluster/twin/settling";
 
-restoring.provide((config, hash) => new Restored(config, hash));
+twinRestorer.provide((config, hash) => new RestoredTwin(config, hash));
 twinSettling.provide((cluster) => settle(cluster, checkTwin));
 twinFaults.provide(twinFaultsOf);

@@ -5,7 +5,7 @@ import type { ApiObject } from "../../sim/api/types";
 import { StoredValue } from "../../sim/apiserver/storage/stored-value";
 import { Cluster } from "../../sim/cluster/cluster";
 import { twinConfig } from "../../sim/cluster/twin/twin-config";
-import { keepTwin } from "../../sim/cluster/twin/twins";
+import { registerTwin } from "../../sim/cluster/twin/twins";
 import { Rng } from "../../sim/kernel/rng";
 import { SECOND } from "../../sim/kernel/time";
 import { Operator } from "../../sim/testing/operator";
@@ -190,7 +190,7 @@ describe("objects", () => {
     const twin: Twin = JSON.parse(
       JSON.stringify({ name: "shop", machines, objects, deeds: [], guesses: [] }),
     );
-    const hash = keepTwin(twin);
+    const hash = registerTwin(twin);
     const cluster = new Cluster(twinConfig(twin, hash.ok ? hash.value : hash.error));
     cluster.boot();
     const [time, view] = [cluster.kernel.now, objectsOf(cluster, {})];

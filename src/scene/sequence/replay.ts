@@ -26,7 +26,7 @@ export class Replay {
   constructor({ history, kernel }: Cluster, root: Root) {
     this.root = root;
     this.#until = Math.min(kernel.now, root.at + ATTRIBUTION_WINDOW);
-    this.#run = Cluster.relive({ ...history, entries: [...history.entries] }, this.#until, OPTIONS);
+    this.#run = Cluster.replayInSteps({ ...history, entries: [...history.entries] }, this.#until, OPTIONS);
   }
 
   /** True if the replay has finished and ends before `time`. */

@@ -1,7 +1,7 @@
 /** Stands in for the kubelets of a real control plane, on nodes like the simulated ones. It runs no containers. */
 import { at, textIn } from "../../shared/record";
 import type { HttpRequestSpec } from "../../sim/cluster/commands";
-import type { Answer } from "../../sim/cluster/workstation";
+import type { WorkstationResponse } from "../../sim/cluster/workstation";
 import { FakePod, timestamp } from "./fake-pod";
 import { retryWatch } from "./follow";
 import type { Target } from "./target";
@@ -79,7 +79,7 @@ export class FakeKubelets {
     for (const pod of this.#pods.values()) if (at(pod.object, "spec.nodeName") === node) pod.restart();
   }
 
-  #send(method: HttpRequestSpec["method"], path: string, body: object): Promise<Answer> {
+  #send(method: HttpRequestSpec["method"], path: string, body: object): Promise<WorkstationResponse> {
     return this.#target.request({ method, path, body, headers: { "user-agent": "kubelet/stand-in" } });
   }
 

@@ -7,7 +7,7 @@ import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { setTimeout } from "node:timers/promises";
 import type { HttpRequestSpec } from "../../sim/cluster/commands";
-import type { Answer } from "../../sim/cluster/workstation";
+import type { WorkstationResponse } from "../../sim/cluster/workstation";
 import type { ClientResult } from "../clients/programs";
 import { findKubectl } from "./binaries";
 import { ControlPlane, LOOPBACK } from "./control-plane";
@@ -55,7 +55,7 @@ export class RealTarget implements Target {
     if (this.#plane.failure !== undefined) throw new Error(this.#plane.failure);
   }
 
-  request(spec: HttpRequestSpec): Promise<Answer> {
+  request(spec: HttpRequestSpec): Promise<WorkstationResponse> {
     return new Promise((resolve) => {
       const failed = (error: unknown): void =>
         resolve({ status: 0, headers: {}, body: undefined, error: String(error) });

@@ -3,7 +3,7 @@ import { serialized } from "../../sim/api/requests/serialized";
 import { Cluster } from "../../sim/cluster/cluster";
 import type { Command, HttpRequestSpec } from "../../sim/cluster/commands";
 import { ADDRESSES } from "../../sim/cluster/topology";
-import { Workstation, type Answer } from "../../sim/cluster/workstation";
+import { Workstation, type WorkstationResponse } from "../../sim/cluster/workstation";
 import { SECOND } from "../../sim/kernel/time";
 import type { ClientResult } from "../clients/programs";
 import { headersOf, type FrozenProcess, type Layout, type Manager, type Target } from "./target";
@@ -36,7 +36,7 @@ export class SimulatedTarget implements Target {
     kernel.runUntil(kernel.now + SECOND);
   }
 
-  request(spec: HttpRequestSpec): Promise<Answer> {
+  request(spec: HttpRequestSpec): Promise<WorkstationResponse> {
     const sent = { ...spec, headers: headersOf(spec), body: jsonRoundTrip(spec.body) };
     return this.#until((done) =>
       this.cluster.kernel.external(() =>
@@ -49,7 +49,7 @@ export class SimulatedTarget implements Target {
 
   watch(path: string, onItem: (event: unknown) => void, onEnd: () => void): () => void {
     const { kernel } = this.cluster;
-    const onResponse = (_response: Answer, more: boolean): void => (more ? undefined : onEnd());
+    const onResponse = (_response: WorkstationResponse, more: boolean): void => (more ? undefined : onEnd());
     let call: { cancel(): void } | undefined;
     kernel.external(
       () => (call = this.#client.stream({ method: "GET", path }, { onResponse, onItem, onEnd })),

@@ -1,5 +1,5 @@
 import type { HttpRequestSpec } from "../../sim/cluster/commands";
-import type { Answer } from "../../sim/cluster/workstation";
+import type { WorkstationResponse } from "../../sim/cluster/workstation";
 import type { ClientResult } from "../clients/programs";
 
 /** The size of a cluster. Nodes master-1 to master-3 always exist. */
@@ -25,7 +25,7 @@ export interface Target {
    * Sends a request as the administrator, with the body as JSON. A non-JSON response is returned as text. Status 0
    * means no response.
    */
-  request(spec: HttpRequestSpec): Promise<Answer>;
+  request(spec: HttpRequestSpec): Promise<WorkstationResponse>;
   /**
    * Starts a watch; `path` includes the query.
    * @returns a function that cancels the watch without calling `onEnd`

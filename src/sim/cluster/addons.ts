@@ -4,8 +4,8 @@ import { COREFILE } from "../node/dns/corefile";
 import { POLICY_AGENTS } from "../node/policy/policy-agent";
 import { COMPONENT_IMAGES } from "./images";
 import { metricsServer } from "./metrics-addon";
-import { storage } from "./storage-addon";
-import { usualNetwork } from "./topology";
+import { storageClassRequests } from "./storage-addon";
+import { defaultClusterNetwork } from "./topology";
 
 const JSON_HEADERS = { "content-type": "application/json" } as const;
 
@@ -70,7 +70,7 @@ function dnsService(): HttpRequestSpec {
       labels: { ...labels, "kubernetes.io/cluster-service": "true", "kubernetes.io/name": "CoreDNS" },
     },
     spec: {
-      clusterIP: usualNetwork(0).dns,
+      clusterIP: defaultClusterNetwork(0).dns,
       selector: labels,
       ports: [
         { name: "dns", port: 53, protocol: "UDP", targetPort: 53 },
@@ -209,5 +209,5 @@ export function markControlPlane(name: string): HttpRequestSpec {
 
 /** The requests to send, in order, once all nodes are ready. */
 export function workloadRequests({ workload, cloud }: ClusterConfig): readonly HttpRequestSpec[] {
-  return [...dns(), ...storage(cloud), ...(workload === "web" ? web() : []), ...metricsServer()];
+  return [...dns(), ...storageClassRequests(cloud), ...(workload === "web" ? web() : []), ...metricsServer()];
 }

@@ -156,8 +156,8 @@ describe("HorizontalPodAutoscaler", () => {
     ],
     [{ metrics: [{ type: "Magic" }] }, 'spec.metrics[0].type: Unsupported value: "Magic"'],
   ])("rejects %j", (spec, message) => {
-    const answer = create(world, autoscaler("bad", spec));
-    expect(answer.status).toBe(422);
-    expect((answer.body as { message: string }).message).toContain(message);
+    const response = create(world, autoscaler("bad", spec));
+    expect(response.status).toBe(422);
+    expect((response.body as { message: string }).message).toContain(message);
   });
 });

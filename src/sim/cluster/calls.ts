@@ -1,8 +1,8 @@
 import type { Kernel } from "../kernel/kernel";
 import type { HttpRequestSpec } from "./commands";
-import type { Answer, StreamCall, StreamSink, Workstation } from "./workstation";
+import type { WorkstationResponse, StreamCall, StreamSink, Workstation } from "./workstation";
 
-export interface Outcome {
+export interface CallOutcome {
   /** 0 if there was no response. */
   readonly status: number;
   readonly error: string;
@@ -10,7 +10,7 @@ export interface Outcome {
 }
 
 /** Summarizes a response. An error's message comes from its Status. */
-export function outcomeOf({ status, error, body }: Answer): Outcome {
+export function callOutcomeOf({ status, error, body }: WorkstationResponse): CallOutcome {
   const { message } = (typeof body === "object" && body !== null ? body : {}) as { message?: unknown };
   return status >= 400 && typeof message === "string" ? { status, error, message } : { status, error };
 }
@@ -19,11 +19,11 @@ export function outcomeOf({ status, error, body }: Answer): Outcome {
  * Tracks external clients' requests by id, from their command until they end. Subscribing to a request does not
  * affect the cluster.
  */
-export class Calls {
+export class ExternalCalls {
   readonly #workstation: Workstation;
   readonly #kernel: Kernel;
   readonly #open = new Map<string, StreamCall>();
-  readonly #followers = new Map<string, StreamSink>();
+  readonly #subscribers = new Map<string, StreamSink>();
 
   constructor(workstation: Workstation, kernel: Kernel) {
     this.#workstation = workstation;
@@ -40,24 +40,24 @@ export class Calls {
   }
 
   /** Subscribes to a request before it begins. `sink` is called until the request ends or is cancelled. */
-  follow(id: string, sink: StreamSink): void {
-    this.#followers.set(id, sink);
+  subscribe(id: string, sink: StreamSink): void {
+    this.#subscribers.set(id, sink);
   }
 
   begin(id: string, request: HttpRequestSpec): void {
     // A reused id refers to the new request. Cancel the old one, which could no longer be addressed.
     this.#open.get(id)?.cancel();
-    const follower = this.#followers.get(id);
+    const subscriber = this.#subscribers.get(id);
     const call: StreamCall = this.#workstation.stream(request, {
-      onResponse: (answer, more) => {
-        this.#kernel.fact("answer", id, outcomeOf(answer));
+      onResponse: (response, more) => {
+        this.#kernel.fact("answer", id, callOutcomeOf(response));
         if (!more) this.#forget(id, call);
-        follower?.onResponse(answer, more);
+        subscriber?.onResponse(response, more);
       },
-      onItem: (item) => follower?.onItem(item),
+      onItem: (item) => subscriber?.onItem(item),
       onEnd: (error) => {
         this.#forget(id, call);
-        follower?.onEnd(error);
+        subscriber?.onEnd(error);
       },
     });
     this.#open.set(id, call);
@@ -73,6 +73,6 @@ export class Calls {
   #forget(id: string, call: StreamCall): void {
     if (this.#open.get(id) !== call) return;
     this.#open.delete(id);
-    this.#followers.delete(id);
+    this.#subscribers.delete(id);
   }
 }

@@ -37,7 +37,7 @@ export function writeEtcdClient(write: Write): void {
 }
 
 /** Writes a master's CAs and serving certificates. `apiAddress` is the IP of the `kubernetes` Service. */
-export function writeMaster(
+export function writeMasterCertificates(
   write: Write,
   { name, ip }: { readonly name: string; readonly ip: string },
   apiAddress: string,
@@ -61,11 +61,11 @@ export function writeMaster(
 }
 
 /** Writes the credentials that the simulation does not normally read. Each is generated when its file is read. */
-export function writeUnread(
+export function writeLazyCredentials(
   write: (path: string, content: { asText(): string }) => void,
   { name, ip }: { readonly name: string; readonly ip: string },
 ): void {
-  const frontProxy = (): Authority => (ofFrontProxy ??= makeAuthority("front-proxy-ca"));
+  const frontProxy = (): Authority => (frontProxyCa ??= makeAuthority("front-proxy-ca"));
   const both = (path: string, pair: () => { certificate: string; key: string }): void => {
     write(`${PKI}/${path}.crt`, { asText: () => pair().certificate });
     write(`${PKI}/${path}.key`, { asText: () => pair().key });
@@ -91,7 +91,7 @@ export function writeUnread(
     write(`/etc/kubernetes/${file}.conf`, { asText: () => kubeconfig(user) });
 }
 
-let ofFrontProxy: Authority | undefined;
+let frontProxyCa: Authority | undefined;
 
 /** Returns a kubeconfig with the API address and a client certificate for `user`. */
 export function kubeconfig(user = "kubernetes-admin", api: string = API): string {

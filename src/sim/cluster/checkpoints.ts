@@ -4,9 +4,9 @@ import type { Checkpoint } from "./commands";
 import type { Recorded } from "./recorded";
 
 /** Keeps a serialized history short. */
-export const MOST_CHECKPOINTS = 24;
+export const MAX_CHECKPOINTS = 24;
 /** The minimum time between checkpoints. Doubles whenever there are too many. */
-const FIRST_GAP = 5 * SECOND;
+const INITIAL_GAP = 5 * SECOND;
 const DIGITS = 8;
 
 /** A short hash of the run so far. Call it only after all events due at this instant have run. */
@@ -21,7 +21,7 @@ export function shortHash(kernel: Kernel): string {
  */
 export class Checkpoints {
   #kept: Checkpoint[] = [];
-  #gap = FIRST_GAP;
+  #gap = INITIAL_GAP;
 
   get list(): readonly Checkpoint[] {
     return this.#kept;
@@ -31,8 +31,8 @@ export class Checkpoints {
   offer(kernel: Kernel, recorded: Recorded): void {
     const last = this.#kept.at(-1);
     if (last !== undefined && kernel.now - last.at < this.#gap) return;
-    this.#kept = [...this.#kept, { at: kernel.now, hash: shortHash(kernel), seen: recorded.seen() }];
-    while (this.#kept.length > MOST_CHECKPOINTS) this.#thin();
+    this.#kept = [...this.#kept, { at: kernel.now, hash: shortHash(kernel), seen: recorded.visibleDigest() }];
+    while (this.#kept.length > MAX_CHECKPOINTS) this.#thin();
   }
 
   #thin(): void {

@@ -7,22 +7,22 @@ import { Kernel, type OnFault } from "../kernel/kernel";
 import type { Process } from "../kernel/process";
 import { MS, SECOND, type Micros } from "../kernel/time";
 import type { ClusterConfig, Command, History, HistoryEntry, HttpRequestSpec } from "./commands";
-import { Calls, outcomeOf } from "./calls";
+import { ExternalCalls, callOutcomeOf } from "./calls";
 import { Checkpoints } from "./checkpoints";
 import { definitionOf } from "./commands";
 import { configError } from "./config";
 import { ENGINE, HISTORY_VERSION } from "./engine";
 import { slimFact } from "./facts";
-import { Install } from "./install";
-import { liveAgain, type Course } from "./live-again";
+import { Installer } from "./install";
+import { replayHistoryEntries, type ReplayLog } from "./live-again";
 import { Machines } from "./machines";
 import { Recorded } from "./recorded";
-import type { Answer, StreamCall, StreamSink } from "./workstation";
+import type { WorkstationResponse, StreamCall, StreamSink } from "./workstation";
 
 /** The stage opens after this time even if the cluster has not settled. */
-const BOOT_LIMIT = 240 * SECOND;
+const BOOT_TIMEOUT = 240 * SECOND;
 /** The delay between all workloads being ready and the stage opening. */
-const SETTLE = 2 * SECOND;
+const SETTLE_TIME = 2 * SECOND;
 
 /** Ends the boot of a twin with its self-check. */
 export const twinSettling = new Lazy<(cluster: Cluster) => Iterable<void>>("the self-check of twins");
@@ -53,45 +53,45 @@ export class Cluster {
   readonly recorded: Recorded;
   readonly #entries: HistoryEntry[] = [];
   readonly #checkpoints = new Checkpoints();
-  readonly #waiting = new Map<string, (answer: Answer) => void>();
+  readonly #responseListeners = new Map<string, (response: WorkstationResponse) => void>();
   /** External clients' requests, whose responses may stream. */
-  readonly calls: Calls;
+  readonly calls: ExternalCalls;
   readonly #onOpen: ClusterOptions["onOpen"];
   #openedAt: Micros = 0;
   #differsFrom: Micros | undefined;
-  #tellEntry: ((entry: HistoryEntry) => void) | undefined;
+  #entryListener: ((entry: HistoryEntry) => void) | undefined;
 
   constructor(config: ClusterConfig, options: ClusterOptions = {}) {
-    const wrong = configError(config);
-    assert(wrong === undefined, () => String(wrong));
+    const error = configError(config);
+    assert(error === undefined, () => String(error));
     this.config = config;
     this.#onOpen = options.onOpen;
     this.kernel = new Kernel({ seed: config.seed, slimFact, ...options });
     this.recorded = new Recorded(this.kernel.network);
     this.machines = new Machines(this.kernel, config, this.recorded);
-    this.calls = new Calls(this.machines.workstation, this.kernel);
-    if (this.machines.restored === undefined) new Install(this).begin();
+    this.calls = new ExternalCalls(this.machines.workstation, this.kernel);
+    if (this.machines.restored === undefined) new Installer(this).begin();
     else muteEvents(this.kernel, true);
   }
 
   /** Replays a history up to its last command, or up to `until` (µs), which may be earlier or later. */
   static replay(history: History, until?: Micros, options?: ClusterOptions): Cluster {
-    const life = Cluster.relive(history, until, options);
+    const steps = Cluster.replayInSteps(history, until, options);
     for (;;) {
-      const { done, value } = life.next();
+      const { done, value } = steps.next();
       if (done === true) return value;
     }
   }
 
   /** Like `replay`, but yields after each short step, so the caller can inspect the cluster or do other work. */
-  static *relive(
+  static *replayInSteps(
     history: History,
     until?: Micros,
     options?: ClusterOptions,
   ): Generator<Cluster, Cluster, undefined> {
     const cluster = new Cluster(history.config, options);
-    for (const _ of cluster.booting()) yield cluster;
-    yield* cluster.live(history, until);
+    for (const _ of cluster.bootInSteps()) yield cluster;
+    yield* cluster.replayEntries(history, until);
     return cluster;
   }
 
@@ -121,17 +121,17 @@ export class Cluster {
 
   /** Runs from power-on to the moment when the stage opens. */
   boot(): void {
-    for (const _ of this.booting());
+    for (const _ of this.bootInSteps());
   }
 
   /** Like `boot`, but yields after each short step. */
-  *booting(): Generator<void, void, undefined> {
+  *bootInSteps(): Generator<void, void, undefined> {
     const { kernel } = this;
-    while (kernel.now < BOOT_LIMIT && !this.#settled()) {
+    while (kernel.now < BOOT_TIMEOUT && !this.#isSettled()) {
       kernel.runUntil(kernel.now + 100 * MS);
       yield;
     }
-    kernel.runUntil(kernel.now + SETTLE);
+    kernel.runUntil(kernel.now + SETTLE_TIME);
     muteEvents(kernel, false);
     if (this.machines.restored !== undefined) yield* twinSettling.get()(this);
     this.#openedAt = kernel.now;
@@ -140,9 +140,9 @@ export class Cluster {
   }
 
   /** Continues by applying recorded entries, each at its time. `until` is as for `replay`. */
-  *live(course: Course, until?: Micros): Generator<Cluster, void, undefined> {
+  *replayEntries(course: ReplayLog, until?: Micros): Generator<Cluster, void, undefined> {
     const differs = (at: Micros): void => void (this.#differsFrom ??= at);
-    for (const _ of liveAgain(this, course, until, differs)) yield this;
+    for (const _ of replayHistoryEntries(this, course, until, differs)) yield this;
   }
 
   /** Executes a command now and adds it to the history. A rejected command changes nothing. */
@@ -156,7 +156,7 @@ export class Cluster {
     this.#checkpoints.offer(kernel, this.recorded);
     const entry: HistoryEntry = { at: kernel.now, command };
     this.#entries.push(entry);
-    this.#tellEntry?.(entry);
+    this.#entryListener?.(entry);
     kernel.external(() => {
       const { id } = kernel.fact("command", definition.subject?.(command) ?? "", command);
       if (kernel.rounds && canBeFollowed(command))
@@ -167,12 +167,12 @@ export class Cluster {
   }
 
   /** Sets a listener for new history entries. It is called before the command executes. */
-  onEntry(tell: (entry: HistoryEntry) => void): void {
-    this.#tellEntry = tell;
+  onEntry(listener: (entry: HistoryEntry) => void): void {
+    this.#entryListener = listener;
   }
 
   /** Sends a request from the operator's workstation, and calls `done` with the response. */
-  submit(request: HttpRequestSpec, done: (answer: Answer) => void): void {
+  submit(request: HttpRequestSpec, done: (response: WorkstationResponse) => void): void {
     this.machines.workstation.submit(request, done);
   }
 
@@ -182,15 +182,15 @@ export class Cluster {
   }
 
   /** Sets a listener for the response to the `http` command with this id. */
-  onAnswer(id: string, tell: (answer: Answer) => void): void {
-    this.#waiting.set(id, tell);
+  onResponse(id: string, listener: (response: WorkstationResponse) => void): void {
+    this.#responseListeners.set(id, listener);
   }
 
   /** Called when the response to an `http` command reaches the workstation. */
-  answered(id: string, answer: Answer): void {
-    this.kernel.fact("answer", id, outcomeOf(answer));
-    this.#waiting.get(id)?.(answer);
-    this.#waiting.delete(id);
+  deliverResponse(id: string, response: WorkstationResponse): void {
+    this.kernel.fact("answer", id, callOutcomeOf(response));
+    this.#responseListeners.get(id)?.(response);
+    this.#responseListeners.delete(id);
   }
 
   /** The running processes of a pod's containers, on any host. */
@@ -212,9 +212,9 @@ export class Cluster {
     return hex8(h);
   }
 
-  #settled(): boolean {
+  #isSettled(): boolean {
     const { recorded, config, machines } = this;
-    if (machines.restored !== undefined) return machines.restored.isAtRest(recorded);
+    if (machines.restored !== undefined) return machines.restored.isSettled(recorded);
     if (recorded.nodesReady() < config.masters + config.workers || !recorded.workloadsReady()) return false;
     return !config.cloud || recorded.addressesReady();
   }

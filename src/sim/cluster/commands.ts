@@ -54,7 +54,7 @@ export interface HttpRequestSpec {
 /** The other end of a cut link; `*` is every other host. */
 export type HostOrAll = string;
 
-export type Command = Deed & {
+export type Command = UserAction & {
   /**
    * Pairs of a pod that the command targeted in another build's run, and its substitute in this run. The command
    * itself uses the substitutes' names.
@@ -62,7 +62,7 @@ export type Command = Deed & {
   readonly insteadOf?: readonly (readonly [name: string, standIn: string])[];
 };
 
-type Deed =
+type UserAction =
   /** Cut the power: all processes die at once, data that was not fsynced is lost, and peers are not notified. */
   | { readonly type: "power-off"; readonly host: string }
   | { readonly type: "power-on"; readonly host: string }
@@ -229,7 +229,7 @@ export const COMMANDS: { readonly [T in keyof CommandByType]: CommandDefinition<
   "add-worker": {
     strings: [],
     plan: ({ machines }) =>
-      machines.roomForWorker ? ok(() => machines.addWorker()) : err("no more workers fit"),
+      machines.canAddWorker ? ok(() => machines.addWorker()) : err("no more workers fit"),
   },
   "remove-worker": {
     ...HOST,
@@ -271,7 +271,7 @@ export const COMMANDS: { readonly [T in keyof CommandByType]: CommandDefinition<
     plan: (cluster, { id, request, stream }) =>
       stream === true
         ? ok(() => cluster.calls.begin(id, request))
-        : ok(() => cluster.submit(request, (response) => cluster.answered(id, response))),
+        : ok(() => cluster.submit(request, (response) => cluster.deliverResponse(id, response))),
   },
   "http-input": {
     ...ID,

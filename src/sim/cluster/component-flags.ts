@@ -6,13 +6,15 @@ import type { Host } from "../kernel/host";
 import type { Program } from "../kernel/process";
 import type { ContainerContext, ImageProgram } from "../node/runtime/container-context";
 import { programs } from "../userland/programs";
-import { USUAL_FLAGS } from "./manifests";
+import { KUBEADM_DEFAULT_FLAGS } from "./manifests";
 
 /** Matches one file path, but not a pair as in `--tls-sni-cert-key`. */
 const IS_FILE = /^\/[^,]+\.(?:conf|crt|key|pem|pub|ya?ml)$/;
 
 /** These flags vary between clusters, and are handled elsewhere. */
-const OWN = new Set("advertise-address cloud-provider cluster-cidr service-cluster-ip-range".split(" "));
+const PER_CLUSTER_FLAGS = new Set(
+  "advertise-address cloud-provider cluster-cidr service-cluster-ip-range".split(" "),
+);
 
 /** Repeating one of these flags appends to its list. */
 const LIST_FLAG = /-admission-plugins$|^(?:authorization-mode|etcd-servers|runtime-config)$/;
@@ -27,17 +29,21 @@ interface Flag {
 export type FlagEntry = readonly [name: string, value: string];
 
 /** Parses `--name=value` and `--name value`. A flag without a value has the empty string. */
-export const parseFlags = (words: readonly string[]): readonly FlagEntry[] =>
-  words.flatMap((word, i): FlagEntry[] => {
-    const [, name, value] = /^--?([^=-][^=]*)(?:=(.*))?$/s.exec(word) ?? [];
-    const next = words[i + 1] ?? "";
+export const parseFlags = (argv: readonly string[]): readonly FlagEntry[] =>
+  argv.flatMap((token, i): FlagEntry[] => {
+    const [, name, value] = /^--?([^=-][^=]*)(?:=(.*))?$/s.exec(token) ?? [];
+    const next = argv[i + 1] ?? "";
     return name === undefined ? [] : [[name, value ?? (next.startsWith("-") ? "" : next)]];
   });
 
 function flagsOf({ container: { command, args } }: ContainerContext): readonly Flag[] {
   return parseFlags([...command, ...args]).map(([spelled, value]) => {
     const name = spelled.replaceAll("_", "-");
-    return { name, value, usual: USUAL_FLAGS.has(`--${name}=${value}`) || OWN.has(name) };
+    return {
+      name,
+      value,
+      usual: KUBEADM_DEFAULT_FLAGS.has(`--${name}=${value}`) || PER_CLUSTER_FLAGS.has(name),
+    };
   });
 }
 
@@ -60,27 +66,27 @@ export function hostPathOf({ container, sandbox }: ContainerContext, path: strin
 }
 
 /** Wraps a program so that it first checks the files that its flags name. */
-export const withFlags =
+export const withFlagChecks =
   (host: Host, program: ImageProgram): ImageProgram =>
   (context) => {
     const { files } = context;
-    for (const { value, usual } of flagsOf(context)) {
+    for (const { value, usual: isDefault } of flagsOf(context)) {
       const isFile = IS_FILE.test(value);
       if (
         isFile &&
-        (!usual || host.disk.read(hostPathOf(context, value)) === undefined) &&
+        (!isDefault || host.disk.read(hostPathOf(context, value)) === undefined) &&
         !context.files.isFile(value)
       )
-        return failing(`stat ${value}: no such file or directory`);
-      if (isFile && value.endsWith(".conf") && !usual && files.read(value) === "")
-        return failing("invalid configuration: no configuration has been provided");
+        return failingProgram(`stat ${value}: no such file or directory`);
+      if (isFile && value.endsWith(".conf") && !isDefault && files.read(value) === "")
+        return failingProgram("invalid configuration: no configuration has been provided");
     }
     return program(context);
   };
 
 /** Reads the API server's options from its non-default flags. */
 export function extrasOf(context: ContainerContext): Result<Extras, string> {
-  const flags = flagsOf(context).filter(({ usual }) => !usual);
+  const flags = flagsOf(context).filter(({ usual: isDefault }) => !isDefault);
   if (flags.length === 0) return ok({});
   const { files } = context;
   const values = new Map<string, string>();
@@ -98,7 +104,7 @@ export function extrasOf(context: ContainerContext): Result<Extras, string> {
   });
 }
 
-export const failing = (why: string): Program =>
+export const failingProgram = (why: string): Program =>
   function* fail(process) {
     klogS(process, "E", "run.go:72", "command failed", { err: why });
     process.exit(1, "Error");

@@ -12,7 +12,7 @@ const CIPHERS = ["AES_128_GCM_SHA256", "AES_256_GCM_SHA384", "CHACHA20_POLY1305_
 
 const PLUGINS = `(${ON_BY_DEFAULT.join(", ")}). There are: ${ORDER.toSorted(compareText).join(", ")}.`;
 
-const ABOUT: Readonly<Record<string, string>> = {
+const DESCRIPTIONS: Readonly<Record<string, string>> = {
   "disable-admission-plugins": `strings   admission plugins to turn off, of the default enabled ones ${PLUGINS}`,
   "enable-admission-plugins": `strings   admission plugins to turn on beside the default enabled ones ${PLUGINS}`,
   "tls-cipher-suites": `strings   cipher suites of the server, with commas. Preferred values: ${CIPHERS.join(", ")}.`,
@@ -22,6 +22,6 @@ const ABOUT: Readonly<Record<string, string>> = {
 export function helpOf(component: string): string | undefined {
   const lines = flagsOf(component)
     ?.toSorted(compareText)
-    .map((flag) => `      --${flag} ${(component !== "etcd" && own(ABOUT, flag)) || ""}`.trimEnd());
+    .map((flag) => `      --${flag} ${(component !== "etcd" && own(DESCRIPTIONS, flag)) || ""}`.trimEnd());
   return lines && `Usage:\n  ${component} [flags]\n\nFlags:\n${lines.join("\n")}\n`;
 }

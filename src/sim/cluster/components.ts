@@ -13,7 +13,7 @@ import { metricsServerProgram } from "../node/metrics-server/metrics-server";
 import type { ContainerContext, ImageProgram } from "../node/runtime/container-context";
 import type { ImagePrograms } from "../node/runtime/container-program";
 import { schedulerProgram, type SchedulerOptions } from "../scheduler/scheduler";
-import { extrasOf, failing, flagOf, withFlags } from "./component-flags";
+import { extrasOf, failingProgram, flagOf, withFlagChecks } from "./component-flags";
 import { etcdContainer } from "./etcd-container";
 import { proxyOptions } from "./proxy-addon";
 import { apiServerKeys, controllerManagerKey } from "./service-account-keys";
@@ -45,9 +45,9 @@ function apiServerContainer(
   tuning: Tuning,
 ): Program {
   const extras: Result<Extras, string> = isRestored ? ok({}) : extrasOf(context);
-  if (!extras.ok) return failing(extras.error);
+  if (!extras.ok) return failingProgram(extras.error);
   const keys = isRestored ? ok(undefined) : apiServerKeys(context);
-  if (!keys.ok) return failing(keys.error);
+  if (!keys.ok) return failingProgram(keys.error);
   const { findEtcd } = extras.value;
   const certificateNames = [ADDRESSES.loadBalancer];
   const nodePort = Number(flagOf(context, "kubernetes-service-node-port")) || undefined;
@@ -75,18 +75,19 @@ function apiServerContainer(
  */
 export function componentPrograms(network: ClusterNetwork, host: Host, isRestored: boolean): ImagePrograms {
   // Command lines from a dump were written for the real programs, so they are not checked.
-  const checked = (program: ImageProgram): ImageProgram => (isRestored ? program : withFlags(host, program));
+  const checked = (program: ImageProgram): ImageProgram =>
+    isRestored ? program : withFlagChecks(host, program);
   const tuned = (component: TunedComponent, program: TunedProgram): ImageProgram =>
     isRestored ? (context) => program(context, {}) : withTuning(component, program);
-  const range = (context: ContainerContext, flag: string, usual: string): string => {
-    const told = isRestored ? undefined : flagOf(context, flag);
-    return told !== undefined && parseCidr(told) !== undefined ? told : usual;
+  const range = (context: ContainerContext, flag: string, fallback: string): string => {
+    const configured = isRestored ? undefined : flagOf(context, flag);
+    return configured !== undefined && parseCidr(configured) !== undefined ? configured : fallback;
   };
   const isLocal = (context: ContainerContext): boolean =>
     !isRestored && flagOf(context, "bind-address") === "127.0.0.1";
   const api = { ip: host.ip, port: ADDRESSES.apiPort };
   // Pods reach the API server at its Service IP, through the node's packet rules.
-  const inside = { ip: network.api, port: 443 };
+  const inCluster = { ip: network.api, port: 443 };
   return {
     [`${REGISTRY}/etcd`]: (context) => etcdContainer(context, isRestored),
     [`${REGISTRY}/kube-apiserver`]: checked(
@@ -102,7 +103,7 @@ export function componentPrograms(network: ClusterNetwork, host: Host, isRestore
     [`${REGISTRY}/kube-controller-manager`]: checked(
       tuned("manager", (context, { election, manager }) => {
         const key = isRestored ? ok(undefined) : controllerManagerKey(context);
-        if (!key.ok) return failing(key.error);
+        if (!key.ok) return failingProgram(key.error);
         return controllerManagerProgram({
           tokenKey: key.value,
           apiIp: api.ip,
@@ -119,7 +120,7 @@ export function componentPrograms(network: ClusterNetwork, host: Host, isRestore
     [`${REGISTRY}/kube-scheduler`]: checked(
       tuned("scheduler", (context, { election }) =>
         schedulerProgram({
-          ...(context.sandbox.hostNetwork ? api : { ...inside, ...secondScheduler(context) }),
+          ...(context.sandbox.hostNetwork ? api : { ...inCluster, ...secondScheduler(context) }),
           election,
           isLocal: isLocal(context),
         }),
@@ -129,14 +130,17 @@ export function componentPrograms(network: ClusterNetwork, host: Host, isRestore
       cloudControllerManagerProgram({ ...api, cloudIp: ADDRESSES.cloud, election }),
     ),
     [`${REGISTRY}/coredns/coredns`]: ({ files }) =>
-      corednsProgram({ apiServer: inside, corefile: () => files.read("/etc/coredns/Corefile") }),
+      corednsProgram({ apiServer: inCluster, corefile: () => files.read("/etc/coredns/Corefile") }),
     [`${REGISTRY}/metrics-server/metrics-server`]: ({ container: { args } }) => {
       const port = /--secure-port[= ](\d+)/.exec(args.join(" "))?.[1];
-      return metricsServerProgram({ apiServer: inside, port: port === undefined ? undefined : Number(port) });
+      return metricsServerProgram({
+        apiServer: inCluster,
+        port: port === undefined ? undefined : Number(port),
+      });
     },
     [`${REGISTRY}/kube-proxy`]: (context) => {
       const options = proxyOptions(context);
-      return options.ok ? kubeProxyProgram(options.value) : failing(options.error);
+      return options.ok ? kubeProxyProgram(options.value) : failingProgram(options.error);
     },
   };
 }

@@ -9,12 +9,12 @@ import { faultText, readConfig } from "./config";
 export function readConfigText(text: string): Result<ClusterConfig, string> {
   const read = readYaml(text.replace(/^\uFEFF/, "").replaceAll(/\r\n?/g, "\n"));
   if (!read.ok) return err(read.error);
-  const [twice] = read.duplicates;
-  if (twice !== undefined) return err(`it says ${twice} twice`);
+  const [duplicate] = read.duplicates;
+  if (duplicate !== undefined) return err(`it says ${duplicate} twice`);
   const { value } = read;
   const isNamed = isRecord(value) && Object.keys(value).join() === "cluster";
-  const given = isNamed ? value["cluster"] : value;
-  if (given === null || given === undefined) return err("it is empty: it says nothing about a cluster");
-  const { config, faults } = readConfig(given);
+  const input = isNamed ? value["cluster"] : value;
+  if (input === null || input === undefined) return err("it is empty: it says nothing about a cluster");
+  const { config, faults } = readConfig(input);
   return faults.length === 0 ? ok(config) : err(faults.map(faultText).join("\n"));
 }

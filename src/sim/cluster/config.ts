@@ -3,7 +3,13 @@ import { own } from "../../shared/own";
 import { describeInput } from "../../shared/shown";
 import type { ClusterConfig } from "./commands";
 import { DEFAULT_CLUSTER } from "./default-cluster";
-import { integer, machineFaults, plainMachines, type ConfigFault, type Field } from "./machine-config";
+import {
+  integer,
+  machineFaults,
+  normalizeMachines,
+  type ConfigFault,
+  type FieldRule,
+} from "./machine-config";
 
 export const DEFAULT_CONFIG: ClusterConfig = DEFAULT_CLUSTER;
 
@@ -15,22 +21,22 @@ const MAX_SEED = 0xffffffff;
 const MAX_TRAFFIC = 1000;
 
 /** The validators of the configuration's fields, except `machines`. */
-const fields = (mostWorkers: number, isTwin: boolean): Readonly<Record<string, Field>> => ({
+const fields = (maxWorkers: number, isTwin: boolean): Readonly<Record<string, FieldRule>> => ({
   seed: integer(0, MAX_SEED),
   // A new cluster needs an odd number, for quorum. A twin keeps the number in its dump.
   masters: isTwin
     ? integer(1, MAX_MASTERS)
-    : { takes: "1, 3, 5 or 7", fits: (value) => [1, 3, 5, MAX_MASTERS].some((one) => one === value) },
-  workers: integer(0, mostWorkers),
+    : { takes: "1, 3, 5 or 7", fits: (value) => [1, 3, 5, MAX_MASTERS].some((item) => item === value) },
+  workers: integer(0, maxWorkers),
   cloud: { takes: "true or false", fits: (value) => typeof value === "boolean" },
   workload: { takes: "web or none", fits: (value) => value === "web" || value === "none" },
   traffic: integer(0, MAX_TRAFFIC),
 });
 
 /** Returns all errors in an untrusted configuration. */
-function faultsOf(config: Readonly<Record<string, unknown>>, mostWorkers: number): readonly ConfigFault[] {
+function faultsOf(config: Readonly<Record<string, unknown>>, maxWorkers: number): readonly ConfigFault[] {
   const faults: ConfigFault[] = [];
-  for (const [field, { takes, fits }] of Object.entries(fields(mostWorkers, config["twin"] !== undefined)))
+  for (const [field, { takes, fits }] of Object.entries(fields(maxWorkers, config["twin"] !== undefined)))
     if (!fits(config[field])) faults.push({ field, what: field, takes, value: config[field] });
   const { twin } = config;
   if (twin !== undefined && !(typeof twin === "string" && /^[0-9a-f]{16}$/.test(twin)))
@@ -51,34 +57,37 @@ export const faultText = ({ what, takes, known = [], value }: ConfigFault): stri
 
 /** Reads a user-written configuration. Missing and invalid fields get their defaults. */
 export function readConfig(
-  given: unknown,
-  mostWorkers = MAX_WORKERS,
+  input: unknown,
+  maxWorkers = MAX_WORKERS,
 ): { readonly config: ClusterConfig; readonly faults: readonly ConfigFault[] } {
-  if (!isRecord(given)) {
-    const fault = { field: "cluster", what: "a configuration", takes: "lines below it", value: given };
-    return { config: DEFAULT_CONFIG, faults: given === null ? [] : [fault] };
+  if (!isRecord(input)) {
+    const fault = { field: "cluster", what: "a configuration", takes: "lines below it", value: input };
+    return { config: DEFAULT_CONFIG, faults: input === null ? [] : [fault] };
   }
-  const known = [...Object.keys(fields(mostWorkers, false)), "machines"];
-  const strange = Object.keys(given).filter((field) => !known.includes(field));
-  const machines = plainMachines(given["machines"]);
-  const config: Record<string, unknown> = { ...DEFAULT_CONFIG, ...counted(machines) };
-  for (const field of known) if (own(given, field) !== undefined) config[field] = given[field];
+  const known = [...Object.keys(fields(maxWorkers, false)), "machines"];
+  const unknownFields = Object.keys(input).filter((field) => !known.includes(field));
+  const machines = normalizeMachines(input["machines"]);
+  const config: Record<string, unknown> = { ...DEFAULT_CONFIG, ...roleCounts(machines) };
+  for (const field of known) if (own(input, field) !== undefined) config[field] = input[field];
   if (machines !== undefined) config["machines"] = machines;
-  const wrong = faultsOf(config, mostWorkers);
-  for (const { field } of wrong) {
+  const invalid = faultsOf(config, maxWorkers);
+  for (const { field } of invalid) {
     if (field === "machines") delete config["machines"];
     else config[field] = own({ ...DEFAULT_CONFIG }, field);
   }
   return {
     config: config as unknown as ClusterConfig,
-    faults: [...strange.map((field) => ({ field, what: field, known, value: given[field] })), ...wrong],
+    faults: [
+      ...unknownFields.map((field) => ({ field, what: field, known, value: input[field] })),
+      ...invalid,
+    ],
   };
 }
 
 /** Derives `masters` and `workers` from the listed machines. */
-function counted(machines: unknown): { masters?: number; workers?: number } {
-  const roles = Array.isArray(machines) ? machines.map((one) => (isRecord(one) ? one["role"] : "")) : [];
-  const count = (role: string): number => roles.filter((one) => one === role).length;
+function roleCounts(machines: unknown): { masters?: number; workers?: number } {
+  const roles = Array.isArray(machines) ? machines.map((item) => (isRecord(item) ? item["role"] : "")) : [];
+  const count = (role: string): number => roles.filter((item) => item === role).length;
   return {
     ...(count("master") > 0 && { masters: count("master") }),
     ...(count("worker") > 0 && { workers: count("worker") }),

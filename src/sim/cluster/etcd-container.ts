@@ -17,13 +17,13 @@ const FILE_FLAGS = ["cert-file", "key-file", "trusted-ca-file"].flatMap((flag) =
 export function etcdContainer(context: ContainerContext, isRestored: boolean): Program {
   const { command, args } = context.container;
   const flags = flagsOf([...command.slice(1), ...args]);
-  const lost = (isRestored ? [] : FILE_FLAGS)
+  const missingFile = (isRestored ? [] : FILE_FLAGS)
     .flatMap((flag) => flags.get(flag) ?? [])
     .find(
       (path) =>
         context.host.disk.read(hostPathOf(context, path)) === undefined && !context.files.isFile(path),
     );
-  if (lost !== undefined) return failing(`open ${lost}: no such file or directory`);
+  if (missingFile !== undefined) return failing(`open ${missingFile}: no such file or directory`);
   const quota = flags.get("quota-backend-bytes") ?? "0";
   if (!/^[-+]?\d{1,18}$/.test(quota))
     return function* refuse(process): Task {
@@ -31,12 +31,12 @@ export function etcdContainer(context: ContainerContext, isRestored: boolean): P
       process.exit(2, "Error");
     };
   const name = flags.get("name") ?? "default";
-  const founded = parseInitialCluster(
+  const initialCluster = parseInitialCluster(
     flags.get("initial-cluster") ?? `default=http://${context.host.ip}:2380`,
     flags.get("initial-cluster-token"),
   );
-  if (!founded.ok) return failing(`error setting up initial cluster: ${founded.error}`);
-  const { id: cluster, members } = founded.value;
+  if (!initialCluster.ok) return failing(`error setting up initial cluster: ${initialCluster.error}`);
+  const { id: cluster, members } = initialCluster.value;
   const self = members.find((m) => m.name === name);
   if (self === undefined)
     return failing(`couldn't find local name "${name}" in the initial cluster configuration`);
@@ -58,15 +58,15 @@ export function etcdContainer(context: ContainerContext, isRestored: boolean): P
 }
 
 /** Parses `--name=value` and `--name value`. */
-function flagsOf(words: readonly string[]): ReadonlyMap<string, string> {
+function flagsOf(argv: readonly string[]): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
-  for (let i = 0; i < words.length; i++) {
-    const [, name, , value] = /^--?([a-z][a-z-]*)(=(.*))?$/.exec(words[i] ?? "") ?? [];
+  for (let i = 0; i < argv.length; i++) {
+    const [, name, , value] = /^--?([a-z][a-z-]*)(=(.*))?$/.exec(argv[i] ?? "") ?? [];
     if (name === undefined) continue;
-    const next = words[i + 1];
+    const next = argv[i + 1];
     if (value !== undefined) found.set(name, value);
     else if (next === undefined || next.startsWith("-")) found.set(name, "true");
-    else found.set(name, words[++i] as string);
+    else found.set(name, argv[++i] as string);
   }
   return found;
 }

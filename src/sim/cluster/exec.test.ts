@@ -3,7 +3,7 @@ import type { StreamInput, StreamOutput } from "../api/requests/http";
 import type { Pod, Status } from "../api/types";
 import { MS, SECOND } from "../kernel/time";
 import { World } from "../testing/world";
-import type { Answer } from "./workstation";
+import type { WorkstationResponse } from "./workstation";
 
 const PODS = "/api/v1/namespaces/default/pods";
 
@@ -20,8 +20,8 @@ function makePod(world: World, name: string, container: object, spec: object = {
 }
 
 /** An exec or attach session, opened from the operator's workstation. */
-class Talk {
-  answer: Answer | undefined;
+class StreamSession {
+  response: WorkstationResponse | undefined;
   out = "";
   err = "";
   status: Status | undefined;
@@ -36,14 +36,14 @@ class Talk {
       call = world.cluster.stream(
         { method: "GET", path: `${PODS}/${path}`, headers: upgrade ? { Upgrade: "websocket" } : {} },
         {
-          onResponse: (answer) => (this.answer = answer),
+          onResponse: (response) => (this.response = response),
           onItem: (item) => this.#item(item as StreamOutput),
           onEnd: () => (this.ended = true),
         },
       );
     });
     this.send = (input) => world.cluster.kernel.external(() => call?.send(input));
-    world.until("an answer", () => this.answer !== undefined, 70 * SECOND);
+    world.until("an answer", () => this.response !== undefined, 70 * SECOND);
   }
 
   #item({ channel, data }: StreamOutput): void {
@@ -78,11 +78,11 @@ describe("exec", () => {
   world.run(120 * SECOND);
   makePod(world, "box", { image: "busybox:1.37", command: ["sh", "-c", "sleep 100000"] });
   const exec = (words: readonly string[], flags = "stdout=true&stderr=true") =>
-    new Talk(world, `box/exec?${command(...words)}&${flags}`).wait();
+    new StreamSession(world, `box/exec?${command(...words)}&${flags}`).wait();
 
   it("runs a command with arguments in the container, and reports its exit code", () => {
     const echo = exec(["echo", "a", "b"]);
-    expect([echo.answer?.status, echo.out, echo.code, echo.ended]).toEqual([101, "a b\n", 0, true]);
+    expect([echo.response?.status, echo.out, echo.code, echo.ended]).toEqual([101, "a b\n", 0, true]);
     const failed = exec(["sh", "-c", "echo x; echo y >&2; exit 3"]);
     expect([failed.out, failed.err, failed.code]).toEqual(["x\n", "y\n", 3]);
     expect(failed.status).toMatchObject({ status: "Failure", reason: "NonZeroExitCode" });
@@ -100,7 +100,7 @@ describe("exec", () => {
     makePod(world, "plain", { image: "kubarium/web:1.0" });
     const folder = "/var/run/secrets/kubernetes.io/serviceaccount";
     const read = (name: string): string =>
-      new Talk(world, `plain/exec?${command("cat", `${folder}/${name}`)}&stdout=true`).wait().out;
+      new StreamSession(world, `plain/exec?${command("cat", `${folder}/${name}`)}&stdout=true`).wait().out;
     expect([read("namespace"), read("ca.crt")]).toEqual(["default", expect.stringContaining("CERTIFICATE")]);
     const review = {
       apiVersion: "authentication.k8s.io/v1",
@@ -140,14 +140,14 @@ describe("exec", () => {
     ["box/exec?command=ls&stdout=true&container=x", 400, "container x is not valid for pod box"],
     ["box/exec?command=ls", 400, "you must specify at least 1 of stdin, stdout, stderr"],
   ])("rejects %s", (path, code, message) => {
-    expect(new Talk(world, path).answer).toMatchObject({ status: code, body: { code, message } });
+    expect(new StreamSession(world, path).response).toMatchObject({ status: code, body: { code, message } });
   });
 
   it("requires a protocol upgrade", () => {
-    const plain = new Talk(world, `box/exec?${command("ls")}&stdout=true`, false);
-    expect(plain.answer).toMatchObject({ status: 400, body: { message: "Upgrade request required" } });
-    const ports = new Talk(world, "box/portforward", false);
-    expect(ports.answer).toMatchObject({ status: 400, body: { message: "Upgrade request required" } });
+    const plain = new StreamSession(world, `box/exec?${command("ls")}&stdout=true`, false);
+    expect(plain.response).toMatchObject({ status: 400, body: { message: "Upgrade request required" } });
+    const ports = new StreamSession(world, "box/portforward", false);
+    expect(ports.response).toMatchObject({ status: 400, body: { message: "Upgrade request required" } });
   });
 
   it("ends when the container dies or the machine loses power", () => {
@@ -162,7 +162,9 @@ describe("exec", () => {
     const host = (world.get(`${PODS}/box`).body as Pod).spec.nodeName as string;
     world.do({ type: "power-off", host });
     expect(cut.wait(60)).toMatchObject({ ended: true, status: undefined });
-    expect(new Talk(world, `box/exec?${command("ls")}&stdout=true`).answer).toMatchObject({ status: 500 });
+    expect(new StreamSession(world, `box/exec?${command("ls")}&stdout=true`).response).toMatchObject({
+      status: 500,
+    });
     world.do({ type: "power-on", host });
     world.run(500 * MS);
   });
@@ -172,7 +174,7 @@ describe("ephemeral containers", () => {
   const world = new World({ masters: 1, workers: 1, workload: "none" });
   world.run(60 * SECOND);
   makePod(world, "site", { image: "nginx:1.28" });
-  const add = (name: string, extra: object = {}): Answer =>
+  const add = (name: string, extra: object = {}): WorkstationResponse =>
     world.request({
       method: "PATCH",
       path: `${PODS}/site/ephemeralcontainers`,
@@ -186,11 +188,11 @@ describe("ephemeral containers", () => {
     const { status } = world.get(`${PODS}/site`).body as Pod;
     expect(status.ephemeralContainerStatuses?.[0]).toMatchObject({ name: "look", state: { running: {} } });
     expect(status.containerStatuses?.[0]).toMatchObject({ restartCount: 0, state: { running: {} } });
-    const talk = new Talk(
+    const session = new StreamSession(
       world,
       `site/exec?${command("wget", "-qO-", "localhost")}&stdout=true&container=look`,
     );
-    expect(talk.wait().code).toBeDefined();
+    expect(session.wait().code).toBeDefined();
     expect(add("again").status).toBe(200);
     expect((world.get(`${PODS}/site`).body as Pod).spec.ephemeralContainers?.map((c) => c.name)).toHaveLength(
       2,
@@ -213,9 +215,9 @@ describe("ephemeral containers", () => {
       'existing ephemeral containers "look" may not be changed',
     ],
   ])("reject %s", (_what, name, extra, message) => {
-    const answer = add(name, extra);
-    expect(answer.status).toBe(422);
-    expect((answer.body as Status).message).toContain(message);
+    const response = add(name, extra);
+    expect(response.status).toBe(422);
+    expect((response.body as Status).message).toContain(message);
   });
 });
 
@@ -224,10 +226,10 @@ describe("attach", () => {
     const world = new World({ masters: 1, workers: 1, workload: "none" });
     world.run(60 * SECOND);
     makePod(world, "shell", { image: "busybox:1.37", stdin: true, tty: true }, { restartPolicy: "Never" });
-    const talk = new Talk(world, "shell/attach?stdin=true&stdout=true&tty=true");
-    talk.type("echo hi\r").wait().type("exit\r").wait(3);
-    expect(talk.out).toContain("echo hi\r\nhi\r\n/ # exit\r\n");
-    expect([talk.code, talk.ended]).toEqual([0, true]);
+    const session = new StreamSession(world, "shell/attach?stdin=true&stdout=true&tty=true");
+    session.type("echo hi\r").wait().type("exit\r").wait(3);
+    expect(session.out).toContain("echo hi\r\nhi\r\n/ # exit\r\n");
+    expect([session.code, session.ended]).toEqual([0, true]);
     expect((world.get(`${PODS}/shell`).body as Pod).status.phase).toBe("Succeeded");
     expect(world.get(`${PODS}/shell/log`).body).toContain("hi\n");
   });

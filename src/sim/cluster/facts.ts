@@ -1,13 +1,13 @@
 import type { ObjectFact } from "../apiserver/storage/stored-value";
 import type { Fact } from "../kernel/trace";
 import type { Decision } from "../scheduler/decision";
-import type { Outcome } from "./calls";
+import type { CallOutcome } from "./calls";
 import type { Command } from "./commands";
 
 declare module "../kernel/trace" {
   interface FactData {
     /** External commands, and responses to external clients. */
-    readonly answer: Outcome;
+    readonly answer: CallOutcome;
     readonly command: Command;
     readonly "remove-worker": object;
     /** API objects, leader election and other control plane activity. */

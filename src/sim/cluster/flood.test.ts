@@ -14,11 +14,11 @@ import { World } from "../testing/world";
 
 /** The number of requests sent at once in each interval. */
 const BURST = 500;
-const EVERY = 250 * MS;
+const INTERVAL = 250 * MS;
 
 /** A client that repeats one request without waiting for responses. */
 class Flood {
-  readonly answers = new Map<number, number>();
+  readonly statusCounts = new Map<number, number>();
   readonly #ip: string;
 
   constructor(ip: string) {
@@ -37,14 +37,14 @@ class Flood {
     };
     for (;;) {
       for (let i = 0; i < BURST; i++) process.spawn("call", this.#count(connection.start(request)));
-      yield EVERY;
+      yield INTERVAL;
     }
   }
 
   *#count({ response }: Exchange): Task {
     const answer = yield* response;
     const status = answer.ok ? (answer.value as ApiResponse).status : 0;
-    this.answers.set(status, (this.answers.get(status) ?? 0) + 1);
+    this.statusCounts.set(status, (this.statusCounts.get(status) ?? 0) + 1);
   }
 }
 
@@ -82,7 +82,7 @@ it("lets kubelets renew their leases while a client floods the API server", () =
     }
   }
   expect(late).toEqual([]);
-  expect(flood.answers.get(429)).toBeGreaterThan(100);
-  expect(flood.answers.get(200)).toBeGreaterThan(100);
-  expect([...flood.answers.keys()].toSorted((a, b) => a - b)).toEqual([200, 429]);
+  expect(flood.statusCounts.get(429)).toBeGreaterThan(100);
+  expect(flood.statusCounts.get(200)).toBeGreaterThan(100);
+  expect([...flood.statusCounts.keys()].toSorted((a, b) => a - b)).toEqual([200, 429]);
 });

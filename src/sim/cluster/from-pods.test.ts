@@ -14,7 +14,12 @@ const DNS = {
 };
 
 /** Fetches a URL from inside a `web` pod. */
-function ask(world: World, url: string, token = "", options: Partial<HttpOptions> = {}): HttpOutcome {
+function fetchFromPod(
+  world: World,
+  url: string,
+  token = "",
+  options: Partial<HttpOptions> = {},
+): HttpOutcome {
   const pod = [...world.cluster.recorded.pods.values()].find((p) => p.metadata.labels?.["app"] === "web");
   const host = world.cluster.kernel.network.host(pod?.spec.nodeName ?? "");
   const process = host.processes.get(`${pod?.metadata.name}/web`);
@@ -42,9 +47,9 @@ describe("from inside a pod", () => {
     const read = (file: string): string => station.run(`exec deploy/web -- cat ${ACCOUNT}/${file}`).out;
     const trust = read("ca.crt");
     const token = read("token");
-    expect(ask(world, PODS)).toMatchObject({ ok: false, failure: "untrusted" });
-    expect(ask(world, PODS, "", { trust })).toMatchObject({ status: 403 });
-    const refused = ask(world, PODS, token, { trust });
+    expect(fetchFromPod(world, PODS)).toMatchObject({ ok: false, failure: "untrusted" });
+    expect(fetchFromPod(world, PODS, "", { trust })).toMatchObject({ status: 403 });
+    const refused = fetchFromPod(world, PODS, token, { trust });
     expect(refused).toMatchObject({ status: 403 });
     expect(refused.ok && refused.body).toContain(
       'User \\"system:serviceaccount:default:default\\" cannot list',
@@ -62,11 +67,11 @@ describe("from inside a pod", () => {
       },
     });
     world.run(1 * SECOND);
-    expect(ask(world, PODS, token, { trust })).toMatchObject({ status: 200 });
+    expect(fetchFromPod(world, PODS, token, { trust })).toMatchObject({ status: 200 });
   });
 
   it("DNS follows the CoreDNS ConfigMap once the change reaches its pods", () => {
-    expect(ask(world, "http://shop.example.com:8080")).toMatchObject({ failure: "unknown-host" });
+    expect(fetchFromPod(world, "http://shop.example.com:8080")).toMatchObject({ failure: "unknown-host" });
     const path = "/api/v1/namespaces/kube-system/configmaps/coredns";
     const { data } = world.get(path).body as ConfigMap;
     const web = "web.default.svc.cluster.local";
@@ -74,15 +79,15 @@ describe("from inside a pod", () => {
     const headers = { "content-type": "application/merge-patch+json" };
     world.request({ method: "PATCH", path, headers, body: { data: { Corefile: corefile } } });
     world.run(150 * SECOND);
-    expect(ask(world, "http://shop.example.com")).toMatchObject({ status: 200 });
+    expect(fetchFromPod(world, "http://shop.example.com")).toMatchObject({ status: 200 });
   });
 
   it("a lookup without CoreDNS fails with no-dns, not unknown-host", () => {
-    expect(ask(world, "http://nobody")).toMatchObject({ failure: "unknown-host" });
+    expect(fetchFromPod(world, "http://nobody")).toMatchObject({ failure: "unknown-host" });
     const path = "/apis/apps/v1/namespaces/kube-system/deployments/coredns/scale";
     const headers = { "content-type": "application/merge-patch+json" };
     world.request({ method: "PATCH", path, headers, body: { spec: { replicas: 0 } } });
     world.run(40 * SECOND);
-    expect(ask(world, "http://web")).toMatchObject({ failure: "no-dns" });
+    expect(fetchFromPod(world, "http://web")).toMatchObject({ failure: "no-dns" });
   });
 });

@@ -1,7 +1,7 @@
 import { isRecord } from "../../shared/record";
 import { err, ok, type Result } from "../../shared/result";
 import { describeInput } from "../../shared/shown";
-import { MOST_CHECKPOINTS } from "./checkpoints";
+import { MAX_CHECKPOINTS } from "./checkpoints";
 import { isTexts } from "./command-validation";
 import type { Checkpoint, ClusterConfig, Command, History, HistoryEntry } from "./commands";
 import { COMMANDS, definitionOf } from "./commands";
@@ -21,11 +21,11 @@ export function parseHistory(input: unknown): Result<History, string> {
   if (!config.ok) return config;
   const entries = parseEntries(input["entries"]);
   if (!entries.ok) return entries;
-  const made = { version: HISTORY_VERSION, config: config.value, entries: entries.value } as const;
-  if (version === 1) return ok({ ...made, engine: "", checkpoints: [] });
+  const base = { version: HISTORY_VERSION, config: config.value, entries: entries.value } as const;
+  if (version === 1) return ok({ ...base, engine: "", checkpoints: [] });
   if (!isEngine(engine)) return err(`a history needs the id of its engine, not ${describeInput(engine)}`);
   const checkpoints = parseCheckpoints(input["checkpoints"]);
-  return checkpoints.ok ? ok({ ...made, engine, checkpoints: checkpoints.value }) : checkpoints;
+  return checkpoints.ok ? ok({ ...base, engine, checkpoints: checkpoints.value }) : checkpoints;
 }
 
 /** Returns the error for an unsupported format version. `newest` is the highest supported one. */
@@ -44,8 +44,8 @@ export function parseConfig(input: unknown): Result<ClusterConfig, string> {
     ...(machines !== undefined && { machines }),
     ...(twin !== undefined && { twin }),
   };
-  const wrong = configError(config);
-  return wrong === undefined ? ok(config) : err(wrong);
+  const error = configError(config);
+  return error === undefined ? ok(config) : err(error);
 }
 
 export function parseEntries(input: unknown): Result<readonly HistoryEntry[], string> {
@@ -64,7 +64,7 @@ export function parseEntries(input: unknown): Result<readonly HistoryEntry[], st
 
 export function parseCheckpoints(input: unknown): Result<readonly Checkpoint[], string> {
   if (!Array.isArray(input)) return err("a history needs a list of checkpoints");
-  if (input.length > MOST_CHECKPOINTS) return err(`a history has at most ${MOST_CHECKPOINTS} checkpoints`);
+  if (input.length > MAX_CHECKPOINTS) return err(`a history has at most ${MAX_CHECKPOINTS} checkpoints`);
   let last = -1;
   for (const point of input as readonly (Checkpoint | null)[]) {
     if (!Number.isSafeInteger(point?.at) || point!.at <= last)
@@ -83,13 +83,13 @@ export function isEngine(value: unknown): value is string {
 }
 
 /** Returns an error for the first unknown field, which may be a typo. */
-export function strangerIn(
+export function unknownFieldError(
   what: string,
   value: object,
   ...known: readonly (readonly string[])[]
 ): string | undefined {
-  const stranger = Object.keys(value).find((name) => !known.some((names) => names.includes(name)));
-  return stranger === undefined ? undefined : `${what} has no ${describeInput(stranger)}`;
+  const unknownField = Object.keys(value).find((name) => !known.some((names) => names.includes(name)));
+  return unknownField === undefined ? undefined : `${what} has no ${describeInput(unknownField)}`;
 }
 
 /** Validates a command's shape. Whether its host exists is checked when it executes. */

@@ -1,6 +1,6 @@
 import { fc } from "../testing/property";
 import { expect, it } from "vitest";
-import { jsonFault } from "./json-fault";
+import { jsonErrorOffset } from "./json-fault";
 
 const isJson = (text: string): boolean => {
   try {
@@ -12,14 +12,18 @@ const isJson = (text: string): boolean => {
 };
 
 it("agrees with JSON.parse on randomly mutated JSON", () => {
-  const slip = fc.tuple(fc.nat(), fc.nat(2), fc.constantFrom(...'{}[]",:\\01-.e\n truenl\u0001x'.split("")));
+  const mutation = fc.tuple(
+    fc.nat(),
+    fc.nat(2),
+    fc.constantFrom(...'{}[]",:\\01-.e\n truenl\u0001x'.split("")),
+  );
   fc.assert(
-    fc.property(fc.json(), fc.boolean(), slip, (json, set, [place, removed, put]) => {
+    fc.property(fc.json(), fc.boolean(), mutation, (json, set, [offset, removed, put]) => {
       const whole: string = set ? JSON.stringify(JSON.parse(json), null, 1) : json;
-      expect(jsonFault(whole)).toBe(whole.length);
-      const at = place % (whole.length + 1);
+      expect(jsonErrorOffset(whole)).toBe(whole.length);
+      const at = offset % (whole.length + 1);
       const text = whole.slice(0, at) + put + whole.slice(at + removed);
-      const fault = jsonFault(text);
+      const fault = jsonErrorOffset(text);
       if (isJson(text)) expect(fault).toBe(text.length);
       else expect(fault).toBeGreaterThanOrEqual(0);
       if (fault < text.length) expect(isJson(text)).toBe(false);
@@ -43,7 +47,7 @@ it.each([
   ["[]]", 2],
   ["[tru]", 1],
   ["[1", 2],
-])("finds the offset of the error in %j", (text, place) => {
+])("finds the offset of the error in %j", (text, offset) => {
   expect(isJson(text)).toBe(false);
-  expect(jsonFault(text)).toBe(place);
+  expect(jsonErrorOffset(text)).toBe(offset);
 });

@@ -4,7 +4,7 @@ import { endOfString } from "../../shared/read-json";
  * The next expected token. The "first" states also allow the closing bracket; "more" expects a comma or closing
  * bracket.
  */
-type Next = "value" | "first value" | "name" | "first name" | "colon" | "more";
+type Expected = "value" | "first value" | "name" | "first name" | "colon" | "more";
 
 const SCALAR = /(?:-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)(?![\w.])/y;
 const SPACE = /[ \t\r\n]*/y;
@@ -12,7 +12,7 @@ const ESCAPE = /["\\/bfnrt]|u[\da-fA-F]{4}/y;
 const BACKSLASH = 92;
 
 /** Maps a closing bracket to its opening bracket, and to the parser state of an empty container. */
-const CLOSES: Readonly<Record<string, readonly [opening: string, empty: Next]>> = {
+const CLOSES: Readonly<Record<string, readonly [opening: string, empty: Expected]>> = {
   "}": ["{", "first name"],
   "]": ["[", "first value"],
 };
@@ -21,9 +21,9 @@ const CLOSES: Readonly<Record<string, readonly [opening: string, empty: Next]>> 
  * Returns the offset of the first JSON syntax error, or the text's length if it is truncated. `JSON.parse` reports
  * this only in some browsers.
  */
-export function jsonFault(text: string): number {
+export function jsonErrorOffset(text: string): number {
   const open: string[] = [];
-  let next: Next = "value";
+  let next: Expected = "value";
   let at = skip(SPACE, text, 0);
   while (at < text.length) {
     const character = text.charAt(at);
@@ -40,7 +40,7 @@ export function jsonFault(text: string): number {
       next = character === "{" ? "first name" : "first value";
     } else if (character === '"' && next !== "colon" && next !== "more") {
       end = endOfString(text, at);
-      const fault = end < 0 ? text.length : faultInString(text, at, end);
+      const fault = end < 0 ? text.length : errorOffsetInString(text, at, end);
       if (fault !== undefined) return fault;
       next = wantsValue ? "more" : "colon";
     } else if (character === ":" && next === "colon") next = "value";
@@ -56,7 +56,7 @@ export function jsonFault(text: string): number {
   return text.length;
 }
 
-function faultInString(text: string, start: number, end: number): number | undefined {
+function errorOffsetInString(text: string, start: number, end: number): number | undefined {
   for (let at = start + 1; at < end; at++) {
     const character = text.charCodeAt(at);
     if (character < 32) return at;

@@ -4,10 +4,10 @@ import { readYaml } from "../api/text/yaml";
 import { toYaml } from "../kubectl/print/yaml";
 import { kubeadmConfig } from "./kubeadm-config";
 import { kubeProxy } from "./proxy-addon";
-import { usualNetwork } from "./topology";
+import { defaultClusterNetwork } from "./topology";
 
 it("formats ConfigMap YAML exactly as kubectl does", () => {
-  const network = usualNetwork(1);
+  const network = defaultClusterNetwork(1);
   const bodies = recordsIn([...kubeadmConfig(network), ...kubeProxy(network)].map(({ body }) => body));
   const files = bodies.flatMap(({ data }) => Object.values(data ?? {}).map(String));
   expect(files).toHaveLength(5);

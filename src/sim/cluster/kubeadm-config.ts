@@ -49,21 +49,22 @@ const clusterInfo = (api: string): object => ({
   users: null,
 });
 
-const hasParts = (value: unknown): value is object =>
+const isNonEmptyObject = (value: unknown): value is object =>
   typeof value === "object" && value !== null && Object.keys(value).length > 0;
 
 /** A minimal YAML writer, because the full one loads lazily. Only empty strings need quotes in this data. */
-function written(value: unknown): readonly string[] {
-  if (!hasParts(value)) return [typeof value === "string" && value !== "" ? value : JSON.stringify(value)];
+function yamlLines(value: unknown): readonly string[] {
+  if (!isNonEmptyObject(value))
+    return [typeof value === "string" && value !== "" ? value : JSON.stringify(value)];
   if (!isRecord(value))
-    return listIn(value).flatMap((one) => written(one).map((line, i) => (i === 0 ? "- " : "  ") + line));
+    return listIn(value).flatMap((item) => yamlLines(item).map((line, i) => (i === 0 ? "- " : "  ") + line));
   const indent = (part: object): string => (Array.isArray(part) ? "" : "  ");
   return Object.entries(value)
-    .sort(([one], [other]) => compareText(one, other))
+    .sort(([item], [other]) => compareText(item, other))
     .flatMap(([key, part]) =>
-      hasParts(part)
-        ? [`${key}:`, ...written(part).map((line) => indent(part) + line)]
-        : [`${key}: ${written(part).join("")}`],
+      isNonEmptyObject(part)
+        ? [`${key}:`, ...yamlLines(part).map((line) => indent(part) + line)]
+        : [`${key}: ${yamlLines(part).join("")}`],
     );
 }
 
@@ -79,7 +80,7 @@ export function configMap(
   labels?: Readonly<Record<string, string>>,
 ): HttpRequestSpec {
   const data = Object.fromEntries(
-    Object.entries(files).map(([file, value]) => [file, `${written(value).join("\n")}\n`]),
+    Object.entries(files).map(([file, value]) => [file, `${yamlLines(value).join("\n")}\n`]),
   );
   const metadata = { name, namespace, ...(labels && { labels }) };
   return post("api/v1", namespace, "configmaps", { apiVersion: "v1", kind: "ConfigMap", metadata, data });
@@ -87,13 +88,13 @@ export function configMap(
 
 const group = (name: string): Subject => ({ apiGroup: RBAC, kind: "Group", name });
 /** Machines that join with one of kubeadm's tokens. */
-export const NEWCOMERS = group("system:bootstrappers:kubeadm:default-node-token");
+export const BOOTSTRAPPERS = group("system:bootstrappers:kubeadm:default-node-token");
 const NODES = group("system:nodes");
 /** A joining machine has no credentials yet. */
-const EVERYBODY: Subject = { apiGroup: RBAC, kind: "User", name: "system:anonymous" };
+const ANONYMOUS: Subject = { apiGroup: RBAC, kind: "User", name: "system:anonymous" };
 
 /** Returns a Role and RoleBinding that let `subjects` read one ConfigMap. */
-export function mayRead(
+export function grantConfigMapRead(
   configMapName: string,
   namespace: string,
   name: string,
@@ -128,8 +129,8 @@ export function kubeadmConfig(network: ClusterNetwork, api: string = API): reado
     configMap(system, "kubeadm-config", { ClusterConfiguration: clusterConfiguration(network, api) }),
     configMap(system, "kubelet-config", { kubelet }),
     configMap("kube-public", "cluster-info", { kubeconfig: clusterInfo(api) }),
-    ...mayRead("cluster-info", "kube-public", "kubeadm:bootstrap-signer-clusterinfo", EVERYBODY),
-    ...mayRead("kubeadm-config", system, "kubeadm:nodes-kubeadm-config", NEWCOMERS, NODES),
-    ...mayRead("kubelet-config", system, "kubeadm:kubelet-config", NODES, NEWCOMERS),
+    ...grantConfigMapRead("cluster-info", "kube-public", "kubeadm:bootstrap-signer-clusterinfo", ANONYMOUS),
+    ...grantConfigMapRead("kubeadm-config", system, "kubeadm:nodes-kubeadm-config", BOOTSTRAPPERS, NODES),
+    ...grantConfigMapRead("kubelet-config", system, "kubeadm:kubelet-config", NODES, BOOTSTRAPPERS),
   ];
 }

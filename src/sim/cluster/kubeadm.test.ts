@@ -4,7 +4,7 @@ import { readYaml } from "../api/text/yaml";
 import { KUBERNETES_VERSION } from "../api/version";
 import { Operator } from "../testing/operator";
 import { World } from "../testing/world";
-import { usualNetwork } from "./topology";
+import { defaultClusterNetwork } from "./topology";
 
 function parse(text: string): unknown {
   const read = readYaml(text);
@@ -136,7 +136,7 @@ describe("kubeadm", () => {
   });
 
   it("stores the cluster's configuration in ConfigMaps", () => {
-    const network = usualNetwork(1);
+    const network = defaultClusterNetwork(1);
     const read = (name: string, key: string, namespace = "kube-system"): unknown => {
       const { body } = world.get(`/api/v1/namespaces/${namespace}/configmaps/${name}`);
       return parse((body as ConfigMap).data?.[key] ?? "");

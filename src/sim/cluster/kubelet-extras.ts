@@ -28,26 +28,26 @@ function pluginPlace(process: Process): PluginPlace {
   return {
     stat: (path) => system.files.stat(path),
     read: (path) => programs.get().yaml.read(system.files.read(path) ?? ""),
-    run: (words, env, input) => runUnattended(system, words, env, input, MINUTE),
+    run: (argv, env, input) => runUnattended(system, argv, env, input, MINUTE),
   };
 }
 
-function gated(process: Process, { written }: KubeletOptions): Extras {
+function featureGateExtras(process: Process, { written }: KubeletOptions): Extras {
   const gates = at(written, "featureGates");
   if (!isRecord(gates)) return {};
   const verbosity = Number(flagOf(process, "v") || at(written, "logging.verbosity"));
   const listed = Object.entries(gates).map(([name, isOn]) => `${name}:${isOn === true}`);
   if (verbosity >= 1) klog(process, "I", "feature_gate.go:385", `feature gates: {map[${listed.join(" ")}]}`);
-  const said = "Evented PLEG: Generated pod status from the received event";
+  const message = "Evented PLEG: Generated pod status from the received event";
   const evented = (podUID: string): void =>
-    void (verbosity >= 4 && klogS(process, "I", "evented.go:238", said, { podUID }));
+    void (verbosity >= 4 && klogS(process, "I", "evented.go:238", message, { podUID }));
   return gates["EventedPLEG"] === true ? { evented } : {};
 }
 
 export function startExtras(process: Process, options: KubeletOptions): Result<Extras, LastWords> {
   const heartbeat = parseHeartbeat(options.written, flagOf(process, "node-status-update-frequency"));
   if (!heartbeat.ok) return err(commandFailed(heartbeat.error));
-  const extras: Extras = { ...gated(process, options), heartbeat: heartbeat.value };
+  const extras: Extras = { ...featureGateExtras(process, options), heartbeat: heartbeat.value };
   checkKubelet(process, options);
   // Track disk usage, because even a nearly empty disk may cross custom thresholds.
   if (Object.keys(options.written ?? {}).some((name) => /^(?:eviction(?:Hard|Soft)|imageGC)/.test(name)))

@@ -16,7 +16,7 @@ function saved(file: string): { history: History; time: number } {
 }
 
 /** A history from another build, with commands 10 s apart. */
-function elsewhere(...commands: readonly Command[]): History {
+function foreignHistory(...commands: readonly Command[]): History {
   const entries = commands.map((command, i) => ({ at: (60 + i * 10) * SECOND, command }));
   return { version: 3, config: CONFIG, engine: "another", entries, checkpoints: [] };
 }
@@ -40,7 +40,7 @@ const typed = (id: string, line: string): Command => ({ type: "shell", id, sessi
 const standIns = ({ history }: Cluster): (readonly [string, string])[] =>
   history.entries.flatMap(({ command }) => command.insteadOf ?? []);
 
-const before = Cluster.replay({ ...elsewhere(), engine: ENGINE });
+const before = Cluster.replay({ ...foreignHistory(), engine: ENGINE });
 const [OLD, OTHER] = ["zzzzz", "zzzz2"].map((end) => `web-${hash(before)}-${end}`) as [string, string];
 
 describe("replaying a history from another build", () => {
@@ -88,7 +88,7 @@ describe("replaying a history from another build", () => {
   });
 
   it("substitutes an existing pod of the same workload for a missing one", () => {
-    const history = elsewhere(
+    const history = foreignHistory(
       crash(OLD),
       crash(OTHER),
       crash(OLD),
@@ -108,9 +108,9 @@ describe("replaying a history from another build", () => {
   });
 
   it("keeps resolving a deleted pod's name to the same deleted substitute", () => {
-    const asked = typed("a", `kubectl get pod ${OLD} 2>&1 | tee answer`);
+    const query = typed("a", `kubectl get pod ${OLD} 2>&1 | tee answer`);
     const cluster = Cluster.replay(
-      elsewhere({ type: "http", id: "d", request: remove(OLD) }, asked),
+      foreignHistory({ type: "http", id: "d", request: remove(OLD) }, query),
       120 * SECOND,
     );
     const now = standIns(cluster)[0]?.[1] ?? "";
@@ -126,7 +126,7 @@ describe("replaying a history from another build", () => {
     const own = pods(before)[0]!;
     const request = remove(own);
     const cluster = Cluster.replay(
-      elsewhere({ type: "http", id: "d", request }, typed("a", `kubectl get pod ${own}`)),
+      foreignHistory({ type: "http", id: "d", request }, typed("a", `kubectl get pod ${own}`)),
     );
     expect(standIns(cluster)).toEqual([]);
     expect(cluster.differsFrom).toBeUndefined();
@@ -135,7 +135,7 @@ describe("replaying a history from another build", () => {
   it("skips impossible commands, and delays those that come too early", () => {
     const busy = typed("b", "sleep 12");
     const commands = [busy, typed("c", "touch late"), crash("shop-7d9f8b6c5-zzzzz")];
-    const cluster = Cluster.replay(elsewhere(...commands, { type: "power-off", host: "worker-2" }));
+    const cluster = Cluster.replay(foreignHistory(...commands, { type: "power-off", host: "worker-2" }));
     expect(cluster.history.entries.map((e) => e.command)).toEqual([
       busy,
       commands[1],
@@ -146,7 +146,7 @@ describe("replaying a history from another build", () => {
   });
 
   it("finds the time of divergence from the checkpoints", () => {
-    const crashes = elsewhere(
+    const crashes = foreignHistory(
       { type: "power-off", host: "worker-1" },
       { type: "power-on", host: "worker-1" },
     );
@@ -163,6 +163,6 @@ describe("replaying a history from another build", () => {
 });
 
 it("throws if a command recorded by the same build fails", () => {
-  const history = elsewhere({ type: "power-off", host: "worker-99" });
+  const history = foreignHistory({ type: "power-off", host: "worker-99" });
   expect(() => Cluster.replay({ ...history, engine: ENGINE })).toThrow(/command of the history failed/);
 });

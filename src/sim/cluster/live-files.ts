@@ -11,7 +11,7 @@ import { gzipped, KERNEL_CONFIG } from "../terminal/files";
 import { FileError, type FileStat, type Folders } from "../userland/files";
 
 /** Host-wide sysctls, in addition to those that pods see. */
-const OF_MACHINE: Readonly<Record<string, string>> = {
+const HOST_SYSCTLS: Readonly<Record<string, string>> = {
   "kernel.dmesg_restrict": "1",
   "kernel.panic_on_oops": "1",
   "kernel.randomize_va_space": "2",
@@ -47,21 +47,21 @@ function writeSysctl(disk: Folders, path: string, current: string, text: string)
 }
 
 /** The generated files for the kernel and each process, by path. */
-function toldBy(host: Host): ReadonlyMap<string, string> {
-  const told = new Map(Object.entries(hardwareOf(host)));
-  for (const [name, value] of Object.entries({ ...KERNEL_SETTINGS, ...OF_MACHINE }))
-    told.set(`${SETTINGS}/${name.replaceAll(".", "/")}`, `${value}\n`);
+function procEntriesOf(host: Host): ReadonlyMap<string, string> {
+  const entries = new Map(Object.entries(hardwareOf(host)));
+  for (const [name, value] of Object.entries({ ...KERNEL_SETTINGS, ...HOST_SYSCTLS }))
+    entries.set(`${SETTINGS}/${name.replaceAll(".", "/")}`, `${value}\n`);
   for (const process of host.processes.values()) {
-    const words = (process.commandLine?.() || process.name).split(" ");
-    told.set(`/proc/${process.pid}/cmdline`, `${words.join("\0")}\0`);
-    told.set(`/proc/${process.pid}/exe`, programText(baseName(words[0] ?? ""), process.version));
-    told.set(`/proc/${process.pid}/comm`, `${baseName(words[0] ?? "")}\n`);
+    const argv = (process.commandLine?.() || process.name).split(" ");
+    entries.set(`/proc/${process.pid}/cmdline`, `${argv.join("\0")}\0`);
+    entries.set(`/proc/${process.pid}/exe`, programText(baseName(argv[0] ?? ""), process.version));
+    entries.set(`/proc/${process.pid}/comm`, `${baseName(argv[0] ?? "")}\n`);
   }
-  return told;
+  return entries;
 }
 
 /** Adds a generated `/proc` to a machine's file system. */
-export function withLiveFiles(host: Host, disk: Folders): Folders {
+export function withProcFiles(host: Host, disk: Folders): Folders {
   const containerOf = (pid: string | undefined): Folders | undefined =>
     containersOn(host).find(({ alive, process }) => alive && String(process?.pid) === pid)?.files;
   /** Resolves a path under a container's `/proc/PID` to its file system and the path within it. */
@@ -70,29 +70,29 @@ export function withLiveFiles(host: Host, disk: Folders): Folders {
     const files = pid === undefined ? undefined : containerOf(pid);
     return files && [files, root === undefined ? `/proc/1${rest}` : rest || "/"];
   };
-  const isLive = (path: string): boolean => path === "/proc" || path.startsWith("/proc/");
+  const isProcPath = (path: string): boolean => path === "/proc" || path.startsWith("/proc/");
   const read = (path: string): string | undefined => {
-    if (!isLive(path)) return disk.read(path);
+    if (!isProcPath(path)) return disk.read(path);
     if (path === "/proc/config.gz") return gzipped.get().pack(disk.read(KERNEL_CONFIG) ?? "");
-    const [files, there] = inner(path) ?? [disk, path];
-    return files.read(there) ?? toldBy(host).get(path);
+    const [files, innerPath] = inner(path) ?? [disk, path];
+    return files.read(innerPath) ?? procEntriesOf(host).get(path);
   };
   const list = (path: string): readonly string[] | undefined => {
-    if (!isLive(path)) return disk.list(path);
-    const [files, there] = inner(path) ?? [disk, path];
-    const told = [...toldBy(host).keys()]
-      .filter((one) => one.startsWith(`${path}/`))
-      .map((one) => one.slice(path.length + 1).replace(/\/.*/, "/"));
-    const kept = files.list(there);
-    if (kept === undefined && told.length === 0) return undefined;
-    return [...new Set([...(kept ?? []), ...told, ...(there === "/proc/1" ? ["root/"] : [])])].sort(
+    if (!isProcPath(path)) return disk.list(path);
+    const [files, innerPath] = inner(path) ?? [disk, path];
+    const entries = [...procEntriesOf(host).keys()]
+      .filter((entryPath) => entryPath.startsWith(`${path}/`))
+      .map((entryPath) => entryPath.slice(path.length + 1).replace(/\/.*/, "/"));
+    const stored = files.list(innerPath);
+    if (stored === undefined && entries.length === 0) return undefined;
+    return [...new Set([...(stored ?? []), ...entries, ...(innerPath === "/proc/1" ? ["root/"] : [])])].sort(
       compareText,
     );
   };
   const stat = (path: string): FileStat | undefined => {
-    const [files, there] = inner(path) ?? [disk, path];
-    const kept = files.stat(there);
-    if (kept !== undefined || !isLive(path)) return kept;
+    const [files, innerPath] = inner(path) ?? [disk, path];
+    const stored = files.stat(innerPath);
+    if (stored !== undefined || !isProcPath(path)) return stored;
     const kind = read(path) === undefined ? list(path) && "folder" : "file";
     return kind && { kind, mode: kind === "file" ? 0o644 : 0o555, uid: 0, gid: 0, size: 0 };
   };
@@ -101,10 +101,11 @@ export function withLiveFiles(host: Host, disk: Folders): Folders {
     read,
     list,
     stat,
-    content: (path) => (isLive(path) ? read(path) : disk.content(path)),
-    isFile: (path) => (isLive(path) ? read(path) !== undefined : disk.isFile(path)),
-    isFolder: (path) => (isLive(path) ? list(path) !== undefined : disk.isFolder(path)),
-    copy: (from, to) => (isLive(from) || isLive(to) ? copyBetween(all, from, all, to) : disk.copy(from, to)),
+    content: (path) => (isProcPath(path) ? read(path) : disk.content(path)),
+    isFile: (path) => (isProcPath(path) ? read(path) !== undefined : disk.isFile(path)),
+    isFolder: (path) => (isProcPath(path) ? list(path) !== undefined : disk.isFolder(path)),
+    copy: (from, to) =>
+      isProcPath(from) || isProcPath(to) ? copyBetween(all, from, all, to) : disk.copy(from, to),
     linkAt(path) {
       const [program] = /^\/proc\/\d+\/exe$/.test(path)
         ? (read(path.replace(/exe$/, "cmdline"))?.split("\0") ?? [])
@@ -115,12 +116,12 @@ export function withLiveFiles(host: Host, disk: Folders): Folders {
     },
     write(path, text) {
       if (path.startsWith(`${SETTINGS}/`)) return writeSysctl(disk, path, read(path) ?? "", text);
-      const [files, there] = inner(path) ?? [disk, path];
-      files.write(there, text);
+      const [files, innerPath] = inner(path) ?? [disk, path];
+      files.write(innerPath, text);
     },
     remove(path) {
-      const [files, there] = inner(path) ?? [disk, path];
-      return files.remove(there);
+      const [files, innerPath] = inner(path) ?? [disk, path];
+      return files.remove(innerPath);
     },
   };
   return all;

@@ -59,7 +59,7 @@ export function loadBalancerProgram(port: number, backends: readonly Backend[]):
       },
     } satisfies LoadBalancerView;
     const accept: Acceptor = (connection, attempt) => {
-      const ranked = best(states).toSorted((a, b) => a.connections.size - b.connections.size);
+      const ranked = eligibleBackends(states).toSorted((a, b) => a.connections.size - b.connections.size);
       const chosen = ranked[attempt % Math.max(1, ranked.length)];
       if (chosen === undefined) return undefined;
       const leave = (): void => {
@@ -71,24 +71,24 @@ export function loadBalancerProgram(port: number, backends: readonly Backend[]):
       return { ip: chosen.ip, port };
     };
     process.listenProxy(port, accept, CONNECT_TIMEOUT);
-    const note = (s: BackendState, up: boolean, reachable: boolean): void => {
+    const onCheck = (s: BackendState, up: boolean, reachable: boolean): void => {
       const lost = s.reachable && !reachable;
       s.reachable = reachable;
-      const hasTurned = turned(s, up);
-      if (hasTurned) {
+      const hasChanged = updateHealth(s, up);
+      if (hasChanged) {
         process.fact("backend", s.name, { healthy: up, left: states.filter((x) => x.healthy).length });
       }
-      if (s.healthy || !(hasTurned || lost) || best(states).includes(s)) return;
+      if (s.healthy || !(hasChanged || lost) || eligibleBackends(states).includes(s)) return;
       for (const c of s.connections) c.abort();
       s.connections.clear();
     };
-    for (const s of states) process.spawn(`check ${s.name}`, check(process, s, port, note));
+    for (const s of states) process.spawn(`check ${s.name}`, check(process, s, port, onCheck));
     for (;;) yield 3600 * SECOND;
   };
 }
 
 /** Returns the healthy backends, or else the reachable ones, or else all. */
-function best(states: readonly BackendState[]): readonly BackendState[] {
+function eligibleBackends(states: readonly BackendState[]): readonly BackendState[] {
   const healthy = states.filter((s) => s.healthy);
   if (healthy.length > 0) return healthy;
   const reachable = states.filter((s) => s.reachable);
@@ -99,7 +99,7 @@ function* check(
   process: Process,
   backend: BackendState,
   port: number,
-  note: (backend: BackendState, up: boolean, reachable: boolean) => void,
+  onCheck: (backend: BackendState, up: boolean, reachable: boolean) => void,
 ): Task {
   const channel = new Channel(process, backend.ip, port, {
     dialTimeout: CHECK_INTERVAL,
@@ -109,17 +109,17 @@ function* check(
   yield process.kernel.rng("load-balancer").below(CHECK_INTERVAL);
   for (;;) {
     const connection = channel.get();
-    const answer = yield* connection.call(CHECK, { timeout: CHECK_INTERVAL, quiet: true });
-    const up = answer.ok && (answer.value as ApiResponse).status === 200;
-    note(backend, up, connection.state === "open");
+    const response = yield* connection.call(CHECK, { timeout: CHECK_INTERVAL, quiet: true });
+    const up = response.ok && (response.value as ApiResponse).status === 200;
+    onCheck(backend, up, connection.state === "open");
     // Reconnect to find out whether an unresponsive backend is still reachable.
-    if (!answer.ok) channel.close();
+    if (!response.ok) channel.close();
     yield CHECK_INTERVAL;
   }
 }
 
 /** Records a check result, and returns whether the backend's health changed. */
-function turned(backend: BackendState, up: boolean): boolean {
+function updateHealth(backend: BackendState, up: boolean): boolean {
   if (up === backend.healthy) {
     backend.streak = 0;
     return false;

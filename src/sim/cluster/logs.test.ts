@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { SECOND } from "../kernel/time";
 import type { ApiList, Pod } from "../api/types";
 import { World } from "../testing/world";
-import type { Answer } from "./workstation";
+import type { WorkstationResponse } from "./workstation";
 
 const BASE = "/api/v1/namespaces/default/pods";
 
@@ -21,11 +21,11 @@ function podOf(world: World, name: string): Pod {
   return world.get(`${BASE}/${name}`).body as Pod;
 }
 
-function log(world: World, pod: string, query = ""): Answer {
+function log(world: World, pod: string, query = ""): WorkstationResponse {
   return world.get(`${BASE}/${pod}/log${query}`);
 }
 
-const message = (answer: Answer): string => (answer.body as { message: string }).message;
+const message = (response: WorkstationResponse): string => (response.body as { message: string }).message;
 
 /** Follows a log, collecting its text and how the stream ended. */
 function follow(world: World, pod: string) {
@@ -34,7 +34,7 @@ function follow(world: World, pod: string) {
     world.cluster.stream(
       { method: "GET", path: `${BASE}/${pod}/log?follow=true` },
       {
-        onResponse: (answer) => (seen.status = answer.status),
+        onResponse: (response) => (seen.status = response.status),
         onItem: (item) => (seen.text += String(item)),
         onEnd: (error) => Object.assign(seen, { ended: true, error }),
       },
@@ -70,9 +70,9 @@ describe("pod logs", () => {
   world.run(10 * SECOND);
 
   it("contain the container's output", () => {
-    const answer = log(world, "talker");
-    expect([answer.status, answer.body]).toEqual([200, "one\ntwo\nthree\n"]);
-    expect(answer.headers["content-type"]).toContain("text/plain");
+    const response = log(world, "talker");
+    expect([response.status, response.body]).toEqual([200, "one\ntwo\nthree\n"]);
+    expect(response.headers["content-type"]).toContain("text/plain");
     expect(log(world, "talker", "?tailLines=1").body).toBe("three\n");
     expect(log(world, "pair", "?container=b").body).toBe("b\n");
     expect(String(log(world, "talker", "?timestamps=true&tailLines=1").body)).toMatch(
@@ -108,8 +108,8 @@ describe("pod logs", () => {
     ],
     ["talker", "?tailLines=x", 400, 'strconv.ParseInt: parsing "x": invalid syntax'],
   ])("reject a request for %s%s", (pod, query, status, text) => {
-    const answer = log(world, pod, query);
-    expect([answer.status, message(answer)]).toEqual([status, text]);
+    const response = log(world, pod, query);
+    expect([response.status, message(response)]).toEqual([status, text]);
   });
 
   it("report the waiting reason of a container that has not started", () => {

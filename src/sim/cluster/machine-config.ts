@@ -4,14 +4,14 @@ import type { MachineSpec } from "../../shared/machine-spec";
 import { milliValue, quantityProblem } from "../api/notation/quantity";
 import { isDns1123Subdomain, isLabelValue, isQualifiedName } from "../api/validation/names";
 
-export const integer = (least: number, most: number): Field => ({
-  takes: `an integer from ${least} to ${most}`,
-  fits: (value) => typeof value === "number" && Number.isInteger(value) && value >= least && value <= most,
+export const integer = (min: number, max: number): FieldRule => ({
+  takes: `an integer from ${min} to ${max}`,
+  fits: (value) => typeof value === "number" && Number.isInteger(value) && value >= min && value <= max,
 });
 
 const GIB = 1024 * 1024 * 1024;
 /** The names of the hosts outside the cluster. */
-const OUTSIDE = ["load-balancer", "cloud", "workstation", "users"];
+const RESERVED_NAMES = ["load-balancer", "cloud", "workstation", "users"];
 const EFFECTS = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
 
 /** A validation error in a configuration. */
@@ -27,7 +27,7 @@ export interface ConfigFault {
 }
 
 /** A field's valid values, as a description and a predicate. */
-export interface Field {
+export interface FieldRule {
   readonly takes: string;
   readonly fits: (value: unknown) => boolean;
 }
@@ -35,13 +35,13 @@ export interface Field {
 const isText = (value: unknown): value is string => typeof value === "string";
 const isZone = (value: unknown): boolean => isText(value) && value !== "" && isLabelValue(value).length === 0;
 
-const amount = (takes: string, least: number, most: number): Field => ({
+const amount = (takes: string, min: number, max: number): FieldRule => ({
   takes,
   fits: (value) =>
     isText(value) &&
     quantityProblem(value) === undefined &&
-    milliValue(value) >= least * 1000 &&
-    milliValue(value) <= most * 1000,
+    milliValue(value) >= min * 1000 &&
+    milliValue(value) <= max * 1000,
 });
 
 const table = (value: unknown, fits: (key: string, text: string) => boolean): boolean =>
@@ -58,14 +58,14 @@ const isTaint = (value: unknown): boolean => {
   return isNamed && isWhole && Object.keys(others).length === 0;
 };
 
-const FIELDS: Readonly<Record<keyof MachineSpec, Field>> = {
+const FIELDS: Readonly<Record<keyof MachineSpec, FieldRule>> = {
   name: {
-    takes: `a name as gpu-1: small letters, digits, "-" and ".", at most 63, and not ${OUTSIDE.join(", ")}`,
+    takes: `a name as gpu-1: small letters, digits, "-" and ".", at most 63, and not ${RESERVED_NAMES.join(", ")}`,
     fits: (value) =>
       isText(value) &&
       value.length <= 63 &&
       isDns1123Subdomain(value, false).length === 0 &&
-      !OUTSIDE.includes(value),
+      !RESERVED_NAMES.includes(value),
   },
   role: { takes: "master or worker", fits: (value) => value === "master" || value === "worker" },
   cpu: amount("an amount as 2 or 1500m, from 1 to 1024", 1, 1024),
@@ -88,18 +88,18 @@ const FIELDS: Readonly<Record<keyof MachineSpec, Field>> = {
 const KNOWN = Object.keys(FIELDS) as (keyof MachineSpec)[];
 
 /** Converts numbers to strings where strings are expected, and defaults the role to worker. */
-export function plainMachines(given: unknown): unknown {
-  return Array.isArray(given) ? given.map(plainMachine) : given;
+export function normalizeMachines(input: unknown): unknown {
+  return Array.isArray(input) ? input.map(normalizeMachine) : input;
 }
 
-function plainMachine(given: unknown): unknown {
-  if (!isRecord(given)) return given;
-  const made: Record<string, unknown> = { role: "worker", ...given };
+function normalizeMachine(input: unknown): unknown {
+  if (!isRecord(input)) return input;
+  const machine: Record<string, unknown> = { role: "worker", ...input };
   for (const field of ["name", "cpu", "memory", "zone"])
-    if (field in made) made[field] = plainText(made[field]);
+    if (field in machine) machine[field] = plainText(machine[field]);
   for (const field of ["labels", "resources"])
-    if (isRecord(made[field])) made[field] = plainTexts(made[field]);
-  return made;
+    if (isRecord(machine[field])) machine[field] = plainTexts(machine[field]);
+  return machine;
 }
 
 const plainText = (value: unknown): unknown =>
@@ -124,12 +124,12 @@ export function machineFaults(config: Readonly<Record<string, unknown>>): readon
   const names = new Set<unknown>();
   for (const [i, machine] of machines.entries()) {
     const { name } = machine;
-    const called = isText(name) && FIELDS.name.fits(name) ? name : String(i + 1);
+    const label = isText(name) && FIELDS.name.fits(name) ? name : String(i + 1);
     for (const field of Object.keys(machine))
-      if (!KNOWN.some((one) => one === field))
+      if (!KNOWN.some((item) => item === field))
         faults.push({
           field: "machines",
-          what: `${field} of machine ${called}`,
+          what: `${field} of machine ${label}`,
           known: KNOWN,
           value: machine,
         });
@@ -138,16 +138,20 @@ export function machineFaults(config: Readonly<Record<string, unknown>>): readon
         (machine[field] !== undefined || field === "name" || field === "role") &&
         !FIELDS[field].fits(machine[field])
       )
-        faults.push(fault(`${field} of machine ${called}`, machine[field], FIELDS[field].takes));
+        faults.push(fault(`${field} of machine ${label}`, machine[field], FIELDS[field].takes));
     // Unlisted machines are named `master-N` and `worker-N`, so these names could collide.
-    const [usual] = /^(?:master|worker)(?=-\d+$)/.exec(called) ?? [];
-    if (usual !== undefined && usual !== machine["role"] && !machines.some(({ role }) => role === usual))
-      faults.push(fault(`name of machine ${called}`, name, `one that no ${called.slice(0, 6)} has`));
+    const [impliedRole] = /^(?:master|worker)(?=-\d+$)/.exec(label) ?? [];
+    if (
+      impliedRole !== undefined &&
+      impliedRole !== machine["role"] &&
+      !machines.some(({ role }) => role === impliedRole)
+    )
+      faults.push(fault(`name of machine ${label}`, name, `one that no ${label.slice(0, 6)} has`));
     if (names.has(name)) faults.push(fault(`name of machine ${i + 1}`, name, "another one than before"));
     names.add(name);
   }
   for (const role of ["master", "worker"]) {
-    const count = machines.filter((one) => one["role"] === role).length;
+    const count = machines.filter((item) => item["role"] === role).length;
     if (count > 0 && config[`${role}s`] !== count)
       faults.push(fault(`${role}s`, config[`${role}s`], `${count}, as many as the machines name`));
   }

@@ -7,9 +7,9 @@ import { shutdownGroups, shutDownPods } from "../node/kubelet/machine/node-shutd
 import { containersOn } from "../node/runtime/shims";
 
 /** The time that remaining containers get after SIGTERM. */
-const LAST_GRACE: Micros = 2 * SECOND;
+const SIGTERM_GRACE: Micros = 2 * SECOND;
 /** The time for the last messages to leave the machine. */
-const LAST_WORDS: Micros = 20 * MS;
+const NETWORK_FLUSH_DELAY: Micros = 20 * MS;
 
 const shutdowns = new WeakMap<Host, { readonly boot: number; reboots: boolean }>();
 
@@ -60,14 +60,14 @@ export function shutDown(host: Host, reboots: boolean, assumed: KubeletSettings 
   log(host, `System is ${reboots ? "rebooting" : "powering down"}.`);
   const delay = inhibitor(host, assumed);
   const systemd = host.start("systemd-shutdown", function* main() {
-    yield LAST_WORDS;
+    yield NETWORK_FLUSH_DELAY;
     if (delay !== undefined) yield* delay;
     for (const unit of host.units.toReversed()) host.stopUnit(unit);
     for (const container of containersOn(host)) container.terminate();
-    yield* waitUntil(() => containersOn(host).every(({ alive }) => !alive), LAST_GRACE);
+    yield* waitUntil(() => containersOn(host).every(({ alive }) => !alive), SIGTERM_GRACE);
     for (const container of containersOn(host)) container.kill();
     yield* host.disk.fsync();
-    yield LAST_WORDS;
+    yield NETWORK_FLUSH_DELAY;
   });
   const switchOff = (): void => {
     if (!host.powered || host.boots !== shutdown.boot) return;

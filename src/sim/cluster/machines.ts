@@ -24,15 +24,15 @@ import { MANIFEST_DIRECTORY, masterManifests, type Manifests } from "./manifests
 import type { Recorded } from "./recorded";
 import {
   addMachine,
-  addOutside,
+  addExternalHosts,
   ADDRESSES,
-  ONLY_ZONE,
-  usualNetwork,
+  DEFAULT_ZONE,
+  defaultClusterNetwork,
   zoneOf,
   type ClusterNetwork,
 } from "./topology";
-import type { Restored } from "./twin/restored";
-import { restoring } from "./twin/restoring";
+import type { RestoredTwin } from "./twin/restored";
+import { twinRestorer } from "./twin/restoring";
 import { diskFiles } from "../userland/disk-files";
 import type { Folders } from "../userland/files";
 import { programs } from "../userland/programs";
@@ -40,8 +40,8 @@ import { sshdProgram } from "../terminal/sshd";
 import { Terminals } from "../terminal/terminal";
 import { Users } from "./users";
 import { Workstation } from "./workstation";
-import { furnishNode } from "./node-disk";
-import { furnish, introduce } from "./workstation-disk";
+import { provisionNode } from "./node-disk";
+import { provisionWorkstation, addHostsEntry } from "./workstation-disk";
 import { world } from "../world";
 
 /** systemd's restart delay for the kubelet (kubelet.service: RestartSec=10). */
@@ -67,24 +67,24 @@ export class Machines {
   readonly #specs: Readonly<Record<MachineSpec["role"], readonly MachineSpec[]>>;
   readonly #zones = new Map<string, string>();
   /** The initial state, if the cluster is a twin. */
-  readonly restored: Restored | undefined;
+  readonly restored: RestoredTwin | undefined;
   readonly #network: ClusterNetwork;
   #lastWorker = 0;
 
   constructor(kernel: Kernel, config: ClusterConfig, recorded: Recorded) {
     this.kernel = kernel;
     this.config = config;
-    this.restored = config.twin === undefined ? undefined : restoring.get()(config, config.twin);
-    this.#network = this.restored?.network ?? usualNetwork(config.workers);
-    const outside = addOutside(kernel);
+    this.restored = config.twin === undefined ? undefined : twinRestorer.get()(config, config.twin);
+    this.#network = this.restored?.network ?? defaultClusterNetwork(config.workers);
+    const outside = addExternalHosts(kernel);
     this.workstation = new Workstation({ ip: ADDRESSES.loadBalancer, port: ADDRESSES.apiPort });
     this.#workstation = outside.workstation;
-    this.terminals = new Terminals(furnish(outside.workstation, config.masters));
+    this.terminals = new Terminals(provisionWorkstation(outside.workstation, config.masters));
     this.workstationFiles = diskFiles(outside.workstation.disk);
     this.users = new Users(recorded, kernel.network, config.traffic);
     this.cloud = config.cloud ? new Cloud(outside.cloud) : undefined;
     for (const disk of this.restored?.disks ?? []) this.cloud?.addDisk(disk);
-    const of = (role: MachineSpec["role"]) => (config.machines ?? []).filter((one) => one.role === role);
+    const of = (role: MachineSpec["role"]) => (config.machines ?? []).filter((entry) => entry.role === role);
     this.#specs = { master: of("master"), worker: of("worker") };
     this.masters = Array.from({ length: config.masters }, (_, i) =>
       addMachine(kernel, "master", i + 1, this.#specs.master[i]),
@@ -96,13 +96,13 @@ export class Machines {
     install(outside.users, "users", this.users.program);
     if (this.cloud !== undefined) install(outside.cloud, "cloud", this.cloud.program);
     for (const h of Object.values(outside)) h.powerOn();
-    outside.workstation.packetRules = this.#overMaster();
+    outside.workstation.packetRules = this.#serviceRouteViaMaster();
     for (const [i, host] of this.masters.entries()) this.#installMaster(host, i + 1);
     for (let i = 0; i < config.workers; i++) this.addWorker();
   }
 
   /** Routes the workstation's traffic to Service IPs through a master's packet rules. */
-  #overMaster(): PacketRules {
+  #serviceRouteViaMaster(): PacketRules {
     const services = parseCidr(this.#network.services);
     return (dst, _incoming, source) => {
       if (services === undefined || !isWithin(addressBits(dst.ip) ?? "", services)) return undefined;
@@ -111,7 +111,7 @@ export class Machines {
     };
   }
 
-  get roomForWorker(): boolean {
+  get canAddWorker(): boolean {
     return this.#lastWorker < MAX_WORKERS;
   }
 
@@ -163,7 +163,7 @@ export class Machines {
     this.#writeManifests(host, manifests);
     const apiServer = { ip: host.ip, port: ADDRESSES.apiPort };
     if (cloud && this.restored?.lacksCloudManager(host.name) === true)
-      this.#installPart(
+      this.#installUnit(
         host,
         "cloud-controller-manager",
         cloudControllerManagerProgram({ ...apiServer, cloudIp: ADDRESSES.cloud }),
@@ -174,24 +174,24 @@ export class Machines {
 
   #writeManifests(host: Host, manifests: Manifests): void {
     if (this.restored !== undefined) {
-      this.restored.furnish(host, manifests, this.masters);
+      this.restored.provisionDisk(host, manifests, this.masters);
       return;
     }
     for (const [file, pod] of manifests) host.disk.provision(`${MANIFEST_DIRECTORY}/${file}`, pod);
   }
 
   /** Installs a component as a systemd unit, so that a twin has no more pods than the original cluster. */
-  #installPart(host: Host, name: string, program: Program): void {
+  #installUnit(host: Host, name: string, program: Program): void {
     host.addUnit({ name, program, restartDelay: OTHER_RESTART });
   }
 
   #installNode(host: Host, i: number, options: KubeletOptions, spec?: MachineSpec): void {
     const { cloud } = this.config;
-    const named = new Set(this.#specs.worker.flatMap((one) => one.zone ?? []));
+    const named = new Set(this.#specs.worker.flatMap((entry) => entry.zone ?? []));
     // A twin's machine has no known zone unless the dump gives one.
-    const usual = this.restored === undefined ? zoneOf(i, [...named]) : "";
-    this.#zones.set(host.name, spec?.zone ?? usual);
-    const zone = spec?.zone ?? (usual || ONLY_ZONE);
+    const defaultZone = this.restored === undefined ? zoneOf(i, [...named]) : "";
+    this.#zones.set(host.name, spec?.zone ?? defaultZone);
+    const zone = spec?.zone ?? (defaultZone || DEFAULT_ZONE);
     const { taints = [] } = options;
     const components = componentPrograms(this.#network, host, false);
     const restored = this.restored && componentPrograms(this.#network, host, true);
@@ -200,12 +200,12 @@ export class Machines {
       program: containerdProgram({
         preloadedImages: [
           ...Object.values(COMPONENT_IMAGES),
-          ...(this.restored?.casting.imagesOn(host.name) ?? []),
+          ...(this.restored?.stubs.imagesOn(host.name) ?? []),
         ],
         programs: withSettingsCheck(components, host, this.#network, restored),
         announcesRoutes: !cloud,
         needsNetworkFile: true,
-        ...(this.restored !== undefined && { cast: this.restored.casting }),
+        ...(this.restored !== undefined && { cast: this.restored.stubs }),
       }),
       restartDelay: RESTART_DELAY,
     });
@@ -216,7 +216,7 @@ export class Machines {
       labels: { ...spec?.labels, ...(!cloud && { "topology.kubernetes.io/zone": zone }) },
       ...(spec?.pods !== undefined && { maxPods: spec.pods }),
       ...(spec?.resources !== undefined && { resources: spec.resources }),
-      ...this.restored?.kubeletOf(host.name),
+      ...this.restored?.kubeletOptionsOf(host.name),
       externalCloudProvider: cloud,
       manifestDirectory: MANIFEST_DIRECTORY,
       configFile: CONFIG_FILE,
@@ -232,15 +232,15 @@ export class Machines {
       restartDelay: OTHER_RESTART,
     });
     if (this.restored?.lacksProxy(host.name) === true)
-      this.#installPart(host, "kube-proxy", kubeProxyProgram({ apiServer, clusterCidr: this.#network.pods }));
-    const machine = furnishNode(host, this.masters, this.#network.api);
+      this.#installUnit(host, "kube-proxy", kubeProxyProgram({ apiServer, clusterCidr: this.#network.pods }));
+    const machine = provisionNode(host, this.masters, this.#network.api);
     host.addUnit({ name: "sshd", program: sshdProgram(machine), restartDelay: SSHD_RESTART });
     for (const { name, program, files } of world.units.get()) {
       host.addUnit({ name, program, restartDelay: OTHER_RESTART });
       host.disabledUnits.add(name);
       for (const [path, asText] of Object.entries(files)) host.disk.provision(path, { asText });
     }
-    introduce(this.#workstation, host);
+    addHostsEntry(this.#workstation, host);
     this.cloud?.addMachine(host, zone);
     if (this.restored?.isOff(host.name) !== true) host.powerOn();
   }

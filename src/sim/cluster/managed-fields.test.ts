@@ -36,7 +36,7 @@ function ownedBy(object: ApiObject): string[] {
 }
 
 /** An object's leaf field paths, and all paths including their ancestors. */
-function placesOf(object: ApiObject): { leaves: string[]; all: Set<string> } {
+function fieldPathsOf(object: ApiObject): { leaves: string[]; all: Set<string> } {
   const paths = pathsOf(owned(fieldsOf(object, shapeOf(object.apiVersion, object.kind))));
   const all = new Set<string>();
   for (const path of paths) for (let n = 1; n <= path.length; n++) all.add(describePath(path.slice(0, n)));
@@ -44,7 +44,7 @@ function placesOf(object: ApiObject): { leaves: string[]; all: Set<string> } {
 }
 
 /** Fields, by kind, set by strategies, admission, bindings or allocators instead of by a client. */
-const SERVERS_OWN: Readonly<Record<string, RegExp>> = {
+const SERVER_SET_FIELDS: Readonly<Record<string, RegExp>> = {
   Namespace: /^\.spec\.finalizers|^\.status/,
   // A Node is created with its status, but a write to the main resource does not own status fields.
   Node: /^\.status/,
@@ -82,9 +82,9 @@ describe("managedFields after scaling up and down", () => {
     const unowned: string[] = [];
     for (const object of objects) {
       const mine = ownedBy(object);
-      const { leaves, all } = placesOf(object);
+      const { leaves, all } = fieldPathsOf(object);
       const is = new Set(mine);
-      const servers = SERVERS_OWN[object.kind];
+      const servers = SERVER_SET_FIELDS[object.kind];
       for (const path of mine) if (!all.has(path)) foreign.push(`${object.kind} ${path}`);
       for (const path of leaves) {
         if (!is.has(path) && servers?.test(path) !== true) unowned.push(`${object.kind} ${path}`);

@@ -8,7 +8,7 @@ import { namesOfMachine } from "../userland/resolver";
 
 export function* fetchManifest(process: Process, url: string): Task<Result<string, string>> {
   const names = namesOfMachine(() => diskFiles(process.host.disk));
-  const answer = yield* download(process, names, url);
-  if ("problem" in answer) return err(`Get "${url}": ${answer.problem}`);
-  return answer.status === "200 OK" ? ok(answer.body) : err(`${url}: ${answer.status}`);
+  const response = yield* download(process, names, url);
+  if ("problem" in response) return err(`Get "${url}": ${response.problem}`);
+  return response.status === "200 OK" ? ok(response.body) : err(`${url}: ${response.status}`);
 }

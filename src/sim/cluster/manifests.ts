@@ -99,7 +99,7 @@ const CONTROLLER_MANAGER_FLAGS = [
 
 const SCHEDULER_FLAGS = [...kubeconfigs("scheduler"), "--bind-address=127.0.0.1", "--leader-elect=true"];
 
-export const USUAL_FLAGS: ReadonlySet<string> = new Set([
+export const KUBEADM_DEFAULT_FLAGS: ReadonlySet<string> = new Set([
   ...API_SERVER_FLAGS,
   ...CONTROLLER_MANAGER_FLAGS,
   ...SCHEDULER_FLAGS,

@@ -1,28 +1,28 @@
 import { expect, it } from "vitest";
 import type { Command, HttpRequestSpec } from "./commands";
-import { withMeantNames } from "./meant-names";
+import { substitutePodNames } from "./meant-names";
 
 const OLD = "web-6bd9785cd7-5qggc";
 const NOW = "web-6bd9785cd7-x2x2x";
 
-/** A fake `StandIns` that substitutes one pod and records its calls. */
+/** A fake `PodSubstitutes` that substitutes one pod and records its calls. */
 function standIns(): {
   meant: (name: string, namespace?: string) => string;
   deleted: () => void;
   asked: string[];
 } {
-  const asked: string[] = [];
+  const calls: string[] = [];
   const meant = (name: string, namespace = "any"): string => {
-    asked.push(`${namespace}/${name}`);
+    calls.push(`${namespace}/${name}`);
     return name === OLD ? NOW : name;
   };
-  return { meant, deleted: () => void asked.push("deleted"), asked };
+  return { meant, deleted: () => void calls.push("deleted"), asked: calls };
 }
 
 const typed = (line: string): Command => ({ type: "shell", id: "a", session: "1", line, width: 80 });
 
 function line(text: string): string {
-  const command = withMeantNames(typed(text), standIns());
+  const command = substitutePodNames(typed(text), standIns());
   return command.type === "shell" ? command.line : "";
 }
 
@@ -48,14 +48,14 @@ it.each([
   `kubectl get pods # not ${OLD}\n`,
 ])("leaves %j unchanged", (text) => {
   const command = typed(text);
-  expect(withMeantNames(command, standIns())).toBe(command);
+  expect(substitutePodNames(command, standIns())).toBe(command);
 });
 
 it("resolves in the command's namespace, and reports deletions", () => {
-  const who = standIns();
-  withMeantNames(typed(`kubectl -n kube-system delete pod ${OLD}`), who);
-  expect(who.asked).toContain(`kube-system/${OLD}`);
-  expect(who.asked).toContain("deleted");
+  const resolver = standIns();
+  substitutePodNames(typed(`kubectl -n kube-system delete pod ${OLD}`), resolver);
+  expect(resolver.asked).toContain(`kube-system/${OLD}`);
+  expect(resolver.asked).toContain("deleted");
 });
 
 const request = (method: HttpRequestSpec["method"], path: string, body?: unknown): Command => ({
@@ -71,22 +71,22 @@ it.each([
   ["GET", `/api/v1/namespaces/default/pods?fieldSelector=metadata.name%3D${OLD}&watch=true`],
   ["GET", `/api/v1/namespaces/default/events?fieldSelector=involvedObject.name%3D${OLD}`],
 ] as const)("substitutes the pod name in %s %s", (method, path) => {
-  const made = withMeantNames(request(method, path), standIns());
-  expect(made).toEqual({ ...request(method, path.replace(OLD, NOW)), insteadOf: [[OLD, NOW]] });
+  const result = substitutePodNames(request(method, path), standIns());
+  expect(result).toEqual({ ...request(method, path.replace(OLD, NOW)), insteadOf: [[OLD, NOW]] });
 });
 
 it("substitutes the pod name in an eviction's body", () => {
   const path = `/api/v1/namespaces/default/pods/${OLD}/eviction`;
   const body = { kind: "Eviction", metadata: { name: OLD, namespace: "default" } };
-  const made = withMeantNames(request("POST", path, body), standIns());
-  expect(made).toMatchObject({
+  const result = substitutePodNames(request("POST", path, body), standIns());
+  expect(result).toMatchObject({
     request: { body: { kind: "Eviction", metadata: { name: NOW, namespace: "default" } } },
   });
 });
 
 it("leaves requests for other resources unchanged", () => {
   const other = request("GET", `/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/${OLD}`);
-  expect(withMeantNames(other, standIns())).toBe(other);
+  expect(substitutePodNames(other, standIns())).toBe(other);
 });
 
 it("keeps the original name when a substitute is itself substituted", () => {
@@ -96,7 +96,11 @@ it("keeps the original name when a substitute is itself substituted", () => {
     pod: OLD,
     insteadOf: [["first", OLD]],
   };
-  expect(withMeantNames(command, standIns())).toEqual({ ...command, pod: NOW, insteadOf: [["first", NOW]] });
+  expect(substitutePodNames(command, standIns())).toEqual({
+    ...command,
+    pod: NOW,
+    insteadOf: [["first", NOW]],
+  });
 });
 
 it("handles very long lines without quadratic scanning", () => {

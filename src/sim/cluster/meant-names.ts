@@ -1,30 +1,33 @@
 /** Replaces the pod names in a recorded command with their substitutes in this run. */
 import { isRecord } from "../../shared/record";
 import type { Command, HttpRequestSpec } from "./commands";
-import type { StandIns } from "./stand-ins";
+import type { PodSubstitutes } from "./stand-ins";
 
 /** Maps a pod name to its substitute, or to itself if it has none. */
-type Meant = (name: string) => string;
+type ResolveName = (name: string) => string;
 
 /** The next shell token: the start of a here-document, a quoted string, a word, or one character. */
-const PIECE = /<<<|<<-?[ \t]*(["']?)([\w.-]+)\1|'[^']*'|"(?:[^"\\]|\\[^])*"|\\[^]|[^\s'"\\|&;()<>`]+|[^]/y;
+const TOKEN = /<<<|<<-?[ \t]*(["']?)([\w.-]+)\1|'[^']*'|"(?:[^"\\]|\\[^])*"|\\[^]|[^\s'"\\|&;()<>`]+|[^]/y;
 /** A word that names a pod: `NAME`, `pod/NAME`, `NAMESPACE/NAME`, or `NAME:/path` for `kubectl cp`. */
 const POD_WORD = /^(["']?)((?:[a-z0-9-]+\/)?)([a-z0-9][a-z0-9.-]*)((?::[^"']*)?)\1$/;
 const NAMESPACE = /(?:^|\s)(?:-n[ =]?|--namespace[ =])([a-z0-9-]+)/;
 
 /** Returns the command with substituted pod names, or the same object if nothing changed. */
-export function withMeantNames(command: Command, standIns: Pick<StandIns, "meant" | "deleted">): Command {
+export function substitutePodNames(
+  command: Command,
+  standIns: Pick<PodSubstitutes, "meant" | "deleted">,
+): Command {
   const changed = new Map<string, string>();
-  const meantIn =
-    (namespace: string | undefined, deletes: boolean): Meant =>
+  const resolverFor =
+    (namespace: string | undefined, deletes: boolean): ResolveName =>
     (name) => {
-      const meant = standIns.meant(name, namespace);
-      if (deletes) standIns.deleted(name);
-      if (meant !== name) changed.set(name, meant);
-      return meant;
+      const substitute = standIns.resolve(name, namespace);
+      if (deletes) standIns.markDeleted(name);
+      if (substitute !== name) changed.set(name, substitute);
+      return substitute;
     };
-  const made = rename(command, meantIn);
-  return changed.size === 0 ? command : { ...made, insteadOf: insteadOf(command, changed) };
+  const result = rename(command, resolverFor);
+  return changed.size === 0 ? command : { ...result, insteadOf: insteadOf(command, changed) };
 }
 
 /** Merges new substitutions into earlier ones, keeping the name that the user originally gave. */
@@ -39,62 +42,62 @@ function insteadOf(command: Command, changed: Map<string, string>): [string, str
 
 function rename(
   command: Command,
-  meantIn: (namespace: string | undefined, deletes: boolean) => Meant,
+  resolverFor: (namespace: string | undefined, deletes: boolean) => ResolveName,
 ): Command {
   switch (command.type) {
     case "crash-container":
-      return { ...command, pod: meantIn(command.namespace, false)(command.pod) };
+      return { ...command, pod: resolverFor(command.namespace, false)(command.pod) };
     case "http": {
       const { request } = command;
       const [, namespace] = /\/namespaces\/([^/?]+)\/(?:pods|events)\b/.exec(request.path) ?? [];
       if (namespace === undefined) return command;
       const deletes = request.method === "DELETE" || /\/eviction\b/.test(request.path);
-      return { ...command, request: renameInRequest(request, meantIn(namespace, deletes)) };
+      return { ...command, request: renameInRequest(request, resolverFor(namespace, deletes)) };
     }
     case "shell": {
       const [, namespace] = NAMESPACE.exec(command.line) ?? [];
       const deletes = /(?:^|\s)delete\s/.test(command.line);
-      return { ...command, line: renameInLine(command.line, meantIn(namespace, deletes)) };
+      return { ...command, line: renameInLine(command.line, resolverFor(namespace, deletes)) };
     }
     default:
       return command;
   }
 }
 
-function renameInRequest(request: HttpRequestSpec, meant: Meant): HttpRequestSpec {
+function renameInRequest(request: HttpRequestSpec, substitute: ResolveName): HttpRequestSpec {
   const path = request.path.replace(
     /(\/pods\/|[at]\.name(?:=|%3D))([a-z0-9.-]+)/gi,
-    (_all, before: string, name: string) => before + meant(name),
+    (_all, before: string, name: string) => before + substitute(name),
   );
   const { body } = request;
   // A binding or eviction also names its pod in the body.
   const metadata = isRecord(body) ? body["metadata"] : undefined;
   if (path === request.path || !isRecord(metadata) || typeof metadata["name"] !== "string")
     return { ...request, path };
-  const name = meant(metadata["name"]);
+  const name = substitute(metadata["name"]);
   return { ...request, path, body: { ...(body as object), metadata: { ...metadata, name } } };
 }
 
 /** Replaces whole words only, and skips comments and here-documents. */
-function renameInLine(line: string, meant: Meant): string {
+function renameInLine(line: string, substitute: ResolveName): string {
   const documents: string[] = [];
-  let made = "";
+  let result = "";
   let next = 0;
   for (let at = 0; at < line.length; at = next) {
-    PIECE.lastIndex = at;
-    const [piece = "", , document] = PIECE.exec(line) ?? [];
-    next = at + piece.length;
+    TOKEN.lastIndex = at;
+    const [token = "", , document] = TOKEN.exec(line) ?? [];
+    next = at + token.length;
     if (document !== undefined) documents.push(document);
-    const whole = isEdge(line[at - 1]) && isEdge(line[next]);
-    const [, quote = "", kind = "", name = "", rest = ""] = (whole && POD_WORD.exec(piece)) || [];
-    if (name !== "") made += quote + kind + meant(name) + rest + quote;
+    const whole = isWordBoundary(line[at - 1]) && isWordBoundary(line[next]);
+    const [, quote = "", kind = "", name = "", rest = ""] = (whole && POD_WORD.exec(token)) || [];
+    if (name !== "") result += quote + kind + substitute(name) + rest + quote;
     else {
-      if (piece === "\n") next = endOfDocuments(line, next, documents.splice(0));
-      else if (piece.startsWith("#") && isEdge(line[at - 1])) next = endOfLine(line, at);
-      made += line.slice(at, next);
+      if (token === "\n") next = endOfDocuments(line, next, documents.splice(0));
+      else if (token.startsWith("#") && isWordBoundary(line[at - 1])) next = endOfLine(line, at);
+      result += line.slice(at, next);
     }
   }
-  return made;
+  return result;
 }
 
 /** Returns the end of the consecutive here-documents at `from`, whose delimiters are `ends`. */
@@ -116,6 +119,6 @@ function endOfLine(line: string, from: number): number {
   return end < 0 ? line.length : end;
 }
 
-function isEdge(character: string | undefined): boolean {
+function isWordBoundary(character: string | undefined): boolean {
   return character === undefined || /^[\s|&;()<>`]$/.test(character);
 }

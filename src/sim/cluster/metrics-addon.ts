@@ -45,7 +45,7 @@ function access(): HttpRequestSpec[] {
       rules,
     });
   const aggregate = `${RBAC}/aggregate-to-`;
-  const everybody = {
+  const aggregateToAll = {
     [`${aggregate}admin`]: "true",
     [`${aggregate}edit`]: "true",
     [`${aggregate}view`]: "true",
@@ -56,7 +56,7 @@ function access(): HttpRequestSpec[] {
       kind: "ServiceAccount",
       metadata: { name: NAME, namespace: NAMESPACE, labels: LABELS },
     }),
-    role("system:aggregated-metrics-reader", everybody, [
+    role("system:aggregated-metrics-reader", aggregateToAll, [
       { apiGroups: ["metrics.k8s.io"], resources: ["pods", "nodes"], verbs: ["get", "list", "watch"] },
     ]),
     role("system:metrics-server", {}, [

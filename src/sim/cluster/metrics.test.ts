@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { Pod } from "../api/types";
 import { SECOND } from "../kernel/time";
 import { World } from "../testing/world";
-import type { Answer } from "./workstation";
+import type { WorkstationResponse } from "./workstation";
 
 const BASE = "/apis/metrics.k8s.io/v1beta1";
 
@@ -17,14 +17,15 @@ interface Metrics {
   readonly containers?: readonly { readonly name: string; readonly usage: Usage }[];
 }
 
-const items = (answer: Answer): readonly Metrics[] => (answer.body as { items: readonly Metrics[] }).items;
+const items = (response: WorkstationResponse): readonly Metrics[] =>
+  (response.body as { items: readonly Metrics[] }).items;
 const milli = (usage: Usage | undefined): number => Number(usage?.cpu.replace("n", "")) / 1e6;
 
 describe("metrics.k8s.io", () => {
   const world = new World({ masters: 1, workers: 2, traffic: 0 });
   world.until("there are metrics of all nodes", () => {
-    const answer = world.get(`${BASE}/nodes`);
-    return answer.status === 200 && items(answer).length === 3;
+    const response = world.get(`${BASE}/nodes`);
+    return response.status === 200 && items(response).length === 3;
   });
   world.run(40 * SECOND);
   const podMetrics = (query = "") => items(world.get(`${BASE}/namespaces/default/pods${query}`));
@@ -33,14 +34,14 @@ describe("metrics.k8s.io", () => {
     const groups = (world.get("/apis").body as { groups: { name: string }[] }).groups;
     expect(groups.map((g) => g.name)).toContain("metrics.k8s.io");
     const accept = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
-    const ask = (headers: Record<string, string>) =>
+    const discover = (headers: Record<string, string>) =>
       world.request({ method: "GET", path: "/apis", headers: { accept, ...headers } });
-    const all = ask({});
+    const all = discover({});
     expect((all.body as { items: { metadata: { name: string } }[] }).items.at(-1)).toMatchObject({
       metadata: { name: "metrics.k8s.io" },
       versions: [{ version: "v1beta1", freshness: "Current", resources: [{}, {}] }],
     });
-    expect(ask({ "if-none-match": all.headers["etag"] ?? "" }).status).toBe(304);
+    expect(discover({ "if-none-match": all.headers["etag"] ?? "" }).status).toBe(304);
     expect(world.get(BASE).body).toMatchObject({
       kind: "APIResourceList",
       groupVersion: "metrics.k8s.io/v1beta1",
@@ -56,8 +57,13 @@ describe("metrics.k8s.io", () => {
       paths: Record<string, { serverRelativeURL: string }>;
     };
     const document = world.get(paths["apis/metrics.k8s.io/v1beta1"]?.serverRelativeURL ?? "");
-    const { paths: doors, components } = document.body as { paths: object; components: { schemas: object } };
-    expect(Object.keys(doors)).toContain("/apis/metrics.k8s.io/v1beta1/namespaces/{namespace}/pods/{name}");
+    const { paths: endpoints, components } = document.body as {
+      paths: object;
+      components: { schemas: object };
+    };
+    expect(Object.keys(endpoints)).toContain(
+      "/apis/metrics.k8s.io/v1beta1/namespaces/{namespace}/pods/{name}",
+    );
     for (const kind of ["NodeMetrics", "NodeMetricsList", "PodMetrics", "PodMetricsList"]) {
       expect(components.schemas).toHaveProperty([`io.k8s.metrics.pkg.apis.metrics.v1beta1.${kind}`]);
     }

@@ -10,7 +10,14 @@ import { ReleasedFile } from "../userland/files";
 import type { Machine } from "../terminal/machine-system";
 import { MANIFEST_DIRECTORY } from "./manifests";
 import { ADDRESSES } from "./topology";
-import { ADMIN_CONF, kubeconfig, PKI, writeEtcdClient, writeMaster, writeUnread } from "./certificates";
+import {
+  ADMIN_CONF,
+  kubeconfig,
+  PKI,
+  writeEtcdClient,
+  writeMasterCertificates,
+  writeLazyCredentials,
+} from "./certificates";
 import { lacksTool } from "../world";
 
 const PLUGINS = CNI_PLUGINS.map(
@@ -18,18 +25,18 @@ const PLUGINS = CNI_PLUGINS.map(
 );
 
 /** True for a program that only other machines have, until the user installs it on this one. */
-const isElsewhere = (host: Host, name: string): boolean =>
-  (lacksTool(host, name) || (host.kind !== "master" && FOR_MASTERS.has(name))) &&
+const isNotInstalled = (host: Host, name: string): boolean =>
+  (lacksTool(host, name) || (host.kind !== "master" && MASTER_ONLY_TOOLS.has(name))) &&
   host.disk.read(`/usr/local/bin/${name}`) === undefined;
 export const machineOf = (host: Host): Machine => ({
   host,
   variables: {},
-  has: (name) => !isElsewhere(host, name),
+  has: (name) => !isNotInstalled(host, name),
 });
 const FOLDERS =
   "/etc/systemd/system /home /mnt /root /srv /tmp /usr/local/bin /usr/local/sbin /var/tmp".split(" ");
 /** Installed on masters, where lab exercises use them. */
-const FOR_MASTERS: ReadonlySet<string> = new Set(["etcdctl", "etcdutl"]);
+const MASTER_ONLY_TOOLS: ReadonlySet<string> = new Set(["etcdctl", "etcdutl"]);
 
 /** Generates a kubelet's client certificate and key, on demand. */
 export function kubeletPair(name: string): string {
@@ -42,7 +49,7 @@ export function kubeletPair(name: string): string {
 }
 
 /** Writes a node's files before its first boot. */
-export function furnishNode(
+export function provisionNode(
   host: Host,
   masters: readonly { readonly name: string; readonly ip: string }[],
   apiAddress: string,
@@ -71,8 +78,8 @@ export function furnishNode(
   const admin = kubeconfig();
   for (const path of [ADMIN_CONF, "/root/.kube/config"]) disk.provision(path, admin);
   const write = (path: string, text: string): void => disk.provision(path, text);
-  writeMaster(write, host, apiAddress);
+  writeMasterCertificates(write, host, apiAddress);
   writeEtcdClient(write);
-  writeUnread((path, content) => disk.provision(path, content), host);
+  writeLazyCredentials((path, content) => disk.provision(path, content), host);
   return machineOf(host);
 }

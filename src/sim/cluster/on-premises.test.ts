@@ -6,7 +6,7 @@ import { World } from "../testing/world";
 const PODS = "/api/v1/namespaces/default/pods";
 
 /** A pod on `node` that fetches a page from another node's pod and resolves a DNS name. */
-function asker(node: string, address: string): object {
+function clientPod(node: string, address: string): object {
   const script = `wget -q -O - http://${address}/ && nslookup web.default.svc.cluster.local`;
   const containers = [{ name: "c", image: "busybox:1.37", command: ["sh", "-c", script] }];
   const metadata = { name: `asker-${node}` };
@@ -33,7 +33,7 @@ describe("on-premises", () => {
     const port = server?.spec.containers[0]?.ports?.[0]?.containerPort;
     const address = `${server?.status.podIP}:${port}`;
     for (const node of ["worker-1", "worker-2", "worker-3"]) {
-      world.request({ method: "POST", path: PODS, headers, body: asker(node, address) });
+      world.request({ method: "POST", path: PODS, headers, body: clientPod(node, address) });
     }
     world.run(30 * SECOND);
     for (const node of ["worker-1", "worker-2", "worker-3"]) {

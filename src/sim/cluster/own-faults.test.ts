@@ -4,17 +4,17 @@ import type { Pod } from "../api/types";
 import { CONTROLLERS } from "../controllers/table";
 import { SECOND } from "../kernel/time";
 import { Cluster } from "./cluster";
-import type { Answer } from "./workstation";
+import type { WorkstationResponse } from "./workstation";
 
 const MANAGER = "/api/v1/namespaces/kube-system/pods/kube-controller-manager-master-1";
 const config = { seed: 1, masters: 1, workers: 1, cloud: false, workload: "none", traffic: 0 } as const;
 
 /** Boots a cluster whose controller manager throws when it first becomes leader. */
-function boot(engineSays: string) {
+function boot(errorMessage: string) {
   const faults: string[] = [];
   const [controller] = CONTROLLERS;
   vi.spyOn(controller!, "make").mockImplementationOnce(() => {
-    throw new TypeError(engineSays);
+    throw new TypeError(errorMessage);
   });
   const onFault = (error: Error, program: string): void => void faults.push(`${program}: ${error.message}`);
   const cluster = new Cluster(config, { onFault });
@@ -23,7 +23,7 @@ function boot(engineSays: string) {
 }
 
 function get(cluster: Cluster, path: string): unknown {
-  let answer: Answer | undefined;
+  let answer: WorkstationResponse | undefined;
   cluster.kernel.external(() => cluster.submit({ method: "GET", path }, (a) => (answer = a)));
   cluster.kernel.runUntil(cluster.kernel.now + SECOND);
   return answer?.body;

@@ -27,7 +27,7 @@ function users(world: World): readonly [share: number, error: string] {
 
 const DENY_IN = { podSelector: {}, policyTypes: ["Ingress"] };
 const SERVED = [1, ""] as const;
-const SHUT_OUT = [0, "timed out"] as const;
+const BLOCKED = [0, "timed out"] as const;
 
 describe("NetworkPolicies and external users", () => {
   const world = new World({ traffic: 5, workers: 2 });
@@ -38,7 +38,7 @@ describe("NetworkPolicies and external users", () => {
   it("block users but not kubelet probes, until the policy is removed", () => {
     expect(users(world)).toEqual(SERVED);
     create(world, "deny", DENY_IN);
-    expect(users(world)).toEqual(SHUT_OUT);
+    expect(users(world)).toEqual(BLOCKED);
     expect(world.cluster.recorded.workloadsReady()).toBe(true);
     remove(world, "deny");
     expect(users(world)).toEqual(SERVED);
@@ -66,9 +66,9 @@ describe("NetworkPolicies and external users", () => {
   it("stay in force while the agent is down, and are resynced when it restarts", () => {
     create(world, "deny", DENY_IN);
     for (const host of ["worker-1", "worker-2"]) systemctl("stopUnit", host);
-    expect(users(world)).toEqual(SHUT_OUT);
+    expect(users(world)).toEqual(BLOCKED);
     remove(world, "deny");
-    expect(users(world)).toEqual(SHUT_OUT);
+    expect(users(world)).toEqual(BLOCKED);
     for (const host of ["worker-1", "worker-2"]) systemctl("startUnit", host);
     expect(users(world)).toEqual(SERVED);
   });
@@ -78,9 +78,9 @@ describe("NetworkPolicies and external users", () => {
     world.do({ type: "power-off", host: "worker-1" });
     world.do({ type: "power-on", host: "worker-1" });
     world.run(60 * SECOND);
-    expect(users(world)).toEqual(SHUT_OUT);
+    expect(users(world)).toEqual(BLOCKED);
     for (const i of [1, 2, 3]) world.do({ type: "power-off", host: `master-${i}` });
-    expect(users(world)).toEqual(SHUT_OUT);
+    expect(users(world)).toEqual(BLOCKED);
   });
 });
 

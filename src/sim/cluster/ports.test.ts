@@ -5,7 +5,7 @@ import { Host } from "../kernel/host";
 import { World } from "../testing/world";
 
 const opened = new Set<string>();
-const doors: { host: Host; ip: string; port: number | string }[] = [];
+const endpoints: { host: Host; ip: string; port: number | string }[] = [];
 const openPort = Host.prototype.openPort;
 const watched = vi.spyOn(Host.prototype, "openPort").mockImplementation(function open(
   this: Host,
@@ -13,7 +13,7 @@ const watched = vi.spyOn(Host.prototype, "openPort").mockImplementation(function
   listener,
 ) {
   opened.add(`${baseName(listener.process.name)} ${listener.port}`);
-  doors.push({ host: this, ip, port: listener.port });
+  endpoints.push({ host: this, ip, port: listener.port });
   return openPort.call(this, ip, listener);
 });
 afterAll(() => watched.mockRestore());
@@ -23,8 +23,8 @@ const world = new World({ masters: 1, workers: 1, workload: "none" });
 it("PORTS lists exactly the ports that components listen on", () => {
   world.run(120_000_000);
   const known = Object.values(PORTS).map(({ by, port }) => `${by} ${port}`);
-  const strangers = [...opened].filter((each) => !known.includes(each));
-  expect(strangers, "add them to PORTS in sim/api/ports.ts").toEqual([]);
+  const unlisted = [...opened].filter((each) => !known.includes(each));
+  expect(unlisted, "add them to PORTS in sim/api/ports.ts").toEqual([]);
   expect(known.filter((each) => !opened.has(each))).toEqual([]);
 });
 
@@ -36,7 +36,9 @@ it.each([
   ["etcd", { method: "range", key: "/" }],
   ["HTTP", { method: "GET", path: "/", query: {}, headers: {}, body: undefined }],
 ])("no component crashes on an unexpected %s request", (_, request) => {
-  const before = doors.filter(({ host, ip, port }) => typeof port === "number" && host.listener(ip, port));
+  const before = endpoints.filter(
+    ({ host, ip, port }) => typeof port === "number" && host.listener(ip, port),
+  );
   const listeners = () => before.map(({ host, ip, port }) => host.listener(ip, port)?.process.id);
   const known = listeners();
   for (const { host, ip, port } of before)

@@ -4,7 +4,7 @@ import type { KubeProxyOptions } from "../node/kube-proxy/kube-proxy";
 import type { ContainerContext } from "../node/runtime/container-context";
 import type { HttpRequestSpec } from "./commands";
 import { COMPONENT_IMAGES } from "./images";
-import { configMap, mayRead, NEWCOMERS, post } from "./kubeadm-config";
+import { configMap, grantConfigMapRead, BOOTSTRAPPERS, post } from "./kubeadm-config";
 import { API, type ClusterNetwork } from "./topology";
 
 const NAME = "kube-proxy";
@@ -25,7 +25,7 @@ const configuration = ({ pods }: ClusterNetwork): object => ({
 });
 
 /** A kubeconfig that uses the pod's ServiceAccount token. */
-const wayToApi = (api: string): object => ({
+const proxyKubeconfig = (api: string): object => ({
   apiVersion: "v1",
   clusters: [
     {
@@ -54,11 +54,11 @@ export function kubeProxy(network: ClusterNetwork, api: string = API): readonly 
       }),
       path: `/apis/${RBAC}/v1/clusterrolebindings`,
     },
-    ...mayRead(NAME, NAMESPACE, NAME, NEWCOMERS),
+    ...grantConfigMapRead(NAME, NAMESPACE, NAME, BOOTSTRAPPERS),
     configMap(
       NAMESPACE,
       NAME,
-      { "config.conf": configuration(network), "kubeconfig.conf": wayToApi(api) },
+      { "config.conf": configuration(network), "kubeconfig.conf": proxyKubeconfig(api) },
       { app: NAME },
     ),
     post("apis/apps/v1", NAMESPACE, "daemonsets", {
@@ -110,22 +110,23 @@ export function proxyOptions({ container, files }: ContainerContext): Result<Kub
   const path = /--config[= ](\S+)/.exec([...container.command, ...container.args].join(" "))?.[1] ?? "";
   const text = files.read(path);
   if (text === undefined) return err(`failed complete: open ${path}: no such file or directory`);
-  const said = (key: string): string => new RegExp(`^ *${key}: *["']?([^"'\\s]*)`, "m").exec(text)?.[1] ?? "";
-  const mode = said("mode");
+  const setting = (key: string): string =>
+    new RegExp(`^ *${key}: *["']?([^"'\\s]*)`, "m").exec(text)?.[1] ?? "";
+  const mode = setting("mode");
   if (!/^(?:iptables|ipvs|nftables|)$/.test(mode)) {
     const why =
       "must be iptables, ipvs, nftables or blank (blank means the best-available proxy [currently iptables])";
     const field = "KubeProxyConfiguration.Mode.ProxyMode";
     return err(`failed validate: ${field}: Invalid value: ${JSON.stringify(mode)}: ${why}`);
   }
-  const kubeconfig = files.read(said("kubeconfig"));
-  if (kubeconfig === undefined) return err(`stat ${said("kubeconfig")}: no such file or directory`);
+  const kubeconfig = files.read(setting("kubeconfig"));
+  if (kubeconfig === undefined) return err(`stat ${setting("kubeconfig")}: no such file or directory`);
   const [, ip, port] = /server: *https:\/\/([\d.]+):(\d+)/.exec(kubeconfig) ?? [];
   if (ip === undefined) return err("invalid configuration: no configuration has been provided");
   return ok({
     apiServer: { ip, port: Number(port) },
     token: () => files.read(`${ACCOUNT}/token`),
-    clusterCidr: said("clusterCIDR"),
+    clusterCidr: setting("clusterCIDR"),
     mode: mode || "iptables",
   });
 }

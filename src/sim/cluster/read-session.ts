@@ -12,22 +12,29 @@ import {
   parseConfig,
   parseEntries,
   parseHistory,
-  strangerIn,
+  unknownFieldError,
   versionError,
 } from "./history";
-import { sessionOf, VERSION, type SavedLine, type SavedSession, type WrittenLine } from "./saved";
+import { sessionOf, VERSION, type SavedBranch, type SavedSession, type SerializedBranch } from "./saved";
 import { readJson } from "./saved-text";
 import { twinConfig } from "./twin/twin-config";
-import { keepTwin, twinNamed } from "./twin/twins";
+import { registerTwin, twinByHash } from "./twin/twins";
 
-const LONGEST_NAME = 200;
+const MAX_NAME_LENGTH = 200;
 /** Limited to thirty days, because opening a session replays it. */
-const LONGEST_TIME = 30 * 24 * 3600 * SECOND;
+const MAX_DURATION = 30 * 24 * 3600 * SECOND;
 const TOO_LONG = "a session lasts thirty days at most";
 /** The total over all branches. Shared entries count once per branch. */
-const MOST_ENTRIES = 4_000_000;
+const MAX_TOTAL_ENTRIES = 4_000_000;
 
-const LINE: readonly (keyof WrittenLine)[] = ["name", "time", "engine", "like", "checkpoints", "entries"];
+const LINE_FIELDS: readonly (keyof SerializedBranch)[] = [
+  "name",
+  "time",
+  "engine",
+  "like",
+  "checkpoints",
+  "entries",
+];
 
 /** Reads the output of `writeSession`, a bare history, the result of `kubarium.history()`, or a twin. */
 export function readSession(text: string): Result<SavedSession, string> {
@@ -35,15 +42,15 @@ export function readSession(text: string): Result<SavedSession, string> {
   if (!read.ok) return err(`this text is no saved session: ${read.error}`);
   const input = read.value;
   if (!isRecord(input)) return err(`this text is no saved session, but ${describeInput(input)}`);
-  if (Object.hasOwn(input, "objects")) return beginTwin(input);
+  if (Object.hasOwn(input, "objects")) return sessionFromTwin(input);
   const kinds = ["lines", "history", "entries"].filter((name) => Object.hasOwn(input, name));
   switch (kinds.join(" and ")) {
     case "lines":
       return parseSession(input);
     case "history":
-      return parseAnswer(input);
+      return parseHistoryExport(input);
     case "entries":
-      return parseAnswer({ history: input });
+      return parseHistoryExport({ history: input });
     case "":
       return err("this text is no saved session: it has neither lines nor a history");
     default:
@@ -52,10 +59,10 @@ export function readSession(text: string): Result<SavedSession, string> {
 }
 
 /** A bare twin is a session without commands. */
-function beginTwin(input: unknown): Result<SavedSession, string> {
-  const hash = keepTwin(input);
+function sessionFromTwin(input: unknown): Result<SavedSession, string> {
+  const hash = registerTwin(input);
   if (!hash.ok) return hash;
-  const config = parseConfig(twinConfig(twinNamed(hash.value)!, hash.value));
+  const config = parseConfig(twinConfig(twinByHash(hash.value)!, hash.value));
   if (!config.ok) return config;
   const line = { name: "", time: 0, engine: ENGINE, entries: [], checkpoints: [] };
   return ok({ config: config.value, current: 0, lines: [line] });
@@ -66,21 +73,21 @@ function parseSession(input: Readonly<Record<string, unknown>>): Result<SavedSes
   if (version !== 1 && version !== VERSION) return err(versionError("session", version, VERSION));
   const config = parseConfig(input["config"]);
   if (!config.ok) return config;
-  const twin = input["twin"] === undefined ? undefined : keepTwin(input["twin"]);
+  const twin = input["twin"] === undefined ? undefined : registerTwin(input["twin"]);
   if (twin !== undefined && !twin.ok) return twin;
   if (twin !== undefined && twin.value !== config.value.twin)
     return err("its twin is not the one that its configuration names");
   if (!isEngine(engine)) return err(`a session needs the id of its engine, not ${describeInput(engine)}`);
   if (!Array.isArray(list) || list.length === 0) return err("a session needs a list of lines");
-  const lines: SavedLine[] = [];
+  const lines: SavedBranch[] = [];
   let entries = 0;
   for (const written of list as readonly unknown[]) {
     const line = parseLine(written, lines, engine);
     if (!line.ok) return err(`line ${lines.length + 1}: ${line.error}`);
     lines.push(line.value);
     entries += line.value.entries.length;
-    if (entries > MOST_ENTRIES)
-      return err(`its lines have more than ${MOST_ENTRIES / 1e6} million entries together`);
+    if (entries > MAX_TOTAL_ENTRIES)
+      return err(`its lines have more than ${MAX_TOTAL_ENTRIES / 1e6} million entries together`);
   }
   if (!Number.isInteger(current) || lines[current as number] === undefined)
     return err(
@@ -89,18 +96,22 @@ function parseSession(input: Readonly<Record<string, unknown>>): Result<SavedSes
   return ok({ config: config.value, lines, current: current as number });
 }
 
-function parseLine(input: unknown, before: readonly SavedLine[], usual: string): Result<SavedLine, string> {
+function parseLine(
+  input: unknown,
+  before: readonly SavedBranch[],
+  defaultEngine: string,
+): Result<SavedBranch, string> {
   if (!isRecord(input)) return err(`a line must be an object, not ${describeInput(input)}`);
   const {
     name,
     time,
-    engine = usual,
+    engine = defaultEngine,
     like,
     checkpoints: points,
     entries: rest,
-  } = input as Partial<WrittenLine>;
-  if (typeof name !== "string" || name.length > LONGEST_NAME)
-    return err(`a line needs a name of at most ${LONGEST_NAME} characters`);
+  } = input as Partial<SerializedBranch>;
+  if (typeof name !== "string" || name.length > MAX_NAME_LENGTH)
+    return err(`a line needs a name of at most ${MAX_NAME_LENGTH} characters`);
   if (!isEngine(engine)) return err(`its engine must be an id, not ${describeInput(engine)}`);
   const shared = like === undefined ? ok([]) : sharedEntries(like, before);
   if (!shared.ok) return shared;
@@ -113,16 +124,19 @@ function parseLine(input: unknown, before: readonly SavedLine[], usual: string):
     return err("entries must be in order of time");
   if (!Number.isSafeInteger(time) || time! < (entries.at(-1)?.at ?? 0))
     return err("the time of a line must be a whole number of microseconds, not before its last entry");
-  if (time! > LONGEST_TIME) return err(TOO_LONG);
-  const stranger = strangerIn("a line", input, LINE);
-  if (stranger !== undefined) return err(stranger);
+  if (time! > MAX_DURATION) return err(TOO_LONG);
+  const fieldError = unknownFieldError("a line", input, LINE_FIELDS);
+  if (fieldError !== undefined) return err(fieldError);
   const checkpoints = parseCheckpoints(points);
   return checkpoints.ok
     ? ok({ name, time: time!, engine, entries, checkpoints: checkpoints.value })
     : checkpoints;
 }
 
-function sharedEntries(like: unknown, before: readonly SavedLine[]): Result<readonly HistoryEntry[], string> {
+function sharedEntries(
+  like: unknown,
+  before: readonly SavedBranch[],
+): Result<readonly HistoryEntry[], string> {
   const [line, count] = Array.isArray(like) ? (like as readonly unknown[]) : [];
   const other = typeof line === "number" ? before[line] : undefined;
   if (typeof line !== "number" || other === undefined)
@@ -135,7 +149,7 @@ function sharedEntries(like: unknown, before: readonly SavedLine[]): Result<read
 }
 
 /** Parses `{history, time}`. `time` defaults to the last entry's, and later entries are dropped. */
-function parseAnswer({
+function parseHistoryExport({
   history: input,
   time,
 }: Readonly<Record<string, unknown>>): Result<SavedSession, string> {
@@ -145,7 +159,7 @@ function parseAnswer({
   const until = time ?? entries.at(-1)?.at ?? 0;
   if (!Number.isSafeInteger(until) || (until as number) < 0)
     return err("the time of a session must be a whole number of microseconds");
-  if ((until as number) > LONGEST_TIME) return err(TOO_LONG);
+  if ((until as number) > MAX_DURATION) return err(TOO_LONG);
   const done = entries.filter(({ at }) => at <= (until as number));
   return ok(sessionOf({ ...history.value, entries: done }, until as number));
 }

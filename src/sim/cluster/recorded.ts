@@ -153,7 +153,7 @@ export class Recorded {
   #store: EtcdView | undefined;
   /** The host of the member in `#store`. */
   #host: Host | undefined;
-  #startedOver = 0;
+  #resetCount = 0;
   #revision = -1;
   /** Computed on demand. */
   #endpoints: ReadonlyMap<string, readonly string[]> | undefined;
@@ -169,8 +169,8 @@ export class Recorded {
   }
 
   /** The number of full reloads caused by the known data being lost or replaced. */
-  get startedOver(): number {
-    return this.#startedOver;
+  get resetCount(): number {
+    return this.#resetCount;
   }
 
   /**
@@ -178,7 +178,7 @@ export class Recorded {
    * @param changed the only host whose member has changed, if known
    */
   refresh(changed?: Host): void {
-    let gone = this.#isGone();
+    let gone = this.#isDataGone();
     for (const host of changed && !gone ? [changed] : this.#network.hosts.values()) {
       const store = host.kind === "master" ? memberOf(host) : undefined;
       if (store === undefined) continue;
@@ -187,7 +187,7 @@ export class Recorded {
       this.#host = host;
       if (!gone) continue;
       gone = false;
-      this.#startedOver++;
+      this.#resetCount++;
       this.#revision = -1;
     }
     const store = this.#store;
@@ -198,7 +198,7 @@ export class Recorded {
   }
 
   /** True if the tracked member's data was deleted or replaced. */
-  #isGone(): boolean {
+  #isDataGone(): boolean {
     const known = this.#store;
     if (known === undefined || this.#host === undefined) return false;
     const now = memberOf(this.#host);
@@ -290,7 +290,7 @@ export class Recorded {
    */
   digest(): string {
     let h = FNV_START;
-    for (const kv of this.#living()?.list(ALL) ?? []) {
+    for (const kv of this.#newestRunningMember()?.list(ALL) ?? []) {
       const value = kv.value instanceof StoredValue ? objectOf(kv) : kv.value;
       h = mixText(h, `${kv.key}@${kv.modRevision}=${JSON.stringify(value)}`);
     }
@@ -298,8 +298,8 @@ export class Recorded {
   }
 
   /** Like `digest`, but only over user-visible state: pod names and placement, and node readiness. */
-  seen(): string {
-    const store = this.#living();
+  visibleDigest(): string {
+    const store = this.#newestRunningMember();
     let h = FNV_START;
     for (const { metadata, spec } of new RecordedTable<Pod>(PREFIXES.pods).read(store))
       h = mixText(h, `${metadata.namespace}/${metadata.name}@${spec.nodeName ?? ""}`);
@@ -308,7 +308,7 @@ export class Recorded {
     return hex8(h);
   }
 
-  #living(): EtcdView | undefined {
+  #newestRunningMember(): EtcdView | undefined {
     let store: EtcdView | undefined;
     for (const host of this.#network.hosts.values()) {
       const member = memberOf(host);

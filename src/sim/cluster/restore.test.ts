@@ -9,7 +9,7 @@ import { Invariants } from "../testing/invariants/invariants";
 import { masterIp } from "./topology";
 
 /** A cluster, and the operator's terminal. */
-class Desk {
+class TerminalHarness {
   readonly cluster: Cluster;
   readonly invariants: Invariants;
   readonly masters: readonly string[];
@@ -94,98 +94,99 @@ class Desk {
 }
 
 /** A cluster that has a snapshot on every master, and has changed since. */
-function withSnapshot(masters: number): Desk {
-  const desk = new Desk(masters);
-  desk.must(`source etcd.env; ETCDCTL_ENDPOINTS=${masterIp(1)}:2379 etcdctl snapshot save snap.db`);
-  desk.must("kubectl delete deployment web; kubectl create deployment later --image=nginx:1.28");
-  for (const master of desk.masters) desk.must(`scp snap.db ${master}:`);
-  desk.until(() => desk.cluster.recorded.workloadsReady());
-  desk.wait(30);
-  return desk;
+function withSnapshot(masters: number): TerminalHarness {
+  const harness = new TerminalHarness(masters);
+  harness.must(`source etcd.env; ETCDCTL_ENDPOINTS=${masterIp(1)}:2379 etcdctl snapshot save snap.db`);
+  harness.must("kubectl delete deployment web; kubectl create deployment later --image=nginx:1.28");
+  for (const master of harness.masters) harness.must(`scp snap.db ${master}:`);
+  harness.until(() => harness.cluster.recorded.workloadsReady());
+  harness.wait(30);
+  return harness;
 }
 
 describe("etcd restore", () => {
   it("works in place on three masters, and survives an immediate power cut", () => {
-    const desk = withSnapshot(3);
-    const cluster = desk.masters.map((m, i) => `${m}=https://${masterIp(i + 1)}:2380`).join(",");
-    for (const master of desk.masters)
-      desk.must(`ssh ${master} 'mkdir m; mv /etc/kubernetes/manifests/*.yaml m/'`);
-    desk.wait(25);
-    expect(desk.must("ssh master-2 crictl ps | grep -v 'coredns\\|kube-proxy'")).toMatch(
+    const harness = withSnapshot(3);
+    const cluster = harness.masters.map((m, i) => `${m}=https://${masterIp(i + 1)}:2380`).join(",");
+    for (const master of harness.masters)
+      harness.must(`ssh ${master} 'mkdir m; mv /etc/kubernetes/manifests/*.yaml m/'`);
+    harness.wait(25);
+    expect(harness.must("ssh master-2 crictl ps | grep -v 'coredns\\|kube-proxy'")).toMatch(
       /^CONTAINER .*NAMESPACE\n$/,
     );
-    desk.until(() =>
-      desk.masters.every(
-        (m) => desk.processes(m).join() === "containerd,kube-proxy,kubelet,policy-agent,sshd",
+    harness.until(() =>
+      harness.masters.every(
+        (m) => harness.processes(m).join() === "containerd,kube-proxy,kubelet,policy-agent,sshd",
       ),
     );
-    for (const [i, master] of desk.masters.entries()) {
-      desk.must(`ssh ${master} mv /var/lib/etcd /var/lib/etcd.old`);
-      const out = desk.must(
+    for (const [i, master] of harness.masters.entries()) {
+      harness.must(`ssh ${master} mv /var/lib/etcd /var/lib/etcd.old`);
+      const out = harness.must(
         `ssh ${master} etcdutl snapshot restore snap.db --name ${master} --initial-cluster ${cluster} ` +
           `--initial-advertise-peer-urls https://${masterIp(i + 1)}:2380 --data-dir /var/lib/etcd ` +
           "--initial-cluster-token again --bump-revision 1000000 --mark-compacted",
       );
       expect(out).toContain("\tinfo\tsnapshot/v3_snapshot.go:333\trestored snapshot\t");
     }
-    desk.power("power-off");
-    desk.wait(5);
-    desk.power("power-on");
-    desk.wait(10);
-    for (const master of desk.masters) desk.must(`ssh ${master} 'mv m/*.yaml /etc/kubernetes/manifests/'`);
-    desk.until(() => desk.recovered(), 300);
-    expect(desk.cluster.recorded.revision).toBeGreaterThan(1_000_000);
-    expect(desk.must("etcdctl member list")).toMatch(
+    harness.power("power-off");
+    harness.wait(5);
+    harness.power("power-on");
+    harness.wait(10);
+    for (const master of harness.masters)
+      harness.must(`ssh ${master} 'mv m/*.yaml /etc/kubernetes/manifests/'`);
+    harness.until(() => harness.recovered(), 300);
+    expect(harness.cluster.recorded.revision).toBeGreaterThan(1_000_000);
+    expect(harness.must("etcdctl member list")).toMatch(
       /^1, started, master-1, .*\n2, started, master-2, .*\n3, started, master-3, /,
     );
-    desk.power("power-off");
-    desk.wait(5);
-    desk.power("power-on");
-    desk.until(() => desk.recovered(), 300);
-    expect(desk.invariants.violations).toEqual([]);
-    const { history, kernel } = desk.cluster;
-    expect(Cluster.replay(history, kernel.now).hash()).toBe(desk.cluster.hash());
+    harness.power("power-off");
+    harness.wait(5);
+    harness.power("power-on");
+    harness.until(() => harness.recovered(), 300);
+    expect(harness.invariants.violations).toEqual([]);
+    const { history, kernel } = harness.cluster;
+    expect(Cluster.replay(history, kernel.now).hash()).toBe(harness.cluster.hash());
   });
 
   it("works on one master with a new data directory and a control plane restart", () => {
-    const desk = withSnapshot(1);
-    desk.must("ssh master-1 etcdutl snapshot restore snap.db --data-dir /var/lib/etcd-restored");
+    const harness = withSnapshot(1);
+    harness.must("ssh master-1 etcdutl snapshot restore snap.db --data-dir /var/lib/etcd-restored");
     const manifests = "/etc/kubernetes/manifests";
-    desk.must(
+    harness.must(
       `ssh master-1 'sed -i "s#path: /var/lib/etcd\\$#path: /var/lib/etcd-restored#" ${manifests}/etcd.yaml; ` +
         `mkdir m; mv ${manifests}/kube-*.yaml m/'`,
     );
-    desk.until(() => !desk.processes("master-1").includes("kube-apiserver"));
-    desk.must(`ssh master-1 'mv m/*.yaml ${manifests}/'`);
-    desk.until(() => desk.processes("master-1").includes("kube-apiserver"));
+    harness.until(() => !harness.processes("master-1").includes("kube-apiserver"));
+    harness.must(`ssh master-1 'mv m/*.yaml ${manifests}/'`);
+    harness.until(() => harness.processes("master-1").includes("kube-apiserver"));
     for (const node of ["master-1", "worker-1", "worker-2"])
-      desk.must(`ssh ${node} systemctl restart kubelet`);
-    desk.until(() => desk.recovered(), 300);
-    expect(desk.must("ssh master-1 ls /var/lib")).toBe("containerd\netcd\netcd-restored\nkubelet\n");
-    expect(desk.invariants.violations).toEqual([]);
+      harness.must(`ssh ${node} systemctl restart kubelet`);
+    harness.until(() => harness.recovered(), 300);
+    expect(harness.must("ssh master-1 ls /var/lib")).toBe("containerd\netcd\netcd-restored\nkubelet\n");
+    expect(harness.invariants.violations).toEqual([]);
   });
 
   it("a member that lost its data fails with a raft log error", () => {
-    const desk = new Desk(3);
-    desk.must("ssh master-3 'mv /etc/kubernetes/manifests/etcd.yaml .; sleep 30; rm -rf /var/lib/etcd'");
-    desk.must("ssh master-3 mv etcd.yaml /etc/kubernetes/manifests/");
-    const log = (): string => desk.run("ssh master-3 cat /var/log/pods/kube-system_etcd-*/etcd/*.log");
-    desk.wait(60);
+    const harness = new TerminalHarness(3);
+    harness.must("ssh master-3 'mv /etc/kubernetes/manifests/etcd.yaml .; sleep 30; rm -rf /var/lib/etcd'");
+    harness.must("ssh master-3 mv etcd.yaml /etc/kubernetes/manifests/");
+    const log = (): string => harness.run("ssh master-3 cat /var/log/pods/kube-system_etcd-*/etcd/*.log");
+    harness.wait(60);
     expect(log()).toContain("Was the raft log corrupted, truncated, or lost?");
-    expect(desk.invariants.violations).toEqual([]);
+    expect(harness.invariants.violations).toEqual([]);
   });
 });
 
 describe("ssh", () => {
   it("opens an interactive remote shell, in which Ctrl+C interrupts commands", () => {
-    const desk = new Desk(1);
-    desk.type("ssh worker-1");
-    desk.wait(1);
-    expect(desk.out).toBe("root@worker-1:~# ");
+    const harness = new TerminalHarness(1);
+    harness.type("ssh worker-1");
+    harness.wait(1);
+    expect(harness.out).toBe("root@worker-1:~# ");
     const typed = (text: string, seconds = 1): string => {
-      desk.input({ kind: "text", text });
-      desk.wait(seconds);
-      return desk.out;
+      harness.input({ kind: "text", text });
+      harness.wait(seconds);
+      return harness.out;
     };
     expect(typed("cd /etc; hostname | tr a-z A-Z")).toBe("WORKER-1\nroot@worker-1:/etc# ");
     expect(typed("etcdctl version")).toBe(
@@ -193,39 +194,42 @@ describe("ssh", () => {
     );
     expect(typed("cat")).toBe("");
     expect(typed("echoed")).toBe("echoed\n");
-    desk.input({ kind: "interrupt" });
-    desk.wait(1);
-    expect(desk.out).toBe("root@worker-1:/etc# ");
+    harness.input({ kind: "interrupt" });
+    harness.wait(1);
+    expect(harness.out).toBe("root@worker-1:/etc# ");
     expect(typed("cat > kubernetes/manifests/edge.yaml <<END")).toBe("> ");
     const pod = { apiVersion: "v1", kind: "Pod", metadata: { name: "edge" } };
     typed(JSON.stringify({ ...pod, spec: { containers: [{ name: "edge", image: "nginx:1.28" }] } }));
     expect(typed("END")).toBe("root@worker-1:/etc# ");
     typed("echo 'kind: Pod' > kubernetes/manifests/none.yaml");
-    desk.wait(25);
+    harness.wait(25);
     expect(typed("exit 3")).toBe("logout\nConnection to worker-1 closed.\n");
-    expect(desk.code).toBe(3);
-    expect(desk.must("kubectl get pods edge-worker-1 -o name")).toBe("pod/edge-worker-1\n");
-    desk.must("ssh worker-1 rm /etc/kubernetes/manifests/edge.yaml");
-    desk.wait(40);
-    expect(desk.run("kubectl get pods edge-worker-1")).toContain("NotFound");
+    expect(harness.code).toBe(3);
+    expect(harness.must("kubectl get pods edge-worker-1 -o name")).toBe("pod/edge-worker-1\n");
+    harness.must("ssh worker-1 rm /etc/kubernetes/manifests/edge.yaml");
+    harness.wait(40);
+    expect(harness.run("kubectl get pods edge-worker-1")).toContain("NotFound");
   });
 
   it("forwards a remote command's input, output and exit code", () => {
-    const desk = new Desk(1);
-    expect(desk.must("echo one | ssh master-1 'cat > f; cat f f' | wc -l")).toBe("2\n");
+    const harness = new TerminalHarness(1);
+    expect(harness.must("echo one | ssh master-1 'cat > f; cat f f' | wc -l")).toBe("2\n");
     expect(
-      desk.must("ssh master-1 crictl logs $(ssh master-1 crictl ps -q --name etcd) | head -1"),
+      harness.must("ssh master-1 crictl logs $(ssh master-1 crictl ps -q --name etcd) | head -1"),
     ).toContain('"msg":"configuring peer listeners"');
-    expect(desk.must("ssh master-1 kubectl get nodes -o name")).toContain("node/worker-1\n");
+    expect(harness.must("ssh master-1 kubectl get nodes -o name")).toContain("node/worker-1\n");
     expect(
-      desk.must("scp master-1:/etc/kubernetes/manifests/etcd.yaml . >/dev/null; head -2 etcd.yaml"),
+      harness.must("scp master-1:/etc/kubernetes/manifests/etcd.yaml . >/dev/null; head -2 etcd.yaml"),
     ).toBe("apiVersion: v1\nkind: Pod\n");
-    desk.run("ssh master-1 'ls /nosuch'");
-    expect([desk.out, desk.code]).toEqual(["ls: cannot access '/nosuch': No such file or directory\n", 2]);
+    harness.run("ssh master-1 'ls /nosuch'");
+    expect([harness.out, harness.code]).toEqual([
+      "ls: cannot access '/nosuch': No such file or directory\n",
+      2,
+    ]);
   });
 
   const cannot = "ssh: connect to host worker-1 port 22:";
-  it.each<[string, (desk: Desk) => void, string, string]>([
+  it.each<[string, (harness: TerminalHarness) => void, string, string]>([
     [
       "that nobody knows",
       () => {},
@@ -258,17 +262,17 @@ describe("ssh", () => {
       `${cannot} Connection timed out`,
     ],
   ])("fails for a machine %s", (_name, before, line, message) => {
-    const desk = new Desk(1);
-    before(desk);
-    desk.run(line, 200);
-    expect([desk.out, desk.code]).toEqual([`${message}\n`, 255]);
+    const harness = new TerminalHarness(1);
+    before(harness);
+    harness.run(line, 200);
+    expect([harness.out, harness.code]).toEqual([`${message}\n`, 255]);
   });
 
   it("rejects other protocols without writing to the disk", () => {
-    const desk = new Desk(1);
+    const harness = new TerminalHarness(1);
     const curl = "curl -s http://10.0.1.1:22/etc/kubernetes/manifests/x.yaml; echo $?";
-    expect(desk.run(curl)).toMatch(/^(?:52|56)\n$/);
-    expect(desk.must("ssh worker-1 ls /etc/kubernetes/manifests")).toBe("");
+    expect(harness.run(curl)).toMatch(/^(?:52|56)\n$/);
+    expect(harness.must("ssh worker-1 ls /etc/kubernetes/manifests")).toBe("");
   });
 
   it.each([
@@ -278,13 +282,13 @@ describe("ssh", () => {
       "Connection to worker-1 closed by remote host.\n",
     ],
   ] as const)("loses its session: %j", (command, message) => {
-    const desk = new Desk(1);
-    desk.type("ssh worker-1 sleep 1000");
-    desk.wait(1);
-    expect(desk.processes("worker-1")).toContain("sleep-1");
-    desk.cluster.apply(command);
-    desk.until(() => desk.code !== undefined, 100);
-    expect([desk.out, desk.code]).toEqual([message, 255]);
-    expect(desk.processes("worker-1")).not.toContain("sleep-1");
+    const harness = new TerminalHarness(1);
+    harness.type("ssh worker-1 sleep 1000");
+    harness.wait(1);
+    expect(harness.processes("worker-1")).toContain("sleep-1");
+    harness.cluster.apply(command);
+    harness.until(() => harness.code !== undefined, 100);
+    expect([harness.out, harness.code]).toEqual([message, 255]);
+    expect(harness.processes("worker-1")).not.toContain("sleep-1");
   });
 });

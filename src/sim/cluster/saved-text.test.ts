@@ -55,7 +55,7 @@ const wrong = (text: string): string => {
 };
 
 describe("a saved session", () => {
-  const halves = (text: string): string => text.replaceAll(/[^]/g, "$&\0");
+  const asUtf16 = (text: string): string => text.replaceAll(/[^]/g, "$&\0");
 
   it.each([
     ["as it was written", TEXT],
@@ -70,8 +70,8 @@ describe("a saved session", () => {
   });
 
   it.each([
-    ["UTF-16 with a mark", `\uFFFD\uFFFD${halves(ASCII)}`],
-    ["UTF-16 without one", halves(ASCII)],
+    ["UTF-16 with a mark", `\uFFFD\uFFFD${asUtf16(ASCII)}`],
+    ["UTF-16 without one", asUtf16(ASCII)],
     ["UTF-16, the other way round", `\uFFFD\uFFFD${ASCII.replaceAll(/[^]/g, "\0$&")}`],
     ["UTF-8 as another code page, with its mark", `ï»¿${ASCII}`],
   ])("opens after %s was read as UTF-8", (_what, text) => {
@@ -87,9 +87,9 @@ describe("a saved session", () => {
       lines: [{ name: "", time: 180, engine: "", entries, checkpoints: [] }],
     };
     expect(readSession(JSON.stringify(old))).toEqual({ ok: true, value: read });
-    const answer = { history: old, hash: "4a6c64824c4a5886-dbf49d5d-97afb9b8", time: 999 };
+    const exported = { history: old, hash: "4a6c64824c4a5886-dbf49d5d-97afb9b8", time: 999 };
     const later = { ...read, lines: [{ ...read.lines[0], time: 999 }] };
-    expect(readSession(JSON.stringify(answer))).toEqual({ ok: true, value: later });
+    expect(readSession(JSON.stringify(exported))).toEqual({ ok: true, value: later });
     const now = { ...old, version: 2, engine: "0a1b", checkpoints: line.checkpoints };
     expect(readSession(JSON.stringify({ history: now, time: 999 }))).toEqual({
       ok: true,

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import type { Command, HistoryEntry } from "./commands";
 import { DEFAULT_CONFIG } from "./config";
 import { readSession } from "./read-session";
-import { VERSION, writeSession, type SavedLine, type SavedSession } from "./saved";
+import { VERSION, writeSession, type SavedBranch, type SavedSession } from "./saved";
 
 const command: fc.Arbitrary<Command> = fc.oneof(
   fc.record({ type: fc.constant("power-off" as const), host: fc.string() }),
@@ -43,7 +43,7 @@ const session: fc.Arbitrary<SavedSession> = fc
     { minLength: 1, maxLength: 5 },
   )
   .map((parts) => {
-    const lines: SavedLine[] = [];
+    const lines: SavedBranch[] = [];
     for (const [own, points, shared, name, engine] of parts) {
       const before = lines.at(-1)?.entries.slice(0, shared) ?? [];
       const from = before.at(-1)?.at ?? 0;
@@ -55,11 +55,11 @@ const session: fc.Arbitrary<SavedSession> = fc
 
 it("round-trips every session and its text", () => {
   fc.assert(
-    fc.property(session, (given) => {
-      const text = writeSession(given);
+    fc.property(session, (input) => {
+      const text = writeSession(input);
       const read = readSession(text);
       if (!read.ok) throw new Error(read.error);
-      expect(JSON.stringify(read.value)).toBe(JSON.stringify(given));
+      expect(JSON.stringify(read.value)).toBe(JSON.stringify(input));
       expect(writeSession(read.value)).toBe(text);
     }),
     { seed: 1, numRuns: 200 },

@@ -6,7 +6,7 @@ import { twinText } from "./twin/twins";
 import type { readSession } from "./read-session";
 
 /** One branch of a session: its commands and the time it has reached. */
-export interface SavedLine {
+export interface SavedBranch {
   /** "" selects the default name. */
   readonly name: string;
   readonly time: number;
@@ -19,7 +19,7 @@ export interface SavedLine {
 /** All branches of a session, and the index of the current one. */
 export interface SavedSession {
   readonly config: ClusterConfig;
-  readonly lines: readonly SavedLine[];
+  readonly lines: readonly SavedBranch[];
   readonly current: number;
 }
 
@@ -31,7 +31,7 @@ export const VERSION = 2;
  * A branch as written to the file. `engine` is set only if it differs from the session's. `like` gives an earlier
  * branch and the number of leading entries shared with it.
  */
-export interface WrittenLine {
+export interface SerializedBranch {
   readonly name: string;
   readonly time: number;
   readonly engine?: string;
@@ -50,7 +50,7 @@ export function writeSession({ config, lines, current }: SavedSession): string {
   const written: (readonly string[])[] = [];
   const parts = lines.map((line) => {
     const entries = line.entries.map((entry) => textOf(entry, texts));
-    const [like, shared] = mostAlike(entries, written);
+    const [like, shared] = longestSharedPrefix(entries, written);
     written.push(entries);
     const head = {
       name: line.name,
@@ -79,7 +79,10 @@ function textOf(entry: HistoryEntry, texts: Map<HistoryEntry, string>): string {
 }
 
 /** Returns the index of the first branch with the longest common prefix, and that prefix's length. */
-function mostAlike(entries: readonly string[], lines: readonly (readonly string[])[]): [number, number] {
+function longestSharedPrefix(
+  entries: readonly string[],
+  lines: readonly (readonly string[])[],
+): [number, number] {
   let best: [number, number] = [0, 0];
   for (const [i, line] of lines.entries()) {
     let shared = 0;

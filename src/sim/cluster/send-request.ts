@@ -7,7 +7,7 @@ import { askSite } from "../node/traffic/users";
 import type { Command } from "./commands";
 
 /** A source address that no other client uses. */
-const USER = "198.51.100.77";
+const CLIENT_IP = "198.51.100.77";
 
 export function sendRequest(
   host: Host,
@@ -15,12 +15,12 @@ export function sendRequest(
 ): Result<() => void, string> {
   const key = `${command.namespace}/${command.service}`;
   const table = RuleTable.of(host);
-  const port = table?.portsOf(key).find((one) => one.port === (command.port ?? one.port));
+  const port = table?.portsOf(key).find((candidate) => candidate.port === (command.port ?? candidate.port));
   if (!table || !port) return err(`${host.name} has no such rule for the Service ${key}`);
   const { kernel } = host;
   const [from, source, site] =
     port.nodePort > 0
-      ? [kernel.network.host("users"), USER, { ip: host.ip, port: port.nodePort }]
+      ? [kernel.network.host("users"), CLIENT_IP, { ip: host.ip, port: port.nodePort }]
       : [host, host.ip, { ip: port.clusterIps[0] ?? "", port: port.port }];
   return ok(() => {
     const round = table.writer && kernel.rounds?.keep(new RequestRound(table.writer, "", key));

@@ -3,10 +3,10 @@ import type { Pod } from "../api/types";
 import type { Cluster } from "./cluster";
 
 /** A generated name ends in five characters from the alphabet in `api/notation/names.ts`. */
-const GENERATED = /^[a-z0-9][a-z0-9.-]*[bcdfghjklmnpqrstvwxz2456789]{5}$/;
-const SUFFIX = 5;
+const GENERATED_NAME = /^[a-z0-9][a-z0-9.-]*[bcdfghjklmnpqrstvwxz2456789]{5}$/;
+const SUFFIX_LENGTH = 5;
 /** The name prefix of a Deployment's pods: the Deployment's name and the template hash. */
-const OF_TEMPLATE = /^(.+-)[bcdfghjklmnpqrstvwxz2456789]{1,10}-$/;
+const DEPLOYMENT_PREFIX = /^(.+-)[bcdfghjklmnpqrstvwxz2456789]{1,10}-$/;
 
 /**
  * Picks substitutes for pods that a command names but that do not exist.
@@ -14,10 +14,10 @@ const OF_TEMPLATE = /^(.+-)[bcdfghjklmnpqrstvwxz2456789]{1,10}-$/;
  * Another build of the simulation may have generated other names. A command for one of its pods is applied to an
  * active pod of the same workload, always the same one.
  */
-export class StandIns {
+export class PodSubstitutes {
   readonly #cluster: Cluster;
   /** Names that this cluster generated. */
-  readonly #own = new Set<string>();
+  readonly #localNames = new Set<string>();
   readonly #chosen = new Map<string, Pod>();
   /** Names whose pods the user deleted. They get no new substitute. */
   readonly #deleted = new Set<string>();
@@ -27,13 +27,14 @@ export class StandIns {
   }
 
   /** Returns the substitute's name, or `name` if there is none. Without `namespace`, searches all namespaces. */
-  meant(name: string, namespace?: string): string {
-    if (!GENERATED.test(name) || this.#own.has(name)) return name;
+  resolve(name: string, namespace?: string): string {
+    if (!GENERATED_NAME.test(name) || this.#localNames.has(name)) return name;
     const before = this.#chosen.get(name);
-    if (before !== undefined && (this.#deleted.has(name) || this.#lives(before))) return before.metadata.name;
+    if (before !== undefined && (this.#deleted.has(name) || this.#isStillActive(before)))
+      return before.metadata.name;
     this.#cluster.recorded.refresh();
-    if (before === undefined && this.#wasHere(name)) {
-      this.#own.add(name);
+    if (before === undefined && this.#hasExisted(name)) {
+      this.#localNames.add(name);
       return name;
     }
     const next = this.#choose(name, namespace);
@@ -43,11 +44,11 @@ export class StandIns {
   }
 
   /** Records that the user deleted the pod of this name. */
-  deleted(name: string): void {
+  markDeleted(name: string): void {
     this.#deleted.add(name);
   }
 
-  #lives({ metadata }: Pod): boolean {
+  #isStillActive({ metadata }: Pod): boolean {
     const { recorded } = this.#cluster;
     recorded.refresh();
     const now = recorded.pods.get(`${metadata.namespace}/${metadata.name}`);
@@ -55,7 +56,7 @@ export class StandIns {
   }
 
   /** True if a pod of this name exists or existed. Old pods may have been dropped from the trace. */
-  #wasHere(name: string): boolean {
+  #hasExisted(name: string): boolean {
     const { recorded, kernel } = this.#cluster;
     for (const pod of recorded.pods.values()) if (pod.metadata.name === name) return true;
     const end = `/${name}`;
@@ -69,11 +70,11 @@ export class StandIns {
     const all = [...this.#cluster.recorded.pods.values()].filter(
       (pod) => isAlive(pod) && (namespace === undefined || pod.metadata.namespace === namespace),
     );
-    const prefix = name.slice(0, -SUFFIX);
-    let like = all.filter((pod) => prefixOf(pod) === prefix);
-    const workload = OF_TEMPLATE.exec(prefix)?.[1];
-    if (like.length === 0 && workload !== undefined)
-      like = all.filter((pod) => OF_TEMPLATE.exec(prefixOf(pod) ?? "")?.[1] === workload);
+    const prefix = name.slice(0, -SUFFIX_LENGTH);
+    let candidates = all.filter((pod) => prefixOf(pod) === prefix);
+    const workload = DEPLOYMENT_PREFIX.exec(prefix)?.[1];
+    if (candidates.length === 0 && workload !== undefined)
+      candidates = all.filter((pod) => DEPLOYMENT_PREFIX.exec(prefixOf(pod) ?? "")?.[1] === workload);
     const taken = new Set([...this.#chosen.values()].map((pod) => pod.metadata.uid));
     const rank = (pod: Pod): string => {
       const { namespace: where, name: called, uid, creationTimestamp } = pod.metadata;
@@ -86,7 +87,7 @@ export class StandIns {
         called,
       ].join();
     };
-    const ranked = like.map((pod) => ({ pod, rank: rank(pod) }));
+    const ranked = candidates.map((pod) => ({ pod, rank: rank(pod) }));
     return ranked.toSorted((a, b) => compareText(a.rank, b.rank))[0]?.pod;
   }
 }
@@ -99,5 +100,5 @@ function isAlive({ metadata, status }: Pod): boolean {
 
 /** The prefix of a generated name; undefined if the name was set explicitly. */
 function prefixOf({ metadata }: Pod): string | undefined {
-  return metadata.generateName === undefined ? undefined : metadata.name.slice(0, -SUFFIX);
+  return metadata.generateName === undefined ? undefined : metadata.name.slice(0, -SUFFIX_LENGTH);
 }

@@ -5,14 +5,14 @@ import type { HttpRequestSpec } from "./commands";
  * Requests that create the default StorageClass (cloud disks, or node directories without a cloud) and the
  * `local-path` class.
  */
-export function storage(cloud: boolean): readonly HttpRequestSpec[] {
+export function storageClassRequests(cloud: boolean): readonly HttpRequestSpec[] {
   const common = {
     apiVersion: "storage.k8s.io/v1",
     kind: "StorageClass",
     reclaimPolicy: "Delete",
     volumeBindingMode: "WaitForFirstConsumer",
   };
-  const usual = {
+  const defaultClass = {
     ...common,
     metadata: { name: "standard", annotations: { [DEFAULT_STORAGE_CLASS]: "true" } },
     provisioner: cloud ? DISK_DRIVER : FOLDERS,
@@ -22,5 +22,5 @@ export function storage(cloud: boolean): readonly HttpRequestSpec[] {
   const headers = { "content-type": "application/json" };
   const path = "/apis/storage.k8s.io/v1/storageclasses";
   const folders = { ...common, metadata: { name: "local-path" }, provisioner: FOLDERS };
-  return [usual, folders].map((body) => ({ method: "POST", path, headers, body }));
+  return [defaultClass, folders].map((body) => ({ method: "POST", path, headers, body }));
 }

@@ -244,10 +244,10 @@ describe("in the cloud", () => {
     );
     expect(claims()[0]?.spec.resources?.requests).toEqual({ storage: "8Gi" });
     // The pod sees the new size a little later.
-    const room = (): string => kubectl.run("exec db -- df -h /data").out;
-    expect(room()).toMatch(/^\/dev\/vdb +5G /m);
+    const diskFree = (): string => kubectl.run("exec db -- df -h /data").out;
+    expect(diskFree()).toMatch(/^\/dev\/vdb +5G /m);
     world.run(95 * SECOND);
-    expect(room()).toMatch(/^\/dev\/vdb +8G /m);
+    expect(diskFree()).toMatch(/^\/dev\/vdb +8G /m);
   });
 });
 

@@ -178,11 +178,11 @@ describe("workloads change", () => {
     const headers = { "content-type": "application/strategic-merge-patch+json" };
     const path = "/apis/apps/v1/namespaces/default/deployments/web";
     expect(world.request({ method: "PATCH", path, headers, body }).status).toBe(200);
-    let least = 4;
+    let minCount = 4;
     let sets = 0;
     world.until("rolled out", () => {
       const d = world.cluster.recorded.deployments.get("default/web");
-      least = Math.min(least, d?.status.availableReplicas ?? 0);
+      minCount = Math.min(minCount, d?.status.availableReplicas ?? 0);
       const active = [...world.cluster.recorded.replicaSets.values()].filter(
         (s) => s.metadata.namespace === "default" && (s.spec.replicas ?? 0) > 0,
       );
@@ -195,7 +195,7 @@ describe("workloads change", () => {
       );
     });
     expect(sets).toBe(2);
-    expect(least).toBeGreaterThanOrEqual(3);
+    expect(minCount).toBeGreaterThanOrEqual(3);
   });
 
   it("cordons, adds and removes workers", () => {

@@ -9,17 +9,17 @@ import type { Command } from "./commands";
 type TerminalCommand = Extract<Command, { type: "shell" | "shell-input" | "write-file" | "remove-file" }>;
 
 /** Large because a manifest pasted into a here-document counts as one line. */
-const LONGEST_LINE = 1_000_000;
-const MOST_COLUMNS = 2000;
+const MAX_LINE_LENGTH = 1_000_000;
+const MAX_COLUMNS = 2000;
 
 /** Validates the shape of a terminal command. */
 export function terminalError(command: TerminalCommand): string | undefined {
   switch (command.type) {
     case "shell":
       if (!/^[\w-]{1,40}$/.test(command.session)) return `"${command.session}" is no name for a terminal`;
-      if (command.line.length > LONGEST_LINE) return "a line may be a million characters long";
-      if (!Number.isInteger(command.width) || command.width < 1 || command.width > MOST_COLUMNS)
-        return `width must be an integer from 1 to ${MOST_COLUMNS}`;
+      if (command.line.length > MAX_LINE_LENGTH) return "a line may be a million characters long";
+      if (!Number.isInteger(command.width) || command.width < 1 || command.width > MAX_COLUMNS)
+        return `width must be an integer from 1 to ${MAX_COLUMNS}`;
       if (command.hidden !== undefined && typeof command.hidden !== "boolean")
         return "hidden must be true or false";
       return undefined;

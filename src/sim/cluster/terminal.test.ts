@@ -8,7 +8,7 @@ import { commandError, parseHistory } from "./history";
 
 const CONFIG = { seed: 4, masters: 1, workers: 2, cloud: false, workload: "web", traffic: 0 } as const;
 
-interface Line {
+interface LineResult {
   out: string;
   err: string;
   code: number | undefined;
@@ -19,9 +19,9 @@ interface Line {
 
 let lines = 0;
 
-function type(cluster: Cluster, line: string): Line & { readonly id: string } {
+function type(cluster: Cluster, line: string): LineResult & { readonly id: string } {
   const id = `line-${++lines}`;
-  const heard = {
+  const captured = {
     id,
     out: "",
     err: "",
@@ -31,24 +31,24 @@ function type(cluster: Cluster, line: string): Line & { readonly id: string } {
   };
   cluster.machines.terminals.listen(id, {
     output: (stream, text, ref) => {
-      heard[stream] += text;
-      if (ref !== undefined) heard.refs.push([text, ref]);
+      captured[stream] += text;
+      if (ref !== undefined) captured.refs.push([text, ref]);
     },
     edit: () => {},
-    exit: (code, _cwd, unread) => void Object.assign(heard, { code, unread }),
+    exit: (code, _cwd, unread) => void Object.assign(captured, { code, unread }),
   });
   expect(cluster.apply({ type: "shell", id, session: "1", line, width: 100 })).toEqual({
     ok: true,
     value: undefined,
   });
-  return heard;
+  return captured;
 }
 
-function run(cluster: Cluster, line: string, seconds = 20): Line {
-  const heard = type(cluster, line);
+function run(cluster: Cluster, line: string, seconds = 20): LineResult {
+  const captured = type(cluster, line);
   const until = cluster.kernel.now + seconds * SECOND;
-  while (heard.code === undefined && cluster.kernel.now < until) cluster.kernel.step();
-  return heard;
+  while (captured.code === undefined && cluster.kernel.now < until) cluster.kernel.step();
+  return captured;
 }
 
 function booted(): Cluster {

@@ -31,7 +31,7 @@ export interface ClusterNetwork {
 }
 
 /** The pod CIDR fits 256 nodes, or 16384 in large clusters. */
-export const usualNetwork = (workers: number): ClusterNetwork => ({
+export const defaultClusterNetwork = (workers: number): ClusterNetwork => ({
   services: "10.96.0.0/12",
   api: "10.96.0.1",
   dns: "10.96.0.10",
@@ -41,7 +41,7 @@ export const usualNetwork = (workers: number): ClusterNetwork => ({
 /** Machines are spread over these zones round-robin. */
 const ZONES = ["zone-a", "zone-b", "zone-c"] as const;
 /** In the cloud every machine needs a zone. */
-export const ONLY_ZONE = ZONES[0];
+export const DEFAULT_ZONE = ZONES[0];
 
 export function masterIp(i: number): string {
   return `10.0.0.${10 + i}`;
@@ -53,17 +53,17 @@ export function workerIp(i: number): string {
 }
 
 /** `configured`: the zones from the configuration, if any. */
-export function zoneOf(i: number, named: readonly string[] = []): string {
-  const zones = named.length > 0 ? named : ZONES;
+export function zoneOf(i: number, configured: readonly string[] = []): string {
+  const zones = configured.length > 0 ? configured : ZONES;
   return zones[(i - 1) % zones.length] as string;
 }
 
-const USUAL = { cpuMilli: 4000, memoryBytes: 8 * GIB, latency: 100, bootTime: 5 * SECOND };
+const MACHINE_DEFAULTS = { cpuMilli: 4000, memoryBytes: 8 * GIB, latency: 100, bootTime: 5 * SECOND };
 
 /** Adds a machine to the network. `spec` overrides the defaults. */
 export function addMachine(kernel: Kernel, kind: "master" | "worker", i: number, spec?: MachineSpec): Host {
   return kernel.network.addHost({
-    ...USUAL,
+    ...MACHINE_DEFAULTS,
     name: spec?.name ?? nameOf(kernel, kind, i),
     ip: kind === "master" ? masterIp(i) : workerIp(i),
     kind,
@@ -80,7 +80,7 @@ function nameOf({ network }: Kernel, kind: "master" | "worker", i: number): stri
 }
 
 /** Adds the hosts outside the cluster: API load balancer, cloud, workstation and users. */
-export function addOutside(kernel: Kernel): {
+export function addExternalHosts(kernel: Kernel): {
   loadBalancer: Host;
   cloud: Host;
   workstation: Host;

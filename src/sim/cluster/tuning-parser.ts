@@ -5,7 +5,7 @@ import { selectControllers } from "../controllers/selection";
 import type { Program } from "../kernel/process";
 import { MS, SECOND, type Micros } from "../kernel/time";
 import { durationOrProblem } from "../kubectl/cli/duration";
-import { failing } from "./component-flags";
+import { failingProgram } from "./component-flags";
 import type { TunedComponent, Tuning } from "./tuning";
 
 /** A loop with a shorter period would stall the simulation. */
@@ -95,11 +95,11 @@ function parseElection(component: TunedComponent, flags: FlagValues): Result<Ele
   const error = electionError(config);
   if (error === undefined)
     return config.retryPeriod < MIN_PERIOD
-      ? err(failing(periodTooShort("--leader-elect-retry-period")))
+      ? err(failingProgram(periodTooShort("--leader-elect-retry-period")))
       : ok(config);
   return err(
     component === "scheduler"
-      ? failing(`couldn't create leader elector: ${error}`)
+      ? failingProgram(`couldn't create leader elector: ${error}`)
       : exiting(`panic: ${error}`, 2),
   );
 }
@@ -114,9 +114,9 @@ function parseManager(flags: FlagValues): Result<Tuning, Program> {
   const controllers = selectControllers(
     lists.length === 0 ? ["*"] : lists.flatMap((list) => (list === "" ? [] : list.split(","))),
   );
-  if (!controllers.ok) return err(failing(controllers.error));
+  if (!controllers.ok) return err(failingProgram(controllers.error));
   if ((nodeConfig.monitorPeriod ?? MIN_PERIOD) < MIN_PERIOD)
-    return err(failing(periodTooShort("--node-monitor-period")));
+    return err(failingProgram(periodTooShort("--node-monitor-period")));
   return ok({ manager: { nodeConfig, controllers: controllers.value } });
 }
 

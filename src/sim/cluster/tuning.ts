@@ -6,7 +6,7 @@ import type { ElectionConfig } from "../client/leader-election";
 import type { ControllerManagerOptions } from "../controllers/manager";
 import type { Program } from "../kernel/process";
 import type { ContainerContext, ImageProgram } from "../node/runtime/container-context";
-import { USUAL_FLAGS } from "./manifests";
+import { KUBEADM_DEFAULT_FLAGS } from "./manifests";
 
 export interface Tuning {
   readonly election?: ElectionConfig;
@@ -29,7 +29,7 @@ export const withTuning =
   (context) => {
     const words = [...context.container.command, ...context.container.args];
     const isDefault =
-      words.every((word) => USUAL_FLAGS.has(word) || !TUNING_FLAG.test(word)) &&
+      words.every((word) => KUBEADM_DEFAULT_FLAGS.has(word) || !TUNING_FLAG.test(word)) &&
       // kubeadm's list enables two controllers that are off without it.
       (component !== "manager" || words.some((word) => word.startsWith("--controllers")));
     if (isDefault) return program(context, {});

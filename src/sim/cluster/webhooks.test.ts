@@ -16,25 +16,25 @@ webhooks:
   ${more}`;
 
 describe("a webhook", () => {
-  const ask = smallTerminal();
+  const run = smallTerminal();
   const service = "{namespace: default, name: gone, path: /x}";
   const failed =
     'Error from server (InternalError): Internal error occurred: failed calling webhook "hook.example.com": ' +
     'failed to call webhook: Post "https://gone.default.svc:443/x?timeout=10s": ';
 
   it("blocks only matching requests when it is unreachable", () => {
-    ask(apply(webhook("Validating", service)));
-    expect(ask("kubectl run a --image=nginx")).toBe(`${failed}service "gone" not found\n`);
-    expect(ask("kubectl create configmap a")).toBe("configmap/a created\n");
-    ask("kubectl create service clusterip gone --tcp=443");
-    expect(ask("kubectl run a --image=nginx")).toBe(`${failed}no endpoints available for service "gone"\n`);
+    run(apply(webhook("Validating", service)));
+    expect(run("kubectl run a --image=nginx")).toBe(`${failed}service "gone" not found\n`);
+    expect(run("kubectl create configmap a")).toBe("configmap/a created\n");
+    run("kubectl create service clusterip gone --tcp=443");
+    expect(run("kubectl run a --image=nginx")).toBe(`${failed}no endpoints available for service "gone"\n`);
   });
 
   it("is skipped according to its objectSelector and failurePolicy", () => {
-    ask(apply(webhook("Validating", service, "objectSelector: {matchLabels: {seen: 'yes'}}")));
-    expect(ask("kubectl run a --image=nginx")).toBe("pod/a created\n");
-    expect(ask("kubectl run b --image=nginx -l seen=yes")).toContain("no endpoints");
-    ask(apply(webhook("Validating", service, "failurePolicy: Ignore")));
-    expect(ask("kubectl run b --image=nginx -l seen=yes")).toBe("pod/b created\n");
+    run(apply(webhook("Validating", service, "objectSelector: {matchLabels: {seen: 'yes'}}")));
+    expect(run("kubectl run a --image=nginx")).toBe("pod/a created\n");
+    expect(run("kubectl run b --image=nginx -l seen=yes")).toContain("no endpoints");
+    run(apply(webhook("Validating", service, "failurePolicy: Ignore")));
+    expect(run("kubectl run b --image=nginx -l seen=yes")).toBe("pod/b created\n");
   });
 });

@@ -33,7 +33,7 @@ const ONLY_ON_NODES: ReadonlySet<string> = new Set([
 ]);
 
 /** Writes the initial files to the host's disk. */
-export function furnish(host: Host, masters: number): Machine {
+export function provisionWorkstation(host: Host, masters: number): Machine {
   host.installed.set("kubectl", KUBERNETES_VERSION);
   const files = diskFiles(host.disk);
   furnishUsr(host);
@@ -55,7 +55,7 @@ export function furnish(host: Host, masters: number): Machine {
 }
 
 /** Adds a cluster machine to the workstation's `/etc/hosts`. */
-export function introduce(workstation: Host, { name, ip }: Host): void {
+export function addHostsEntry(workstation: Host, { name, ip }: Host): void {
   const files = diskFiles(workstation.disk);
   files.write("/etc/hosts", `${files.read("/etc/hosts") ?? ""}${ip}\t${name}\n`);
 }

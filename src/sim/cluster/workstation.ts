@@ -14,7 +14,7 @@ import type { KernelEvent } from "../kernel/event-queue";
 import type { HttpRequestSpec } from "./commands";
 
 /** The result of a workstation request. If `status` is 0, no response arrived and `error` gives the reason. */
-export interface Answer {
+export interface WorkstationResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: unknown;
@@ -34,7 +34,7 @@ export interface StreamCall {
  */
 export interface StreamSink {
   /** The response or the transport error. `more`: stream items follow. */
-  readonly onResponse: (answer: Answer, more: boolean) => void;
+  readonly onResponse: (response: WorkstationResponse, more: boolean) => void;
   readonly onItem: (item: unknown) => void;
   /** Called after the last item. `error` is "" if the stream ended normally. */
   readonly onEnd: (error: string) => void;
@@ -69,10 +69,10 @@ export class Workstation {
   }
 
   /** Sends a request. `done` runs in the event that delivers the response or the failure. */
-  submit(spec: HttpRequestSpec, done: (answer: Answer) => void): void {
+  submit(spec: HttpRequestSpec, done: (response: WorkstationResponse) => void): void {
     const call = this.stream(spec, {
-      onResponse: (answer, more) => {
-        done(answer);
+      onResponse: (response, more) => {
+        done(response);
         if (more) call.cancel();
       },
       onItem: () => {},
@@ -121,12 +121,12 @@ export class Workstation {
       const exchange = connection.start(toRequest(job.spec), { timeout: CLIENT_TIMEOUT, quiet: false });
       job.exchange = exchange;
       const result = yield* exchange.response;
-      if (!job.cancelled) yield* this.#tell(job, exchange, result);
+      if (!job.cancelled) yield* this.#deliver(job, exchange, result);
     }
     connection.close();
   }
 
-  *#tell({ sink }: Job, exchange: Exchange, result: RpcResult): Task {
+  *#deliver({ sink }: Job, exchange: Exchange, result: RpcResult): Task {
     if (!result.ok) {
       const { tlsError } = exchange.connection;
       const error = tlsError
@@ -155,9 +155,9 @@ export function toRequest(spec: HttpRequestSpec): ApiRequest {
   const headers: Record<string, string> = {};
   for (const [name, value] of Object.entries(spec.headers ?? {})) headers[name.toLowerCase()] = value;
   headers["user-agent"] ??= "kubectl";
-  const asked = queryOf(mark < 0 ? "" : spec.path.slice(mark + 1));
+  const parsedQuery = queryOf(mark < 0 ? "" : spec.path.slice(mark + 1));
   const { method, body, duplicateFields } = spec;
-  const request = { method, path, ...asked, headers, body };
+  const request = { method, path, ...parsedQuery, headers, body };
   return duplicateFields === undefined ? request : { ...request, duplicateFields };
 }
 

@@ -1,6 +1,6 @@
 import { Cluster, type ClusterOptions } from "../cluster/cluster";
 import type { ClusterConfig, Command, HttpRequestSpec } from "../cluster/commands";
-import type { Answer } from "../cluster/workstation";
+import type { WorkstationResponse } from "../cluster/workstation";
 import { MS, SECOND } from "../kernel/time";
 
 const DEFAULTS: ClusterConfig = { seed: 1, masters: 3, workers: 3, cloud: true, workload: "web", traffic: 0 };
@@ -42,26 +42,26 @@ export class World {
   }
 
   /** Sends a request and runs the simulation until the response arrives. */
-  request(spec: HttpRequestSpec): Answer {
-    let answer: Answer | undefined;
+  request(spec: HttpRequestSpec): WorkstationResponse {
+    let answer: WorkstationResponse | undefined;
     const id = `test-${++this.#requests}`;
-    this.cluster.onAnswer(id, (a) => (answer = a));
+    this.cluster.onResponse(id, (a) => (answer = a));
     this.do({ type: "http", id, request: spec });
     this.until(`an answer to ${spec.method} ${spec.path}`, () => answer !== undefined, 80 * SECOND);
-    return answer as Answer;
+    return answer as WorkstationResponse;
   }
 
-  get(path: string): Answer {
+  get(path: string): WorkstationResponse {
     return this.request({ method: "GET", path });
   }
 
   /** JSON merge patch. */
-  patch(path: string, body: unknown): Answer {
+  patch(path: string, body: unknown): WorkstationResponse {
     const headers = { "content-type": "application/merge-patch+json" };
     return this.request({ method: "PATCH", path, headers, body });
   }
 
-  scale(name: string, replicas: number): Answer {
+  scale(name: string, replicas: number): WorkstationResponse {
     return this.patch(`/apis/apps/v1/namespaces/default/deployments/${name}/scale`, { spec: { replicas } });
   }
 }

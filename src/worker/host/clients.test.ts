@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { Cluster } from "../../sim/cluster/cluster";
-import type { Answer, StreamSink } from "../../sim/cluster/workstation";
+import type { WorkstationResponse, StreamSink } from "../../sim/cluster/workstation";
 import type { ClusterConfig, HttpRequestSpec } from "../protocol/protocol";
 import { Session } from "./session";
 
@@ -8,7 +8,7 @@ const CONFIG: ClusterConfig = { seed: 7, masters: 1, workers: 1, cloud: false, w
 const MAPS = "/api/v1/namespaces/default/configmaps";
 
 interface Heard extends StreamSink {
-  answers: Answer[];
+  answers: WorkstationResponse[];
   items: any[];
   ends: string[];
 }

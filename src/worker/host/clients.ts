@@ -84,7 +84,7 @@ export class Clients {
     }
     const call: ClientCall = { name, sink, answered: false, over: false, heard: cluster.kernel.now };
     this.#calls.set(key, call);
-    cluster.calls.follow(name, this.#listener(cluster, key, call));
+    cluster.calls.subscribe(name, this.#listener(cluster, key, call));
     if (isAction({ command })) this.#host.acted();
     cluster.apply(command);
     this.#settle(cluster, call);

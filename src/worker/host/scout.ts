@@ -98,7 +98,7 @@ export class Scout {
       entries: before,
       checkpoints: [],
     } as const;
-    const life = Cluster.relive(run, entries[last]?.at ?? openedAt, {
+    const life = Cluster.replayInSteps(run, entries[last]?.at ?? openedAt, {
       onFault: reportFault,
       onOpen: gapLogOf,
     });

@@ -4,8 +4,8 @@ import type { Twin } from "../../shared/twin";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { configError } from "../../sim/cluster/config";
 import { commandError } from "../../sim/cluster/history";
-import { twinNamed } from "../../sim/cluster/twin/twins";
-import type { Answer } from "../../sim/cluster/workstation";
+import { twinByHash } from "../../sim/cluster/twin/twins";
+import type { WorkstationResponse } from "../../sim/cluster/workstation";
 import { SECOND } from "../../sim/kernel/time";
 import { reportFault } from "../report-fault";
 import { lazyLookInside } from "../../scene/inside/visitor";
@@ -289,7 +289,7 @@ export class Session {
       this.#arrival = undefined;
       const { branch } = this.#travel;
       const { config, differsFrom } = cluster;
-      const twin = config.twin === undefined ? undefined : twinNamed(config.twin);
+      const twin = config.twin === undefined ? undefined : twinByHash(config.twin);
       const from = {
         ...(parent === undefined ? {} : { parent }),
         ...(differsFrom === undefined ? {} : { differsFrom }),
@@ -361,7 +361,7 @@ export class Session {
     const wrong = commandError(command);
     if (wrong !== undefined) throw new RequestError(wrong);
     let answered = false;
-    cluster.onAnswer(command.id, (answer: Answer) => {
+    cluster.onResponse(command.id, (answer: WorkstationResponse) => {
       answered = true;
       reply(answer satisfies ApiAnswer);
     });

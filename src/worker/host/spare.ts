@@ -76,14 +76,14 @@ export class Spare {
     if (known === undefined || !this.#canReach(config, aim)) {
       this.#cluster = undefined;
       const { entries, engine = ENGINE, time } = aim;
-      return Cluster.relive(
+      return Cluster.replayInSteps(
         { version: HISTORY_VERSION, config, engine, entries, checkpoints: [] },
         time,
         this.#options,
       );
     }
     const { engine, entries: lived } = known.history;
-    return known.live({ engine, entries: aim.entries.slice(lived.length) }, aim.time);
+    return known.replayEntries({ engine, entries: aim.entries.slice(lived.length) }, aim.time);
   }
 
   /** True if the instant is reachable by running forwards. A cluster that is still booting must restart. */

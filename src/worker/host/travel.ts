@@ -1,7 +1,7 @@
 import { Cluster, type ClusterOptions } from "../../sim/cluster/cluster";
 import { ENGINE, HISTORY_VERSION } from "../../sim/cluster/engine";
-import { forgetTwinsBut } from "../../sim/cluster/twin/twins";
-import { isUncomparable, sessionReader, writeSession, type SavedLine } from "../../sim/cluster/saved";
+import { forgetTwinsExcept } from "../../sim/cluster/twin/twins";
+import { isUncomparable, sessionReader, writeSession, type SavedBranch } from "../../sim/cluster/saved";
 import { updateArchive } from "../../scene/archive";
 import { gapLogOf } from "../../scene/gap/recorder";
 import type { GapLog } from "../../scene/gap/types";
@@ -138,7 +138,7 @@ export class Travel {
     const reach = this.#reach();
     const all = [{ id: this.branch, name: this.#branches.name, ...reach }, ...this.#branches.others];
     all.sort((a, b) => a.id - b.id);
-    const lines = all.map(({ name, time, engine = ENGINE, entries, checkpoints = [] }): SavedLine => ({
+    const lines = all.map(({ name, time, engine = ENGINE, entries, checkpoints = [] }): SavedBranch => ({
       name,
       time,
       engine,
@@ -242,7 +242,7 @@ export class Travel {
   #relive(config: ClusterConfig, aim: Life, recorded = false, places?: Places): Arrival {
     const { entries, time, engine = ENGINE, checkpoints = [] } = aim;
     const history: History = { version: HISTORY_VERSION, config, engine, entries, checkpoints };
-    const life = Cluster.relive(history, time, this.#options);
+    const life = Cluster.replayInSteps(history, time, this.#options);
     const mayDiffer = isUncomparable(history);
     let film: Film | undefined;
     let scene: Scene | undefined;
@@ -265,7 +265,7 @@ export class Travel {
     if (this.#cluster?.config !== arrival.cluster.config) this.#spare.forget();
     this.#hasSpare = spare;
     this.#cluster = arrival.cluster;
-    forgetTwinsBut(arrival.cluster.config.twin);
+    forgetTwinsExcept(arrival.cluster.config.twin);
     this.#branches.tidy(this.#reach());
     for (const id of this.#gapLogs.keys()) if (!this.#branches.get(id)) this.#gapLogs.delete(id);
     this.#gapLogs.set(this.branch, gapLogOf(arrival.cluster));

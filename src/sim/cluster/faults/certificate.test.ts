@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { Operator } from "../../testing/operator";
 import { World } from "../../testing/world";
 
-const ENDED =
+const EXPIRED =
   "tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time";
 const PKI = "/etc/kubernetes/pki";
 const RESTART = "crictl stop $(crictl ps -q --name kube-apiserver)";
@@ -27,11 +27,11 @@ describe("an expired API server certificate", () => {
   it("is rejected by verifying clients until it is renewed and the server restarts", () => {
     const { world, type, onMaster, expire, faults } = begin();
     expire(true);
-    expect(type("sleep 60; kubectl get nodes")).toContain(`Unable to connect to the server: ${ENDED}`);
+    expect(type("sleep 60; kubectl get nodes")).toContain(`Unable to connect to the server: ${EXPIRED}`);
     expect(type("kubectl get nodes --insecure-skip-tls-verify")).toContain("worker-1");
-    expect(type("ssh worker-1 journalctl -u kubelet")).toContain(ENDED);
-    expect(world.get("/api").error).toContain(ENDED);
-    expect(onMaster("crictl logs $(crictl ps -q --name kube-scheduler)")).toContain(ENDED);
+    expect(type("ssh worker-1 journalctl -u kubelet")).toContain(EXPIRED);
+    expect(world.get("/api").error).toContain(EXPIRED);
+    expect(onMaster("crictl logs $(crictl ps -q --name kube-scheduler)")).toContain(EXPIRED);
     expect(onMaster(`curl --cacert ${PKI}/ca.crt https://10.0.0.10:6443`)).toContain(
       "(60) SSL certificate problem: certificate has expired",
     );
@@ -53,7 +53,7 @@ describe("an expired API server certificate", () => {
     expire(true);
     cluster.apply({ type: "power-off", host: "master-1" });
     cluster.apply({ type: "power-on", host: "master-1" });
-    expect(type("sleep 60; kubectl get nodes")).toContain(ENDED);
+    expect(type("sleep 60; kubectl get nodes")).toContain(EXPIRED);
     expire(false);
     expect(type("sleep 60; kubectl get nodes")).toContain("Ready");
     expect(faults()).toEqual([]);
@@ -65,7 +65,7 @@ describe("an expired API server certificate", () => {
     onMaster(
       `cd ${PKI}; openssl x509 -req -in r -CA ca.crt -CAkey ca.key -days 0 -out apiserver.crt; ${RESTART}`,
     );
-    expect(type("sleep 30; kubectl get nodes")).toContain(ENDED);
+    expect(type("sleep 30; kubectl get nodes")).toContain(EXPIRED);
     expect(faults()).toEqual(["certificate-expired"]);
   });
 
@@ -74,8 +74,8 @@ describe("an expired API server certificate", () => {
     onMaster(`printf "kind: ClusterConfiguration\\ncertificateValidityPeriod: 2m\\n" > c`);
     onMaster(`kubeadm certs renew apiserver --config=c; ${RESTART}`);
     expect(type("sleep 60; kubectl get nodes")).toContain("Ready");
-    expect(type("sleep 130; kubectl get nodes")).toContain(ENDED);
-    expect(type("ssh worker-1 journalctl -u kubelet")).not.toContain(ENDED);
+    expect(type("sleep 130; kubectl get nodes")).toContain(EXPIRED);
+    expect(type("ssh worker-1 journalctl -u kubelet")).not.toContain(EXPIRED);
     expect(faults()).toEqual(["certificate-expired"]);
   });
 });

@@ -8,15 +8,17 @@ import type { MachineFaultPlanner } from "./planner";
 
 /** Installs a just-expired serving certificate, or a valid one again, and restarts the API server. */
 export const planExpiredCertificate: MachineFaultPlanner = (host, { fault, on }, { kernel }) => {
-  const isServed = kernel.faults.active.some((one) => one.fault === fault && one.target === host.name);
+  const isServed = kernel.faults.active.some(
+    (active) => active.fault === fault && active.target === host.name,
+  );
   const old = readCertificate(String(host.disk.read(SERVING_CERTIFICATE)));
   if (old === undefined)
     return on || isServed ? err(`${host.name} has no certificate in ${SERVING_CERTIFICATE}`) : ok(() => {});
   return ok(() => {
     const now = EPOCH_SECONDS + Math.floor(kernel.now / SECOND);
     if (on !== old.notAfter <= now) {
-      const made = on ? now - 1 - YEAR : now;
-      const next = { ...old, notBefore: made - BACKDATE, notAfter: made + YEAR };
+      const issuedAt = on ? now - 1 - YEAR : now;
+      const next = { ...old, notBefore: issuedAt - BACKDATE, notAfter: issuedAt + YEAR };
       host.disk.provision(SERVING_CERTIFICATE, writeCertificate(next, KUBERNETES.key.publicKey));
     }
     kernel.faults.note(fault, host.name, on);

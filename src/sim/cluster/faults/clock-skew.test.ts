@@ -79,14 +79,14 @@ describe("clock skew", () => {
 
   it("changes which tokens an API server accepts", () => {
     const { type, on, skew } = begin();
-    const asked = (token: string): string =>
+    const requestWith = (token: string): string =>
       type(`curl -sk https://10.0.0.10:6443/api -H "Authorization: Bearer ${token}"`);
     const early = type("kubectl create token default");
     type("kubectl run a --image nginx; sleep 20");
     const ofPod = type("kubectl exec a -- cat /var/run/secrets/kubernetes.io/serviceaccount/token");
     skew("master-1", 2 * DAY);
     const late = type("kubectl create token default");
-    const good = (): boolean[] => [early, ofPod, late].map((one) => asked(one).includes("APIVersions"));
+    const good = (): boolean[] => [early, ofPod, late].map((one) => requestWith(one).includes("APIVersions"));
     expect(good()).toEqual([false, true, true]);
     expect(type("kubectl get pod a")).toMatch(/ 2d$/);
     on("master-1", 'date -s "-2 days"');

@@ -7,7 +7,7 @@ import type { MachineFaultPlanner } from "./planner";
 
 const LOG = "/var/log/debug.log";
 /** The free space at which the kubelet's image garbage collection stops. */
-const ENOUGH = DISK_BYTES * 0.2;
+const TARGET_FREE_BYTES = DISK_BYTES * 0.2;
 
 function fill(host: Host): void {
   host.disk.provision(LOG, new RunawayLog());
@@ -22,7 +22,7 @@ function free(host: Host): void {
   for (const path of disk.list("/")) if (disk.read(path) instanceof RunawayLog) files.remove(path);
   const large = disk.list("/").filter((path) => (statedSize(disk.read(path)) ?? 0) > FILE_LIMIT);
   for (const path of large.toSorted((a, b) => usedBy(disk.read(b)) - usedBy(disk.read(a))))
-    if (diskUsageOf(host).available() < ENOUGH) files.remove(path);
+    if (diskUsageOf(host).available() < TARGET_FREE_BYTES) files.remove(path);
 }
 
 export const planDiskFull: MachineFaultPlanner = (host, { on }) => ok(() => (on ? fill : free)(host));

@@ -61,6 +61,6 @@ it("keeps containers running while containerd is frozen", () => {
   const port = type(
     "kubectl get pods -o jsonpath='{.items[0].spec.containers[0].ports[0].containerPort}'",
   ).trim();
-  const ask = `curl -s -o /dev/null -w "%{http_code}" ${ip}:${port}`;
-  expect(type(`ssh worker-1 'sudo pkill -STOP containerd; sleep 10; ${ask}'`)).toContain("200");
+  const curl = `curl -s -o /dev/null -w "%{http_code}" ${ip}:${port}`;
+  expect(type(`ssh worker-1 'sudo pkill -STOP containerd; sleep 10; ${curl}'`)).toContain("200");
 });

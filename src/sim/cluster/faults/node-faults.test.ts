@@ -142,23 +142,23 @@ it.each([
   ["kill -STOP $(pidof containerd)", "kill -CONT $(pidof containerd)", "DeadlineExceeded"],
   ["systemctl kill -s SIGSTOP containerd", "systemctl restart containerd", "FATA[0010]"],
   ["systemctl stop containerd", "systemctl start containerd", "Unavailable"],
-])("a node is not ready from `%s` to `%s`", (harm, cure, complaint) => {
+])("a node is not ready from `%s` to `%s`", (breakCommand, fixCommand, error) => {
   const { sh, ssh, run, wait, condition, status } = lab();
   run("old");
   wait(15);
-  ssh(harm);
+  ssh(breakCommand);
   run("new");
   sh("kubectl delete pod old --wait=false --grace-period=1");
   wait(25);
   expect(condition("Ready")?.status).toBe("True");
   wait(7);
   expect(condition("Ready")?.message).toBe("container runtime is down");
-  expect(ssh("crictl ps")).toContain(complaint);
+  expect(ssh("crictl ps")).toContain(error);
   wait(160);
   expect(condition("Ready")?.message).toMatch(
     /^\[container runtime is down, PLEG is not healthy: .* active 3m/,
   );
-  ssh(cure);
+  ssh(fixCommand);
   wait(25);
   expect([condition("Ready")?.status, status("new")?.phase, status("old")]).toEqual([
     "True",

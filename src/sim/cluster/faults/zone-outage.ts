@@ -6,7 +6,7 @@ import { Recorded } from "../recorded";
 import type { FaultPlanner } from "./planner";
 
 /** The machines of each outage, saved because their labels may be unavailable when it ends. */
-const struck = new WeakMap<ActiveFault, readonly Host[]>();
+const affectedHosts = new WeakMap<ActiveFault, readonly Host[]>();
 
 /** Groups machines by their node's zone label, or else by their configured zone. */
 function machinesByZone({ kernel: { network }, machines }: Cluster): ReadonlyMap<string, readonly Host[]> {
@@ -26,25 +26,28 @@ function machinesByZone({ kernel: { network }, machines }: Cluster): ReadonlyMap
 export const planZoneOutage: FaultPlanner = (cluster, { fault, target, on }) => {
   const { network, faults } = cluster.kernel;
   const outage = (): ActiveFault | undefined =>
-    faults.active.find((one) => one.fault === fault && one.target === target);
+    faults.active.find((active) => active.fault === fault && active.target === target);
   const zones = machinesByZone(cluster);
   const before = outage();
-  const hosts = [...new Set([...((before && struck.get(before)) ?? []), ...(zones.get(target) ?? [])])];
+  const hosts = [
+    ...new Set([...((before && affectedHosts.get(before)) ?? []), ...(zones.get(target) ?? [])]),
+  ];
   if (hosts.length === 0)
     return err(`there is no zone "${target}"; there are: ${[...zones.keys()].join(", ") || "none"}`);
-  const dark = (): Host[] => hosts.filter((host) => !host.powered && network.hosts.get(host.name) === host);
+  const poweredOff = (): Host[] =>
+    hosts.filter((host) => !host.powered && network.hosts.get(host.name) === host);
   return ok(() => {
     faults.note(fault, target, on);
     const begun = outage();
     if (begun === undefined) {
-      for (const host of dark()) host.powerOn();
+      for (const host of poweredOff()) host.powerOn();
       return;
     }
-    struck.set(begun, hosts);
+    affectedHosts.set(begun, hosts);
     for (const host of hosts) {
       const settled = (): void => {
         if (outage() !== begun) return;
-        if (dark().length === 0) faults.note(fault, target, false);
+        if (poweredOff().length === 0) faults.note(fault, target, false);
         else host.poweredOn.wait().addWaiter({ settled });
       };
       host.powerOff();

@@ -5,7 +5,7 @@ import { own } from "../../../shared/own";
 import { at, isRecord, recordsIn, textIn } from "../../../shared/record";
 
 /** The path of each static pod's section in the configuration. */
-const PLACES: Readonly<Record<string, string>> = {
+const CONFIG_PATHS: Readonly<Record<string, string>> = {
   "kube-apiserver": "apiServer",
   "kube-controller-manager": "controllerManager",
   "kube-scheduler": "scheduler",
@@ -22,27 +22,27 @@ const nameOf = (flag: string): string => flag.replace(/=.*/, "");
 
 /** Adds `extraArgs`, `extraEnvs` and `extraVolumes` to a static pod. Extra flags replace defaults of the same name. */
 export function withExtras(pod: Pod, configuration: unknown): Pod {
-  const part = at(configuration, own(PLACES, pod.metadata?.name ?? "") ?? "none");
+  const part = at(configuration, own(CONFIG_PATHS, pod.metadata?.name ?? "") ?? "none");
   const [container] = pod.spec?.containers ?? [];
   if (!isRecord(part) || container === undefined) return pod;
   const flags = flagsOf(part["extraArgs"]);
-  const [program = "", ...usual] = container.command ?? [];
-  const kept = usual.filter((flag) => !flags.some((extra) => nameOf(extra) === nameOf(flag)));
-  const env = recordsIn(part["extraEnvs"]).map((one) => ({
-    name: textIn(one, "name"),
-    value: textIn(one, "value"),
+  const [program = "", ...defaults] = container.command ?? [];
+  const kept = defaults.filter((flag) => !flags.some((extra) => nameOf(extra) === nameOf(flag)));
+  const env = recordsIn(part["extraEnvs"]).map((item) => ({
+    name: textIn(item, "name"),
+    value: textIn(item, "value"),
   }));
   const folders = recordsIn(part["extraVolumes"]);
-  const mounts = folders.map((one) => ({
-    name: textIn(one, "name"),
-    mountPath: textIn(one, "mountPath"),
-    ...(one["readOnly"] === true && { readOnly: true }),
+  const mounts = folders.map((item) => ({
+    name: textIn(item, "name"),
+    mountPath: textIn(item, "mountPath"),
+    ...(item["readOnly"] === true && { readOnly: true }),
   }));
-  const volumes = folders.map((one) => ({
-    name: textIn(one, "name"),
-    hostPath: { path: textIn(one, "hostPath"), type: textIn(one, "pathType") },
+  const volumes = folders.map((item) => ({
+    name: textIn(item, "name"),
+    hostPath: { path: textIn(item, "hostPath"), type: textIn(item, "pathType") },
   }));
-  const isKept = ({ name }: { readonly name: string }): boolean => mounts.every((one) => one.name !== name);
+  const isKept = ({ name }: { readonly name: string }): boolean => mounts.every((item) => item.name !== name);
   const changed = {
     ...container,
     command: [program, ...[...kept, ...flags].toSorted((a, b) => compareText(nameOf(a), nameOf(b)))],

@@ -15,12 +15,19 @@ import { programs } from "../../userland/programs";
 import { resolve } from "../../userland/resolver";
 import type { ShellIo } from "../../userland/shell-io";
 import { dns, markControlPlane, policyAgentAccess } from "../addons";
-import { ADMIN_CONF, kubeconfig, PKI, writeEtcdClient, writeMaster, writeUnread } from "../certificates";
+import {
+  ADMIN_CONF,
+  kubeconfig,
+  PKI,
+  writeEtcdClient,
+  writeMasterCertificates,
+  writeLazyCredentials,
+} from "../certificates";
 import type { HttpRequestSpec } from "../commands";
 import { kubeadmConfig, post } from "../kubeadm-config";
 import { DATA_DIRECTORY, MANIFEST_DIRECTORY, masterManifests } from "../manifests";
 import { kubeProxy } from "../proxy-addon";
-import { ADDRESSES, usualNetwork, type ClusterNetwork } from "../topology";
+import { ADDRESSES, defaultClusterNetwork, type ClusterNetwork } from "../topology";
 import { withExtras } from "./extras";
 import {
   COMMON_FLAGS,
@@ -28,10 +35,10 @@ import {
   isPort,
   NO_MORE_MASTERS,
   preflight,
-  say,
+  logPhase,
   send,
   startKubelet,
-  until,
+  retryUntilOk,
 } from "./phases";
 
 const FLAGS = `pod-network-cidr= service-cidr= apiserver-advertise-address= apiserver-cert-extra-sans=
@@ -39,7 +46,7 @@ const FLAGS = `pod-network-cidr= service-cidr= apiserver-advertise-address= apis
   ${COMMON_FLAGS}`;
 
 /** Flags that also have a field in the `--config` file, in the order in which kubeadm reports them. */
-const SAID_BY_FILE = [
+const CONFIG_FILE_FLAGS = [
   "apiserver-advertise-address",
   "apiserver-cert-extra-sans",
   "control-plane-endpoint",
@@ -49,7 +56,7 @@ const SAID_BY_FILE = [
   "token",
 ] as const;
 
-const PORTS_OF_A_MASTER = [6443, 10_259, 10_257, 10_250, 2379, 2380];
+const CONTROL_PLANE_PORTS = [6443, 10_259, 10_257, 10_250, 2379, 2380];
 const STATIC_PODS = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd"];
 
 interface Plan {
@@ -80,58 +87,58 @@ function rangeProblem(pods: string, services: string): string | undefined {
     return ofServices(`subnet with ${1 << (32 - serviceMask)} address(es) is too small, the minimum is 10`);
   if (serviceMask < 12)
     return ofServices("specified service subnet is too large; for 32-bit addresses, the mask must be >= 12");
-  const [first] = usualNetwork(0).services.split("/");
+  const [first] = defaultClusterNetwork(0).services.split("/");
   return services.startsWith(`${first}/`)
     ? undefined
     : `in Kubarium the addresses of Services begin at ${first}`;
 }
 
 /** Builds and validates the plan from the flags or the configuration file. */
-function* planOf(io: ShellIo, given: GoFlags): Task<Result<Plan, string>> {
+function* planOf(io: ShellIo, flags: GoFlags): Task<Result<Plan, string>> {
   const { host } = io.process;
-  const path = given.value("config");
-  const mixed = SAID_BY_FILE.filter((name) => given.has(name));
+  const path = flags.value("config");
+  const mixed = CONFIG_FILE_FLAGS.filter((name) => flags.has(name));
   if (path !== undefined && mixed.length > 0)
     return err(`can not mix '--config' with arguments [${mixed.join(" ")}]`);
   const file = path === undefined ? "" : io.files.read(resolvePath(io.cwd, path));
   if (file === undefined)
     return err(`unable to read config from "${path}" : open ${path}: no such file or directory`);
-  const asked = (flag: string, field: string): string | undefined =>
-    given.value(flag) ?? new RegExp(`^ *${field}: *["']?([^"'\\s]+)`, "m").exec(file)?.[1];
-  const usual = usualNetwork(0);
-  const [pods = usual.pods, services = usual.services] = [
-    asked("pod-network-cidr", "podSubnet"),
-    asked("service-cidr", "serviceSubnet"),
+  const setting = (flag: string, field: string): string | undefined =>
+    flags.value(flag) ?? new RegExp(`^ *${field}: *["']?([^"'\\s]+)`, "m").exec(file)?.[1];
+  const defaults = defaultClusterNetwork(0);
+  const [pods = defaults.pods, services = defaults.services] = [
+    setting("pod-network-cidr", "podSubnet"),
+    setting("service-cidr", "serviceSubnet"),
   ];
-  const token = given.value("token");
-  const wrong = rangeProblem(pods, services) ?? (token === undefined ? undefined : tokenProblem(token));
-  if (wrong !== undefined) return err(wrong);
+  const token = flags.value("token");
+  const error = rangeProblem(pods, services) ?? (token === undefined ? undefined : tokenProblem(token));
+  if (error !== undefined) return err(error);
   if (host.kind !== "master") return err("in Kubarium only masters run a control plane");
-  if ((given.value("node-name") ?? host.name) !== host.name)
+  if ((flags.value("node-name") ?? host.name) !== host.name)
     return err(`in Kubarium a node has the name of its machine: ${host.name}`);
-  if (![undefined, "0.0.0.0", host.ip].includes(asked("apiserver-advertise-address", "advertiseAddress")))
+  if (![undefined, "0.0.0.0", host.ip].includes(setting("apiserver-advertise-address", "advertiseAddress")))
     return err(`the API server's address must be that of this machine: ${host.ip}`);
-  const version = (asked("kubernetes-version", "kubernetesVersion") ?? "stable").replace(/^(?=\d)/, "v");
+  const version = (setting("kubernetes-version", "kubernetesVersion") ?? "stable").replace(/^(?=\d)/, "v");
   if (version.startsWith("v") && minorOf(version) !== minorOf(KUBERNETES_VERSION))
     return err(`Kubarium has the control plane of ${KUBERNETES_VERSION}, not of ${version}`);
   const [name = "", port = ADDRESSES.apiPort] = (
-    asked("control-plane-endpoint", "controlPlaneEndpoint") ?? host.ip
+    setting("control-plane-endpoint", "controlPlaneEndpoint") ?? host.ip
   ).split(":");
   if (!isPort(String(port))) return err(`invalid port number ${port} in the control plane's endpoint`);
   const endpoint = yield* resolve(io.process, name, io.place.system.names);
   if (!endpoint.ok) return err(`dial tcp: lookup ${name}: no such host`);
   const kubelet = programs.get().yaml.write({
-    ...configurationOf({ apiServer: { ip: host.ip, port: ADDRESSES.apiPort }, clusterDns: usual.dns }),
+    ...configurationOf({ apiServer: { ip: host.ip, port: ADDRESSES.apiPort }, clusterDns: defaults.dns }),
     ...givenConfiguration(io, "KubeletConfiguration"),
   });
-  return ok({ network: { ...usual, pods, services }, api: `${endpoint.value.address}:${port}`, kubelet });
+  return ok({ network: { ...defaults, pods, services }, api: `${endpoint.value.address}:${port}`, kubelet });
 }
 
 function writeManifests(io: ShellIo, network: ClusterNetwork, isWanted: (file: string) => boolean): void {
   const { host } = io.process;
   const cloud = host.kernel.network.hosts.get("cloud")?.units.includes("cloud") === true;
   const configuration = givenConfiguration(io);
-  say(io, "control-plane", `Using manifest folder "${MANIFEST_DIRECTORY}"`);
+  logPhase(io, "control-plane", `Using manifest folder "${MANIFEST_DIRECTORY}"`);
   for (const [file, pod] of masterManifests({
     name: host.name,
     ip: host.ip,
@@ -144,7 +151,7 @@ function writeManifests(io: ShellIo, network: ClusterNetwork, isWanted: (file: s
       `${MANIFEST_DIRECTORY}/${file}`,
       programs.get().yaml.write(withExtras(pod, configuration)),
     );
-    say(io, "control-plane", `Creating static Pod manifest for "${pod.metadata?.name}"`);
+    logPhase(io, "control-plane", `Creating static Pod manifest for "${pod.metadata?.name}"`);
   }
 }
 
@@ -153,30 +160,30 @@ function writeKubeconfigs(io: ShellIo, { api }: Plan, wanted: string): void {
   const write = (path: string, content: { asText(): string }): void => {
     const name = baseName(path);
     if (!name.endsWith(".conf") || (wanted !== "all" && name !== `${wanted}.conf`)) return;
-    if (io.files.isFile(path)) return say(io, "kubeconfig", `Using existing kubeconfig file: "${path}"`);
+    if (io.files.isFile(path)) return logPhase(io, "kubeconfig", `Using existing kubeconfig file: "${path}"`);
     io.files.write(path, content.asText());
-    say(io, "kubeconfig", `Writing "${name}" kubeconfig file`);
+    logPhase(io, "kubeconfig", `Writing "${name}" kubeconfig file`);
   };
   const { host } = io.process;
   write(ADMIN_CONF, { asText: () => kubeconfig(undefined, api) });
   write(KUBECONFIG, { asText: () => machineFile.get()(KUBECONFIG, host, api) });
-  writeUnread(write, host);
+  writeLazyCredentials(write, host);
 }
 
 /** Writes certificates, kubeconfigs and static pods, and starts the kubelet. */
 function writeFiles(io: ShellIo, { network, api, kubelet }: Plan): void {
   const { host } = io.process;
-  say(io, "certs", `Using certificateDir folder "${PKI}"`);
+  logPhase(io, "certs", `Using certificateDir folder "${PKI}"`);
   const write = (path: string, text: string): void => {
     if (io.files.isFile(path)) return;
     io.files.write(path, text);
     const name = path.slice(path.startsWith(PKI) ? PKI.length + 1 : path.lastIndexOf("/") + 1);
-    if (name.endsWith(".crt")) say(io, "certs", `Generating "${name.slice(0, -4)}" certificate and key`);
-    if (name.endsWith(".conf")) say(io, "kubeconfig", `Writing "${name}" kubeconfig file`);
+    if (name.endsWith(".crt")) logPhase(io, "certs", `Generating "${name.slice(0, -4)}" certificate and key`);
+    if (name.endsWith(".conf")) logPhase(io, "kubeconfig", `Writing "${name}" kubeconfig file`);
   };
-  writeMaster(write, host, network.api);
+  writeMasterCertificates(write, host, network.api);
   writeEtcdClient(write);
-  writeUnread((path, content) => write(path, content.asText()), host);
+  writeLazyCredentials((path, content) => write(path, content.asText()), host);
   write(ADMIN_CONF, kubeconfig(undefined, api));
   writeManifests(io, network, () => true);
   startKubelet(io, kubelet, `${host.ip}:${ADDRESSES.apiPort}`);
@@ -215,7 +222,7 @@ const phasesOf = (
   ["addon/kube-proxy", "[addons] Applied essential addon: kube-proxy", kubeProxy(network, api)],
 ];
 
-const farewell = (join: string): string => `
+const successMessage = (join: string): string => `
 Your Kubernetes control-plane has initialized successfully!
 
 To start using your cluster, you need to run the following as a regular user:
@@ -237,25 +244,25 @@ ${join.trim().replace(" --discovery", " \\\n\t--discovery")}
 
 /** `kubeadm config validate --config FILE`. Checks only the fields that `init` reads. */
 export function* validate(io: ShellIo): Task<number> {
-  const given = tryGoFlags(io.args, FLAGS);
-  if (!given.has("config")) return fail(io, given.problem ?? "the --config flag is mandatory");
-  const plan = yield* planOf(io, given);
+  const flags = tryGoFlags(io.args, FLAGS);
+  if (!flags.has("config")) return fail(io, flags.problem ?? "the --config flag is mandatory");
+  const plan = yield* planOf(io, flags);
   if (!plan.ok) return fail(io, plan.error);
   io.out("ok\n");
   return 0;
 }
 
 /** Sends the API requests of the selected phases. */
-function* request(io: ShellIo, plan: Plan, isWanted: (phase: string) => boolean): Task<number> {
+function* runApiPhases(io: ShellIo, plan: Plan, isWanted: (phase: string) => boolean): Task<number> {
   const { process } = io;
   const [ip = "", port] = plan.api.split(":");
   const identity = { commonName: "kubernetes-super-admin", organizations: ["system:masters"] };
   const client = new RestClient(process, { ip, port: Number(port), identity, userAgent: "kubeadm" });
   for (const [phase, done, requests] of phasesOf(process.host.name, plan)) {
     if (!isWanted(phase)) continue;
-    for (const one of requests) {
-      const wrong = yield* until(io, () => send(client, one));
-      if (wrong !== undefined) return fail(io, wrong, phase);
+    for (const item of requests) {
+      const error = yield* retryUntilOk(io, () => send(client, item));
+      if (error !== undefined) return fail(io, error, phase);
     }
     io.out(`${done}\n`);
   }
@@ -263,7 +270,7 @@ function* request(io: ShellIo, plan: Plan, isWanted: (phase: string) => boolean)
 }
 
 /** The phases that can run separately, with their subphases. */
-const PARTS: ReadonlyMap<string, readonly string[]> = new Map([
+const SUBPHASES: ReadonlyMap<string, readonly string[]> = new Map([
   ["kubeconfig", ["all", "admin", "super-admin", "kubelet", "controller-manager", "scheduler"]],
   ["control-plane", ["all", "apiserver", "controller-manager", "scheduler"]],
   ["etcd", ["local"]],
@@ -272,58 +279,61 @@ const PARTS: ReadonlyMap<string, readonly string[]> = new Map([
 ]);
 
 /** Runs one phase, such as `kubeadm init phase control-plane scheduler`, to recreate lost files or objects. */
-function* initPhase(io: ShellIo, plan: Plan, words: readonly string[]): Task<number> {
-  const [word, phase = "", part = "all"] = words;
+function* initPhase(io: ShellIo, plan: Plan, args: readonly string[]): Task<number> {
+  const [word, phase = "", part = "all"] = args;
   if (phase === "upload-certs") return fail(io, NO_MORE_MASTERS);
-  if (word !== "phase" || PARTS.get(phase)?.includes(part) !== true)
-    return fail(io, `of its phases, init has these here: certs, ${[...PARTS.keys()].join(", ")}`);
+  if (word !== "phase" || SUBPHASES.get(phase)?.includes(part) !== true)
+    return fail(io, `of its phases, init has these here: certs, ${[...SUBPHASES.keys()].join(", ")}`);
   if (phase === "kubeconfig") writeKubeconfigs(io, plan, part);
   else if (phase === "etcd") writeManifests(io, plan.network, (file) => file === "etcd.yaml");
   else if (phase === "control-plane")
     writeManifests(io, plan.network, (file) => file.startsWith(part === "all" ? "kube-" : `kube-${part}`));
-  else return yield* request(io, plan, (one) => one.startsWith(part === "all" ? phase : `${phase}/${part}`));
+  else
+    return yield* runApiPhases(io, plan, (item) =>
+      item.startsWith(part === "all" ? phase : `${phase}/${part}`),
+    );
   return 0;
 }
 
 export function* init(io: ShellIo): Task<number> {
-  const given = tryGoFlags(io.args, FLAGS);
-  const plan = given.problem === undefined ? yield* planOf(io, given) : err(given.problem);
+  const flags = tryGoFlags(io.args, FLAGS);
+  const plan = flags.problem === undefined ? yield* planOf(io, flags) : err(flags.problem);
   if (!plan.ok) return fail(io, plan.error);
-  if (given.rest.length > 0) return yield* initPhase(io, plan.value, given.rest);
+  if (flags.rest.length > 0) return yield* initPhase(io, plan.value, flags.rest);
   const { host } = io.process;
-  say(io, "init", `Using Kubernetes version: ${KUBERNETES_VERSION}`);
+  logPhase(io, "init", `Using Kubernetes version: ${KUBERNETES_VERSION}`);
   const files = STATIC_PODS.map((name) => `${MANIFEST_DIRECTORY}/${name}.yaml`);
   const wanted = {
-    ports: PORTS_OF_A_MASTER,
+    ports: CONTROL_PLANE_PORTS,
     files,
     folders: [DATA_DIRECTORY],
-    ignored: given.all("ignore-preflight-errors"),
+    ignored: flags.all("ignore-preflight-errors"),
   };
   if (!(yield* preflight(io, wanted))) return 1;
-  if (given.has("dry-run")) {
-    for (const path of [ADMIN_CONF, ...files]) say(io, "dryrun", `Would write file "${path}"`);
+  if (flags.has("dry-run")) {
+    for (const path of [ADMIN_CONF, ...files]) logPhase(io, "dryrun", `Would write file "${path}"`);
     return 0;
   }
   writeFiles(io, plan.value);
   yield* host.disk.fsync();
-  say(
+  logPhase(
     io,
     "wait-control-plane",
     `Waiting for the kubelet to boot up the control plane as static Pods from directory "${MANIFEST_DIRECTORY}"`,
   );
-  const skipped = given.all("skip-phases").flatMap((list) => list.split(","));
-  const code = yield* request(
+  const skipped = flags.all("skip-phases").flatMap((list) => list.split(","));
+  const code = yield* runApiPhases(
     io,
     plan.value,
-    (phase) => !skipped.some((one) => `${phase}/`.startsWith(`${one}/`)),
+    (phase) => !skipped.some((item) => `${phase}/`.startsWith(`${item}/`)),
   );
   if (code !== 0) return code;
-  const join = yield* io.output(`kubeadm token create ${given.value("token") ?? ""} --print-join-command`);
+  const join = yield* io.output(`kubeadm token create ${flags.value("token") ?? ""} --print-join-command`);
   if (join === "") return fail(io, "error updating or creating token", "bootstrap-token");
-  say(io, "bootstrap-token", `Using token: ${/--token (\S+)/.exec(join)?.[1]}`);
-  io.out(farewell(join));
+  logPhase(io, "bootstrap-token", `Using token: ${/--token (\S+)/.exec(join)?.[1]}`);
+  io.out(successMessage(join));
   const others = [...host.kernel.network.hosts.values()].filter(
-    (one) => one !== host && one.kind === "master" && one.isTaken(one.ip, ADDRESSES.apiPort),
+    (item) => item !== host && item.kind === "master" && item.isTaken(item.ip, ADDRESSES.apiPort),
   );
   if (others.length > 0)
     io.err(

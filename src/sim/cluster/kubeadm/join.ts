@@ -23,60 +23,60 @@ import {
   fail,
   isPort,
   NO_MORE_MASTERS,
-  PATIENCE,
+  PHASE_TIMEOUT,
   preflight,
-  say,
+  logPhase,
   startKubelet,
-  until,
+  retryUntilOk,
 } from "./phases";
 
-const AUTHORITY = `${PKI}/ca.crt`;
-const DISCOVERY = 5 * MINUTE;
+const CA_FILE = `${PKI}/ca.crt`;
+const DISCOVERY_TIMEOUT = 5 * MINUTE;
 
 const FLAGS = `token,discovery-token= discovery-token-ca-cert-hash= discovery-token-unsafe-skip-ca-verification
   control-plane certificate-key= apiserver-advertise-address= node-name= ${COMMON_FLAGS}`;
 
-function problemOf({ process: { host } }: ShellIo, given: GoFlags): string | undefined {
-  if (given.has("control-plane") || host.kind === "master") return NO_MORE_MASTERS;
-  const token = given.value("token");
-  if (given.rest.length === 0 || token === undefined)
+function usageError({ process: { host } }: ShellIo, flags: GoFlags): string | undefined {
+  if (flags.has("control-plane") || host.kind === "master") return NO_MORE_MASTERS;
+  const token = flags.value("token");
+  if (flags.rest.length === 0 || token === undefined)
     return 'discovery: Invalid value: "": bootstrapToken or file must be set';
   if (!BOOTSTRAP_TOKEN.test(token))
     return 'discovery.bootstrapToken.token: Invalid value: "": the bootstrap token is invalid';
-  if (!given.has("discovery-token-ca-cert-hash") && !given.has("discovery-token-unsafe-skip-ca-verification"))
+  if (!flags.has("discovery-token-ca-cert-hash") && !flags.has("discovery-token-unsafe-skip-ca-verification"))
     return (
       'discovery.bootstrapToken: Invalid value: "": using token-based discovery without caCertHashes can be ' +
       "unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or pass " +
       "--discovery-token-unsafe-skip-ca-verification flag to continue"
     );
-  const name = given.value("node-name") ?? host.name;
+  const name = flags.value("node-name") ?? host.name;
   return name === host.name ? undefined : `in Kubarium a node has the name of its machine: ${host.name}`;
 }
 
 /** Reads the cluster's CA and API address from `cluster-info`, and verifies the token's signature. */
 function* discover(
   io: ShellIo,
-  anybody: RestClient,
-  given: GoFlags,
+  anonymousClient: RestClient,
+  flags: GoFlags,
 ): Task<Result<{ readonly authority: string; readonly api: string }, string>> {
-  const [id = "", secret = ""] = (given.value("token") ?? "").split(".");
+  const [id = "", secret = ""] = (flags.value("token") ?? "").split(".");
   let data: Readonly<Record<string, string>> = {};
-  function* ask(): Task<string | undefined> {
-    const info = yield* anybody.get(configMaps, "kube-public", "cluster-info");
+  function* fetchClusterInfo(): Task<string | undefined> {
+    const info = yield* anonymousClient.get(configMaps, "kube-public", "cluster-info");
     if (!info.ok) return `failed to request the cluster-info ConfigMap: ${info.error.message}`;
     data = info.value.data ?? {};
     return data[SIGNATURE_PREFIX + id] === undefined
       ? `could not find a JWS signature in the cluster-info ConfigMap for token ID "${id}"`
       : undefined;
   }
-  const wrong = yield* until(io, ask, DISCOVERY);
-  if (wrong !== undefined) return err(wrong);
+  const error = yield* retryUntilOk(io, fetchClusterInfo, DISCOVERY_TIMEOUT);
+  if (error !== undefined) return err(error);
   const { kubeconfig = "" } = data;
   if (data[SIGNATURE_PREFIX + id] !== detachedSignature(kubeconfig, id, secret))
     return err("failed to verify JWS signature of received cluster info object, can't trust this API Server");
   const authority = decodeBase64(/certificate-authority-data: (\S+)/.exec(kubeconfig)?.[1] ?? "") ?? "";
   const hash = `sha256:${sha256(readCertificate(authority)?.publicKey ?? [])}`;
-  if (given.has("discovery-token-ca-cert-hash") && !given.all("discovery-token-ca-cert-hash").includes(hash))
+  if (flags.has("discovery-token-ca-cert-hash") && !flags.all("discovery-token-ca-cert-hash").includes(hash))
     return err(
       `cluster CA found in cluster-info ConfigMap is invalid: none of the public keys "${hash}" are pinned`,
     );
@@ -84,29 +84,34 @@ function* discover(
 }
 
 export function* join(io: ShellIo): Task<number> {
-  const given = tryGoFlags(io.args, FLAGS);
-  const problem = given.problem ?? problemOf(io, given);
+  const flags = tryGoFlags(io.args, FLAGS);
+  const problem = flags.problem ?? usageError(io, flags);
   if (problem !== undefined) return fail(io, problem);
-  const wanted = { ports: [PORTS.kubelet.port], files: [KUBECONFIG, AUTHORITY], folders: [] };
-  if (!(yield* preflight(io, { ...wanted, ignored: given.all("ignore-preflight-errors") }))) return 1;
+  const wanted = { ports: [PORTS.kubelet.port], files: [KUBECONFIG, CA_FILE], folders: [] };
+  if (!(yield* preflight(io, { ...wanted, ignored: flags.all("ignore-preflight-errors") }))) return 1;
   const { process } = io;
   const { name } = process.host;
-  const [server = "", port] = (given.rest[0] ?? "").split(":");
-  if (!isPort(port ?? "")) return fail(io, `address ${given.rest[0]}: missing port in address`);
+  const [server = "", port] = (flags.rest[0] ?? "").split(":");
+  if (!isPort(port ?? "")) return fail(io, `address ${flags.rest[0]}: missing port in address`);
   const address = yield* resolve(process, server, io.place.system.names);
   if (!address.ok) return fail(io, `dial tcp: lookup ${server}: no such host`, "preflight");
-  const client = (who: Partial<RestClientOptions>): RestClient =>
-    new RestClient(process, { ip: address.value.address, port: Number(port), userAgent: "kubeadm", ...who });
-  const found = yield* discover(io, client({}), given);
+  const client = (credentials: Partial<RestClientOptions>): RestClient =>
+    new RestClient(process, {
+      ip: address.value.address,
+      port: Number(port),
+      userAgent: "kubeadm",
+      ...credentials,
+    });
+  const found = yield* discover(io, client({}), flags);
   if (!found.ok)
     return fail(io, `couldn't validate the identity of the API Server: ${found.error}`, "preflight");
-  say(
+  logPhase(
     io,
     "preflight",
     'Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...',
   );
-  const newcomer = client({ token: () => given.value("token") });
-  const settings = yield* newcomer.get(configMaps, "kube-system", "kubelet-config");
+  const bootstrapClient = client({ token: () => flags.value("token") });
+  const settings = yield* bootstrapClient.get(configMaps, "kube-system", "kubelet-config");
   if (!settings.ok)
     return fail(io, `failed to get component configs: ${settings.error.message}`, "preflight");
   const asNode = client({ identity: { commonName: `system:node:${name}`, organizations: ["system:nodes"] } });
@@ -118,20 +123,20 @@ export function* join(io: ShellIo): Task<number> {
         "existing Node or change the name of this new joining Node",
       "kubelet-start",
     );
-  io.files.write(AUTHORITY, found.value.authority);
+  io.files.write(CA_FILE, found.value.authority);
   // Upstream, the kubelet requests the certificate, with the same token.
-  const asking = process.spawn("bootstrap", requestCertificate(newcomer, name, "client"));
-  const pair = yield* within(asking.done, PATIENCE);
-  asking.cancel();
+  const certificateRequest = process.spawn("bootstrap", requestCertificate(bootstrapClient, name, "client"));
+  const pair = yield* within(certificateRequest.done, PHASE_TIMEOUT);
+  certificateRequest.cancel();
   if (pair === TIMED_OUT) return fail(io, "timed out waiting for the condition", "kubelet-wait-bootstrap");
   startKubelet(io, settings.value.data?.["kubelet"] ?? "", found.value.api, pair);
   yield* process.host.disk.fsync();
-  say(io, "kubelet-start", "Waiting for the kubelet to perform the TLS Bootstrap");
-  const wrong = yield* until(io, function* isKnown() {
+  logPhase(io, "kubelet-start", "Waiting for the kubelet to perform the TLS Bootstrap");
+  const error = yield* retryUntilOk(io, function* isKnown() {
     const node = yield* asNode.get(nodes, undefined, name);
     return node.ok ? undefined : node.error.message;
   });
-  if (wrong !== undefined) return fail(io, wrong, "kubelet-wait-bootstrap");
+  if (error !== undefined) return fail(io, error, "kubelet-wait-bootstrap");
   io.out(
     "\nThis node has joined the cluster:\n" +
       "* Certificate signing request was sent to apiserver and a response was received.\n" +

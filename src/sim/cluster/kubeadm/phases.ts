@@ -12,8 +12,8 @@ import type { HttpRequestSpec } from "../commands";
 import { kubeletPair } from "../node-disk";
 
 const FLAGS_FILE = "/var/lib/kubelet/kubeadm-flags.env";
-const FORWARDS = "/proc/sys/net/ipv4/ip_forward";
-export const PATIENCE = 4 * MINUTE;
+const IP_FORWARD_FILE = "/proc/sys/net/ipv4/ip_forward";
+export const PHASE_TIMEOUT = 4 * MINUTE;
 
 export const NO_MORE_MASTERS =
   "in Kubarium workers join, and masters do not: a cluster keeps the number of masters that it begins with. " +
@@ -23,7 +23,7 @@ export const COMMON_FLAGS = "ignore-preflight-errors= cri-socket= v,v=";
 
 export const isPort = (text: string): boolean => /^[1-9]\d{0,4}$/.test(text) && Number(text) <= 65_535;
 
-export const say = (io: ShellIo, phase: string, ...lines: readonly string[]): void =>
+export const logPhase = (io: ShellIo, phase: string, ...lines: readonly string[]): void =>
   io.out(lines.map((line) => `[${phase}] ${line}\n`).join(""));
 
 /** Prints a fatal error, and returns the exit code. */
@@ -33,7 +33,7 @@ export function fail(io: ShellIo, why: string, phase?: string): number {
   return 1;
 }
 
-interface Wanted {
+interface PreflightChecks {
   readonly ports: readonly number[];
   /** Files that must not exist, and folders that must be empty. */
   readonly files: readonly string[];
@@ -43,11 +43,11 @@ interface Wanted {
 }
 
 /** Runs the preflight checks, prints their failures, and returns whether to continue. */
-export function* preflight(io: ShellIo, { ports, files, folders, ignored }: Wanted): Task<boolean> {
+export function* preflight(io: ShellIo, { ports, files, folders, ignored }: PreflightChecks): Task<boolean> {
   const { host } = io.process;
-  say(io, "preflight", "Running pre-flight checks");
+  logPhase(io, "preflight", "Running pre-flight checks");
   const named = (check: string, path: string): string => `${check}-${path.replaceAll("/", "-")}`;
-  const traces = [
+  const leftovers = [
     ...ports
       .filter((port) => host.isTaken(host.ip, port))
       .map((port) => [`Port-${port}`, `Port ${port} is in use`] as const),
@@ -58,15 +58,15 @@ export function* preflight(io: ShellIo, { ports, files, folders, ignored }: Want
       .filter((path) => (io.files.list(path) ?? []).length > 0)
       .map((path) => [named("DirAvailable", path), `${path} is not empty`] as const),
   ];
-  const found: (readonly [string, string])[] = [...traces];
+  const found: (readonly [string, string])[] = [...leftovers];
   const runtime = yield* new CriClient(io.process).call("Status", {});
   if (!runtime.ok)
     found.push(["CRI", `could not connect to the container runtime: ${runtime.error.message}`]);
-  if (io.files.read(FORWARDS)?.trim() !== "1")
-    found.push([named("FileContent", FORWARDS), `${FORWARDS} contents are not set to 1`]);
-  const harmless = new Set(ignored.flatMap((list) => list.toLowerCase().split(",")));
-  const fatal = found.filter(([name]) => !harmless.has("all") && !harmless.has(name.toLowerCase()));
-  for (const one of found) if (!fatal.includes(one)) io.err(`\t[WARNING ${one[0]}]: ${one[1]}\n`);
+  if (io.files.read(IP_FORWARD_FILE)?.trim() !== "1")
+    found.push([named("FileContent", IP_FORWARD_FILE), `${IP_FORWARD_FILE} contents are not set to 1`]);
+  const ignoredChecks = new Set(ignored.flatMap((list) => list.toLowerCase().split(",")));
+  const fatal = found.filter(([name]) => !ignoredChecks.has("all") && !ignoredChecks.has(name.toLowerCase()));
+  for (const item of found) if (!fatal.includes(item)) io.err(`\t[WARNING ${item[0]}]: ${item[1]}\n`);
   if (fatal.length === 0) return true;
   io.err(
     `[preflight] Some fatal errors occurred:\n${fatal.map(([name, what]) => `\t[ERROR ${name}]: ${what}\n`).join("")}` +
@@ -74,7 +74,7 @@ export function* preflight(io: ShellIo, { ports, files, folders, ignored }: Want
       "`--ignore-preflight-errors=...`\n",
   );
   fail(io, "preflight checks failed", "preflight");
-  if (io.place.typed && traces.length > 0)
+  if (io.place.typed && leftovers.length > 0)
     io.err("Kubarium's machines begin as parts of a cluster: `kubeadm reset` makes a blank one of this.\n");
   return false;
 }
@@ -84,11 +84,11 @@ export function* preflight(io: ShellIo, { ports, files, folders, ignored }: Want
  */
 export function startKubelet(io: ShellIo, configuration: string, api: string, pair?: string): void {
   const { host } = io.process;
-  for (const path of [KUBECONFIG, ...MACHINE_FILES.filter((one) => one.startsWith("/var/lib/kubelet/"))])
+  for (const path of [KUBECONFIG, ...MACHINE_FILES.filter((item) => item.startsWith("/var/lib/kubelet/"))])
     io.files.write(path, machineFile.get()(path, host, api));
   io.files.write(KUBELET_PAIR, pair ?? kubeletPair(host.name));
   io.files.write(CONFIG_FILE, configuration);
-  say(
+  logPhase(
     io,
     "kubelet-start",
     `Writing kubelet environment file with flags to file "${FLAGS_FILE}"`,
@@ -100,24 +100,24 @@ export function startKubelet(io: ShellIo, configuration: string, api: string, pa
 }
 
 /** Retries every second until `attempt` returns no error. Returns the last error on timeout. */
-export function* until(
+export function* retryUntilOk(
   { process }: ShellIo,
   attempt: () => Task<string | undefined>,
-  patience: Micros = PATIENCE,
+  timeout: Micros = PHASE_TIMEOUT,
 ): Task<string | undefined> {
-  const end = process.now + patience;
+  const end = process.now + timeout;
   for (;;) {
-    const wrong = yield* attempt();
-    if (wrong === undefined || process.now >= end) return wrong;
+    const error = yield* attempt();
+    if (error === undefined || process.now >= end) return error;
     yield SECOND;
   }
 }
 
 /** Sends a request, and returns its error, if any. 409 (already exists) counts as success. */
 export function* send(client: RestClient, spec: HttpRequestSpec): Task<string | undefined> {
-  const answer = yield* client.raw({ query: {}, headers: {}, body: undefined, ...spec });
-  if (!answer.ok) return answer.error.message;
-  const { status, body } = answer.value;
+  const response = yield* client.raw({ query: {}, headers: {}, body: undefined, ...spec });
+  if (!response.ok) return response.error.message;
+  const { status, body } = response.value;
   // An error's body is a Status, except for health checks.
   return status < 300 || status === 409 ? undefined : ((body as Partial<Status>).message ?? String(body));
 }

@@ -5,7 +5,7 @@ import { CriClient } from "../../node/runtime/cri/client";
 import type { ShellIo } from "../../userland/shell-io";
 import { PKI } from "../certificates";
 import { DATA_DIRECTORY, MANIFEST_DIRECTORY } from "../manifests";
-import { COMMON_FLAGS, fail, say } from "./phases";
+import { COMMON_FLAGS, fail, logPhase } from "./phases";
 
 const KUBECONFIGS = "admin super-admin kubelet bootstrap-kubelet controller-manager scheduler"
   .split(" ")
@@ -22,10 +22,10 @@ function* removePods(io: ShellIo): Task {
 }
 
 export function* reset(io: ShellIo): Task<number> {
-  const given = tryGoFlags(io.args, `force,f cleanup-tmp-dir ${COMMON_FLAGS}`);
-  if (given.problem !== undefined) return fail(io, given.problem);
-  if (given.rest.length > 0) return fail(io, "reset has no phases here: it does all of them");
-  if (!given.has("force")) {
+  const flags = tryGoFlags(io.args, `force,f cleanup-tmp-dir ${COMMON_FLAGS}`);
+  if (flags.problem !== undefined) return fail(io, flags.problem);
+  if (flags.rest.length > 0) return fail(io, "reset has no phases here: it does all of them");
+  if (!flags.has("force")) {
     io.err(
       "[reset] WARNING: Changes made to this host by 'kubeadm init' or 'kubeadm join' will be reverted.\n",
     );
@@ -34,8 +34,13 @@ export function* reset(io: ShellIo): Task<number> {
       return fail(io, "won't proceed; the user didn't answer (Y|y) in order to continue", "preflight");
   }
   const { host } = io.process;
-  say(io, "preflight", "Running pre-flight checks");
-  say(io, "reset", "Stopping the kubelet service", 'Unmounting mounted directories in "/var/lib/kubelet"');
+  logPhase(io, "preflight", "Running pre-flight checks");
+  logPhase(
+    io,
+    "reset",
+    "Stopping the kubelet service",
+    'Unmounting mounted directories in "/var/lib/kubelet"',
+  );
   host.stopUnit("kubelet");
   yield* removePods(io);
   const empty = (folder: string): void => {
@@ -44,12 +49,12 @@ export function* reset(io: ShellIo): Task<number> {
   };
   if (io.files.isFolder(DATA_DIRECTORY)) {
     empty(DATA_DIRECTORY);
-    say(io, "reset", `Deleted contents of the etcd data directory: ${DATA_DIRECTORY}`);
+    logPhase(io, "reset", `Deleted contents of the etcd data directory: ${DATA_DIRECTORY}`);
   }
   const folders = [MANIFEST_DIRECTORY, "/var/lib/kubelet", PKI];
   for (const folder of folders) empty(folder);
   for (const path of KUBECONFIGS) io.files.remove(path);
-  say(
+  logPhase(
     io,
     "reset",
     `Deleting contents of directories: [${folders.join(" ")}]`,

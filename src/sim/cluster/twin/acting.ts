@@ -9,37 +9,41 @@ import { behave } from "../../node/runtime/programs/interpreter";
 import { PLAIN } from "../../node/runtime/programs/log-lines";
 import { expectedPorts, isExpectedToEnd } from "../../node/runtime/stand-in";
 
-export const STARTUP = 500 * MS;
-const MEMORY = 24 * MIB;
+export const STUB_STARTUP = 500 * MS;
+const MIN_MEMORY = 24 * MIB;
 /** Run time of a container that was running in the dump and is expected to exit. */
-const RUN = 2 * SECOND;
+const RUN_DURATION = 2 * SECOND;
 
 /** @param keepsRunning keep running as in the dump, even if the container is expected to exit */
-export function acting(deed: StubBehavior, stays: boolean): ImageProgram {
+export function twinStubProgram(stub: StubBehavior, keepsRunning: boolean): ImageProgram {
   return (context) =>
     function* main(process) {
       process.isGo = false;
-      const code = yield* behave(partOf(deed, stays, context), callOf(process, context));
+      const code = yield* behave(behaviourOf(stub, keepsRunning, context), callOf(process, context));
       process.exit(code, code === 0 ? "Completed" : "Error");
     };
 }
 
-function partOf(deed: StubBehavior, stays: boolean, { container, host, ip }: ContainerContext): Behaviour {
+function behaviourOf(
+  stub: StubBehavior,
+  keepsRunning: boolean,
+  { container, host, ip }: ContainerContext,
+): Behaviour {
   const { memoryLimit } = container.resources;
-  const wanted = Math.max(deed.memoryBytes ?? 0, MEMORY);
-  const part: Behaviour = {
+  const wanted = Math.max(stub.memoryBytes ?? 0, MIN_MEMORY);
+  const base: Behaviour = {
     ...ORDINARY,
     standsIn: true,
     voice: PLAIN,
-    cpuMilli: deed.cpuMilli ?? 1,
+    cpuMilli: stub.cpuMilli ?? 1,
     memoryBytes: memoryLimit === 0 ? wanted : Math.min(wanted, Math.floor(memoryLimit / 2)),
   };
-  if (deed.does === "ends") return { ...part, ends: { after: 0, code: deed.exitCode ?? 0 } };
-  if (isExpectedToEnd(container) && !stays) return { ...part, ends: { after: RUN, code: 0 } };
+  if (stub.does === "ends") return { ...base, ends: { after: 0, code: stub.exitCode ?? 0 } };
+  if (isExpectedToEnd(container) && !keepsRunning) return { ...base, ends: { after: RUN_DURATION, code: 0 } };
   // Skip ports in use. That also happens in real clusters, and programs cope with it.
   const ports = (expectedPorts(container) ?? []).filter((port) => !host.isTaken(ip, port));
   const serving = { ports, latency: [1 * MS, 4 * MS], cpuPerRequest: 1 * MS } as const;
-  return { ...part, startup: STARTUP, ...(ports.length > 0 && { serving }) };
+  return { ...base, startup: STUB_STARTUP, ...(ports.length > 0 && { serving }) };
 }
 
 const callOf = (process: Call["process"], context: ContainerContext): Call => ({

@@ -7,73 +7,74 @@ import type { ImageProgram } from "../../node/runtime/container-context";
 import type { Entrypoint } from "../../node/runtime/container-program";
 import type { ContainerConfig, SandboxConfig } from "../../node/runtime/cri/types";
 import { parseImageReference } from "../../../shared/image-reference";
-import { acting, STARTUP } from "./acting";
+import { twinStubProgram, STUB_STARTUP } from "./acting";
 import { containerFingerprint } from "./container-fingerprint";
 
-const inPod = (namespace: string, pod: string, container: string): string =>
+const podContainerKey = (namespace: string, pod: string, container: string): string =>
   `${namespace}/${pod}/${container}`;
-const inAny = (namespace: string, container: string, image: string, fingerprint = ""): string =>
+const imageContainerKey = (namespace: string, container: string, image: string, fingerprint = ""): string =>
   `${namespace}//${container}/${image}/${fingerprint}`;
 
-interface Named {
+interface PodRef {
   readonly namespace: string;
   readonly name: string;
 }
 
-interface Played {
+interface ContainerRef {
   readonly name: string;
   readonly image?: string;
 }
 
-export class Casting implements Cast {
-  readonly startup = STARTUP;
-  readonly #deeds = new Map<string, StubBehavior>();
+export class TwinStubRegistry implements Cast {
+  readonly startup = STUB_STARTUP;
+  readonly #stubs = new Map<string, StubBehavior>();
   /** Names and images for which the fingerprint has to be computed. */
   readonly #fingerprinted = new Set<string>();
-  readonly #parts = new Map<string, ImageProgram>();
+  readonly #systemPrograms = new Map<string, ImageProgram>();
   /** Whether an image can be pulled, by full reference. */
   readonly #images = new Map<string, boolean>();
   /** Images as named in pod specs, by machine. */
-  readonly #onMachines = new Map<string, Set<string>>();
+  readonly #imagesByMachine = new Map<string, Set<string>>();
 
   /** Images that one pod failed to pull although others may succeed, keyed by pod uid and full reference. */
   readonly #denied = new Set<string>();
 
-  readonly #there = new Map<string, Pod>();
+  readonly #dumpedPods = new Map<string, Pod>();
 
   /** @param systemProgramOf returns the simulated program for a system component's container */
   constructor(
-    deeds: Twin["deeds"],
+    stubs: Twin["deeds"],
     pods: Iterable<Pod>,
-    partOf: (pod: Pod, container: string) => ImageProgram | undefined,
+    systemProgramOf: (pod: Pod, container: string) => ImageProgram | undefined,
   ) {
-    for (const deed of deeds) {
-      const { namespace, pod, container, image, fingerprint } = deed;
+    for (const stub of stubs) {
+      const { namespace, pod, container, image, fingerprint } = stub;
       const key =
         pod === undefined
-          ? inAny(namespace, container, image, fingerprint)
-          : inPod(namespace, pod, container);
-      if (fingerprint !== undefined) this.#fingerprinted.add(inAny(namespace, container, image));
-      if (!this.#deeds.has(key)) this.#deeds.set(key, deed);
+          ? imageContainerKey(namespace, container, image, fingerprint)
+          : podContainerKey(namespace, pod, container);
+      if (fingerprint !== undefined) this.#fingerprinted.add(imageContainerKey(namespace, container, image));
+      if (!this.#stubs.has(key)) this.#stubs.set(key, stub);
     }
-    for (const pod of pods) this.#note(pod, partOf);
+    for (const pod of pods) this.#addPod(pod, systemProgramOf);
     // Stubs for pods that do not exist yet need their images too.
-    for (const { image, does } of deeds) {
+    for (const { image, does } of stubs) {
       const full = parseImageReference(image)?.full ?? image;
       if (does !== "no-image" && !this.#images.has(full)) this.#images.set(full, true);
     }
   }
 
-  #note(pod: Pod, partOf: (pod: Pod, container: string) => ImageProgram | undefined): void {
+  #addPod(pod: Pod, systemProgramOf: (pod: Pod, container: string) => ImageProgram | undefined): void {
     const { metadata, spec } = pod;
     const { nodeName = "", containers, initContainers = [] } = spec;
-    this.#there.set(objectKey(pod), pod);
-    const images = this.#onMachines.get(nodeName) ?? new Set();
-    this.#onMachines.set(nodeName, images);
+    this.#dumpedPods.set(objectKey(pod), pod);
+    const images = this.#imagesByMachine.get(nodeName) ?? new Set();
+    this.#imagesByMachine.set(nodeName, images);
     for (const { name, image = "" } of [...initContainers, ...containers]) {
-      const part = partOf(pod, name);
-      if (part !== undefined) this.#parts.set(inAny(metadata.namespace, name, image), part);
-      const has = this.deedOf(metadata, { name, image })?.does !== "no-image";
+      const systemProgram = systemProgramOf(pod, name);
+      if (systemProgram !== undefined)
+        this.#systemPrograms.set(imageContainerKey(metadata.namespace, name, image), systemProgram);
+      const has = this.stubOf(metadata, { name, image })?.does !== "no-image";
       const full = parseImageReference(image)?.full ?? image;
       this.#images.set(full, has || this.#images.get(full) === true);
       if (has) images.add(image);
@@ -82,24 +83,29 @@ export class Casting implements Cast {
   }
 
   /** The stub behaviour of a container; undefined if it runs its image's program. */
-  deedOf(pod: Named, container: Container): StubBehavior | undefined {
+  stubOf(pod: PodRef, container: Container): StubBehavior | undefined {
     const { name, image = "" } = container;
-    const own = this.#deeds.get(inPod(pod.namespace, pod.name, name));
+    const own = this.#stubs.get(podContainerKey(pod.namespace, pod.name, name));
     if (own?.image === image) return own;
-    const key = inAny(pod.namespace, name, image);
-    const general = this.#deeds.get(key);
+    const key = imageContainerKey(pod.namespace, name, image);
+    const general = this.#stubs.get(key);
     if (general !== undefined || !this.#fingerprinted.has(key)) return general;
-    return this.#deeds.get(inAny(pod.namespace, name, image, containerFingerprint(container)));
+    return this.#stubs.get(imageContainerKey(pod.namespace, name, image, containerFingerprint(container)));
   }
 
   /** From now on, matching containers simply keep running, whatever their image's model does. */
-  standIn(namespace: string, { name, image = "" }: Played): void {
-    this.#deeds.set(inAny(namespace, name, image), { namespace, container: name, image, does: "runs" });
+  addRunningStub(namespace: string, { name, image = "" }: ContainerRef): void {
+    this.#stubs.set(imageContainerKey(namespace, name, image), {
+      namespace,
+      container: name,
+      image,
+      does: "runs",
+    });
   }
 
   /** The images that a machine had when the dump was taken. */
   imagesOn(machine: string): readonly string[] {
-    return [...(this.#onMachines.get(machine) ?? [])];
+    return [...(this.#imagesByMachine.get(machine) ?? [])];
   }
 
   hasImage(reference: string): boolean | undefined {
@@ -112,24 +118,30 @@ export class Casting implements Cast {
 
   entrypointOf(container: ContainerConfig, pod: SandboxConfig): Entrypoint | undefined {
     const { name, image, spec } = container;
-    const deed = this.deedOf(pod, { ...spec?.container, name, image });
-    const part = this.#parts.get(inAny(pod.namespace, container.name, container.image));
-    if (part !== undefined && (deed === undefined || deed.does === "runs"))
-      return { program: part, stop: { kind: "ends", after: 0, code: 0 } };
-    const seen = this.#there.get(`${pod.namespace}/${pod.name}`);
+    const stub = this.stubOf(pod, { ...spec?.container, name, image });
+    const systemProgram = this.#systemPrograms.get(
+      imageContainerKey(pod.namespace, container.name, container.image),
+    );
+    if (systemProgram !== undefined && (stub === undefined || stub.does === "runs"))
+      return { program: systemProgram, stop: { kind: "ends", after: 0, code: 0 } };
+    const seen = this.#dumpedPods.get(`${pod.namespace}/${pod.name}`);
     // Of the pods that were running in the dump, only those of Jobs are known to exit.
-    const stays = seen !== undefined && (deed?.pod === pod.name || controllerOf(seen)?.kind !== "Job");
-    return deed && { program: acting(deed, stays), stop: { kind: "handled" } };
+    const keepsRunning = seen !== undefined && (stub?.pod === pod.name || controllerOf(seen)?.kind !== "Job");
+    return stub && { program: twinStubProgram(stub, keepsRunning), stop: { kind: "handled" } };
   }
 
-  wasThere(pod: Pod): boolean {
-    return this.#there.has(objectKey(pod));
+  wasInDump(pod: Pod): boolean {
+    return this.#dumpedPods.has(objectKey(pod));
   }
 
   /** The fixed result of a container's probes; undefined if the probes must really run. */
-  isReady({ metadata }: Pod, container: Played): boolean | undefined {
-    const deed = this.deedOf(metadata, container);
-    if (deed !== undefined) return deed.does === "runs";
-    return this.#parts.has(inAny(metadata.namespace, container.name, container.image ?? "")) || undefined;
+  isReady({ metadata }: Pod, container: ContainerRef): boolean | undefined {
+    const stub = this.stubOf(metadata, container);
+    if (stub !== undefined) return stub.does === "runs";
+    return (
+      this.#systemPrograms.has(
+        imageContainerKey(metadata.namespace, container.name, container.image ?? ""),
+      ) || undefined
+    );
   }
 }

@@ -25,8 +25,8 @@ const write = (subject: string): Write => ({
 export function asStored(object: ApiObject, uid: string): ApiObject {
   const { apiVersion, kind } = object;
   const decoded = decodeObject(apiVersion, kind, object).object;
-  const made = findKind(apiVersion, kind)?.applyDefaults(decoded) ?? decoded;
-  return { ...made, metadata: { creationTimestamp: formatTime(0), uid, ...made.metadata } };
+  const defaulted = findKind(apiVersion, kind)?.applyDefaults(decoded) ?? decoded;
+  return { ...defaulted, metadata: { creationTimestamp: formatTime(0), uid, ...defaulted.metadata } };
 }
 
 /** Gives each object its own revision. Earlier revisions count as compacted. */

@@ -1,36 +1,36 @@
 /** Derives a twin's address ranges from its dump, where the simulation can use them. */
 import { ipNumber, ipText } from "../../../shared/ipv4";
 import type { Node, Service } from "../../api/types";
-import { usualNetwork, type ClusterNetwork } from "../topology";
+import { defaultClusterNetwork, type ClusterNetwork } from "../topology";
 
 /** Address prefixes of the simulated machines and external hosts. */
-const OURS = /^10\.(?:0|255)\./;
-const SMALLEST_SERVICES = 24;
-const PODS = 16;
+const RESERVED_RANGES = /^10\.(?:0|255)\./;
+const MAX_SERVICE_PREFIX = 24;
+const POD_PREFIX = 16;
 
 /** The smallest CIDR that contains all addresses and has a prefix length of at most `prefix`. */
-function around(
+function enclosingCidr(
   addresses: readonly number[],
   prefix: number,
 ): { readonly from: number; readonly cidr: string } {
-  const [least, most] = [Math.min(...addresses), Math.max(...addresses)];
+  const [min, max] = [Math.min(...addresses), Math.max(...addresses)];
   let length = 32;
   let size = 1;
-  const isIn = (): boolean => length <= prefix && Math.floor(least / size) === Math.floor(most / size);
+  const isIn = (): boolean => length <= prefix && Math.floor(min / size) === Math.floor(max / size);
   for (; !isIn(); length--) size *= 2;
-  const from = Math.floor(least / size) * size;
+  const from = Math.floor(min / size) * size;
   return { from, cidr: `${ipText(from)}/${length}` };
 }
 
 /** Pod CIDRs by node: those of the dump if all are distinct and usable, otherwise the defaults. */
-export function podBlocks(nodes: readonly Node[], usual: ClusterNetwork): ReadonlyMap<string, string> {
-  const theirs = nodes.map(({ spec }) => spec.podCIDR ?? "");
-  const isWhole =
-    new Set(theirs).size === nodes.length &&
-    theirs.every((block) => /^10\.[\d.]+\.0\/24$/.test(block) && !OURS.test(block));
-  const [first = ""] = usual.pods.split("/");
+export function podBlocks(nodes: readonly Node[], defaults: ClusterNetwork): ReadonlyMap<string, string> {
+  const dumped = nodes.map(({ spec }) => spec.podCIDR ?? "");
+  const allUsable =
+    new Set(dumped).size === nodes.length &&
+    dumped.every((block) => /^10\.[\d.]+\.0\/24$/.test(block) && !RESERVED_RANGES.test(block));
+  const [first = ""] = defaults.pods.split("/");
   const blockOf = (i: number): string => `${ipText(ipNumber(first) + i * 256)}/24`;
-  return new Map(nodes.map(({ metadata }, i) => [metadata.name, isWhole ? theirs[i]! : blockOf(i)]));
+  return new Map(nodes.map(({ metadata }, i) => [metadata.name, allUsable ? dumped[i]! : blockOf(i)]));
 }
 
 export function networkOf(
@@ -39,14 +39,14 @@ export function networkOf(
   blocks: Iterable<string>,
   workers: number,
 ): ClusterNetwork {
-  const usual = usualNetwork(workers);
+  const defaults = defaultClusterNetwork(workers);
   const pods = [...blocks].map((block) => ipNumber(block.slice(0, -3)));
-  const range = pods.length === 0 ? usual.pods : around(pods, workers > 200 ? 10 : PODS).cidr;
+  const range = pods.length === 0 ? defaults.pods : enclosingCidr(pods, workers > 200 ? 10 : POD_PREFIX).cidr;
   const taken = services
     .map(({ spec }) => spec.clusterIP ?? "")
     .filter((ip) => /^\d+\.\d+\.\d+\.\d+$/.test(ip));
-  if (taken.length === 0) return { ...usual, pods: range };
-  const { from, cidr } = around(taken.map(ipNumber), SMALLEST_SERVICES);
+  if (taken.length === 0) return { ...defaults, pods: range };
+  const { from, cidr } = enclosingCidr(taken.map(ipNumber), MAX_SERVICE_PREFIX);
   return {
     services: cidr,
     api: ipText(from + 1),

@@ -21,22 +21,22 @@ import { policyAgentAccess, workloadRequests } from "../addons";
 import type { ClusterConfig } from "../commands";
 import { DATA_DIRECTORY, initialCluster, MANIFEST_DIRECTORY, type Manifests } from "../manifests";
 import type { Recorded } from "../recorded";
-import { masterIp, ONLY_ZONE, usualNetwork, workerIp, type ClusterNetwork } from "../topology";
-import { Casting } from "./casting";
+import { masterIp, DEFAULT_ZONE, defaultClusterNetwork, workerIp, type ClusterNetwork } from "../topology";
+import { TwinStubRegistry } from "./casting";
 import { asStored, etcdData } from "./etcd-data";
 import { networkOf, podBlocks } from "./network";
-import { isOurs, manifestsOf } from "./static-pods";
-import { dnsService, systemPart } from "./system-parts";
-import { twinNamed } from "./twins";
+import { isBuiltInComponent, manifestsOf } from "./static-pods";
+import { dnsService, systemProgramFor } from "./system-parts";
+import { twinByHash } from "./twins";
 
 const GIB = 1024 * 1024 * 1024;
 const CLOUD_MANAGER = "registry.k8s.io/cloud-controller-manager";
 /** Pod conditions that kubelets recompute. */
-const FOUND_OUT: ReadonlySet<string> = new Set(["Ready", "ContainersReady"]);
+const RECOMPUTED_CONDITIONS: ReadonlySet<string> = new Set(["Ready", "ContainersReady"]);
 
-export class Restored {
+export class RestoredTwin {
   readonly network: ClusterNetwork;
-  readonly casting: Casting;
+  readonly stubs: TwinStubRegistry;
   /** The pods that were ready in the dump and not about to terminate. */
   readonly serving: readonly Pod[];
   readonly #machines: ReadonlyMap<string, TwinMachine>;
@@ -49,29 +49,29 @@ export class Restored {
   readonly #data: StateImage;
 
   constructor(config: ClusterConfig, hash: string) {
-    const twin = twinNamed(hash);
+    const twin = twinByHash(hash);
     if (twin === undefined) throw new Error("its twin is not here: open the file that has it");
     this.#machines = new Map(twin.machines.map((machine) => [machine.name, machine]));
-    const nodes = all(twin, "Node");
+    const nodes = objectsOfKind(twin, "Node");
     this.#nodes = new Map(nodes.map((node) => [node.metadata.name, node]));
-    this.#blocks = podBlocks(nodes, usualNetwork(config.workers));
-    const services = all(twin, "Service");
+    this.#blocks = podBlocks(nodes, defaultClusterNetwork(config.workers));
+    const services = objectsOfKind(twin, "Service");
     const dns = dnsService(services);
     this.network = networkOf(services, dns, this.#blocks.values(), config.workers);
-    const pods = all(twin, "Pod");
+    const pods = objectsOfKind(twin, "Pod");
     this.#mirrors = pods.filter(isMirror);
     this.#pods = pods.filter((pod) => !isMirror(pod));
     this.serving = this.#pods.filter(
       (pod) => isPodReady(pod) && !this.isOff(pod.spec.nodeName) && !isEnding(pod),
     );
-    const others = pods.filter((pod) => !isOurs(pod));
-    const played = new Set(others.map((pod) => objectKey(pod)));
-    this.casting = new Casting(
-      twin.deeds.filter(({ namespace, pod }) => pod === undefined || played.has(`${namespace}/${pod}`)),
+    const others = pods.filter((pod) => !isBuiltInComponent(pod));
+    const stubbed = new Set(others.map((pod) => objectKey(pod)));
+    this.stubs = new TwinStubRegistry(
+      twin.deeds.filter(({ namespace, pod }) => pod === undefined || stubbed.has(`${namespace}/${pod}`)),
       others,
-      (pod, container) => systemPart(pod, container, dns, this.network),
+      (pod, container) => systemProgramFor(pod, container, dns, this.network),
     );
-    this.#volumes = all(twin, "PersistentVolume");
+    this.#volumes = objectsOfKind(twin, "PersistentVolume");
     this.#data = etcdData(this.#objects(twin, config));
   }
 
@@ -80,11 +80,11 @@ export class Restored {
   }
 
   /** Restores a machine's disk contents. `builtIn`: the manifests of the simulated components. */
-  furnish({ name, disk }: Host, ours: Manifests, masters: readonly Host[]): void {
+  provisionDisk({ name, disk }: Host, builtIn: Manifests, masters: readonly Host[]): void {
     const block = this.#blocks.get(name);
     if (block !== undefined) disk.provision(CNI_CONFIG, block.slice(0, block.lastIndexOf(".") + 1));
     const mirrors = this.#mirrors.filter(({ spec }) => spec.nodeName === name);
-    for (const [file, pod] of manifestsOf(ours, mirrors, name))
+    for (const [file, pod] of manifestsOf(builtIn, mirrors, name))
       disk.provision(`${MANIFEST_DIRECTORY}/${file}`, pod);
     if (!masters.some((master) => master.name === name)) return;
     const founded = parseInitialCluster(initialCluster(masters));
@@ -129,19 +129,19 @@ export class Restored {
       spec.containers.some(
         (container) =>
           originOf(parseImageReference(container.image ?? "")?.repository ?? "") === CLOUD_MANAGER &&
-          this.casting.deedOf(metadata, container) === undefined,
+          this.stubs.stubOf(metadata, container) === undefined,
       );
     return !this.#mirrors.some(runsIt) && !this.#pods.some(runsIt);
   }
 
-  kubeletOf(machine: string): Partial<KubeletOptions> {
+  kubeletOptionsOf(machine: string): Partial<KubeletOptions> {
     const node = this.#nodes.get(machine);
     const { capacity, allocatable } = node?.status ?? {};
     const { managed, bare } = this.#machines.get(machine) ?? {};
     return {
       clusterDns: this.network.dns,
-      cast: this.casting,
-      ...(node !== undefined && { labels: ownLabels(node) }),
+      cast: this.stubs,
+      ...(node !== undefined && { labels: kubeletLabels(node) }),
       ...(capacity !== undefined && allocatable !== undefined && { size: { capacity, allocatable } }),
       ...(managed === true && { standalone: true }),
       ...(bare === true && { isBare: true }),
@@ -149,7 +149,7 @@ export class Restored {
   }
 
   /** True once all pods that were ready in the dump are ready again. */
-  isAtRest(recorded: Recorded): boolean {
+  isSettled(recorded: Recorded): boolean {
     recorded.refresh();
     if (recorded.revision < this.#data.store.revision) return false;
     return this.serving.every((was) => {
@@ -165,7 +165,7 @@ export class Restored {
       .filter(isAccess)
       .map((object) => asStored(object, longHash(`${object.kind}/${object.metadata.name}`, 4)));
     const isReplaced = ({ kind, metadata }: ApiObject): boolean =>
-      access.some((ours) => ours.kind === kind && ours.metadata.name === metadata.name);
+      access.some((builtIn) => builtIn.kind === kind && builtIn.metadata.name === metadata.name);
     const addresses = addressesOf(config);
     const others = twin.objects.filter(({ kind }) => kind !== "Node" && kind !== "Pod");
     return [
@@ -180,7 +180,7 @@ export class Restored {
     const { name } = node.metadata;
     const { volumesAttached: _, volumesInUse: _used, ...status } = node.status;
     const block = this.#blocks.get(name);
-    const zone = this.#machines.get(name)?.zone ?? ONLY_ZONE;
+    const zone = this.#machines.get(name)?.zone ?? DEFAULT_ZONE;
     return {
       ...node,
       spec: {
@@ -202,11 +202,11 @@ export class Restored {
 const isEnding = (pod: Pod): boolean =>
   pod.metadata.deletionTimestamp !== undefined || isPodTerminal(pod) || controllerOf(pod)?.kind === "Job";
 
-const OWN_LABEL = /^(?:beta\.)?kubernetes\.io\/(?:arch|os|hostname)$/;
+const KUBELET_LABEL = /^(?:beta\.)?kubernetes\.io\/(?:arch|os|hostname)$/;
 
 /** The node labels that the kubelet sets. It would otherwise overwrite them with the simulated machine's values. */
-const ownLabels = ({ metadata }: Node): Record<string, string> =>
-  Object.fromEntries(Object.entries(metadata.labels ?? {}).filter(([key]) => OWN_LABEL.test(key)));
+const kubeletLabels = ({ metadata }: Node): Record<string, string> =>
+  Object.fromEntries(Object.entries(metadata.labels ?? {}).filter(([key]) => KUBELET_LABEL.test(key)));
 
 interface Kinds {
   readonly Node: Node;
@@ -216,7 +216,7 @@ interface Kinds {
 }
 
 /** The dump reader has already decoded each object by its kind. */
-const all = <K extends keyof Kinds>({ objects }: Twin, kind: K): readonly Kinds[K][] =>
+const objectsOfKind = <K extends keyof Kinds>({ objects }: Twin, kind: K): readonly Kinds[K][] =>
   objects.filter((object): object is typeof object & Kinds[K] => object.kind === kind);
 
 const isAccess = (body: unknown): body is ApiObject =>
@@ -226,7 +226,7 @@ function restoredPod(pod: Pod): Pod {
   const { conditions = [], ...status } = pod.status;
   return {
     ...pod,
-    status: { ...status, conditions: conditions.filter(({ type }) => !FOUND_OUT.has(type)) },
+    status: { ...status, conditions: conditions.filter(({ type }) => !RECOMPUTED_CONDITIONS.has(type)) },
   };
 }
 

@@ -2,10 +2,10 @@
 import { objectKey } from "../../api/objects/meta";
 import { SECOND } from "../../kernel/time";
 import type { Cluster } from "../cluster";
-import type { Restored } from "./restored";
+import type { RestoredTwin } from "./restored";
 
 /** Programs must have started by this time. */
-const PATIENCE = 60 * SECOND;
+const STARTUP_TIMEOUT = 60 * SECOND;
 /** Longer than any kubelet backoff, so that it retries everything and reports errors in Events. */
 const GRACE = 330 * SECOND;
 
@@ -25,8 +25,8 @@ export function* settle(
     }
     return true;
   }
-  if (yield* passesBy(PATIENCE)) return;
-  kernel.external(() => standInForFailed(cluster, restored));
+  if (yield* passesBy(STARTUP_TIMEOUT)) return;
+  kernel.external(() => stubFailedContainers(cluster, restored));
   yield* passesBy(kernel.now + GRACE);
 }
 
@@ -34,21 +34,23 @@ export function* settle(
  * A modelled program may fail because dumps lack its files, custom kinds or external database. Restarts such
  * containers as stubs that behave as in the dump. Their replacements are stubs too.
  */
-function standInForFailed(cluster: Cluster, { casting, serving }: Restored): void {
+function stubFailedContainers(cluster: Cluster, { stubs: casting, serving }: RestoredTwin): void {
   const failed = serving.flatMap((pod) => {
     const { namespace, name } = pod.metadata;
     const statuses = cluster.recorded.pods.get(objectKey(pod))?.status.containerStatuses;
     return pod.spec.containers.flatMap((container) => {
       if (casting.isReady(pod, container) !== undefined) return [];
       const isReady =
-        statuses?.some((one) => one.name === container.name && one.ready && one.restartCount < 2) === true;
+        statuses?.some(
+          (status) => status.name === container.name && status.ready && status.restartCount < 2,
+        ) === true;
       const processes = cluster.containerProcesses(namespace, name, container.name);
-      const answers = processes.some(({ listening }) => listening > 0 || !container.ports?.length);
-      return isReady && answers ? [] : { namespace, container, processes };
+      const isListening = processes.some(({ listening }) => listening > 0 || !container.ports?.length);
+      return isReady && isListening ? [] : { namespace, container, processes };
     });
   });
   for (const { namespace, container, processes } of failed) {
-    casting.standIn(namespace, container);
+    casting.addRunningStub(namespace, container);
     for (const process of processes) process.kill();
   }
 }

@@ -21,18 +21,18 @@ function dnsContainer({ metadata, spec }: Pod, service: Service | undefined): st
   // Some dumps have no Services.
   if (service === undefined) return spec.containers.find(({ name }) => name === "coredns")?.name;
   if (metadata.namespace !== service.metadata.namespace) return undefined;
-  const isMeant = Object.entries(service.spec.selector ?? {}).every(
+  const isSelected = Object.entries(service.spec.selector ?? {}).every(
     ([key, value]) => metadata.labels?.[key] === value,
   );
-  if (!isMeant) return undefined;
-  const answering = spec.containers.find(({ ports }) =>
+  if (!isSelected) return undefined;
+  const server = spec.containers.find(({ ports }) =>
     ports?.some(({ containerPort }) => DNS_PORTS.includes(containerPort)),
   );
-  return (answering ?? spec.containers[0])?.name;
+  return (server ?? spec.containers[0])?.name;
 }
 
 /** The simulated program for a container; undefined if it is not a system component. */
-export function systemPart(
+export function systemProgramFor(
   pod: Pod,
   container: string,
   dns: Service | undefined,

@@ -9,7 +9,7 @@ import { memberOf } from "../member-of";
 import { readSession } from "../read-session";
 import { historyOf, isUncomparable, writeSession } from "../saved";
 import { twinConfig } from "./twin-config";
-import { forgetTwinsBut, keepTwin, twinNamed } from "./twins";
+import { forgetTwinsExcept, registerTwin, twinByHash } from "./twins";
 
 const LEFT_OUT = new Set(["Event", "Lease", "EndpointSlice", "Endpoints"]);
 const IMAGE = "registry.shop.example/shop:7";
@@ -45,9 +45,9 @@ const web = inDump.find(({ metadata }) => metadata.name.startsWith("web-"));
 function begun(change: Partial<Twin> = {}): Cluster {
   const deeds = [{ namespace: "default", container: "web", image: IMAGE, does: "runs" as const }];
   const twin: Twin = { name: "shop", machines, objects, deeds, guesses: [], ...change };
-  const hash = keepTwin(twin);
+  const hash = registerTwin(twin);
   if (!hash.ok) throw new Error(hash.error);
-  const config = twinConfig(twinNamed(hash.value)!, hash.value);
+  const config = twinConfig(twinByHash(hash.value)!, hash.value);
   expect(configError(config)).toBeUndefined();
   return new Cluster(config);
 }
@@ -149,11 +149,11 @@ describe("a twin session", () => {
     const [line] = begun.value.lines;
     const text = writeSession({ ...begun.value, lines: [line!, { ...line!, name: "other" }] });
     expect(text.split('"objects":')).toHaveLength(2);
-    forgetTwinsBut(undefined);
+    forgetTwinsExcept(undefined);
     expect(() => new Cluster(begun.value.config)).toThrow(/its twin is not here/);
     const read = readSession(text);
     expect(read).toMatchObject({ ok: true, value: { config: { twin: hash } } });
-    expect(twinNamed(hash!)).toEqual(twin);
+    expect(twinByHash(hash!)).toEqual(twin);
     const other = readSession(text.replace('"name":"shop"', '"name":"another"'));
     expect(other).toEqual({ ok: false, error: "its twin is not the one that its configuration names" });
   });
@@ -161,7 +161,7 @@ describe("a twin session", () => {
   it("rejects a malformed twin", () => {
     const none = { machines: [], objects: [], deeds: [], guesses: [] };
     for (const wrong of [{}, { ...none, machines: [null] }, { ...none, objects: [{ kind: "Pod" }] }])
-      expect(keepTwin(wrong)).toEqual({
+      expect(registerTwin(wrong)).toEqual({
         ok: false,
         error: "this is no twin: it needs machines, objects, deeds, guesses",
       });

@@ -4,13 +4,13 @@ import { isRecord } from "../../../shared/record";
 import { err, ok, type Result } from "../../../shared/result";
 import type { Twin } from "../../../shared/twin";
 
-interface Kept {
+interface StoredTwin {
   readonly text: string;
   readonly twin: Twin;
 }
 
 /** Configurations refer to a twin by the hash of its text. */
-const kept = new Map<string, Kept>();
+const twinsByHash = new Map<string, StoredTwin>();
 
 const LISTS = ["machines", "objects", "deeds", "guesses"] as const;
 
@@ -23,18 +23,18 @@ const isTwin = (value: unknown): value is Twin =>
   isRecord(value) && LISTS.every((name) => isListOfRecords(value[name])) && allHaveMetadata(value["objects"]);
 
 /** Validates and stores a twin. @returns its hash, or the validation error */
-export function keepTwin(twin: unknown): Result<string, string> {
+export function registerTwin(twin: unknown): Result<string, string> {
   if (!isTwin(twin)) return err(`this is no twin: it needs ${LISTS.join(", ")}`);
   const text = JSON.stringify(twin);
   const hash = longHash(text, 2);
-  if (!kept.has(hash)) kept.set(hash, { text, twin });
+  if (!twinsByHash.has(hash)) twinsByHash.set(hash, { text, twin });
   return ok(hash);
 }
 
-export const twinNamed = (hash: string): Twin | undefined => kept.get(hash)?.twin;
+export const twinByHash = (hash: string): Twin | undefined => twinsByHash.get(hash)?.twin;
 
-export const twinText = (hash: string): string | undefined => kept.get(hash)?.text;
+export const twinText = (hash: string): string | undefined => twinsByHash.get(hash)?.text;
 
-export function forgetTwinsBut(hash: string | undefined): void {
-  for (const one of kept.keys()) if (one !== hash) kept.delete(one);
+export function forgetTwinsExcept(hash: string | undefined): void {
+  for (const key of twinsByHash.keys()) if (key !== hash) twinsByHash.delete(key);
 }

@@ -2,7 +2,7 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import type { ApiList, Pod, PodDisruptionBudget, Status } from "../../api/types";
 import { SECOND } from "../../kernel/time";
-import type { Answer } from "../../cluster/workstation";
+import type { WorkstationResponse } from "../../cluster/workstation";
 import { World } from "../../testing/world";
 
 const CORE = "/api/v1/namespaces/default";
@@ -15,7 +15,7 @@ beforeEach(() => {
   world = new World({ masters: 1, workers: 2, cloud: false, workload: "none" });
 });
 
-function post(path: string, body: object): Answer {
+function post(path: string, body: object): WorkstationResponse {
   return world.request({ method: "POST", path, headers: { "content-type": "application/json" }, body });
 }
 
@@ -51,7 +51,7 @@ function running(): Pod[] {
   );
 }
 
-function evict(name: string): Answer {
+function evict(name: string): WorkstationResponse {
   const body = { apiVersion: "policy/v1", kind: "Eviction", metadata: { name, namespace: "default" } };
   return post(`${CORE}/pods/${name}/eviction`, body);
 }

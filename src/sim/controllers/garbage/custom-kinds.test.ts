@@ -1,7 +1,7 @@
 /** Controllers and kinds that are defined while they run. */
 import { beforeEach, describe, expect, it } from "vitest";
 import type { ApiList, ApiObject } from "../../api/types";
-import type { Answer } from "../../cluster/workstation";
+import type { WorkstationResponse } from "../../cluster/workstation";
 import { SECOND } from "../../kernel/time";
 import { World } from "../../testing/world";
 
@@ -10,7 +10,7 @@ const CRD = `${CRDS}/widgets.example.com`;
 
 let world: World;
 
-function post(path: string, body: object): Answer {
+function post(path: string, body: object): WorkstationResponse {
   return world.request({ method: "POST", path, headers: { "content-type": "application/json" }, body });
 }
 

@@ -1,7 +1,7 @@
 /** Quotas and limits with a real API server, controllers and kubelets. */
 import { beforeEach, describe, expect, it } from "vitest";
 import type { ApiList, Event, Pod, ResourceQuota, Status } from "../../api/types";
-import type { Answer } from "../../cluster/workstation";
+import type { WorkstationResponse } from "../../cluster/workstation";
 import { SECOND } from "../../kernel/time";
 import { World } from "../../testing/world";
 
@@ -13,7 +13,7 @@ beforeEach(() => {
   world = new World({ masters: 1, workers: 1, cloud: false, workload: "none" });
 });
 
-function post(path: string, body: object): Answer {
+function post(path: string, body: object): WorkstationResponse {
   return world.request({ method: "POST", path, headers: { "content-type": "application/json" }, body });
 }
 
@@ -29,7 +29,7 @@ function status(): ResourceQuota["status"] {
   return (world.get(`${CORE}/resourcequotas/q`).body as ResourceQuota).status;
 }
 
-function pod(name: string, resources: object = {}, spec: object = {}): Answer {
+function pod(name: string, resources: object = {}, spec: object = {}): WorkstationResponse {
   const containers = [{ name: "web", image: "kubarium/web:1.0", resources }];
   return post(`${CORE}/pods`, {
     metadata: { name },
@@ -40,7 +40,7 @@ function pod(name: string, resources: object = {}, spec: object = {}): Answer {
 const phase = (name: string): string | undefined =>
   (world.get(`${CORE}/pods/${name}`).body as Pod).status.phase;
 
-function message(answer: Answer): string {
+function message(answer: WorkstationResponse): string {
   return (answer.body as Status).message ?? "";
 }
 

@@ -55,7 +55,7 @@ export class Consensus implements Watcher {
   }
 
   #revisions(): void {
-    const { revision, startedOver } = this.#cluster.recorded;
+    const { revision, resetCount: startedOver } = this.#cluster.recorded;
     if (startedOver !== this.#startedOver && this.#restored) this.#revision = 0;
     this.#startedOver = startedOver;
     if (revision < this.#revision) {

@@ -33,7 +33,7 @@ export class Invariants {
     this.#cluster = cluster;
     this.#ledger = new Ledger(cluster);
     this.#fact = cluster.kernel.trace.lastFact;
-    this.#startedOver = cluster.recorded.startedOver;
+    this.#startedOver = cluster.recorded.resetCount;
     const report = (invariant: string, evidence: string): void =>
       void this.violations.push({ invariant, at: cluster.kernel.now, evidence });
     this.#watchers = [Consensus, Places, Course, Rollouts, Budgets, OrderedSets, Running].map(
@@ -46,8 +46,8 @@ export class Invariants {
     const facts = kernel.trace.lastFact > this.#fact ? kernel.trace.factsAfter(this.#fact) : [];
     this.#fact = kernel.trace.lastFact;
     recorded.refresh();
-    if (recorded.startedOver !== this.#startedOver) this.#ledger.startOver();
-    this.#startedOver = recorded.startedOver;
+    if (recorded.resetCount !== this.#startedOver) this.#ledger.startOver();
+    this.#startedOver = recorded.resetCount;
     for (const fact of facts) {
       const { kind, subject, at, data } = fact;
       const resource = firstPart(subject);

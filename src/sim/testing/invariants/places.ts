@@ -26,8 +26,8 @@ export class Places implements Watcher {
 
   look(): void {
     const { recorded } = this.#cluster;
-    if (recorded.startedOver !== this.#startedOver && this.#restored) this.#bound.clear();
-    this.#startedOver = recorded.startedOver;
+    if (recorded.resetCount !== this.#startedOver && this.#restored) this.#bound.clear();
+    this.#startedOver = recorded.resetCount;
     if (recorded.revision === this.#seenRevision) return;
     this.#seenRevision = recorded.revision;
     const load = new Map<string, { cpu: number; memory: number; pods: number }>();
