@@ -15,17 +15,17 @@ import { startDriver } from "../../sim/cloud/csi/driver";
 import { definitionWork } from "../../sim/apiserver/hooks/custom-kinds";
 import { cleanUp, settleNames } from "../../sim/apiserver/hooks/custom-kinds/definitions";
 import { startDiskDriver } from "../../sim/cloud/storage";
-import { lateControllers } from "../../sim/controllers/late";
-import { LATE_CONTROLLERS } from "../../sim/controllers/late-table";
-import { CronTurn } from "../../sim/controllers/cronjob/turn";
-import { BudgetLook } from "../../sim/controllers/disruption/look";
-import { rollBack } from "../../sim/controllers/deployment/rollback";
+import { lazyControllers } from "../../sim/controllers/late";
+import { LAZY_CONTROLLERS } from "../../sim/controllers/late-table";
+import { CronJobSync } from "../../sim/controllers/cronjob/turn";
+import { BudgetSync } from "../../sim/controllers/disruption/look";
+import { rollbackDeployment } from "../../sim/controllers/deployment/rollback";
 import { releasePod } from "../../sim/controllers/job/finalizers";
-import { JobLook } from "../../sim/controllers/job/look";
+import { JobSync } from "../../sim/controllers/job/look";
 import { isFinished } from "../../sim/controllers/job/outcome";
-import { AutoscalerLook } from "../../sim/controllers/podautoscaler/look";
-import { StatefulSetLook } from "../../sim/controllers/statefulset/look";
-import { lateWork } from "../../sim/controllers/work";
+import { AutoscalerSync } from "../../sim/controllers/podautoscaler/look";
+import { StatefulSetSync } from "../../sim/controllers/statefulset/look";
+import { lazyWork } from "../../sim/controllers/work";
 import { contentConditions } from "../../sim/controllers/namespaces/namespace-conditions";
 import { deleteContent } from "../../sim/controllers/namespaces/namespace-content";
 import { usedOf } from "../../sim/controllers/namespaces/quota-usage";
@@ -47,18 +47,18 @@ import { portForwarding } from "../../sim/node/runtime/forwarding";
 import { forwardPorts } from "../../sim/node/runtime/port-forward";
 
 definitionWork.provide({ cleanUp, settleNames });
-lateControllers.provide(LATE_CONTROLLERS);
-lateWork.provide({
-  AutoscalerLook,
-  BudgetLook,
-  CronTurn,
-  JobLook,
-  StatefulSetLook,
+lazyControllers.provide(LAZY_CONTROLLERS);
+lazyWork.provide({
+  AutoscalerLook: AutoscalerSync,
+  BudgetLook: BudgetSync,
+  CronTurn: CronJobSync,
+  JobLook: JobSync,
+  StatefulSetLook: StatefulSetSync,
   contentConditions,
   deleteContent,
   isFinished,
   releasePod,
-  rollBack,
+  rollBack: rollbackDeployment,
   usageOf,
   usedOf,
 });

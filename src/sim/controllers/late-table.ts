@@ -16,7 +16,7 @@ import { serviceCidrController } from "./services/service-cidrs";
 import type { ControllerEntry } from "./table";
 
 /** The code of the controllers that begin `late`, by name. */
-export const LATE_CONTROLLERS: Readonly<Record<string, ControllerEntry["make"]>> = {
+export const LAZY_CONTROLLERS: Readonly<Record<string, ControllerEntry["make"]>> = {
   "bootstrap-signer-controller": bootstrapSigner,
   "token-cleaner-controller": tokenCleaner,
   "certificatesigningrequest-approving-controller": certificateApprover,

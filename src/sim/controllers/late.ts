@@ -14,7 +14,7 @@ import type { Controller, ControllerEntry } from "./table";
 type Maker = ControllerEntry["make"];
 
 /** The code of the controllers, by name. */
-export const lateControllers = new Lazy<Readonly<Record<string, Maker>>>("the controllers of rare kinds");
+export const lazyControllers = new Lazy<Readonly<Record<string, Maker>>>("the controllers of rare kinds");
 
 /** A kind whose objects start a controller. `when` filters the objects on add and update. */
 export interface Trigger<T extends ApiObject = ApiObject> {
@@ -23,11 +23,11 @@ export interface Trigger<T extends ApiObject = ApiObject> {
 }
 
 /** The entry of a controller that begins when an object of one of these kinds is there. */
-export function late(name: string, ...triggers: readonly Trigger[]): ControllerEntry {
-  return { name, make: (context) => new LateController(name, triggers, context) };
+export function lazyController(name: string, ...triggers: readonly Trigger[]): ControllerEntry {
+  return { name, make: (context) => new LazyController(name, triggers, context) };
 }
 
-class LateController implements Controller {
+class LazyController implements Controller {
   readonly #name: string;
   readonly #context: ControllerContext;
   #made = false;
@@ -57,7 +57,7 @@ class LateController implements Controller {
   *#make(): Task {
     // Yield first: handlers must not be added while the informers are dispatching an event.
     yield 0;
-    const make = lateControllers.get()[this.#name];
+    const make = lazyControllers.get()[this.#name];
     assert(make !== undefined, () => `there is no code of ${this.#name}`);
     const controller = make(this.#context);
     this.engine = controller.engine;

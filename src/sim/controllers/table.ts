@@ -16,10 +16,10 @@ import { cronJobController } from "./cronjob/cronjob-controller";
 import { daemonSetController } from "./daemonset/daemonset-controller";
 import { deploymentController } from "./deployment/deployment-controller";
 import { disruptionController } from "./disruption/disruption";
-import { endpointsController, isLeftToPeople } from "./endpoints/endpoints";
+import { endpointsController, hasManualEndpoints } from "./endpoints/endpoints";
 import { endpointSliceController } from "./endpoints/endpointslice";
 import { garbageCollector } from "./garbage/garbage-collector";
-import { late } from "./late";
+import { lazyController } from "./late";
 import { jobController } from "./job/job-controller";
 import { horizontalPodAutoscalerController } from "./podautoscaler/horizontal";
 import { namespaceController } from "./namespaces/namespace";
@@ -76,30 +76,34 @@ export const CONTROLLERS: readonly ControllerEntry[] = [
   { name: "endpointslice-controller", make: endpointSliceController },
   { name: "taint-eviction-controller", make: taintEvictionController },
   { name: "ttl-controller", make: ttlController },
-  late("validatingadmissionpolicy-status-controller", { def: validatingAdmissionPolicies }),
-  late("bootstrap-signer-controller", { def: secrets, when: isBootstrapToken }),
-  late("token-cleaner-controller", { def: secrets, when: isBootstrapToken }),
-  late("certificatesigningrequest-signing-controller", { def: certificateSigningRequests }),
-  late("certificatesigningrequest-approving-controller", { def: certificateSigningRequests }),
-  late("certificatesigningrequest-cleaner-controller", { def: certificateSigningRequests }),
-  late("persistentvolume-binder-controller", { def: persistentVolumeClaims }, { def: persistentVolumes }),
-  late("persistentvolume-attach-detach-controller", { def: persistentVolumes }),
-  late("persistentvolume-expander-controller", { def: persistentVolumeClaims }),
-  late("ephemeral-volume-controller", { def: pods, when: hasEphemeralVolumes }),
-  late("persistentvolumeclaim-protection-controller", { def: persistentVolumeClaims }),
-  late("persistentvolume-protection-controller", { def: persistentVolumes }),
-  late("volumeattributesclass-protection-controller", { def: volumeAttributesClasses }),
-  late("resourceclaim-controller", { def: pods, when: claimsDevices }, { def: resourceClaims }),
-  late("service-cidr-controller", {
+  lazyController("validatingadmissionpolicy-status-controller", { def: validatingAdmissionPolicies }),
+  lazyController("bootstrap-signer-controller", { def: secrets, when: isBootstrapToken }),
+  lazyController("token-cleaner-controller", { def: secrets, when: isBootstrapToken }),
+  lazyController("certificatesigningrequest-signing-controller", { def: certificateSigningRequests }),
+  lazyController("certificatesigningrequest-approving-controller", { def: certificateSigningRequests }),
+  lazyController("certificatesigningrequest-cleaner-controller", { def: certificateSigningRequests }),
+  lazyController(
+    "persistentvolume-binder-controller",
+    { def: persistentVolumeClaims },
+    { def: persistentVolumes },
+  ),
+  lazyController("persistentvolume-attach-detach-controller", { def: persistentVolumes }),
+  lazyController("persistentvolume-expander-controller", { def: persistentVolumeClaims }),
+  lazyController("ephemeral-volume-controller", { def: pods, when: hasEphemeralVolumes }),
+  lazyController("persistentvolumeclaim-protection-controller", { def: persistentVolumeClaims }),
+  lazyController("persistentvolume-protection-controller", { def: persistentVolumes }),
+  lazyController("volumeattributesclass-protection-controller", { def: volumeAttributesClasses }),
+  lazyController("resourceclaim-controller", { def: pods, when: claimsDevices }, { def: resourceClaims }),
+  lazyController("service-cidr-controller", {
     def: serviceCidrs,
     when: ({ metadata }) =>
       metadata.name !== DEFAULT_SERVICE_CIDR || metadata.deletionTimestamp !== undefined,
   }),
-  late("endpointslice-mirroring-controller", { def: services, when: isLeftToPeople }),
+  lazyController("endpointslice-mirroring-controller", { def: services, when: hasManualEndpoints }),
 ];
 
 /** Makes folders on nodes into volumes, for classes that want that. */
-export const FOLDER_PROVISIONER: ControllerEntry = late(
+export const FOLDER_PROVISIONER: ControllerEntry = lazyController(
   "local-path-provisioner",
   { def: persistentVolumeClaims },
   { def: persistentVolumes },

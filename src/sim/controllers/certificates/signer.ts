@@ -26,8 +26,8 @@ const NAME = "certificatesigningrequest-signing-controller";
 const WORKERS = 5;
 const MINUTE = 60;
 /** The default `--cluster-signing-duration`, and the minimum that can be requested. */
-const LONGEST = 365 * 86_400;
-const SHORTEST = 10 * MINUTE;
+const MAX_DURATION = 365 * 86_400;
+const MIN_DURATION = 10 * MINUTE;
 /** Below this, that little is not taken from the end. */
 const SHORT = 8 * 3600;
 
@@ -95,7 +95,8 @@ class Signer implements Controller {
   readonly #longest: number;
 
   constructor(context: ControllerContext) {
-    this.#longest = Math.floor((parseGoDuration(context.signingDuration ?? "") ?? 0) / SECOND) || LONGEST;
+    this.#longest =
+      Math.floor((parseGoDuration(context.signingDuration ?? "") ?? 0) / SECOND) || MAX_DURATION;
     this.#process = context.process;
     this.#client = context.client(NAME);
     this.#requests = context.informers.informer(certificateSigningRequests);
@@ -146,7 +147,7 @@ class Signer implements Controller {
 
   #signed({ spec, status, metadata }: CertificateSigningRequest, request: CertificateRequest): Status {
     const now = EPOCH_SECONDS + Math.floor(this.#process.wallTime / SECOND);
-    const lasts = Math.min(Math.max(spec.expirationSeconds ?? Infinity, SHORTEST), this.#longest);
+    const lasts = Math.min(Math.max(spec.expirationSeconds ?? Infinity, MIN_DURATION), this.#longest);
     const text = writeCertificate(
       {
         ...request,

@@ -12,7 +12,7 @@ import type { ControllerContext } from "../framework/context";
 import { Engine, type SyncError } from "../framework/engine";
 import { ownerOf } from "../pods/owners";
 import type { Controller } from "../table";
-import { lateWork } from "../work";
+import { lazyWork } from "../work";
 import type { CronTools } from "./turn";
 
 const NAME = "cronjob-controller";
@@ -50,7 +50,7 @@ class CronJobController implements Controller {
     const cronJob = this.#cronJobs.get(key);
     if (cronJob === undefined) return undefined;
     const children = [...(this.#jobs.bucket(BY_CONTROLLER, cronJob.metadata.uid)?.values() ?? [])];
-    return yield* new (lateWork.get().CronTurn)(this.#tools, key, cronJob, children).run();
+    return yield* new (lazyWork.get().CronTurn)(this.#tools, key, cronJob, children).run();
   }
 }
 

@@ -32,7 +32,7 @@ export interface CronTools {
 
 type Status = CronJob["status"];
 
-export class CronTurn {
+export class CronJobSync {
   readonly #tools: CronTools;
   readonly #key: string;
   readonly #cronJob: CronJob;
@@ -59,7 +59,7 @@ export class CronTurn {
     return started ?? written;
   }
 
-  #tell(type: "Normal" | "Warning", reason: string, message: string): void {
+  #recordEvent(type: "Normal" | "Warning", reason: string, message: string): void {
     this.#tools.recorder.event(this.#cronJob, type, reason, message);
   }
 
@@ -88,7 +88,7 @@ export class CronTurn {
       const found = yield* this.#tools.client.get(jobs, ref.namespace ?? "", ref.name ?? "");
       if (found.ok) continue;
       if (!isNotFound(found.error)) return found.error;
-      this.#tell("Normal", "MissingJob", `Active job went missing: ${ref.name}`);
+      this.#recordEvent("Normal", "MissingJob", `Active job went missing: ${ref.name}`);
       this.#forget(ref.uid ?? "");
     }
     return undefined;
@@ -101,11 +101,11 @@ export class CronTurn {
       if (isFinished(job)) {
         this.#forget(uid);
         const how = complete ? "Complete" : "Failed";
-        this.#tell("Normal", "SawCompletedJob", `Saw completed job: ${name}, condition: ${how}`);
+        this.#recordEvent("Normal", "SawCompletedJob", `Saw completed job: ${name}, condition: ${how}`);
       }
     } else if (!isFinished(job)) {
       const text = `Saw a job that the controller did not create or forgot: ${name}`;
-      this.#tell("Warning", "UnexpectedJob", text);
+      this.#recordEvent("Warning", "UnexpectedJob", text);
     }
     const at = job.status.completionTime;
     const last = this.#status.lastSuccessfulTime;
@@ -120,7 +120,7 @@ export class CronTurn {
     if (metadata.deletionTimestamp !== undefined) return undefined;
     const zone = zoneOf(this.#cronJob);
     if (!zone.ok) {
-      this.#tell("Warning", "UnknownTimeZone", `invalid timeZone: "${spec.timeZone}": ${zone.error}`);
+      this.#recordEvent("Warning", "UnknownTimeZone", `invalid timeZone: "${spec.timeZone}": ${zone.error}`);
       return undefined;
     }
     if (spec.suspend === true) {
@@ -130,7 +130,7 @@ export class CronTurn {
     const schedule = scheduleOf(this.#cronJob, zone.value);
     if (!schedule.ok) {
       const text = `unparseable schedule: "${spec.schedule}" : ${schedule.error}`;
-      this.#tell("Warning", "UnparseableSchedule", text);
+      this.#recordEvent("Warning", "UnparseableSchedule", text);
       return undefined;
     }
     const next = schedule.value.next(this.#now);
@@ -138,7 +138,7 @@ export class CronTurn {
     const due = dueTime(this.#cronJob, schedule.value, this.#now);
     if (due.tooMany) {
       const advice = "Set or decrease .spec.startingDeadlineSeconds or check clock skew";
-      this.#tell("Warning", "TooManyMissedTimes", `too many missed start times. ${advice}`);
+      this.#recordEvent("Warning", "TooManyMissedTimes", `too many missed start times. ${advice}`);
     }
     if (due.at !== undefined) return yield* this.#startJob(due.at, zone.value);
     this.#decide(next === undefined ? "nothing" : ["wait-until", formatTime(next)]);
@@ -149,7 +149,7 @@ export class CronTurn {
     const { spec } = this.#cronJob;
     const deadline = spec.startingDeadlineSeconds;
     if (deadline !== undefined && due + deadline * SECOND < this.#now) {
-      this.#tell("Warning", "MissSchedule", `Missed scheduled time to start a job: ${mailTime(due)}`);
+      this.#recordEvent("Warning", "MissSchedule", `Missed scheduled time to start a job: ${mailTime(due)}`);
       return undefined;
     }
     const name = `${this.#cronJob.metadata.name}-${Math.floor(unixSeconds(due) / 60)}`;
@@ -157,7 +157,7 @@ export class CronTurn {
     if (running.some((ref) => ref.name === name)) return undefined;
     if (spec.concurrencyPolicy === "Forbid" && running.length > 0) {
       const text = "Not starting job because prior execution is running and concurrency policy is Forbid";
-      this.#tell("Normal", "JobAlreadyActive", text);
+      this.#recordEvent("Normal", "JobAlreadyActive", text);
       return undefined;
     }
     if (spec.concurrencyPolicy === "Replace") {
@@ -179,15 +179,15 @@ export class CronTurn {
     if (exists) made = yield* this.#tools.client.get(jobs, namespace, name);
     if (!made.ok) {
       if (isNamespaceTerminating(made.error)) return made.error;
-      this.#tell("Warning", "FailedCreate", `Error creating job: ${made.error.message ?? ""}`);
+      this.#recordEvent("Warning", "FailedCreate", `Error creating job: ${made.error.message ?? ""}`);
       return made.error;
     }
     const job = made.value;
     if (exists && !isControlledBy(job, this.#cronJob)) {
-      this.#tell("Warning", "FailedCreate", `Error creating job: jobs.batch "${name}" already exists`);
+      this.#recordEvent("Warning", "FailedCreate", `Error creating job: jobs.batch "${name}" already exists`);
       return undefined;
     }
-    if (!exists) this.#tell("Normal", "SuccessfulCreate", `Created job ${name}`);
+    if (!exists) this.#recordEvent("Normal", "SuccessfulCreate", `Created job ${name}`);
     if (!isFinished(job)) this.#noteActive(job);
     this.#status = { ...this.#status, lastScheduleTime: formatTime(due) };
     return undefined;
@@ -216,11 +216,11 @@ export class CronTurn {
     const options = { propagationPolicy: "Background" as const };
     const gone = yield* this.#tools.client.delete(jobs, namespace, name, options);
     if (!gone.ok && !isNotFound(gone.error)) {
-      this.#tell("Warning", "FailedDelete", `Deleted job: ${gone.error.message ?? ""}`);
+      this.#recordEvent("Warning", "FailedDelete", `Deleted job: ${gone.error.message ?? ""}`);
       return gone.error;
     }
     this.#forget(uid);
-    if (gone.ok) this.#tell("Normal", "SuccessfulDelete", `Deleted job ${name}`);
+    if (gone.ok) this.#recordEvent("Normal", "SuccessfulDelete", `Deleted job ${name}`);
     return undefined;
   }
 

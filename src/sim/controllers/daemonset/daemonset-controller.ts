@@ -17,7 +17,7 @@ import { ownerOf } from "../pods/owners";
 import { PodControl } from "../pods/pod-control";
 import { revisionInformer } from "../pods/revision-informer";
 import type { Controller } from "../table";
-import { DaemonSetLook } from "./look";
+import { DaemonSetSync } from "./look";
 import { placement } from "./placement";
 import type { DaemonTools } from "./look";
 
@@ -107,7 +107,7 @@ class DaemonSetController implements Controller {
       control.expectations.delete(key);
       return undefined;
     }
-    return isDeleting(set) ? undefined : yield* new DaemonSetLook(this.#tools, key, set).run();
+    return isDeleting(set) ? undefined : yield* new DaemonSetSync(this.#tools, key, set).run();
   }
 }
 

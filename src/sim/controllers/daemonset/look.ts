@@ -54,7 +54,7 @@ interface Seen {
   readonly desired: number;
 }
 
-export class DaemonSetLook {
+export class DaemonSetSync {
   readonly #tools: DaemonTools;
   readonly #key: string;
   readonly #set: DaemonSet;
@@ -99,7 +99,7 @@ export class DaemonSetLook {
     const managed = yield* this.#manage(seen);
     if (managed !== undefined) return managed;
     if (set.spec.updateStrategy?.type === "RollingUpdate" && this.#tools.control.settled(set)) {
-      const rolled = yield* this.#roll(seen);
+      const rolled = yield* this.#rollingUpdate(seen);
       if (rolled !== undefined) return rolled;
     }
     const live = new Set([...seen.owned.members()].map((pod) => pod.metadata.labels?.[REVISION_HASH]));
@@ -142,7 +142,7 @@ export class DaemonSetLook {
     for (const [name, place] of seen.places) {
       const plan = planNode(place, byNode.get(name) ?? [], basis);
       if (plan.create) createOn.push(name);
-      for (const pod of plan.ended) this.#tellEnded(pod, name);
+      for (const pod of plan.ended) this.#recordPodEnded(pod, name);
       remove.push(...plan.remove);
     }
     // Never bound, and the node that they were for is gone.
@@ -165,7 +165,7 @@ export class DaemonSetLook {
     return undefined;
   }
 
-  #tellEnded(pod: Pod, node: string): void {
+  #recordPodEnded(pod: Pod, node: string): void {
     const { namespace, name } = pod.metadata;
     const failed = pod.status.phase === "Failed";
     const found = `Found ${failed ? "failed" : "succeeded"} daemon pod ${namespace}/${name} on node ${node}`;
@@ -180,7 +180,7 @@ export class DaemonSetLook {
       );
   }
 
-  *#roll(seen: Seen): Task<SyncError> {
+  *#rollingUpdate(seen: Seen): Task<SyncError> {
     const { owned, hash, places, desired } = seen;
     const set = this.#set;
     const runs = ([name]: readonly [string, unknown]): boolean => places.get(name)?.run === true;

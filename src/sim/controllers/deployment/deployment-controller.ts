@@ -14,14 +14,14 @@ import type { ControllerContext } from "../framework/context";
 import { Engine, type SyncError } from "../framework/engine";
 import { ownerOf, wakeMatching } from "../pods/owners";
 import type { Controller } from "../table";
-import { lateWork } from "../work";
+import { lazyWork } from "../work";
 import { desiredAnnotation, rollbackRevision } from "./annotations";
 import { syncRevision } from "./new-replica-set";
 import { condition, hasProgressDeadline, progressing, TIMED_OUT, withCondition } from "./progress";
-import { rollRecreate } from "./recreate";
+import { rolloutRecreate } from "./recreate";
 import { activeOnes } from "./replica-sets";
 import { Rollout, type RolloutTools } from "./rollout";
-import { rollRolling } from "./rolling";
+import { rolloutRolling } from "./rolling";
 
 const NAME = "deployment-controller";
 const WORKERS = 5;
@@ -117,12 +117,12 @@ class DeploymentController implements Controller {
     if (error !== undefined) return error;
     if (deployment.spec.paused === true) return yield* this.#resize(rollout);
     const revision = rollbackRevision(deployment);
-    if (revision !== undefined) return yield* lateWork.get().rollBack(rollout, revision);
+    if (revision !== undefined) return yield* lazyWork.get().rollBack(rollout, revision);
     if (wasResized(rollout)) return yield* this.#resize(rollout);
-    if (deployment.spec.strategy?.type !== "Recreate") return yield* rollRolling(rollout);
+    if (deployment.spec.strategy?.type !== "Recreate") return yield* rolloutRolling(rollout);
     const podsOf = (rs: ReplicaSet): Iterable<Pod> =>
       this.#pods.bucket(BY_CONTROLLER, rs.metadata.uid)?.values() ?? NO_PODS;
-    return yield* rollRecreate(rollout, podsOf);
+    return yield* rolloutRecreate(rollout, podsOf);
   }
 
   /** A selector of everything would swallow the namespace. */

@@ -8,7 +8,10 @@ import { activeOnes, actualReplicas } from "./replica-sets";
 import type { Rollout } from "./rollout";
 
 /** `podsOf` gives all pods that a ReplicaSet manages, terminating ones included. */
-export function* rollRecreate(rollout: Rollout, podsOf: (rs: ReplicaSet) => Iterable<Pod>): Task<SyncError> {
+export function* rolloutRecreate(
+  rollout: Rollout,
+  podsOf: (rs: ReplicaSet) => Iterable<Pod>,
+): Task<SyncError> {
   const error = yield* syncRevision(rollout, false);
   if (error !== undefined) return error;
   let scaledDown = false;

@@ -12,18 +12,18 @@ import { revisionOf, ROLLBACK_TO } from "./annotations";
 import { syncRevision } from "./new-replica-set";
 import type { Rollout } from "./rollout";
 
-export function* rollBack(rollout: Rollout, asked: number): Task<SyncError> {
+export function* rollbackDeployment(rollout: Rollout, toRevision: number): Task<SyncError> {
   const error = yield* syncRevision(rollout, true);
   if (error !== undefined) return error;
   const sets = rollout.all;
-  const revision = asked === 0 ? revisionBefore(sets) : asked;
+  const revision = toRevision === 0 ? revisionBefore(sets) : toRevision;
   const target = revision === 0 ? undefined : sets.find((rs) => revisionOf(rs) === revision);
   const { deployment } = rollout;
   const { [ROLLBACK_TO]: _asked, ...annotations } = deployment.metadata.annotations ?? {};
   const metadata = { ...deployment.metadata, annotations };
   let next: Deployment = { ...deployment, metadata };
   if (target?.spec.template === undefined) {
-    tell(
+    recordEvent(
       rollout,
       "Warning",
       "DeploymentRollbackRevisionNotFound",
@@ -32,11 +32,11 @@ export function* rollBack(rollout: Rollout, asked: number): Task<SyncError> {
   } else if (sameTemplate(target.spec.template, deployment.spec.template)) {
     const current = `current deployment "${deployment.metadata.name}"`;
     const message = `The rollback revision contains the same template as ${current}`;
-    tell(rollout, "Warning", "DeploymentRollbackTemplateUnchanged", message);
+    recordEvent(rollout, "Warning", "DeploymentRollbackTemplateUnchanged", message);
   } else {
     next = { ...next, spec: { ...next.spec, template: withoutHash(target.spec.template) } };
     const message = `Rolled back deployment "${deployment.metadata.name}" to revision ${revision}`;
-    tell(rollout, "Normal", "DeploymentRollback", message);
+    recordEvent(rollout, "Normal", "DeploymentRollback", message);
   }
   const written = yield* rollout.tools.client.update(deployments, next);
   return written.ok ? undefined : written.error;
@@ -48,6 +48,6 @@ function revisionBefore(sets: readonly ReplicaSet[]): number {
   return revisions[1] ?? 0;
 }
 
-function tell(rollout: Rollout, type: "Normal" | "Warning", reason: string, message: string): void {
+function recordEvent(rollout: Rollout, type: "Normal" | "Warning", reason: string, message: string): void {
   rollout.tools.recorder.event(rollout.deployment, type, reason, message);
 }

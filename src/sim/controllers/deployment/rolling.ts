@@ -18,7 +18,7 @@ import {
 } from "./replica-sets";
 import type { Rollout } from "./rollout";
 
-export function* rollRolling(rollout: Rollout): Task<SyncError> {
+export function* rolloutRolling(rollout: Rollout): Task<SyncError> {
   const error = yield* syncRevision(rollout, true);
   if (error !== undefined || rollout.newest === undefined) return error;
   const up = yield* scaleNewest(rollout, rollout.newest);

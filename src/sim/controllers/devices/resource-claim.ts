@@ -26,7 +26,7 @@ import { Engine, type SyncError } from "../framework/engine";
 import type { Controller } from "../table";
 
 const NAME = "resourceclaim-controller";
-const CALLED = "resource.kubernetes.io/pod-claim-name";
+const POD_CLAIM_NAME = "resource.kubernetes.io/pod-claim-name";
 
 /** Will nothing of it run any more? */
 const isDone = (pod: Pod): boolean =>
@@ -36,7 +36,7 @@ export function resourceClaimController(context: ControllerContext): Controller 
   const users = context.informers.informer(pods);
   const claims = context.informers.informer(resourceClaims);
   const templates = context.informers.informer(resourceClaimTemplates);
-  const keeper = new Keeper(context);
+  const keeper = new ClaimReconciler(context);
   // A pod and a claim may have one name: both are looked at then.
   const engine = new Engine(context.process, { name: NAME, workers: 1, sync });
   const podChanged = (pod: Pod): void => {
@@ -64,7 +64,7 @@ export function resourceClaimController(context: ControllerContext): Controller 
   return { engine, start: () => engine.start([users.synced, claims.synced, templates.synced]) };
 }
 
-class Keeper {
+class ClaimReconciler {
   readonly #users: Informer<Pod>;
   readonly #claims: Informer<ResourceClaim>;
   readonly #templates: Informer<ResourceClaimTemplate>;
@@ -87,8 +87,8 @@ class Keeper {
       this.#made.get(`${uid}/${called}`) ??
       this.#claims
         .list()
-        .find((one) => isControlledBy(one, pod) && one.metadata.annotations?.[CALLED] === called)?.metadata
-        .name;
+        .find((one) => isControlledBy(one, pod) && one.metadata.annotations?.[POD_CLAIM_NAME] === called)
+        ?.metadata.name;
     if (known !== undefined) return known;
     const template = this.#templates.get(joinKey(namespace, templateName));
     if (template === undefined) {
@@ -106,7 +106,7 @@ class Keeper {
     const metadata = {
       generateName: `${name}-${called}-`,
       ownerReferences: [controllerRef(pod)],
-      annotations: { ...annotations, [CALLED]: called },
+      annotations: { ...annotations, [POD_CLAIM_NAME]: called },
       ...(labels && { labels }),
     };
     const { apiVersion, kind } = resourceClaims;

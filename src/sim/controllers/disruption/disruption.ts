@@ -12,7 +12,7 @@ import type { ControllerContext } from "../framework/context";
 import { Engine, type SyncError } from "../framework/engine";
 import { OwnerScale } from "./owner-scale";
 import type { Controller } from "../table";
-import { lateWork } from "../work";
+import { lazyWork } from "../work";
 import type { BudgetTools } from "./look";
 import { selectorOf } from "./selector";
 
@@ -67,7 +67,7 @@ class DisruptionController implements Controller {
     const budget = this.#budgets.get(key);
     return budget === undefined
       ? undefined
-      : yield* new (lateWork.get().BudgetLook)(this.#tools, key, budget).run();
+      : yield* new (lazyWork.get().BudgetLook)(this.#tools, key, budget).run();
   }
 }
 

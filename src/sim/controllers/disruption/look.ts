@@ -24,7 +24,7 @@ export interface BudgetTools {
   readonly scale: OwnerScale;
 }
 
-export class BudgetLook {
+export class BudgetSync {
   readonly #tools: BudgetTools;
   readonly #key: string;
   readonly #budget: PodDisruptionBudget;

@@ -71,7 +71,7 @@ export class OwnerScale {
   *#countOf(namespace: string, ref: OwnerReference): Task<Result<OwnerCount | undefined, Status>> {
     const { kind, apiVersion } = ref;
     if (kind !== replicaSets.kind || apiVersion !== replicaSets.apiVersion) {
-      return yield* this.#asked(namespace, ref);
+      return yield* this.#fetchScale(namespace, ref);
     }
     const set = resolveOwner(this.#sets, namespace, ref);
     if (set === undefined) return ok(undefined);
@@ -83,7 +83,7 @@ export class OwnerScale {
   }
 
   /** Fetches the replica count of any other scalable owner. */
-  *#asked(namespace: string, ref: OwnerReference): Task<Result<OwnerCount | undefined, Status>> {
+  *#fetchScale(namespace: string, ref: OwnerReference): Task<Result<OwnerCount | undefined, Status>> {
     const def = this.#kinds.find(ref.apiVersion, ref.kind);
     if (def === undefined) return ok(undefined);
     if (def.scale === undefined) {

@@ -5,7 +5,7 @@ import { isListed } from "./service-members";
 import { endpointPorts, portsKey, type EndpointPort } from "./service-ports";
 
 /** More addresses than this are cut off. */
-export const MOST_ADDRESSES = 1000;
+export const MAX_ADDRESSES = 1000;
 
 export type Subset = NonNullable<Endpoints["subsets"]>[number];
 type Address = NonNullable<Subset["addresses"]>[number];
@@ -101,7 +101,7 @@ export class EndpointAddresses {
   /** As an object holds them. */
   subsets(): Subset[] {
     const keys = [...this.#groups.keys()].sort(compareText);
-    let left = MOST_ADDRESSES;
+    let left = MAX_ADDRESSES;
     const subsets: Subset[] = [];
     for (const key of keys) {
       const { ports, ready, notReady } = this.#groups.get(key)!;

@@ -15,7 +15,7 @@ import type { Task } from "../../kernel/task";
 import { ChangedPods } from "../pods/changed-pods";
 import type { ControllerContext } from "../framework/context";
 import type { Engine, SyncError } from "../framework/engine";
-import { EndpointAddresses, MOST_ADDRESSES, type Subset } from "./endpoint-addresses";
+import { EndpointAddresses, MAX_ADDRESSES, type Subset } from "./endpoint-addresses";
 import { HEADLESS_LABEL, serviceEngine } from "./service-engine";
 import { ServiceMembers } from "./service-members";
 import type { Controller } from "../table";
@@ -28,7 +28,7 @@ const MANAGED_BY = "endpoints.kubernetes.io/managed-by";
 const MANAGER = "endpoint-controller";
 
 /** Are its endpoints left to people? Those of the API servers write their own slice. */
-export const isLeftToPeople = (service: Service): boolean =>
+export const hasManualEndpoints = (service: Service): boolean =>
   service.spec.selector === undefined &&
   service.spec.type !== "ExternalName" &&
   objectKey(service) !== "default/kubernetes";
@@ -194,7 +194,7 @@ function metadataOf(service: Service, current: Endpoints | undefined, addresses:
   delete labels[HEADLESS_LABEL];
   if (service.spec.clusterIP === "None") labels[HEADLESS_LABEL] = "";
   const annotations: Record<string, string> = { ...current?.metadata.annotations };
-  if (addresses > MOST_ADDRESSES) annotations[OVER_CAPACITY] = "truncated";
+  if (addresses > MAX_ADDRESSES) annotations[OVER_CAPACITY] = "truncated";
   else delete annotations[OVER_CAPACITY];
   return { labels, annotations };
 }

@@ -8,7 +8,7 @@ import { portsKey, type EndpointPort } from "./service-ports";
 export type Endpoint = EndpointSlice["endpoints"][number];
 
 /** An endpoint that a Service should have. */
-export interface Wanted {
+export interface DesiredEndpoint {
   /** Reuses a slice's own object if equal, which makes comparison cheap. */
   endpoint: Endpoint;
   /** The last plan that found it in a slice. */
@@ -19,7 +19,7 @@ export interface Wanted {
 export interface EndpointGroup {
   readonly ports: readonly EndpointPort[];
   /** By `endpointKey`. */
-  readonly endpoints: ReadonlyMap<string, Wanted>;
+  readonly endpoints: ReadonlyMap<string, DesiredEndpoint>;
 }
 
 export interface SliceUpdate {
@@ -107,7 +107,7 @@ function planGroup(
   // First fill the slices that are being written anyway, then the fullest one that fits the remainder.
   for (const draft of drafts) if (draft.changed) fill(draft, missing, limit);
   while (missing.length > 0) {
-    const home = roomiestFit(drafts, missing.length, limit);
+    const home = bestFit(drafts, missing.length, limit);
     if (home !== undefined) fill(home, missing, limit);
     else creations.push({ ports: group.ports, endpoints: missing.splice(0, limit) });
   }
@@ -162,7 +162,7 @@ function fill(draft: Draft, missing: Endpoint[], limit: number): void {
 }
 
 /** The fullest unchanged slice with capacity for `count` more endpoints. */
-function roomiestFit(drafts: readonly Draft[], count: number, limit: number): Draft | undefined {
+function bestFit(drafts: readonly Draft[], count: number, limit: number): Draft | undefined {
   let best: Draft | undefined;
   for (const draft of drafts) {
     if (draft.changed || draft.endpoints.length === 0 || draft.endpoints.length + count > limit) continue;

@@ -23,7 +23,7 @@ import { ServiceMembers } from "./service-members";
 import type { EndpointPort } from "./service-ports";
 import { SliceEndpoints } from "./slice-endpoints";
 import type { Controller } from "../table";
-import { PATIENCE, WrittenSlices } from "./written-slices";
+import { EXPECTATION_TIMEOUT, WrittenSlices } from "./written-slices";
 
 const NAME = "endpointslice-controller";
 /** Changes that others make to slices are undone no sooner than this. */
@@ -102,7 +102,7 @@ class EndpointSlices {
     this.engine.round?.count(members.values(), members.size);
     // What was written last has not come back yet: to compare with what was before would undo it.
     if (this.#written.waits(key)) {
-      this.engine.queue.addAfter(key, PATIENCE);
+      this.engine.queue.addAfter(key, EXPECTATION_TIMEOUT);
       return undefined;
     }
     const existing = this.#slices.byIndex(BY_SERVICE, key);

@@ -22,7 +22,7 @@ const NAME = "endpointslice-mirroring-controller";
 const MANAGER = "endpointslicemirroring-controller.k8s.io";
 const BY_ENDPOINTS = "mirrored";
 /** `--mirroring-max-endpoints-per-subset` */
-const MOST = 1000;
+const MAX_ENDPOINTS_PER_SUBSET = 1000;
 
 /** The key of the Endpoints that a slice mirrors, if this controller manages it. */
 function sourceOf({ metadata: { labels, namespace } }: EndpointSlice): string | undefined {
@@ -35,11 +35,13 @@ function slicesOf(source: Endpoints): readonly Draft<EndpointSlice>[] {
   const labels = { ...source.metadata.labels, [SERVICE_NAME_LABEL]: name, [MANAGED_BY_LABEL]: MANAGER };
   const ownerReferences = [controllerRef(source)];
   return (source.subsets ?? []).flatMap(({ addresses = [], notReadyAddresses = [], ports = [] }, at) => {
-    const all = [...addresses, ...notReadyAddresses].slice(0, MOST).map(({ ip, ...more }, i) => ({
-      addresses: [ip],
-      conditions: { ready: i < addresses.length },
-      ...more,
-    }));
+    const all = [...addresses, ...notReadyAddresses]
+      .slice(0, MAX_ENDPOINTS_PER_SUBSET)
+      .map(({ ip, ...more }, i) => ({
+        addresses: [ip],
+        conditions: { ready: i < addresses.length },
+        ...more,
+      }));
     return (["IPv4", "IPv6"] as const).flatMap((addressType) => {
       const own = all.filter((one) => one.addresses[0]?.includes(":") === (addressType === "IPv6"));
       if (own.length === 0) return [];

@@ -68,7 +68,7 @@ export class ServiceMembers {
     return this.#entries.get(service)?.members;
   }
 
-  #tell(service: string, pod?: string): void {
+  #notify(service: string, pod?: string): void {
     for (const listener of this.#listeners) listener(service, pod);
   }
 
@@ -84,7 +84,7 @@ export class ServiceMembers {
     if (before !== undefined && before.selector.toString() === compiled.toString()) {
       before.service = service;
       before.selector = compiled;
-      this.#tell(key);
+      this.#notify(key);
       return;
     }
     if (before !== undefined) this.#forget(key, before);
@@ -98,13 +98,13 @@ export class ServiceMembers {
     for (const pod of this.pods.byIndex(BY_NAMESPACE, namespace)) {
       if (compiled.matches(pod.metadata.labels)) this.#join(key, entry, pod);
     }
-    this.#tell(key);
+    this.#notify(key);
   }
 
   #removeService(key: string): void {
     const entry = this.#entries.get(key);
     if (entry !== undefined) this.#forget(key, entry);
-    this.#tell(key);
+    this.#notify(key);
   }
 
   #forget(key: string, entry: Entry): void {
@@ -131,7 +131,7 @@ export class ServiceMembers {
       const changed = endpointChanged(old, pod);
       for (const service of mine) {
         this.#entries.get(service)?.members.set(key, pod);
-        if (changed) this.#tell(service, key);
+        if (changed) this.#notify(service, key);
       }
       return;
     }
@@ -141,17 +141,17 @@ export class ServiceMembers {
       const entry = this.#entries.get(service)!;
       this.#join(service, entry, pod);
       const joins = !before.includes(service);
-      if (joins ? isListed(pod) : old === undefined || endpointChanged(old, pod)) this.#tell(service, key);
+      if (joins ? isListed(pod) : old === undefined || endpointChanged(old, pod)) this.#notify(service, key);
     }
     const now = this.#ofPod.get(key) ?? [];
-    for (const service of before) if (!now.includes(service)) this.#tell(service, key);
+    for (const service of before) if (!now.includes(service)) this.#notify(service, key);
   }
 
   #removePod(pod: Pod): void {
     const key = objectKey(pod);
     const before = this.#ofPod.get(key) ?? [];
     this.#leave(key, before);
-    for (const service of before) this.#tell(service, key);
+    for (const service of before) this.#notify(service, key);
   }
 
   #leave(pod: string, from: readonly string[]): void {

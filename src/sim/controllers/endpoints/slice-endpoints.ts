@@ -1,6 +1,6 @@
 import { isPodReady } from "../../api/objects/meta";
 import type { Pod, Service } from "../../api/types";
-import { sameEndpoint, type Endpoint, type EndpointGroup, type Wanted } from "./endpointslice-plan";
+import { sameEndpoint, type Endpoint, type EndpointGroup, type DesiredEndpoint } from "./endpointslice-plan";
 import { isListed } from "./service-members";
 import { endpointPorts, portsKey, type EndpointPort } from "./service-ports";
 import { TriggerTime } from "./trigger-time";
@@ -8,7 +8,7 @@ import { TriggerTime } from "./trigger-time";
 interface Group {
   readonly ports: readonly EndpointPort[];
   /** By the pod's uid. */
-  readonly endpoints: Map<string, Wanted>;
+  readonly endpoints: Map<string, DesiredEndpoint>;
 }
 
 /** A pod's zone; undefined while its node is unknown. */

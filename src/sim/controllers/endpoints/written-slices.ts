@@ -3,7 +3,7 @@ import type { Kernel } from "../../kernel/kernel";
 import { SECOND, type Micros } from "../../kernel/time";
 
 /** A slice that has not come back within this time will not come back: it is gone again. */
-export const PATIENCE = 10 * SECOND;
+export const EXPECTATION_TIMEOUT = 10 * SECOND;
 
 interface Writes {
   /** Slice → the revision that was written, and when. */
@@ -46,7 +46,7 @@ export class WrittenSlices {
     const writes = this.#byService.get(service);
     if (writes === undefined) return false;
     for (const [name, { at }] of writes.expected) {
-      if (this.#kernel.now - at > PATIENCE) writes.expected.delete(name);
+      if (this.#kernel.now - at > EXPECTATION_TIMEOUT) writes.expected.delete(name);
     }
     writes.owed = writes.expected.size > 0;
     return writes.owed;

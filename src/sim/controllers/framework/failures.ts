@@ -5,7 +5,7 @@ import { klogS, type LogTarget, type Severity } from "../../api/klog";
  * Upstream's source location and message: `%k` is the key, `%e` the error. If `key` names a field, the key and error
  * are logged as structured values.
  */
-type Words = readonly [where: string, text: string, key?: string, severity?: Severity];
+type LogFormat = readonly [where: string, text: string, key?: string, severity?: Severity];
 
 /** By the name of the engine: each has its line. */
 const WORDS = {
@@ -103,13 +103,13 @@ const WORDS = {
     "vac_protection_controller.go:234",
     "VAC %k failed with : %e",
   ],
-} satisfies Readonly<Record<string, Words>>;
+} satisfies Readonly<Record<string, LogFormat>>;
 
 /** The loops of all controllers. */
 export type EngineName = keyof typeof WORDS;
 
 export function logFailure(to: LogTarget, name: EngineName, key: string, error: string): void {
-  const [where, text, keyName, severity = "E"]: Words = WORDS[name];
+  const [where, text, keyName, severity = "E"]: LogFormat = WORDS[name];
   if (keyName !== undefined) klogS(to, severity, where, text, { [keyName]: key, err: error });
   else {
     const err = text.replace("%k", () => key).replace("%e", () => error);

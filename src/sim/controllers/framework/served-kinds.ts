@@ -68,17 +68,17 @@ export class ServedKinds {
     this.#custom.set(name, versions);
     const [stored] = versions;
     if (stored === undefined || known?.apiVersion === stored.apiVersion) return;
-    if (known !== undefined) this.#tell("removed", known);
-    this.#tell("added", stored);
+    if (known !== undefined) this.#notify("removed", known);
+    this.#notify("added", stored);
   }
 
   #forget(name: string): void {
     const known = this.#custom.get(name)?.[0];
     if (!this.#custom.delete(name) || known === undefined) return;
-    this.#tell("removed", known);
+    this.#notify("removed", known);
   }
 
-  #tell(what: keyof KindListener, def: ResourceDefinition): void {
+  #notify(what: keyof KindListener, def: ResourceDefinition): void {
     for (const listener of this.#listeners) listener[what](def);
   }
 }

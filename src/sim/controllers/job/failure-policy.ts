@@ -3,20 +3,20 @@ import type { Job, Pod } from "../../api/types";
 
 export type FailureAction = "Count" | "FailIndex" | "FailJob" | "Ignore";
 
-export interface Judgement {
+export interface FailurePolicyMatch {
   readonly action: FailureAction;
   /** Why the Job fails; for `FailJob` only. */
   readonly message: string;
 }
 
-const COUNT: Judgement = { action: "Count", message: "" };
+const COUNT: FailurePolicyMatch = { action: "Count", message: "" };
 
 type Policy = NonNullable<Job["spec"]["podFailurePolicy"]>;
 type Rule = Policy["rules"][number];
 type ExitCodes = NonNullable<Rule["onExitCodes"]>;
 
 /** The first rule that matches decides; without any the failure counts. */
-export function judgeFailure(job: Job, pod: Pod): Judgement {
+export function matchFailurePolicy(job: Job, pod: Pod): FailurePolicyMatch {
   for (const [i, rule] of (job.spec.podFailurePolicy?.rules ?? []).entries()) {
     const why = matches(rule, pod);
     if (why === undefined) continue;

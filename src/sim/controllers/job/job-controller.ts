@@ -16,9 +16,9 @@ import { ManagedPods } from "../pods/managed-pods";
 import { ownerOf } from "../pods/owners";
 import { PodControl } from "../pods/pod-control";
 import type { Controller } from "../table";
-import { lateWork } from "../work";
+import { lazyWork } from "../work";
 import type { FailureRecord } from "./backoff";
-import type { LookTools } from "./look";
+import type { JobSyncTools } from "./look";
 import { isTracked } from "../../api/objects/job-tracking";
 
 const NAME = "job-controller";
@@ -36,7 +36,7 @@ class JobController implements Controller {
   readonly #orphanEngine: Engine;
   readonly #client: RestClient;
   readonly #managed: ManagedPods<Job>;
-  readonly #tools: LookTools;
+  readonly #tools: JobSyncTools;
   readonly #failures = new Map<string, FailureRecord>();
   /** uids of pods whose finalizer was removed, until the watch confirms it. */
   readonly #released = new Set<string>();
@@ -135,7 +135,7 @@ class JobController implements Controller {
     // The watch has yet to show what we wrote; it will wake us.
     if (Number(job.metadata.resourceVersion) < (this.#written.get(job.metadata.uid) ?? 0)) return undefined;
     const owned = this.#managed.of(job);
-    const { isFinished, JobLook } = lateWork.get();
+    const { isFinished, JobLook } = lazyWork.get();
     if (isFinished(job)) {
       this.#failures.delete(key);
       return yield* this.#releaseAll([...owned.members()]);
@@ -148,7 +148,7 @@ class JobController implements Controller {
   *#releaseAll(members: readonly Pod[]): Task<SyncError> {
     for (const pod of members) {
       if (!isTracked(pod) || this.#released.has(pod.metadata.uid)) continue;
-      const error = yield* lateWork.get().releasePod(this.#client, pod);
+      const error = yield* lazyWork.get().releasePod(this.#client, pod);
       if (error !== undefined) return error;
       this.#released.add(pod.metadata.uid);
     }
@@ -160,7 +160,7 @@ class JobController implements Controller {
     const pod = this.#managed.pods.get(key);
     if (pod === undefined || !isTracked(pod)) return undefined;
     if (ownerOf(this.#managed.owners, pod) !== undefined) return undefined;
-    return yield* lateWork.get().releasePod(this.#client, pod);
+    return yield* lazyWork.get().releasePod(this.#client, pod);
   }
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Job, Pod } from "../../api/types";
 import { addEnds, remaining } from "./backoff";
-import { judgeFailure } from "./failure-policy";
+import { matchFailurePolicy } from "./failure-policy";
 import { nextIndexes, superfluous, wantedActive } from "./plan";
 import { countPods, indexTexts, type Count } from "./tally";
 import { TRACKING } from "../../api/objects/job-tracking";
@@ -140,7 +140,7 @@ describe("failure policies", () => {
     ["NotIn", [3, 4], 3, "Count"],
   ])("exit codes %s %j: %i means %s", (operator, values, code, action) => {
     const rule = { action: "FailJob", onExitCodes: { operator, values } };
-    expect(judgeFailure(policy(rule), pod("p", { phase: "Failed", code })).action).toBe(action);
+    expect(matchFailurePolicy(policy(rule), pod("p", { phase: "Failed", code })).action).toBe(action);
   });
 
   it("takes the first rule that matches, and looks at conditions", () => {
@@ -148,7 +148,7 @@ describe("failure policies", () => {
     const failed = pod("p", { phase: "Failed", code: 1 });
     failed.status.conditions = [{ type: "DisruptionTarget", status: "True" }];
     const any = { action: "FailJob", onExitCodes: { operator: "NotIn", values: [0] } };
-    expect(judgeFailure(policy(disrupted, any), failed).action).toBe("Ignore");
-    expect(judgeFailure(policy(any, disrupted), failed).action).toBe("FailJob");
+    expect(matchFailurePolicy(policy(disrupted, any), failed).action).toBe("Ignore");
+    expect(matchFailurePolicy(policy(any, disrupted), failed).action).toBe("FailJob");
   });
 });

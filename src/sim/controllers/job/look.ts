@@ -25,7 +25,7 @@ import {
   failureOf,
   isFinished,
   successByPolicy,
-  type Outcome,
+  type JobOutcome,
 } from "./outcome";
 import { failuresByIndex, nextIndexes, superfluous, wantedActive } from "./plan";
 import { jobPodExtras } from "./pod-draft";
@@ -39,7 +39,7 @@ import type { Phrase } from "../../client/phrases";
 const MAX_PODS = 500;
 
 /** What all looks work with. */
-export interface LookTools {
+export interface JobSyncTools {
   readonly process: Process;
   readonly name: string;
   readonly client: RestClient;
@@ -51,8 +51,8 @@ export interface LookTools {
   noteWrite(job: Job): void;
 }
 
-export class JobLook {
-  readonly #tools: LookTools;
+export class JobSync {
+  readonly #tools: JobSyncTools;
   readonly #key: string;
   /** The latest version that this sync has received from the server. */
   #job: Job;
@@ -62,7 +62,7 @@ export class JobLook {
   #ready: number;
   #terminating: number;
 
-  constructor(tools: LookTools, key: string, job: Job, members: readonly Pod[]) {
+  constructor(tools: JobSyncTools, key: string, job: Job, members: readonly Pod[]) {
     this.#tools = tools;
     this.#key = key;
     this.#job = job;
@@ -211,7 +211,7 @@ export class JobLook {
   }
 
   /** First who is being counted, then the finalizers, then the sums: whoever dies in between, none is counted twice. */
-  *#writeDown(outcome: Outcome | undefined): Task<SyncError> {
+  *#writeDown(outcome: JobOutcome | undefined): Task<SyncError> {
     const before = this.#job.status;
     const { uncounted, ended } = this.#count;
     let status: JobStatus = {
@@ -225,7 +225,7 @@ export class JobLook {
     status = withOutcome(withSuspension(this.#job, status, this.#now), outcome, false, this.#now);
     const noted = yield* this.#write(status);
     if (noted !== undefined) return noted;
-    this.#tellSuspension(before);
+    this.#recordSuspension(before);
     this.#tools.failures.set(this.#key, this.#record);
     const released = yield* this.#release(ended);
     if (released !== undefined) return released;
@@ -246,7 +246,7 @@ export class JobLook {
   }
 
   /** Counts the pods that bear no finalizer any more; with the last of them a Job that is over is finished. */
-  *#sumUp(outcome: Outcome | undefined): Task<SyncError> {
+  *#sumUp(outcome: JobOutcome | undefined): Task<SyncError> {
     const { status } = this.#job;
     const { succeeded = [], failed = [] } = status.uncountedTerminatedPods ?? {};
     let next: JobStatus = { ...status, uncountedTerminatedPods: {} };
@@ -257,17 +257,17 @@ export class JobLook {
     const over = outcome !== undefined && this.#active === 0 && this.#terminating === 0;
     next = withOutcome(next, outcome, over, this.#now);
     const error = yield* this.#write(next);
-    if (error === undefined && over && isFinished(this.#job)) this.#tellEnd(outcome);
+    if (error === undefined && over && isFinished(this.#job)) this.#recordFinished(outcome);
     return error;
   }
 
-  #tellEnd(outcome: Outcome): void {
+  #recordFinished(outcome: JobOutcome): void {
     const { recorder } = this.#tools;
     if (outcome.success) recorder.event(this.#job, "Normal", "Completed", "Job completed");
     else recorder.event(this.#job, "Warning", outcome.reason, outcome.message);
   }
 
-  #tellSuspension(before: JobStatus): void {
+  #recordSuspension(before: JobStatus): void {
     const was = conditionStatus(before.conditions, "Suspended") === "True";
     const is = conditionStatus(this.#job.status.conditions, "Suspended") === "True";
     const { recorder } = this.#tools;

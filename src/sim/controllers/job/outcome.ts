@@ -4,11 +4,11 @@ import { parseIndexes } from "../../api/objects/job-indexes";
 import { parseTime } from "../../api/notation/time";
 import type { Job, Pod } from "../../api/types";
 import { SECOND, type Micros } from "../../kernel/time";
-import { judgeFailure } from "./failure-policy";
+import { matchFailurePolicy } from "./failure-policy";
 import { hasFailed, isIndexed } from "./pods";
 
 /** An end: success, or failure with its reason. */
-export interface Outcome {
+export interface JobOutcome {
   readonly success: boolean;
   readonly reason: string;
   readonly message: string;
@@ -32,7 +32,7 @@ export interface Tally {
 }
 
 /** The end that was announced before and waits for the last pods to go. */
-export function announced({ status }: Job): Outcome | undefined {
+export function announced({ status }: Job): JobOutcome | undefined {
   for (const [type, success] of [
     ["FailureTarget", false],
     ["SuccessCriteriaMet", true],
@@ -45,11 +45,11 @@ export function announced({ status }: Job): Outcome | undefined {
 }
 
 /** A failure that the Job's limits or policy call for. */
-export function failureOf(job: Job, tally: Tally, now: Micros): Outcome | undefined {
-  const fail = (reason: string, message: string): Outcome => ({ success: false, reason, message });
+export function failureOf(job: Job, tally: Tally, now: Micros): JobOutcome | undefined {
+  const fail = (reason: string, message: string): JobOutcome => ({ success: false, reason, message });
   for (const pod of tally.pods) {
     if (!hasFailed(job, pod) || job.spec.podFailurePolicy === undefined) continue;
-    const { action, message } = judgeFailure(job, pod);
+    const { action, message } = matchFailurePolicy(job, pod);
     if (action === "FailJob") return fail("PodFailurePolicy", message);
   }
   const limit = job.spec.backoffLimit ?? 6;
@@ -94,7 +94,7 @@ export function deadlineLeft(job: Job, now: Micros): Micros | undefined {
 }
 
 /** A success by the Job's policy: enough of the indexes that matter have succeeded. */
-export function successByPolicy(job: Job, { succeededIndexes }: Tally): Outcome | undefined {
+export function successByPolicy(job: Job, { succeededIndexes }: Tally): JobOutcome | undefined {
   for (const [i, rule] of (job.spec.successPolicy?.rules ?? []).entries()) {
     const wanted =
       rule.succeededIndexes === undefined
@@ -111,7 +111,7 @@ export function successByPolicy(job: Job, { succeededIndexes }: Tally): Outcome 
 }
 
 /** All completions are there, or the work queue is empty. `active`: pods that still run. */
-export function completion(job: Job, tally: Tally, active: number): Outcome | undefined {
+export function completion(job: Job, tally: Tally, active: number): JobOutcome | undefined {
   const { completions } = job.spec;
   const enough =
     completions === undefined

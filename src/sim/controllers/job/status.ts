@@ -2,7 +2,7 @@ import { findCondition } from "../../api/objects/meta";
 import { formatTime } from "../../api/notation/time";
 import type { Job, JobCondition, JobStatus } from "../../api/types";
 import type { Micros } from "../../kernel/time";
-import type { Outcome } from "./outcome";
+import type { JobOutcome } from "./outcome";
 
 /** A list of uids as the status has it: nothing when it is empty. */
 export function uncountedStatus(
@@ -30,7 +30,7 @@ export function withCondition(
   conditions: readonly JobCondition[] | undefined,
   type: string,
   status: "True" | "False",
-  { reason, message }: Pick<Outcome, "reason" | "message">,
+  { reason, message }: Pick<JobOutcome, "reason" | "message">,
   now: Micros,
 ): JobCondition[] {
   const list = [...(conditions ?? [])];
@@ -61,7 +61,7 @@ export function withSuspension(job: Job, status: JobStatus, now: Micros): JobSta
 /** The status with what is certain of its end: the interim condition, and once all pods are gone the final one. */
 export function withOutcome(
   status: JobStatus,
-  outcome: Outcome | undefined,
+  outcome: JobOutcome | undefined,
   final: boolean,
   now: Micros,
 ): JobStatus {

@@ -5,7 +5,7 @@
  */
 import { formatIndexes, readIndexes } from "../../api/objects/job-indexes";
 import type { Job, JobStatus, Pod } from "../../api/types";
-import { judgeFailure } from "./failure-policy";
+import { matchFailurePolicy } from "./failure-policy";
 import type { Tally } from "./outcome";
 import { failuresByIndex } from "./plan";
 import { activePods, hasFailed, hasSucceeded, indexOf, isIndexed } from "./pods";
@@ -71,7 +71,7 @@ function uidOf(pod: Pod): string {
 /** A failure that the policy ignores is none; an indexed Job counts only pods of its indexes. */
 function counts(job: Job, pod: Pod): boolean {
   if (isIndexed(job) && indexOf(job, pod) === undefined) return false;
-  return job.spec.podFailurePolicy === undefined || judgeFailure(job, pod).action !== "Ignore";
+  return job.spec.podFailurePolicy === undefined || matchFailurePolicy(job, pod).action !== "Ignore";
 }
 
 function succeededOf(job: Job, fresh: readonly Pod[]): Set<number> {
@@ -89,7 +89,7 @@ function failedOf(job: Job, pods: readonly Pod[], succeeded: ReadonlySet<number>
   if (!isIndexed(job) || limit === undefined) return new Set();
   const indexes = readIndexes(job.status.failedIndexes, job.spec.completions ?? 0);
   for (const [index, { count, pod }] of failuresByIndex(job, pods)) {
-    const given = count > limit || judgeFailure(job, pod).action === "FailIndex";
+    const given = count > limit || matchFailurePolicy(job, pod).action === "FailIndex";
     if (given && !succeeded.has(index)) indexes.add(index);
   }
   return indexes;

@@ -16,7 +16,7 @@ import { Engine, type SyncError } from "../framework/engine";
 import type { Remaining } from "./namespace-content";
 import type { ServedKinds } from "../framework/served-kinds";
 import type { Controller } from "../table";
-import { lateWork } from "../work";
+import { lazyWork } from "../work";
 
 const NAME = "namespace-controller";
 const WORKERS = 10;
@@ -60,7 +60,7 @@ class NamespaceController implements Controller {
     if (!live.ok) return isNotFound(live.error) ? undefined : live.error;
     const namespace = live.value;
     if (namespace.metadata.deletionTimestamp === undefined || isFinalized(namespace)) return undefined;
-    const { remaining, error } = yield* lateWork.get().deleteContent(this.#client, this.#kinds, namespace);
+    const { remaining, error } = yield* lazyWork.get().deleteContent(this.#client, this.#kinds, namespace);
     const told = yield* this.#writeConditions(namespace, remaining, error);
     if (error !== undefined) return error;
     if (remaining.discoveryFailure !== undefined) return remaining.discoveryFailure.error;
@@ -87,7 +87,7 @@ class NamespaceController implements Controller {
   ): Task<{ namespace: Namespace; error: SyncError }> {
     const now = formatTime(this.#process.wallTime);
     let conditions = namespace.status.conditions;
-    for (const condition of lateWork.get().contentConditions(remaining, error, now)) {
+    for (const condition of lazyWork.get().contentConditions(remaining, error, now)) {
       conditions = setCondition(conditions, condition);
     }
     if (conditions === namespace.status.conditions) return { namespace, error: undefined };

@@ -21,7 +21,7 @@ import type { ControllerContext } from "../framework/context";
 import { collectableKinds } from "../garbage/deletable";
 import { Engine, type SyncError } from "../framework/engine";
 import type { Controller } from "../table";
-import { lateWork } from "../work";
+import { lazyWork } from "../work";
 
 const NAME = "resourcequota-controller";
 const WORKERS = 5;
@@ -81,7 +81,7 @@ class ResourceQuotaController implements Controller {
   #usesLess(def: ResourceDefinition, old: ApiObject, obj: ApiObject): boolean {
     if (def === pods) return !isPodTerminal(old as Pod) && isPodTerminal(obj as Pod);
     if (def !== services) return false;
-    const { usageOf } = lateWork.get();
+    const { usageOf } = lazyWork.get();
     return !deepEqual(usageOf(def, old), usageOf(def, obj));
   }
 
@@ -95,7 +95,7 @@ class ResourceQuotaController implements Controller {
     if (quota === undefined) return undefined;
     this.engine.queue.addAfter(key, RESYNC);
     const hard = (quota.spec.hard ?? {}) as Amounts;
-    const used = lateWork.get().usedOf(quota, this.#counted, this.#process.wallTime);
+    const used = lazyWork.get().usedOf(quota, this.#counted, this.#process.wallTime);
     const status = { hard, used };
     const changed = !deepEqual(status, quota.status);
     this.engine.decide(

@@ -25,7 +25,7 @@ const MIRRORS: ReadonlySet<string> = new Set([
   ...Object.values(TAINTS).flatMap((byStatus) => Object.values(byStatus)),
 ]);
 
-const MOST_TRIES = 5;
+const MAX_ATTEMPTS = 5;
 const BETWEEN_TRIES = 100 * MS;
 
 /** Taints to put on a node and to take off. */
@@ -75,7 +75,7 @@ export function* writeTaintChange(
       body: { metadata: { resourceVersion: current.metadata.resourceVersion }, spec: { taints } },
     });
     if (written.ok) return undefined;
-    if (!isConflict(written.error) || tries >= MOST_TRIES) {
+    if (!isConflict(written.error) || tries >= MAX_ATTEMPTS) {
       return isNotFound(written.error) ? undefined : written.error;
     }
     yield BETWEEN_TRIES;

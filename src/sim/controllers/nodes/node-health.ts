@@ -8,7 +8,7 @@ import { zoneKey } from "./zone-state";
 export const MONITOR_GRACE = 50 * SECOND;
 export const STARTUP_GRACE = 60 * SECOND;
 
-const JUDGED = ["Ready", "MemoryPressure", "DiskPressure", "PIDPressure"];
+const MONITORED_CONDITIONS = ["Ready", "MemoryPressure", "DiskPressure", "PIDPressure"];
 
 export type ReadyStatus = "True" | "False" | "Unknown";
 
@@ -124,7 +124,7 @@ export function silencedConditions(node: Node, now: Micros): readonly NodeCondit
   if (findCondition(conditions, "Ready")?.status === "Unknown") return conditions;
   const at = formatTime(now);
   const next = conditions.map((condition): NodeCondition => {
-    if (!JUDGED.includes(condition.type) || condition.status === "Unknown") return condition;
+    if (!MONITORED_CONDITIONS.includes(condition.type) || condition.status === "Unknown") return condition;
     return {
       ...condition,
       status: "Unknown",
@@ -133,7 +133,7 @@ export function silencedConditions(node: Node, now: Micros): readonly NodeCondit
       lastTransitionTime: at,
     };
   });
-  for (const type of JUDGED) {
+  for (const type of MONITORED_CONDITIONS) {
     if (findCondition(conditions, type) !== undefined) continue;
     next.push({
       type,

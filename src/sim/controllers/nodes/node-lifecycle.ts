@@ -27,7 +27,7 @@ import { PODS_BY_NODE, podsByNode } from "../pods/pods-by-node";
 import type { Controller } from "../table";
 import { clearCause } from "../../client/time-alone";
 import { ZoneQueue } from "./zone-queue";
-import { EVICTION_RATE, judgeZones, zoneKey, type ZoneCount, type ZoneState } from "./zone-state";
+import { EVICTION_RATE, evaluateZones, zoneKey, type ZoneCount, type ZoneState } from "./zone-state";
 
 const NAME = "node-lifecycle-controller";
 const MONITOR_PERIOD = 5 * SECOND;
@@ -228,7 +228,7 @@ class NodeLifecycle {
       const { name } = node.metadata;
       if (this.#known.has(name)) continue;
       this.#known.set(name, node);
-      this.#tell(node, "RegisteredNode", `Node ${name} event: Registered Node ${name} in Controller`);
+      this.#recordEvent(node, "RegisteredNode", `Node ${name} event: Registered Node ${name} in Controller`);
     }
     if (this.#known.size === this.#nodes.size) return;
     for (const [name, node] of [...this.#known]) {
@@ -236,11 +236,11 @@ class NodeLifecycle {
       this.#known.delete(name);
       this.#healths.delete(name);
       for (const queue of this.#queues.values()) queue.remove(name);
-      this.#tell(node, "RemovingNode", `Node ${name} event: Removing Node ${name} from Controller`);
+      this.#recordEvent(node, "RemovingNode", `Node ${name} event: Removing Node ${name} from Controller`);
     }
   }
 
-  #tell(node: Node, reason: string, message: string): void {
+  #recordEvent(node: Node, reason: string, message: string): void {
     this.#recorder.event(node, "Normal", reason, message);
   }
 
@@ -289,7 +289,7 @@ class NodeLifecycle {
       const message = "Recording status change event message for node";
       klogS(this.#process, "I", "controller_utils.go:186", message, values);
     }
-    if (fell) this.#tell(node, "NodeNotReady", `Node ${name} status is now: NodeNotReady`);
+    if (fell) this.#recordEvent(node, "NodeNotReady", `Node ${name} status is now: NodeNotReady`);
     if (fell || (this.#retry.has(name) && observed !== "True")) {
       const failed = yield* this.#markPodsNotReady(name);
       if (failed) {
@@ -375,7 +375,7 @@ class NodeLifecycle {
 
   *#handleDisruption(zones: ReadonlyMap<string, ZoneCount>): Task {
     const { now } = this.#process;
-    const { states, rates, stopsAll, resumes } = judgeZones(zones, this.#zoneStates);
+    const { states, rates, stopsAll, resumes } = evaluateZones(zones, this.#zoneStates);
     this.#logZones(states, stopsAll, resumes);
     this.#zoneStates = states;
     if (resumes) this.#healths.renewAll(now);

@@ -192,7 +192,7 @@ class TaintEviction {
     this.#evictions.delete(key);
     if (planned.begun) return;
     planned.thread.cancel();
-    if (tell) this.#tell(key, planned.uid, `Cancelling deletion of Pod ${key}`);
+    if (tell) this.#recordEvent(key, planned.uid, `Cancelling deletion of Pod ${key}`);
   }
 
   *#evict(pod: Pod, delay: Micros): Task {
@@ -212,7 +212,7 @@ class TaintEviction {
     if (own !== undefined) own.begun = true;
     this.podEngine.decide(key, "not here", "its toleration has run out", "delete it");
     klogS(this.#process, "I", "taint_eviction.go:111", "Deleting pod", { controller: NAME, pod: key });
-    this.#tell(key, pod.metadata.uid, `Marking for deletion Pod ${key}`);
+    this.#recordEvent(key, pod.metadata.uid, `Marking for deletion Pod ${key}`);
     for (let tries = 1; tries <= DELETE_TRIES; tries++) {
       if ((yield* this.#delete(pod)) === undefined) return;
       yield DELETE_RETRY;
@@ -240,7 +240,7 @@ class TaintEviction {
     return deleted.ok || isNotFound(deleted.error) ? undefined : deleted.error;
   }
 
-  #tell(key: string, uid: string, message: string): void {
+  #recordEvent(key: string, uid: string, message: string): void {
     const { name, namespace } = splitKey(key);
     const ref: ObjectRef = { apiVersion: "v1", kind: "Pod", name, namespace, uid };
     this.#recorder.event(ref, "Normal", "TaintManagerEviction", message);

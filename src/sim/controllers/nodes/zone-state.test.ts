@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { evictionRate, judgeZones, zoneState, type ZoneState } from "./zone-state";
+import { evictionRate, evaluateZones, zoneState, type ZoneState } from "./zone-state";
 
 describe("the state of a zone", () => {
   it.each<[number, number, ZoneState]>([
@@ -73,7 +73,7 @@ describe("zones together", () => {
       { stopsAll: false, resumes: true, rates: { a: 0.1, b: 0.1 } },
     ],
   ])("%s", (_, now, before, expected) => {
-    const { stopsAll, resumes, rates } = judgeZones(now, before);
+    const { stopsAll, resumes, rates } = evaluateZones(now, before);
     expect({ stopsAll, resumes, rates: Object.fromEntries(rates) }).toEqual(expected);
   });
 });

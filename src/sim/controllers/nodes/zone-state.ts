@@ -51,7 +51,7 @@ export interface Disruption {
 }
 
 /** Compares the zones with what they were before (`handleDisruption`). */
-export function judgeZones(
+export function evaluateZones(
   counts: ReadonlyMap<string, ZoneCount>,
   before: ReadonlyMap<string, ZoneState>,
 ): Disruption {

@@ -7,7 +7,12 @@ import type { HorizontalPodAutoscaler, HpaMetric, HpaMetricStatus, Pod } from ".
 import type { RestClient } from "../../client/rest-client";
 import type { Task } from "../../kernel/task";
 import type { Micros } from "../../kernel/time";
-import { askExternal, askObject, customValues, type MetricAnswer } from "./outside-metrics";
+import {
+  evaluateExternalMetric,
+  evaluateObjectMetric,
+  customValues,
+  type MetricProposal,
+} from "./outside-metrics";
 import { calculate, type Goal } from "./replica-calculator";
 import { podUses } from "./resource-metrics";
 
@@ -15,7 +20,7 @@ import { podUses } from "./resource-metrics";
 const TOLERANCE = 0.1;
 
 /** The autoscaler and the pods that it scales. */
-interface Asking {
+interface MetricContext {
   readonly client: RestClient;
   readonly hpa: HorizontalPodAutoscaler;
   /** The pods of the autoscaler's namespace. */
@@ -39,10 +44,10 @@ export function metricWords({ type, resource, containerResource, external }: Hpa
 }
 
 /** The replica count that a metric proposes, or an error. */
-export function* askMetric(
-  { client, pods, hpa, selector, replicas, now }: Asking,
+export function* evaluateMetric(
+  { client, pods, hpa, selector, replicas, now }: MetricContext,
   metric: HpaMetric,
-): Task<Result<MetricAnswer, string>> {
+): Task<Result<MetricProposal, string>> {
   const source = metric.type === "ContainerResource" ? metric.containerResource : metric.resource;
   const { namespace } = hpa.metadata;
   const matching = parseLabelSelector(selector);
@@ -50,8 +55,8 @@ export function* askMetric(
   const { scaleUp, scaleDown } = hpa.spec.behavior ?? {};
   const tolerance = { up: toleranceOf(scaleUp), down: toleranceOf(scaleDown) };
   const scaled = { namespace, replicas, ready: mine.filter(isPodReady).length, tolerance };
-  if (metric.external !== undefined) return yield* askExternal(client, metric.external, scaled);
-  if (metric.object !== undefined) return yield* askObject(client, metric.object, scaled);
+  if (metric.external !== undefined) return yield* evaluateExternalMetric(client, metric.external, scaled);
+  if (metric.object !== undefined) return yield* evaluateObjectMetric(client, metric.object, scaled);
   const common = { replicas, tolerance, pods: mine, now };
   if (source === undefined) {
     const { metric: which, target } = assertDefined(metric.pods);
@@ -70,7 +75,7 @@ export function* askMetric(
   const { averageUtilization: share } = target;
   const byShare = share !== undefined;
   const what = byShare ? `${resource} utilization` : `${resource} usage`;
-  const failed = (why: string): Result<MetricAnswer, string> => err(`failed to get ${what}: ${why}`);
+  const failed = (why: string): Result<MetricProposal, string> => err(`failed to get ${what}: ${why}`);
   const uses = yield* podUses(client, namespace, selector, resource, container);
   if (!uses.ok) return failed(`unable to get metrics for resource ${resource}: ${uses.error}`);
   const goal: Goal = byShare

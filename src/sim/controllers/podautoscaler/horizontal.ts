@@ -14,8 +14,8 @@ import { SECOND } from "../../kernel/time";
 import type { ControllerContext } from "../framework/context";
 import { Engine, type SyncError } from "../framework/engine";
 import type { Controller } from "../table";
-import { lateWork } from "../work";
-import type { Memory } from "./limits";
+import { lazyWork } from "../work";
+import type { ScaleHistory } from "./limits";
 import type { AutoscalerTools } from "./look";
 
 const NAME = "horizontal-pod-autoscaler-controller";
@@ -26,7 +26,7 @@ class Autoscaling implements Controller {
   readonly engine: Engine;
   readonly #informer: Informer<HorizontalPodAutoscaler>;
   readonly #tools: AutoscalerTools;
-  readonly #memories = new Map<string, Memory>();
+  readonly #memories = new Map<string, ScaleHistory>();
 
   constructor(context: ControllerContext) {
     const { process, informers } = context;
@@ -59,10 +59,10 @@ class Autoscaling implements Controller {
     if (hpa === undefined) return undefined;
     clearCause(this.#tools.process.kernel);
     this.engine.queue.addAfter(key, SYNC_PERIOD);
-    return yield* new (lateWork.get().AutoscalerLook)(this.#tools).run(hpa, this.#memoryOf(key));
+    return yield* new (lazyWork.get().AutoscalerLook)(this.#tools).run(hpa, this.#memoryOf(key));
   }
 
-  #memoryOf(key: string): Memory {
+  #memoryOf(key: string): ScaleHistory {
     let memory = this.#memories.get(key);
     if (memory === undefined) this.#memories.set(key, (memory = { recommendations: [], ups: [], downs: [] }));
     return memory;

@@ -11,7 +11,7 @@ const SCALE_UP_FACTOR = 2;
 const SCALE_UP_MINIMUM = 4;
 
 /** What is remembered of one autoscaler. */
-export interface Memory {
+export interface ScaleHistory {
   /** Of its target's pods, once it has been looked at. */
   selector?: string;
   /** Earlier replica counts proposed by the metrics. */
@@ -59,7 +59,7 @@ const DOWN_LIMIT = limited("ScaleDownLimit", "decreasing faster than the maximum
 /** What may be done of what is wanted, now. */
 export function limit(
   { spec }: HorizontalPodAutoscaler,
-  memory: Memory,
+  memory: ScaleHistory,
   current: number,
   wanted: number,
   now: Micros,
@@ -93,7 +93,7 @@ interface Step {
 }
 
 function stabilized(
-  memory: Memory,
+  memory: ScaleHistory,
   current: number,
   wanted: number,
   now: Micros,
@@ -137,7 +137,7 @@ function plainBounds(current: number, wanted: number, { min, max }: Bounds): Ste
 }
 
 function behaviourBounds(
-  memory: Memory,
+  memory: ScaleHistory,
   current: number,
   wanted: number,
   now: Micros,
@@ -161,7 +161,7 @@ function behaviourBounds(
 
 /** How far the policies let it go by now. */
 function speedLimit(
-  memory: Memory,
+  memory: ScaleHistory,
   current: number,
   now: Micros,
   rules: HpaScalingRules,
@@ -181,15 +181,16 @@ function speedLimit(
   return furthest ? Math.max(...proposals) : Math.min(...proposals);
 }
 
-function changed(events: Memory["ups"], since: Micros): number {
+function changed(events: ScaleHistory["ups"], since: Micros): number {
   let total = 0;
   for (const { at, change } of events) if (at > since) total += change;
   return total;
 }
 
 /** Records a scale event, and drops those older than any policy's period. */
-export function remember(memory: Memory, before: number, after: number, now: Micros): void {
-  const kept = (events: Memory["ups"]): Memory["ups"] => events.filter(({ at }) => at > now - 30 * MINUTE);
+export function recordScaleEvent(memory: ScaleHistory, before: number, after: number, now: Micros): void {
+  const kept = (events: ScaleHistory["ups"]): ScaleHistory["ups"] =>
+    events.filter(({ at }) => at > now - 30 * MINUTE);
   memory.ups = kept(memory.ups);
   memory.downs = kept(memory.downs);
   if (after > before) memory.ups.push({ at: now, change: after - before });

@@ -17,9 +17,9 @@ import type { RestClient } from "../../client/rest-client";
 import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import type { Engine, SyncError } from "../framework/engine";
-import { askMetric, metricWords } from "./ask-metric";
-import { limit, remember, type Memory } from "./limits";
-import type { MetricAnswer } from "./outside-metrics";
+import { evaluateMetric, metricWords } from "./ask-metric";
+import { limit, recordScaleEvent, type ScaleHistory } from "./limits";
+import type { MetricProposal } from "./outside-metrics";
 import { readScale, writeScale, type Target } from "./target";
 
 type Hpa = HorizontalPodAutoscaler;
@@ -46,7 +46,7 @@ export interface AutoscalerTools {
   readonly engine: Engine;
   readonly pods: Informer<Pod>;
   /** Of all autoscalers, by their keys. */
-  readonly memories: ReadonlyMap<string, Memory>;
+  readonly memories: ReadonlyMap<string, ScaleHistory>;
 }
 
 function selectedBy(selector: string, pods: readonly Pod[]): readonly Pod[] {
@@ -54,14 +54,14 @@ function selectedBy(selector: string, pods: readonly Pod[]): readonly Pod[] {
   return selector === "" ? [] : pods.filter(({ metadata }) => matching.matches(metadata.labels));
 }
 
-export class AutoscalerLook {
+export class AutoscalerSync {
   readonly #tools: AutoscalerTools;
 
   constructor(tools: AutoscalerTools) {
     this.#tools = tools;
   }
 
-  *run(hpa: Hpa, memory: Memory): Task<SyncError> {
+  *run(hpa: Hpa, memory: ScaleHistory): Task<SyncError> {
     const draft: Draft = { hpa, status: hpa.status };
     yield* this.#reconcile(draft, memory);
     return yield* this.#writeStatus(draft);
@@ -82,7 +82,7 @@ export class AutoscalerLook {
     this.#tools.recorder.event(objectRef(hpa), "Warning", reason, message);
   }
 
-  *#reconcile(draft: Draft, memory: Memory): Task {
+  *#reconcile(draft: Draft, memory: ScaleHistory): Task {
     const { hpa } = draft;
     const found = yield* readScale(this.#tools.client, hpa);
     if (!found.ok) {
@@ -120,7 +120,7 @@ export class AutoscalerLook {
   /** Undefined if the count cannot be computed now. */
   *#wantedReplicas(
     draft: Draft,
-    memory: Memory,
+    memory: ScaleHistory,
     scale: Scale,
     current: number,
   ): Task<{ replicas: number; reason: string } | undefined> {
@@ -186,12 +186,12 @@ export class AutoscalerLook {
     const now = this.#tools.process.wallTime;
     const mine = this.#tools.pods.byIndex(BY_NAMESPACE, hpa.metadata.namespace);
     const asking = { client, hpa, pods: mine, selector, replicas: current, now };
-    const answers: MetricAnswer[] = [];
+    const answers: MetricProposal[] = [];
     // Each stands at the place of its metric.
     const statuses: HpaMetricStatus[] = [];
     let failure: { reason: string; message: string; of: string } | undefined;
     for (const metric of metrics) {
-      const answer = yield* askMetric(asking, metric);
+      const answer = yield* evaluateMetric(asking, metric);
       statuses.push(answer.ok ? answer.value.status : { type: "" });
       if (answer.ok) answers.push(answer.value);
       else {
@@ -200,7 +200,7 @@ export class AutoscalerLook {
         failure ??= { reason, message: answer.error, of: metricWords(metric) };
       }
     }
-    const best = answers.reduce<MetricAnswer | undefined>(
+    const best = answers.reduce<MetricProposal | undefined>(
       (a, b) => (a !== undefined && a.replicas >= b.replicas ? a : b),
       undefined,
     );
@@ -220,7 +220,7 @@ export class AutoscalerLook {
     return { replicas: best.replicas, name: best.name, statuses };
   }
 
-  *#rescale(draft: Draft, memory: Memory, target: Target, replicas: number, reason: string): Task {
+  *#rescale(draft: Draft, memory: ScaleHistory, target: Target, replicas: number, reason: string): Task {
     const { hpa } = draft;
     const before = target.scale.spec?.replicas ?? 0;
     this.#tools.process.kernel.setQuiet(false);
@@ -247,7 +247,7 @@ export class AutoscalerLook {
       "SuccessfulRescale",
       `New size: ${replicas}; reason: ${reason}`,
     );
-    remember(memory, before, replicas, this.#tools.process.now);
+    recordScaleEvent(memory, before, replicas, this.#tools.process.now);
     draft.status = {
       ...draft.status,
       desiredReplicas: replicas,

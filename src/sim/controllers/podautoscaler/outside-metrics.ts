@@ -12,7 +12,7 @@ import { fetchMetrics } from "./resource-metrics";
 const CUSTOM = "custom.metrics.k8s.io";
 
 /** A metric's proposed replica count and its status entry. */
-export interface MetricAnswer {
+export interface MetricProposal {
   readonly replicas: number;
   readonly name: string;
   readonly status: HpaMetricStatus;
@@ -25,16 +25,16 @@ interface Scaled {
   readonly tolerance: Tolerance;
 }
 
-export function* askExternal(
+export function* evaluateExternalMetric(
   client: RestClient,
   { metric, target }: NonNullable<HpaMetric["external"]>,
   scaled: Scaled,
-): Task<Result<MetricAnswer, string>> {
+): Task<Result<MetricProposal, string>> {
   const { namespace } = scaled;
   const selector = goText(metric.selector);
   const labels = queryOf(metric.selector);
   if (!labels.ok) return labels;
-  const failed = (why: string): Result<MetricAnswer, string> =>
+  const failed = (why: string): Result<MetricProposal, string> =>
     err(`unable to get external metric ${namespace}/${metric.name}/${selector}: ${why}`);
   const found = yield* fetchMetrics(
     client,
@@ -47,7 +47,7 @@ export function* askExternal(
   const problem = found.ok ? values.map(quantityProblem).find(Boolean) : found.error;
   if (problem !== undefined) return failed(`unable to fetch metrics from external metrics API: ${problem}`);
   if (values.length === 0) return failed("no metrics returned from external metrics API");
-  const { current, wanted } = judged(
+  const { current, wanted } = proposalForTotal(
     values.reduce((sum, one) => sum + milliValue(one), 0),
     target,
     scaled,
@@ -81,24 +81,24 @@ export function* customValues(
   );
 }
 
-export function* askObject(
+export function* evaluateObjectMetric(
   client: RestClient,
   { metric, target, describedObject }: NonNullable<HpaMetric["object"]>,
   scaled: Scaled,
-): Task<Result<MetricAnswer, string>> {
+): Task<Result<MetricProposal, string>> {
   const { kind, name } = describedObject;
   const { namespace } = scaled;
   const path = `${kind.toLowerCase()}${kind.endsWith("s") ? "es" : "s"}/${name}/${metric.name}`;
   const found = yield* customValues(client, namespace, path, "");
   if (!found.ok)
     return err(`unable to get metric ${metric.name}: ${kind} on ${namespace} ${name}/${found.error}`);
-  const { current, wanted } = judged(found.value.get(name) ?? 0, target, scaled);
+  const { current, wanted } = proposalForTotal(found.value.get(name) ?? 0, target, scaled);
   const status = { type: "Object", object: { metric, describedObject, current } };
   return ok({ replicas: wanted, name: `${kind} metric ${metric.name}`, status });
 }
 
 /** The proposal for a single value that covers all pods. */
-function judged(total: number, target: HpaMetricTarget, { replicas, ready, tolerance }: Scaled) {
+function proposalForTotal(total: number, target: HpaMetricTarget, { replicas, ready, tolerance }: Scaled) {
   const isShared = target.averageValue !== undefined;
   const goal = milliValue(target.averageValue ?? target.value ?? "1");
   const ratio = total / (isShared ? goal * replicas : goal);

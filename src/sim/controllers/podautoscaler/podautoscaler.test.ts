@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { formatTime } from "../../api/notation/time";
 import type { HorizontalPodAutoscaler, Pod } from "../../api/types";
 import { MINUTE, SECOND } from "../../kernel/time";
-import { limit, remember, type Memory } from "./limits";
-import { calculate, type PodUse, type Question } from "./replica-calculator";
+import { limit, recordScaleEvent, type ScaleHistory } from "./limits";
+import { calculate, type PodUse, type CalculatorInput } from "./replica-calculator";
 
 const NOW = 60 * MINUTE;
 
@@ -48,7 +48,7 @@ function pod(
   };
 }
 
-function question(specs: readonly PodSpec[], extra: Partial<Question> = {}): Question {
+function question(specs: readonly PodSpec[], extra: Partial<CalculatorInput> = {}): CalculatorInput {
   const uses = new Map<string, PodUse>();
   for (const [i, { use }] of specs.entries()) {
     if (use !== undefined) uses.set(`p${i}`, { milli: use, at: NOW - 5 * SECOND, window: 15 * SECOND });
@@ -109,7 +109,7 @@ describe("replicas by utilization", () => {
     expect(calculate({ ...asked, uses })).toMatchObject({ value: { replicas: 3, utilization: 50 } });
   });
 
-  it.each<[string, Question, string]>([
+  it.each<[string, CalculatorInput, string]>([
     ["no pods", question([]), "no pods returned by selector while calculating replica count"],
     [
       "none that counts",
@@ -149,7 +149,7 @@ function hpa(
   } as HorizontalPodAutoscaler;
 }
 
-const fresh = (): Memory => ({ recommendations: [], ups: [], downs: [] });
+const fresh = (): ScaleHistory => ({ recommendations: [], ups: [], downs: [] });
 
 describe("limits", () => {
   it.each<[string, number, number, number, string, string]>([
@@ -186,10 +186,10 @@ describe("limits", () => {
     expect([to("Max", 50), to("Min", 50), to("Disabled", 50)]).toEqual([15, 12, 10]);
     expect([to("Max", 1), to("Min", 1), to("Disabled", 1)]).toEqual([5, 8, 10]);
     const memory = fresh();
-    remember(memory, 8, 10, NOW - 30 * SECOND);
+    recordScaleEvent(memory, 8, 10, NOW - 30 * SECOND);
     expect(to("Min", 50, memory)).toBe(10);
     const old = fresh();
-    remember(old, 8, 10, NOW - 61 * SECOND);
+    recordScaleEvent(old, 8, 10, NOW - 61 * SECOND);
     expect(to("Min", 50, old)).toBe(12);
   });
 });

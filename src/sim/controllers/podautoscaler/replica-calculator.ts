@@ -24,7 +24,7 @@ export interface PodUse {
 /** What is wanted: a share of what the pods request in percent, or an amount for each pod. */
 export type Goal = { readonly utilization: number } | { readonly averageMilli: number };
 
-export interface Question {
+export interface CalculatorInput {
   readonly replicas: number;
   readonly resource: string;
   /** "" for all containers of a pod. */
@@ -58,7 +58,7 @@ interface Groups {
 }
 
 /** The proposal, or why there is none. */
-export function calculate(question: Question): Result<Proposal, string> {
+export function calculate(question: CalculatorInput): Result<Proposal, string> {
   const { pods, goal, replicas, tolerance } = question;
   if (pods.length === 0) return err("no pods returned by selector while calculating replica count");
   const groups = groupPods(question);
@@ -124,7 +124,7 @@ function utilizationOf(
   return requested === 0 ? 0 : Math.floor((sum(own.map(([, milli]) => milli)) * 100) / requested);
 }
 
-function requestsOf({ pods, resource, container }: Question): Result<Map<string, number>, string> {
+function requestsOf({ pods, resource, container }: CalculatorInput): Result<Map<string, number>, string> {
   const requests = new Map<string, number>();
   for (const pod of pods) {
     let total = 0;
@@ -149,7 +149,7 @@ function countedContainers({ spec }: Pod): readonly Container[] {
   return [...spec.containers, ...sidecars];
 }
 
-function groupPods({ pods, uses, resource, now }: Question): Groups {
+function groupPods({ pods, uses, resource, now }: CalculatorInput): Groups {
   const unready: string[] = [];
   const missing: string[] = [];
   const ignored: string[] = [];

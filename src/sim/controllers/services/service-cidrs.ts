@@ -60,12 +60,12 @@ class ServiceCidrController implements Controller {
     const isKept = before.includes(SERVICE_CIDR_FINALIZER);
     if (!isDeleting(range)) {
       if (!isKept) return yield* this.#write(range, [...before, SERVICE_CIDR_FINALIZER]);
-      return yield* this.#say(range, READY);
+      return yield* this.#setCondition(range, READY);
     }
     if (!isKept) return undefined;
     if (this.#isNeeded(range)) {
       this.engine.decide(key, "gone", "in use", "wait until nobody uses it");
-      return yield* this.#say(range, IN_USE);
+      return yield* this.#setCondition(range, IN_USE);
     }
     this.engine.decide(key, "gone", "not in use", "let it go");
     return yield* this.#write(
@@ -91,7 +91,7 @@ class ServiceCidrController implements Controller {
     return written.ok || isNotFound(written.error) ? undefined : written.error;
   }
 
-  *#say(range: ServiceCidr, about: typeof READY): Task<SyncError> {
+  *#setCondition(range: ServiceCidr, about: typeof READY): Task<SyncError> {
     const { conditions: [known] = [] } = range.status;
     if (known?.status === about.status) return undefined;
     const lastTransitionTime = formatTime(this.#process.wallTime);

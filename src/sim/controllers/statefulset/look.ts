@@ -18,7 +18,7 @@ import { Revisions } from "../pods/revisions";
 import { Claims } from "./claims";
 import { ordinalOf, revisionOf } from "./identity";
 import { statefulStatus, type RevisionNames } from "./status";
-import { Turn } from "./turn";
+import { StatefulPodSync } from "./turn";
 
 const HASH_LABEL = "controller.kubernetes.io/hash";
 
@@ -32,7 +32,7 @@ export interface SetTools {
   readonly revisions: Informer<ControllerRevision>;
 }
 
-export class StatefulSetLook {
+export class StatefulSetSync {
   readonly #tools: SetTools;
   readonly #key: string;
   readonly #set: StatefulSet;
@@ -57,7 +57,7 @@ export class StatefulSetLook {
     const current = old.find((r) => r.metadata.name === set.status.currentRevision) ?? update;
     const members = [...owned.members()].filter(mine);
     const tools = { ...this.#tools, claims: new Claims(client, recorder) };
-    const error = yield* new Turn(tools, this.#key, set, members, current, update).run();
+    const error = yield* new StatefulPodSync(tools, this.#key, set, members, current, update).run();
     const names = { current: current.metadata.name, update: update.metadata.name, collisionCount };
     const written = yield* this.#writeStatus(members, names);
     if (error !== undefined || written !== undefined) return error ?? written;

@@ -8,7 +8,7 @@ import { Engine, type SyncError } from "../framework/engine";
 import { ManagedPods } from "../pods/managed-pods";
 import { revisionInformer } from "../pods/revision-informer";
 import type { Controller } from "../table";
-import { lateWork } from "../work";
+import { lazyWork } from "../work";
 import type { SetTools } from "./look";
 
 const NAME = "statefulset-controller";
@@ -39,7 +39,7 @@ class StatefulSetController implements Controller {
     const set = this.#tools.managed.owners.get(key);
     return set === undefined
       ? undefined
-      : yield* new (lateWork.get().StatefulSetLook)(this.#tools, key, set).run();
+      : yield* new (lazyWork.get().StatefulSetLook)(this.#tools, key, set).run();
   }
 }
 

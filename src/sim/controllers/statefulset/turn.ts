@@ -29,7 +29,7 @@ import {
 import type { Phrase } from "../../client/phrases";
 
 /** What all turns work with. */
-export interface TurnTools {
+export interface StatefulPodSyncTools {
   readonly process: Process;
   readonly client: RestClient;
   readonly recorder: EventRecorder;
@@ -49,8 +49,8 @@ interface Place {
   readonly pod: Pod | undefined;
 }
 
-export class Turn {
-  readonly #tools: TurnTools;
+export class StatefulPodSync {
+  readonly #tools: StatefulPodSyncTools;
   readonly #key: string;
   readonly #set: StatefulSet;
   readonly #current: ControllerRevision;
@@ -61,7 +61,7 @@ export class Turn {
   readonly #inOrder: boolean;
 
   constructor(
-    tools: TurnTools,
+    tools: StatefulPodSyncTools,
     key: string,
     set: StatefulSet,
     pods: readonly Pod[],
@@ -101,7 +101,7 @@ export class Turn {
     const thinned = yield* this.#forAll(this.#condemned, (pod) => this.#thin(pod, first));
     if (thinned.stop || thinned.error !== undefined) return thinned.error;
     if (this.#set.spec.updateStrategy?.type === "OnDelete") return undefined;
-    return yield* this.#roll();
+    return yield* this.#rollingUpdate();
   }
 
   #decide(action: Phrase): void {
@@ -167,7 +167,7 @@ export class Turn {
     const whole = withIdentity(this.#set, pod);
     if (whole === pod) return GO_ON;
     const written = yield* this.#tools.client.update(podKind, whole);
-    this.#tell("update", pod.metadata.name, written.ok ? undefined : written.error);
+    this.#recordPodEvent("update", pod.metadata.name, written.ok ? undefined : written.error);
     return written.ok || isNotFound(written.error) ? GO_ON : { stop: true, error: written.error };
   }
 
@@ -179,7 +179,7 @@ export class Turn {
   }
 
   /** Replaces the highest pod that is of an old template, once all above it are well. */
-  *#roll(): Task<SyncError> {
+  *#rollingUpdate(): Task<SyncError> {
     const partition = this.#set.spec.updateStrategy?.rollingUpdate?.partition ?? 0;
     const now = this.#tools.process.wallTime;
     for (const { ordinal, pod } of this.#places.toReversed()) {
@@ -215,7 +215,7 @@ export class Turn {
     const made = yield* this.#tools.client.create(podKind, this.#set.metadata.namespace, draft);
     // It is there and we have yet to see it, or its predecessor is not gone: try again later.
     if (!made.ok && isAlreadyExists(made.error)) return made.error;
-    this.#tell("create", name, made.ok ? undefined : made.error);
+    this.#recordPodEvent("create", name, made.ok ? undefined : made.error);
     return made.ok || isNamespaceTerminating(made.error) ? undefined : made.error;
   }
 
@@ -224,11 +224,11 @@ export class Turn {
     this.#decide(["drop", name]);
     const gone = yield* this.#tools.client.delete(podKind, namespace, name);
     if (!gone.ok && isNotFound(gone.error)) return undefined;
-    this.#tell("delete", name, gone.ok ? undefined : gone.error);
+    this.#recordPodEvent("delete", name, gone.ok ? undefined : gone.error);
     return gone.ok ? undefined : gone.error;
   }
 
-  #tell(verb: "create" | "delete" | "update", pod: string, error: SyncError): void {
+  #recordPodEvent(verb: "create" | "delete" | "update", pod: string, error: SyncError): void {
     const title = { create: "Create", delete: "Delete", update: "Update" }[verb];
     const what = `${verb} Pod ${pod} in StatefulSet ${this.#set.metadata.name}`;
     const { recorder } = this.#tools;

@@ -14,7 +14,7 @@ const NAME = "ttl-controller";
 const TTL = "node.alpha.kubernetes.io/ttl";
 const SECONDS = ["0", "15", "30", "60", "300"];
 /** With more nodes than this the next step begins. It ends below nine tenths of that. */
-const MOST_NODES = [100, 500, 1000, 2000];
+const MAX_NODES = [100, 500, 1000, 2000];
 
 export function ttlController(context: ControllerContext): Controller {
   const client = context.client(NAME);
@@ -23,8 +23,8 @@ export function ttlController(context: ControllerContext): Controller {
   let step = 0;
   const isRight = (node: Node): boolean => node.metadata.annotations?.[TTL] === SECONDS[step];
   const look = (node: Node): void => {
-    while (informer.size > (MOST_NODES[step] ?? Infinity)) step++;
-    while (informer.size * 10 < (MOST_NODES[step - 1] ?? 0) * 9) step--;
+    while (informer.size > (MAX_NODES[step] ?? Infinity)) step++;
+    while (informer.size * 10 < (MAX_NODES[step - 1] ?? 0) * 9) step--;
     if (!isRight(node)) engine.enqueue(node);
   };
   informer.addHandler({ onAdd: look, onUpdate: (_old, node) => look(node) });

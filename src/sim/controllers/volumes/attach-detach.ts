@@ -38,7 +38,7 @@ import { indexByClaim } from "./claims-of-pods";
 
 const NAME = "persistentvolume-attach-detach-controller";
 /** How long an unresponsive node may keep a volume before it is force-detached. */
-const LONGEST_UNMOUNT = 6 * MINUTE;
+const MAX_WAIT_FOR_UNMOUNT = 6 * MINUTE;
 
 class AttachDetach implements Controller {
   readonly engine: Engine;
@@ -53,7 +53,7 @@ class AttachDetach implements Controller {
   /** Since when an attachment is not wanted any more, by uid. */
   readonly #unwanted = new Map<string, Micros>();
   /** The last event per pod uid and volume, to avoid repeats. */
-  readonly #told = new Map<string, Map<string, string>>();
+  readonly #lastEvents = new Map<string, Map<string, string>>();
 
   constructor(context: ControllerContext) {
     const { informers, process } = context;
@@ -86,7 +86,7 @@ class AttachDetach implements Controller {
         if (old.spec.nodeName !== pod.spec.nodeName || old.status.phase !== pod.status.phase) ofPod(pod);
       },
       onDelete: (pod) => {
-        this.#told.delete(pod.metadata.uid);
+        this.#lastEvents.delete(pod.metadata.uid);
         ofPod(pod);
       },
     });
@@ -177,7 +177,13 @@ class AttachDetach implements Controller {
         "wait until nobody uses it",
       );
       for (const pod of users) {
-        this.#tell(pod, name, "elsewhere", "FailedAttachVolume", multiAttachError(volume, pod, rivals));
+        this.#recordEventOnce(
+          pod,
+          name,
+          "elsewhere",
+          "FailedAttachVolume",
+          multiAttachError(volume, pod, rivals),
+        );
       }
       return undefined;
     }
@@ -194,7 +200,8 @@ class AttachDetach implements Controller {
     if (!attached) {
       const why = `AttachVolume.Attach failed for volume "${name}" : ${attachError?.message ?? ""}`;
       if (attachError !== undefined) {
-        for (const pod of users) this.#tell(pod, name, attachError.time ?? "", "FailedAttachVolume", why);
+        for (const pod of users)
+          this.#recordEventOnce(pod, name, attachError.time ?? "", "FailedAttachVolume", why);
       }
       return undefined;
     }
@@ -203,7 +210,7 @@ class AttachDetach implements Controller {
     const done = `AttachVolume.Attach succeeded for volume "${name}" `;
     // Running pods already got this event from the previous leader.
     for (const pod of users.filter(({ status }) => status.phase !== "Running"))
-      this.#tell(pod, name, "attached", "SuccessfulAttachVolume", done);
+      this.#recordEventOnce(pod, name, "attached", "SuccessfulAttachVolume", done);
     return undefined;
   }
 
@@ -217,7 +224,7 @@ class AttachDetach implements Controller {
     this.#unwanted.set(uid, since);
     const isMounted = node?.status.volumesInUse?.includes(uniqueName(volume)) === true;
     if (node !== undefined && isMounted && !isOutOfService(node)) {
-      const left = since + LONGEST_UNMOUNT - now;
+      const left = since + MAX_WAIT_FOR_UNMOUNT - now;
       if (left > 0) this.engine.queue.addAfter(volume.metadata.name, left);
       if (left > 0 || isReady(node)) return undefined;
     }
@@ -254,11 +261,11 @@ class AttachDetach implements Controller {
     return written.ok || isNotFound(written.error) ? undefined : written.error;
   }
 
-  #tell(pod: Pod, volume: string, what: string, reason: string, message: string): void {
+  #recordEventOnce(pod: Pod, volume: string, what: string, reason: string, message: string): void {
     const { uid } = pod.metadata;
-    const told = this.#told.get(uid) ?? new Map<string, string>();
+    const told = this.#lastEvents.get(uid) ?? new Map<string, string>();
     if (told.get(volume) === what) return;
-    this.#told.set(uid, told.set(volume, what));
+    this.#lastEvents.set(uid, told.set(volume, what));
     this.#recorder.event(pod, reason.startsWith("Failed") ? "Warning" : "Normal", reason, message);
   }
 }

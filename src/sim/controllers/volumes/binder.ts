@@ -13,9 +13,9 @@ import type { ControllerContext } from "../framework/context";
 import { Engine, type SyncError } from "../framework/engine";
 import type { Controller } from "../table";
 import { Bindings } from "./bindings";
-import { lookAtClaim } from "./claim-look";
+import { syncClaim } from "./claim-look";
 import { indexByClaim } from "./claims-of-pods";
-import { lookAtVolume, type VolumeTools } from "./volume-look";
+import { syncVolume, type VolumeTools } from "./volume-look";
 
 const NAME = "persistentvolume-binder-controller";
 /** The resync period of unbound claims, which are not otherwise requeued for new volumes. */
@@ -89,7 +89,7 @@ class VolumeBinder implements Controller {
     const [engine] = this.engine;
     const claim = this.#tools.claims.get(key);
     if (claim === undefined) return undefined;
-    const error = yield* lookAtClaim(this.#tools, engine, claim);
+    const error = yield* syncClaim(this.#tools, engine, claim);
     const phase = this.#tools.claims.get(key)?.status.phase ?? "Bound";
     if (phase !== "Pending") this.#waiting.delete(key);
     else {
@@ -101,7 +101,7 @@ class VolumeBinder implements Controller {
 
   *#syncVolume(key: string): Task<SyncError> {
     const volume = this.#tools.volumes.get(key);
-    return volume === undefined ? undefined : yield* lookAtVolume(this.#tools, this.engine[1], volume);
+    return volume === undefined ? undefined : yield* syncVolume(this.#tools, this.engine[1], volume);
   }
 
   *#resync(): Task {

@@ -20,7 +20,7 @@ type ClaimPhase = "Pending" | "Bound" | "Lost";
 type Written<T> = Task<Result<T, Status>>;
 
 /** The Event to record for a change. */
-export type Telling = readonly [type: "Normal" | "Warning", reason: string, message: string];
+export type BinderEvent = readonly [type: "Normal" | "Warning", reason: string, message: string];
 
 export class Bindings {
   readonly #client: RestClient;
@@ -51,14 +51,14 @@ export class Bindings {
   }
 
   /** Sets a volume's phase, and records the event only if the phase changes. */
-  *setPhase(volume: PersistentVolume, phase: VolumePhase, telling?: Telling): Written<PersistentVolume> {
+  *setPhase(volume: PersistentVolume, phase: VolumePhase, event?: BinderEvent): Written<PersistentVolume> {
     if (volume.status.phase === phase) return ok(volume);
     const status: PersistentVolume["status"] = { ...volume.status, phase };
     delete status.message;
-    if (telling?.[0] === "Warning") status.message = telling[2];
+    if (event?.[0] === "Warning") status.message = event[2];
     Object.assign(status, { lastPhaseTransitionTime: formatTime(this.#client.process.wallTime) });
     const written = yield* this.writeVolume({ ...volume, status }, "status");
-    if (written.ok) this.#tell(written.value, telling);
+    if (written.ok) this.#recordEvent(written.value, event);
     return written;
   }
 
@@ -67,7 +67,7 @@ export class Bindings {
     claim: PersistentVolumeClaim,
     phase: ClaimPhase,
     volume?: PersistentVolume,
-    telling?: Telling,
+    event?: BinderEvent,
   ): Written<PersistentVolumeClaim> {
     const status: PersistentVolumeClaim["status"] = { ...claim.status, phase };
     const changes = claim.status.phase !== phase;
@@ -81,7 +81,7 @@ export class Bindings {
     }
     if (deepEqual(status, claim.status)) return ok(claim);
     const written = yield* this.writeClaim({ ...claim, status }, "status");
-    if (written.ok && changes) this.#tell(written.value, telling);
+    if (written.ok && changes) this.#recordEvent(written.value, event);
     return written;
   }
 
@@ -130,7 +130,7 @@ export class Bindings {
     return phased.ok ? undefined : phased.error;
   }
 
-  #tell(about: ApiObject, telling: Telling | undefined): void {
-    if (telling !== undefined) this.#recorder.event(about, ...telling);
+  #recordEvent(about: ApiObject, event: BinderEvent | undefined): void {
+    if (event !== undefined) this.#recorder.event(about, ...event);
   }
 }

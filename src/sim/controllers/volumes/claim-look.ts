@@ -19,7 +19,7 @@ import type { AssumeCache } from "../../client/newest";
 import type { Informer } from "../../client/informer";
 import type { Task } from "../../kernel/task";
 import type { Engine, SyncError } from "../framework/engine";
-import type { Bindings, Telling } from "./bindings";
+import type { Bindings, BinderEvent } from "./bindings";
 import { podsOfClaim } from "./claims-of-pods";
 import { provisionerOf } from "./provisioners";
 
@@ -34,16 +34,16 @@ export interface BinderTools {
 
 const NOTHING_SET = "no persistent volumes available for this claim and no storage class is set";
 
-export function* lookAtClaim(
+export function* syncClaim(
   tools: BinderTools,
   engine: Engine,
   claim: PersistentVolumeClaim,
 ): Task<SyncError> {
-  const look = new ClaimLook(tools, engine, claim);
+  const look = new ClaimSync(tools, engine, claim);
   return yield* annotationOf(claim, BINDING.completed) === undefined ? look.unbound() : look.bound();
 }
 
-class ClaimLook {
+class ClaimSync {
   readonly #tools: BinderTools;
   readonly #engine: Engine;
   readonly #claim: PersistentVolumeClaim;
@@ -71,9 +71,9 @@ class ClaimLook {
       const chosen = defaultClass(classes.values());
       if (chosen !== undefined) return yield* this.#setClass(chosen.metadata.name);
     }
-    if (delayed && annotationOf(claim, BINDING.selectedNode) === undefined) this.#tellOfWaiting();
+    if (delayed && annotationOf(claim, BINDING.selectedNode) === undefined) this.#recordWaiting();
     else if ((className ?? "") !== "") return yield* this.#provision(className ?? "", storageClass);
-    else this.#tell("Normal", "FailedBinding", NOTHING_SET);
+    else this.#recordEvent("Normal", "FailedBinding", NOTHING_SET);
     return yield* this.#stayPending();
   }
 
@@ -92,17 +92,21 @@ class ClaimLook {
     return written.ok ? undefined : written.error;
   }
 
-  #tellOfWaiting(): void {
+  #recordWaiting(): void {
     const names = podsOfClaim(this.#tools.pods, objectKey(this.#claim))
       .filter((pod) => !isPodTerminal(pod) && (pod.spec.nodeName ?? "") === "")
       .map((pod) => pod.metadata.name);
     const [first] = names;
     this.#engine.decide(objectKey(this.#claim), "a volume", "none", "wait for a pod that uses it");
     if (first === undefined) {
-      this.#tell("Normal", "WaitForFirstConsumer", "waiting for first consumer to be created before binding");
+      this.#recordEvent(
+        "Normal",
+        "WaitForFirstConsumer",
+        "waiting for first consumer to be created before binding",
+      );
     } else {
       const pods = names.length === 1 ? `pod ${first}` : `pods ${names.join(",")}`;
-      this.#tell("Normal", "WaitForPodScheduled", `waiting for ${pods} to be scheduled`);
+      this.#recordEvent("Normal", "WaitForPodScheduled", `waiting for ${pods} to be scheduled`);
     }
   }
 
@@ -110,7 +114,7 @@ class ClaimLook {
   *#provision(className: string, storageClass: StorageClass | undefined): Task<SyncError> {
     const found = provisionerOf(className, storageClass);
     if (!found.ok) {
-      this.#tell("Warning", "ProvisioningFailed", found.error);
+      this.#recordEvent("Warning", "ProvisioningFailed", found.error);
       return undefined;
     }
     const provisioner = found.value;
@@ -130,7 +134,7 @@ class ClaimLook {
       `Waiting for a volume to be created either by the external provisioner '${provisioner}' ` +
       "or manually by the system administrator. If volume creation is delayed, please verify that " +
       "the provisioner is running and correctly registered.";
-    this.#tell("Normal", "ExternalProvisioning", message);
+    this.#recordEvent("Normal", "ExternalProvisioning", message);
     return undefined;
   }
 
@@ -140,12 +144,12 @@ class ClaimLook {
     if (volume === undefined) return yield* this.#stayPending();
     if (isBoundTo(volume, claim)) return yield* this.#bind(volume);
     if (volume.spec.claimRef !== undefined) {
-      this.#tell("Warning", "FailedBinding", `volume "${name}" already bound to a different claim.`);
+      this.#recordEvent("Warning", "FailedBinding", `volume "${name}" already bound to a different claim.`);
       return yield* this.#stayPending();
     }
     const why = mismatch(volume, claim);
     if (why === undefined) return yield* this.#bind(volume);
-    this.#tell("Warning", "VolumeMismatch", `Cannot bind to requested volume "${name}": ${why}`);
+    this.#recordEvent("Warning", "VolumeMismatch", `Cannot bind to requested volume "${name}": ${why}`);
     return yield* this.#stayPending();
   }
 
@@ -170,8 +174,8 @@ class ClaimLook {
     return yield* this.#lose(["Warning", "ClaimMisbound", text]);
   }
 
-  *#lose(telling: Telling): Task<SyncError> {
-    const written = yield* this.#tools.bindings.setClaimPhase(this.#claim, "Lost", undefined, telling);
+  *#lose(event: BinderEvent): Task<SyncError> {
+    const written = yield* this.#tools.bindings.setClaimPhase(this.#claim, "Lost", undefined, event);
     return written.ok ? undefined : written.error;
   }
 
@@ -180,7 +184,7 @@ class ClaimLook {
     return written.ok ? undefined : written.error;
   }
 
-  #tell(...telling: Telling): void {
-    this.#tools.recorder.event(this.#claim, ...telling);
+  #recordEvent(...event: BinderEvent): void {
+    this.#tools.recorder.event(this.#claim, ...event);
   }
 }

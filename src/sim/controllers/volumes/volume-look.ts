@@ -19,7 +19,7 @@ export interface VolumeTools extends BinderTools {
   readonly wake: (claimKey: string) => void;
 }
 
-export function* lookAtVolume(tools: VolumeTools, engine: Engine, volume: PersistentVolume): Task<SyncError> {
+export function* syncVolume(tools: VolumeTools, engine: Engine, volume: PersistentVolume): Task<SyncError> {
   const { bindings, recorder, wake } = tools;
   const { claimRef } = volume.spec;
   if (claimRef === undefined || (claimRef.uid ?? "") === "")
