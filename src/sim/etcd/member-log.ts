@@ -16,7 +16,7 @@ import type { MemberInfo } from "./records";
 const SLOW_SYNC: Micros = 1 * SECOND;
 /** And so is a request (embed/config.go: DefaultWarningApplyDuration). */
 const SLOW_REQUEST: Micros = 100 * MS;
-const LATE_HEARTBEAT =
+const DELAYED_HEARTBEAT =
   "leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk";
 
 type Level = "info" | "warn";
@@ -130,7 +130,7 @@ export class MemberLog {
     if (took <= 2 * TICK) return;
     for (const to of this.#role === "leader" ? raft.membership.voters : []) {
       if (to === raft.id) continue;
-      this.#write("warn", "etcdserver/raft.go:387", LATE_HEARTBEAT, {
+      this.#write("warn", "etcdserver/raft.go:387", DELAYED_HEARTBEAT, {
         to: hex(to),
         "heartbeat-interval": "100ms",
         "expected-duration": "200ms",

@@ -195,7 +195,7 @@ export class EtcdMember {
       if (ready.snapshot !== undefined) this.#install(ready.snapshot);
       for (const entry of ready.committed) this.#apply(entry);
       if (ready.committed.length > 0 || ready.snapshot !== undefined) this.process.changed();
-      for (const read of ready.reads) this.reads.answered(read);
+      for (const read of ready.reads) this.reads.onReadState(read);
       this.log.note(raft);
       this.#noteLeader();
       this.reads.advance(this.#kernel.now);

@@ -36,9 +36,9 @@ export class ReadBarrier {
   readonly #fail: (exchange: Exchange, error: EtcdError, quiet: boolean) => void;
   readonly #log: MemberLog;
   #waiting: WaitingRead[] = NOTHING;
-  #asked: WaitingRead[] = NOTHING;
+  #inFlight: WaitingRead[] = NOTHING;
   #context: number;
-  #askedAt: Micros = 0;
+  #requestedAt: Micros = 0;
   /** The index that must be applied before the in-flight reads are served; 0 until known. */
   #index = 0;
 
@@ -58,74 +58,74 @@ export class ReadBarrier {
   }
 
   get size(): number {
-    return this.#waiting.length + this.#asked.length;
+    return this.#waiting.length + this.#inFlight.length;
   }
 
   add(exchange: Exchange, deadline: Micros, cause: number, quiet: boolean, now: Micros): void {
     const read: WaitingRead = { exchange, deadline, cause, quiet };
     if (this.#waiting.length === 0) this.#waiting = [read];
     else this.#waiting.push(read);
-    this.#ask(now);
+    this.#requestReadIndex(now);
   }
 
   /** Handles the leader's ReadIndex response. */
-  answered(read: ReadState): void {
+  onReadState(read: ReadState): void {
     // A response to either the original request or a retry is valid.
-    if (this.#asked.length > 0 && read.context === this.#context && this.#index === 0)
+    if (this.#inFlight.length > 0 && read.context === this.#context && this.#index === 0)
       this.#index = read.index;
   }
 
   /** Serves the reads that are ready. Called after entries are applied or a ReadIndex response arrives. */
   advance(now: Micros): void {
     while (this.#index > 0 && this.#raft.log.applied >= this.#index) {
-      const ready = this.#asked;
-      this.#asked = NOTHING;
+      const ready = this.#inFlight;
+      this.#inFlight = NOTHING;
       this.#index = 0;
       for (const r of ready) {
         this.#log.served(r.exchange.request, now - r.deadline + REQUEST_TIMEOUT);
         if (r.exchange.open) this.#serve(r.exchange, r.cause, r.quiet);
       }
-      this.#ask(now);
+      this.#requestReadIndex(now);
     }
   }
 
   /** Time passed. */
   tick(now: Micros): void {
     this.#waiting = this.#expire(this.#waiting, now);
-    if (this.#asked.length === 0) {
-      this.#ask(now);
+    if (this.#inFlight.length === 0) {
+      this.#requestReadIndex(now);
       return;
     }
-    this.#asked = this.#expire(this.#asked, now);
-    if (this.#asked.length === 0) {
+    this.#inFlight = this.#expire(this.#inFlight, now);
+    if (this.#inFlight.length === 0) {
       this.#index = 0;
-      this.#ask(now);
-    } else if (this.#index === 0 && now - this.#askedAt >= RETRY) this.#send(now);
+      this.#requestReadIndex(now);
+    } else if (this.#index === 0 && now - this.#requestedAt >= RETRY) this.#send(now);
   }
 
   /** Fails the reads still awaiting the old leader, and starts the next request. */
   leaderChanged(now: Micros): void {
-    const lost = this.#asked;
+    const lost = this.#inFlight;
     if (lost.length > 0 && this.#index === 0) {
-      this.#asked = NOTHING;
+      this.#inFlight = NOTHING;
       for (const r of lost) this.#fail(r.exchange, ERR_LEADER_CHANGED, r.quiet);
     }
-    this.#ask(now);
+    this.#requestReadIndex(now);
   }
 
-  #ask(now: Micros): void {
-    if (this.#asked.length > 0 || this.#waiting.length === 0 || this.#raft.lead === 0) return;
-    this.#asked = this.#waiting;
+  #requestReadIndex(now: Micros): void {
+    if (this.#inFlight.length > 0 || this.#waiting.length === 0 || this.#raft.lead === 0) return;
+    this.#inFlight = this.#waiting;
     this.#waiting = NOTHING;
     this.#context++;
     this.#send(now);
   }
 
   #send(now: Micros): void {
-    this.#askedAt = now;
+    this.#requestedAt = now;
     this.#raft.readIndex(
       this.#context,
-      this.#asked.every((r) => r.quiet),
+      this.#inFlight.every((r) => r.quiet),
     );
   }
 

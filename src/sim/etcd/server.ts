@@ -277,10 +277,10 @@ export class EtcdServer {
   #forward(exchange: Exchange): void {
     const leader = this.member.memberById(this.member.raft.lead);
     if (leader === undefined) refuse(exchange, ERR_NO_LEADER);
-    else this.#process.spawn("forward", this.#askLeader(exchange, leader.ip));
+    else this.#process.spawn("forward", this.#callLeader(exchange, leader.ip));
   }
 
-  *#askLeader(exchange: Exchange, ip: string): Task {
+  *#callLeader(exchange: Exchange, ip: string): Task {
     let channel = this.#toMembers.get(ip);
     if (channel === undefined)
       this.#toMembers.set(

@@ -40,7 +40,7 @@ export class Store {
   #index = new KeyIndex();
   /** Every change since compaction, oldest first. */
   #history: KeyValue[] = [];
-  #live = 0;
+  #keyCount = 0;
   readonly #onLease: LeaseListener;
 
   constructor(onLease: LeaseListener = () => {}) {
@@ -59,7 +59,7 @@ export class Store {
 
   /** Keys that are there now. */
   get size(): number {
-    return this.#live;
+    return this.#keyCount;
   }
 
   /** The key as it is now. */
@@ -179,7 +179,7 @@ export class Store {
     this.#compactRevision = image.compactRevision;
     this.#index = new KeyIndex();
     this.#history = image.history.slice();
-    this.#live = 0;
+    this.#keyCount = 0;
     let record: KeyRecord | undefined;
     for (const kv of image.versions) {
       if (record?.key === kv.key) {
@@ -187,11 +187,11 @@ export class Store {
         record.current = kv;
         continue;
       }
-      if (record !== undefined && record.current.version > 0) this.#live++;
+      if (record !== undefined && record.current.version > 0) this.#keyCount++;
       record = { key: kv.key, current: kv, older: undefined };
       this.#index.insert(record);
     }
-    if (record !== undefined && record.current.version > 0) this.#live++;
+    if (record !== undefined && record.current.version > 0) this.#keyCount++;
   }
 
   #execute(op: Op, revision: number, events: WatchEvent[]): OpResult {
@@ -231,7 +231,7 @@ export class Store {
     };
     if (record === undefined) this.#index.insert({ key, current: kv, older: undefined });
     else this.#supersede(record, kv);
-    if (prevKv === undefined) this.#live++;
+    if (prevKv === undefined) this.#keyCount++;
     const before = prevKv?.lease ?? 0;
     if (before !== 0 || lease !== 0) this.#onLease(key, before, lease);
     this.#history.push(kv);
@@ -250,7 +250,7 @@ export class Store {
       lease: 0,
     };
     this.#supersede(record, kv);
-    this.#live--;
+    this.#keyCount--;
     if (prevKv.lease !== 0) this.#onLease(record.key, prevKv.lease, 0);
     this.#history.push(kv);
     events.push({ type: "delete", kv, prevKv });

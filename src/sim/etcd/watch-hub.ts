@@ -21,7 +21,7 @@ interface Group {
 }
 
 /** Up to this many groups are scanned linearly. */
-const FEW = 4;
+const LINEAR_SCAN_LIMIT = 4;
 /** Directories that are remembered; beyond, the memory starts anew. */
 const DIRECTORIES = 8192;
 
@@ -113,7 +113,7 @@ export class WatchHub {
 
   /** The groups that may want keys of this key's directory. */
   #concerned(key: string): Iterable<Group> {
-    if (this.#groups.size <= FEW) return this.#groups.values();
+    if (this.#groups.size <= LINEAR_SCAN_LIMIT) return this.#groups.values();
     const directory = key.slice(0, key.lastIndexOf("/") + 1);
     let groups = this.#byDirectory.get(directory);
     if (groups === undefined) {
