@@ -12,7 +12,7 @@ const VARIABLES =
   "export ETCDCTL_ENDPOINTS=https://10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379 ETCDCTL_CERT=/c ETCDCTL_KEY=/k";
 
 /** Three members that want certificates, and a workstation that has one. */
-class Desk {
+class EtcdctlHarness {
   readonly group = new TestGroup({ members: 3, clientCertAuth: true });
   readonly #terminals: Terminals;
   out = "";
@@ -58,9 +58,9 @@ class Desk {
   }
 }
 
-let desk: Desk;
+let desk: EtcdctlHarness;
 beforeEach(() => {
-  desk = new Desk();
+  desk = new EtcdctlHarness();
 });
 
 describe("keys", () => {
