@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { PORTS } from "../sim/api/ports";
-import { idle, serving, world as hosts } from "../sim/kernel/test-world";
+import { idle, serving, createTestNetwork as hosts } from "../sim/kernel/test-world";
 import { SECOND } from "../sim/kernel/time";
 import { World } from "../sim/testing/world";
 import { messageView } from "./message-view";

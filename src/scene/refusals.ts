@@ -46,7 +46,7 @@ export function rejectionCaption(trace: Trace, fact: Fact): CaptionView | undefi
     const isExpected = status === NOT_FOUND && request.method !== "POST" && (!failed || tried.size > 0);
     tried.add(name);
     if (status < 400 || isExpected) continue;
-    server.kernel.rounds?.explain(id, roundOfRefusal(response?.body));
+    server.kernel.rounds?.attributeFact(id, roundOfRefusal(response?.body));
     const path = ["workstation/kubectl", `${server.host.name}/kube-apiserver`];
     return { ...base, key: "refused", values: { status, message }, path };
   }

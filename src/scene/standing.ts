@@ -2,7 +2,7 @@ import { PORTS } from "../sim/api/ports";
 import type { Cluster } from "../sim/cluster/cluster";
 import { memberOf } from "../sim/cluster/member-of";
 import type { Host } from "../sim/kernel/host";
-import { isBarred, type Network } from "../sim/kernel/network";
+import { isBlockedByFirewall, type Network } from "../sim/kernel/network";
 import { makeSentence, type Sentence } from "./captions/say";
 import type { FaultView } from "./types";
 
@@ -70,14 +70,15 @@ const isCut = (network: Network, a: Host, b: Host): boolean =>
   network.fault(a, b)?.cut === true || network.fault(b, a)?.cut === true;
 
 const arePeersBarred = (a: Host, b: Host): boolean =>
-  isBarred(a, a.ip, b, b.ip, PORTS.etcdPeers.port) || isBarred(b, b.ip, a, a.ip, PORTS.etcdPeers.port);
+  isBlockedByFirewall(a, a.ip, b, b.ip, PORTS.etcdPeers.port) ||
+  isBlockedByFirewall(b, b.ip, a, a.ip, PORTS.etcdPeers.port);
 
 /** True if the host's own firewall blocks the API load balancer. */
 export function isFirewalledFromApi(host: Host): boolean {
-  const loadBalancer = host.ownFilter && host.kernel.network.hosts.get("load-balancer");
+  const loadBalancer = host.firewall && host.kernel.network.hosts.get("load-balancer");
   return (
     loadBalancer !== undefined &&
-    isBarred(host, host.ip, loadBalancer, loadBalancer.ip, PORTS.loadBalancer.port)
+    isBlockedByFirewall(host, host.ip, loadBalancer, loadBalancer.ip, PORTS.loadBalancer.port)
   );
 }
 

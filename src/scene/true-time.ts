@@ -18,7 +18,7 @@ export function writtenAt(
   field: string,
   date: string,
 ): Micros | undefined {
-  if (!cluster.kernel.faults.hasBeen.has("clock-skew")) return undefined;
+  if (!cluster.kernel.faults.everActive.has("clock-skew")) return undefined;
   const text = `"${field}":"${date}"`;
   const known = written.get(object) ?? new Map<string, Micros | undefined>();
   if (!known.has(text)) {

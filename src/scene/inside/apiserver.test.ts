@@ -87,7 +87,7 @@ it.each([1, 2])("links each client write in random run %i to its request", (seed
   );
   expect(writes.length).toBeGreaterThan(50);
   for (const { id, host, data, subject } of writes) {
-    const round = rounds?.behind.get(id);
+    const round = rounds?.roundByFact.get(id);
     if (!(round instanceof RequestRound)) throw new Error(`no request wrote ${subject}`);
     const { user, storage, grant } = requestView(round, world.now, world.cluster.openedAt);
     expect([round.process.host.name, user, storage]).toEqual([host, data.user, "written"]);

@@ -4,7 +4,7 @@ import { firstPart } from "../../shared/path";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Host } from "../../sim/kernel/host";
 import type { Round } from "../../sim/kernel/round";
-import { KEPT, type Ring, type RoundLog } from "../../sim/kernel/round-log";
+import { ROUND_LOG_LIMITS, type RoundRing, type RoundLog } from "../../sim/kernel/round-log";
 import { leaderOf } from "../path";
 import { backlogOf, faultsAffecting } from "./faults";
 import { headOf } from "./reader";
@@ -24,7 +24,7 @@ interface Scope {
   readonly since?: number | undefined;
 }
 
-function ringsIn(log: RoundLog, { name, host, loop }: Scope): Ring[] {
+function ringsIn(log: RoundLog, { name, host, loop }: Scope): RoundRing[] {
   const ids =
     host === undefined ? [...log.rings.keys()].filter((id) => id.endsWith(`/${name}`)) : [`${host}/${name}`];
   return ids.flatMap((id) =>
@@ -42,7 +42,7 @@ const originOf = (round: Round): Round =>
   round.caller && readerOf(round.caller) ? originOf(round.caller) : round;
 
 /** The round that caused a fact. For a user action, the first round that it triggered. */
-const roundBehind = ({ behind, trail }: RoundLog, fact: number): Round | undefined =>
+const roundBehind = ({ roundByFact: behind, trail }: RoundLog, fact: number): Round | undefined =>
   behind.get(fact) ??
   [...behind.values(), ...(trail?.rounds ?? [])].find(
     (round) => round.cause === fact && isSignificantRound(round),
@@ -52,7 +52,7 @@ function roundById(log: RoundLog, scope: Scope, id: number): Round | undefined {
   const isIt = (round: Round): boolean => round.id === id;
   if (log.shown?.id === id) return log.shown;
   const near = roundsIn(log, scope, Infinity).find(isIt) ?? log.trail?.rounds.find(isIt);
-  return near ?? [...log.behind.values()].map(originOf).find(isIt);
+  return near ?? [...log.roundByFact.values()].map(originOf).find(isIt);
 }
 
 /** Prefers a round of the last action, then the newest that did work, and only then a quiet one. */
@@ -124,8 +124,8 @@ function resolveQuery(log: RoundLog, input: InsideQuery): InsideQuery {
 function wasEvicted(log: RoundLog, { round, behind, since }: InsideQuery, scope: Scope): boolean {
   if (round !== undefined) return true;
   if (!behind) return !since && ringsIn(log, scope).some(({ forgottenAt }) => forgottenAt >= 0);
-  const [oldest = 0] = log.behind.keys();
-  return log.behind.size >= KEPT.facts && behind.fact < oldest;
+  const [oldest = 0] = log.roundByFact.keys();
+  return log.roundByFact.size >= ROUND_LOG_LIMITS.facts && behind.fact < oldest;
 }
 
 function faultsOf(

@@ -1,7 +1,7 @@
 /** Traces the user's last action through the components, in causal order. */
 import type { Kernel } from "../../sim/kernel/kernel";
 import type { Round } from "../../sim/kernel/round";
-import { KEPT } from "../../sim/kernel/round-log";
+import { ROUND_LOG_LIMITS } from "../../sim/kernel/round-log";
 import { MINUTE, SECOND } from "../../sim/kernel/time";
 import { isSignificantRound, readerOf } from "./readers";
 import type { TrailState } from "./types";
@@ -80,7 +80,7 @@ export function trailOf(
   isUnsettled: boolean,
 ): { readonly stops: readonly Round[]; readonly state: TrailState } {
   const stops = stopsAmong(rounds.filter((round) => !readerOf(round)?.isAside?.(round)));
-  if (stops.length > MAX_STOPS || log?.trail?.rounds.length === KEPT.trail)
+  if (stops.length > MAX_STOPS || log?.trail?.rounds.length === ROUND_LOG_LIMITS.trail)
     return { stops: stops.slice(0, MAX_STOPS), state: "cut" };
   const last = stops.at(-1);
   const timeout = TIMEOUTS[isFault ? "fault" : stops.length === 1 && last?.endedAt ? "request" : "write"];

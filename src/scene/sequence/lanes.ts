@@ -44,7 +44,7 @@ export function senderOf(id: string, request: unknown, caller: Round | undefined
 }
 
 export function requestBehind({ kernel }: Cluster, { id }: Fact): RequestRound | undefined {
-  const round = kernel.rounds?.behind.get(id);
+  const round = kernel.rounds?.roundByFact.get(id);
   return round instanceof RequestRound ? round : undefined;
 }
 

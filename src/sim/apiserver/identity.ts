@@ -6,7 +6,7 @@
  */
 import { cutPrefix, generateName, nthSuffix } from "../api/notation/names";
 import type { Kernel } from "../kernel/kernel";
-import { scatter, type Scattered } from "../kernel/scatter";
+import { seededHash, type SeededHash } from "../kernel/scatter";
 
 /** Two hexadecimal digits of every byte. */
 const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
@@ -17,17 +17,17 @@ export function nameFrom(kernel: Kernel, collection: string, prefix: string, dry
   const key = `${collection}${cut}*`;
   // A dry run shows a name that the next object will not have, and counts for nothing.
   const n = dryRun ? kernel.tally.of(key) : kernel.tally.add(key);
-  return generateName(cut, nthSuffix(scatter(kernel.seed, dryRun ? `${key}?` : key), n));
+  return generateName(cut, nthSuffix(seededHash(kernel.seed, dryRun ? `${key}?` : key), n));
 }
 
 /** The uid of an object whose name nobody had before, and nobody will have again. */
 export function uidOfUnique(kernel: Kernel, key: string): string {
-  return uuid(scatter(kernel.seed, key));
+  return uuid(seededHash(kernel.seed, key));
 }
 
 /** The uid of the next object at a key. */
 export function nextUid(kernel: Kernel, key: string): string {
-  return uuid(scatter(kernel.seed, `${key} ${kernel.tally.of(key)}`));
+  return uuid(seededHash(kernel.seed, `${key} ${kernel.tally.of(key)}`));
 }
 
 /** Records that a uid was used at a key, so that the next object there gets another. Idempotent. */
@@ -36,7 +36,7 @@ export function noteUid(kernel: Kernel, key: string, uid: string | undefined): v
 }
 
 /** The form of a version 4 UUID. */
-export function uuid([a, second, third, d]: Scattered): string {
+export function uuid([a, second, third, d]: SeededHash): string {
   const b = (second & 0xffff0fff) | 0x4000;
   const c = (third & 0x3fffffff) | 0x80000000;
   // Joined, it is one text; added up, it would be a tree of its parts for as long as its object lasts.

@@ -4,7 +4,7 @@ import { httpOnly, type ApiRequest, type ApiResponse } from "../api/requests/htt
 import type { Exchange } from "../kernel/connection";
 import type { Host } from "../kernel/host";
 import type { Process, Program } from "../kernel/process";
-import { scatter } from "../kernel/scatter";
+import { seededHash } from "../kernel/scatter";
 import type { Task } from "../kernel/task";
 import { MINUTE, MS, SECOND } from "../kernel/time";
 import {
@@ -175,7 +175,7 @@ export class Cloud {
     if (balancer === undefined) {
       // Who orders first has the first address, however long it takes.
       this.#reserveAddress(name);
-      const [drawn] = scatter(process.kernel.seed, name);
+      const [drawn] = seededHash(process.kernel.seed, name);
       yield CREATION_SHORTEST + (drawn % (CREATION_LONGEST - CREATION_SHORTEST));
       // A retry after a slow response may have created it already; names are unique.
       balancer = this.#balancers.get(name);

@@ -3,7 +3,7 @@ import { DISKS_PER_MACHINE } from "../api/kinds/storage-class";
 import { BlockDevice, type Medium } from "../kernel/block-device";
 import type { Host } from "../kernel/host";
 import type { Kernel } from "../kernel/kernel";
-import { scatter } from "../kernel/scatter";
+import { seededHash } from "../kernel/scatter";
 import type { Task } from "../kernel/task";
 import { MS, SECOND, type Micros } from "../kernel/time";
 import { REGION, type Attachment, type CloudDisk, type DiskSpec } from "./cloud-api";
@@ -183,7 +183,7 @@ export class Disks {
   }
 
   #time(what: string, name: string, shortest: Micros): Micros {
-    const [drawn] = scatter(this.#kernel.seed, `${what} ${name}`);
+    const [drawn] = seededHash(this.#kernel.seed, `${what} ${name}`);
     return shortest + (drawn % shortest);
   }
 }

@@ -14,7 +14,7 @@ export class BlockDevice {
   gone = false;
   readonly #host: Host;
   /** The number of the host boot during which it was opened; 0 if closed. */
-  #openSince = 0;
+  #openedInBoot = 0;
 
   constructor(host: Host, medium: Medium) {
     this.#host = host;
@@ -23,10 +23,10 @@ export class BlockDevice {
 
   /** True while mounted or open as a raw device. A power cut closes it. */
   get open(): boolean {
-    return this.#host.powered && this.#openSince === this.#host.boots;
+    return this.#host.powered && this.#openedInBoot === this.#host.boots;
   }
 
   set open(open: boolean) {
-    this.#openSince = open ? this.#host.boots : 0;
+    this.#openedInBoot = open ? this.#host.boots : 0;
   }
 }

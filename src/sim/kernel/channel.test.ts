@@ -2,10 +2,10 @@ import { expect, it } from "vitest";
 import { Channel } from "./channel";
 import type { RpcResult } from "./exchange";
 import { SECOND } from "./time";
-import { forever, serving, world } from "./test-world";
+import { forever, serving, createTestNetwork } from "./test-world";
 
 it("reuses an open connection, and redials after it breaks", () => {
-  const { kernel, a, b } = world();
+  const { kernel, a, b } = createTestNetwork();
   const results: RpcResult[] = [];
   const connections = new Set<unknown>();
   const start = (): void =>
@@ -32,7 +32,7 @@ it("reuses an open connection, and redials after it breaks", () => {
 });
 
 it("closes its connection and can be used again", () => {
-  const { kernel, a, b } = world();
+  const { kernel, a, b } = createTestNetwork();
   b.start(
     "server",
     serving(80, (x) => x.respond(x.connection.identity)),

@@ -3,7 +3,7 @@ import { STREAM_END, type Exchange, type RpcResult } from "./connection";
 import type { Host } from "./host";
 import type { Task } from "./task";
 import { MS, SECOND } from "./time";
-import { forever, idle, serving, world } from "./test-world";
+import { forever, idle, serving, createTestNetwork } from "./test-world";
 
 const echo = serving(80, (x) => x.respond({ echo: x.request }));
 
@@ -21,7 +21,7 @@ function client(host: Host, ip: string, timeout = 5 * SECOND) {
 
 describe("connection", () => {
   it("delivers a response after a network round trip", () => {
-    const { kernel, a, b } = world();
+    const { kernel, a, b } = createTestNetwork();
     b.start("server", echo);
     const results = client(a, b.ip);
     kernel.runUntil(100 * MS);
@@ -29,14 +29,14 @@ describe("connection", () => {
   });
 
   it("is refused at once when the port has no listener", () => {
-    const { kernel, a, b } = world();
+    const { kernel, a, b } = createTestNetwork();
     const results = client(a, b.ip);
     kernel.runUntil(10 * MS);
     expect(results).toEqual([{ ok: false, error: "refused" }]);
   });
 
   it("times out when the host is down", () => {
-    const { kernel, a, b } = world();
+    const { kernel, a, b } = createTestNetwork();
     b.powerOff();
     const results = client(a, b.ip);
     kernel.runUntil(4 * SECOND);
@@ -47,7 +47,7 @@ describe("connection", () => {
 
   it("is reset when the server dies during a call, and lost when its host loses power", () => {
     for (const how of ["kill", "power"] as const) {
-      const { kernel, a, b } = world();
+      const { kernel, a, b } = createTestNetwork();
       b.start("server", function* (p) {
         p.listen(80, () => {});
         yield* forever();
@@ -64,7 +64,7 @@ describe("connection", () => {
   });
 
   it("resumes in order after a short cut", () => {
-    const { kernel, a, b } = world();
+    const { kernel, a, b } = createTestNetwork();
     const got: unknown[] = [];
     b.start("server", function* (p) {
       p.listen(80, (x) => {
@@ -100,7 +100,7 @@ describe("connection", () => {
   });
 
   it("reaches a healthy backend through a proxy, and breaks when the proxy dies", () => {
-    const { kernel, a, b, c } = world();
+    const { kernel, a, b, c } = createTestNetwork();
     c.start("server", echo);
     const tried: number[] = [];
     b.start("proxy", function* (p) {
@@ -122,7 +122,7 @@ describe("connection", () => {
 
 /** Opens a stream between hosts a and b, and collects the items that the client receives. */
 function stream() {
-  const w = world();
+  const w = createTestNetwork();
   const served: Exchange[] = [];
   const server = w.b.start(
     "server",
@@ -278,7 +278,7 @@ describe("connection: failures", () => {
   });
 
   it("is lost after its configured keepalive", () => {
-    const { kernel, a, b } = world();
+    const { kernel, a, b } = createTestNetwork();
     b.start(
       "server",
       serving(80, () => {}),
@@ -331,7 +331,7 @@ describe("connection: failures", () => {
 
 describe("connection: memory", () => {
   it("leaves nothing behind after ten thousand calls, connections and timers", () => {
-    const { kernel, a, b } = world();
+    const { kernel, a, b } = createTestNetwork();
     const server = b.start("server", echo);
     a.start("client", function* (p) {
       for (let i = 0; i < 10_000; i++) {

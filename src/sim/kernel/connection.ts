@@ -56,16 +56,16 @@ export class Connection {
   #listener: Listener | undefined;
   #certificate: unknown;
   #proxies: readonly Process[] = [];
-  #there: Lane | undefined;
-  #back: Lane | undefined;
+  #toServer: Lane | undefined;
+  #toClient: Lane | undefined;
   /** The route from the client's direct peer (the first proxy, or the server) back to the client. */
-  #nearBack: readonly Host[] = [];
+  #firstHopReturn: readonly Host[] = [];
   /** The client, the server or a proxy has died, though the others may not have noticed yet. */
-  #gone = false;
+  #peerGone = false;
   /** Closed at a proxy: no more messages get through. */
   #severed = false;
   /** A host's firewall drops the traffic. Both ends see this as a cut link. */
-  #barred = false;
+  #firewalled = false;
   /** A proxy on the route is frozen, which also looks like a cut link. */
   #stalled = false;
   #watchdog: KernelEvent | undefined;
@@ -107,7 +107,7 @@ export class Connection {
 
   /** The hosts from client to server, as far as the dial has got. */
   get route(): readonly Host[] {
-    return this.#there?.route ?? this.#dial?.route ?? [this.client.host];
+    return this.#toServer?.route ?? this.#dial?.route ?? [this.client.host];
   }
 
   /** The number of exchanges in flight. */
@@ -135,7 +135,7 @@ export class Connection {
       exchange.failClient("closed");
       return exchange;
     }
-    this.#note(exchange);
+    this.#track(exchange);
     exchange.arm(options.timeout ?? 60 * SECOND);
     if (this.#state === "open") this.transmit(exchange, "request", request, exchange.quiet);
     else {
@@ -151,20 +151,20 @@ export class Connection {
     if (this.#state === "closed") return;
     const exchanges = this.#exchanges();
     if (this.#state === "open" && exchanges.length > 0) {
-      const { route } = this.#there as Lane;
+      const { route } = this.#toServer as Lane;
       const delay = this.#network.passable(route) ? this.#network.delay(route, true) : this.#keepalive;
       this.#kernel.schedule(delay, closeServers, exchanges);
     }
-    this.#shut();
+    this.#teardown();
     for (const x of exchanges) x.failClient("closed");
   }
 
   /** Aborts as a proxy would: both ends see a reset. */
   abort(): void {
     if (this.#state === "closed" || this.#state === "idle") return;
-    this.#gone = true;
+    this.#peerGone = true;
     this.#severed = true;
-    const near = this.#nearBack;
+    const near = this.#firstHopReturn;
     const delay = this.#network.passable(near) ? this.#network.delay(near, true) : this.#keepalive;
     this.#kernel.schedule(delay, reset, this as Connection, false);
   }
@@ -189,10 +189,10 @@ export class Connection {
     quiet = this.#kernel.context.quiet,
   ): void {
     if (this.#state !== "open") return;
-    const forth = isForth(kind);
-    const lane = (forth ? this.#there : this.#back) as Lane;
-    const from = forth ? this.client : (this.server as Process);
-    const to = forth ? this.server : this.client;
+    const toServer = isClientToServer(kind);
+    const lane = (toServer ? this.#toServer : this.#toClient) as Lane;
+    const from = toServer ? this.client : (this.server as Process);
+    const to = toServer ? this.server : this.client;
     if (!from.alive || from.freezer?.holdOutgoing(this, exchange, kind, payload, quiet)) return;
     const { route } = lane;
     const port = this.port;
@@ -202,7 +202,7 @@ export class Connection {
     if (this.#severed) {
       message.dropped = true;
       message.id = this.#kernel.newId();
-    } else if (this.#passes(route)) this.#launch(lane, message, this.#network.delay(route, true));
+    } else if (this.#isPassable(route)) this.#launch(lane, message, this.#network.delay(route, true));
     else {
       message.id = this.#kernel.newId();
       this.#hold(lane, message);
@@ -212,7 +212,7 @@ export class Connection {
   /** Called by the dial when it goes through a proxy. */
   passesThrough(proxies: readonly Process[], near: readonly Host[]): void {
     this.#proxies = proxies;
-    this.#nearBack = near.toReversed();
+    this.#firstHopReturn = near.toReversed();
     for (const p of proxies) p.connections.add(this);
   }
 
@@ -221,20 +221,20 @@ export class Connection {
     this.server = listener.process;
     this.#listener = listener;
     this.#certificate = listener.certificate;
-    this.#there = new Lane([...route]);
-    this.#back = new Lane(route.toReversed());
-    if (this.#proxies.length === 0) this.#nearBack = this.#back.route;
+    this.#toServer = new Lane([...route]);
+    this.#toClient = new Lane(route.toReversed());
+    if (this.#proxies.length === 0) this.#firstHopReturn = this.#toClient.route;
     this.server.connections.add(this);
   }
 
   /** Called by the dial when the listener passes TLS through to another server. */
-  proves(certificate: unknown): void {
+  setCertificate(certificate: unknown): void {
     this.#certificate = certificate;
   }
 
   /** Called by the dial when its result reaches the client. */
   dialed(error: TransportError | undefined): void {
-    if (error !== undefined || this.#gone) {
+    if (error !== undefined || this.#peerGone) {
       this.#break(error ?? "reset");
       return;
     }
@@ -267,18 +267,19 @@ export class Connection {
       this.#break("closed");
       return;
     }
-    if (this.#gone) return;
-    this.#gone = true;
-    const lane = process === this.client ? this.#there : process === this.server ? this.#back : undefined;
+    if (this.#peerGone) return;
+    this.#peerGone = true;
+    const lane =
+      process === this.client ? this.#toServer : process === this.server ? this.#toClient : undefined;
     if (lane === undefined) this.#severed = true;
-    const route = lane?.route ?? this.#nearBack;
+    const route = lane?.route ?? this.#firstHopReturn;
     if (silent || !this.#network.passable(route)) {
-      this.#watch(this.#keepalive, lose);
+      this.#armWatchdog(this.#keepalive, failAsLost);
       return;
     }
     // Messages already sent still arrive.
-    const underWay = (lane?.lastArrival ?? 0) - this.#kernel.now;
-    const delay = Math.max(this.#network.delay(route, true), underWay);
+    const inFlight = (lane?.lastArrival ?? 0) - this.#kernel.now;
+    const delay = Math.max(this.#network.delay(route, true), inFlight);
     this.#kernel.schedule(delay, reset, this as Connection, false);
   }
 
@@ -289,21 +290,21 @@ export class Connection {
   /** Called when a link, host or process on the route changes. */
   pathChanged(): void {
     if (this.#state !== "open") return;
-    const there = this.#there as Lane;
-    const back = this.#back as Lane;
+    const there = this.#toServer as Lane;
+    const back = this.#toClient as Lane;
     this.#stalled = this.#proxies.some(({ frozen }) => frozen);
-    const thereOpen = this.#passes(there.route);
-    const backOpen = this.#passes(back.route);
-    if (this.#gone) {
+    const thereOpen = this.#isPassable(there.route);
+    const backOpen = this.#isPassable(back.route);
+    if (this.#peerGone) {
       // The surviving end eventually sends something and gets a reset.
       const far = this.#watchdog !== undefined && this.#watchdog.at > this.#kernel.now + RESET_AFTER;
-      if (far && thereOpen && backOpen) this.#watch(RESET_AFTER, reset);
+      if (far && thereOpen && backOpen) this.#armWatchdog(RESET_AFTER, reset);
       return;
     }
     if (thereOpen) this.#resend(there);
     if (backOpen) this.#resend(back);
     if (!thereOpen || !backOpen || (this.#pings && this.server?.frozen && !this.client.frozen)) {
-      if (this.#watchdog === undefined) this.#watch(this.#keepalive, lose);
+      if (this.#watchdog === undefined) this.#armWatchdog(this.#keepalive, failAsLost);
     } else if (this.#watchdog !== undefined) {
       this.#kernel.cancel(this.#watchdog);
       this.#watchdog = undefined;
@@ -320,11 +321,11 @@ export class Connection {
       const from = ends[i] ?? to;
       const port = to === server && last !== ANY_PORT ? last : Number(this.port);
       const packet = { protocol, source: i === 0 ? this.source : from.ip, ip: to.ip, port };
-      return [from, to].map(({ host }) => host.ownFilter?.(packet, true));
+      return [from, to].map(({ host }) => host.firewall?.(packet, true));
     });
-    const said = new Set(verdicts);
-    this.#barred = said.has("drop");
-    if (said.has("reject")) this.abort();
+    const verdictSet = new Set(verdicts);
+    this.#firewalled = verdictSet.has("drop");
+    if (verdictSet.has("reject")) this.abort();
     else this.pathChanged();
   }
 
@@ -334,8 +335,8 @@ export class Connection {
       message.dropped = true;
       return;
     }
-    const lane = (isForth(message.kind) ? this.#there : this.#back) as Lane;
-    if (!this.#passes(message.route)) {
+    const lane = (isClientToServer(message.kind) ? this.#toServer : this.#toClient) as Lane;
+    if (!this.#isPassable(message.route)) {
       this.#hold(lane, message);
       return;
     }
@@ -355,11 +356,11 @@ export class Connection {
     else exchange.deliver(message.kind, message.payload);
   }
 
-  #passes(route: readonly Host[]): boolean {
-    return !this.#barred && !this.#stalled && this.#network.passable(route);
+  #isPassable(route: readonly Host[]): boolean {
+    return !this.#firewalled && !this.#stalled && this.#network.passable(route);
   }
 
-  #note(exchange: Exchange): void {
+  #track(exchange: Exchange): void {
     const older = this.#newest;
     exchange.older = older;
     if (older !== undefined) older.newer = exchange;
@@ -384,20 +385,20 @@ export class Connection {
 
   #hold(lane: Lane, message: Message): void {
     lane.hold(message);
-    if (this.#watchdog === undefined) this.#watch(this.#keepalive, lose);
+    if (this.#watchdog === undefined) this.#armWatchdog(this.#keepalive, failAsLost);
   }
 
   #resend(lane: Lane): void {
     if (!lane.holding) return;
     for (const lost of lane.release()) {
-      const message = lost.again();
+      const message = lost.retransmission();
       if (message.kind !== "cancel") this.#kernel.trace.addMessage(message);
       const delay = RETRANSMIT + this.#network.delay(lane.route, true);
       this.#kernel.withCause(lost.cause, lost.quiet, () => this.#launch(lane, message, delay));
     }
   }
 
-  #watch(after: Micros, how: (connection: Connection) => void): void {
+  #armWatchdog(after: Micros, how: (connection: Connection) => void): void {
     if (this.#watchdog !== undefined) this.#kernel.cancel(this.#watchdog);
     this.#watchdog = this.#kernel.schedule(after, how, this as Connection, false);
   }
@@ -406,7 +407,7 @@ export class Connection {
     this.#state = "connecting";
     this.#network.connections.add(this);
     this.client.connections.add(this);
-    this.#dialTimer = this.#kernel.schedule(this.#dialTimeout, giveUp, this as Connection, quiet);
+    this.#dialTimer = this.#kernel.schedule(this.#dialTimeout, failWithTimeout, this as Connection, quiet);
     this.#dial = new Dial(this, this.#network, quiet);
     this.#dial.start();
   }
@@ -427,7 +428,7 @@ export class Connection {
     if (this.#state === "closed") return;
     const exchanges = this.#exchanges();
     this.#opened?.resolve(error);
-    this.#shut();
+    this.#teardown();
     const { quiet } = this.#kernel.context;
     for (const x of exchanges) {
       // A failed heartbeat stays quiet. Any other failure does not.
@@ -439,7 +440,7 @@ export class Connection {
   }
 
   /** Closes the connection and unregisters it from the network and its processes. */
-  #shut(): void {
+  #teardown(): void {
     this.#state = "closed";
     this.#endDial();
     if (this.#watchdog !== undefined) this.#kernel.cancel(this.#watchdog);
@@ -448,15 +449,15 @@ export class Connection {
     this.client.connections.delete(this);
     this.server?.connections.delete(this);
     for (const p of this.#proxies) p.connections.delete(this);
-    this.#there?.release();
-    this.#back?.release();
+    this.#toServer?.release();
+    this.#toClient?.release();
     this.#waiting = [];
     this.#opened?.resolve("closed");
     this.#closed?.resolve();
   }
 }
 
-function isForth(kind: MessageKind): boolean {
+function isClientToServer(kind: MessageKind): boolean {
   return kind === "request" || kind === "input" || kind === "cancel";
 }
 
@@ -468,7 +469,7 @@ function closeServers(exchanges: readonly Exchange[]): void {
   for (const x of exchanges) x.closeServer();
 }
 
-function giveUp(connection: Connection): void {
+function failWithTimeout(connection: Connection): void {
   connection.fail("timeout");
 }
 
@@ -476,6 +477,6 @@ function reset(connection: Connection): void {
   connection.fail("reset");
 }
 
-function lose(connection: Connection): void {
+function failAsLost(connection: Connection): void {
   connection.fail("lost");
 }

@@ -3,13 +3,13 @@ import type { RpcResult } from "./exchange";
 import type { Host, PacketRules } from "./host";
 import type { Process } from "./process";
 import { MS, SECOND } from "./time";
-import { forever, idle, serving, world } from "./test-world";
+import { forever, idle, serving, createTestNetwork } from "./test-world";
 
 const POD = "10.244.3.9";
 const SERVICE = "10.96.0.1";
 
 /** Sends a request, and returns its result and connection. */
-function ask(from: Host, ip: string, port: number, timeout = 20 * SECOND, at = 1 * SECOND) {
+function sendRequest(from: Host, ip: string, port: number, timeout = 20 * SECOND, at = 1 * SECOND) {
   const client = from.processes.get("idle") ?? idle(from);
   const connection = client.connect(ip, port);
   const x = connection.start("who", { timeout });
@@ -17,14 +17,14 @@ function ask(from: Host, ip: string, port: number, timeout = 20 * SECOND, at = 1
   return { result: x.response.value as RpcResult | undefined, connection, x };
 }
 
-const answer = (name: string) => serving(80, (x) => x.respond(name));
+const respondWith = (name: string) => serving(80, (x) => x.respond(name));
 
 /** A pod on host c. */
 function withPod() {
-  const w = world();
+  const w = createTestNetwork();
   w.c.addAddress(POD);
   w.kernel.network.setRoute("10.244.3.", w.c);
-  w.c.start("pod", answer("pod"), POD);
+  w.c.start("pod", respondWith("pod"), POD);
   return w;
 }
 
@@ -34,7 +34,7 @@ const service: PacketRules = ({ ip, port }) =>
 describe("dialing by packet rules", () => {
   it("reaches a pod by its address", () => {
     const { a } = withPod();
-    const { result, connection } = ask(a, POD, 80);
+    const { result, connection } = sendRequest(a, POD, 80);
     expect(result).toEqual({ ok: true, value: "pod" });
     expect(connection.route.map((h) => h.name)).toEqual(["a", "c"]);
   });
@@ -43,8 +43,8 @@ describe("dialing by packet rules", () => {
     const { a, c } = withPod();
     a.packetRules = service;
     c.packetRules = service;
-    expect(ask(a, SERVICE, 443).result).toEqual({ ok: true, value: "pod" });
-    const local = ask(c, SERVICE, 443);
+    expect(sendRequest(a, SERVICE, 443).result).toEqual({ ok: true, value: "pod" });
+    const local = sendRequest(c, SERVICE, 443);
     expect(local.result).toEqual({ ok: true, value: "pod" });
     expect(local.connection.route.map((h) => h.name)).toEqual(["c", "c"]);
   });
@@ -52,7 +52,7 @@ describe("dialing by packet rules", () => {
   it("is translated on the way in: a node port leads on to the pod's host", () => {
     const { a, b } = withPod();
     b.packetRules = ({ port }, incoming) => (incoming && port === 30080 ? { ip: POD, port: 80 } : undefined);
-    const { result, connection } = ask(a, b.ip, 30080);
+    const { result, connection } = sendRequest(a, b.ip, 30080);
     expect(result).toEqual({ ok: true, value: "pod" });
     expect(connection.route.map((h) => h.name)).toEqual(["a", "b", "c"]);
   });
@@ -60,10 +60,10 @@ describe("dialing by packet rules", () => {
   it("is refused by a reject rule on either side", () => {
     const { a, c } = withPod();
     a.packetRules = () => "reject";
-    expect(ask(a, POD, 80).result).toEqual({ ok: false, error: "refused" });
+    expect(sendRequest(a, POD, 80).result).toEqual({ ok: false, error: "refused" });
     a.packetRules = undefined;
     c.packetRules = (_dst, incoming) => (incoming ? "reject" : undefined);
-    expect(ask(a, POD, 80).result).toEqual({ ok: false, error: "refused" });
+    expect(sendRequest(a, POD, 80).result).toEqual({ ok: false, error: "refused" });
   });
 
   it.each<[string, (w: ReturnType<typeof withPod>) => void]>([
@@ -82,7 +82,7 @@ describe("dialing by packet rules", () => {
   ])("gets no response when %s, and times out", (_why, fault) => {
     const w = withPod();
     fault(w);
-    const { x, connection } = ask(w.a, POD, 80, 0, 29 * SECOND);
+    const { x, connection } = sendRequest(w.a, POD, 80, 0, 29 * SECOND);
     expect(x.response.settled).toBe(false);
     w.kernel.runUntil(31 * SECOND);
     expect(x.response.value).toEqual({ ok: false, error: "timeout" });
@@ -94,8 +94,8 @@ describe("dialing by packet rules", () => {
 
   it("reaches 127.0.0.1 within its own host, or its own pod", () => {
     const { kernel, c } = withPod();
-    c.start("server", answer("host"));
-    expect(ask(c, "127.0.0.1", 80).result).toEqual({ ok: true, value: "host" });
+    c.start("server", respondWith("host"));
+    expect(sendRequest(c, "127.0.0.1", 80).result).toEqual({ ok: true, value: "host" });
     const inPod = idle(c, "sidecar", POD).connect("127.0.0.1", 80).start("who");
     kernel.runUntil(kernel.now + 1 * SECOND);
     expect(inPod.response.value).toEqual({ ok: true, value: "pod" });
@@ -106,7 +106,7 @@ describe("dialing over a path with faults", () => {
   it("retransmits the SYN, so a short cut costs one second instead of the whole timeout", () => {
     const { kernel, a, c } = withPod();
     kernel.network.setFault(a, c, { cut: true });
-    const { x } = ask(a, POD, 80, 0, 800 * MS);
+    const { x } = sendRequest(a, POD, 80, 0, 800 * MS);
     kernel.network.setFault(a, c, { cut: false });
     kernel.runUntil(1100 * MS);
     expect(x.response.value).toEqual({ ok: true, value: "pod" });
@@ -115,7 +115,7 @@ describe("dialing over a path with faults", () => {
   it("retransmits the SYN-ACK when the return path is cut, without redialing", () => {
     const { kernel, a, c } = withPod();
     kernel.network.setFault(c, a, { cut: true });
-    const { x, connection } = ask(a, POD, 80, 0, 2 * SECOND);
+    const { x, connection } = sendRequest(a, POD, 80, 0, 2 * SECOND);
     expect(connection.server?.name).toBe("pod");
     expect(connection.state).toBe("connecting");
     kernel.network.setFault(c, a, { cut: false });
@@ -126,14 +126,14 @@ describe("dialing over a path with faults", () => {
   it("is not refused while the return path is cut", () => {
     const { kernel, a, c } = withPod();
     kernel.network.setFault(c, a, { cut: true });
-    expect(ask(a, POD, 81).result).toBeUndefined();
+    expect(sendRequest(a, POD, 81).result).toBeUndefined();
   });
 
   it("reaches a listener that opens during retries", () => {
     const { kernel, a, c } = withPod();
     c.powerOff();
-    c.addUnit({ name: "server", program: answer("back"), restartDelay: 1 });
-    const { x } = ask(a, c.ip, 80, 0, 2 * SECOND);
+    c.addUnit({ name: "server", program: respondWith("back"), restartDelay: 1 });
+    const { x } = sendRequest(a, c.ip, 80, 0, 2 * SECOND);
     kernel.external(() => c.powerOn());
     kernel.runUntil(4 * SECOND);
     expect(x.response.value).toEqual({ ok: true, value: "back" });
@@ -142,7 +142,7 @@ describe("dialing over a path with faults", () => {
 
 describe("closing while connecting", () => {
   it("fails pending requests at once, and the server never sees them", () => {
-    const { kernel, a, b } = world();
+    const { kernel, a, b } = createTestNetwork();
     let seen = 0;
     b.start(
       "server",
@@ -161,7 +161,7 @@ describe("closing while connecting", () => {
   });
 
   it("leaves no connection on the server when the client dies", () => {
-    const { kernel, a, b } = world();
+    const { kernel, a, b } = createTestNetwork();
     const server = b.start(
       "server",
       serving(80, () => {}),
@@ -175,7 +175,7 @@ describe("closing while connecting", () => {
   });
 
   it("resets a client whose server dies between SYN and SYN-ACK", () => {
-    const { kernel, a, b } = world();
+    const { kernel, a, b } = createTestNetwork();
     const server = b.start(
       "server",
       serving(80, () => {}),
@@ -191,7 +191,7 @@ describe("closing while connecting", () => {
 
 describe("dialing through a proxy", () => {
   function proxied(targets: readonly { ip: string; port: number }[]) {
-    const w = world();
+    const w = createTestNetwork();
     const attempts: number[] = [];
     const proxy = w.b.start("proxy", function* (p: Process) {
       p.listenProxy(6443, (_connection, attempt) => {
@@ -200,13 +200,13 @@ describe("dialing through a proxy", () => {
       });
       yield* forever();
     });
-    w.c.start("server", answer("server"));
+    w.c.start("server", respondWith("server"));
     return { ...w, proxy, attempts };
   }
 
   it("forwards to the target that the proxy picks", () => {
     const { a, c, attempts } = proxied([{ ip: "10.0.0.3", port: 80 }]);
-    const { result, connection } = ask(a, "10.0.0.2", 6443);
+    const { result, connection } = sendRequest(a, "10.0.0.2", 6443);
     expect(result).toEqual({ ok: true, value: "server" });
     expect(connection.route.map((h) => h.name)).toEqual(["a", "b", "c"]);
     expect(connection.server).toBe(c.processes.get("server"));
@@ -220,22 +220,22 @@ describe("dialing through a proxy", () => {
       { ip: "10.0.0.3", port: 80 },
     ]);
     b.packetRules = ({ port }) => (port === 443 ? { ip: b.ip, port: 6443 } : undefined);
-    const { result, connection } = ask(a, "10.0.0.2", 443);
+    const { result, connection } = sendRequest(a, "10.0.0.2", 443);
     expect(result).toEqual({ ok: true, value: "server" });
     expect(connection.route.map((h) => h.name)).toEqual(["a", "b", "c"]);
     expect(attempts).toEqual([0, 1, 2]);
   });
 
   it("tries the next target after the proxy's connect timeout", () => {
-    const w = world();
+    const w = createTestNetwork();
     const targets = ["10.0.0.1", "10.0.0.3", "10.0.0.2"];
     w.b.start("proxy", function* (p: Process) {
       p.listenProxy(6443, (_connection, attempt) => ({ ip: targets[attempt] ?? "", port: 80 }), 5 * SECOND);
       yield* forever();
     });
-    const server = w.b.start("server", answer("server"));
+    const server = w.b.start("server", respondWith("server"));
     w.c.powerOff();
-    const { x, connection } = ask(w.a, "10.0.0.2", 6443, 20 * SECOND, 4 * SECOND);
+    const { x, connection } = sendRequest(w.a, "10.0.0.2", 6443, 20 * SECOND, 4 * SECOND);
     expect(x.response.settled).toBe(false);
     w.kernel.runUntil(w.kernel.now + 2 * SECOND);
     expect(x.response.value).toEqual({ ok: true, value: "server" });
@@ -245,10 +245,10 @@ describe("dialing through a proxy", () => {
 
   it("is refused when the proxy has no target or runs out of retries", () => {
     const none = proxied([]);
-    expect(ask(none.a, "10.0.0.2", 6443).result).toEqual({ ok: false, error: "refused" });
+    expect(sendRequest(none.a, "10.0.0.2", 6443).result).toEqual({ ok: false, error: "refused" });
     const bad = { ip: "10.0.0.3", port: 81 };
     const all = proxied([bad, bad, bad, bad, bad]);
-    expect(ask(all.a, "10.0.0.2", 6443).result).toEqual({ ok: false, error: "refused" });
+    expect(sendRequest(all.a, "10.0.0.2", 6443).result).toEqual({ ok: false, error: "refused" });
     expect(all.attempts).toEqual([0, 1, 2]);
   });
 
@@ -263,7 +263,7 @@ describe("dialing through a proxy", () => {
 
   it("can be aborted by the proxy although the target's host is down", () => {
     const { kernel, a, c } = proxied([{ ip: "10.0.0.3", port: 80 }]);
-    const { connection } = ask(a, "10.0.0.2", 6443);
+    const { connection } = sendRequest(a, "10.0.0.2", 6443);
     c.powerOff();
     const x = connection.start("hi", { timeout: 0 });
     kernel.runUntil(kernel.now + 1 * SECOND);
@@ -276,7 +276,7 @@ describe("dialing through a proxy", () => {
   it("can be aborted by the proxy while its target does not respond", () => {
     const { kernel, a, c } = proxied([{ ip: "10.0.0.3", port: 80 }]);
     c.powerOff();
-    const { x, connection } = ask(a, "10.0.0.2", 6443);
+    const { x, connection } = sendRequest(a, "10.0.0.2", 6443);
     connection.abort();
     connection.abort();
     kernel.runUntil(kernel.now + 1 * MS);
@@ -294,7 +294,7 @@ describe("dialing past firewalls", () => {
       const w = withPod();
       const host = way === "out" ? w.a : w.c;
       host.packetFilter = (_packet, incoming) => (incoming === (way === "in") ? "deny" : undefined);
-      const { result, x } = ask(w.a, POD, 80, 20 * SECOND, 4 * SECOND);
+      const { result, x } = sendRequest(w.a, POD, 80, 20 * SECOND, 4 * SECOND);
       expect(result).toBeUndefined();
       // Sent again after one second, and after two more.
       const found = stopped(w);
@@ -310,7 +310,7 @@ describe("dialing past firewalls", () => {
   it("connects once the filter is removed, and stays connected when it returns", () => {
     const w = withPod();
     w.c.packetFilter = () => "deny";
-    const { connection, x } = ask(w.a, POD, 80);
+    const { connection, x } = sendRequest(w.a, POD, 80);
     w.c.packetFilter = undefined;
     w.kernel.runUntil(5 * SECOND);
     expect(x.response.value).toEqual({ ok: true, value: "pod" });
@@ -327,12 +327,12 @@ describe("dialing past firewalls", () => {
     w.b.packetRules = ({ port }, incoming) =>
       incoming && port === 30080 ? { ip: POD, port: 80, masquerade } : undefined;
     w.c.packetFilter = (packet, incoming) => void seen.push({ ...packet, incoming });
-    expect(ask(w.a, w.b.ip, 30080).result).toEqual({ ok: true, value: "pod" });
+    expect(sendRequest(w.a, w.b.ip, 30080).result).toEqual({ ok: true, value: "pod" });
     expect(seen).toEqual([{ protocol: "TCP", source: w.b.ip, ip: POD, port: 80, incoming: true }]);
     // If the pod is on the dialed node, its firewall sees the source before masquerading.
     seen.length = 0;
     w.c.packetRules = w.b.packetRules;
-    expect(ask(w.a, w.c.ip, 30080).result).toEqual({ ok: true, value: "pod" });
+    expect(sendRequest(w.a, w.c.ip, 30080).result).toEqual({ ok: true, value: "pod" });
     expect(seen).toMatchObject([{ source: w.a.ip, ip: POD }]);
   });
 });

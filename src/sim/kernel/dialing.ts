@@ -13,7 +13,7 @@ const PROXY_RETRIES = 2;
 /** Longer routes are treated as address translation loops. */
 const MAX_HOPS = 16;
 
-interface ProxyStop {
+interface ProxyHop {
   readonly listener: Listener;
   /** The route's length when the connection reached this proxy. */
   readonly depth: number;
@@ -28,13 +28,13 @@ export class Dial {
   readonly #connection: Connection;
   readonly #network: Network;
   readonly #quiet: boolean;
-  readonly #proxies: ProxyStop[] = [];
+  readonly #proxies: ProxyHop[] = [];
   /** The source IP substituted by a masquerading host on the route. */
   #masquerade: string | undefined;
   #attempt = 0;
   /** The target of the current attempt has accepted. */
   #found = false;
-  #over = false;
+  #stopped = false;
 
   constructor(connection: Connection, network: Network, quiet: boolean) {
     this.#connection = connection;
@@ -47,20 +47,20 @@ export class Dial {
     const { source, ip, port } = this.#connection;
     // All of 127.0.0.0/8 is this host: Debian has its own name at 127.0.1.1.
     const to = { ip: ip.startsWith("127.") ? source : ip, port };
-    const own = this.#diverted(this.#connection.client.host, source, port, false);
-    this.#seek(own ?? to, false, SYN_RETRY);
+    const own = this.#redirectOf(this.#connection.client.host, source, port, false);
+    this.#routeSyn(own ?? to, false, SYN_RETRY);
   }
 
   /** The redirect target set by the rules of the network namespace at `ip`, if any. */
-  #diverted(host: Host, ip: string, port: Address["port"], incoming: boolean): Address | undefined {
-    const rules = host.diversions.get(ip);
+  #redirectOf(host: Host, ip: string, port: Address["port"], incoming: boolean): Address | undefined {
+    const rules = host.redirects.get(ip);
     const other = typeof port === "number" ? rules?.(this.#connection, port, incoming) : undefined;
     return other === undefined ? undefined : { ip, port: other };
   }
 
   /** Abandons the dial. */
   stop(): void {
-    this.#over = true;
+    this.#stopped = true;
   }
 
   /** The SYN's current source IP. */
@@ -70,7 +70,7 @@ export class Dial {
   }
 
   /** Routes the SYN on from the last host reached. `incoming`: it has just arrived there. */
-  #seek(to: Address, incoming: boolean, wait: Micros): void {
+  #routeSyn(to: Address, incoming: boolean, wait: Micros): void {
     const here = this.route[this.route.length - 1] as Host;
     const translated = this.#translate(here, to, incoming);
     if (translated === "reject") {
@@ -82,10 +82,10 @@ export class Dial {
     if (isMasked) this.#connection.seenFrom = here.ip;
     const host = target && this.#network.hostOf(target.ip, here);
     if (target === undefined || host === undefined || this.route.length >= MAX_HOPS) {
-      this.#later(wait, () => this.#seek(to, incoming, 2 * wait));
-    } else if (incoming && host === here) this.#knock(host, target, SYN_RETRY);
-    else if (!incoming && this.#isStopped(here, target, false)) {
-      this.#later(wait, () => this.#seek(to, false, 2 * wait));
+      this.#schedule(wait, () => this.#routeSyn(to, incoming, 2 * wait));
+    } else if (incoming && host === here) this.#deliverSyn(host, target, SYN_RETRY);
+    else if (!incoming && this.#isFiltered(here, target, false)) {
+      this.#schedule(wait, () => this.#routeSyn(to, false, 2 * wait));
     } else {
       if (host !== here && (isMasked || here.masquerade?.masks(target.ip) === true))
         this.#connection.seenFrom = this.#masquerade = here.ip;
@@ -97,11 +97,11 @@ export class Dial {
   #translate(here: Host, to: Address, incoming: boolean): Translation | undefined {
     const source = this.#source;
     const translated = this.#network.translate(here, to.ip, to.port, incoming, source);
-    if (here.ownFilter === undefined || typeof translated === "string") return translated;
+    if (here.firewall === undefined || typeof translated === "string") return translated;
     const { ip, port } = translated ?? to;
     const { protocol } = this.#connection;
     return (
-      (typeof port === "number" ? here.ownFilter({ protocol, source, ip, port }, false) : undefined) ??
+      (typeof port === "number" ? here.firewall({ protocol, source, ip, port }, false) : undefined) ??
       translated
     );
   }
@@ -110,22 +110,22 @@ export class Dial {
     const leg = [here, host];
     const again = (): void => this.#hop(here, host, to, 2 * wait);
     if (!this.#network.passable(leg)) {
-      this.#later(wait, again);
+      this.#schedule(wait, again);
       return;
     }
-    this.#later(this.#network.delay(leg, true), () => {
+    this.#schedule(this.#network.delay(leg, true), () => {
       if (!this.#network.passable(leg)) {
-        this.#later(wait, again);
+        this.#schedule(wait, again);
         return;
       }
       this.route.push(host);
-      if (here === host) this.#knock(host, to, SYN_RETRY);
-      else this.#seek(to, true, SYN_RETRY);
+      if (here === host) this.#deliverSyn(host, to, SYN_RETRY);
+      else this.#routeSyn(to, true, SYN_RETRY);
     });
   }
 
   /** True if the host's packet filter silently drops the SYN. */
-  #isStopped(host: Host, to: Address, incoming: boolean): boolean {
+  #isFiltered(host: Host, to: Address, incoming: boolean): boolean {
     const { ip, port } = to;
     if (host.packetFilter === undefined || typeof port === "string") return false;
     const { client, protocol } = this.#connection;
@@ -142,12 +142,12 @@ export class Dial {
   }
 
   /** Handles the SYN on the host that owns the address. */
-  #knock(host: Host, to: Address, wait: Micros): void {
-    if (this.#isStopped(host, to, true)) {
-      this.#later(wait, () => this.#knockAgain(host, to, 2 * wait));
+  #deliverSyn(host: Host, to: Address, wait: Micros): void {
+    if (this.#isFiltered(host, to, true)) {
+      this.#schedule(wait, () => this.#redeliverSyn(host, to, 2 * wait));
       return;
     }
-    const found = host.listener(to.ip, (this.#diverted(host, to.ip, to.port, true) ?? to).port);
+    const found = host.listener(to.ip, (this.#redirectOf(host, to.ip, to.port, true) ?? to).port);
     const listener = found?.local === true && this.#connection.ip !== LOCALHOST ? undefined : found;
     if (listener?.accept !== undefined) {
       this.#proxies.push({ listener, depth: this.route.length });
@@ -161,24 +161,24 @@ export class Dial {
     else {
       this.#found = true;
       this.#connection.accepted(listener, this.route);
-      if (listener.onConnect === undefined) this.#answer(SYN_RETRY);
+      if (listener.onConnect === undefined) this.#sendSynAck(SYN_RETRY);
       else
         listener.onConnect(this.#connection, (certificate) => {
-          this.#connection.proves(certificate);
-          if (!this.#over) this.#answer(SYN_RETRY);
+          this.#connection.setCertificate(certificate);
+          if (!this.#stopped) this.#sendSynAck(SYN_RETRY);
         });
     }
   }
 
-  #knockAgain(host: Host, to: Address, wait: Micros): void {
-    if (this.#network.passable(this.route)) this.#knock(host, to, wait);
-    else this.#later(wait, () => this.#knockAgain(host, to, 2 * wait));
+  #redeliverSyn(host: Host, to: Address, wait: Micros): void {
+    if (this.#network.passable(this.route)) this.#deliverSyn(host, to, wait);
+    else this.#schedule(wait, () => this.#redeliverSyn(host, to, 2 * wait));
   }
 
   /** Has a proxy dial the next leg. */
   #forward(listener: Listener): void {
     if (listener.process.frozen) {
-      this.#later(SYN_RETRY, () => (listener.process.alive ? this.#forward(listener) : this.#refuse()));
+      this.#schedule(SYN_RETRY, () => (listener.process.alive ? this.#forward(listener) : this.#refuse()));
       return;
     }
     this.#masquerade = undefined;
@@ -186,11 +186,11 @@ export class Dial {
     if (target === undefined) this.#refuse();
     else {
       if (listener.patience !== undefined && this.#attempt < PROXY_RETRIES) {
-        this.#later(listener.patience, () => {
+        this.#schedule(listener.patience, () => {
           if (!this.#found) this.#retryOrRefuse();
         });
       }
-      this.#seek(target, false, SYN_RETRY);
+      this.#routeSyn(target, false, SYN_RETRY);
     }
   }
 
@@ -209,27 +209,27 @@ export class Dial {
   #refuse(): void {
     const back = this.route.toReversed();
     if (this.#network.passable(back)) {
-      this.#later(this.#network.delay(back, true), () => this.#connection.dialed("refused"));
+      this.#schedule(this.#network.delay(back, true), () => this.#connection.dialed("refused"));
     }
   }
 
-  #answer(wait: Micros): void {
+  #sendSynAck(wait: Micros): void {
     const back = this.route.toReversed();
     if (!this.#network.passable(back)) {
-      this.#later(wait, () => this.#answer(2 * wait));
+      this.#schedule(wait, () => this.#sendSynAck(2 * wait));
       return;
     }
-    this.#later(this.#network.delay(back, true), () => {
+    this.#schedule(this.#network.delay(back, true), () => {
       if (this.#network.passable(back)) this.#connection.dialed(undefined);
-      else this.#later(wait, () => this.#answer(2 * wait));
+      else this.#schedule(wait, () => this.#sendSynAck(2 * wait));
     });
   }
 
   /** The callback is skipped if the dial has stopped or moved to another target. */
-  #later(delay: Micros, run: () => void): void {
+  #schedule(delay: Micros, run: () => void): void {
     const attempt = this.#attempt;
     const step = (dial: Dial): void => {
-      if (!dial.#over && dial.#attempt === attempt) run();
+      if (!dial.#stopped && dial.#attempt === attempt) run();
     };
     this.#network.kernel.schedule(delay, step, this as Dial, this.#quiet);
   }

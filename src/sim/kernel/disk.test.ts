@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "./time";
-import { idle, world } from "./test-world";
+import { idle, createTestNetwork } from "./test-world";
 
 describe("disk", () => {
   it("keeps unsynced data through a process crash", () => {
-    const { kernel, a } = world();
+    const { kernel, a } = createTestNetwork();
     const p = idle(a);
     a.disk.openLog("wal").append([1, 2]);
     a.disk.write("state", "x");
@@ -15,7 +15,7 @@ describe("disk", () => {
   });
 
   it("loses only unsynced data in a power cut", () => {
-    const { kernel, a } = world();
+    const { kernel, a } = createTestNetwork();
     a.disk.openLog("wal").append([1, 2]);
     a.disk.write("state", "old");
     a.disk.write("gone", 1);
@@ -36,7 +36,7 @@ describe("disk", () => {
   });
 
   it("writes back files that have been dirty for 30 s", () => {
-    const { kernel, a } = world();
+    const { kernel, a } = createTestNetwork();
     a.disk.provision("gone", 1);
     a.disk.remove("gone");
     for (const name of ["old", "changed again"]) a.disk.write(name, 1);
@@ -49,7 +49,7 @@ describe("disk", () => {
   });
 
   it("takes 1 to 2 ms for an fsync, and more when it is slow", () => {
-    const { kernel, a } = world();
+    const { kernel, a } = createTestNetwork();
     const times: number[] = [];
     const measure = (): void => {
       const from = kernel.now;
@@ -67,7 +67,7 @@ describe("disk", () => {
   });
 
   it("never completes an fsync interrupted by a power cut, even if power returns at once", () => {
-    const { kernel, a } = world();
+    const { kernel, a } = createTestNetwork();
     kernel.runUntil(0);
     a.disk.openLog("wal").append([1]);
     const done = a.disk.fsync();
@@ -81,7 +81,7 @@ describe("disk", () => {
   });
 
   it("fsync covers only the writes before the call", () => {
-    const { kernel, a } = world();
+    const { kernel, a } = createTestNetwork();
     a.disk.openLog("wal").append([1]);
     void a.disk.fsync();
     a.disk.openLog("wal").append([2]);
@@ -91,7 +91,7 @@ describe("disk", () => {
   });
 
   it("completes fsyncs in call order", () => {
-    const { kernel, a } = world();
+    const { kernel, a } = createTestNetwork();
     for (let i = 0; i < 200; i++) {
       a.disk.write("first", i);
       const first = a.disk.fsync();
@@ -105,7 +105,7 @@ describe("disk", () => {
   });
 
   it("never overwrites newer content with older", () => {
-    const { kernel, a } = world();
+    const { kernel, a } = createTestNetwork();
     a.disk.write("f", "v1");
     a.disk.slowdown = 50;
     void a.disk.fsync();
@@ -118,7 +118,7 @@ describe("disk", () => {
   });
 
   it("drops the head of a log, durable or not, and goes on appending", () => {
-    const { kernel, a } = world();
+    const { kernel, a } = createTestNetwork();
     a.disk.openLog("wal").append([1, 2, 3, 4]);
     void a.disk.fsync();
     kernel.runUntil(10 * MS);
@@ -134,7 +134,7 @@ describe("disk", () => {
   });
 
   it("makes rename and unlink durable at once, without changing the content's durability", () => {
-    const { kernel, a } = world();
+    const { kernel, a } = createTestNetwork();
     const { disk } = a;
     const log = disk.openLog("a/wal");
     log.append([1]);
@@ -159,14 +159,14 @@ describe("disk", () => {
   });
 
   it("keeps provisioned files through a power cut", () => {
-    const { a } = world();
+    const { a } = createTestNetwork();
     a.disk.provision("manifest", { kind: "Pod" });
     a.powerOff();
     expect(a.disk.read("manifest")).toEqual({ kind: "Pod" });
   });
 
   it("lists files by prefix", () => {
-    const { a } = world();
+    const { a } = createTestNetwork();
     for (const n of ["snap/2", "state", "snap/1"]) a.disk.write(n, 1);
     expect(a.disk.list("snap/")).toEqual(["snap/2", "snap/1"]);
   });

@@ -65,11 +65,11 @@ export class Disk {
   /** In-flight fsyncs that write files. */
   readonly #flushes = new Set<Flush>();
   /** Change signals by file name prefix. */
-  readonly #watched = new Map<string, Signal>();
+  readonly #watchers = new Map<string, Signal>();
   /** Completion time of the newest in-flight fsync. Fsyncs complete in call order. */
   #lastFlush: Micros = 0;
   /** All writes up to this time are durable. */
-  #safe: Micros = 0;
+  #syncedUntil: Micros = 0;
   /** A healthy fsync takes between one and two times this long. */
   fsyncTime: Micros = 1 * MS;
   #slowdown = 1;
@@ -116,13 +116,13 @@ export class Disk {
 
   /** Replaces a small file. It becomes durable with an fsync, or after 30 s. */
   write(name: string, content: unknown): void {
-    this.#changes(name);
+    this.#markDirty(name);
     this.#files.set(name, content);
-    this.#tell(name);
+    this.#notifyWatchers(name);
   }
 
   /** Call before changing a file. */
-  #changes(name: string): void {
+  #markDirty(name: string): void {
     this.#writeBack(name);
     if (!this.#dirty.has(name)) this.#dirty.set(name, this.#host.kernel.now);
   }
@@ -132,23 +132,23 @@ export class Disk {
     const { now } = this.#host.kernel;
     if (now - (this.#dirty.get(name) ?? now) < WRITE_BACK) return;
     this.#dirty.delete(name);
-    this.#keep(name, this.#files.get(name));
+    this.#persist(name, this.#files.get(name));
   }
 
-  #keep(name: string, content: unknown): void {
+  #persist(name: string, content: unknown): void {
     if (content === undefined) this.#durable.delete(name);
     else this.#durable.set(name, content);
   }
 
   /** Signals each change to a file with this prefix, like inotify. */
   watch(prefix: string): Signal {
-    let signal = this.#watched.get(prefix);
-    if (signal === undefined) this.#watched.set(prefix, (signal = new Signal(this.#host.kernel)));
+    let signal = this.#watchers.get(prefix);
+    if (signal === undefined) this.#watchers.set(prefix, (signal = new Signal(this.#host.kernel)));
     return signal;
   }
 
-  #tell(name: string): void {
-    for (const [prefix, signal] of this.#watched) if (name.startsWith(prefix)) signal.notify();
+  #notifyWatchers(name: string): void {
+    for (const [prefix, signal] of this.#watchers) if (name.startsWith(prefix)) signal.notify();
   }
 
   /** Puts a file on the disk before the machine is ever switched on: durable at once. */
@@ -158,9 +158,9 @@ export class Disk {
   }
 
   remove(name: string): void {
-    this.#changes(name);
+    this.#markDirty(name);
     this.#files.delete(name);
-    this.#tell(name);
+    this.#notifyWatchers(name);
   }
 
   /** The content of a small file; undefined when there is none. */
@@ -189,7 +189,7 @@ export class Disk {
     this.unlink(to);
     if (log !== undefined) this.#logs.set(to, log);
     if (has) this.#files.set(to, this.#files.get(from));
-    this.#tell(to);
+    this.#notifyWatchers(to);
     if (this.#durable.has(from)) this.#durable.set(to, this.#durable.get(from));
     const since = this.#dirty.get(from);
     if (since !== undefined) this.#dirty.set(to, since);
@@ -218,7 +218,7 @@ export class Disk {
     this.#durable.delete(name);
     this.#dirty.delete(name);
     for (const { files } of this.#flushes) files.delete(name);
-    this.#tell(name);
+    this.#notifyWatchers(name);
   }
 
   /** Makes all earlier writes durable. Never settles if the power fails first. */
@@ -253,7 +253,7 @@ export class Disk {
     for (const name of this.#dirty.keys()) this.#writeBack(name);
     for (const log of this.#logs.values()) log.records.length = Math.max(0, log.durable - log.base);
     this.#files.clear();
-    const safe = Math.max(this.#safe, this.#host.kernel.now - WRITE_BACK);
+    const safe = Math.max(this.#syncedUntil, this.#host.kernel.now - WRITE_BACK);
     for (const [name, content] of this.#durable) {
       this.#files.set(name, content);
       if (isGrowing(content)) content.powerCut(safe);
@@ -267,9 +267,9 @@ export class Disk {
   flushed(flush: Flush): void {
     this.#flushes.delete(flush);
     if (flush.boot !== this.#host.boots || !this.#host.powered) return;
-    this.#safe = Math.max(this.#safe, flush.asked);
+    this.#syncedUntil = Math.max(this.#syncedUntil, flush.asked);
     for (const { log, end } of flush.logs) log.durable = Math.max(log.durable, end);
-    for (const [name, content] of flush.files) this.#keep(name, content);
+    for (const [name, content] of flush.files) this.#persist(name, content);
     flush.done.resolve();
   }
 }

@@ -8,7 +8,7 @@ function event(at: number): KernelEvent {
 }
 
 /** A naive reference implementation. */
-class SortedTwin {
+class ReferenceQueue {
   events: KernelEvent[] = [];
   pop(): KernelEvent | undefined {
     this.events = this.events.filter((e) => !e.over).sort((x, y) => x.at - y.at || x.id - y.id);
@@ -29,7 +29,7 @@ describe("event queue", () => {
   it.each([1, 2, 3, 4, 5])("agrees with a sorted list, cancellations included (seed %i)", (seed) => {
     const rng = new Rng(seed, "queue");
     const q = new EventQueue();
-    const twin = new SortedTwin();
+    const reference = new ReferenceQueue();
     const all: KernelEvent[] = [];
     for (let i = 0; i < 3000; i++) {
       const what = rng.below(10);
@@ -37,16 +37,16 @@ describe("event queue", () => {
         const e = event(rng.below(rng.pick([200, 3_000_000, 4_000_000_000])));
         all.push(e);
         q.push(e);
-        twin.events.push(e);
+        reference.events.push(e);
       } else if (what < 8 && all.length > 0) q.cancel(rng.pick(all));
       else {
-        const expected = twin.pop();
+        const expected = reference.pop();
         expect(q.pop()).toBe(expected);
       }
-      if (i % 100 === 0) expect(q.size).toBe(twin.events.filter((e) => !e.over).length);
+      if (i % 100 === 0) expect(q.size).toBe(reference.events.filter((e) => !e.over).length);
     }
     for (;;) {
-      const expected = twin.pop();
+      const expected = reference.pop();
       expect(q.pop()).toBe(expected);
       if (expected === undefined) break;
     }

@@ -43,7 +43,7 @@ export class KernelEvent {
 /** Virtual time is cut into slots of 2^20 µs, a little more than a second. */
 const SLOT: Micros = 1 << 20;
 /** Up to this many cancelled events are kept without a sweep. */
-const MAX_LITTER = 1024;
+const MAX_CANCELLED = 1024;
 
 /**
  * Pending events: near ones in a binary min-heap, later ones in time slots that move to the heap when due. Most
@@ -66,7 +66,7 @@ export class EventQueue {
   }
 
   push(event: KernelEvent): void {
-    if (event.at < this.#horizon) this.#rise(event);
+    if (event.at < this.#horizon) this.#heapPush(event);
     else this.#defer(event);
   }
 
@@ -83,7 +83,7 @@ export class EventQueue {
   popUntil(until: Micros): KernelEvent | undefined {
     const next = this.#next();
     if (next === undefined || next.at > until) return undefined;
-    this.#take();
+    this.#heapPop();
     next.over = true;
     return next;
   }
@@ -94,7 +94,7 @@ export class EventQueue {
     event.over = true;
     event.arg = undefined;
     this.#cancelled++;
-    if (this.#cancelled > MAX_LITTER && this.#cancelled * 2 > this.#heap.length + this.#inSlots)
+    if (this.#cancelled > MAX_CANCELLED && this.#cancelled * 2 > this.#heap.length + this.#inSlots)
       this.#sweep();
   }
 
@@ -109,9 +109,9 @@ export class EventQueue {
       const top = this.#heap[0];
       if (top === undefined) {
         if (this.#order.length === 0) return undefined;
-        this.#pour();
+        this.#loadNextSlot();
       } else if (top.over) {
-        this.#take();
+        this.#heapPop();
         this.#cancelled--;
       } else return top;
     }
@@ -134,7 +134,7 @@ export class EventQueue {
   }
 
   /** Moves the next slot's events into the empty heap. */
-  #pour(): void {
+  #loadNextSlot(): void {
     const number = this.#order.pop() as number;
     const slot = this.#slots.get(number) as KernelEvent[];
     this.#slots.delete(number);
@@ -142,11 +142,11 @@ export class EventQueue {
     this.#horizon = (number + 1) * SLOT;
     for (const event of slot) {
       if (event.over) this.#cancelled--;
-      else this.#rise(event);
+      else this.#heapPush(event);
     }
   }
 
-  #rise(event: KernelEvent): void {
+  #heapPush(event: KernelEvent): void {
     const heap = this.#heap;
     let i = heap.length;
     heap.push(event);
@@ -160,13 +160,13 @@ export class EventQueue {
     heap[i] = event;
   }
 
-  #take(): void {
+  #heapPop(): void {
     const heap = this.#heap;
     const last = heap.pop();
-    if (last !== undefined && heap.length > 0) this.#sink(last, 0);
+    if (last !== undefined && heap.length > 0) this.#siftDown(last, 0);
   }
 
-  #sink(event: KernelEvent, from: number): void {
+  #siftDown(event: KernelEvent, from: number): void {
     const heap = this.#heap;
     const n = heap.length;
     let i = from;
@@ -191,7 +191,7 @@ export class EventQueue {
 
   #sweep(): void {
     this.#heap = this.#heap.filter(isPending);
-    for (let i = (this.#heap.length >> 1) - 1; i >= 0; i--) this.#sink(this.#heap[i] as KernelEvent, i);
+    for (let i = (this.#heap.length >> 1) - 1; i >= 0; i--) this.#siftDown(this.#heap[i] as KernelEvent, i);
     this.#inSlots = 0;
     for (const [number, slot] of this.#slots) {
       const left = slot.filter(isPending);

@@ -3,11 +3,11 @@ import type { Connection } from "./connection";
 import { STREAM_END, type Exchange } from "./exchange";
 import type { Process } from "./process";
 import { MS, SECOND } from "./time";
-import { idle, serving, world } from "./test-world";
+import { idle, serving, createTestNetwork } from "./test-world";
 
 /** Starts a server that leaves responses to the test, and opens a connection to it. */
 function setup() {
-  const w = world();
+  const w = createTestNetwork();
   const served: Exchange[] = [];
   const server = w.b.start(
     "server",

@@ -72,7 +72,7 @@ export class Exchange {
   }
 
   /** Client: forwards all remaining stream items to `to`. */
-  *passOn(to: Exchange): Task {
+  *pipeTo(to: Exchange): Task {
     for (;;) {
       const item = yield* this.inbox.receive();
       if (item === STREAM_END) return;
@@ -181,7 +181,7 @@ export class Exchange {
     } else {
       this.#disarm();
       if (!this.#streaming) this.#clientDone = true;
-      this.#answer({ ok: true, value: payload });
+      this.#resolveResponse({ ok: true, value: payload });
     }
     this.#forgetIfDone();
   }
@@ -194,7 +194,7 @@ export class Exchange {
     this.#clientDone = true;
     this.endError = error;
     if (this.response.settled) this.inbox.push(STREAM_END);
-    else this.#answer({ ok: false, error });
+    else this.#resolveResponse({ ok: false, error });
     this.#forgetIfDone();
   }
 
@@ -207,7 +207,7 @@ export class Exchange {
     this.#forgetIfDone();
   }
 
-  #answer(result: RpcResult): void {
+  #resolveResponse(result: RpcResult): void {
     if (this.call !== undefined) {
       this.call.answer = result;
       this.call.answeredAt = this.#kernel.now;

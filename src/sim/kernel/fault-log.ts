@@ -14,7 +14,7 @@ export class FaultLog {
   /** Replaced with each change. */
   active: readonly ActiveFault[] = [];
   /** Every kind of fault that has occurred. */
-  readonly hasBeen = new Set<FaultName>();
+  readonly everActive = new Set<FaultName>();
   readonly #kernel: Kernel;
 
   constructor(kernel: Kernel) {
@@ -23,9 +23,9 @@ export class FaultLog {
 
   /** Turns a fault on or off, and records a change as a fact. */
   note(fault: FaultName, target: string, on: boolean): void {
-    const others = this.active.filter((one) => one.fault !== fault || one.target !== target);
+    const others = this.active.filter((entry) => entry.fault !== fault || entry.target !== target);
     if (on === others.length < this.active.length) return;
-    this.hasBeen.add(fault);
+    this.everActive.add(fault);
     this.active = on ? [...others, { fault, target, since: this.#kernel.now }] : others;
     this.#kernel.fact("fault", target, { fault, on });
   }

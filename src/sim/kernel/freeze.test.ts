@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { freezeHost, freezeProcess } from "./freeze";
-import { forever, idle, serving, world } from "./test-world";
+import { forever, idle, serving, createTestNetwork } from "./test-world";
 import { SECOND } from "./time";
 
 function served() {
-  const { kernel, a, b } = world();
+  const { kernel, a, b } = createTestNetwork();
   const heard: unknown[] = [];
   const server = b.start(
     "server",

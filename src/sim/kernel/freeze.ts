@@ -6,18 +6,18 @@ import type { Process } from "./process";
 /** Processes that received SIGSTOP. */
 const stopped = new WeakSet<Process>();
 /** CPU usage to restore on resume. */
-const usualCpu = new WeakMap<Process, number>();
+const cpuBeforeFreeze = new WeakMap<Process, number>();
 
-function follow(process: Process): void {
+function syncFrozenState(process: Process): void {
   const { kernel, freezer, frozen } = process;
   if (stopped.has(process) || process.host.frozen) {
-    if (!frozen) usualCpu.set(process, process.cpuMilli);
+    if (!frozen) cpuBeforeFreeze.set(process, process.cpuMilli);
     process.cpuMilli = 0;
     process.freezer ??= new Freezer(kernel);
-    process.freezer.freeze(process.liveThreads, process.connections);
+    process.freezer.freeze(process.activeThreads, process.connections);
     process.freezer.onEnd = () => kernel.faults.note("process-frozen", process.id, false);
   } else if (frozen) {
-    process.cpuMilli += usualCpu.get(process) ?? 0;
+    process.cpuMilli += cpuBeforeFreeze.get(process) ?? 0;
     freezer?.thaw(() => (process.freezer = undefined));
   }
   for (const connection of process.connections) connection.pathChanged();
@@ -30,7 +30,7 @@ export function freezeProcess(process: Process, on: boolean, isFault = true): vo
   if (on) stopped.add(process);
   else stopped.delete(process);
   if (isFault) process.kernel.faults.note("process-frozen", process.id, on);
-  follow(process);
+  syncFrozenState(process);
 }
 
 /** Like pausing a virtual machine: its network stops too. */
@@ -40,7 +40,7 @@ export function freezeHost(host: Host, on: boolean): void {
   kernel.faults.note("machine-frozen", name, on);
   host.freezer = on ? new Freezer(kernel) : undefined;
   if (host.freezer) host.freezer.onEnd = () => kernel.faults.note("machine-frozen", name, false);
-  for (const process of host.processes.values()) follow(process);
+  for (const process of host.processes.values()) syncFrozenState(process);
   freezer?.thaw();
   kernel.network.hostChanged(host);
 }

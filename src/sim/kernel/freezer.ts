@@ -6,16 +6,16 @@ import type { Thread } from "./thread";
 import type { Micros } from "./time";
 
 /** A socket buffer's capacity. Further datagrams are dropped. */
-const DATAGRAMS = 256;
+const MAX_DATAGRAMS = 256;
 
-interface Held {
+interface HeldWork {
   readonly run: () => void;
   readonly context: KernelEvent;
   readonly message: Message | undefined;
 }
 
 /** Messages are discarded when their connection closes. */
-const isDue = ({ message }: Held): boolean => message?.exchange?.connection.state !== "closed";
+const isDeliverable = ({ message }: HeldWork): boolean => message?.exchange?.connection.state !== "closed";
 
 /** Queues the work of a frozen process or machine, and runs it in order on resume. */
 export class Freezer {
@@ -28,8 +28,8 @@ export class Freezer {
   readonly #threads = new Set<Thread>();
   readonly #connections = new WeakSet<Connection>();
   readonly #unsent: (() => void)[] = [];
-  #held: Held[] = [];
-  #sweepAt = DATAGRAMS;
+  #held: HeldWork[] = [];
+  #sweepAt = MAX_DATAGRAMS;
   #datagrams = 0;
 
   constructor(kernel: Kernel) {
@@ -39,7 +39,7 @@ export class Freezer {
 
   /** Messages that have arrived but were not read, oldest first. */
   get unread(): readonly Message[] {
-    return this.#held.filter(isDue).flatMap(({ message }) => message ?? []);
+    return this.#held.filter(isDeliverable).flatMap(({ message }) => message ?? []);
   }
 
   /** Freezes these threads and connections. Threads started later (`exec`) are separate programs and keep running. */
@@ -54,8 +54,8 @@ export class Freezer {
 
   hold(run: () => void, message?: Message): void {
     if (this.#held.push({ run, context: this.#kernel.context, message }) < this.#sweepAt) return;
-    this.#held = this.#held.filter(isDue);
-    this.#sweepAt = 2 * this.#held.length + DATAGRAMS;
+    this.#held = this.#held.filter(isDeliverable);
+    this.#sweepAt = 2 * this.#held.length + MAX_DATAGRAMS;
   }
 
   /** Like `hold`, for callbacks that may be timers: they stay cancellable until they run. */
@@ -80,7 +80,7 @@ export class Freezer {
   }
 
   holdDatagram(read: (payload: unknown, message: Message) => void, message: Message): void {
-    if (this.#datagrams++ < DATAGRAMS) this.hold(() => read(message.payload, message), message);
+    if (this.#datagrams++ < MAX_DATAGRAMS) this.hold(() => read(message.payload, message), message);
     else message.dropped = true;
   }
 
@@ -100,7 +100,7 @@ export class Freezer {
       }
       kernel.schedule(0, next, undefined);
       kernel.adopt(held.context);
-      if (isDue(held)) held.run();
+      if (isDeliverable(held)) held.run();
     };
     kernel.schedule(0, next, undefined);
   }

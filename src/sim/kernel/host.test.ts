@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { Kernel } from "./kernel";
 import type { Process } from "./process";
 import { SECOND } from "./time";
-import { forever, idle, serving, world } from "./test-world";
+import { forever, idle, serving, createTestNetwork } from "./test-world";
 
 function machine(bootTime = 5 * SECOND) {
   const kernel = new Kernel({ seed: 1 });
@@ -124,7 +124,7 @@ describe("host", () => {
   });
 
   it("silently loses processes, ports, addresses and packet rules in a power cut", () => {
-    const { kernel, a } = world();
+    const { kernel, a } = createTestNetwork();
     a.addAddress("10.244.0.5");
     a.packetRules = () => undefined;
     const p = a.start(
@@ -153,7 +153,7 @@ describe("host", () => {
   });
 
   it("rejects a duplicate process name, and any process while powered off", () => {
-    const { a } = world();
+    const { a } = createTestNetwork();
     idle(a, "x");
     expect(() => idle(a, "x")).toThrow("already runs x");
     a.powerOff();

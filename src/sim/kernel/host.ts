@@ -60,13 +60,13 @@ export type PacketFilter = (packet: Packet, incoming: boolean) => unknown;
  * traffic, and for open connections (`isOpen`) when the rules change. Returns undefined to allow the packet and its
  * replies.
  */
-export type OwnFilter = (packet: Packet, isOpen: boolean) => "drop" | "reject" | undefined;
+export type HostFirewall = (packet: Packet, isOpen: boolean) => "drop" | "reject" | undefined;
 
 /**
  * Redirect rules of one network namespace, called for connections that leave it or reach its `port`. Returns the
  * local port to redirect to, or undefined for none.
  */
-export type Diversion = (connection: Connection, port: number, incoming: boolean) => number | undefined;
+export type PortRedirect = (connection: Connection, port: number, incoming: boolean) => number | undefined;
 
 export interface HostOptions {
   readonly name: string;
@@ -118,12 +118,12 @@ export class Host {
   /** Kernel state, like `packetRules`. */
   packetFilter: PacketFilter | undefined;
   /** Kernel state, like `packetRules`. Code that changes the rules must notify the connections. */
-  ownFilter: OwnFilter | undefined;
+  firewall: HostFirewall | undefined;
   /** Kernel state, like `packetRules`. `masks` is true for destinations that see the host's IP as the source. */
   masquerade: { readonly masks: (ip: string) => boolean; readonly rules: readonly NatRule[] } | undefined;
   /** Keyed by the IP of their network namespace, and removed with it. */
-  readonly diversions = new Map<string, Diversion>();
-  #cpuOfEnded: Micros = 0;
+  readonly redirects = new Map<string, PortRedirect>();
+  #exitedCpuTime: Micros = 0;
   readonly #units: Unit[] = [];
   readonly journal = new Journal();
   /** By port, then address. Nested to avoid building a compound key for every message. */
@@ -157,7 +157,7 @@ export class Host {
 
   /** CPU time used by all processes since power-on. */
   get cpuTime(): Micros {
-    let total = this.#cpuOfEnded;
+    let total = this.#exitedCpuTime;
     for (const process of this.processes.values()) total += process.cpuTime;
     return total;
   }
@@ -199,7 +199,7 @@ export class Host {
     this.boots++;
     this.bootedAt = this.kernel.now;
     this.clock.boot();
-    this.#cpuOfEnded = 0;
+    this.#exitedCpuTime = 0;
     this.kernel.fact("power-on", this.name, { boots: this.boots }, { host: this.name, process: "" });
     this.kernel.network.hostChanged(this);
     this.poweredOn.notify();
@@ -225,9 +225,9 @@ export class Host {
     this.packetRules = undefined;
     this.forwards.clear();
     this.packetFilter = undefined;
-    this.ownFilter = undefined;
+    this.firewall = undefined;
     this.masquerade = undefined;
-    this.diversions.clear();
+    this.redirects.clear();
     this.disk.powerCut();
     this.kernel.network.hostChanged(this);
   }
@@ -279,7 +279,7 @@ export class Host {
 
   removeAddress(ip: string): void {
     this.#addresses.delete(ip);
-    this.diversions.delete(ip);
+    this.redirects.delete(ip);
   }
 
   /** Called by the process; false when another process has the port. */
@@ -301,17 +301,17 @@ export class Host {
   /** Called by the process. */
   processEnded(process: Process, status: ExitStatus, silent: boolean): void {
     if (silent) return;
-    this.#cpuOfEnded += process.cpuTime;
+    this.#exitedCpuTime += process.cpuTime;
     this.processes.delete(process.name);
     process.fact("process-exit", process.id, status);
     const unit = this.#units.find((u) => u.name === process.name);
     if (unit === undefined) return;
     const { name } = unit;
     if (this.#stopped.has(name)) {
-      this.#note(name, `Stopped ${name}.service.`);
+      this.#logSystemd(name, `Stopped ${name}.service.`);
       return;
     }
-    this.#note(name, endText(name, status.code));
+    this.#logSystemd(name, unitExitMessage(name, status.code));
     const restart = this.kernel.schedule(
       unit.restartDelay,
       (u: Unit) => {
@@ -339,7 +339,7 @@ export class Host {
     this.freezer?.hold(() => this.#startUnit(unit));
     if (!this.powered || this.frozen || this.processes.has(unit.name)) return;
     const { name, program } = unit;
-    this.#note(name, `Started ${name}.service.`);
+    this.#logSystemd(name, `Started ${name}.service.`);
     this.start(name, (process) => {
       process.output = (text) =>
         this.journal.add({ at: this.kernel.now, unit: name, pid: process.pid, text });
@@ -348,18 +348,18 @@ export class Host {
   }
 
   /** Writes systemd's message about a unit to the journal. */
-  #note(unit: string, text: string): void {
+  #logSystemd(unit: string, text: string): void {
     this.journal.add({ at: this.kernel.now, unit, pid: 1, text });
   }
 }
 
 /** systemd's exit code for a program that cannot be executed. */
-export const NO_PROGRAM = 203;
+export const EXIT_EXEC = 203;
 
 /** systemd's message for a service that has exited. */
-export function endText(unit: string, code: number): string {
-  const usual = code > 128 ? `killed, status=${code - 128}` : `exited, status=${code}`;
-  return `${unit}.service: Main process exited, code=${code === NO_PROGRAM ? "exited, status=203/EXEC" : usual}`;
+export function unitExitMessage(unit: string, code: number): string {
+  const status = code > 128 ? `killed, status=${code - 128}` : `exited, status=${code}`;
+  return `${unit}.service: Main process exited, code=${code === EXIT_EXEC ? "exited, status=203/EXEC" : status}`;
 }
 
 /** A rule as iptables lists it. */

@@ -10,7 +10,7 @@ export interface JournalEntry {
   readonly text: Line;
 }
 
-const MOST = 1000;
+const RETAINED_ENTRIES = 1000;
 
 /** The newest output of a machine's services, like journald. It survives power cuts. */
 export class Journal {
@@ -21,7 +21,7 @@ export class Journal {
   add(entry: JournalEntry): void {
     this.count++;
     this.#entries.push(entry);
-    if (this.#entries.length >= 2 * MOST) this.#entries.splice(0, MOST);
+    if (this.#entries.length >= 2 * RETAINED_ENTRIES) this.#entries.splice(0, RETAINED_ENTRIES);
   }
 
   /** The entries of one unit, or of all, starting at entry number `from`. */

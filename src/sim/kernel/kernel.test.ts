@@ -4,7 +4,7 @@ import { Future } from "./future";
 import { Kernel } from "./kernel";
 import { Mailbox, type Task } from "./task";
 import { SECOND } from "./time";
-import { forever, idle, serving, world } from "./test-world";
+import { forever, idle, serving, createTestNetwork } from "./test-world";
 
 describe("kernel: events", () => {
   it("runs events in order, then advances the clock to the limit", () => {
@@ -43,7 +43,7 @@ describe("kernel: events", () => {
 
   it("adds seed, time and event to a thrown error, and drops pending wake-ups", () => {
     const kernel = new Kernel({ seed: 3 });
-    const p = idle(world().a);
+    const p = idle(createTestNetwork().a);
     let woke = false;
     const f = new Future<void>(kernel);
     f.addWaiter({ settled: () => (woke = true) });
@@ -72,7 +72,7 @@ describe("kernel: events", () => {
 
 describe("kernel: futures that are settled outside of an event", () => {
   it("wake each waiter once, also when waiters settle others", () => {
-    const { kernel, a } = world();
+    const { kernel, a } = createTestNetwork();
     const p = idle(a);
     const [f, g] = [new Future<void>(kernel), new Future<void>(kernel)];
     const log: string[] = [];
@@ -135,7 +135,7 @@ describe("kernel: causes", () => {
   });
 
   it("wakes several waiters in the context in which they were woken, not in each other's", () => {
-    const { kernel, a } = world();
+    const { kernel, a } = createTestNetwork();
     const p = idle(a);
     const f = new Future<void>(kernel);
     function* waits(name: string): Task {
@@ -153,7 +153,7 @@ describe("kernel: causes", () => {
   });
 
   it("applies an adopted context only to the task and the tasks that it wakes", () => {
-    const { kernel, a } = world();
+    const { kernel, a } = createTestNetwork();
     const p = idle(a);
     const queue = new Mailbox<{ name: string; context: KernelEvent }>(kernel);
     const woken = new Mailbox<string>(kernel);
@@ -253,7 +253,7 @@ describe("kernel: external", () => {
   });
 
   it("runs woken tasks before it returns, and restores the context when it throws", () => {
-    const { kernel, a } = world();
+    const { kernel, a } = createTestNetwork();
     const p = idle(a);
     const f = new Future<void>(kernel);
     let woke = false;
@@ -292,7 +292,7 @@ describe("kernel: external", () => {
 
 describe("kernel: determinism", () => {
   const run = (seed: number, subject: string): string => {
-    const { kernel, a, b } = world(seed);
+    const { kernel, a, b } = createTestNetwork(seed);
     b.start(
       "server",
       serving(80, (x) => x.respond("ok")),

@@ -18,11 +18,11 @@ const PULSE_EVENTS = 1024;
 /** How many events back the story of an event is still known (see `withCause`). */
 const STORY_RING = 1 << 17;
 /** About 142 years. */
-const LONGEST = 4.5e15;
+const MAX_DELAY = 4.5e15;
 /** Slots per entry of the ready list: waiter, value, future, context. */
 const STRIDE = 4;
 /** Capacity that the ready list retains between events. */
-const READY_ROOM = 64 * STRIDE;
+const READY_CAPACITY = 64 * STRIDE;
 
 export interface KernelOptions {
   readonly seed: number;
@@ -151,7 +151,7 @@ export class Kernel {
    */
   schedule<A>(delay: Micros, run: (arg: A) => void, arg: A, quiet = this.#current.quiet): KernelEvent {
     // Not `assert`: its closure would cost one allocation per event.
-    if (!(delay >= 0 && delay <= LONGEST)) throw new AssertionError(`cannot schedule after ${delay} µs`);
+    if (!(delay >= 0 && delay <= MAX_DELAY)) throw new AssertionError(`cannot schedule after ${delay} µs`);
     const { id, story } = this.#current;
     const event = new KernelEvent(this.#now + Math.ceil(delay), ++this.#lastId, id, story, quiet, run, arg);
     this.#queue.push(event);
@@ -180,7 +180,7 @@ export class Kernel {
     ready[i + 1] = value;
     ready[i + 2] = future;
     ready[i + 3] = this.#current;
-    if (!this.#busy) this.#carryOut(nothing, undefined);
+    if (!this.#busy) this.#runAndDrain(noop, undefined);
   }
 
   /** Switches the current task to the causal context `of`, such as a work item's. */
@@ -234,7 +234,7 @@ export class Kernel {
     // Use a new context, so that holders of the previous one do not inherit this fact.
     if (this.#busy) this.#current = new KernelEvent(c.at, c.id, c.cause, fact.id, c.quiet);
     if (c.id > 0 && this.#lastId - c.id < STORY_RING) this.#stories[c.id % STORY_RING] = fact.id;
-    this.rounds?.explain(fact.id, this.rounds.current);
+    this.rounds?.attributeFact(fact.id, this.rounds.current);
     this.#mixText(kind);
     this.#mixText(subject);
     return fact;
@@ -272,7 +272,7 @@ export class Kernel {
     this.#current = event;
     try {
       if (busy) fn();
-      else this.#carryOut(fn as (arg: unknown) => void, undefined);
+      else this.#runAndDrain(fn as (arg: unknown) => void, undefined);
     } finally {
       this.#current = before;
     }
@@ -304,21 +304,21 @@ export class Kernel {
     this.#executed++;
     this.#stories[event.id % STORY_RING] = event.story;
     this.#mix(event);
-    this.#carryOut(event.run as (arg: unknown) => void, event.arg);
+    this.#runAndDrain(event.run as (arg: unknown) => void, event.arg);
     event.arg = undefined;
     this.#current = this.#origin;
     if ((this.#executed & (PULSE_EVENTS - 1)) === 0) this.#pulse?.(this.#now);
   }
 
   /** Runs a callback, then all waiters that it woke, each in the context in which it was woken. */
-  #carryOut(run: (arg: unknown) => void, arg: unknown): void {
+  #runAndDrain(run: (arg: unknown) => void, arg: unknown): void {
     const before = this.#current;
     this.#busy = true;
     try {
-      this.#protect(run, arg);
+      this.#runIgnoringExit(run, arg);
       if (this.#readyCount > 0) this.#drain();
     } catch (e) {
-      this.#forgetReady();
+      this.#clearReady();
       const event = this.#current;
       if (e instanceof Error) e.message += ` [seed ${this.seed}, ${this.#now} µs, event ${event.id}]`;
       throw e;
@@ -329,7 +329,7 @@ export class Kernel {
     this.observer?.flush();
   }
 
-  #protect(run: (arg: unknown) => void, arg: unknown): void {
+  #runIgnoringExit(run: (arg: unknown) => void, arg: unknown): void {
     try {
       run(arg);
     } catch (e) {
@@ -345,12 +345,12 @@ export class Kernel {
       this.#current = ready[i + 3] as KernelEvent;
       (ready[i] as Waiter).settled(ready[i + 1], ready[i + 2] as Future<unknown>);
     }
-    this.#forgetReady();
+    this.#clearReady();
   }
 
   /** Keeps the array's capacity unless it has grown too large. */
-  #forgetReady(): void {
-    if (this.#readyCount > READY_ROOM) this.#ready.length = 0;
+  #clearReady(): void {
+    if (this.#readyCount > READY_CAPACITY) this.#ready.length = 0;
     else for (let i = 0; i < this.#readyCount; i++) this.#ready[i] = undefined;
     this.#readyCount = 0;
   }
@@ -369,7 +369,7 @@ export class Kernel {
   }
 }
 
-function nothing(): void {}
+function noop(): void {}
 
 function resolveVoid(f: Future<void>): void {
   f.resolve();

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { Links } from "./links";
 import { Rng } from "./rng";
-import { world } from "./test-world";
+import { createTestNetwork } from "./test-world";
 
 describe("links", () => {
   it("add both ends' latencies plus up to 25% jitter, and almost none within a host", () => {
-    const { a, b, c } = world();
+    const { a, b, c } = createTestNetwork();
     const links = new Links(new Rng(1, "l"));
     const times = Array.from({ length: 500 }, () => links.delay([a, b], true));
     expect(Math.min(...times)).toBe(200);
@@ -15,7 +15,7 @@ describe("links", () => {
   });
 
   it("are cut, slow or lossy in one direction", () => {
-    const { a, b, c } = world();
+    const { a, b, c } = createTestNetwork();
     const links = new Links(new Rng(1, "l"));
     links.change(a, b, { cut: true });
     links.change(b, a, { delay: 5000 });
@@ -32,7 +32,7 @@ describe("links", () => {
   });
 
   it("need power at every host", () => {
-    const { a, b } = world();
+    const { a, b } = createTestNetwork();
     const links = new Links(new Rng(1, "l"));
     expect(links.passable([a, b])).toBe(true);
     b.powerOff();
@@ -41,7 +41,7 @@ describe("links", () => {
   });
 
   it("lose datagrams, and make connections wait for the retransmission", () => {
-    const { a, b } = world();
+    const { a, b } = createTestNetwork();
     const links = new Links(new Rng(1, "l"));
     links.change(a, b, { lossPpm: 300_000 });
     const lost = Array.from({ length: 2000 }, () => links.delay([a, b], false)).filter((d) => d < 0).length;
@@ -56,7 +56,7 @@ describe("links", () => {
   });
 
   it("drop the faults of a removed host", () => {
-    const { a, b, c } = world();
+    const { a, b, c } = createTestNetwork();
     const links = new Links(new Rng(1, "l"));
     for (const [x, y] of [
       [a, b],

@@ -5,9 +5,9 @@ import { MS, type Micros } from "./time";
 /** Initial TCP retransmission timeout. It doubles with each retry. */
 export const RETRANSMIT: Micros = 200 * MS;
 /** Between two processes of one host. */
-const LOOPBACK: Micros = 15;
+const LOOPBACK_DELAY: Micros = 15;
 /** Caps the loss rate so that retransmissions eventually succeed. */
-const WORST_LOSS_PPM = 900_000;
+const MAX_RELIABLE_LOSS_PPM = 900_000;
 
 /** The fault of a link in one direction. */
 export interface LinkFault {
@@ -73,7 +73,7 @@ export class Links {
       const a = route[i - 1] as Host;
       const b = route[i] as Host;
       if (a === b) {
-        total += LOOPBACK;
+        total += LOOPBACK_DELAY;
         continue;
       }
       const base = a.latency + b.latency;
@@ -92,7 +92,8 @@ export class Links {
   #retransmissions(lossPpm: number, reliable: boolean): Micros {
     if (!reliable) return this.#rng.chance(lossPpm) ? -1 : 0;
     let total = 0;
-    for (let wait = RETRANSMIT; this.#rng.chance(Math.min(lossPpm, WORST_LOSS_PPM)); wait *= 2) total += wait;
+    for (let wait = RETRANSMIT; this.#rng.chance(Math.min(lossPpm, MAX_RELIABLE_LOSS_PPM)); wait *= 2)
+      total += wait;
     return total;
   }
 }

@@ -26,7 +26,7 @@ export interface Listener {
    * Called for an incoming connection, which opens once the callback is called. For TLS passthrough, pass it the
    * backend's certificate.
    */
-  readonly onConnect?: (connection: Connection, answer: (certificate?: unknown) => void) => void;
+  readonly onConnect?: (connection: Connection, accept: (certificate?: unknown) => void) => void;
   /** Accepts only connections to 127.0.0.1. */
   readonly local?: boolean;
   readonly accept?: Acceptor;

@@ -45,11 +45,11 @@ export class Message {
     quiet: boolean,
     exchange?: Exchange,
     seq = 0,
-    repeated?: Message,
+    original?: Message,
   ) {
     const { context, now } = from.kernel;
-    this.cause = repeated?.cause ?? context.id;
-    this.story = repeated?.story ?? context.story;
+    this.cause = original?.cause ?? context.id;
+    this.story = original?.story ?? context.story;
     this.quiet = quiet;
     this.kind = kind;
     this.from = from;
@@ -64,7 +64,7 @@ export class Message {
   }
 
   /** A copy of this message, sent now. */
-  again(): Message {
+  retransmission(): Message {
     const { kind, from, to, route, port, payload, quiet, exchange, seq } = this;
     return new Message(kind, from, to, route, port, payload, quiet, exchange, seq, this);
   }

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "./time";
 import type { Host } from "./host";
 import type { Process } from "./process";
-import { addHost, forever, idle, serving, world } from "./test-world";
+import { addHost, forever, idle, serving, createTestNetwork } from "./test-world";
 
 function receiver(host: Host, port: number, ip: string = host.ip) {
   const got: unknown[] = [];
@@ -19,7 +19,7 @@ function receiver(host: Host, port: number, ip: string = host.ip) {
 
 describe("network: addresses", () => {
   it("finds a host by its own address, and pods by route", () => {
-    const { kernel, a, b } = world();
+    const { kernel, a, b } = createTestNetwork();
     const net = kernel.network;
     expect(net.hostOf(a.ip)).toBe(a);
     expect(net.hostOf("10.244.1.7")).toBeUndefined();
@@ -31,7 +31,7 @@ describe("network: addresses", () => {
   });
 
   it("lets a host reach its own pods without a route", () => {
-    const { kernel, a, b } = world();
+    const { kernel, a, b } = createTestNetwork();
     a.addAddress("10.244.1.7");
     expect(kernel.network.hostOf("10.244.1.7", a)).toBe(a);
     expect(kernel.network.hostOf("10.244.1.7", b)).toBeUndefined();
@@ -40,14 +40,14 @@ describe("network: addresses", () => {
   });
 
   it("rejects duplicate host names and addresses, and unknown names", () => {
-    const { kernel } = world();
+    const { kernel } = createTestNetwork();
     expect(() => addHost(kernel, "a", "10.0.0.9")).toThrow("a host a already");
     expect(() => addHost(kernel, "d", "10.0.0.1")).toThrow("10.0.0.1 already");
     expect(() => kernel.network.host("d")).toThrow("no host d");
   });
 
   it("removes a machine with its routes, faults and connections", () => {
-    const { kernel, a, b, c } = world();
+    const { kernel, a, b, c } = createTestNetwork();
     b.start(
       "server",
       serving(80, () => {}),
@@ -69,7 +69,7 @@ describe("network: addresses", () => {
 
 describe("network: datagrams", () => {
   it("arrive in order, after network time, and are traced", () => {
-    const { kernel, a, b } = world();
+    const { kernel, a, b } = createTestNetwork();
     const { got, process } = receiver(b, 53);
     const p = idle(a);
     for (let i = 0; i < 50; i++) p.send(b.ip, 53, i, true);
@@ -83,14 +83,14 @@ describe("network: datagrams", () => {
     expect(message?.route.map((h) => h.name)).toEqual(["a", "b"]);
   });
 
-  it.each<[string, (w: ReturnType<typeof world>) => void]>([
+  it.each<[string, (w: ReturnType<typeof createTestNetwork>) => void]>([
     ["the way is cut", ({ kernel, a, b }) => kernel.network.setFault(a, b, { cut: true })],
     ["all is lost", ({ kernel, a, b }) => kernel.network.setFault(a, b, { lossPpm: 1_000_000 })],
     ["the host is down", ({ b }) => b.powerOff()],
     ["the host goes down meanwhile", ({ kernel, b }) => kernel.schedule(100, () => b.powerOff(), 0)],
     ["nobody listens", ({ b }) => b.processes.get("receiver-10.0.0.2-53")?.kill()],
   ])("get lost when %s", (_why, fault) => {
-    const w = world();
+    const w = createTestNetwork();
     const { got } = receiver(w.b, 53);
     const p = idle(w.a);
     fault(w);
@@ -104,7 +104,7 @@ describe("network: datagrams", () => {
   });
 
   it("arrive over the direction that is not cut", () => {
-    const { kernel, a, b } = world();
+    const { kernel, a, b } = createTestNetwork();
     const [atA, atB] = [receiver(a, 53), receiver(b, 53)];
     kernel.network.setFault(a, b, { cut: true });
     atA.process.send(b.ip, 53, "there");
@@ -114,7 +114,7 @@ describe("network: datagrams", () => {
   });
 
   it("are translated on the way out and on the way in", () => {
-    const { kernel, a, b, c } = world();
+    const { kernel, a, b, c } = createTestNetwork();
     c.addAddress("10.244.3.9");
     kernel.network.setRoute("10.244.3.", c);
     const { got, process } = receiver(c, 5353, "10.244.3.9");
@@ -130,7 +130,7 @@ describe("network: datagrams", () => {
   });
 
   it.each(["drop", "reject"] as const)("are dropped by a %s rule", (verdict) => {
-    const { kernel, a, b } = world();
+    const { kernel, a, b } = createTestNetwork();
     const { got } = receiver(b, 53);
     const p = idle(a);
     a.packetRules = () => verdict;

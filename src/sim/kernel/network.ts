@@ -38,7 +38,7 @@ export class Network {
   readonly #links: Links;
   readonly #byIp = new Map<string, Host>();
   readonly #routes = new Map<string, Route>();
-  readonly #asked = { ip: "", port: 0 };
+  readonly #scratchDestination = { ip: "", port: 0 };
   #hostCount = 0;
 
   constructor(kernel: Kernel) {
@@ -136,9 +136,9 @@ export class Network {
     if (forward !== undefined && ip === host.ip) return forward;
     if (host.packetRules === undefined) return undefined;
     // Reuse one object: the rules run synchronously, for every packet.
-    this.#asked.ip = ip;
-    this.#asked.port = port;
-    return host.packetRules(this.#asked, incoming, source);
+    this.#scratchDestination.ip = ip;
+    this.#scratchDestination.port = port;
+    return host.packetRules(this.#scratchDestination, incoming, source);
   }
 
   /**
@@ -159,7 +159,8 @@ export class Network {
     const to = this.hostOf(targetIp, from.host);
     if (to === undefined) return;
     const path = this.#path(from, to);
-    const passes = this.passable(path.route) && !isBarred(from.host, from.ip, to, targetIp, targetPort);
+    const passes =
+      this.passable(path.route) && !isBlockedByFirewall(from.host, from.ip, to, targetIp, targetPort);
     const delay = passes ? this.delay(path.route, false) : -1;
     const now = this.kernel.now;
     const arrival = delay < 0 ? now : Math.max(now + delay, path.lastArrival);
@@ -229,8 +230,8 @@ function deliver(datagram: Datagram): void {
 }
 
 /** True if either host's firewall blocks an established TCP stream. Datagrams model such streams. */
-export function isBarred(host: Host, source: string, to: Host, ip: string, port: number): boolean {
-  if (host.ownFilter === undefined && to.ownFilter === undefined) return false;
+export function isBlockedByFirewall(host: Host, source: string, to: Host, ip: string, port: number): boolean {
+  if (host.firewall === undefined && to.firewall === undefined) return false;
   const packet = { protocol: "TCP", source, ip, port } as const;
-  return (host.ownFilter?.(packet, true) ?? to.ownFilter?.(packet, true)) !== undefined;
+  return (host.firewall?.(packet, true) ?? to.firewall?.(packet, true)) !== undefined;
 }

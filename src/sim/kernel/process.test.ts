@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { ExitStatus, Process } from "./process";
 import type { Task } from "./task";
 import { SECOND } from "./time";
-import { forever, idle, serving, world } from "./test-world";
+import { forever, idle, serving, createTestNetwork } from "./test-world";
 
 function exits(p: Process): ExitStatus[] {
   const seen: ExitStatus[] = [];
@@ -12,7 +12,7 @@ function exits(p: Process): ExitStatus[] {
 
 describe("process", () => {
   it("exits with 0 when its main program returns, whatever its other threads are called", () => {
-    const { kernel, a } = world();
+    const { kernel, a } = createTestNetwork();
     const p = a.start("p", function* (me) {
       me.spawn("main", (function* (): Task {})());
       yield 10;
@@ -60,7 +60,7 @@ describe("process", () => {
       },
     ],
   ])("may exit %s", (_where, program) => {
-    const { kernel, a } = world();
+    const { kernel, a } = createTestNetwork();
     const log: string[] = [];
     let p: Process | undefined;
     a.start("starter", function* (me) {
@@ -78,7 +78,7 @@ describe("process", () => {
   });
 
   it("may exit in a request handler: the client sees a reset", () => {
-    const { kernel, a, b } = world();
+    const { kernel, a, b } = createTestNetwork();
     b.start("server", function* (p) {
       p.listen(80, () => p.exit(1, "Error"));
       yield* forever();
@@ -89,7 +89,7 @@ describe("process", () => {
   });
 
   it("stays alive but sends no responses when hung, even to earlier requests", () => {
-    const { kernel, a, b } = world();
+    const { kernel, a, b } = createTestNetwork();
     const server = b.start("server", function* (p) {
       p.listen(80, (exchange) => void p.after(1 * SECOND, () => exchange.respond("late"), 0));
       yield* forever();
@@ -109,7 +109,7 @@ describe("process", () => {
   });
 
   it("does nothing more once it has ended", () => {
-    const { kernel, a, b } = world();
+    const { kernel, a, b } = createTestNetwork();
     const got: unknown[] = [];
     b.start("server", function* (p) {
       p.listenDatagrams(53, (payload) => got.push(payload));
@@ -133,7 +133,7 @@ describe("process", () => {
   });
 
   it("releases its view, CPU and ports when it ends", () => {
-    const { a } = world();
+    const { a } = createTestNetwork();
     const p = idle(a);
     p.view = { big: true };
     p.cpuMilli = 100;
@@ -142,7 +142,7 @@ describe("process", () => {
   });
 
   it("ends with an error when its port is taken, and the other keeps it", () => {
-    const { kernel, a, b } = world();
+    const { kernel, a, b } = createTestNetwork();
     const server = serving(80, (x) => x.respond("first"));
     b.start("first", server);
     const second = b.start("second", server);
@@ -153,7 +153,7 @@ describe("process", () => {
   });
 
   it("may share a port number with a process that has an address of its own", () => {
-    const { b } = world();
+    const { b } = createTestNetwork();
     b.addAddress("10.244.1.2");
     b.start(
       "host",
@@ -168,7 +168,7 @@ describe("process", () => {
   });
 
   it("exits non-quietly even during a quiet event", () => {
-    const { kernel, a } = world();
+    const { kernel, a } = createTestNetwork();
     const quiets: boolean[] = [];
     const p = a.start("p", function* (me) {
       kernel.setQuiet(true);
@@ -265,7 +265,7 @@ describe("a process that throws an unexpected error", () => {
 
   it.each(ways)("%s: only that process ends, and it is restarted", (_where, program) => {
     const faults: string[] = [];
-    const { kernel, a, b } = world(7, (_error, name) => faults.push(name));
+    const { kernel, a, b } = createTestNetwork(7, (_error, name) => faults.push(name));
     const printed: unknown[] = [];
     const codes: unknown[] = [];
     const noted = (p: Process): Task => {
@@ -287,7 +287,7 @@ describe("a process that throws an unexpected error", () => {
   });
 
   it.each(ways)("%s: aborts the run if there is no onFault handler", (_where, program) => {
-    const { kernel, a } = world();
+    const { kernel, a } = createTestNetwork();
     expect(() => {
       a.start("p", program);
       kernel.runUntil(1 * SECOND);
@@ -296,7 +296,7 @@ describe("a process that throws an unexpected error", () => {
 
   it("gives the same run regardless of the engine's error message", () => {
     const run = (message: string): string => {
-      const { kernel, a } = world(7, () => {});
+      const { kernel, a } = createTestNetwork(7, () => {});
       const program = function* (): Task {
         yield 5;
         throw new TypeError(message);
@@ -315,7 +315,7 @@ describe("a process that throws an unexpected error", () => {
     new RangeError("Invalid string length"),
     "out of memory",
   ])("aborts the run on stack or memory exhaustion: %s", (error) => {
-    const { a } = world(7, () => {});
+    const { a } = createTestNetwork(7, () => {});
     const program = (): Task => {
       throw error;
     };
@@ -324,7 +324,7 @@ describe("a process that throws an unexpected error", () => {
 
   it("does not mistake a TypeError that mentions memory for exhaustion", () => {
     const faults: string[] = [];
-    const { a } = world(7, (error) => faults.push(error.message));
+    const { a } = createTestNetwork(7, (error) => faults.push(error.message));
     a.start("p", () => {
       throw new TypeError("Cannot read properties of undefined (reading 'memory')");
     });
@@ -332,7 +332,7 @@ describe("a process that throws an unexpected error", () => {
   });
 
   it("is not blamed for errors thrown outside any process", () => {
-    const { kernel, a } = world(7, () => {});
+    const { kernel, a } = createTestNetwork(7, () => {});
     idle(a);
     kernel.schedule(5, fail, undefined);
     expect(() => kernel.runUntil(10)).toThrow(/x is undefined \[seed 7, 5 µs, event \d+\]/);

@@ -22,7 +22,7 @@ export interface ExitStatus {
 }
 
 /** Printed by a program that ends through such a bug. */
-export const FAULT = "a fault of Kubarium's own, not of this program";
+export const INTERNAL_FAULT_MESSAGE = "a fault of Kubarium's own, not of this program";
 
 /**
  * Matches engine errors for stack or memory exhaustion. The type is checked too, because a bug's message may contain
@@ -150,7 +150,7 @@ export class Process {
     return this.#main;
   }
 
-  get liveThreads(): ReadonlySet<Thread> {
+  get activeThreads(): ReadonlySet<Thread> {
     return this.#threads;
   }
 
@@ -188,8 +188,8 @@ export class Process {
 
   /** Calls `run(arg)` in this process after `delay` microseconds, unless it has ended. */
   after<A>(delay: Micros, run: (arg: A) => void, arg: A, quiet?: boolean): KernelEvent {
-    const unlessEnded = (given: A): void => {
-      if (this.#alive) run(given);
+    const unlessEnded = (value: A): void => {
+      if (this.#alive) run(value);
     };
     return this.kernel.schedule(delay, this.own(unlessEnded), arg, quiet);
   }
@@ -217,7 +217,9 @@ export class Process {
     if (error === EXIT || EXHAUSTED.test(String(error))) throw error;
     this.kernel.fault(error, this.id);
     if (!this.#alive) return;
-    this.print(this.isGo ? `panic: ${FAULT}\n\ngoroutine 1 [running]:` : FAULT);
+    this.print(
+      this.isGo ? `panic: ${INTERNAL_FAULT_MESSAGE}\n\ngoroutine 1 [running]:` : INTERNAL_FAULT_MESSAGE,
+    );
     this.#end({ code: this.isGo ? 2 : 1, reason: "Error", isFault: true }, false);
   }
 
@@ -278,7 +280,7 @@ export class Process {
    * Listens on behalf of another server, with a callback for each connection. `local`: accept only connections to
    * 127.0.0.1.
    */
-  listenFor(port: number, relay: Required<Pick<Listener, "onConnect" | "onRequest" | "local">>): void {
+  listenRelay(port: number, relay: Required<Pick<Listener, "onConnect" | "onRequest" | "local">>): void {
     const { onConnect, onRequest, local } = relay;
     this.#listen({
       process: this,
@@ -293,12 +295,12 @@ export class Process {
    * Listens as a connection proxy. `accept` picks the target, and is called again after a refusal or after
    * `connectTimeout`.
    */
-  listenProxy(port: number, accept: Acceptor, patience?: Micros): void {
+  listenProxy(port: number, accept: Acceptor, connectTimeout?: Micros): void {
     this.#listen({
       process: this,
       port,
       accept: this.own(accept),
-      ...(patience === undefined ? {} : { patience }),
+      ...(connectTimeout === undefined ? {} : { patience: connectTimeout }),
     });
   }
 

@@ -4,42 +4,47 @@ import type { Process } from "./process";
 import type { Task } from "./task";
 
 /** The upstream connection of each incoming one. */
-const onward = new WeakMap<Connection, Connection>();
+const upstreams = new WeakMap<Connection, Connection>();
 
 /** Links two connections, so that each closes with the other. */
-export function join(near: Connection, far: Connection): void {
-  onward.set(near, far);
+export function linkConnections(near: Connection, far: Connection): void {
+  upstreams.set(near, far);
   near.closed.addWaiter({ settled: () => far.close() });
   far.closed.addWaiter({ settled: () => near.abort() });
 }
 
-function* passInput(from: Exchange, to: Exchange): Task {
+function* relayInput(from: Exchange, to: Exchange): Task {
   for (let item = yield* from.input.receive(); item !== STREAM_END; item = yield* from.input.receive())
     to.send(item);
 }
 
 /** Sends the response to the original client, then relays any stream in both directions. */
-export function* passBack(process: Process, asked: Exchange, passed: Exchange, answer: unknown): Task {
-  if (!passed.streaming) {
-    asked.respond(answer);
+export function* relayResponse(
+  process: Process,
+  incoming: Exchange,
+  outgoing: Exchange,
+  response: unknown,
+): Task {
+  if (!outgoing.streaming) {
+    incoming.respond(response);
     return;
   }
-  asked.begin(answer);
-  process.spawn("tunnel", passInput(asked, passed));
-  yield* passed.passOn(asked);
-  if (passed.endError === undefined) asked.end();
+  incoming.begin(response);
+  process.spawn("tunnel", relayInput(incoming, outgoing));
+  yield* outgoing.pipeTo(incoming);
+  if (outgoing.endError === undefined) incoming.end();
 }
 
-function* relay(process: Process, asked: Exchange, far: Connection): Task {
-  const passed = far.start(asked.request, { timeout: 0 });
-  asked.closed.addWaiter({ settled: () => passed.cancel() });
-  const answer = yield* passed.response;
-  if (answer.ok) yield* passBack(process, asked, passed, answer.value);
+function* relay(process: Process, incoming: Exchange, far: Connection): Task {
+  const outgoing = far.start(incoming.request, { timeout: 0 });
+  incoming.closed.addWaiter({ settled: () => outgoing.cancel() });
+  const response = yield* outgoing.response;
+  if (response.ok) yield* relayResponse(process, incoming, outgoing, response.value);
 }
 
 /** Relays a request. @returns false if its connection has no upstream */
-export function isPassedOn(process: Process, exchange: Exchange): boolean {
-  const far = onward.get(exchange.connection);
+export function tryRelay(process: Process, exchange: Exchange): boolean {
+  const far = upstreams.get(exchange.connection);
   if (far !== undefined) process.spawn("tunnel", relay(process, exchange, far));
   return far !== undefined;
 }

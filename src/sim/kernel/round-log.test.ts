@@ -17,15 +17,15 @@ function started() {
 
 it("attributes calls to their thread's round when threads interleave", () => {
   const { kernel, process, log } = started();
-  function* ask(what: string): Task {
+  function* call(what: string): Task {
     yield 10;
     log.call(what, false);
   }
   function* work(name: string): Task {
     const round = log.begin(new TestRound(process, "", name), true);
-    process.spawn("helper", ask(`${name} helper`));
-    yield* ask(name);
-    process.spawn("too late", ask("late"));
+    process.spawn("helper", call(`${name} helper`));
+    yield* call(name);
+    process.spawn("too late", call("late"));
     log.end(round);
   }
   for (const name of ["a", "b"]) process.spawn(name, work(name));

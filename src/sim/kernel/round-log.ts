@@ -5,7 +5,7 @@
 import type { Call, Round } from "./round";
 import { MINUTE, type Micros } from "./time";
 
-export const KEPT = {
+export const ROUND_LOG_LIMITS = {
   rounds: 64,
   quiet: 8,
   calls: 32,
@@ -16,7 +16,7 @@ export const KEPT = {
 };
 
 /** The newest rounds of one loop of one process, the oldest first. */
-export interface Ring {
+export interface RoundRing {
   readonly rounds: Round[];
   readonly quiet: Round[];
   /** Start time of the newest evicted round; -1 if none was evicted. */
@@ -37,9 +37,9 @@ export class RoundLog {
   /** The name of the processes being inspected. Their quiet rounds are kept too. */
   watched = "";
   /** By the id of the process, then by loop. */
-  readonly rings = new Map<string, Map<string, Ring>>();
+  readonly rings = new Map<string, Map<string, RoundRing>>();
   /** The round that caused each fact, by fact id. */
-  readonly behind = new Map<number, Round>();
+  readonly roundByFact = new Map<number, Round>();
   trail: Trail | undefined;
   /** Trails of the latest actions, newest first. */
   trails: readonly Trail[] = [];
@@ -51,7 +51,7 @@ export class RoundLog {
 
   beginTrail(action: Omit<Trail, "rounds">): void {
     this.trail = { ...action, rounds: [] };
-    this.trails = [this.trail, ...this.trails].slice(0, KEPT.actions);
+    this.trails = [this.trail, ...this.trails].slice(0, ROUND_LOG_LIMITS.actions);
   }
 
   /** Records a round that is not tied to one thread. */
@@ -68,7 +68,7 @@ export class RoundLog {
     const first = -1024 * round.process.kernel.executed - 1;
     round.id = this.#lastQuietId = Math.min(first, this.#lastQuietId - 1);
     const { quiet: ring } = this.#ringOf(round);
-    if (ring.push(round) > KEPT.quiet) ring.shift();
+    if (ring.push(round) > ROUND_LOG_LIMITS.quiet) ring.shift();
     return round;
   }
 
@@ -88,8 +88,8 @@ export class RoundLog {
     if (round.id > 0) return round;
     round.id = ++this.#lastId;
     const ring = this.#ringOf(round);
-    if (ring.rounds.push(round) > KEPT.rounds) ring.forgottenAt = ring.rounds.shift()?.at ?? -1;
-    if (this.trail && this.trail.rounds.length < KEPT.trail) this.trail.rounds.push(round);
+    if (ring.rounds.push(round) > ROUND_LOG_LIMITS.rounds) ring.forgottenAt = ring.rounds.shift()?.at ?? -1;
+    if (this.trail && this.trail.rounds.length < ROUND_LOG_LIMITS.trail) this.trail.rounds.push(round);
     return round;
   }
 
@@ -99,27 +99,29 @@ export class RoundLog {
     if (round === undefined || round.endedAt !== undefined) return undefined;
     if (!quiet) this.keep(round);
     const call: Call = { round, request, at: round.process.now, answer: undefined, answeredAt: undefined };
-    round.calls[Math.min(round.callCount++, KEPT.calls - 1)] = call;
+    round.calls[Math.min(round.callCount++, ROUND_LOG_LIMITS.calls - 1)] = call;
     return call;
   }
 
   /** Records that the round caused the fact. */
-  explain(fact: number, round: Round | undefined): void {
+  attributeFact(fact: number, round: Round | undefined): void {
     if (round === undefined || round.id <= 0) return;
-    this.behind.set(fact, round);
-    if (this.behind.size < 1.25 * KEPT.facts) return;
-    for (const old of this.behind.keys()) if (this.behind.size > KEPT.facts) this.behind.delete(old);
+    this.roundByFact.set(fact, round);
+    if (this.roundByFact.size < 1.25 * ROUND_LOG_LIMITS.facts) return;
+    for (const old of this.roundByFact.keys())
+      if (this.roundByFact.size > ROUND_LOG_LIMITS.facts) this.roundByFact.delete(old);
   }
 
   /** Drops the rounds of processes that ended long ago. */
   #sweep(): void {
-    const isOld = ({ process, at }: Round): boolean => !process.alive && process.now - at > KEPT.ofDead;
+    const isOld = ({ process, at }: Round): boolean =>
+      !process.alive && process.now - at > ROUND_LOG_LIMITS.ofDead;
     for (const [id, loops] of this.rings)
       if ([...loops.values()].every(({ rounds }) => rounds.every(isOld))) this.rings.delete(id);
     this.#sweepAt = 64 + 2 * this.rings.size;
   }
 
-  #ringOf({ process: { id }, loop }: Round): Ring {
+  #ringOf({ process: { id }, loop }: Round): RoundRing {
     if (this.rings.size >= this.#sweepAt) this.#sweep();
     let loops = this.rings.get(id);
     if (loops === undefined) this.rings.set(id, (loops = new Map()));

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { scatter } from "./scatter";
+import { seededHash } from "./scatter";
 import { Tally } from "./tally";
 
 it("counts each name separately", () => {
@@ -11,10 +11,10 @@ it("counts each name separately", () => {
 
 it("evicts the least recently counted names, but never repeats a count", () => {
   const tally = new Tally(2);
-  const given = new Set<string>();
-  for (let i = 0; i < 300; i++) given.add(`${i % 7} ${tally.add(String(i % 7))}`);
-  for (let i = 0; i < 100; i++) given.add(`always ${tally.add("always")}`);
-  expect(given.size).toBe(400);
+  const issued = new Set<string>();
+  for (let i = 0; i < 300; i++) issued.add(`${i % 7} ${tally.add(String(i % 7))}`);
+  for (let i = 0; i < 100; i++) issued.add(`always ${tally.add("always")}`);
+  expect(issued.size).toBe(400);
 });
 
 it("hashes similar texts to distinct, unbiased values that depend on the seed", () => {
@@ -22,11 +22,11 @@ it("hashes similar texts to distinct, unbiased values that depend on the seed", 
   const ones = [0, 0, 0, 0];
   const texts = 20_000;
   for (let i = 0; i < texts; i++) {
-    const four = scatter(7, `/registry/pods/default/web-${i}`);
+    const four = seededHash(7, `/registry/pods/default/web-${i}`);
     found.add(four.slice(2).join());
     for (const [k, n] of four.entries()) for (let bit = 0; bit < 32; bit++) ones[k]! += (n >>> bit) & 1;
   }
   expect(found.size).toBe(texts);
   for (const count of ones) expect(Math.abs(count / (texts * 16) - 1)).toBeLessThan(0.01);
-  expect(scatter(8, "a")).not.toEqual(scatter(7, "a"));
+  expect(seededHash(8, "a")).not.toEqual(seededHash(7, "a"));
 });

@@ -1,4 +1,4 @@
-const MOST = 16_384;
+const MAX_NAMES = 16_384;
 
 /**
  * Shared counters by name.
@@ -8,11 +8,11 @@ const MOST = 16_384;
  */
 export class Tally {
   readonly #counts = new Map<string, number>();
-  readonly #most: number;
+  readonly #maxNames: number;
   #floor = 0;
 
-  constructor(most = MOST) {
-    this.#most = most;
+  constructor(maxNames = MAX_NAMES) {
+    this.#maxNames = maxNames;
   }
 
   /** The name's count. It may be too high once names have been evicted. */
@@ -26,7 +26,7 @@ export class Tally {
     // Reinsert to keep the map in LRU order.
     this.#counts.delete(name);
     this.#counts.set(name, before + 1);
-    if (this.#counts.size > this.#most) this.#forgetOldest();
+    if (this.#counts.size > this.#maxNames) this.#forgetOldest();
     return before;
   }
 

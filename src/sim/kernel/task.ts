@@ -26,8 +26,8 @@ export type Effect = number | Future<unknown> | Future<never> | TimedWait;
 export type Task<T = void> = Generator<any, T, any>;
 
 /** Distinguishes a task from a plain value. */
-export function isTask<T extends object>(made: T | Task<T>): made is Task<T> {
-  return "next" in made && typeof made.next === "function";
+export function isTask<T extends object>(value: T | Task<T>): value is Task<T> {
+  return "next" in value && typeof value.next === "function";
 }
 
 export function* sleep(us: Micros): Task {
@@ -82,7 +82,7 @@ export class Signal {
 }
 
 /** The array capacity that an empty mailbox retains. */
-const ROOM = 64;
+const RETAINED_CAPACITY = 64;
 
 /** An unbounded first-in first-out queue between tasks. */
 export class Mailbox<T> {
@@ -117,9 +117,9 @@ export class Mailbox<T> {
     this.#items[this.#head] = undefined as T;
     this.#head++;
     if (this.#head === this.#tail) {
-      if (this.#tail > ROOM) this.#items = [];
+      if (this.#tail > RETAINED_CAPACITY) this.#items = [];
       this.#head = this.#tail = 0;
-    } else if (this.#head > ROOM && this.#head * 2 > this.#tail) {
+    } else if (this.#head > RETAINED_CAPACITY && this.#head * 2 > this.#tail) {
       this.#items = this.#items.slice(this.#head, this.#tail);
       this.#tail -= this.#head;
       this.#head = 0;

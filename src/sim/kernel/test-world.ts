@@ -6,7 +6,7 @@ import type { Task } from "./task";
 import { MS, SECOND, type Micros } from "./time";
 
 /** Three powered hosts for tests: 10.0.0.1 to 10.0.0.3, 200 to 250 µs apart. */
-export interface World {
+export interface TestNetwork {
   readonly kernel: Kernel;
   readonly a: Host;
   readonly b: Host;
@@ -28,14 +28,14 @@ export function addHost(kernel: Kernel, name: string, ip: string): Host {
   return host;
 }
 
-export function world(seed = 7, onFault?: OnFault): World {
+export function createTestNetwork(seed = 7, onFault?: OnFault): TestNetwork {
   const kernel = new Kernel({ seed, onFault });
   const [a, b, c] = ["a", "b", "c"].map((name, i) => addHost(kernel, name, `10.0.0.${i + 1}`));
   return { kernel, a: a as Host, b: b as Host, c: c as Host };
 }
 
 /** Base class for test harnesses that advance virtual time. */
-export abstract class Timed {
+export abstract class TimedHarness {
   abstract readonly kernel: Kernel;
 
   run(time: Micros): void {

@@ -3,10 +3,10 @@ import { Future } from "./future";
 import type { Task } from "./task";
 import type { Thread } from "./thread";
 import { SECOND } from "./time";
-import { idle, world } from "./test-world";
+import { idle, createTestNetwork } from "./test-world";
 
 function setup() {
-  const w = world();
+  const w = createTestNetwork();
   return { ...w, process: idle(w.a), log: [] as string[] };
 }
 

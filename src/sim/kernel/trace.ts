@@ -38,13 +38,13 @@ interface FactOf<K extends FactKind> {
 export type Fact<K extends FactKind = FactKind> = { [Kind in K]: FactOf<Kind> }[K];
 
 /** Facts are evicted in bulk once their count exceeds the limit by this factor. */
-const SLACK = 1.25;
+const EVICTION_FACTOR = 1.25;
 
 /** The quiet ring is smaller by this factor: most messages are quiet, and the newest few suffice. */
-const QUIET_SHARE = 4;
+const QUIET_RING_DIVISOR = 4;
 
 /** When sequence diagrams may be drawn, `loudSince` reaches back further by this factor. */
-const LONGER = 8;
+const EXTENDED_RING_FACTOR = 8;
 
 export interface TraceOptions {
   /** The number of non-quiet messages to keep. */
@@ -63,7 +63,7 @@ export interface TraceOptions {
 }
 
 /** A ring buffer of messages with their global sequence numbers. */
-class Ring {
+class MessageRing {
   readonly #capacity: number;
   readonly #messages: (Message | undefined)[];
   readonly #numbers: Float64Array;
@@ -90,9 +90,9 @@ class Ring {
   /** Messages from number `cursor` on, newest first. */
   *since(
     cursor: number,
-    most = this.#capacity,
+    max = this.#capacity,
   ): Generator<{ message: Message; number: number }, void, undefined> {
-    const oldest = Math.max(0, this.#added - most);
+    const oldest = Math.max(0, this.#added - max);
     for (let i = this.#added - 1; i >= oldest; i--) {
       const at = i % this.#capacity;
       const number = this.#numbers[at] as number;
@@ -107,8 +107,8 @@ class Ring {
  * newer entries.
  */
 export class Trace {
-  readonly #loud: Ring;
-  readonly #quiet: Ring;
+  readonly #loud: MessageRing;
+  readonly #quiet: MessageRing;
   readonly #recent: number;
   #messages = 0;
   readonly #factsKept: number;
@@ -119,8 +119,8 @@ export class Trace {
 
   constructor(options: TraceOptions) {
     this.#recent = options.messages;
-    this.#loud = new Ring(options.messages * (options.longer ? LONGER : 1));
-    this.#quiet = new Ring(Math.ceil(options.messages / QUIET_SHARE));
+    this.#loud = new MessageRing(options.messages * (options.longer ? EXTENDED_RING_FACTOR : 1));
+    this.#quiet = new MessageRing(Math.ceil(options.messages / QUIET_RING_DIVISOR));
     this.#factsKept = options.facts;
     this.#slim = options.slim;
     this.#fresh = options.fresh ?? 4000;
@@ -167,7 +167,7 @@ export class Trace {
     const aged = this.#facts.length - 1 - this.#fresh;
     const old = aged < 0 ? undefined : this.#facts[aged];
     if (old !== undefined && this.#slim !== undefined) this.#facts[aged] = this.#slim(old);
-    if (this.#facts.length > this.#factsKept * SLACK) {
+    if (this.#facts.length > this.#factsKept * EVICTION_FACTOR) {
       const drop = this.#facts.length - this.#factsKept;
       this.#facts = this.#facts.slice(drop);
       this.#firstFact += drop;

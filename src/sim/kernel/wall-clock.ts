@@ -2,7 +2,7 @@ import type { Host } from "./host";
 import { SECOND, type Micros } from "./time";
 
 /** A clock set from another clock's whole seconds is off by less than this. */
-const CLOSE_ENOUGH = 2 * SECOND;
+const SKEW_TOLERANCE = 2 * SECOND;
 
 /** A machine's own clock. Records keep the kernel's time, and get their date from here when they are shown. */
 export class WallClock {
@@ -24,10 +24,10 @@ export class WallClock {
     instant + (this.steps.findLast(({ since }) => since <= instant)?.offset ?? 0);
 
   /** @param persist also set the hardware clock; a correct time always does */
-  set(offset: Micros, lasts = false): void {
+  set(offset: Micros, persist = false): void {
     const host = this.#host;
-    const isWrong = Math.abs(offset) >= CLOSE_ENOUGH;
-    if (lasts || !isWrong) this.#hardwareOffset = offset;
+    const isWrong = Math.abs(offset) >= SKEW_TOLERANCE;
+    if (persist || !isWrong) this.#hardwareOffset = offset;
     if (offset === host.clockOffset) return;
     host.clockOffset = offset;
     this.steps.push({ since: host.kernel.now, offset });

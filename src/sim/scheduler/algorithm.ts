@@ -1,4 +1,4 @@
-import { scatter } from "../kernel/scatter";
+import { seededHash } from "../kernel/scatter";
 import { feasibleNodesToFind } from "./config";
 import type { Diagnosis, RejectedNode } from "./diagnosis";
 import { Rejection } from "./framework/plugin";
@@ -117,7 +117,7 @@ export class Algorithm {
     let best: NodeInfo | undefined;
     let highest = -1;
     for (const node of equals) {
-      const [rank] = scatter(this.#seed, `${uid} ${node.name}`);
+      const [rank] = seededHash(this.#seed, `${uid} ${node.name}`);
       if (rank <= highest) continue;
       highest = rank;
       best = node;

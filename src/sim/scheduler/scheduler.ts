@@ -386,7 +386,7 @@ class Scheduler {
     if (!rounds) return;
     const queued = this.#queue.firstKeys();
     const round = new SchedulingRound(this.#process, info, decision, attempt.diagnosis, queued);
-    rounds.explain(trace.lastFact, rounds.begin(round, false));
+    rounds.attributeFact(trace.lastFact, rounds.begin(round, false));
     if (!attempt.chosen && !candidate) rounds.end(round);
   }
 

@@ -23,7 +23,7 @@ export function* reachOutside(
   if (!isOutside(ip)) return undefined;
   const { host, ip: source } = process;
   const packet = { protocol, source, ip, port };
-  const isStopped = (host.packetFilter?.(packet, false) ?? host.ownFilter?.(packet, false)) !== undefined;
+  const isStopped = (host.packetFilter?.(packet, false) ?? host.firewall?.(packet, false)) !== undefined;
   if (!isStopped && protocol === "TCP") process.reportGap("address", ip);
   yield isStopped ? patience : FAR;
   return !isStopped;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { FAULT } from "../kernel/process";
+import { INTERNAL_FAULT_MESSAGE } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import { parseScript } from "../shell/parser";
 import { programs } from "../userland/programs";
@@ -350,7 +350,7 @@ it.each([new TypeError("of undefined"), new RangeError("Maximum call stack size 
     programs.provide({ ...all, programs: new Map([["faulty", faulty]]) });
     t.run("faulty; echo $?");
     programs.provide(all);
-    expect([t.out, t.err]).toEqual(["2\n", `panic: ${FAULT}\n`]);
+    expect([t.out, t.err]).toEqual(["2\n", `panic: ${INTERNAL_FAULT_MESSAGE}\n`]);
     expect(faults).toEqual([`workstation/faulty: ${thrown.message}`]);
   },
 );

@@ -14,7 +14,7 @@ import type { Host } from "../kernel/host";
 import { Kernel, type OnFault } from "../kernel/kernel";
 import type { Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
-import { forever, Timed } from "../kernel/test-world";
+import { forever, TimedHarness } from "../kernel/test-world";
 import { MS, SECOND } from "../kernel/time";
 
 export const ADMIN: ClientCertificate = { commonName: "kubernetes-admin", organizations: ["system:masters"] };
@@ -42,7 +42,7 @@ export interface Watching {
 }
 
 /** etcd members and API servers on masters, and a host from which tests send requests. Nothing else. */
-export class ApiWorld extends Timed {
+export class ApiWorld extends TimedHarness {
   readonly kernel: Kernel;
   readonly masters: Host[] = [];
   readonly #client: Process;

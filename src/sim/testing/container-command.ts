@@ -3,7 +3,7 @@ import type { Kernel } from "../kernel/kernel";
 import type { Process } from "../kernel/process";
 import { Future } from "../kernel/future";
 import { SECOND } from "../kernel/time";
-import { idle, world } from "../kernel/test-world";
+import { idle, createTestNetwork } from "../kernel/test-world";
 import type { ContainerContext } from "../node/runtime/container-context";
 import { containerFiles } from "../node/runtime/files/container-files";
 import { emptyPipe, filled } from "../userland/pipe";
@@ -24,7 +24,7 @@ interface Ended {
 }
 
 export function machine(image = "busybox:1.37"): Place {
-  const { kernel, a } = world();
+  const { kernel, a } = createTestNetwork();
   const process = idle(a);
   const sandbox = {
     podUid: "u",

@@ -4,7 +4,7 @@ import { devicesOf } from "./devices";
 import { edited } from "./editing";
 import { filled } from "./pipe";
 import { baseName, resolvePath } from "../../shared/path";
-import { FAULT, type Process } from "../kernel/process";
+import { INTERNAL_FAULT_MESSAGE, type Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import type { Assignment, CompoundCommand, SimpleCommand, Word } from "../shell/script";
 import { isByName, itemOf, valuesIn, withItem } from "./arrays";
@@ -265,7 +265,7 @@ function* guarded(shell: Interpreter, name: string, program: ShellProgram, io: S
     if (e instanceof ExpansionError) return io.complain(`${name}: ${e.message}`);
     // A fault of a program is the program's end, as a panic is in Go, not that of the shell that runs it.
     io.process.kernel.fault(e, `${io.process.host.name}/${name}`);
-    shell.streams.err(`panic: ${FAULT}\n`);
+    shell.streams.err(`panic: ${INTERNAL_FAULT_MESSAGE}\n`);
     return PANICKED;
   }
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { makeAuthority } from "../api/pki/authorities";
 import type { ApiRequest } from "../api/requests/http";
 import { SECOND } from "../kernel/time";
-import { idle, serving, world } from "../kernel/test-world";
+import { idle, serving, createTestNetwork } from "../kernel/test-world";
 import type { DnsQuery } from "../wire/dns";
 import { fetchUrl, parseUrl, type HttpOptions, type HttpOutcome, type HttpRequest, type Url } from "./http";
 import { curlFailure, wgetFailure } from "./http-words";
@@ -39,7 +39,7 @@ const AUTHORITY = makeAuthority("ours").certificate;
 
 /** A client on one host; on another a plain server, one behind TLS, one that is silent, and a name server. */
 function network() {
-  const { kernel, a, b, c } = world();
+  const { kernel, a, b, c } = createTestNetwork();
   const echo = serving(80, (x) => x.respond({ status: 200, headers: {}, body: x.request }));
   b.start("plain", echo);
   b.start(

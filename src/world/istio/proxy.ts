@@ -5,10 +5,10 @@ import { newId, plain } from "../kit/answers";
 import { isHttp, type ApiRequest } from "../kit/api";
 import { ordinary } from "../kit/entry";
 import {
-  isPassedOn,
-  join,
+  tryRelay,
+  linkConnections,
   MS,
-  passBack,
+  relayResponse,
   type Connection,
   type Exchange,
   type Process,
@@ -47,7 +47,7 @@ const meantPorts = new WeakMap<Connection, number>();
 
 /** istio-init: from now on the pod's connections end at the proxy, whether that runs or not. */
 export function divert({ process: { host, ip } }: Call): void {
-  host.diversions.set(ip, (connection, port, incoming) => {
+  host.redirects.set(ip, (connection, port, incoming) => {
     const { client, source, protocol } = connection;
     if (protocol !== "TCP" || port === ECHO_PORT || port === DNS_PORT) return undefined;
     const isProxy = client === host.listener(ip, OUTBOUND)?.process;
@@ -158,7 +158,7 @@ export class Proxy {
   #intercept(port: number): void {
     const process = this.#process;
     const wayOf = (near: Connection): Way => (port === INBOUND ? this.#wayIn(near) : this.#wayOut(near));
-    process.listenFor(port, {
+    process.listenRelay(port, {
       local: false,
       onConnect: (near, answer) => {
         const way = wayOf(near);
@@ -172,7 +172,7 @@ export class Proxy {
   *#connect(near: Connection, { cluster, dial }: Way, answer: (certificate?: unknown) => void): Task {
     const address = this.#upstream.choose(cluster);
     const far = address === undefined ? undefined : dial(address, cluster, CONNECT);
-    if (far !== undefined && (yield* far.open()) === undefined) join(near, far);
+    if (far !== undefined && (yield* far.open()) === undefined) linkConnections(near, far);
     if (far?.certificate !== undefined) this.#sealed.add(near);
     answer(far?.certificate);
   }
@@ -246,7 +246,7 @@ export class Proxy {
     if (request !== undefined) {
       const headers = { ...request.headers, ...this.#added(request, way, ip, principal) };
       this.#process.spawn("request", this.#answer(exchange, { ...request, headers }, way, denied));
-    } else if (denied !== undefined || !isPassedOn(this.#process, exchange)) connection.abort();
+    } else if (denied !== undefined || !tryRelay(this.#process, exchange)) connection.abort();
   }
 
   /** Headers added to a forwarded request. */
@@ -294,7 +294,7 @@ export class Proxy {
       return;
     }
     exchange.closed.addWaiter({ settled: () => passed.cancel() });
-    yield* passBack(process, exchange, passed, answer);
+    yield* relayResponse(process, exchange, passed, answer);
     if (passed.endError !== undefined) exchange.connection.abort();
     passed.connection.close();
   }

@@ -6,7 +6,7 @@ export type { Host } from "../../sim/kernel/host";
 export type { Kernel } from "../../sim/kernel/kernel";
 export { ANY_PORT, type RequestHandler } from "../../sim/kernel/listener";
 export type { Process, Program } from "../../sim/kernel/process";
-export { isPassedOn, join, passBack } from "../../sim/kernel/relay";
+export { tryRelay, linkConnections, relayResponse } from "../../sim/kernel/relay";
 export { Rng } from "../../sim/kernel/rng";
 export { Signal, TIMED_OUT, within, type Task } from "../../sim/kernel/task";
 export type { Thread } from "../../sim/kernel/thread";

@@ -10,7 +10,7 @@ import { TOKEN_PATH, tokenVolume } from "../../api/objects/token-volume";
 import { storageKey } from "../../api/registry";
 import type { Container, Pod, ServiceAccount } from "../../api/types";
 import { MIRROR } from "../../api/validation/pods";
-import { scatter } from "../../kernel/scatter";
+import { seededHash } from "../../kernel/scatter";
 import type { Task } from "../../kernel/task";
 import { MS } from "../../kernel/time";
 import {
@@ -85,7 +85,8 @@ function withAccount(pod: Pod, account: ServiceAccount): Pod {
 /** Mounts a projected volume with token, root certificate and namespace into containers that have none there. */
 function addToken({ spec, metadata }: Pod, changes: Partial<Pod["spec"]>): void {
   const existing = spec.volumes?.find((v) => (v.name ?? "").startsWith(VOLUME_PREFIX));
-  const name = existing?.name ?? VOLUME_PREFIX + randomSuffix(nthSuffix(scatter(0, metadata.uid ?? ""), 0));
+  const name =
+    existing?.name ?? VOLUME_PREFIX + randomSuffix(nthSuffix(seededHash(0, metadata.uid ?? ""), 0));
   const mount = { name, readOnly: true, mountPath: TOKEN_PATH };
   let mounted = false;
   const withMount = (container: Container): Container => {

@@ -11,7 +11,7 @@ import { TOKEN_SECONDS } from "../../api/objects/token-volume";
 import { EPOCH_SECONDS, YEAR } from "../../api/pki/authorities";
 import { isSignedToken, readClaims, signClaims } from "../../api/pki/signed-claims";
 import type { ApiObject } from "../../api/types";
-import { scatter } from "../../kernel/scatter";
+import { seededHash } from "../../kernel/scatter";
 import { SECOND, type Micros } from "../../kernel/time";
 import type { Caches } from "../cache/caches";
 import { uuid } from "../identity";
@@ -102,7 +102,7 @@ export class ServiceAccountTokens {
       exp: isExtended ? seconds + YEAR : end,
       iat: seconds,
       iss: ISSUER,
-      jti: uuid(scatter(now, `${this.#key} ${JSON.stringify([audiences, expires, bound])}`)),
+      jti: uuid(seededHash(now, `${this.#key} ${JSON.stringify([audiences, expires, bound])}`)),
       "kubernetes.io": isExtended ? { ...bound, warnafter: end } : bound,
       nbf: seconds,
       sub: `system:serviceaccount:${namespace}:${name}`,

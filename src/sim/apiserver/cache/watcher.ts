@@ -97,7 +97,7 @@ export class Watcher implements Waiter {
   ): void {
     if (quiet === false) {
       const { client } = this.exchange.connection;
-      const round = client.kernel.rounds?.behind.get(client.kernel.context.story);
+      const round = client.kernel.rounds?.roundByFact.get(client.kernel.context.story);
       if (round instanceof RequestRound) round.recordWatchEvent(client, object);
     }
     if (this.#present !== undefined) this.#out.push({ type, object: this.#present(object) }, quiet);

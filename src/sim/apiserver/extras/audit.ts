@@ -2,7 +2,7 @@
 import { isRecord } from "../../../shared/record";
 import { ok, type Result } from "../../../shared/result";
 import { formatMicroTime } from "../../api/notation/time";
-import { scatter } from "../../kernel/scatter";
+import { seededHash } from "../../kernel/scatter";
 import type { Process } from "../../kernel/process";
 import type { Micros } from "../../kernel/time";
 import { uuid } from "../identity";
@@ -67,7 +67,9 @@ export function readAudit(
   return ok((process, served) => {
     const wanted = evaluateAuditPolicy(policy.value, served);
     if (wanted.level === "None") return;
-    const id = uuid(scatter(process.kernel.seed, `audit ${process.host.name} ${served.asked} ${++events}`));
+    const id = uuid(
+      seededHash(process.kernel.seed, `audit ${process.host.name} ${served.asked} ${++events}`),
+    );
     const now = process.wallTime;
     const stages: readonly (readonly [Stage, Micros])[] = [
       ["RequestReceived", served.asked],

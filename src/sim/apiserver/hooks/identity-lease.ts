@@ -5,7 +5,7 @@
 import { copyWith } from "../../api/copy";
 import { leases } from "../../api/kinds/lease";
 import { formatMicroTime, parseTime } from "../../api/notation/time";
-import { scatter } from "../../kernel/scatter";
+import { seededHash } from "../../kernel/scatter";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
 import { uidOfUnique } from "../identity";
@@ -30,7 +30,7 @@ export function* keepIdentityLease(server: Server): Task {
   const { kernel, process, caches } = server;
   const host = process.host.name;
   // A hash of the host's name, though not upstream's.
-  const name = `apiserver-${Array.from({ length: 26 }, (_, i) => BASE32[scatter(i, host)[0] & 31]).join("")}`;
+  const name = `apiserver-${Array.from({ length: 26 }, (_, i) => BASE32[seededHash(i, host)[0] & 31]).join("")}`;
   const holderIdentity = `${name}_${uidOfUnique(kernel, `${name} ${kernel.now}`)}`;
   const labels = { [IDENTITY]: COMPONENT, "kubernetes.io/hostname": host };
   const draft = make(leases, { name, namespace: NAMESPACE, labels });

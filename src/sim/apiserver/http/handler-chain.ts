@@ -10,7 +10,7 @@ import { requestInfoOf, type RequestInfo } from "../../api/requests/request-info
 import { internalError, pathNotFound, tooManyRequests, unauthorized } from "../../api/requests/status";
 import type { Status } from "../../api/types";
 import type { Exchange } from "../../kernel/connection";
-import { FAULT } from "../../kernel/process";
+import { INTERNAL_FAULT_MESSAGE } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import type { Micros } from "../../kernel/time";
 import type { AuthorizationAttributes } from "../auth/attributes";
@@ -90,7 +90,7 @@ export class HandlerChain {
   #recover(error: unknown, exchange: Exchange, { method, path }: ApiRequest): ApiResponse | undefined {
     const { process } = this.#server;
     process.kernel.fault(error, process.id);
-    klogS(process, "E", "runtime.go:142", "Observed a panic", { panic: FAULT });
+    klogS(process, "E", "runtime.go:142", "Observed a panic", { panic: INTERNAL_FAULT_MESSAGE });
     klogS(process, "E", "wrap.go:69", "apiserver panic'd", { method, URI: path });
     if (!exchange.streaming) return refusal(internalError(PANIC));
     exchange.end();

@@ -93,7 +93,7 @@ function requestFor(request: ApiRequest, host: string, path: string): ApiRequest
 
 function* passOn(response: ApiResponse, asked: Exchange, exchange: Exchange): Task {
   exchange.begin(response);
-  yield* asked.passOn(exchange);
+  yield* asked.pipeTo(exchange);
   exchange.end();
 }
 

@@ -79,7 +79,7 @@ export function* proxyToKubelet(
 function* passOn(response: ApiResponse, upstream: Exchange, exchange: Exchange): Task {
   exchange.begin(response);
   if (response.status === 101) upstream.connection.client.spawn("input", passInput(upstream, exchange));
-  yield* upstream.passOn(exchange);
+  yield* upstream.pipeTo(exchange);
   exchange.end();
 }
 

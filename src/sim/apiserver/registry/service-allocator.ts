@@ -16,7 +16,7 @@ import { storageKey } from "../../api/registry";
 import { invalid } from "../../api/requests/status";
 import type { IpAddress, Service, ServicePort, Status } from "../../api/types";
 import type { Kernel } from "../../kernel/kernel";
-import { scatter } from "../../kernel/scatter";
+import { seededHash } from "../../kernel/scatter";
 import type { Caches } from "../cache/caches";
 import { uidOfUnique } from "../identity";
 import { NO_CLAIMS, type Claim, type Claims } from "../storage/storage";
@@ -237,7 +237,7 @@ export class ServiceAllocator {
 
   /** An integer below `bound` for something that a Service needs. */
   #draw({ metadata }: Service, what: string, bound: number): number {
-    return scatter(this.#kernel.seed, `${metadata.uid} ${what}`)[0] % bound;
+    return seededHash(this.#kernel.seed, `${metadata.uid} ${what}`)[0] % bound;
   }
 
   #inRange(ip: string): boolean {

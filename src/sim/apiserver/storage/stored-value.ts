@@ -115,7 +115,7 @@ export function recordWrite(kernel: Kernel, write: Write): void {
   const round = kernel.rounds && writers.get(write);
   if (round) {
     writers.delete(write);
-    kernel.rounds?.explain(write.fact, round);
+    kernel.rounds?.attributeFact(write.fact, round);
     if (user === round.user?.name) round.stored = next ?? prev;
   }
   write.prev = undefined;

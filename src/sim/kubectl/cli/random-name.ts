@@ -1,7 +1,7 @@
 /** Names that no other run of the command has, as Go makes them for files in `/tmp`. */
 import { nthSuffix, randomSuffix } from "../../api/notation/names";
 import type { Process } from "../../kernel/process";
-import { scatter } from "../../kernel/scatter";
+import { seededHash } from "../../kernel/scatter";
 
 /** Up to ten digits: the time and the process, stirred. */
 export function randomNumber({ now, pid }: Pick<Process, "now" | "pid">): string {
@@ -12,5 +12,5 @@ export function randomNumber({ now, pid }: Pick<Process, "now" | "pid">): string
 /** A five-character suffix as in generated names, derived from the prefix and how often it has been used. */
 export function suffixAfter({ kernel }: Pick<Process, "kernel">, prefix: string): string {
   const key = `kubectl ${prefix}`;
-  return randomSuffix(nthSuffix(scatter(kernel.seed, key), kernel.tally.add(key)));
+  return randomSuffix(nthSuffix(seededHash(kernel.seed, key), kernel.tally.add(key)));
 }

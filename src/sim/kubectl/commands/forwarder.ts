@@ -33,7 +33,7 @@ export class Forwarder {
 
   /** Opens a local port, for this machine's own programs alone if it is `local`. */
   listen(port: ForwardedPort, local: boolean): void {
-    this.#context.io.process.listenFor(port.local, {
+    this.#context.io.process.listenRelay(port.local, {
       local,
       onConnect: (connection, answer) => this.#connect(port, connection, answer),
       onRequest: (exchange) => this.#ask(exchange),

@@ -58,7 +58,7 @@ export const proxy: Command = {
       throw fail(`listen tcp ${address}:${port}: bind: ${why}`);
     }
     const server = new ApiProxy(context);
-    process.listenFor(port, {
+    process.listenRelay(port, {
       local: address === LOCALHOST || address === "localhost",
       onConnect: (_connection, answer) => answer(),
       onRequest: httpOnly((exchange) => void process.spawn("request", server.serve(exchange))),
@@ -111,7 +111,7 @@ class ApiProxy {
       }
       exchange.closed.addWaiter({ settled: () => asked.cancel() });
       exchange.begin(response);
-      yield* asked.passOn(exchange);
+      yield* asked.pipeTo(exchange);
       exchange.end();
     } catch (e) {
       if (!(e instanceof Failure)) throw e;

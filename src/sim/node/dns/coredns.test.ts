@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Host } from "../../kernel/host";
 import type { Process } from "../../kernel/process";
-import { idle, world } from "../../kernel/test-world";
+import { idle, createTestNetwork } from "../../kernel/test-world";
 import { SECOND } from "../../kernel/time";
 import { corednsProgram } from "./coredns";
 
@@ -19,13 +19,13 @@ it.each([
   [undefined, "open /etc/coredns/Corefile: no such file or directory"],
   [".:53 {\n  forwards\n}", "/etc/coredns/Corefile:2 - Error during parsing: Unknown directive 'forwards'"],
 ])("does not start without a configuration that it understands", (text, why) => {
-  const { process, printed } = start(world().a, () => text);
+  const { process, printed } = start(createTestNetwork().a, () => text);
   expect(process.exited.value).toMatchObject({ code: 1 });
   expect(printed).toEqual([why]);
 });
 
 it("follows its configuration, but not into a mistake", () => {
-  const { kernel, a } = world();
+  const { kernel, a } = createTestNetwork();
   let text = ".:53 {\n  hosts {\n    10.0.0.7 shop\n  }\n  reload\n}\n";
   const { printed } = start(a, () => text);
   const client = idle(a);
@@ -47,7 +47,7 @@ it("follows its configuration, but not into a mistake", () => {
 });
 
 it("ends a question that servers only hand to each other", () => {
-  const { kernel, a, b } = world();
+  const { kernel, a, b } = createTestNetwork();
   const { printed } = start(a, () => `. {\n  log\n  forward . ${b.ip}\n}`);
   start(b, () => `. {\n  forward . ${a.ip}\n}`);
   kernel.runUntil(10 * SECOND);

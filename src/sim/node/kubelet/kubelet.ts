@@ -9,7 +9,7 @@ import type { Node, Pod } from "../../api/types";
 import { EventRecorder } from "../../client/event-recorder";
 import { Informer } from "../../client/informer";
 import { RestClient } from "../../client/rest-client";
-import { NO_PROGRAM } from "../../kernel/host";
+import { EXIT_EXEC } from "../../kernel/host";
 import type { Process, Program } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import { CriClient } from "../runtime/cri/client";
@@ -60,7 +60,7 @@ export function kubeletProgram(options: KubeletOptions): Program {
     const missing = missingProgram(process.host.disk);
     if (missing !== undefined) {
       process.print(`kubelet.service: Unable to locate executable '${missing}': No such file or directory`);
-      return process.exit(NO_PROGRAM, "Error");
+      return process.exit(EXIT_EXEC, "Error");
     }
     const found = launched(process.host.disk, options);
     const { configFile } = typeof found === "string" ? options : found;

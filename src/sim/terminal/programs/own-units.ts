@@ -5,7 +5,7 @@ import { baseName } from "../../../shared/path";
 import { err, ok, type Result } from "../../../shared/result";
 import { quotedWords } from "../../../shared/shell-word";
 import { Future } from "../../kernel/future";
-import { endText, NO_PROGRAM } from "../../kernel/host";
+import { unitExitMessage, EXIT_EXEC } from "../../kernel/host";
 import type { Process, Program } from "../../kernel/process";
 import { Signal, TIMED_OUT, within, type Task } from "../../kernel/task";
 import { MS, SECOND, type Micros } from "../../kernel/time";
@@ -128,14 +128,14 @@ function* runCommands(process: Process, system: System, said: Settings): Task<nu
     if (path.startsWith("/") && !isThere && !line.startsWith("-")) {
       out(`${process.name}.service: Unable to locate executable '${path}': No such file or directory\n`);
       out(`${process.name}.service: Failed at step EXEC spawning ${path}: No such file or directory\n`);
-      return NO_PROGRAM;
+      return EXIT_EXEC;
     }
     const { Interpreter } = programs.get();
     const code = yield* new Interpreter(place, newState("", variables, { cwd }), streamsOf(screen)).words(
       words,
     );
     lines.flush();
-    if (code !== 0 && !line.startsWith("-")) return code === 126 || code === 127 ? NO_PROGRAM : code;
+    if (code !== 0 && !line.startsWith("-")) return code === 126 || code === 127 ? EXIT_EXEC : code;
   }
   return 0;
 }
@@ -158,7 +158,7 @@ const programOf = (system: System, name: string): Program =>
     const remains = code === 0 && /^(?:yes|true|on|1)$/.test(said("RemainAfterExit").at(-1) ?? "");
     ends.set(name, { code, boot: host.boots });
     const note = (text: string): void => host.journal.add({ at: process.now, unit: name, pid: 1, text });
-    if (code !== 0) note(endText(name, code));
+    if (code !== 0) note(unitExitMessage(name, code));
     if (code !== 0) note(`${name}.service: Failed with result 'exit-code'.`);
     if (!remains) host.stopUnit(name);
     yield* new Future<void>(process.kernel);

@@ -6,7 +6,7 @@ import { resolvePath } from "../../../shared/path";
 import { STREAM_END, type Exchange } from "../../kernel/connection";
 import { Future } from "../../kernel/future";
 import type { Process } from "../../kernel/process";
-import { isPassedOn } from "../../kernel/relay";
+import { tryRelay } from "../../kernel/relay";
 import { Signal, type Task } from "../../kernel/task";
 import { accountOf, refusalOf, systemFor } from "../../userland/accounts";
 import type { ObjectRef } from "../../userland/io";
@@ -24,7 +24,7 @@ import { forward } from "./tunnels";
 const HOME = "/root";
 
 export function serveSsh(machine: Machine, sshd: Process, exchange: Exchange): void {
-  if (isPassedOn(sshd, exchange)) return;
+  if (tryRelay(sshd, exchange)) return;
   const request = exchange.request as SshRequest;
   switch (request.method) {
     case "login":

@@ -3,7 +3,7 @@ import { err, ok, type Result } from "../../../shared/result";
 import { isSocksRequest, type Destination, type SocksResponse } from "../../api/requests/socks";
 import type { Connection, Exchange } from "../../kernel/connection";
 import type { Process } from "../../kernel/process";
-import { isPassedOn, join } from "../../kernel/relay";
+import { tryRelay, linkConnections } from "../../kernel/relay";
 import type { Task } from "../../kernel/task";
 import { resolve, type Names } from "../../userland/resolver";
 import type { Options } from "../../userland/tools/options";
@@ -30,7 +30,7 @@ export function* forward(
   const far = found.ok ? process.connect(found.value.address, port, { identity }) : undefined;
   const error = yield* far?.open() ?? [];
   if (far !== undefined && error === undefined) {
-    join(exchange.connection, far);
+    linkConnections(exchange.connection, far);
     exchange.respond({ certificate: far.certificate } satisfies SocksResponse);
     return;
   }
@@ -75,14 +75,14 @@ export function openTunnel(
     const answer = yield* far.call({ method: "forward", destination } satisfies SshRequest, { timeout: 0 });
     // sshd responds with this type.
     const opened = answer.ok ? (answer.value as SocksResponse) : { problem: "Connection reset by peer" };
-    if (opened.problem === undefined) join(near, far);
+    if (opened.problem === undefined) linkConnections(near, far);
     else {
       far.close();
       complain(`channel 2: open failed: connect failed: ${opened.problem}\n`);
     }
     then(opened);
   }
-  process.listenFor(port, {
+  process.listenRelay(port, {
     local,
     onConnect(near, answer) {
       const go = ({ problem, certificate }: SocksResponse): void => {
@@ -94,7 +94,7 @@ export function openTunnel(
     },
     onRequest(exchange) {
       const { connection, request } = exchange;
-      if (isPassedOn(process, exchange)) return;
+      if (tryRelay(process, exchange)) return;
       if (!isSocksRequest(request)) connection.abort();
       else
         process.spawn(

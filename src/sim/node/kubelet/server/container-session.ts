@@ -65,7 +65,7 @@ function* passSession(
   if (!result.ok) return text(500, result.error.message);
   exchange.begin({ status: 101, headers: {}, body: undefined } satisfies ApiResponse);
   const reader = parts.process.spawn("session input", passInput(exchange, session));
-  yield* session.passOn(exchange);
+  yield* session.pipeTo(exchange);
   reader.cancel();
   exchange.end();
   return undefined;

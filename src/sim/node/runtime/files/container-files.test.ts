@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { world } from "../../../kernel/test-world";
+import { createTestNetwork } from "../../../kernel/test-world";
 import { FileError } from "../../../userland/files";
 import { fileTree, makeFolders, mountsOf, type FolderNode } from "../cri/file-tree";
 import type { ContainerConfig, Mount, RunAs } from "../cri/types";
@@ -31,7 +31,7 @@ const SANDBOX = {
 
 /** A host with a volume of one file, and containers on it. */
 function machine() {
-  const { a: host } = world();
+  const { a: host } = createTestNetwork();
   const volume = fileTree({ ...ROOT, mode: 0o2777, gid: 2000 }, 100);
   mountsOf(host).set("/volume", volume);
   const put = (folder: FolderNode, name: string, content: string, mode = 0o644): void =>

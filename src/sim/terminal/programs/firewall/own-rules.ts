@@ -1,5 +1,5 @@
 /** User-defined rules in a machine's `filter` table. Lost on power-off. */
-import type { Host, OwnFilter, Packet } from "../../../kernel/host";
+import type { Host, HostFirewall, Packet } from "../../../kernel/host";
 import { ECHO_PORT } from "../../../userland/dial";
 import { isAbout, type Asked, type Rule } from "./rule";
 
@@ -20,9 +20,9 @@ export const emptyChain = (policy?: Chain["policy"]): Chain => ({ rules: [], ear
 type Verdict = "ACCEPT" | "DROP" | "REJECT" | undefined;
 export type Chains = Map<string, Chain>;
 
-const tables = new WeakMap<OwnFilter, Chains>();
+const tables = new WeakMap<HostFirewall, Chains>();
 
-export function chainsOn({ ownFilter }: Host): Chains {
+export function chainsOn({ firewall: ownFilter }: Host): Chains {
   return (
     (ownFilter && tables.get(ownFilter)) ?? new Map(FILTER_CHAINS.map((name) => [name, emptyChain("ACCEPT")]))
   );
@@ -30,8 +30,8 @@ export function chainsOn({ ownFilter }: Host): Chains {
 
 /** From now on a machine goes by these, also for what is open. */
 export function enforce(host: Host, chains: Chains): void {
-  host.ownFilter = (packet, isOpen) => judge(host, chains, packet, isOpen);
-  tables.set(host.ownFilter, chains);
+  host.firewall = (packet, isOpen) => judge(host, chains, packet, isOpen);
+  tables.set(host.firewall, chains);
   for (const connection of Array.from(host.kernel.network.connections))
     if (connection.touches(host)) connection.filtersChanged();
 }
@@ -41,7 +41,7 @@ function judge(
   chains: Chains,
   { source, ip, ...packet }: Packet,
   isOpen: boolean,
-): ReturnType<OwnFilter> {
+): ReturnType<HostFirewall> {
   const isPing = packet.port === ECHO_PORT;
   const [protocol, port] = [isPing ? "icmp" : packet.protocol.toLowerCase(), String(packet.port)];
   const ctstate = isOpen ? "ESTABLISHED" : "NEW";
