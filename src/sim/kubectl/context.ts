@@ -67,7 +67,7 @@ export class Context {
   /** What `--record` notes on objects; undefined: nothing. */
   get #cause(): string | undefined {
     if (!this.flags.has("record") || !this.flags.bool("record")) return undefined;
-    return [this.commandPath, ...this.args, ...this.flags.given].join(" ");
+    return [this.commandPath, ...this.args, ...this.flags.asArguments].join(" ");
   }
 
   /** Has any request been prepared? */

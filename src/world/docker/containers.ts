@@ -1,7 +1,7 @@
 /** Commands that list, inspect and stop containers on the workstation. */
 import type { CriClient } from "../kit/containerd";
 import { MS, SECOND, type Task } from "../kit/kernel";
-import { conversed } from "../kit/kubectl";
+import { relayLocalSession } from "../kit/kubectl";
 import { buildScopeOf, containerFiles, shimsOf, type ContainerStatus } from "../kit/runtime";
 import { goFlags, resolvePath, tryGoFlags, writeTar, type TarEntry } from "../kit/shared";
 import type { Folders, ShellIo } from "../kit/shell";
@@ -68,7 +68,7 @@ export function* exec(io: ShellIo, cri: CriClient, args: readonly string[]): Tas
   }
   const [stdin, tty] = [given.has("interactive"), given.has("tty") && !io.input.piped];
   const session = cri.session({ method: "Exec", containerId: known.id, command, stdin, tty });
-  return yield* conversed(io, session, { stdin, tty });
+  return yield* relayLocalSession(io, session, { stdin, tty });
 }
 
 export function* list(io: ShellIo, cri: CriClient, args: readonly string[]): Task<number> {

@@ -1,7 +1,7 @@
 /** `docker run`: creates and starts a container. */
 import type { CriClient } from "../kit/containerd";
 import type { Host, Task } from "../kit/kernel";
-import { conversed } from "../kit/kubectl";
+import { relayLocalSession } from "../kit/kubectl";
 import { argvOf, buildScopeOf, imageOf, type ContainerConfig } from "../kit/runtime";
 import { err, ok, resolvePath, tryGoFlags, type GoFlags, type Result } from "../kit/shared";
 import type { ShellIo } from "../kit/shell";
@@ -84,7 +84,7 @@ export function* run(io: ShellIo, cri: CriClient, args: readonly string[], start
   const isRead = given.has("interactive") && (given.has("tty") || io.input.piped);
   const isTalk = isRead && (yield* statusOf(cri, known))?.state === "RUNNING";
   const code = isTalk
-    ? yield* conversed(io, cri.session({ method: "Attach", containerId: known.id }), {
+    ? yield* relayLocalSession(io, cri.session({ method: "Attach", containerId: known.id }), {
         stdin: true,
         tty: given.has("tty"),
       })

@@ -4,7 +4,7 @@ export { bare, fail, Failure } from "../../sim/kubectl/cli/failure";
 export { flagList } from "../../sim/kubectl/cli/help";
 export { commandPath, parseCommandLine, subcommand } from "../../sim/kubectl/cli/parse";
 export { goQuote } from "../../sim/kubectl/cli/quote";
-export { conversed } from "../../sim/kubectl/commands/conversed";
+export { relayLocalSession } from "../../sim/kubectl/commands/conversed";
 export { rolledOutKind } from "../../sim/kubectl/commands/rollout/common";
 export { rolloutState, type Rolling } from "../../sim/kubectl/commands/rollout/states";
 export { waitForObject } from "../../sim/kubectl/commands/waiting";

@@ -55,7 +55,7 @@ function intOf(text: string): bigint {
 /** The flag values of one command line. Reading an undeclared flag is a bug. */
 export class FlagValues {
   readonly #known: ReadonlyMap<string, Flag>;
-  readonly #given = new Map<string, string[]>();
+  readonly #values = new Map<string, string[]>();
 
   constructor(flags: readonly Flag[]) {
     this.#known = new Map(flags.map((flag) => [flag.name, flag]));
@@ -72,14 +72,14 @@ export class FlagValues {
       const name = flag.short === undefined ? `--${flag.name}` : `-${flag.short}, --${flag.name}`;
       throw fail(`invalid argument ${goQuote(text)} for ${goQuote(name)} flag: ${wrong}`);
     }
-    const before = this.#given.get(flag.name);
-    if (before === undefined) this.#given.set(flag.name, [text]);
+    const before = this.#values.get(flag.name);
+    if (before === undefined) this.#values.set(flag.name, [text]);
     else before.push(text);
   }
 
   /** The flags that were set, in a uniform form: `--image=a`. */
-  get given(): readonly string[] {
-    return [...this.#given].flatMap(([name, texts]) => texts.map((text) => `--${name}=${text}`));
+  get asArguments(): readonly string[] {
+    return [...this.#values].flatMap(([name, texts]) => texts.map((text) => `--${name}=${text}`));
   }
 
   /** Does this command have the flag? */
@@ -89,7 +89,7 @@ export class FlagValues {
 
   /** Whether the flag was set on the command line. */
   changed(name: string): boolean {
-    return this.#given.has(name);
+    return this.#values.has(name);
   }
 
   string(name: string): string {
@@ -116,7 +116,7 @@ export class FlagValues {
   /** All values of a flag that may be repeated. */
   strings(name: string): readonly string[] {
     const flag = this.#flag(name);
-    const given = this.#given.get(name) ?? (flag.default === undefined ? [] : [flag.default]);
+    const given = this.#values.get(name) ?? (flag.default === undefined ? [] : [flag.default]);
     if (flag.type !== "strings" && flag.type !== "map") return given;
     return given.flatMap((text) => (text === "" ? [] : text.split(",")));
   }
@@ -138,6 +138,6 @@ export class FlagValues {
 
   #last(name: string): string {
     const flag = this.#flag(name);
-    return this.#given.get(name)?.at(-1) ?? flag.default ?? (flag.type === "bool" ? "false" : "");
+    return this.#values.get(name)?.at(-1) ?? flag.default ?? (flag.type === "bool" ? "false" : "");
   }
 }

@@ -2,7 +2,7 @@
 import { editDistance } from "../../../shared/edit-distance";
 import type { Command } from "./command";
 
-const MOST_EDITS = 2;
+const MAX_EDIT_DISTANCE = 2;
 
 export function suggestionsText(command: Command, typed: string): string {
   const near = suggestionsFor(command, typed);
@@ -16,7 +16,7 @@ export function suggestionsFor(command: Command, typed: string): readonly string
     .filter(({ name, suggestFor = [] }) => {
       const edits = editDistance(lower, name.toLowerCase());
       return (
-        edits <= MOST_EDITS ||
+        edits <= MAX_EDIT_DISTANCE ||
         name.toLowerCase().startsWith(lower) ||
         suggestFor.some((other) => other.toLowerCase() === lower)
       );

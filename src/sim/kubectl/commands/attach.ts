@@ -3,8 +3,8 @@ import type { Command } from "../cli/command";
 import { fail } from "../cli/failure";
 import { goList } from "../cli/quote";
 import { completePods } from "../complete/objects";
-import { DETACH_FLAG, stayWith } from "./attached";
-import { SESSION_FLAGS, sessionPlace } from "./exec";
+import { DETACH_FLAG, attachToContainer } from "./attached";
+import { SESSION_FLAGS, sessionTarget } from "./exec";
 
 export const attach: Command = {
   name: "attach",
@@ -21,7 +21,7 @@ export const attach: Command = {
       const saw = `saw ${args.length}: ${goList(args)}`;
       throw fail(`expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments) ${saw}`);
     }
-    const { pod, container } = yield* sessionPlace(context, "attach");
-    return yield* stayWith(context, pod, container);
+    const { pod, container } = yield* sessionTarget(context, "attach");
+    return yield* attachToContainer(context, pod, container);
   },
 };

@@ -3,7 +3,7 @@ import type { Task } from "../../kernel/task";
 import type { Flag } from "../cli/command";
 import type { Context } from "../context";
 import type { PodObject } from "../resource/pods-of";
-import { converse } from "./exec";
+import { runRemoteSession } from "./exec";
 
 const RECORDED =
   "All commands and output from this session will be recorded in container logs, including credentials and " +
@@ -17,7 +17,7 @@ export const DETACH_FLAG: Flag = {
 };
 
 /** Talks with the program to its end; gives the exit code. @throws Failure when it is refused */
-export function* stayWith(context: Context, pod: PodObject, container: string): Task<number> {
+export function* attachToContainer(context: Context, pod: PodObject, container: string): Task<number> {
   const { flags, io } = context;
   const isQuiet = flags.bool("quiet");
   const say = (text: string): void => {
@@ -36,7 +36,7 @@ export function* stayWith(context: Context, pod: PodObject, container: string): 
     say("Unable to use a TTY - input is not a terminal or the right kind of file\n");
   say(RECORDED);
   say("If you don't see a command prompt, try pressing enter.\n");
-  const code = yield* converse(context, "attach", pod, { container, command: [], stdin, tty });
+  const code = yield* runRemoteSession(context, "attach", pod, { container, command: [], stdin, tty });
   if (isQuiet || !tty) return code;
   const { name = "", namespace = "" } = pod.metadata ?? {};
   const again = `'kubectl attach ${name} -c ${container} -n ${namespace} -i -t'`;

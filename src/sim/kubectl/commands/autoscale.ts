@@ -86,7 +86,7 @@ function* autoscaleOne(context: Context, info: Info): Task {
   const failure = yield* handle(context, info, V2, { ...common(context, info), ...metricsOf(context) });
   if (failure === undefined) return;
   // An older server may know version 1 alone.
-  const old = olderMeans(context);
+  const old = v1FallbackError(context);
   if (old !== undefined) {
     throw fail(
       `failed to create autoscaling/v2 HPA and the configuration is incompatible with autoscaling/v1: ${old}`,
@@ -108,7 +108,7 @@ function common({ flags }: Context, { mapping, name }: Info) {
 }
 
 /** The reason that the flags cannot be expressed in `autoscaling/v1`, if any. */
-function olderMeans({ flags }: Context): string | undefined {
+function v1FallbackError({ flags }: Context): string | undefined {
   const cpu = flags.string("cpu").trim();
   if (cpu === "") return "empty input";
   const plain = flags.string("memory") === "" && (flags.int("cpu-percent") >= 0 || cpu.endsWith("%"));

@@ -160,7 +160,7 @@ const setCredentials: Command = {
     takeFlags(context, entry, ["token", "username", "password"]);
     takeFile(context, entry, "client-certificate");
     takeFile(context, entry, "client-key");
-    takeGivers(context, entry);
+    applyCredentialProviders(context, entry);
     write(context, "users", name, entry);
     context.out(`User ${goQuote(name)} set.\n`);
     return 0;
@@ -180,11 +180,11 @@ function changedPairs(
 }
 
 /** Applies the auth-provider and exec plugin flags to a user entry. */
-function takeGivers({ flags }: Context, entry: Record<string, unknown>): void {
+function applyCredentialProviders({ flags }: Context, entry: Record<string, unknown>): void {
   const { "auth-provider": provider, exec } = entry;
-  const isGiven = (start: string): boolean =>
+  const isSet = (start: string): boolean =>
     flags.known.some(({ name }) => name.startsWith(start) && flags.changed(name));
-  if (isGiven("auth-provider")) {
+  if (isSet("auth-provider")) {
     const name = flags.string("auth-provider") || textIn(provider, "name");
     const old = name === textIn(provider, "name") ? Object.entries(at(provider, "config") ?? {}) : [];
     entry["auth-provider"] = {
@@ -192,7 +192,7 @@ function takeGivers({ flags }: Context, entry: Record<string, unknown>): void {
       config: Object.fromEntries(changedPairs(old, flags.strings("auth-provider-arg"))),
     };
   }
-  if (!isGiven("exec-")) return;
+  if (!isSet("exec-")) return;
   const old = recordsIn(at(exec, "env")).map((one) => [textIn(one, "name"), one["value"]] as const);
   const env = changedPairs(old, flags.strings("exec-env")).map(([name, value]) => ({ name, value }));
   entry["exec"] = {

@@ -3,10 +3,10 @@ import type { Task } from "../../kernel/task";
 import type { ProgramIo } from "../../userland/io";
 import { Failure } from "../cli/failure";
 import { Stream } from "../rest/client";
-import { talk } from "./exec";
+import { relayStream } from "./exec";
 
 /** Relays input and output of a session with a container on this machine, and returns its exit code. */
-export function* conversed(
+export function* relayLocalSession(
   io: ProgramIo,
   exchange: Exchange,
   session: { readonly stdin: boolean; readonly tty: boolean },
@@ -15,7 +15,7 @@ export function* conversed(
   // What is piped in is there at once: it waits until somebody listens.
   yield* exchange.response;
   try {
-    return yield* talk(speaker, new Stream(exchange), session);
+    return yield* relayStream(speaker, new Stream(exchange), session);
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
     // A program that exited has printed its own error; any other error comes from the runtime.

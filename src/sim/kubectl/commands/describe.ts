@@ -64,7 +64,7 @@ function* run(context: Context): Task<number> {
       const info = found.source === "" ? found : { ...found, object: yield* getObject(context.rest, found) };
       if (!first) context.out("\n\n");
       first = false;
-      yield* tell(context, info, isOne);
+      yield* printDescription(context, info, isOne);
     } catch (e) {
       if (!(e instanceof Failure)) throw e;
       failures.push(e);
@@ -102,12 +102,12 @@ function* describeByPrefix(context: Context, notFound: Failure): Task {
   const found = infos.filter(({ name }) => name.startsWith(prefix));
   if (found.length === 0) throw notFound;
   for (const info of found) {
-    yield* tell(context, info, false);
+    yield* printDescription(context, info, false);
     context.out("\n");
   }
 }
 
-function* tell(context: Context, info: Info, isOne: boolean): Task {
+function* printDescription(context: Context, info: Info, isOne: boolean): Task {
   const { mapping, namespace, name, object } = info;
   const { group, version, kind } = mapping;
   const whole = { apiVersion: group === "" ? version : `${group}/${version}`, kind, ...object };

@@ -22,7 +22,7 @@ interface Verdict {
   readonly error?: string;
 }
 
-export interface PodsToGo {
+export interface DrainablePods {
   readonly pods: readonly Pod[];
   /** `""` for none. */
   readonly warnings: string;
@@ -30,7 +30,7 @@ export interface PodsToGo {
 }
 
 /** Looks at all pods of a node. @throws Failure when they cannot be listed */
-export function* podsToGo(context: Context, node: string): Task<PodsToGo> {
+export function* findDrainablePods(context: Context, node: string): Task<DrainablePods> {
   const query = {
     labelSelector: context.flags.string("pod-selector"),
     fieldSelector: `spec.nodeName=${node}`,
@@ -45,7 +45,7 @@ export function* podsToGo(context: Context, node: string): Task<PodsToGo> {
     token = (list.metadata?.["continue"] as string | undefined) ?? "";
   } while (token !== "");
   const verdicts: { readonly pod: Pod; readonly verdict: Verdict }[] = [];
-  for (const pod of pods) verdicts.push({ pod, verdict: yield* judge(context, pod) });
+  for (const pod of pods) verdicts.push({ pod, verdict: yield* applyFilters(context, pod) });
   const warnings = grouped(verdicts, ({ warning }) => warning);
   const errors = grouped(verdicts, ({ error }) => error);
   return {
@@ -72,7 +72,7 @@ function grouped(
 const GOES: Verdict = { goes: true };
 
 /** Runs the filters in order. Returns the first verdict that keeps the pod, or else the last. */
-function* judge(context: Context, pod: Pod): Task<Verdict> {
+function* applyFilters(context: Context, pod: Pod): Task<Verdict> {
   let verdict = GOES;
   for (const rule of [skipDeleted, ofDaemonSet, mirror, localStorage, unreplicated]) {
     verdict = yield* rule(context, pod);

@@ -10,7 +10,7 @@ import { nameLines } from "../print/printers";
 import { refOf, type Info } from "../resource/info";
 import { NODE_FLAGS, nodesOf, setSchedulable } from "./cordon";
 import { removePods } from "./drain-evict";
-import { podsToGo } from "./drain-pods";
+import { findDrainablePods } from "./drain-pods";
 
 export const drain: Command = {
   name: "drain",
@@ -88,7 +88,7 @@ function* drainAll(context: Context, nodes: readonly Info[]): Task {
 }
 
 function* drainOne(context: Context, node: string): Task {
-  const { pods, warnings, failures } = yield* podsToGo(context, node);
+  const { pods, warnings, failures } = yield* findDrainablePods(context, node);
   const refused = aggregate(failures);
   if (refused !== undefined) throw refused;
   if (warnings !== "") context.err(`Warning: ${warnings}\n`);
@@ -111,7 +111,7 @@ function* drainOne(context: Context, node: string): Task {
 
 /** What is still on a node after a failure. */
 function* reportPending(context: Context, node: string, failure: Failure): Task {
-  const { pods, failures } = yield* podsToGo(context, node);
+  const { pods, failures } = yield* findDrainablePods(context, node);
   if (pods.length > 0) {
     context.err(`There are pending pods in node "${node}" when an error occurred: ${failure.message}\n`);
     for (const pod of pods) context.err(`pod/${pod.metadata?.name}\n`);

@@ -48,13 +48,13 @@ export const exec: Command = {
 
 function* runSession(context: Context, command: readonly string[]): Task<number> {
   const { flags } = context;
-  const { pod, container } = yield* sessionPlace(context, "exec");
+  const { pod, container } = yield* sessionTarget(context, "exec");
   const stdin = flags.bool("stdin");
   const tty = flags.bool("tty") && stdin && !context.io.input.piped;
   if (flags.bool("tty") && stdin && !tty) {
     context.err("Unable to use a TTY - input is not a terminal or the right kind of file\n");
   }
-  return yield* converse(context, "exec", pod, { container, command, stdin, tty });
+  return yield* runRemoteSession(context, "exec", pod, { container, command, stdin, tty });
 }
 
 export interface Session {
@@ -65,7 +65,7 @@ export interface Session {
 }
 
 /** Talks with a container until the end; gives the exit code. @throws Failure when it is refused */
-export function* converse(
+export function* runRemoteSession(
   context: Context,
   what: "exec" | "attach",
   pod: PodObject,
@@ -80,17 +80,17 @@ export function* converse(
   if (command.length > 0) query["command"] = command.at(-1) as string;
   const repeated = command.length > 1 ? { repeated: { command } } : {};
   const stream = yield* context.rest.converse(pathOf(mapping, namespace, name, what), { query, ...repeated });
-  return yield* talk(context, stream, { stdin, tty });
+  return yield* relayStream(context, stream, { stdin, tty });
 }
 
-type Speaker = Pick<Context, "io" | "out" | "err">;
+type SessionIo = Pick<Context, "io" | "out" | "err">;
 
 /**
  * Relays input and output until the stream ends, and returns the exit code. @throws Failure that carries the exit
  * code
  */
-export function* talk(
-  context: Speaker,
+export function* relayStream(
+  context: SessionIo,
   stream: Stream,
   { stdin, tty }: Pick<Session, "stdin" | "tty">,
 ): Task<number> {
@@ -159,7 +159,7 @@ class Echo {
 }
 
 /** Resolves the target pod and container. @throws Failure if the pod has terminated */
-export function* sessionPlace(
+export function* sessionTarget(
   context: Context,
   what: "exec" | "attach",
 ): Task<{ readonly pod: PodObject; readonly container: string }> {
@@ -194,7 +194,7 @@ function* podOf(context: Context, what: "exec" | "attach"): Task<PodObject> {
 }
 
 /** Forwards typed or piped input, then signals its end. */
-function* passInput(context: Speaker, stream: Stream, echo: Echo | undefined): Task {
+function* passInput(context: SessionIo, stream: Stream, echo: Echo | undefined): Task {
   const { input } = context.io;
   for (let line = yield* input.line(); line !== undefined; line = yield* input.line()) {
     const data = `${line}\n`;
@@ -208,7 +208,7 @@ function* passInput(context: Speaker, stream: Stream, echo: Echo | undefined): T
 }
 
 /** Prints what comes, and gives the exit code that comes last. */
-function* passOutput(context: Speaker, stream: Stream, print: (data: string) => Task): Task<number> {
+function* passOutput(context: SessionIo, stream: Stream, print: (data: string) => Task): Task<number> {
   for (;;) {
     const item = (yield* stream.next()) as StreamOutput | undefined;
     if (item === undefined) {

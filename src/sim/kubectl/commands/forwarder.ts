@@ -36,7 +36,7 @@ export class Forwarder {
     this.#context.io.process.listenRelay(port.local, {
       local,
       onConnect: (connection, answer) => this.#connect(port, connection, answer),
-      onRequest: (exchange) => this.#ask(exchange),
+      onRequest: (exchange) => this.#forwardRequest(exchange),
     });
   }
 
@@ -46,15 +46,15 @@ export class Forwarder {
       const item = (yield* this.#stream.next()) as StreamOutput | undefined;
       if (item === undefined) return;
       if (item.channel !== CHANNEL.stdout) continue;
-      const said = JSON.parse(item.data) as ForwardOutput;
-      const known = this.#open.get(said.id);
+      const frame = JSON.parse(item.data) as ForwardOutput;
+      const known = this.#open.get(frame.id);
       if (known === undefined) continue;
-      if (said.t === "failed") {
-        this.#fail(known, said.error);
+      if (frame.t === "failed") {
+        this.#fail(known, frame.error);
         return;
       }
-      if (said.t === "connected") known.answer(said.certificate);
-      else this.#hear(known, said);
+      if (frame.t === "connected") known.answer(frame.certificate);
+      else this.#onCallFrame(known, frame);
     }
   }
 
@@ -63,44 +63,44 @@ export class Forwarder {
     this.#context.out(`Handling connection for ${port.local}\n`);
     this.#ids.set(connection, id);
     this.#open.set(id, { connection, port, answer, calls: new Map() });
-    this.#say({ t: "connect", id, port: port.remote });
+    this.#sendFrame({ t: "connect", id, port: port.remote });
     connection.closed.addWaiter({
       settled: () => {
         this.#ids.delete(connection);
-        if (this.#open.delete(id)) this.#say({ t: "close", id });
+        if (this.#open.delete(id)) this.#sendFrame({ t: "close", id });
       },
     });
   }
 
-  #ask(exchange: Exchange): void {
+  #forwardRequest(exchange: Exchange): void {
     const id = this.#ids.get(exchange.connection);
     const known = id === undefined ? undefined : this.#open.get(id);
     if (id === undefined || known === undefined) return;
     const call = this.#count++;
     known.calls.set(call, exchange);
-    this.#say({ t: "ask", id, call, request: exchange.request });
+    this.#sendFrame({ t: "ask", id, call, request: exchange.request });
     exchange.closed.addWaiter({
       settled: () => {
-        if (known.calls.delete(call)) this.#say({ t: "cancel", id, call });
+        if (known.calls.delete(call)) this.#sendFrame({ t: "cancel", id, call });
       },
     });
   }
 
-  #hear({ calls }: Forwarded, said: Extract<ForwardOutput, { call: number }>): void {
-    const { id, call } = said;
+  #onCallFrame({ calls }: Forwarded, frame: Extract<ForwardOutput, { call: number }>): void {
+    const { id, call } = frame;
     const exchange = calls.get(call);
     if (exchange === undefined) return;
-    if (said.t === "item") {
-      exchange.push(said.item);
+    if (frame.t === "item") {
+      exchange.push(frame.item);
       return;
     }
-    if (said.t === "answer" && said.more) {
-      exchange.begin(said.value);
+    if (frame.t === "answer" && frame.more) {
+      exchange.begin(frame.value);
       this.#context.io.process.spawn("port-forward", this.#passInput(exchange, id, call));
       return;
     }
     calls.delete(call);
-    if (said.t === "answer") exchange.respond(said.value);
+    if (frame.t === "answer") exchange.respond(frame.value);
     else exchange.end();
   }
 
@@ -108,7 +108,7 @@ export class Forwarder {
     for (;;) {
       const item = yield* exchange.input.receive();
       if (item === STREAM_END) return;
-      this.#say({ t: "say", id, call, item });
+      this.#sendFrame({ t: "say", id, call, item });
     }
   }
 
@@ -120,7 +120,7 @@ export class Forwarder {
     connection.abort();
   }
 
-  #say(said: ForwardInput): void {
-    this.#stream.exchange.send({ channel: CHANNEL.stdin, data: JSON.stringify(said) });
+  #sendFrame(frame: ForwardInput): void {
+    this.#stream.exchange.send({ channel: CHANNEL.stdin, data: JSON.stringify(frame) });
   }
 }

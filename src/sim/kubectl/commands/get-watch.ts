@@ -67,7 +67,7 @@ function* follow(
   info: Info,
   resourceVersion: string,
   skip: number,
-  tell: (type: string, object: AnyObject) => void,
+  printEvent: (type: string, object: AnyObject) => void,
 ): Task {
   const { flags } = context;
   const query: Record<string, string> = { resourceVersion, watch: "true" };
@@ -84,6 +84,6 @@ function* follow(
     if (event.type === "ERROR") throw statusFailure(event.object as Status);
     if (event.type === "BOOKMARK" || seen < skip) continue;
     const object = event.object as AnyObject;
-    tell(event.type, object);
+    printEvent(event.type, object);
   }
 }

@@ -233,21 +233,21 @@ function* showLog(context: Context, mapping: ResourceInfo, source: Source): Task
 
 /** Cuts pieces of text into lines, each with its newline. */
 class Lines {
-  readonly #tell: (line: string) => void;
+  readonly #onLine: (line: string) => void;
   #rest = "";
 
-  constructor(tell: (line: string) => void) {
-    this.#tell = tell;
+  constructor(onLine: (line: string) => void) {
+    this.#onLine = onLine;
   }
 
   add(text: string): void {
     const lines = (this.#rest + text).split("\n");
     this.#rest = lines.pop() as string;
-    for (const line of lines) this.#tell(`${line}\n`);
+    for (const line of lines) this.#onLine(`${line}\n`);
   }
 
   end(): void {
-    if (this.#rest !== "") this.#tell(this.#rest);
+    if (this.#rest !== "") this.#onLine(this.#rest);
   }
 }
 

@@ -20,13 +20,13 @@ import { mustFindObjects, visitObjects } from "../resource/builder";
 import { fileFlags, fileOptions, hasFiles } from "../resource/files";
 import { createObject, getObject, pathOf, refOf, type AnyObject, type Info } from "../resource/info";
 import { withLastApplied } from "../resource/last-applied";
-import { whileDoing } from "../resource/source-error";
+import { withSourceInError } from "../resource/source-error";
 import { waitUntilMissing } from "./apply/patcher";
 import { deleteObjects } from "./delete";
 import { cascadeOf, CASCADE_FLAG } from "./delete-flags";
 
 /** How long it waits by itself until what it deletes is gone. */
-const PATIENCE = 300 * SECOND;
+const DEFAULT_TIMEOUT = 300 * SECOND;
 
 export const replace: Command = {
   name: "replace",
@@ -83,7 +83,7 @@ function* run(context: Context): Task<number> {
       return;
     }
     const request = put(context, info, object, query);
-    print(context, info, yield* whileDoing("replacing", info.source, request), dryRun);
+    print(context, info, yield* withSourceInError("replacing", info.source, request), dryRun);
   });
   if (failure !== undefined) throw failure;
   return 0;
@@ -147,7 +147,11 @@ function* forceReplace(context: Context, propagationPolicy: string, grace: numbe
     undefined,
   );
   for (const info of infos) {
-    yield* waitUntilMissing(context, pathOf(info.mapping, info.namespace, info.name), timeout || PATIENCE);
+    yield* waitUntilMissing(
+      context,
+      pathOf(info.mapping, info.namespace, info.name),
+      timeout || DEFAULT_TIMEOUT,
+    );
   }
   const query = writeQuery(context, "none");
   for (const info of infos) {

@@ -4,7 +4,7 @@ import { bare, fail, Failure } from "../cli/failure";
 import type { Context } from "../context";
 import { refOf, type AnyObject, type Info } from "../resource/info";
 import type { PodObject } from "../resource/pods-of";
-import { stayWith } from "./attached";
+import { attachToContainer } from "./attached";
 import { waitForObject } from "./waiting";
 
 type RunPod = PodObject & {
@@ -78,7 +78,7 @@ function* follow(context: Context, info: Info): Task {
     context.err(`warning: couldn't fetch pre-attach logs: ${e.message}\n`);
   }
   try {
-    yield* stayWith(context, pod, container);
+    yield* attachToContainer(context, pod, container);
   } catch (e) {
     if (!(e instanceof Failure)) throw e;
     context.err(

@@ -21,7 +21,7 @@ export function* complete(root: Command, io: ProgramIo): Task<number> {
   const typed = words.at(-1) ?? "";
   let answer: { lines: readonly string[]; directive: number };
   try {
-    answer = yield* answerFor(root, io, words.slice(0, -1), typed);
+    answer = yield* completionsFor(root, io, words.slice(0, -1), typed);
   } catch (e) {
     if (!(e instanceof Failure)) throw e;
     answer = { lines: [], directive: NO_FILES };
@@ -31,7 +31,7 @@ export function* complete(root: Command, io: ProgramIo): Task<number> {
   return 0;
 }
 
-function* answerFor(
+function* completionsFor(
   root: Command,
   io: ProgramIo,
   words: readonly string[],

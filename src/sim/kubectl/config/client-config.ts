@@ -10,7 +10,7 @@ import type { FlagValues } from "../cli/flags";
 import { goQuote } from "../cli/quote";
 import { identityOf } from "./credentials";
 import { inCluster } from "./in-cluster";
-import { talkOfFiles } from "../rest/talk";
+import { logConfigFiles } from "../rest/talk";
 import {
   kubeconfigFiles,
   loadKubeconfig,
@@ -55,7 +55,7 @@ export function contextName(flags: FlagValues, file: Kubeconfig): string {
  */
 export function clientConfig(io: ProgramIo, flags: FlagValues): ClientConfig {
   const file = loadKubeconfig(io, flags.string("kubeconfig"));
-  talkOfFiles(io, flags.int("v"), kubeconfigFiles(io, flags.string("kubeconfig")).files);
+  logConfigFiles(io, flags.int("v"), kubeconfigFiles(io, flags.string("kubeconfig")).files);
   const wrong: string[] = [];
   const asked = contextOf(flags, file, wrong);
   const cluster = clusterOf(flags, file, asked, wrong);

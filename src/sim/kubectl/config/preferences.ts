@@ -52,7 +52,7 @@ export function withPreferences(root: Command, io: ProgramIo): readonly string[]
   const { args } = io;
   if (args.length === 0 || io.env.get("KUBECTL_KUBERC") === "false") return args;
   try {
-    const preferences = load(io, askedFile(args));
+    const preferences = load(io, fileFromArgs(args));
     if (preferences === undefined) return args;
     check(preferences);
     const { path, rest } = findCommand(root, args);
@@ -70,7 +70,7 @@ export function withPreferences(root: Command, io: ProgramIo): readonly string[]
 }
 
 /** The flag is needed before the others can be read. */
-function askedFile(args: readonly string[]): string {
+function fileFromArgs(args: readonly string[]): string {
   const at = args.findIndex((arg) => arg === "--" || arg === "--kuberc" || arg.startsWith("--kuberc="));
   const found = args[at] ?? "--";
   if (found === "--") return "";
@@ -159,12 +159,12 @@ function optionsOf(
   path: readonly Command[],
   options: readonly OptionDefault[],
   args: readonly string[],
-  complaint: (name: string) => string,
+  errorFor: (name: string) => string,
 ): string[] {
   const known = flagsOf(path);
   return options.flatMap((option) => {
     const flag = known.find(({ name }) => name === option.name);
-    if (flag === undefined) throw fail(complaint(option.name));
+    if (flag === undefined) throw fail(errorFor(option.name));
     return args.some((arg) => gives(arg, flag)) ? [] : [`--${option.name}=${option.default}`];
   });
 }

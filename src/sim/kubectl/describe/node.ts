@@ -106,7 +106,7 @@ interface ResourceSlice extends ApiObject {
   };
 }
 
-const MOST_POOLS = 10;
+const MAX_POOLS = 10;
 
 /** The node's own devices, by the pools that drivers offer them in. */
 function deviceLines(w: Writer, slices: readonly ResourceSlice[]): void {
@@ -123,8 +123,8 @@ function deviceLines(w: Writer, slices: readonly ResourceSlice[]): void {
   w.line(1, "------\t----\t------\t-------");
   const order = (key: string): string => key.replace("\t", "/");
   const sorted = [...pools].sort(([a], [b]) => compareCodePoints(order(a), order(b)));
-  for (const [key, pool] of sorted.slice(0, MOST_POOLS)) w.line(1, `${key}\t${pool.slices}\t${pool.devices}`);
-  if (sorted.length > MOST_POOLS) w.line(1, `...and ${sorted.length - MOST_POOLS} more pools`);
+  for (const [key, pool] of sorted.slice(0, MAX_POOLS)) w.line(1, `${key}\t${pool.slices}\t${pool.devices}`);
+  if (sorted.length > MAX_POOLS) w.line(1, `...and ${sorted.length - MAX_POOLS} more pools`);
 }
 
 function systemInfo(w: Writer, { spec, status }: Node): void {
@@ -192,7 +192,7 @@ function describePods(w: Writer, node: Node, pods: readonly Pod[], nowUs: number
   w.line(1, `cpu\t${cores(requests.cpu)}\t${cores(limits.cpu)}`);
   w.line(1, `memory\t${bytes(requests.memory)}\t${bytes(limits.memory)}`);
   w.line(1, `ephemeral-storage\t${onDisk(requests.disk)}\t${onDisk(limits.disk)}`);
-  const others = sortedKeys(allocatable).filter((name) => !TOLD.has(name));
+  const others = sortedKeys(allocatable).filter((name) => !STANDARD_RESOURCES.has(name));
   for (const name of others.filter(isHugePages)) {
     const whole = value(allocatable[name] ?? "0");
     const pages = (n: number): string => `${n === 0 ? "0" : formatBytes(n)} ${percent(n, whole)}`;
@@ -203,7 +203,7 @@ function describePods(w: Writer, node: Node, pods: readonly Pod[], nowUs: number
 }
 
 /** Amounts that have lines of their own, or none. */
-const TOLD: ReadonlySet<string> = new Set(["cpu", "memory", "ephemeral-storage", "pods"]);
+const STANDARD_RESOURCES: ReadonlySet<string> = new Set(["cpu", "memory", "ephemeral-storage", "pods"]);
 
 function isHugePages(resource: string): boolean {
   return resource.startsWith("hugepages-");

@@ -1,5 +1,5 @@
 import { compareCodePoints } from "../../../shared/compare";
-import { escaped } from "../print/escaped";
+import { escapeTerminal } from "../print/escaped";
 import { Tabwriter } from "../print/tabwriter";
 
 /** Text in levels of two spaces, aligned by its tabs (kubectl `pkg/describe/interface.go` PrefixWriter). */
@@ -10,7 +10,7 @@ export class Writer {
 
   /** Writes a text; `level` indents its first line by two spaces each. */
   write(level: number, text: string): void {
-    this.#text += "  ".repeat(level) + escaped(text);
+    this.#text += "  ".repeat(level) + escapeTerminal(text);
   }
 
   /** Writes a line. */

@@ -41,7 +41,7 @@ export function followNames(all: readonly Resource[]): void {
     const follow = (owner: Dict, field: string, kind: string): void => {
       const name = owner[field];
       if (!isText(name)) return;
-      const found = meant(all, kind, name, resource);
+      const found = resolveReference(all, kind, name, resource);
       if (found === undefined) return;
       owner[field] = nameOf(found);
       if (kind === "ServiceAccount" && "kind" in owner && namespaceOf(found) !== "")
@@ -51,7 +51,12 @@ export function followNames(all: readonly Resource[]): void {
   }
 }
 
-function meant(all: readonly Resource[], kind: string, name: string, by: Resource): Resource | undefined {
+function resolveReference(
+  all: readonly Resource[],
+  kind: string,
+  name: string,
+  by: Resource,
+): Resource | undefined {
   const called = all.filter((r) => kindOf(r) === kind && isCalled(r, name));
   const exact = called.filter((r) => nameOf(r) === name);
   const likely = exact.length > 0 ? exact : called;

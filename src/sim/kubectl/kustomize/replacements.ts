@@ -7,7 +7,7 @@ import { isCalled, kindOf, namespaceOf, scalarText, textOf, type Dict, type Reso
 export function replaceFields(all: readonly Resource[], kustomization: Dict): void {
   for (const { source, targets } of dictsOf(kustomization, "replacements")) {
     if (!isRecord(source)) throw fail("replacements must specify a source and at least one target");
-    const [from, ...others] = all.filter((resource) => isMeant(resource, source));
+    const [from, ...others] = all.filter((resource) => matchesSelector(resource, source));
     if (from === undefined || others.length > 0)
       throw fail(
         `${from === undefined ? "nothing selected by" : "multiple matches for selector"} ${describe(source)}`,
@@ -30,7 +30,7 @@ export interface Variable {
 export const variablesOf = (all: readonly Resource[], kustomization: Dict): readonly Variable[] =>
   dictsOf(kustomization, "vars").map(({ name, objref, fieldref }) => ({
     name: textOf(name),
-    from: all.find((resource) => isRecord(objref) && isMeant(resource, objref)),
+    from: all.find((resource) => isRecord(objref) && matchesSelector(resource, objref)),
     path: textOf(at(fieldref, "fieldPath") ?? at(fieldref, "fieldpath")) || "metadata.name",
   }));
 
@@ -65,8 +65,8 @@ function fill(all: readonly Resource[], target: Dict, value: unknown): void {
   const select = isRecord(target["select"]) ? target["select"] : {};
   const options = isRecord(target["options"]) ? target["options"] : {};
   const isRejected = (one: Resource): boolean =>
-    dictsOf(target, "reject").some((other) => isMeant(one, other));
-  for (const resource of all.filter((one) => isMeant(one, select) && !isRejected(one)))
+    dictsOf(target, "reject").some((other) => matchesSelector(one, other));
+  for (const resource of all.filter((one) => matchesSelector(one, select) && !isRejected(one)))
     for (const path of listOf(target, "fieldPaths").map(String)) {
       const parts = split(path);
       const last = parts.pop() ?? "";
@@ -88,7 +88,7 @@ function piece(old: unknown, value: unknown, { delimiter, index }: Dict): unknow
 const describe = ({ kind, name, namespace }: Dict): string =>
   `${textOf(kind) || "[noKind]"}.[noVer].[noGrp]/${textOf(name) || "[noName]"}.${textOf(namespace) || "[noNs]"}`;
 
-const isMeant = (resource: Resource, { kind, name, namespace }: Dict): boolean =>
+const matchesSelector = (resource: Resource, { kind, name, namespace }: Dict): boolean =>
   (textOf(kind) === "" || kindOf(resource) === kind) &&
   (textOf(name) === "" || isCalled(resource, textOf(name))) &&
   (textOf(namespace) === "" || namespaceOf(resource) === namespace);

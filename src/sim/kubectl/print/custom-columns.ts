@@ -7,7 +7,7 @@ import type { AnyObject } from "../resource/info";
 import { goText } from "../../api/notation/go-text";
 import { findPath, relaxedPath } from "./jsonpath/evaluate";
 import { parsePath, PathError } from "./jsonpath/parse";
-import { escaped } from "./escaped";
+import { escapeTerminal } from "./escaped";
 import type { ObjectPrinter } from "./request";
 import { Tabwriter } from "./tabwriter";
 
@@ -85,5 +85,5 @@ function cellOf(object: AnyObject, path: string): string {
     throw e;
   }
   const texts = (results[0] ?? []).length === 0 ? ["<none>"] : [];
-  return [...texts, ...results.flat().map((value) => escaped(goText(value)))].join(",");
+  return [...texts, ...results.flat().map((value) => escapeTerminal(goText(value)))].join(",");
 }

@@ -8,7 +8,7 @@ const SMALL = 12;
 /** From here on the pivot is a median of medians. */
 const NINTHER = 50;
 /** Swaps of all medians together. */
-const MOST_SWAPS = 12;
+const MAX_SWAPS = 12;
 const MAX_STEPS = 5;
 const SHORTEST_SHIFT = 50;
 
@@ -202,7 +202,7 @@ class Sorter<T> {
       j = this.#median(i, j, k, state);
     }
     if (state.swaps === 0) return { pivot: j, hint: "increasing" };
-    return { pivot: j, hint: state.swaps === MOST_SWAPS ? "decreasing" : "unknown" };
+    return { pivot: j, hint: state.swaps === MAX_SWAPS ? "decreasing" : "unknown" };
   }
 
   #median(x: number, y: number, z: number, state: { swaps: number }): number {

@@ -10,7 +10,7 @@ import type { ObjectRef } from "../../userland/io";
 import type { ResourceInfo } from "../rest/discovery";
 import { kindName, type AnyMeta, type AnyObject } from "../resource/info";
 
-import { escaped } from "./escaped";
+import { escapeTerminal } from "./escaped";
 import type { RowOutput } from "./output";
 
 export interface TableOptions {
@@ -141,7 +141,7 @@ function cellText(cell: unknown): string {
   const text = String(cell as string | number | boolean);
   const at = text.search(/[\f\n\r]/);
   const line = at < 0 ? text : `${text.slice(0, at)}...`;
-  return escaped(line);
+  return escapeTerminal(line);
 }
 
 /** `a=1,b=2`, sorted; `<none>` for none. */

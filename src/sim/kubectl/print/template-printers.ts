@@ -39,13 +39,13 @@ export function jsonPathPrinter(
     } catch (e) {
       if (!(e instanceof PathError)) throw e;
       throw fail(
-        `error executing jsonpath ${goQuote(template)}: ${pathTrouble(e.message, template, object)}\n`,
+        `error executing jsonpath ${goQuote(template)}: ${jsonPathErrorText(e.message, template, object)}\n`,
       );
     }
   };
 }
 
-function pathTrouble(problem: string, template: string, object: AnyObject): string {
+function jsonPathErrorText(problem: string, template: string, object: AnyObject): string {
   return (
     `Error executing template: ${problem}. Printing more information for debugging the template:\n` +
     `\ttemplate was:\n\t\t${template}\n\tobject given to jsonpath engine was:\n\t\t${goSyntax(object)}\n\n`
@@ -66,13 +66,13 @@ export function goTemplatePrinter(template: string, request: PrintRequest): Obje
       return run(object);
     } catch (e) {
       if (!(e instanceof TemplateError)) throw e;
-      request.trouble?.(templateTrouble(e.message, template, object));
+      request.trouble?.(templateErrorText(e.message, template, object));
       throw fail(`error executing template ${goQuote(template)}: ${e.message}`);
     }
   };
 }
 
-function templateTrouble(problem: string, template: string, object: AnyObject): string {
+function templateErrorText(problem: string, template: string, object: AnyObject): string {
   return (
     `Error executing template: ${problem}. Printing more information for debugging the template:\n` +
     `\ttemplate was:\n\t\t${template}\n\traw data was:\n\t\t${compactJson(object)}\n` +

@@ -122,19 +122,19 @@ function selectorOf(text: string): Selector {
 }
 
 /** @throws Failure if an object's namespace differs from the requested one */
-function checkNamespace(own: string, asked: string): void {
-  if (own === "" || asked === "" || own === asked) return;
+function checkNamespace(own: string, requested: string): void {
+  if (own === "" || requested === "" || own === requested) return;
   throw fail(
-    `the namespace from the provided object ${goQuote(own)} does not match the namespace ${goQuote(asked)}. ` +
+    `the namespace from the provided object ${goQuote(own)} does not match the namespace ${goQuote(requested)}. ` +
       `You must pass '--namespace=${own}' to perform this operation.`,
   );
 }
 
 /** Without the server the object's scope is unknown, so it gets no default namespace. */
-function* localInfo(object: Record<string, unknown>, source: string, asked: string): Task<Info> {
+function* localInfo(object: Record<string, unknown>, source: string, requested: string): Task<Info> {
   const typed = object as AnyObject;
   const { kind = "", apiVersion = "", metadata = {} } = typed;
-  checkNamespace(metadata.namespace ?? "", asked);
+  checkNamespace(metadata.namespace ?? "", requested);
   const at = apiVersion.lastIndexOf("/");
   const mapping: ResourceInfo = {
     group: at < 0 ? "" : apiVersion.slice(0, at),

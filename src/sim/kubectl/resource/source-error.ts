@@ -3,7 +3,7 @@ import { fail, Failure, statusFailure } from "../cli/failure";
 import { goQuote } from "../cli/quote";
 
 /** Runs a request, and adds the object's source file to any failure (`cmdutil.AddSourceToErr`). */
-export function* whileDoing<T>(verb: string, source: string, request: Task<T>): Task<T> {
+export function* withSourceInError<T>(verb: string, source: string, request: Task<T>): Task<T> {
   try {
     return yield* request;
   } catch (e) {

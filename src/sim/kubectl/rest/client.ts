@@ -21,7 +21,7 @@ import { SECOND } from "../../kernel/time";
 import type { ProgramIo } from "../../userland/io";
 import { fail, Failure, statusFailure } from "../cli/failure";
 import type { ClientConfig } from "../config/client-config";
-import { talk, TALKS } from "./talk";
+import { logRequest, REQUEST_LOG_LEVEL } from "./talk";
 
 export type Query = Readonly<Record<string, string>>;
 
@@ -224,7 +224,10 @@ export class Rest {
     }
     const connection = this.#connection;
     const { verbosity } = this.#config;
-    const ended = verbosity < TALKS ? undefined : talk(this.#io, verbosity, request, this.#urlOf(request));
+    const ended =
+      verbosity < REQUEST_LOG_LEVEL
+        ? undefined
+        : logRequest(this.#io, verbosity, request, this.#urlOf(request));
     const exchange = connection.start(request, { timeout: this.#config.timeout, quiet: false });
     const answer = yield* exchange.response;
     if (connection.tlsError !== undefined) throw this.#lost(request, connection.tlsError);

@@ -124,10 +124,10 @@ const ATTEMPTS = 5;
  * Retries the first request of most commands while the server does not respond, logging each failure (client-go
  * `memcache.go`).
  */
-export function* insisting<T>(io: ProgramIo, ask: () => Task<T>): Task<T> {
+export function* withDiscoveryRetries<T>(io: ProgramIo, request: () => Task<T>): Task<T> {
   for (let attempt = 1; ; attempt++) {
     try {
-      return yield* ask();
+      return yield* request();
     } catch (e) {
       if (!(e instanceof Failure)) throw e;
       const said = e.reason.type === "transport" ? `${e.reason.url}: ${e.reason.message}` : e.message;

@@ -5,7 +5,13 @@
 import type { Task } from "../../kernel/task";
 import { fail } from "../cli/failure";
 import { goQuote } from "../cli/quote";
-import { groupVersion, insisting, type Discovered, type Discovery, type ResourceInfo } from "./discovery";
+import {
+  groupVersion,
+  withDiscoveryRetries,
+  type Discovered,
+  type Discovery,
+  type ResourceInfo,
+} from "./discovery";
 import type { ProgramIo } from "../../userland/io";
 
 export class Mapper {
@@ -19,7 +25,7 @@ export class Mapper {
   }
 
   *discovered(): Task<Discovered> {
-    return yield* insisting(this.#io, () => this.#discovery.discovered());
+    return yield* withDiscoveryRetries(this.#io, () => this.#discovery.discovered());
   }
 
   /** The kind that an argument names. @throws Failure when the server has none such */

@@ -5,7 +5,7 @@ import { statusLine } from "../../api/requests/status-line";
 import type { ProgramIo } from "../../userland/io";
 
 /** The lowest verbosity that logs anything. */
-export const TALKS = 6;
+export const REQUEST_LOG_LEVEL = 6;
 const HEADERS = 7;
 const BODIES = 8;
 /** From here on bodies are whole, and requests are lines for curl. */
@@ -37,26 +37,26 @@ function bodyText(body: unknown, level: number): string {
 }
 
 /** Logs which files were read. */
-export function talkOfFiles(io: ProgramIo, level: number, files: readonly string[]): void {
-  if (level < TALKS) return;
+export function logConfigFiles(io: ProgramIo, level: number, files: readonly string[]): void {
+  if (level < REQUEST_LOG_LEVEL) return;
   for (const file of files.filter((one) => io.files.read(one) !== undefined))
     io.err(`${klogLine(io.process.wallTime, "I", "loader.go:407", `Config loaded from file:  ${file}`)}\n`);
 }
 
 /** Logs a request, and returns a function that logs its response. */
-export function talk(
+export function logRequest(
   io: ProgramIo,
   level: number,
   request: ApiRequest,
   url: string,
 ): (response: ApiResponse) => void {
   const began = io.process.now;
-  const say = (where: string, text: string): void =>
+  const log = (where: string, text: string): void =>
     io.err(`${klogLine(io.process.wallTime, "I", where, text)}\n`);
   const asked = ` verb=${JSON.stringify(request.method)} url=${JSON.stringify(url)}`;
-  if (level >= BODIES) say("helper.go:113", `"Request Body" body=${bodyText(request.body, level)}`);
-  if (level >= WHOLE) say("round_trippers.go:527", `"Request" curlCommand=<\n\t${asCurl(request, url)}\n >`);
-  else if (level >= HEADERS) say("round_trippers.go:527", `"Request"${asked}${listed(request.headers)}`);
+  if (level >= BODIES) log("helper.go:113", `"Request Body" body=${bodyText(request.body, level)}`);
+  if (level >= WHOLE) log("round_trippers.go:527", `"Request" curlCommand=<\n\t${asCurl(request, url)}\n >`);
+  else if (level >= HEADERS) log("round_trippers.go:527", `"Request"${asked}${listed(request.headers)}`);
   return ({ status, headers, body }) => {
     const parts = [
       level >= HEADERS && level < WHOLE ? "" : asked,
@@ -64,7 +64,7 @@ export function talk(
       level >= BODIES ? listed(headers) : "",
       ` milliseconds=${Math.round((io.process.now - began) / 1000)}`,
     ];
-    say("round_trippers.go:632", `"Response"${parts.join("")}`);
-    if (level >= BODIES) say("helper.go:246", `"Response Body" body=${bodyText(body, level)}`);
+    log("round_trippers.go:632", `"Response"${parts.join("")}`);
+    if (level >= BODIES) log("helper.go:246", `"Response Body" body=${bodyText(body, level)}`);
   };
 }

@@ -17,7 +17,7 @@ import { findObjects } from "../../resource/builder";
 import { fileFlags, fileOptions, hasFiles } from "../../resource/files";
 import { createObject, getObject, refOf, type AnyObject, type Info } from "../../resource/info";
 import { LAST_APPLIED, withLastApplied } from "../../resource/last-applied";
-import { whileDoing } from "../../resource/source-error";
+import { withSourceInError } from "../../resource/source-error";
 import { cascadeOf, CASCADE_FLAG } from "../delete-flags";
 import { editLastApplied } from "../edit/edit";
 import { setLastApplied, viewLastApplied } from "./last-applied";
@@ -194,7 +194,7 @@ function* applyOne(context: Context, options: ApplyOptions, info: Info): Task<Ap
     return { object, done: "serverside-applied" };
   }
   const what = `retrieving current configuration of:\n${infoText(info)}\nfrom server for:`;
-  const live = yield* unlessMissing(whileDoing(what, info.source, getObject(context.rest, info)));
+  const live = yield* unlessMissing(withSourceInError(what, info.source, getObject(context.rest, info)));
   if (live === undefined) {
     const object = yield* createNew(context, options, info);
     return { object, done: "created" };
@@ -219,7 +219,7 @@ function* createNew(context: Context, options: ApplyOptions, info: Info): Task<A
   const body = withLastApplied(info.object as AnyObject);
   if (options.dryRun === "client") return body;
   const request = createObject(context.rest, info, body, queryOf(context, options));
-  return yield* whileDoing("creating", info.source, request);
+  return yield* withSourceInError("creating", info.source, request);
 }
 
 function print(context: Context, options: ApplyOptions, info: Info, object: AnyObject, done: string): void {

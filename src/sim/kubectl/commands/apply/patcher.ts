@@ -13,7 +13,7 @@ import { threeWayPatch } from "../../patch/strategic";
 import { compactJson } from "../../print/json";
 import { gvrText, pathOf, type AnyObject, type Info } from "../../resource/info";
 import { appliedText, LAST_APPLIED, withLastApplied, parseLastApplied } from "../../resource/last-applied";
-import { whileDoing } from "../../resource/source-error";
+import { withSourceInError } from "../../resource/source-error";
 import { deletionBody, queryOf, type ApplyOptions } from "./options";
 
 export const STRATEGIC = "application/strategic-merge-patch+json";
@@ -49,11 +49,11 @@ export function* applyPatch(
 ): Task<Patched> {
   const sent = { patch: "" };
   try {
-    return yield* patchStubbornly(context, options, info, live, sent);
+    return yield* patchWithRetries(context, options, info, live, sent);
   } catch (e) {
     if (!(e instanceof Failure)) throw e;
     const what = `applying patch:\n${sent.patch}\nto:\n${infoText(info)}\nfor:`;
-    return yield* whileDoing(what, info.source, throwing(e));
+    return yield* withSourceInError(what, info.source, throwing(e));
   }
 }
 
@@ -62,7 +62,7 @@ function* throwing(failure: Failure): Task<never> {
   throw failure;
 }
 
-function* patchStubbornly(
+function* patchWithRetries(
   context: Context,
   options: ApplyOptions,
   info: Info,
@@ -84,7 +84,7 @@ function* patchStubbornly(
       if ((reason === "Conflict" || reason === "Invalid") && options.force) {
         return yield* deleteAndCreate(context, options, info, current);
       }
-      return yield* whileDoing("patching", info.source, throwing(e));
+      return yield* withSourceInError("patching", info.source, throwing(e));
     }
   }
 }
@@ -99,7 +99,7 @@ function* patchOnce(
   const { body, contentType } = patchFor(context, info, current, options.overwrite);
   sent.patch = compactJson(body);
   if (sent.patch === "{}") return { patch: sent.patch, object: current };
-  if (options.dryRun === "client") return { patch: sent.patch, object: patchedHere(info, current, body) };
+  if (options.dryRun === "client") return { patch: sent.patch, object: patchLocally(info, current, body) };
   const object = yield* context.rest.call<AnyObject>(
     "PATCH",
     pathOf(info.mapping, info.namespace, info.name),
@@ -109,7 +109,7 @@ function* patchOnce(
 }
 
 /** Approximates the server's result on the client. */
-function patchedHere({ object }: Info, current: AnyObject, patch: JsonObject): AnyObject {
+function patchLocally({ object }: Info, current: AnyObject, patch: JsonObject): AnyObject {
   const schema = mergeSchemaOf(object?.apiVersion ?? "", object?.kind ?? "");
   return schema === undefined
     ? (applyMergePatch(current, patch) as AnyObject)

@@ -59,7 +59,7 @@ export const canI: Command = {
   run,
 };
 
-interface Question {
+interface AccessQuery {
   readonly verb: string;
   readonly url: string;
   readonly group: string;
@@ -81,14 +81,14 @@ function* run(context: Context): Task<number> {
   const question = yield* questionOf(context);
   check(context, question);
   if (flags.bool("no-headers")) throw fail("--no-headers cannot be set without --list specified");
-  return yield* ask(context, question);
+  return yield* checkAccess(context, question);
 }
 
 function warn(context: Context, text: string): void {
   context.err(`Warning: ${text}\n\n`);
 }
 
-function* questionOf(context: Context): Task<Question> {
+function* questionOf(context: Context): Task<AccessQuery> {
   const [verb, what, ...others] = context.args;
   if (verb === undefined || what === undefined || others.length > 0) {
     throw fail(
@@ -122,7 +122,7 @@ function* mappingOf(context: Context, type: string): Task<ResourceInfo | undefin
   return undefined;
 }
 
-function check(context: Context, { verb, url, mapping, resource }: Question): void {
+function check(context: Context, { verb, url, mapping, resource }: AccessQuery): void {
   const { flags } = context;
   if (url !== "") {
     if (flags.string("subresource") !== "") throw fail("--subresource can not be used with NonResourceURL");
@@ -145,7 +145,7 @@ interface Review {
   };
 }
 
-function* ask(context: Context, { verb, url, group, resource, name }: Question): Task<number> {
+function* checkAccess(context: Context, { verb, url, group, resource, name }: AccessQuery): Task<number> {
   const { flags, rest } = context;
   const namespace = flags.bool("all-namespaces") ? "" : context.namespace;
   const subresource = flags.string("subresource");

@@ -42,7 +42,7 @@ export const reconcile: Command = {
 };
 
 /** The reconciled object, the operation needed, and the lines to print. */
-interface Outcome {
+interface ReconcileResult {
   readonly object: AnyObject;
   readonly what: "create" | "update" | "recreate" | undefined;
   readonly notes: readonly string[];
@@ -86,7 +86,7 @@ function* known(context: Context, info: Info): Task<AnyObject | undefined> {
   }
 }
 
-function* written(context: Context, info: Info, { object, what }: Outcome): Task<AnyObject> {
+function* written(context: Context, info: Info, { object, what }: ReconcileResult): Task<AnyObject> {
   const query = writeQuery(context, dryRunOf(context));
   const path = pathOf(info.mapping, info.namespace, info.name);
   if (what === undefined) return object;
@@ -107,7 +107,7 @@ function* ensureNamespace({ rest }: Context, name: string): Task {
   });
 }
 
-const created = (object: AnyObject): Outcome => ({
+const created = (object: AnyObject): ReconcileResult => ({
   object,
   what: "create",
   notes: [
@@ -116,7 +116,7 @@ const created = (object: AnyObject): Outcome => ({
   ],
 });
 
-function merged({ flags }: Context, wanted: AnyObject, there: AnyObject): Outcome {
+function merged({ flags }: Context, wanted: AnyObject, there: AnyObject): ReconcileResult {
   if (isRecord(wanted["roleRef"]) && !sameJson(wanted["roleRef"], there["roleRef"]))
     return { ...created(wanted), what: "recreate" };
   const [own, rules] = [rulesOf(there), rulesOf(wanted)];

@@ -11,7 +11,7 @@ import { visitObjects } from "../../resource/builder";
 import { fileFlags, fileOptions, hasFiles } from "../../resource/files";
 import { createObject, refOf, type AnyObject } from "../../resource/info";
 import { withLastApplied } from "../../resource/last-applied";
-import { whileDoing } from "../../resource/source-error";
+import { withSourceInError } from "../../resource/source-error";
 import { editObjects } from "../edit/editor";
 import { createEdited } from "../edit/patching";
 import { createConfigMap, createSecret } from "./data";
@@ -90,7 +90,7 @@ function* run(context: Context): Task<number> {
     if (flags.bool("save-config")) object = withLastApplied(object);
     if (dryRun !== "client") {
       const request = createObject(context.rest, info, object, writeQuery(context, dryRun));
-      object = yield* whileDoing("creating", info.source, request);
+      object = yield* withSourceInError("creating", info.source, request);
     }
     count++;
     context.out(printer(object), refOf({ ...info, name: object.metadata?.name ?? info.name }));

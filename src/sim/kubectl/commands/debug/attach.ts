@@ -3,7 +3,7 @@ import type { Task } from "../../../kernel/task";
 import type { Context } from "../../context";
 import { pathOf, type AnyObject, type Info } from "../../resource/info";
 import type { PodObject } from "../../resource/pods-of";
-import { stayWith } from "../attached";
+import { attachToContainer } from "../attached";
 import { FOR_EVER, waitForObject } from "../waiting";
 
 interface ContainerStatus {
@@ -24,7 +24,7 @@ export function* attachTo(context: Context, pod: AnyObject, container: string): 
     context.out(log);
     return;
   }
-  yield* stayWith(context, begun as PodObject, container);
+  yield* attachToContainer(context, begun as PodObject, container);
 }
 
 function stateOf(pod: AnyObject | undefined, container: string): ContainerStatus["state"] {

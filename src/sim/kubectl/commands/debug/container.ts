@@ -7,7 +7,7 @@ import { readYaml } from "../../../api/text/yaml";
 import { fail } from "../../cli/failure";
 import { resolvePath } from "../../config/paths";
 import type { Context } from "../../context";
-import { profiled, type Profile } from "./profiles";
+import { applyDebugProfile, type Profile } from "./profiles";
 
 /** What the container is to be. */
 export interface DebugOptions {
@@ -55,12 +55,12 @@ export function customOf({ flags, io }: Context): JsonObject | undefined {
 }
 
 /** Applies the debug profile and the custom spec to a container. `node`: the target is a node. */
-export function furnished(
+export function withDebugOptions(
   { profile, custom }: DebugOptions,
   container: JsonObject,
   node = false,
 ): JsonObject {
-  const made = profiled(profile, container, node);
+  const made = applyDebugProfile(profile, container, node);
   if (custom === undefined) return made;
   const within = (one: JsonObject): JsonObject => ({ containers: [one] });
   const patch = within({ ...custom, name: made["name"] });

@@ -13,7 +13,7 @@ import { fileFlags, fileOptions, hasFiles } from "../../resource/files";
 import { pathOf, type AnyObject, type Info } from "../../resource/info";
 import { STRATEGIC } from "../apply/patcher";
 import { attachTo } from "./attach";
-import { containerFields, customOf, furnished, type DebugOptions } from "./container";
+import { containerFields, customOf, withDebugOptions, type DebugOptions } from "./container";
 import { nodePod, podCopy } from "./pods";
 import { PROFILES, type Profile } from "./profiles";
 
@@ -197,7 +197,7 @@ function* debugPod(context: Context, options: DebugOptions, info: Info): Task<Ma
   const spec = pod["spec"] as Readonly<Record<string, unknown>>;
   const name = nameFor(context, options);
   const target = context.flags.string("target");
-  const container = furnished(options, {
+  const container = withDebugOptions(options, {
     name,
     ...containerFields(context, options),
     resources: {},

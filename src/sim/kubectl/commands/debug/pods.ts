@@ -2,7 +2,7 @@
 import { fail } from "../../cli/failure";
 import type { Context } from "../../context";
 import type { AnyObject } from "../../resource/info";
-import { containerFields, furnished, type DebugOptions } from "./container";
+import { containerFields, withDebugOptions, type DebugOptions } from "./container";
 import { nodeAccess } from "./profiles";
 
 type Container = Readonly<Record<string, unknown>>;
@@ -48,7 +48,7 @@ export function podCopy(
   const { args: _args, ...rest } = existing ?? {};
   const kept = "command" in fields ? rest : (existing ?? {});
   const made = { resources: {}, terminationMessagePolicy: "File", ...kept, name, ...fields };
-  const container = furnished(options, made);
+  const container = withDebugOptions(options, made);
   const containers =
     existing === undefined ? [...own, container] : own.map((c) => (c === existing ? container : c));
   return { pod: bare(context, options, copy(containers)), container: name };
@@ -93,7 +93,7 @@ export function nodePod(
 ): AnyObject {
   const { namespaces, disk } = nodeAccess(options.profile);
   const fields = { name: container, ...containerFields(context, options), terminationMessagePolicy: "File" };
-  const made = furnished(options, { ...fields, resources: {} }, true);
+  const made = withDebugOptions(options, { ...fields, resources: {} }, true);
   const mounted = disk ? { ...made, volumeMounts: [{ mountPath: "/host", name: "host-root" }] } : made;
   return {
     apiVersion: "v1",

@@ -13,7 +13,7 @@ export type Profile = "legacy" | "general" | "baseline" | "netadmin" | "restrict
 type Container = Readonly<Record<string, unknown>>;
 
 /** A container with what its profile allows it. `node`: it is to look at a node. */
-export function profiled(profile: Profile, container: Container, node = false): Container {
+export function applyDebugProfile(profile: Profile, container: Container, node = false): Container {
   const { securityContext, ...rest } = container;
   const before = (securityContext ?? {}) as Readonly<Record<string, unknown>>;
   switch (profile) {

@@ -31,7 +31,7 @@ interface Reason {
 }
 
 /** What became of an edit. */
-export class Outcome {
+export class EditResults {
   readonly reasons: Reason[] = [];
   /** Objects that may be tried again as they are. */
   retryable = 0;
@@ -66,7 +66,7 @@ export type Sender = (
   context: Context,
   originals: readonly Info[],
   edited: readonly Info[],
-  outcome: Outcome,
+  outcome: EditResults,
 ) => Task;
 
 /** A session with the editor. */
@@ -87,7 +87,7 @@ export function* editObjects(
   send: Sender,
 ): Task<number> {
   const session: Session = { mode, infos, original: textOf(context, infos), file: "" };
-  let outcome = new Outcome();
+  let outcome = new EditResults();
   let edited: string | undefined;
   for (;;) {
     const before = edited;
@@ -95,7 +95,7 @@ export function* editObjects(
     if (before !== undefined && meaning(before) === meaning(edited)) {
       throw kept(context, session, fail("Edit cancelled, no valid changes were saved."));
     }
-    outcome = new Outcome();
+    outcome = new EditResults();
     const problem = context.flags.string("validate") === "ignore" ? undefined : problemOf(edited);
     if (problem !== undefined) {
       context.err(outcome.refuse(notValid(problem), infos[0] as Info));
@@ -148,7 +148,7 @@ function notValid(problem: string): Failure {
 }
 
 /** Parses the edited text. On failure returns undefined and records the reason for the next header. */
-function* parsed(context: Context, text: string, outcome: Outcome): Task<readonly Info[] | undefined> {
+function* parsed(context: Context, text: string, outcome: EditResults): Task<readonly Info[] | undefined> {
   try {
     return yield* parseEdited(context, text);
   } catch (e) {
@@ -162,7 +162,7 @@ function* sendAll(
   context: Context,
   { mode, infos }: Session,
   objects: readonly Info[],
-  outcome: Outcome,
+  outcome: EditResults,
   send: Sender,
 ): Task {
   const complete = objects.map((info) => placed(context, withManagedFields(info, infos)));
@@ -217,7 +217,7 @@ function textOf(context: Context, infos: readonly Info[]): string {
 function* open(
   context: Context,
   session: Session,
-  outcome: Outcome,
+  outcome: EditResults,
   before: string | undefined,
 ): Task<string> {
   const json = context.flags.string("output") === "json";

@@ -14,13 +14,13 @@ import { objectPrinter, printRequest } from "../../print/printers";
 import { createObject, pathOf, refOf, type AnyObject, type Info } from "../../resource/info";
 import { annotationPatch } from "../apply/last-applied";
 import { MERGE, STRATEGIC } from "../apply/patcher";
-import type { Outcome } from "./editor";
+import type { EditResults } from "./editor";
 
 export function* patchEdited(
   context: Context,
   originals: readonly Info[],
   edited: readonly Info[],
-  outcome: Outcome,
+  outcome: EditResults,
 ): Task {
   for (const info of edited) {
     const original = originalOf(info, originals).object as AnyObject;

@@ -48,7 +48,7 @@ export const undo: Command = {
       seen++;
       requireType(info);
       warnOfApplied(context, info);
-      const done = yield* rollBack(context, info, context.flags.int("to-revision"), dryRun);
+      const done = yield* rollback(context, info, context.flags.int("to-revision"), dryRun);
       context.out(printer(done)(info.object ?? {}), refOf(info));
     });
     if (failure !== undefined) throw failure;
@@ -69,14 +69,14 @@ function warnOfApplied(context: Context, info: Info): void {
 }
 
 /** Gives what was done. */
-function* rollBack(context: Context, info: Info, to: number, dryRun: DryRun): Task<string> {
+function* rollback(context: Context, info: Info, to: number, dryRun: DryRun): Task<string> {
   const kind = rolledOutKind(info);
   if (kind === undefined) throw fail(`no rollbacker has been implemented for ${goQuote(groupKind(info))}`);
   if (to < 0) throw notInHistory(to);
   const revisions = yield* revisionsOf(context, kind, info);
   return kind === "Deployment"
-    ? yield* rollBackDeployment(context, info, revisions, to, dryRun)
-    : yield* rollBackSet(context, info, revisions, to, dryRun);
+    ? yield* rollbackDeployment(context, info, revisions, to, dryRun)
+    : yield* rollbackSet(context, info, revisions, to, dryRun);
 }
 
 function notInHistory(revision: number): Failure {
@@ -92,7 +92,7 @@ interface DeploymentSpec {
   readonly template: PodTemplateSpec;
 }
 
-function* rollBackDeployment(
+function* rollbackDeployment(
   context: Context,
   info: Info,
   revisions: readonly Revision[],
@@ -127,7 +127,7 @@ function* rollBackDeployment(
   return "rolled back";
 }
 
-function* rollBackSet(
+function* rollbackSet(
   context: Context,
   info: Info,
   revisions: readonly Revision[],

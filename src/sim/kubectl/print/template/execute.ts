@@ -22,7 +22,7 @@ const MISSING = Symbol("missing");
 const NAMES: ReadonlySet<string> = new Set(Object.keys(FUNCTIONS));
 
 /** What templates have beside their own text. */
-export interface Surroundings {
+export interface TemplateEnvironment {
   readonly functions: Readonly<Record<string, Fn>>;
   readonly templates: ReadonlyMap<string, Template>;
   /** The result of a missing map key: `<no value>` (also for its fields), Go's nil, or an error. */
@@ -32,19 +32,19 @@ export interface Surroundings {
 }
 
 /** No template that somebody means does more, nests deeper, or makes a longer text. */
-const MOST_STEPS = 200_000;
+const MAX_STEPS = 200_000;
 const DEEPEST = 100;
 const LONGEST = 1_000_000;
 /** Charts have CustomResourceDefinitions of more than a megabyte among their templates. */
 const LONGEST_FILE = 3_000_000;
-const MOST_WORK = 100_000_000;
+const MAX_WORK = 100_000_000;
 
 const tooMuch = (): TemplateError => new TemplateError("template: too much is to be done here");
 
-export const nothingSpent = (): Surroundings["spent"] => ({
+export const nothingSpent = (): TemplateEnvironment["spent"] => ({
   steps: 0,
   depth: 0,
-  budget: new WorkBudget(MOST_WORK, tooMuch),
+  budget: new WorkBudget(MAX_WORK, tooMuch),
 });
 
 /** Prepares a template. @throws TemplateError */
@@ -56,7 +56,7 @@ export function compileTemplate(source: string, allowMissingKeys: boolean): (dat
 }
 
 /** @throws TemplateError */
-export function runTemplate(name: string, data: unknown, surroundings: Surroundings): string {
+export function runTemplate(name: string, data: unknown, surroundings: TemplateEnvironment): string {
   const template = surroundings.templates.get(name);
   if (template === undefined)
     throw new TemplateError(`template: no template ${goQuote(name)} associated with template "gotpl"`);
@@ -76,12 +76,12 @@ class Continue extends Error {}
 
 class Execution {
   readonly #template: Template;
-  readonly #surroundings: Surroundings;
+  readonly #surroundings: TemplateEnvironment;
   readonly #root: unknown;
   #variables: { readonly name: string; value: unknown }[];
   #out = "";
 
-  constructor(template: Template, surroundings: Surroundings, data: unknown) {
+  constructor(template: Template, surroundings: TemplateEnvironment, data: unknown) {
     this.#template = template;
     this.#surroundings = surroundings;
     this.#root = data;
@@ -102,7 +102,7 @@ class Execution {
 
   #walk(nodes: readonly TemplateNode[], dot: unknown): void {
     for (const node of nodes) {
-      if (++this.#surroundings.spent.steps > MOST_STEPS || this.#out.length > LONGEST_FILE) throw tooMuch();
+      if (++this.#surroundings.spent.steps > MAX_STEPS || this.#out.length > LONGEST_FILE) throw tooMuch();
       this.#node(node, dot);
     }
   }
@@ -149,7 +149,7 @@ class Execution {
   #range(node: TemplateNode & { type: "if" | "with" | "range" }, dot: unknown): void {
     const scope = this.#variables.length;
     const value = this.#pipeline(node.pipeline, dot, true);
-    if (typeof value === "number" && value > MOST_STEPS) throw tooMuch();
+    if (typeof value === "number" && value > MAX_STEPS) throw tooMuch();
     const entries = entriesOf(value);
     if (entries === undefined) {
       throw this.#error(

@@ -7,8 +7,8 @@ import { isGoMap } from "../../../api/notation/go-float";
 import { goText } from "../../../api/notation/go-text";
 import { TemplateError } from "./parse";
 
-const DEEPEST = 200;
-const MOST_PARTS = 1_000_000;
+const MAX_DEPTH = 200;
+const MAX_PARTS = 1_000_000;
 
 /** Why a value cannot be gone through to its end; undefined: it can. */
 export function whyEndless(value: unknown): string | undefined {
@@ -17,10 +17,10 @@ export function whyEndless(value: unknown): string | undefined {
     return undefined;
   }
   const above = new Set<unknown>();
-  let left = MOST_PARTS;
+  let left = MAX_PARTS;
   const visit = (one: unknown): string | undefined => {
     spend(16 + lengthOf(one));
-    if (--left < 0 || above.size > DEEPEST) return "the value is too large";
+    if (--left < 0 || above.size > MAX_DEPTH) return "the value is too large";
     if (!Array.isArray(one) && !isGoMap(one)) return undefined;
     if (above.has(one)) return "encountered a cycle: a map holds itself";
     above.add(one);

@@ -26,7 +26,7 @@ export interface Token {
 }
 
 /** Twice as often as any number can be doubled or halved. */
-const MOST_DOUBLINGS = 4200;
+const MAX_DOUBLINGS = 4200;
 
 /** `1e6`, `1.0` and `0x1p60` are floats. */
 function numberOf(text: string): unknown {
@@ -34,16 +34,16 @@ function numberOf(text: string): unknown {
   if (digits !== undefined) {
     let number = Number(digits) * (sign === "-" ? -1 : 1);
     if (power === undefined) return number;
-    const doublings = Math.min(Math.abs(Number(power)), MOST_DOUBLINGS);
+    const doublings = Math.min(Math.abs(Number(power)), MAX_DOUBLINGS);
     for (let n = 0; n < doublings; n++) number *= Number(power) < 0 ? 0.5 : 2;
     return new GoFloat(number);
   }
   return /^[-+]?\d*\.|^[-+]?\d+[eE]/.test(text) ? new GoFloat(Number(text)) : Number(text);
 }
 
-type Complain = (message: string, at: number) => Error;
+type ErrorFactory = (message: string, at: number) => Error;
 
-export function tokenize(source: string, complain: Complain): readonly Token[] {
+export function tokenize(source: string, makeError: ErrorFactory): readonly Token[] {
   const tokens: Token[] = [];
   let at = 0;
   let trimNext = false;
@@ -60,7 +60,7 @@ export function tokenize(source: string, complain: Complain): readonly Token[] {
     const comment = /^\/\*.*?\*\/( -)?\}\}/s.exec(source.slice(at));
     if (comment === null) {
       tokens.push({ type: "open", text: "{{", at: open });
-      at = insideAction(source, at, tokens, complain);
+      at = insideAction(source, at, tokens, makeError);
       trimNext = source.slice(0, at).endsWith("-}}");
     } else {
       at += comment[0].length;
@@ -95,7 +95,7 @@ const RULES: readonly Rule[] = [
 const CONSTANTS: Readonly<Record<string, unknown>> = { true: true, false: false, nil: null };
 
 /** Reads up to the end of an action; gives the place after it. */
-function insideAction(source: string, from: number, tokens: Token[], complain: Complain): number {
+function insideAction(source: string, from: number, tokens: Token[], makeError: ErrorFactory): number {
   let at = from;
   for (;;) {
     const rest = source.slice(at);
@@ -103,9 +103,9 @@ function insideAction(source: string, from: number, tokens: Token[], complain: C
       tokens.push({ type: "close", text: "}}", at });
       return at + 2;
     }
-    if (rest === "") throw complain("unclosed action", at);
+    if (rest === "") throw makeError("unclosed action", at);
     const rule = RULES.find(([pattern]) => pattern.test(rest));
-    if (rule === undefined) throw complain(badCharacter(rest), at);
+    if (rule === undefined) throw makeError(badCharacter(rest), at);
     const [pattern, type, value] = rule;
     const text = (pattern.exec(rest) as RegExpExecArray)[0];
     tokens.push(tokenOf(type, text, at, value));

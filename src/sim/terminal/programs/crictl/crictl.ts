@@ -11,7 +11,7 @@ import { parseGoDuration } from "../../../api/notation/go-duration";
 import { CriClient, criErrorText } from "../../../node/runtime/cri/client";
 import { logPath } from "../../../node/runtime/cri/log-file";
 import type { ImageRecord } from "../../../node/runtime/cri/types";
-import { conversed } from "../../../kubectl/commands/conversed";
+import { relayLocalSession } from "../../../kubectl/commands/conversed";
 import type { Task } from "../../../kernel/task";
 import { MS, SECOND } from "../../../kernel/time";
 import type { ShellIo } from "../../../userland/shell-io";
@@ -247,7 +247,7 @@ function* exec(call: Call): Task {
   if (command.length === 0) throw new Fatal("exec: no command specified");
   const session = { stdin: given.has("interactive"), tty: given.has("tty") && !io.input.piped };
   const exchange = cri.session({ method: "Exec", containerId: found.container.id, command, ...session });
-  const code = yield* conversed(io, exchange, session);
+  const code = yield* relayLocalSession(io, exchange, session);
   if (code !== 0) throw new Ended(code);
 }
 
