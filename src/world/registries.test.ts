@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { askRegistry } from "../sim/node/runtime/image-catalog";
+import { lookUpInRegistry } from "../sim/node/runtime/image-catalog";
 import { parseImageReference } from "../shared/image-reference";
 
 /** Returns `known`, `stand-in`, or the reason that the image is absent. */
 function answer(name: string): string {
   const reference = parseImageReference(name);
   if (reference === undefined) return "invalid";
-  const found = askRegistry(reference);
+  const found = lookUpInRegistry(reference);
   if (typeof found === "string") return found;
   return found.anything === undefined ? "known" : "stand-in";
 }

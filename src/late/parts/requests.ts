@@ -30,16 +30,16 @@ import { resizing } from "../../sim/node/kubelet/resize/late";
 import { resizeContainers } from "../../sim/node/kubelet/resize/pod-resize";
 import { resizeMessage } from "../../sim/node/kubelet/resize/resize-messages";
 import { bearerOf } from "../../sim/node/kubelet/server/bearer";
-import { lateAnswers, lateBearers } from "../../sim/node/kubelet/server/kubelet-server";
-import { answerPeople } from "../../sim/node/kubelet/server/people";
+import { lazyUserHandlers, lazyBearerAuth } from "../../sim/node/kubelet/server/kubelet-server";
+import { handleUserRequest } from "../../sim/node/kubelet/server/people";
 import { metricsApi } from "../../sim/node/metrics-server/late-api";
 import { MetricsApi } from "../../sim/node/metrics-server/metrics-api";
 
 metricsApi.provide(MetricsApi);
 webhookCalls.provide(callWebhooks);
 inspector.provide(inspect);
-lateBearers.provide(bearerOf);
-lateAnswers.provide(answerPeople);
+lazyBearerAuth.provide(bearerOf);
+lazyUserHandlers.provide(handleUserRequest);
 clientCertificate.provide(keepClientCertificate);
 resizing.provide({ resizeContainers, resizeMessage });
 lazyHandlers.provide({

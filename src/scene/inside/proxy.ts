@@ -78,7 +78,7 @@ function rulesOf(port: ServicePortInfo, host: Host, time: number, isLit: (ip: st
 }
 
 function requestOf(
-  { matchedAt = Infinity, endedAt = Infinity, answer, process }: RequestRound,
+  { matchedAt = Infinity, endedAt = Infinity, response: answer, process }: RequestRound,
   time: number,
 ): RequestView {
   const known = endedAt <= time ? answer : undefined;

@@ -8,7 +8,7 @@ import { klog, klogS } from "../api/klog";
 import type { Process } from "../kernel/process";
 import { MINUTE } from "../kernel/time";
 import { loginsFrom, providersIn, type PluginPlace } from "../node/kubelet/containers/credential-providers";
-import { commandFailed, type Extras, type LastWords } from "../node/kubelet/extras";
+import { commandFailed, type Extras, type FatalLogEntry } from "../node/kubelet/extras";
 import { startMemoryManager } from "../node/kubelet/memory-manager";
 import type { KubeletOptions } from "../node/kubelet/options";
 import { editedFlags } from "../node/kubelet/reserved";
@@ -44,7 +44,7 @@ function featureGateExtras(process: Process, { written }: KubeletOptions): Extra
   return gates["EventedPLEG"] === true ? { evented } : {};
 }
 
-export function startExtras(process: Process, options: KubeletOptions): Result<Extras, LastWords> {
+export function startExtras(process: Process, options: KubeletOptions): Result<Extras, FatalLogEntry> {
   const heartbeat = parseHeartbeat(options.written, flagOf(process, "node-status-update-frequency"));
   if (!heartbeat.ok) return err(commandFailed(heartbeat.error));
   const extras: Extras = { ...featureGateExtras(process, options), heartbeat: heartbeat.value };

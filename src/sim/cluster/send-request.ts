@@ -3,7 +3,7 @@ import { err, ok, type Result } from "../../shared/result";
 import type { Host } from "../kernel/host";
 import { RequestRound } from "../node/kube-proxy/rounds";
 import { RuleTable } from "../node/kube-proxy/rule-table";
-import { askSite } from "../node/traffic/users";
+import { requestSite } from "../node/traffic/users";
 import type { Command } from "./commands";
 
 /** A source address that no other client uses. */
@@ -26,9 +26,9 @@ export function sendRequest(
     const round = table.writer && kernel.rounds?.keep(new RequestRound(table.writer, "", key));
     from.start(`curl-${kernel.newId()}`, function* (process) {
       if (round) table.traced.add(Object.assign(round, { port, source }));
-      const { answer, server } = yield* askSite(process, site, source);
+      const { answer, server } = yield* requestSite(process, site, source);
       if (!round) return;
-      round.answer = answer;
+      round.response = answer;
       // If the first endpoint has no route, the packet is retransmitted and the rule chooses again.
       round.target = server?.ip ?? round.target;
       table.traced.delete(round);

@@ -29,7 +29,7 @@ export class Users {
 
   /** The total number of failed requests. */
   get failures(): number {
-    const { total = 0, answered = 0 } = this.#view ?? {};
+    const { total = 0, succeeded: answered = 0 } = this.#view ?? {};
     return total - answered;
   }
 

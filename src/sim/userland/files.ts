@@ -67,7 +67,7 @@ export interface Folders extends Files {
   /** undefined: there is nothing of this name. */
   stat(path: string): FileStat | undefined;
   /** Capacity in bytes of the file system at `path`. Undefined for the machine's own disk. */
-  room?(path: string): number | undefined;
+  capacityAt?(path: string): number | undefined;
   /** Absent: these files have no permissions of their own. */
   chmod?(path: string, mode: number): void;
   /** Sets a file's modification time. Absent if the file system has no timestamps. */

@@ -4,7 +4,7 @@ import { klogLine } from "../kit/api";
 import { keyPairAt } from "../kit/certificates";
 import { ordinary } from "../kit/entry";
 import { MS, type Task } from "../kit/kernel";
-import { behave, type Answer, type Asked, type Call } from "../kit/runtime";
+import { behave, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { at, readJson, recordsIn, textIn } from "../kit/shared";
 
 const [V1, V2] = ["stable.example.com/v1", "stable.example.com/v2"];
@@ -26,7 +26,7 @@ function converted(object: Record<string, unknown>, apiVersion: string): object 
   return { ...rest, apiVersion, host: parts[0], port: parts[1] };
 }
 
-function answer(asked: Asked): Answer {
+function answer(asked: ProgramRequest): ProgramResponse {
   if (asked.path === "/readyz") return plain("ok");
   if (asked.path !== "/crdconvert") return plain("404 page not found\n", 404);
   const review = readJson(bodyOf(asked));

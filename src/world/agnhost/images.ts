@@ -8,8 +8,8 @@ import { isOpen } from "../kit/probes";
 import {
   behave,
   MIB,
-  type Answer,
-  type Asked,
+  type ProgramResponse,
+  type ProgramRequest,
   type Behaviour,
   type Call,
   type Executable,
@@ -26,7 +26,7 @@ const hostname = ({ context }: Call): string => context.sandbox.name;
 function serves(
   call: Call,
   ports: readonly number[],
-  answer: (asked: Asked) => Answer,
+  answer: (asked: ProgramRequest) => ProgramResponse,
   more: Partial<Behaviour> = {},
 ): Task<number> {
   const serving = { ports, latency: [300, 2 * MS], cpuPerRequest: 300, answer } as const;
@@ -43,12 +43,12 @@ function* netexec(call: Call): Task<number> {
       klogLine(process.wallTime, "I", "log.go:195", `Started HTTP server on port ${port}`),
       klogLine(process.wallTime, "I", "log.go:195", `Started UDP server on port  ${udp}`),
     ],
-    access: ({ method, path }: Asked) => {
+    access: ({ method, path }: ProgramRequest) => {
       const at = process.now;
       return () => klogLine(at, "I", "log.go:195", `${method} ${path}`);
     },
   };
-  const answer = (asked: Asked): Answer => {
+  const answer = (asked: ProgramRequest): ProgramResponse => {
     const { path, query } = asked;
     switch (path) {
       case "/":

@@ -6,8 +6,8 @@ import { APACHE } from "../kit/log-formats";
 import {
   behave,
   MIB,
-  type Answer,
-  type Asked,
+  type ProgramResponse,
+  type ProgramRequest,
   type Behaviour,
   type Call,
   type Executable,
@@ -25,7 +25,7 @@ const TITLES = {
   404: ["404 Not Found", "Not Found", "The requested URL was not found on this server."],
 } as const;
 
-function problem(status: keyof typeof TITLES): Answer {
+function problem(status: keyof typeof TITLES): ProgramResponse {
   const [title, heading, text] = TITLES[status];
   return html(
     '<!DOCTYPE HTML PUBLIC "-//IETF//DTD HTML 2.0//EN">\n<html><head>\n' +
@@ -40,7 +40,11 @@ export function apachePorts({ files }: Call): readonly number[] {
   return said.length === 0 ? [80] : said.map(([, port]) => Number(port));
 }
 
-export function apachePage({ path, headers }: Asked, found: Found, { files }: Call): Answer {
+export function apachePage(
+  { path, headers }: ProgramRequest,
+  found: Found,
+  { files }: Call,
+): ProgramResponse {
   switch (found.kind) {
     case "page": {
       const type = found.type === undefined ? {} : { "content-type": found.type };

@@ -6,7 +6,7 @@ import type { RestClient } from "../kit/client";
 import { ordinary } from "../kit/entry";
 import { backTo, button, fieldsOf, form, sheet } from "../kit/forms";
 import { MS, SECOND, type Task } from "../kit/kernel";
-import { behave, MIB, type Answer, type Asked, type Call } from "../kit/runtime";
+import { behave, MIB, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { password } from "../kit/secrets";
 import { at, escapeMarkup, sha256, textIn } from "../kit/shared";
 import { standInAnswer } from "../kit/stand-in";
@@ -22,8 +22,8 @@ const LOGIN = form(
     button("do", "login", "Sign In"),
 );
 
-const shown = (body: string, status = 200): Answer => ({ ...sheet("Argo CD", body), status });
-const withToken = (token: string): Answer => ({
+const shown = (body: string, status = 200): ProgramResponse => ({ ...sheet("Argo CD", body), status });
+const withToken = (token: string): ProgramResponse => ({
   ...backTo("/"),
   headers: { location: "/applications", "set-cookie": `argocd.token=${token}; path=/; httpOnly` },
 });
@@ -52,7 +52,7 @@ function* firstPassword(client: RestClient, call: Call): Task<string | undefined
   return made.ok ? undefined : made.error.message;
 }
 
-function* listed(client: RestClient, namespace: string, toSync: string): Task<Answer> {
+function* listed(client: RestClient, namespace: string, toSync: string): Task<ProgramResponse> {
   if (toSync !== "") {
     const body = { operation: { initiatedBy: { username: "admin" }, sync: {} } };
     const begun = yield* client.patch(APPLICATIONS, namespace, toSync, { type: "merge", body });
@@ -76,7 +76,7 @@ function* listed(client: RestClient, namespace: string, toSync: string): Task<An
   return shown(`${list}\n<p><a href="/applications">Refresh</a> <a href="/auth/logout">Log out</a></p>`);
 }
 
-function* visited(client: RestClient, namespace: string, asked: Asked): Task<Answer> {
+function* visited(client: RestClient, namespace: string, asked: ProgramRequest): Task<ProgramResponse> {
   const kept = yield* client.get(secrets, namespace, SECRET);
   if (!kept.ok) return shown(escapeMarkup(`Unable to load data: ${kept.error.message}`), 500);
   const field = (name: string): string => textIn(fieldsOf(asked), name);
@@ -105,7 +105,7 @@ export function* argocdServer(client: RestClient, call: Call): Task<number> {
     ...["", `.${namespace}`, `.${namespace}.svc`].map((end) => `argocd-server${end}`),
   ];
   const certificate = { ...selfSigned([["O", "Argo CD"]], names, podUid), redirectsPlain: true };
-  const answer = (asked: Asked): Answer => {
+  const answer = (asked: ProgramRequest): ProgramResponse => {
     if (asked.port === METRICS) return standInAnswer(asked, call);
     if (asked.path === "/healthz") return plain("ok\n");
     if (asked.path === "/auth/logout") return withToken("");

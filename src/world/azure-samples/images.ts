@@ -3,7 +3,14 @@ import { bodyOf, html, json, later, plain } from "../kit/answers";
 import { ordinary, runs, type Entry } from "../kit/entry";
 import { button, fieldsOf, form, sheet } from "../kit/forms";
 import { MS, type Process, type Task } from "../kit/kernel";
-import { behave, MIB, type Answer, type Asked, type Call, type Passed } from "../kit/runtime";
+import {
+  behave,
+  MIB,
+  type ProgramResponse,
+  type ProgramRequest,
+  type Call,
+  type UpstreamRequest,
+} from "../kit/runtime";
 import { at, escapeMarkup, readJson, recordsIn, textIn } from "../kit/shared";
 import { front } from "../kit/web-app";
 import { AMQP, AMQP_PORT } from "../rabbitmq/tools";
@@ -14,7 +21,7 @@ const FAILED = html("<h1>Internal Server Error</h1>\n", 500);
 /** It makes its counters once: when redis has lost them, it fails until it starts anew. */
 const counting = new WeakSet<Process>();
 
-function* vote(asked: Asked, call: Call): Task<Answer> {
+function* vote(asked: ProgramRequest, call: Call): Task<ProgramResponse> {
   if (asked.path !== "/") return html("<h1>Not Found</h1>\n", 404);
   const set = (name: string, usual = ""): string => call.variables.get(name) || usual;
   const ask = (...words: string[]) =>
@@ -44,17 +51,21 @@ const PRODUCTS = Object.entries({
   "Mermaid's Mice Trio": 12.99,
 }).map(([name, price], i) => ({ id: i + 1, name, price }));
 
-const passing = (passes: Passed, failed: Answer): Answer => ({ ...failed, passes, otherwise: () => failed });
+const passing = (passes: UpstreamRequest, failed: ProgramResponse): ProgramResponse => ({
+  ...failed,
+  passes,
+  otherwise: () => failed,
+});
 
-function products({ path }: Asked): Answer {
+function products({ path }: ProgramRequest): ProgramResponse {
   const found = path === "/" ? PRODUCTS : PRODUCTS.find(({ id }) => path === `/${id}`);
   return found === undefined ? plain("", 404) : json(found);
 }
 
-function orders(asked: Asked, { variables }: Call): Answer {
+function orders(asked: ProgramRequest, { variables }: Call): ProgramResponse {
   if (asked.method !== "POST" || asked.path !== "/") return json({ error: "Not Found" }, 404);
   const set = (name: string): string => variables.get(`ORDER_QUEUE_${name}`) ?? "";
-  const tell = (words: readonly string[], then: Answer): Answer =>
+  const tell = (words: readonly string[], then: ProgramResponse): ProgramResponse =>
     passing(
       {
         url: `http://${set("HOSTNAME")}:${set("PORT") || AMQP_PORT}/`,
@@ -69,16 +80,16 @@ function orders(asked: Asked, { variables }: Call): Answer {
 }
 
 /** The real page is a script with a cart; here a button orders one piece. */
-function store(asked: Asked): Answer {
+function store(asked: ProgramRequest): ProgramResponse {
   const [catalogue, desk] = ["http://product-service:3002/", "http://order-service:3000/"];
   const gone = html("<h1>502 Bad Gateway</h1>\n", 502);
   if (/^\/(?:api\/)?products$/.test(asked.path)) return passing({ url: catalogue }, gone);
   if (/^\/(?:api\/orders|order)$/.test(asked.path)) return passing({ url: desk }, gone);
   if (asked.path !== "/") return html("<h1>404 Not Found</h1>\n", 404);
-  const page = (text: string): Answer => sheet("Contoso Pet Store", text);
+  const page = (text: string): ProgramResponse => sheet("Contoso Pet Store", text);
   if (asked.method === "POST") {
     const body = JSON.stringify({ items: [{ productId: Number(fieldsOf(asked)["id"]), quantity: 1 }] });
-    const told = (isTaken: boolean): Answer =>
+    const told = (isTaken: boolean): ProgramResponse =>
       page(`<p>The order ${isTaken ? "is placed" : "could not be placed"}. <a href="/">Products</a></p>`);
     return passing({ url: desk, body, read: (_, { status }) => told(status === 201) }, told(false));
   }
@@ -87,13 +98,18 @@ function store(asked: Asked): Answer {
       "/",
       `<p>${escapeMarkup(`${String(name)}, ${String(price)}`)} ${button("id", String(id), "Order")}</p>`,
     );
-  const read = (reply: string): Answer => page(recordsIn(readJson(reply)).map(row).join("\n"));
+  const read = (reply: string): ProgramResponse => page(recordsIn(readJson(reply)).map(row).join("\n"));
   return passing({ url: catalogue, read }, page("<p>The products could not be fetched.</p>"));
 }
 
 /** Their manifests give them very little: one has a millicore, and 7 MiB. */
-function part(name: string, port: number, memory: number, own: (asked: Asked, call: Call) => Answer): Entry {
-  const answer = (asked: Asked, call: Call): Answer =>
+function part(
+  name: string,
+  port: number,
+  memory: number,
+  own: (asked: ProgramRequest, call: Call) => ProgramResponse,
+): Entry {
+  const answer = (asked: ProgramRequest, call: Call): ProgramResponse =>
     asked.path === "/health" ? json({ status: "ok" }) : own(asked, call);
   const serving = {
     ports: [port],

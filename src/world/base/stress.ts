@@ -9,8 +9,8 @@ import {
   MIB,
   shareOf,
   takeMemory,
-  type Answer,
-  type Asked,
+  type ProgramResponse,
+  type ProgramRequest,
   type Call,
   type Executable,
 } from "../kit/runtime";
@@ -85,7 +85,7 @@ function* allocate({ process, context }: Call, total: number, step: number, seco
 }
 
 /** `curl -d 'millicores=300&durationSec=600' …/ConsumeCPU`, and `megabytes=200` at `/ConsumeMem`. */
-function consumeOnRequest({ path, request }: Asked, { process, context }: Call): Answer {
+function consumeOnRequest({ path, request }: ProgramRequest, { process, context }: Call): ProgramResponse {
   const form = textIn(request, "body") ?? "";
   const asked = (name: string): number =>
     Number(new RegExp(`(?:^|&)${name}=(\\d{1,9})(?!\\d)`).exec(form)?.[1]);

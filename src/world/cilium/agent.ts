@@ -14,7 +14,7 @@ import type { RestClient } from "../kit/client";
 import { define } from "../kit/custom-kinds";
 import type { Host, Task } from "../kit/kernel";
 import { hasAddress, keepRules } from "../kit/network-plugin";
-import { httpGuards, type Answer, type Asked, type Call } from "../kit/runtime";
+import { httpGuards, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { compareText, compileExpression, ExpressionError, longHash } from "../kit/shared";
 import { inColumns } from "../kit/shell";
 import { listedRules } from "./listing";
@@ -38,9 +38,9 @@ function isWholly(expression: string, text: string): boolean {
 /** Refuses a request when all rules that let its connection in name other requests. */
 function refusal(
   policies: readonly PluginPolicy[],
-  asked: Asked,
+  asked: ProgramRequest,
   { context, process }: Call,
-): Answer | undefined {
+): ProgramResponse | undefined {
   if (asked.ip === process.host.ip || asked.ip === process.ip) return undefined;
   const key = `${context.sandbox.namespace}/${context.sandbox.name}`;
   const fitting = policies

@@ -3,7 +3,7 @@ import { plain } from "../kit/answers";
 import { controllerImage } from "../kit/controller-image";
 import type { Entry } from "../kit/entry";
 import { podClient } from "../kit/pod-client";
-import type { Answer, Asked, Executable } from "../kit/runtime";
+import type { ProgramResponse, ProgramRequest, Executable } from "../kit/runtime";
 import { standIn } from "../kit/stand-in";
 import { front } from "../kit/web-app";
 import { ciliumAgent, ciliumDbg, ciliumOperator } from "./agent";
@@ -13,7 +13,7 @@ const dbg: Executable = (call) => {
   return client === undefined ? standIn(call) : ciliumDbg(client, call);
 };
 
-function deathstar({ method, path }: Asked): Answer {
+function deathstar({ method, path }: ProgramRequest): ProgramResponse {
   if (method === "POST" && path === "/v1/request-landing") return plain("Ship landed\n");
   if (method === "PUT" && path === "/v1/exhaust-port")
     return plain("Panic: deathstar exploded\n\ngoroutine 1 [running]:\nmain.main()\n", 503);

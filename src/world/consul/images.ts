@@ -8,7 +8,15 @@ import { alpine, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { SECOND, type Task } from "../kit/kernel";
 import { podClient } from "../kit/pod-client";
-import { MIB, namesOf, versionOf, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import {
+  MIB,
+  namesOf,
+  versionOf,
+  type ProgramResponse,
+  type ProgramRequest,
+  type Call,
+  type Executable,
+} from "../kit/runtime";
 import { compareText, isRecord, listIn, readJson } from "../kit/shared";
 import { fetchUrl, inColumns, resolve } from "../kit/shell";
 import { standIn, UNKNOWN } from "../kit/stand-in";
@@ -148,7 +156,7 @@ class Agent {
         this.#note({ ...one, Status: "failed" });
   }
 
-  *#leave(): Task<Answer> {
+  *#leave(): Task<ProgramResponse> {
     this.#self = { ...this.#self, Status: "left" };
     yield* this.#tellAll();
     return plain("");
@@ -162,7 +170,7 @@ class Agent {
     return isEnough ? alive.toSorted((a, b) => compareText(a.Name, b.Name))[0] : undefined;
   }
 
-  answer(asked: Asked): Answer {
+  answer(asked: ProgramRequest): ProgramResponse {
     if (asked.path === "/v1/agent/members") return json(this.#all());
     if (asked.path === "/v1/agent/leave") return later(() => this.#leave());
     const { sandbox, container } = this.#call.context;

@@ -5,7 +5,7 @@ import type { RestClient } from "../kit/client";
 import { alpine, type Entry } from "../kit/entry";
 import type { Task } from "../kit/kernel";
 import { podClient } from "../kit/pod-client";
-import { MIB, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import { MIB, type ProgramResponse, type ProgramRequest, type Call, type Executable } from "../kit/runtime";
 import { compareText } from "../kit/shared";
 import { hello } from "../kit/web-app";
 import { dotnet, page, serve, settingsIn } from "../kubernetes-in-a-month-of-lunches/applications";
@@ -14,7 +14,7 @@ const SOURCES = ["appsettings.json", "config/override.json", "secrets/secret.jso
 const DEFAULTS = { Configurable: { Release: "21.04", Environment: "DEV" }, Features: { Caching: false } };
 
 /** Each setting under the source that has the last word on it. Files are read anew for each request. */
-function settingsPage(call: Call): Answer {
+function settingsPage(call: Call): ProgramResponse {
   const last = new Map<string, { readonly source: string; readonly line: string }>();
   for (const source of SOURCES)
     for (const [key, value] of settingsIn(call, source === "env" ? source : `/app/${source}`))
@@ -43,16 +43,16 @@ const row = (...cells: readonly unknown[]): string =>
   `<tr>${cells.map((cell) => `<td>${String(cell)}</td>`).join("")}</tr>`;
 
 /** Shows error details only in development mode. */
-function refused({ variables, out }: Call, { reason, message }: Status): Answer {
+function refused({ variables, out }: Call, { reason, message }: Status): ProgramResponse {
   const why = `HttpOperationException: Operation returned an invalid status code '${reason}'`;
   out(`fail: ${why}\n`);
   const isTold = variables.get("ASPNETCORE_ENVIRONMENT") === "Development";
   return html(page("<h1>Error.</h1>", ...(isTold ? [`<p>${why}</p>`, `<p>${message}</p>`] : [])), 500);
 }
 
-function* explore(call: Call, client: RestClient, { path, query }: Asked): Task<Answer> {
+function* explore(call: Call, client: RestClient, { path, query }: ProgramRequest): Task<ProgramResponse> {
   const { ns = "default", name = "" } = query;
-  const table = (title: string, rows: readonly string[]): Answer =>
+  const table = (title: string, rows: readonly string[]): ProgramResponse =>
     html(page(`<h1>${title}</h1>`, `<h2>Namespace: ${ns}</h2>`, "<table>", ...rows, "</table>"));
   switch (path.toLowerCase()) {
     case "/": {
@@ -96,7 +96,7 @@ const explorer: Executable = (call) => {
   );
 };
 
-function adminer({ method }: Asked, { variables }: Call): Answer {
+function adminer({ method }: ProgramRequest, { variables }: Call): ProgramResponse {
   if (method === "POST")
     return plain("Kubarium has Adminer's first page alone: psql and mysql log in.\n", 501);
   const design = variables.get("ADMINER_DESIGN");

@@ -7,7 +7,7 @@ import { html, json, later, NO_HTTP } from "../kit/answers";
 import { runs, type Entry } from "../kit/entry";
 import { backTo, button, cannot, fieldsOf, form, sheet } from "../kit/forms";
 import { MINUTE, SECOND, type Task } from "../kit/kernel";
-import type { Answer, Asked, Call } from "../kit/runtime";
+import type { ProgramResponse, ProgramRequest, Call } from "../kit/runtime";
 import { textsIn } from "../kit/shared";
 import { hello } from "../kit/web-app";
 import { askRedis } from "../redis/images";
@@ -33,7 +33,7 @@ function* sql(call: Call, statement: string): Task<readonly object[] | undefined
   return undefined;
 }
 
-function* values(asked: Asked, call: Call): Task<Answer> {
+function* values(asked: ProgramRequest, call: Call): Task<ProgramResponse> {
   if (asked.method === "POST") {
     const index = String(fieldsOf(asked)["index"]);
     if (Number.parseInt(index) > 40) return html("Index too high", 422);
@@ -51,7 +51,7 @@ function* values(asked: Asked, call: Call): Task<Answer> {
   return found === undefined ? NO_HTTP : json(found);
 }
 
-function answer(asked: Asked, call: Call): Answer {
+function answer(asked: ProgramRequest, call: Call): ProgramResponse {
   const isKnown = /^(?:POST \/values|GET \/values\/(?:all|current))$/.test(`${asked.method} ${asked.path}`);
   return isKnown ? later(() => values(asked, call)) : asked.path === "/" ? html("Hi") : cannot(asked);
 }

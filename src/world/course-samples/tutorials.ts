@@ -3,25 +3,25 @@ import { bodyOf, html, JSON_TYPE, plain } from "../kit/answers";
 import type { Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { SECOND } from "../kit/kernel";
-import { versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import { versionOf, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { jsonOrText } from "../kit/shared";
 import { hello } from "../kit/web-app";
 import { mongoExpress } from "../mongodb/applications";
 
 const podOf = ({ context }: Call): string => context.sandbox.name;
 const tagOf = ({ context }: Call): string => /:([\w.-]+)$/.exec(context.container.image)?.[1] ?? "latest";
-const json = (value: unknown, status = 200): Answer => ({
+const json = (value: unknown, status = 200): ProgramResponse => ({
   status,
   headers: JSON_TYPE,
   body: `${JSON.stringify(value, null, 2)}\n`,
 });
-const page = (title: string, text: string): Answer =>
+const page = (title: string, text: string): ProgramResponse =>
   html(
     `<html>\n<head><title>${title}</title></head>\n<body>\n<h1>${title}</h1>\n<p>${text}</p>\n</body>\n</html>\n`,
   );
 
 /** httpbin: echoes the request, with an optional delay and status. */
-function httpbin(asked: Asked, call: Call): Answer {
+function httpbin(asked: ProgramRequest, call: Call): ProgramResponse {
   const { path, headers, query, method, ip } = asked;
   const [, first = "", second = ""] = path.split("/");
   const named = Object.fromEntries(

@@ -4,7 +4,15 @@ import { html, JSON_TYPE, later, NO_HTTP, plain } from "../kit/answers";
 import { alpine, debian, ordinary, type Entry } from "../kit/entry";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import { isOpen } from "../kit/probes";
-import { behave, MIB, versionOf, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import {
+  behave,
+  MIB,
+  versionOf,
+  type ProgramResponse,
+  type ProgramRequest,
+  type Call,
+  type Executable,
+} from "../kit/runtime";
 import { baseName, own } from "../kit/shared";
 import { dateText, unixTime } from "../kit/shell";
 import { hello } from "../kit/web-app";
@@ -16,8 +24,9 @@ import { ask } from "../sql-databases/talk";
 import { FIBONACCI } from "./fibonacci";
 
 /** A program of Express with one page. */
-function express(call: Call, page: () => Answer): Task<number> {
-  const answer = ({ path }: Asked): Answer => (path === "/" ? page() : html(`Cannot GET ${path}\n`, 404));
+function express(call: Call, page: () => ProgramResponse): Task<number> {
+  const answer = ({ path }: ProgramRequest): ProgramResponse =>
+    path === "/" ? page() : html(`Cannot GET ${path}\n`, 404);
   const serving = { ports: [3000], latency: [300, 2000], cpuPerRequest: 500, answer } as const;
   const voice = { start: () => ["Example app listening at http://:::3000"] };
   return behave(ordinary({ startup: SECOND / 5, memoryBytes: 30 * MIB, serving, voice }), call);
@@ -37,7 +46,7 @@ function* visitors(call: Call): Task<number> {
   const why =
     typeof first === "string" ? `${first === "unknown" ? "ENOTFOUND" : "ECONNREFUSED"} ${host}` : first.error;
   call.out(why === undefined ? "Connection to db established\n" : `Error connecting to db:  Error: ${why}\n`);
-  function* visit(): Task<Answer> {
+  function* visit(): Task<ProgramResponse> {
     if (why === undefined) {
       yield* ask(call, login, `INSERT INTO visits (ts) VALUES (${Math.floor(call.process.now / 1000)})`);
       const last = yield* ask(call, login, "SELECT MAX(id) FROM visits");
@@ -57,7 +66,7 @@ const demo: Executable = (call) => {
 };
 
 /** Responds with its own text followed by the next service's. */
-function chained(_: Asked, { variables }: Call): Answer {
+function chained(_: ProgramRequest, { variables }: Call): ProgramResponse {
   const [text = "", next = "", latency] = ["TEXT", "NEXT", "LATENCY"].map((name) => variables.get(name));
   const wait = (Number(latency) || 0) * SECOND;
   if (text === "" || next === "") return { ...plain(text || "set env TEXT to display something"), wait };
@@ -78,7 +87,7 @@ const WORDS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Wordsmith: the page requests words from an API backed by PostgreSQL. */
-function word({ path }: Asked, call: Call): Answer {
+function word({ path }: ProgramRequest, call: Call): ProgramResponse {
   const some = own(WORDS, path.slice(1));
   if (some === undefined) return plain("Not Found", 404);
   return later(function* pick() {
@@ -88,7 +97,7 @@ function word({ path }: Asked, call: Call): Answer {
   });
 }
 
-const sentence = ({ path }: Asked): Answer =>
+const sentence = ({ path }: ProgramRequest): ProgramResponse =>
   path.startsWith("/words/")
     ? { ...plain(""), passes: { url: `http://words:8080${path.slice("/words".length)}` } }
     : html("<html>\n<head><title>Wordsmith</title></head>\n</html>\n");
@@ -111,7 +120,7 @@ const goDemo: Executable = function* (call) {
   return yield* call.run(["server"]);
 };
 
-const greeting = ({ path, query }: Asked): Answer =>
+const greeting = ({ path, query }: ProgramRequest): ProgramResponse =>
   /^\/demo\/(?:hello|person|random-error)$|^\/metrics$/.test(path)
     ? { ...plain("hello, world!\n"), wait: (Number(query["delay"]) || 0) * MS }
     : plain("404 page not found\n", 404);

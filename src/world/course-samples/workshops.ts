@@ -3,13 +3,24 @@ import { nginxWith } from "../base/nginx/images";
 import { html, JSON_TYPE, plain } from "../kit/answers";
 import { busybox, type Entry } from "../kit/entry";
 import { SECOND, type Process } from "../kit/kernel";
-import { MIB, takeMemory, versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import {
+  MIB,
+  takeMemory,
+  versionOf,
+  type ProgramResponse,
+  type ProgramRequest,
+  type Call,
+} from "../kit/runtime";
 import { own } from "../kit/shared";
 import { hello } from "../kit/web-app";
 
 const podOf = ({ context }: Call): string => context.sandbox.name;
-const json = (value: unknown): Answer => ({ status: 200, headers: JSON_TYPE, body: JSON.stringify(value) });
-const missing = (path: string): Answer => plain(`Cannot GET ${path}\n`, 404);
+const json = (value: unknown): ProgramResponse => ({
+  status: 200,
+  headers: JSON_TYPE,
+  body: JSON.stringify(value),
+});
+const missing = (path: string): ProgramResponse => plain(`Cannot GET ${path}\n`, 404);
 
 /** A process's greeting count and health toggles. */
 interface Mood {
@@ -30,16 +41,16 @@ const CONSUMED = 1024 * MIB;
 const GREETINGS: Readonly<Record<string, string>> = { 1: "Aloha", 2: "Bonjour" };
 
 const GREETING_FILE = "/tmp/demo/greeting.txt";
-const json500 = (path: string): Answer => ({
+const json500 = (path: string): ProgramResponse => ({
   ...json({ status: 500, error: "Internal Server Error", path }),
   status: 500,
 });
 
 /** Has endpoints to toggle readiness and liveness, exhaust memory, call another service and show settings. */
-function myboot({ path }: Asked, call: Call): Answer {
+function myboot({ path }: ProgramRequest, call: Call): ProgramResponse {
   const mood = moodOf(call);
   const set = (name: string, usual = "Default"): string => call.variables.get(name) ?? usual;
-  const bad = (isWell: boolean, well: string, ill: string): Answer =>
+  const bad = (isWell: boolean, well: string, ill: string): ProgramResponse =>
     plain(isWell ? well : ill, isWell ? 200 : 503);
   switch (path) {
     case "/": {
@@ -101,8 +112,8 @@ const java = {
 
 /** A page of the shop, or the health of the one who shows it. */
 const shop =
-  (answers: Readonly<Record<string, () => Answer>>) =>
-  ({ path }: Asked): Answer => {
+  (answers: Readonly<Record<string, () => ProgramResponse>>) =>
+  ({ path }: ProgramRequest): ProgramResponse => {
     if (path.startsWith("/actuator/health")) return json({ status: "UP", groups: ["liveness", "readiness"] });
     return path === "/health" ? plain("OK") : (own(answers, path)?.() ?? missing(path));
   };

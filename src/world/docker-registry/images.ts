@@ -3,20 +3,20 @@ import { bodyOf, JSON_TYPE, plain } from "../kit/answers";
 import { isLetIn } from "../kit/api";
 import { alpine, ordinary, type Entry } from "../kit/entry";
 import { MS, type Task } from "../kit/kernel";
-import { behave, MIB, type Answer, type Asked, type Call } from "../kit/runtime";
+import { behave, MIB, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { compareText } from "../kit/shared";
 import { FileError } from "../kit/shell";
 
 /** A file for each image, called `REPOSITORY:TAG`. */
 const FOLDER = "/var/lib/registry/manifests";
 
-const json = (value: object, status = 200): Answer => ({
+const json = (value: object, status = 200): ProgramResponse => ({
   status,
   headers: JSON_TYPE,
   body: `${JSON.stringify(value)}\n`,
 });
 
-function answer(asked: Asked, { files, variables }: Call): Answer {
+function answer(asked: ProgramRequest, { files, variables }: Call): ProgramResponse {
   const { path, method, headers } = asked;
   const set = (name: string): string | undefined => variables.get(`REGISTRY_AUTH_HTPASSWD_${name}`);
   const logins = set("PATH");

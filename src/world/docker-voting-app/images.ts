@@ -3,7 +3,7 @@ import { bodyOf, html, later, newId } from "../kit/answers";
 import { runs, type Entry } from "../kit/entry";
 import { button } from "../kit/forms";
 import { SECOND, type Task } from "../kit/kernel";
-import type { Answer, Asked, Call, Executable } from "../kit/runtime";
+import type { ProgramResponse, ProgramRequest, Call, Executable } from "../kit/runtime";
 import { escapeMarkup, readJson, textIn } from "../kit/shared";
 import { front, page } from "../kit/web-app";
 import { askRedis, command } from "../redis/images";
@@ -25,7 +25,7 @@ function* sql(call: Call, statement: string): Task<Reply | undefined> {
   return typeof reply === "string" || reply.refused === true ? undefined : reply;
 }
 
-function vote(asked: Asked, { context, process, variables }: Call): Answer {
+function vote(asked: ProgramRequest, { context, process, variables }: Call): ProgramResponse {
   const voter =
     /\bvoter_id=(\w+)/.exec(asked.headers["cookie"] ?? "")?.[1] ?? newId(process, "voters").slice(-12);
   const [a, b] = [variables.get("OPTION_A") ?? "Cats", variables.get("OPTION_B") ?? "Dogs"];
@@ -38,13 +38,13 @@ function vote(asked: Asked, { context, process, variables }: Call): Answer {
   if (chosen === undefined) return html("<h1>Bad Request</h1>\n", 400);
   const words = ["RPUSH", QUEUE, JSON.stringify({ voter_id: voter, vote: chosen })];
   // Redis replies with the list's length.
-  const read = (reply: string): Answer =>
+  const read = (reply: string): ProgramResponse =>
     typeof readJson(reply) === "number" ? answer : html("<h1>Internal Server Error</h1>\n", 500);
   return { ...answer, passes: { ...command("redis", words), read } };
 }
 
 /** The page has at once what its script would be sent. */
-function* result(call: Call): Task<Answer> {
+function* result(call: Call): Task<ProgramResponse> {
   const votes = ((yield* sql(call, "SELECT vote FROM votes"))?.rows ?? []).flat();
   const share = (option: string): string =>
     `${((100 * votes.filter((one) => one === option).length) / votes.length).toFixed(1)}%`;

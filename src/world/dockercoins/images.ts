@@ -5,7 +5,14 @@ import { alpine, type Entry } from "../kit/entry";
 import { sheet } from "../kit/forms";
 import { MS, SECOND, type Micros, type Process, type Task } from "../kit/kernel";
 import { FLASK } from "../kit/log-formats";
-import { MIB, namesOf, versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import {
+  MIB,
+  namesOf,
+  versionOf,
+  type ProgramResponse,
+  type ProgramRequest,
+  type Call,
+} from "../kit/runtime";
 import { jsonOrText, sha256 } from "../kit/shared";
 import { CONNECT_TIMEOUT, fetchUrl, unixTime } from "../kit/shell";
 import { hello } from "../kit/web-app";
@@ -20,7 +27,7 @@ const MOST_BYTES = 4096;
 /** rng does one request after the other: that is the bottleneck which learners are to find. */
 const busyUntil = new WeakMap<Process, Micros>();
 
-function rng({ path }: Asked, { process, context }: Call): Answer {
+function rng({ path }: ProgramRequest, { process, context }: Call): ProgramResponse {
   if (path !== "/" && !/^\/\d+$/.test(path)) return html("<h1>Not Found</h1>\n", 404);
   const done = Math.max(process.now, busyUntil.get(process) ?? 0) + (path === "/" ? 0 : PAUSE);
   busyUntil.set(process, done);
@@ -31,7 +38,7 @@ function rng({ path }: Asked, { process, context }: Call): Answer {
   };
 }
 
-const hasher = (asked: Asked, { context }: Call): Answer =>
+const hasher = (asked: ProgramRequest, { context }: Call): ProgramResponse =>
   asked.method === "POST"
     ? { ...plain(sha256(utf8(bodyOf(asked)))), wait: PAUSE }
     : plain(`HASHER running on ${context.sandbox.name}\n`);
@@ -61,13 +68,13 @@ function speeds(process: Process): string {
   return `<p>Current mining speed: ~${now.toFixed(1)} hashes/second</p>\n<pre>${bars.join("\n")}</pre>`;
 }
 
-function webui({ path }: Asked, { process }: Call): Answer {
+function webui({ path }: ProgramRequest, { process }: Call): ProgramResponse {
   if (path === "/")
     return { ...plain("Found. Redirecting to /index.html", 302), headers: { location: "/index.html" } };
   if (path === "/index.html")
     return sheet("DockerCoin Miner WebUI", `${speeds(process)}\n<a href="index.html">Refresh</a>`);
   if (path !== "/json") return plain(`Cannot GET ${path}\n`, 404);
-  const read = (reply: string): Answer => ({
+  const read = (reply: string): ProgramResponse => ({
     status: 200,
     headers: JSON_TYPE,
     body: JSON.stringify({ hashes: jsonOrText(reply), now: unixTime(process.wallTime) }),

@@ -2,7 +2,15 @@
 import { json, JSON_TYPE, later } from "../kit/answers";
 import { debian, type Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
-import { MIB, namesOf, versionOf, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import {
+  MIB,
+  namesOf,
+  versionOf,
+  type ProgramResponse,
+  type ProgramRequest,
+  type Call,
+  type Executable,
+} from "../kit/runtime";
 import { compareText, jsonOrText } from "../kit/shared";
 import { resolve } from "../kit/shell";
 import { standIn, UNKNOWN } from "../kit/stand-in";
@@ -26,7 +34,7 @@ function* nodesOf(call: Call): Task<readonly string[]> {
   return [...new Set([...all, call.process.ip])];
 }
 
-function* answer(asked: Asked, call: Call, indices: Indices): Task<Answer> {
+function* answer(asked: ProgramRequest, call: Call, indices: Indices): Task<ProgramResponse> {
   const { path, text, headers } = asked;
   const cluster = { cluster_name: call.variables.get("cluster.name") ?? "docker-cluster" };
   const version = { number: versionOf(call.context, "9.2.2") };
@@ -54,7 +62,7 @@ function* answer(asked: Asked, call: Call, indices: Indices): Task<Answer> {
 }
 
 /** As people want it with `?pretty`. */
-const indented = (given: Answer): Answer =>
+const indented = (given: ProgramResponse): ProgramResponse =>
   given.headers === JSON_TYPE
     ? { ...given, body: `${JSON.stringify(jsonOrText(String(given.body)), null, 2)}\n` }
     : given;

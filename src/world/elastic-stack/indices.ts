@@ -1,6 +1,6 @@
 /** Elasticsearch indices: indexing, counting and word search. */
 import { bodyOf, json, plain } from "../kit/answers";
-import type { Answer, Asked } from "../kit/runtime";
+import type { ProgramResponse, ProgramRequest } from "../kit/runtime";
 import {
   at,
   compareText,
@@ -32,9 +32,9 @@ interface Index {
 
 type Named = readonly (readonly [name: string, index: Index])[];
 
-export const refusal = (status: number, type: string, reason: string): Answer =>
+export const refusal = (status: number, type: string, reason: string): ProgramResponse =>
   json({ error: { type, reason }, status }, status);
-const beyond = (what: string): Answer =>
+const beyond = (what: string): ProgramResponse =>
   refusal(400, "illegal_argument_exception", `${what} is not simulated`);
 
 /** Parameters that are obeyed, or change nothing here. */
@@ -79,8 +79,8 @@ function soughtIn(q: string | undefined, query: unknown): ((hit: Hit) => boolean
 export function columns(
   head: readonly string[],
   rows: readonly (readonly string[])[],
-  query: Asked["query"],
-): Answer {
+  query: ProgramRequest["query"],
+): ProgramResponse {
   if (query["format"] === "json")
     return json(rows.map((row) => Object.fromEntries(head.map((name, i) => [name, row[i]]))));
   return plain(inColumns(query["v"] === undefined ? rows : [head, ...rows], 1));
@@ -106,7 +106,7 @@ export class Indices {
   }
 
   /** `hasOthers` is true if there are nodes to hold replicas. */
-  answer(asked: Asked, hasOthers: boolean): Answer {
+  answer(asked: ProgramRequest, hasOthers: boolean): ProgramResponse {
     const { method, path, query } = asked;
     const [name = "", verb, id] = path.split("/").filter((part) => part !== "");
     const text = bodyOf(asked);
@@ -144,7 +144,7 @@ export class Indices {
   }
 
   /** Builds a response from the indices that match `names`, e.g. `logs-*,shop`. */
-  #with(names = "_all", answer: (indices: Named) => Answer): Answer {
+  #with(names = "_all", answer: (indices: Named) => ProgramResponse): ProgramResponse {
     const wanted = names.replace(/^_all$/, "*").split(/,|%2C/i);
     const missing = wanted.find((one) => !one.includes("*") && !this.#all.has(one));
     if (missing !== undefined) return refusal(404, "index_not_found_exception", `no such index [${missing}]`);
@@ -187,7 +187,7 @@ export class Indices {
     }
   }
 
-  #bulk(text: string, usual: string): Answer {
+  #bulk(text: string, usual: string): ProgramResponse {
     const lines = text
       .split("\n")
       .filter((line) => line !== "")
@@ -205,12 +205,12 @@ export class Indices {
     });
   }
 
-  #table(indices: Named, query: Asked["query"], health: string): Answer {
+  #table(indices: Named, query: ProgramRequest["query"], health: string): ProgramResponse {
     const rows = indices.map(([index, { hits }]) => [health, "open", index, "1", "1", String(hits.length)]);
     return columns(["health", "status", "index", "pri", "rep", "docs.count"], rows, query);
   }
 
-  #search(indices: Named, { path, query }: Asked, text: string): Answer {
+  #search(indices: Named, { path, query }: ProgramRequest, text: string): ProgramResponse {
     const body = text === "" ? {} : jsonOrText(text);
     const sought = soughtIn(query["q"], at(body, "query"));
     const [by = "", order] = query["sort"]?.split(":") ?? [];

@@ -2,7 +2,14 @@
 import { html, json, later, plain } from "../kit/answers";
 import { debian, type Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
-import { MIB, namesOf, versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import {
+  MIB,
+  namesOf,
+  versionOf,
+  type ProgramResponse,
+  type ProgramRequest,
+  type Call,
+} from "../kit/runtime";
 import { at, escapeMarkup, isRecord, jsonOrText, recordsIn, textIn } from "../kit/shared";
 import { fetchUrl, parseUrl } from "../kit/shell";
 import { standIn, UNKNOWN } from "../kit/stand-in";
@@ -34,7 +41,10 @@ function rowOf({ _source: source }: Readonly<Record<string, unknown>>): string {
   return `<tr>${cells.map((cell) => `<td>${escapeMarkup(cell)}</td>`).join("")}</tr>\n`;
 }
 
-function* discover({ path, query: { index = "*", q = "" } }: Asked, call: Call): Task<Answer> {
+function* discover(
+  { path, query: { index = "*", q = "" } }: ProgramRequest,
+  call: Call,
+): Task<ProgramResponse> {
   const indices = yield* ask(call, "/_cat/indices?format=json");
   if (indices === undefined) return plain("Kibana server is not ready yet", 503);
   if (path.startsWith("/api/"))

@@ -5,7 +5,14 @@ import { certificateFrom } from "../kit/certificates";
 import { ordinary } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { MS, SECOND, type Task } from "../kit/kernel";
-import { behave, type Answer, type Asked, type Call, type Executable, type Voice } from "../kit/runtime";
+import {
+  behave,
+  type ProgramResponse,
+  type ProgramRequest,
+  type Call,
+  type Executable,
+  type LogFormat,
+} from "../kit/runtime";
 import { subscribe } from "../kit/subscribe";
 import { answeredThrough, filtered, redirection } from "./filters";
 import { bestHost } from "./hosts";
@@ -60,7 +67,7 @@ class Envoy {
   #tables: readonly PortTable[] | undefined;
   readonly #open = new Set<number>();
   #openPort: ((port: number) => void) | undefined;
-  readonly #entries = new WeakMap<Asked, Entry>();
+  readonly #entries = new WeakMap<ProgramRequest, Entry>();
   readonly #turns = new Map<string, number>();
 
   constructor(call: Call) {
@@ -109,7 +116,7 @@ class Envoy {
     return certificateOf(() => this.#tableOf(port));
   }
 
-  answer(asked: Asked): Answer {
+  answer(asked: ProgramRequest): ProgramResponse {
     if (asked.port === READY_PORT)
       return this.#tables === undefined ? plain("PRE_INITIALIZING\n", 503) : plain("LIVE\n");
     const table = this.#tableOf(asked.port);
@@ -152,7 +159,7 @@ class Envoy {
   }
 
   /** A line of JSON for each request. */
-  readonly voice: Voice = {
+  readonly voice: LogFormat = {
     access: (asked, { status, bytes, at, took, tries }) => {
       if (asked.port === READY_PORT) return undefined;
       const route = this.#entries.get(asked)?.name ?? null;

@@ -1,10 +1,10 @@
 /** Applies route filters to requests and responses. */
 import type { Filter } from "../kit/api";
-import type { Asked } from "../kit/runtime";
+import type { ProgramRequest } from "../kit/runtime";
 import type { Entry } from "./table";
 
 type Headers = Readonly<Record<string, string>>;
-type Request = Pick<Asked, "text" | "path" | "headers">;
+type Request = Pick<ProgramRequest, "text" | "path" | "headers">;
 type Change = NonNullable<Filter["requestHeaderModifier"]>;
 
 function changed(headers: Headers, { set = [], add = [], remove = [] }: Change): Headers {

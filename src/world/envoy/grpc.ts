@@ -1,7 +1,7 @@
 /** Converts GRPCRoutes to HTTPRoutes, since gRPC calls are requests for `/service/method`. */
 import type { GrpcMatch, GrpcRoute, HttpRoute, RouteMatch } from "../kit/api";
 import { ordinary } from "../kit/entry";
-import { behave, MIB, type Answer, type Asked, type Executable } from "../kit/runtime";
+import { behave, MIB, type ProgramResponse, type ProgramRequest, type Executable } from "../kit/runtime";
 import { at, readJson, textIn } from "../kit/shared";
 
 function pathOf({ type, service, method }: NonNullable<GrpcMatch["method"]> = {}): NonNullable<
@@ -27,7 +27,7 @@ export const asHttpRoute = (route: GrpcRoute): HttpRoute => ({
   },
 });
 
-function echo({ path, request }: Asked): Answer {
+function echo({ path, request }: ProgramRequest): ProgramResponse {
   const body = at(request, "body");
   const text = textIn(typeof body === "string" ? readJson(body) : body, "text");
   const answers = new Map<string, unknown>([

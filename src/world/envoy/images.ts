@@ -2,7 +2,14 @@ import { JSON_TYPE } from "../kit/answers";
 import { parseGoDuration } from "../kit/api";
 import { debian, ordinary, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
-import { behave, MIB, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import {
+  behave,
+  MIB,
+  type ProgramResponse,
+  type ProgramRequest,
+  type Call,
+  type Executable,
+} from "../kit/runtime";
 import { standIn } from "../kit/stand-in";
 import { gatewayMaker } from "./controller";
 import { envoy } from "./envoy";
@@ -13,7 +20,7 @@ import { configOf, envoyByFile } from "./static-config";
 /** What arrived, and at whom: the back end of Gateway API's own examples. */
 const echoBasic: Executable = function* (call: Call) {
   const { variables } = call;
-  const answer = ({ path, method, headers, query }: Asked): Answer => {
+  const answer = ({ path, method, headers, query }: ProgramRequest): ProgramResponse => {
     const { host = "", ...others } = headers;
     const listed = Object.entries(others).map(([name, value]) => [
       name.replaceAll(/(^|-)([a-z])/g, (_, dash: string, letter: string) => dash + letter.toUpperCase()),

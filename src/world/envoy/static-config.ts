@@ -5,7 +5,15 @@ import { certificateFrom, selfSigned } from "../kit/certificates";
 import { debian, ordinary, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { MS, type Process } from "../kit/kernel";
-import { behave, MIB, versionOf, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import {
+  behave,
+  MIB,
+  versionOf,
+  type ProgramResponse,
+  type ProgramRequest,
+  type Call,
+  type Executable,
+} from "../kit/runtime";
 import { at, isRecord, listIn, own, recordsIn, textIn } from "../kit/shared";
 
 /** The first member of this name, wherever below it lies. */
@@ -68,7 +76,7 @@ function setupOf(text: string): Setup {
 /** Processes that were instructed to fail health checks. */
 const failing = new WeakSet<Process>();
 
-function adminPages({ path }: Asked, { process }: Call, version: string): Answer {
+function adminPages({ path }: ProgramRequest, { process }: Call, version: string): ProgramResponse {
   if (path === "/")
     return plain(
       "/clusters: upstream cluster status\n/ready: print server state\n/stats: print server stats\n",
@@ -99,7 +107,7 @@ export const envoyByFile: Executable = function* (call: Call) {
   }
   const { admin, log, listeners } = setupOf(text);
   const version = versionOf(call.context, "1.37.0");
-  const answer = (asked: Asked): Answer => {
+  const answer = (asked: ProgramRequest): ProgramResponse => {
     if (asked.port === admin) {
       const said = adminPages(asked, call, version);
       if (log !== "") {

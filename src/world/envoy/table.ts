@@ -1,7 +1,7 @@
 /** A proxy's route table, and request matching against it. */
 import type { Luck } from "../ingress-nginx/choice";
 import type { Filter, RouteMatch } from "../kit/api";
-import type { Asked } from "../kit/runtime";
+import type { ProgramRequest } from "../kit/runtime";
 import { compareCodePoints, compileExpression, ExpressionError, own } from "../kit/shared";
 import { bestHost } from "./hosts";
 
@@ -57,7 +57,7 @@ function byPrecedence(a: Entry, b: Entry): number {
   return compareCodePoints(a.since, b.since) || compareCodePoints(a.name, b.name);
 }
 
-type Request = Pick<Asked, "path" | "query" | "headers" | "method">;
+type Request = Pick<ProgramRequest, "path" | "query" | "headers" | "method">;
 
 /** The first entry that a request meets; undefined: nobody has a route for it. */
 export function entryFor<E extends Entry>(

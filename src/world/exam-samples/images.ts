@@ -4,7 +4,7 @@ import { formatTime, queryOf } from "../kit/api";
 import { alpine, type Entry } from "../kit/entry";
 import { MINUTE, SECOND, type Micros, type Process, type Task } from "../kit/kernel";
 import { TOKEN } from "../kit/pod-client";
-import { MIB, namesOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import { MIB, namesOf, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { at as within, escapeMarkup, isRecord, readJson, recordsIn, textIn } from "../kit/shared";
 import { dialled, fetchUrl, FileError, resolve, type HttpFailure } from "../kit/shell";
 import { hello } from "../kit/web-app";
@@ -16,7 +16,7 @@ const onNode = (
   name: string,
   port: number,
   line: string,
-  answer: (asked: Asked, call: Call) => Answer,
+  answer: (asked: ProgramRequest, call: Call) => ProgramResponse,
 ): Entry =>
   hello(`bmuschko/${name}`, "*", {
     port,
@@ -37,7 +37,12 @@ const ERRNOS: Readonly<Partial<Record<HttpFailure, string>>> = {
 };
 
 /** Logs in to MySQL, then calls `say` with the error's number and cause, if any. */
-const loggingIn = (call: Call, host: string, login: object, say: (wrong?: string) => Answer): Answer =>
+const loggingIn = (
+  call: Call,
+  host: string,
+  login: object,
+  say: (wrong?: string) => ProgramResponse,
+): ProgramResponse =>
   later(function* () {
     const url = { scheme: "http", host, port: 3306, path: "/" } as const;
     const body = JSON.stringify({ ...login, statement: "SELECT 1" });
@@ -48,7 +53,7 @@ const loggingIn = (call: Call, host: string, login: object, say: (wrong?: string
     return say(`2003: Can't connect to MySQL server on '${host}:3306' (${cause})`);
   });
 
-function webApp(_: Asked, call: Call): Answer {
+function webApp(_: ProgramRequest, call: Call): ProgramResponse {
   const [host = "localhost", user = "", password = ""] = ["HOST", "USER", "PASSWORD"].map((name) =>
     call.variables.get(`DB_${name}`),
   );
@@ -60,7 +65,7 @@ function webApp(_: Asked, call: Call): Answer {
   );
 }
 
-function webAppMysql(_: Asked, call: Call): Answer {
+function webAppMysql(_: ProgramRequest, call: Call): ProgramResponse {
   const { variables, context } = call;
   const settings = ["Host", "Database", "User", "Password"].map((name) => `DB_${name}`);
   const [host = "localhost", database = "", user = "root", password = "paswrd"] = settings.map(
@@ -79,7 +84,7 @@ function webAppMysql(_: Asked, call: Call): Answer {
 }
 
 /** Lists the pods in `default`, using a token posted to `/test` or its own. */
-function podDashboard(asked: Asked, { files, variables }: Call): Answer {
+function podDashboard(asked: ProgramRequest, { files, variables }: Call): ProgramResponse {
   const isPage = asked.path === "/";
   if (!isPage && asked.path !== "/test") return html("<h1>Not Found</h1>\n", 404);
   if (!isPage && asked.method !== "POST") return html("<h1>Method Not Allowed</h1>\n", 405);
@@ -88,7 +93,7 @@ function podDashboard(asked: Asked, { files, variables }: Call): Answer {
     : textIn(readJson(bodyOf(asked)), "token");
   const token = given || (files.read(TOKEN) ?? "None");
   // The page has at once what its script would fetch.
-  const page = (body: string): Answer => {
+  const page = (body: string): ProgramResponse => {
     const said = readJson(body);
     const pods = recordsIn(within(said, "items")).map(
       (pod) => `<li>${textIn(pod["metadata"], "name")}</li>\n`,
@@ -108,7 +113,7 @@ function podDashboard(asked: Asked, { files, variables }: Call): Answer {
   };
 }
 
-function readConfig(_: Asked, { files }: Call): Answer {
+function readConfig(_: ProgramRequest, { files }: Call): ProgramResponse {
   const path = "/usr/shared/app/config.json";
   const file = readJson(files.read(path) ?? "");
   const settings = isRecord(file) ? file["dbConfig"] : undefined;
@@ -122,7 +127,7 @@ const [ALLOWED, WINDOW] = [5, 15 * MINUTE];
 const passed = new WeakMap<Process, readonly Micros[]>();
 
 /** Simulates proxying to an echo site. */
-function ambassador({ path }: Asked, { process }: Call): Answer {
+function ambassador({ path }: ProgramRequest, { process }: Call): ProgramResponse {
   if (path !== "/test") return plain(`Cannot GET ${path}\n`, 404);
   const recent = (passed.get(process) ?? []).filter((at) => at > process.now - WINDOW);
   if (recent.length >= ALLOWED)
@@ -172,7 +177,7 @@ function* throwDice({ process, out }: Call): Task<number> {
 const frozen = new WeakSet<Process>();
 
 /** Unready for `APP_START_DELAY` seconds. `/freeze` makes it hang. */
-function delayed({ path }: Asked, { process, variables, context }: Call): Answer {
+function delayed({ path }: ProgramRequest, { process, variables, context }: Call): ProgramResponse {
   const from = `Message from ${context.sandbox.name} :`;
   if (path === "/freeze") frozen.add(process);
   if (frozen.has(process)) return { ...plain(""), wait: 60 * MINUTE };
@@ -194,7 +199,7 @@ function* obstacleTo(call: Call, host: string, port: number): Task<string | unde
 }
 
 /** Tests a connection to the specified host, for NetworkPolicy labs. */
-function connectivityTest(asked: Asked, call: Call): Answer {
+function connectivityTest(asked: ProgramRequest, call: Call): ProgramResponse {
   if (asked.path === "/")
     return later(function* () {
       const { host, port = "" } = queryOf(bodyOf(asked)).query;

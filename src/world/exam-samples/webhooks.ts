@@ -7,15 +7,23 @@ import { alpine, ordinary, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { MS, type Task } from "../kit/kernel";
 import { slashed } from "../kit/log-formats";
-import { behave, MIB, type Answer, type Asked, type Call, type Executable, type Voice } from "../kit/runtime";
+import {
+  behave,
+  MIB,
+  type ProgramResponse,
+  type ProgramRequest,
+  type Call,
+  type Executable,
+  type LogFormat,
+} from "../kit/runtime";
 import { at, firstPart, parseImageReference, readJson, recordsIn, textIn } from "../kit/shared";
 
 function serve(
   call: Call,
   port: number,
   certificate: ServerCertificate | undefined,
-  answer: (asked: Asked) => Answer,
-  voice: Voice = {},
+  answer: (asked: ProgramRequest) => ProgramResponse,
+  voice: LogFormat = {},
 ): Task<number> {
   const speed = { latency: [300, 2 * MS], cpuPerRequest: 500 } as const;
   const serving = { ...speed, ports: [port], onlyTcp: true, certificate: () => certificate, answer };
@@ -80,7 +88,7 @@ function objection(asked: unknown, registries?: readonly string[]): string | und
 }
 
 /** The list of registries counts where it is a validating webhook, and not for ImagePolicyWebhook. */
-function bounce(asked: Asked, registries: readonly string[] | undefined): Answer {
+function bounce(asked: ProgramRequest, registries: readonly string[] | undefined): ProgramResponse {
   if (asked.path !== "/" && asked.path !== "/image_policy") return json({ message: "Not Found" }, 404);
   if (asked.method !== "POST") return json({ message: "Method Not Allowed" }, 405);
   const review = asked.path === "/" ? reviewIn(asked) : undefined;

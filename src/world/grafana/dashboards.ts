@@ -1,7 +1,7 @@
 /** Grafana dashboards, posted or provisioned from folders. Each panel is a table of current values. */
 import { bodyOf, json } from "../kit/answers";
 import type { Task } from "../kit/kernel";
-import type { Answer, Asked, Call } from "../kit/runtime";
+import type { ProgramResponse, ProgramRequest, Call } from "../kit/runtime";
 import { at, escapeMarkup, isRecord, longHash, readJson, recordsIn, textIn, textsIn } from "../kit/shared";
 import { FileError } from "../kit/shell";
 import { documentOf, wordAt } from "../prometheus/config";
@@ -73,7 +73,7 @@ export class Dashboards {
     ];
   }
 
-  #save(body: unknown): Answer {
+  #save(body: unknown): ProgramResponse {
     const given = at(body, "dashboard");
     if (!isRecord(given) || !given["title"]) return json({ message: "Dashboard title cannot be empty" }, 400);
     const old = this.#all().find((one) => urlOf(one) === urlOf(withUid(given)));
@@ -93,7 +93,7 @@ export class Dashboards {
   }
 
   /** undefined: a request that is not known here. */
-  api(asked: Asked): Answer | undefined {
+  api(asked: ProgramRequest): ProgramResponse | undefined {
     if (asked.path === "/api/dashboards/db" && asked.method === "POST")
       return this.#save(readJson(bodyOf(asked)));
     const { query = "", type = "dash-db", ...more } = asked.query;
@@ -105,7 +105,7 @@ export class Dashboards {
   }
 
   /** One dashboard under `/d/`, and else their list. */
-  *page({ path }: Asked, query: Query): Task<readonly string[]> {
+  *page({ path }: ProgramRequest, query: Query): Task<readonly string[]> {
     const board = this.#all().find((one) => `${path}/`.startsWith(`${urlOf(one)}/`));
     if (path.startsWith("/d/"))
       return board ? yield* panelsOf(board, query) : [tag("h1", "Dashboard not found")];

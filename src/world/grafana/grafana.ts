@@ -7,8 +7,8 @@ import {
   family,
   namesOf,
   versionOf,
-  type Answer,
-  type Asked,
+  type ProgramResponse,
+  type ProgramRequest,
   type Call,
   type Executable,
 } from "../kit/runtime";
@@ -44,8 +44,8 @@ const LINKS = {
 const WRONG = { message: "Invalid username or password", messageId: "password-auth.failed", statusCode: 401 };
 
 const digestOf = (text: string): string => sha256(utf8(text));
-const said = (message: string, status = 200): Answer => json({ message }, status);
-const shown = (...parts: readonly string[]): Answer => page("Grafana", LINKS, parts);
+const said = (message: string, status = 200): ProgramResponse => json({ message }, status);
+const shown = (...parts: readonly string[]): ProgramResponse => page("Grafana", LINKS, parts);
 
 /** From a variable, the file that one names, or grafana.ini. */
 function settingOf({ variables, files }: Call, section: string, key: string, usual = ""): string {
@@ -131,7 +131,7 @@ class Grafana {
     return user.toLowerCase() === this.#admin[0].toLowerCase() && digestOf(password) === this.#admin[1];
   }
 
-  answer(asked: Asked): Answer {
+  answer(asked: ProgramRequest): ProgramResponse {
     const { path, headers } = asked;
     const version = versionOf(this.#call.context, "12.3.0");
     if (path === "/api/health") return json({ database: "ok", version });
@@ -161,7 +161,7 @@ class Grafana {
     return isApi ? this.#api(asked) : later(() => this.#page(asked));
   }
 
-  #login(asked: Asked): Answer {
+  #login(asked: ProgramRequest): ProgramResponse {
     const [{ user, password }, isPosted] = [fieldsOf(asked), asked.method === "POST"];
     const isJson = asked.headers["content-type"]?.includes("json") === true;
     if (isPosted && this.#isAdmin(user, password)) {
@@ -182,7 +182,7 @@ class Grafana {
     return page("Grafana", {}, parts, isPosted ? 401 : 200);
   }
 
-  #api(asked: Asked): Answer {
+  #api(asked: ProgramRequest): ProgramResponse {
     const { path, method, text } = asked;
     const ofDashboards = this.#dashboards.api(asked);
     if (ofDashboards !== undefined) return ofDashboards;
@@ -213,8 +213,9 @@ class Grafana {
     return said(`${method} ${path}: not modelled in Kubarium`, 501);
   }
 
-  *#ask({ type, url: base }: Source, path: string): Task<Answer> {
-    const failed = (error: string, status: number): Answer => json({ status: "error", error }, status);
+  *#ask({ type, url: base }: Source, path: string): Task<ProgramResponse> {
+    const failed = (error: string, status: number): ProgramResponse =>
+      json({ status: "error", error }, status);
     if (type !== "prometheus")
       return failed(`data sources of the type ${type}: not modelled in Kubarium`, 501);
     const address = base.replace(/\/$/, "") + path;
@@ -242,7 +243,7 @@ class Grafana {
     return source ? yield* this.#query(source, query) : { error: `Datasource ${key} was not found` };
   }
 
-  *#test(source: Source): Task<Answer> {
+  *#test(source: Source): Task<ProgramResponse> {
     const reply = yield* this.#query(source, "1+1");
     if (at(reply, "status") === "success")
       return json({ message: "Successfully queried the Prometheus API.", status: "OK" });
@@ -251,7 +252,7 @@ class Grafana {
     return json({ message, status: "ERROR" }, 400);
   }
 
-  *#page(asked: Asked): Task<Answer> {
+  *#page(asked: ProgramRequest): Task<ProgramResponse> {
     const { name = "", url = "", source: uid, expr = "" } = fieldsOf(asked);
     if (asked.path === "/explore") {
       const all = this.#sources;

@@ -2,7 +2,7 @@
 import { html } from "../kit/answers";
 import { debian, ordinary, type Entry } from "../kit/entry";
 import { MS, type Task } from "../kit/kernel";
-import { behave, MIB, namesOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import { behave, MIB, namesOf, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { resolve } from "../kit/shell";
 
 const CONFIG = "/usr/local/etc/haproxy/haproxy.cfg";
@@ -28,7 +28,7 @@ function sectionsOf(text: string): readonly Section[] {
 const linesOf = (section: Section | undefined, keyword: string): readonly (readonly string[])[] =>
   (section?.lines ?? []).filter(([first]) => first === keyword);
 
-const unavailable = (): Answer =>
+const unavailable = (): ProgramResponse =>
   html(
     "<html><body><h1>503 Service Unavailable</h1>\nNo server is available to handle this request.\n</body></html>\n",
     503,
@@ -64,7 +64,7 @@ function* haproxy(call: Call): Task<number> {
     }),
   );
   let turn = 0;
-  const answer = ({ port, text: asked }: Asked): Answer => {
+  const answer = ({ port, text: asked }: ProgramRequest): ProgramResponse => {
     const servers = served.get(port) ?? [];
     const server = servers[turn++ % servers.length];
     if (server === undefined) return unavailable();

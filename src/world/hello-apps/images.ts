@@ -5,14 +5,22 @@ import { ordinary, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { MS } from "../kit/kernel";
 import { slashed } from "../kit/log-formats";
-import { behave, MIB, versionOf, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import {
+  behave,
+  MIB,
+  versionOf,
+  type ProgramResponse,
+  type ProgramRequest,
+  type Call,
+  type Executable,
+} from "../kit/runtime";
 import { isRecord, own } from "../kit/shared";
 import { hello, type Hello } from "../kit/web-app";
 
 const nameOf = ({ context }: Call): string => context.sandbox.name;
 
 /** The request as a text, as those programs write it that show people what arrived. */
-const headerLines = ({ headers }: Asked, line: (name: string, value: string) => string): string =>
+const headerLines = ({ headers }: ProgramRequest, line: (name: string, value: string) => string): string =>
   Object.entries(headers)
     .map(([name, value]) => `${line(name, value)}\n`)
     .join("");
@@ -20,12 +28,12 @@ const headerLines = ({ headers }: Asked, line: (name: string, value: string) => 
 const capital = (name: string): string =>
   name.replaceAll(/(^|-)([a-z])/g, (_, dash: string, letter: string) => dash + letter.toUpperCase());
 
-const bodyOf = ({ request }: Asked): string => {
+const bodyOf = ({ request }: ProgramRequest): string => {
   const body = isRecord(request) ? request["body"] : undefined;
   return typeof body === "string" && body !== "" ? body : "-no body in request-";
 };
 
-function echo(asked: Asked, call: Call): Answer {
+function echo(asked: ProgramRequest, call: Call): ProgramResponse {
   const uri = `http://${asked.headers.host?.replace(/:\d+$/, "") ?? ""}:${asked.port}${asked.text}`;
   const query = asked.text.split("?")[1] ?? "";
   const headers = headerLines(asked, (name, value) => `${name}=${value}`);
@@ -100,7 +108,7 @@ const bootcamp = (names: string, tags: string): Entry =>
 /** Each process's health status, as set by `POST /health`. */
 const healths = new WeakMap<Call["process"], number>();
 
-function whoami(asked: Asked, call: Call): Answer {
+function whoami(asked: ProgramRequest, call: Call): ProgramResponse {
   if (asked.path === "/health") {
     if (asked.method !== "POST") return plain("", healths.get(call.process));
     const status = bodyOf(asked).trim();
@@ -116,7 +124,7 @@ function whoami(asked: Asked, call: Call): Answer {
 }
 
 /** Course Labs' variant: has a quiet mode, and fails all paths when unhealthy. */
-function labsWhoami(asked: Asked, call: Call): Answer {
+function labsWhoami(asked: ProgramRequest, call: Call): ProgramResponse {
   const status = healths.get(call.process) ?? 200;
   if (asked.path !== "/health" && status !== 200) return plain("", status);
   const answer = whoami(asked, call);
@@ -141,7 +149,7 @@ const httpEcho: Executable = (call) => {
       return 127;
     })();
   }
-  const answer = (): Answer => plain(`${text}\n`);
+  const answer = (): ProgramResponse => plain(`${text}\n`);
   const serving = {
     ports: [port],
     onlyTcp: true,

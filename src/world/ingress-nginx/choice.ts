@@ -1,5 +1,5 @@
 /** Routes a request to a server, location, backend and rewritten path. */
-import type { Asked } from "../kit/runtime";
+import type { ProgramRequest } from "../kit/runtime";
 import { compileExpression, ExpressionError, type Expression } from "../kit/shared";
 import type { Rules } from "./annotations";
 import { ANY_HOST, type Backend, type Canary, type Location, type Server } from "./servers";
@@ -18,7 +18,7 @@ export type Choice =
       readonly path: string;
     };
 
-type Request = Pick<Asked, "path" | "text" | "headers">;
+type Request = Pick<ProgramRequest, "path" | "text" | "headers">;
 
 export interface Luck {
   /** A number from 0 to below `limit`. */

@@ -1,7 +1,7 @@
 /** Access checks that nginx applies before proxying a request. */
 import { addressBits, isLetIn, isWithin, parseCidr } from "../kit/api";
 import { SECOND, type Micros } from "../kit/kernel";
-import type { Asked } from "../kit/runtime";
+import type { ProgramRequest } from "../kit/runtime";
 import { at } from "../kit/shared";
 import type { Location } from "./servers";
 
@@ -19,7 +19,12 @@ export class Door {
   readonly #buckets = new Map<string, { readonly ahead: number; readonly at: Micros }>();
 
   /** The status that a request is refused with. `passwords`: those of the place; undefined: it has none. */
-  refusal(asked: Asked, location: Location, passwords: string | undefined, now: Micros): number | undefined {
+  refusal(
+    asked: ProgramRequest,
+    location: Location,
+    passwords: string | undefined,
+    now: Micros,
+  ): number | undefined {
     const { auth, allowed, denied, largestBody } = location.rules;
     const body = at(asked.request, "body");
     if (auth !== undefined && passwords === undefined) return 503;
@@ -29,7 +34,7 @@ export class Door {
     return passwords === undefined || isLetIn(passwords, asked.headers["authorization"]) ? undefined : 401;
   }
 
-  #isTooFast({ ip }: Asked, { ingress, rules: { rate, burst } }: Location, now: Micros): boolean {
+  #isTooFast({ ip }: ProgramRequest, { ingress, rules: { rate, burst } }: Location, now: Micros): boolean {
     if (rate === 0) return false;
     if (this.#buckets.size >= MOST_BUCKETS) this.#buckets.clear();
     const key = `${ingress} ${ip}`;

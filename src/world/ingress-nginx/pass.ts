@@ -1,7 +1,7 @@
 /** The data plane of an ingress controller. */
 import type { ServerCertificate } from "../kit/api";
 import { SECOND } from "../kit/kernel";
-import type { Answer, Asked, Call } from "../kit/runtime";
+import type { ProgramResponse, ProgramRequest, Call } from "../kit/runtime";
 import { longHash } from "../kit/shared";
 import { choose, serverFor, type Choice } from "./choice";
 import { upstreamName, type Configuration, type Controller } from "./controller";
@@ -17,7 +17,7 @@ export interface Look {
   readonly certificate: ServerCertificate;
   /** Ports that speak TLS. */
   readonly secure: readonly number[];
-  readonly error: (status: number) => Answer;
+  readonly error: (status: number) => ProgramResponse;
 }
 
 /** Proxies requests according to the controller's configuration. */
@@ -26,7 +26,7 @@ export class IngressProxy {
   readonly #controller: Controller;
   readonly #look: Look;
   /** Routing decisions of requests in flight. */
-  readonly choices = new WeakMap<Asked, Choice>();
+  readonly choices = new WeakMap<ProgramRequest, Choice>();
   /** Whose turn it is behind each port of a Service. */
   readonly #turns = new Map<string, number>();
 
@@ -47,7 +47,7 @@ export class IngressProxy {
     this.certificate = { ...own, named };
   }
 
-  answer(asked: Asked): Answer {
+  answer(asked: ProgramRequest): ProgramResponse {
     const { configuration } = this.#controller;
     if (configuration === undefined) return this.#look.error(404);
     const scheme = this.#look.secure.includes(asked.port) ? "https" : "http";
@@ -66,11 +66,11 @@ export class IngressProxy {
   }
 
   #admit(
-    asked: Asked,
+    asked: ProgramRequest,
     choice: Choice & { kind: "pass" },
     configuration: Configuration,
     scheme: "http" | "https",
-  ): Answer {
+  ): ProgramResponse {
     const { location } = choice;
     const { auth, authUrl, cors } = location.rules;
     if (cors !== undefined && asked.method === "OPTIONS") return { status: 204, headers: cors, body: "" };
@@ -81,21 +81,21 @@ export class IngressProxy {
       const wish = refusal === 401 && { "www-authenticate": `Basic realm="${auth?.realm}"` };
       return { ...page, headers: { ...page.headers, ...wish } };
     }
-    const pass = (): Answer => this.#pass(asked, choice, configuration, scheme);
+    const pass = (): ProgramResponse => this.#pass(asked, choice, configuration, scheme);
     if (authUrl === undefined) return pass();
     const { host: _, ...headers } = asked.headers;
-    const read = (_body: string, { status }: Answer): Answer =>
+    const read = (_body: string, { status }: ProgramResponse): ProgramResponse =>
       status < 300 ? pass() : this.#look.error(status === 401 || status === 403 ? status : 500);
     const passes = { url: authUrl, method: "GET", headers, read };
     return { status: 200, body: "", passes, otherwise: () => this.#look.error(500) };
   }
 
   #pass(
-    asked: Asked,
+    asked: ProgramRequest,
     { backend, instead, location, path }: Choice & { kind: "pass" },
     { upstreams, toPods, toClients }: Configuration,
     scheme: "http" | "https",
-  ): Answer {
+  ): ProgramResponse {
     const own = upstreams.get(upstreamName(backend)) ?? [];
     // A canary that has no pods takes nothing.
     const name = own.length === 0 && instead !== undefined ? upstreamName(instead) : upstreamName(backend);

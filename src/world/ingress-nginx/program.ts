@@ -12,11 +12,11 @@ import {
   behave,
   MIB,
   versionOf,
-  type Answer,
-  type Asked,
+  type ProgramResponse,
+  type ProgramRequest,
   type Call,
   type Executable,
-  type Voice,
+  type LogFormat,
 } from "../kit/runtime";
 import { afterFirst } from "../kit/shared";
 import { FileError } from "../kit/shell";
@@ -153,7 +153,7 @@ function banner({ out }: Call, version: string): void {
   out(`${line}${facts.join("\n")}\n\n${line}\n`);
 }
 
-const voiceOf = (proxy: IngressProxy): Voice => ({
+const voiceOf = (proxy: IngressProxy): LogFormat => ({
   stop: () => [],
   access: (asked, { status, bytes, at, took, tries }) => {
     if (asked.port === HEALTH) return undefined;
@@ -183,7 +183,7 @@ function requestId(at: number, ip: string): string {
   return part(1) + part(2) + part(3) + part(4);
 }
 
-function health({ path }: Asked, ready: boolean): Answer {
+function health({ path }: ProgramRequest, ready: boolean): ProgramResponse {
   if (path === "/healthz") return ready ? plain("ok") : plain("not ready", 500);
   return path === "/metrics" ? plain("") : plain("404 page not found\n", 404);
 }

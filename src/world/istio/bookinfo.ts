@@ -3,7 +3,7 @@ import { bodyOf, html, json, later, plain } from "../kit/answers";
 import { decodeBase64, encodeBase64, queryOf } from "../kit/api";
 import type { Entry } from "../kit/entry";
 import { MS, SECOND, type Micros, type Task } from "../kit/kernel";
-import { namesOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import { namesOf, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { at, escapeMarkup, jsonOrText, recordsIn, textIn } from "../kit/shared";
 import { fetchUrl } from "../kit/shell";
 import { hello } from "../kit/web-app";
@@ -24,7 +24,13 @@ interface Got {
 }
 
 /** Calls another Bookinfo service, propagating routing and tracing headers. */
-function* ask(call: Call, name: string, id: string, given: Asked["headers"], timeout: Micros): Task<Got> {
+function* ask(
+  call: Call,
+  name: string,
+  id: string,
+  given: ProgramRequest["headers"],
+  timeout: Micros,
+): Task<Got> {
   const { variables, process } = call;
   const domain = variables.get("SERVICES_DOMAIN");
   const host = (variables.get(`${name.toUpperCase()}_HOSTNAME`) ?? name) + (domain ? `.${domain}` : "");
@@ -37,7 +43,7 @@ function* ask(call: Call, name: string, id: string, given: Asked["headers"], tim
 }
 
 /** The page uses a 3 s timeout per call and tries reviews twice. */
-function* fetched(call: Call, name: string, id: string, user: string, asked: Asked): Task<Got> {
+function* fetched(call: Call, name: string, id: string, user: string, asked: ProgramRequest): Task<Got> {
   const { "end-user": _, ...others } = asked.headers;
   const headers = user === "" ? others : { ...others, "end-user": user };
   const got = yield* ask(call, name, id, headers, 3 * SECOND);
@@ -77,7 +83,7 @@ function reviewsPart(got: Got): string {
   return `<h4>Book Reviews</h4>\n${parts.join("\n")}\n<p>Reviews served by:\n${shown(got.value, "podname")}\n</p>`;
 }
 
-function page(user: string, ...parts: readonly string[]): Answer {
+function page(user: string, ...parts: readonly string[]): ProgramResponse {
   const form =
     '<form method="post" action="login"><input name="username" placeholder="Username" aria-label="Username"> ' +
     '<input name="passwd" type="password" placeholder="Password" aria-label="Password"> ' +
@@ -90,10 +96,10 @@ function page(user: string, ...parts: readonly string[]): Answer {
   );
 }
 
-function productPage(asked: Asked, call: Call): Answer {
+function productPage(asked: ProgramRequest, call: Call): ProgramResponse {
   const { path, method, headers } = asked;
   const user = decodeBase64(/(?:^|; *)session=([^;]*)/.exec(headers["cookie"] ?? "")?.[1] ?? "") ?? "";
-  const back = (session: string): Answer => ({
+  const back = (session: string): ProgramResponse => ({
     status: 302,
     headers: {
       location: headers["referer"] ?? "/productpage",
@@ -122,8 +128,8 @@ function productPage(asked: Asked, call: Call): Answer {
 
 /** A service that handles `/NAME/ID` and `/health`. */
 const about =
-  (name: string, answer: (id: number, asked: Asked, call: Call) => Answer) =>
-  (asked: Asked, call: Call): Answer => {
+  (name: string, answer: (id: number, asked: ProgramRequest, call: Call) => ProgramResponse) =>
+  (asked: ProgramRequest, call: Call): ProgramResponse => {
     const [, first, id = ""] = asked.path.split("/");
     if (first === "health") return json({ status: `${name} is healthy` });
     if (first !== name.toLowerCase()) return plain("Not Found\n", 404);
@@ -164,7 +170,7 @@ const BOOK = {
 
 const shop = (
   names: string,
-  answer: (asked: Asked, call: Call) => Answer,
+  answer: (asked: ProgramRequest, call: Call) => ProgramResponse,
   env: Record<string, string> = {},
 ): Entry =>
   hello(

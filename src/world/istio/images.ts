@@ -3,7 +3,14 @@ import { answerTo, reviewIn, type Judgement, type Review } from "../kit/admissio
 import { plain } from "../kit/answers";
 import { debian, ordinary, type Entry } from "../kit/entry";
 import { podClient } from "../kit/pod-client";
-import { behave, MIB, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import {
+  behave,
+  MIB,
+  type ProgramResponse,
+  type ProgramRequest,
+  type Call,
+  type Executable,
+} from "../kit/runtime";
 import { BOOKINFO } from "./bookinfo";
 import { Istiod } from "./istiod";
 import { KIALI } from "./kiali";
@@ -29,7 +36,7 @@ function validated({ kind: { kind }, object }: Review): Judgement {
 }
 
 /** istiod's admission webhooks: sidecar injection and validation of Istio's kinds. */
-function reviewed(asked: Asked, call: Call): Answer {
+function reviewed(asked: ProgramRequest, call: Call): ProgramResponse {
   const review = reviewIn(asked);
   if (review === undefined) return plain("");
   if (!asked.path.startsWith("/inject")) return answerTo(review, validated(review));

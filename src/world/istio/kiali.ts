@@ -2,7 +2,7 @@
 import { html, later, plain } from "../kit/answers";
 import type { Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
-import { namesOf, type Answer, type Call } from "../kit/runtime";
+import { namesOf, type ProgramResponse, type Call } from "../kit/runtime";
 import { at, compareText, escapeMarkup, jsonOrText, listIn, recordsIn, textIn } from "../kit/shared";
 import { fetchUrl } from "../kit/shell";
 import { hello } from "../kit/web-app";
@@ -15,13 +15,13 @@ const PROMETHEUS = {
   path: "/api/v1/query?query=istio_requests_total",
 } as const;
 
-const page = (body: string): Answer =>
+const page = (body: string): ProgramResponse =>
   html(
     `<!DOCTYPE html>\n<title>Kiali</title>\n<body style="font-family: sans-serif">\n` +
       `<h2>Traffic Graph</h2>\n${body}\n</body>\n`,
   );
 
-function* graph(call: Call): Task<Answer> {
+function* graph(call: Call): Task<ProgramResponse> {
   const got = yield* fetchUrl(
     call.process,
     { url: PROMETHEUS },

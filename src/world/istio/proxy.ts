@@ -14,7 +14,7 @@ import {
   type Process,
   type Task,
 } from "../kit/kernel";
-import { behave, MIB, type Answer, type Asked, type Call } from "../kit/runtime";
+import { behave, MIB, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { textIn } from "../kit/shared";
 import { ECHO_PORT } from "../kit/shell";
 import { subscribe } from "../kit/subscribe";
@@ -103,7 +103,7 @@ export class Proxy {
       ports: OWN_PORTS,
       latency: [200, 1 * MS],
       cpuPerRequest: 100,
-      answer: (asked: Asked) => this.#status(asked),
+      answer: (asked: ProgramRequest) => this.#status(asked),
     } as const;
     return yield* behave(
       ordinary({ serving, startup: 500 * MS, memoryBytes: 40 * MIB, voice: {} }),
@@ -111,7 +111,7 @@ export class Proxy {
     );
   }
 
-  #status({ path }: Asked): Answer {
+  #status({ path }: ProgramRequest): ProgramResponse {
     if (path === READY.httpGet.path) return plain("", this.#orders === undefined ? 503 : 200);
     if (path !== METRICS.path) return plain("404 page not found\n", 404);
     const lines = [...this.#counts].map(([series, count]) => `${series} ${count}\n`);

@@ -3,7 +3,7 @@ import { JSON_TYPE } from "../kit/answers";
 import { imageRunning } from "../kit/controller-image";
 import type { Entry } from "../kit/entry";
 import { podClient } from "../kit/pod-client";
-import type { Answer, Asked, Call, Executable } from "../kit/runtime";
+import type { ProgramResponse, ProgramRequest, Call, Executable } from "../kit/runtime";
 import { certificate, withSecrets } from "../kit/secrets";
 import { readJson } from "../kit/shared";
 import { standIn, standInThat } from "../kit/stand-in";
@@ -19,7 +19,7 @@ const kedaOperator: Executable = function* (call) {
   return yield* standInThat(call, (asked) => keda.answer(asked));
 };
 
-function serve({ path, query }: Asked, { context }: Call): Answer {
+function serve({ path, query }: ProgramRequest, { context }: Call): ProgramResponse {
   if (!path.startsWith(`/apis/${EXTERNAL}/namespaces/`)) {
     const resources = [
       {
@@ -36,7 +36,7 @@ function serve({ path, query }: Asked, { context }: Call): Answer {
   const host = `keda-operator.${context.sandbox.namespace}.svc.cluster.local`;
   const selector = encodeURIComponent(query["labelSelector"] ?? "");
   const url = `http://${host}:${MEASURES_PORT}${path}?labelSelector=${selector}`;
-  const read = (body: string, { status }: Answer): Answer => ({
+  const read = (body: string, { status }: ProgramResponse): ProgramResponse => ({
     status,
     headers: JSON_TYPE,
     body: readJson(body),

@@ -15,7 +15,7 @@ import { SECOND, type Micros, type Task } from "../kit/kernel";
 import { numberAt, textAt, type Custom, type DesiredState } from "../kit/operands";
 import { kindIn, Operator } from "../kit/operator";
 import { reconcile } from "../kit/reconcile";
-import type { Answer, Asked, Call } from "../kit/runtime";
+import type { ProgramResponse, ProgramRequest, Call } from "../kit/runtime";
 import { at, err, isRecord, recordsIn, textIn, type Result } from "../kit/shared";
 import { TRIGGERS, type Settings } from "./triggers";
 
@@ -107,12 +107,12 @@ export class Keda {
   }
 
   /** Handles requests from KEDA's metrics server. */
-  answer({ path, query }: Asked): Answer {
+  answer({ path, query }: ProgramRequest): ProgramResponse {
     const [, namespace, metric] = /\/namespaces\/([^/]+)\/([^/]+)$/.exec(path) ?? [];
     if (metric === undefined) return { status: 200, body: "ok" };
     const name = query["labelSelector"]?.replace(`${LABEL}=`, "");
     const value = this.#readings.get(`${namespace}/${name}`)?.values.get(metric.toLowerCase());
-    const said = (status: number, body: object): Answer => ({
+    const said = (status: number, body: object): ProgramResponse => ({
       status,
       headers: JSON_TYPE,
       body: JSON.stringify(body),

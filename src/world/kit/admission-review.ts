@@ -1,7 +1,7 @@
 /** Admission webhook requests and responses (`admission.k8s.io/v1`). */
 import { JSON_TYPE, plain } from "./answers";
 import { encodeBase64, type ApiObject } from "./api";
-import type { Answer, Asked } from "./runtime";
+import type { ProgramResponse, ProgramRequest } from "./runtime";
 import { isRecord } from "./shared";
 
 export interface Review {
@@ -34,13 +34,16 @@ export interface Judgement {
 const isReview = (value: unknown): value is Review => isRecord(value) && isRecord(value["kind"]);
 
 /** Extracts the admission review from a request, if it has one. */
-export function reviewIn({ request }: Asked): Review | undefined {
+export function reviewIn({ request }: ProgramRequest): Review | undefined {
   const body = isRecord(request) ? request["body"] : undefined;
   const review = isRecord(body) ? body["request"] : undefined;
   return isReview(review) ? review : undefined;
 }
 
-export function answerTo({ uid }: Review, { refused, warnings = [], changes = [] }: Judgement): Answer {
+export function answerTo(
+  { uid }: Review,
+  { refused, warnings = [], changes = [] }: Judgement,
+): ProgramResponse {
   const response = {
     uid,
     allowed: refused === undefined,
@@ -55,7 +58,7 @@ export function answerTo({ uid }: Review, { refused, warnings = [], changes = []
 /** Builds the handler of a mutating webhook. */
 export const mutating =
   (changesOf: (review: Review) => readonly Change[]) =>
-  (asked: Asked): Answer => {
+  (asked: ProgramRequest): ProgramResponse => {
     const review = reviewIn(asked);
     return review === undefined ? plain("") : answerTo(review, { changes: changesOf(review) });
   };

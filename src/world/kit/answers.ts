@@ -1,25 +1,29 @@
 /** Helpers that build HTTP responses. */
 import type { Process, Task } from "./kernel";
-import type { Answer, Asked } from "./runtime";
+import type { ProgramResponse, ProgramRequest } from "./runtime";
 import { isRecord } from "./shared";
 
 export const HTML = { "content-type": "text/html" };
 export const TEXT = { "content-type": "text/plain; charset=utf-8" };
 export const JSON_TYPE = { "content-type": "application/json; charset=utf-8" };
 
-export const plain = (body: string, status = 200): Answer => ({ status, headers: TEXT, body });
-export const html = (body: string, status = 200): Answer => ({ status, headers: HTML, body });
-export const json = (value: unknown, status = 200): Answer => ({
+export const plain = (body: string, status = 200): ProgramResponse => ({ status, headers: TEXT, body });
+export const html = (body: string, status = 200): ProgramResponse => ({ status, headers: HTML, body });
+export const json = (value: unknown, status = 200): ProgramResponse => ({
   status,
   headers: JSON_TYPE,
   body: JSON.stringify(value),
 });
 
 /** A response computed by a task. */
-export const later = (task: () => Task<Answer>): Answer => ({ status: 200, body: "", later: task });
+export const later = (task: () => Task<ProgramResponse>): ProgramResponse => ({
+  status: 200,
+  body: "",
+  later: task,
+});
 
 /** What somebody has sent, as text. */
-export function bodyOf({ request }: Asked): string {
+export function bodyOf({ request }: ProgramRequest): string {
   const body = isRecord(request) ? request["body"] : undefined;
   return typeof body === "string" ? body : body === undefined ? "" : JSON.stringify(body);
 }
@@ -32,10 +36,10 @@ export function newId({ kernel }: Process, use: string): string {
 }
 
 /** A non-HTTP program's response to an HTTP request. */
-export const NO_HTTP: Answer = { status: 0, body: "" };
+export const NO_HTTP: ProgramResponse = { status: 0, body: "" };
 
 /** Adds the `Server` and `Content-Length` headers. */
-export function served(server: string, answer: Answer): Answer {
+export function served(server: string, answer: ProgramResponse): ProgramResponse {
   const length = String(bytesIn(String(answer.body)));
   return { ...answer, headers: { server, ...answer.headers, "content-length": length } };
 }

@@ -10,7 +10,7 @@ import {
   type ContainerContext,
   type Executable,
   type Serving,
-  type Voice,
+  type LogFormat,
 } from "./runtime";
 import { FileError, type ShellProgram } from "./shell";
 
@@ -27,7 +27,7 @@ export interface Database {
   readonly mark?: (call: Call) => string;
   /** Initialization requires one of these variables. Otherwise it prints the error and exits. */
   readonly needs?: { readonly variables: readonly string[]; readonly complaint: (call: Call) => string };
-  readonly voice: Voice;
+  readonly voice: LogFormat;
   /** It takes no UDP. */
   readonly onlyTcp?: boolean;
   /** Runs the init scripts on first start. Returns false if one fails. */

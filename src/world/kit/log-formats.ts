@@ -1,7 +1,7 @@
 /** Log formats of well-known programs. */
 import { formatTime, MONTH_NAMES } from "./api";
 import type { Micros } from "./kernel";
-import { versionOf, type Answered, type Asked, type Voice } from "./runtime";
+import { versionOf, type ResponseRecord, type ProgramRequest, type LogFormat } from "./runtime";
 import { apacheVersion, nginxVersion } from "./server-versions";
 
 /** `2026/01/01 00:00:07`. */
@@ -32,11 +32,11 @@ function dayFirst(at: Micros): string {
 /** A line of the common log format, with what follows it. */
 const access =
   (tail: (agent: string) => string) =>
-  ({ ip, method, text, headers }: Asked, { status, bytes, at }: Answered) =>
+  ({ ip, method, text, headers }: ProgramRequest, { status, bytes, at }: ResponseRecord) =>
   (): string =>
     `${ip} - - [${common(at)}] "${method} ${text} HTTP/1.1" ${status} ${bytes}${tail(headers["user-agent"] ?? "-")}`;
 
-export const NGINX: Voice = {
+export const NGINX: LogFormat = {
   start({ process, context }) {
     const at = `${slashed(process.wallTime)} [notice] 1#1:`;
     return [`${at} ${nginxVersion(context)}`, `${at} start worker processes`];
@@ -51,7 +51,7 @@ export const NGINX: Voice = {
   access: access((agent) => ` "-" "${agent}" "-"`),
 };
 
-export const APACHE: Voice = {
+export const APACHE: LogFormat = {
   start({ context }) {
     const name = apacheVersion(context);
     return [`[mpm_event:notice] [pid 1] AH00489: ${name} configured -- resuming normal operations`];
@@ -63,7 +63,7 @@ export const APACHE: Voice = {
   access: access(() => ""),
 };
 
-export const FLASK: Voice = {
+export const FLASK: LogFormat = {
   start: (_, [port]) => [` * Running on http://0.0.0.0:${port}/ (Press CTRL+C to quit)`],
   access:
     ({ ip, method, text }, { status, at }) =>
@@ -71,7 +71,7 @@ export const FLASK: Voice = {
       `${ip} - - [${common(at).slice(0, 20).replace(":", " ")}] "${method} ${text} HTTP/1.1" ${status} -`,
 };
 
-export const REDIS: Voice = {
+export const REDIS: LogFormat = {
   start({ process, context }) {
     // Since version 7 it names the kind of connection.
     const kind = Number.parseFloat(versionOf(context, "8")) < 7 ? "" : " tcp";

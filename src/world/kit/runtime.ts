@@ -3,7 +3,7 @@ export type { ContainerContext } from "../../sim/node/runtime/container-context"
 export { watchSyscalls, type Syscall } from "../../sim/node/runtime/cri/syscalls";
 export { fileTree, nodeAt, volumeAt, type FileTree } from "../../sim/node/runtime/cri/file-tree";
 export { CNI_FOLDER } from "../../sim/node/runtime/cri/network";
-export { NFS_PORT, type NfsAnswer } from "../../sim/node/runtime/cri/nfs";
+export { NFS_PORT, type NfsResponse } from "../../sim/node/runtime/cri/nfs";
 export type { ContainerConfig, ContainerStatus, ImageRecord } from "../../sim/node/runtime/cri/types";
 export { containerFiles } from "../../sim/node/runtime/files/container-files";
 export { hostnameOf, imageRoot } from "../../sim/node/runtime/files/container-root";
@@ -11,7 +11,7 @@ export { isMounted } from "../../sim/node/runtime/files/mount-points";
 export { isCapable } from "../../sim/node/runtime/files/process-status";
 export { TreeFiles } from "../../sim/node/runtime/files/tree-files";
 export {
-  askRegistry,
+  lookUpInRegistry,
   buildScopeOf,
   findImage,
   imageOf,
@@ -20,7 +20,7 @@ export {
   layersOf,
   MIB,
   namesOfCluster,
-  ORDINARY,
+  DEFAULT_BEHAVIOR,
   textsOf,
   type Absent,
   type Image,
@@ -30,17 +30,17 @@ export {
 } from "../../sim/node/runtime/image-catalog";
 export { versionOf } from "../../sim/node/runtime/image-version";
 export type {
-  Answer,
-  Asked,
+  ProgramResponse,
+  ProgramRequest,
   Behaviour,
   OnTerm,
-  Passed,
+  UpstreamRequest,
   Serving,
 } from "../../sim/node/runtime/programs/behaviour";
 export { namesOf, PortableProgram, type Call, type Executable } from "../../sim/node/runtime/programs/call";
 export { httpGuards } from "../../sim/node/runtime/programs/http-guard";
 export { behave } from "../../sim/node/runtime/programs/interpreter";
-export { PLAIN, type Answered, type Voice } from "../../sim/node/runtime/programs/log-lines";
+export { PLAIN, type ResponseRecord, type LogFormat } from "../../sim/node/runtime/programs/log-lines";
 export { doesNothing, packagedImage } from "../../sim/node/runtime/programs/shell/commands";
 export { argvOf, PATH } from "../../sim/node/runtime/programs/shell/environment";
 export { shareOf, takeMemory, takeMore } from "../../sim/node/runtime/programs/usage";

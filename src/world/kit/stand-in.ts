@@ -13,8 +13,8 @@ import {
   isExpectedToEnd,
   MIB,
   PLAIN,
-  type Answer,
-  type Asked,
+  type ProgramResponse,
+  type ProgramRequest,
   type Call,
   type ContainerConfig,
   type Serving,
@@ -90,7 +90,10 @@ export function standIn(call: Call, answer?: Serving["answer"], facts?: Facts): 
 /** Paths that are clearly intended not to exist, as in lessons on probes. */
 const NO_PAGE = /does[-_/]?not[-_/]?exist|non-?exist|no-?such|not-?found|\b(?:wrong|invalid|404)\b/i;
 
-export const standInAnswer = ({ path }: Asked, { context: { sandbox, container } }: Call): Answer =>
+export const standInAnswer = (
+  { path }: ProgramRequest,
+  { context: { sandbox, container } }: Call,
+): ProgramResponse =>
   NO_PAGE.test(path)
     ? { status: 404, body: "404 page not found\n" }
     : { status: 200, body: `${sandbox.name} ${container.image}\n` };

@@ -7,8 +7,8 @@ import { MS } from "./kernel";
 import {
   behave,
   MIB,
-  type Answer,
-  type Asked,
+  type ProgramResponse,
+  type ProgramRequest,
   type Behaviour,
   type Call,
   type Executable,
@@ -19,7 +19,7 @@ import { baseName } from "./shared";
 
 export interface Hello {
   readonly port: number;
-  readonly answer: (asked: Asked, call: Call) => Answer;
+  readonly answer: (asked: ProgramRequest, call: Call) => ProgramResponse;
   readonly size?: number;
   readonly tools?: Tools;
   readonly more?: Partial<Behaviour>;
@@ -65,7 +65,7 @@ interface Front {
   /** What else manifests call to start it, and what else is in it. */
   readonly commands?: readonly string[];
   readonly others?: string;
-  readonly answer: (asked: Asked, call: Call) => Answer;
+  readonly answer: (asked: ProgramRequest, call: Call) => ProgramResponse;
 }
 
 export function front(
@@ -94,7 +94,7 @@ export function front(
   return { names, tags: "*", base: [debian], size: 60 * MIB, tools, entrypoint: ["/server"], programs };
 }
 
-export const page = (title: string, text: string): Answer =>
+export const page = (title: string, text: string): ProgramResponse =>
   html(
     `<!DOCTYPE html>\n<html>\n<head><title>${title}</title></head>\n` +
       `<body>\n<h1>${title}</h1>\n<p>${text}</p>\n</body>\n</html>\n`,

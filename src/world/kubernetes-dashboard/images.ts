@@ -8,7 +8,15 @@ import { ordinary, type Entry } from "../kit/entry";
 import { button, form, sentIn } from "../kit/forms";
 import { SECOND, type Task } from "../kit/kernel";
 import { TOKEN } from "../kit/pod-client";
-import { behave, MIB, namesOf, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import {
+  behave,
+  MIB,
+  namesOf,
+  type ProgramResponse,
+  type ProgramRequest,
+  type Call,
+  type Executable,
+} from "../kit/runtime";
 import { escapeMarkup, readJson, textIn } from "../kit/shared";
 import { fetchUrl } from "../kit/shell";
 import { change } from "./changes";
@@ -39,7 +47,7 @@ function apiOf(call: Call, token: string): Api {
   };
 }
 
-function loginPage(call: Call, problem?: string): Answer {
+function loginPage(call: Call, problem?: string): ProgramResponse {
   const token = '<label>Enter token <input name="token" type="password" required></label> ';
   return page(
     "",
@@ -49,14 +57,14 @@ function loginPage(call: Call, problem?: string): Answer {
   );
 }
 
-const withCookie = (value: string): Answer => ({
+const withCookie = (value: string): ProgramResponse => ({
   status: 303,
   headers: { location: "?", "set-cookie": `${COOKIE}=${value}; HttpOnly` },
   body: "",
 });
 
 /** undefined: they have to sign in. */
-function tokenOf({ headers }: Asked, call: Call): string | undefined {
+function tokenOf({ headers }: ProgramRequest, call: Call): string | undefined {
   const given =
     /^Bearer (.+)/.exec(headers["authorization"] ?? "")?.[1] ??
     new RegExp(`(?:^|; )${COOKIE}=([^;]+)`).exec(headers["cookie"] ?? "")?.[1];
@@ -67,7 +75,7 @@ function tokenOf({ headers }: Asked, call: Call): string | undefined {
   return isOwn ? (call.files.read(TOKEN) ?? "") : undefined;
 }
 
-function* answer(asked: Asked, call: Call): Task<Answer> {
+function* answer(asked: ProgramRequest, call: Call): Task<ProgramResponse> {
   const fields = sentIn(asked);
   const given = (fields["token"] ?? "").replace(/[\s;]/g, "");
   if (fields["do"] === "skip") return withCookie(SKIPPED);
@@ -95,7 +103,7 @@ const dashboard: Executable = (call) => {
     cpuPerRequest: 1000,
     certificate: () => (isSecure(call) ? certificate : undefined),
     // The real one's first page is a file: a probe does not depend on the API.
-    answer: (asked: Asked) =>
+    answer: (asked: ProgramRequest) =>
       asked.headers["user-agent"]?.startsWith("kube-probe") === true
         ? loginPage(call)
         : later(() => answer(asked, call)),

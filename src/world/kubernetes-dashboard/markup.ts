@@ -2,7 +2,7 @@
 import { html } from "../kit/answers";
 import type { ResourceDefinition } from "../kit/api";
 import type { Task } from "../kit/kernel";
-import type { Answer } from "../kit/runtime";
+import type { ProgramResponse } from "../kit/runtime";
 import { escapeMarkup } from "../kit/shared";
 
 /** The API, as whoever has signed in. `problem`: why it has refused. */
@@ -35,7 +35,7 @@ const STYLE =
   "table{border-collapse:collapse}td,th{padding:3px 12px 3px 0;text-align:left;border-bottom:1px solid #ddd;" +
   "white-space:nowrap}[role=alert]{padding:6px;background:#fde8e8;color:#8a1111}textarea{width:95%}";
 
-export const page = (nav: string, main: string): Answer =>
+export const page = (nav: string, main: string): ProgramResponse =>
   html(
     `<!DOCTYPE html>\n<title>Kubernetes Dashboard</title>\n<style>${STYLE}</style>\n` +
       `<h1>Kubernetes Dashboard</h1>\n${nav === "" ? "" : `<nav>${nav}</nav>\n`}<main>\n${main}\n</main>\n`,

@@ -2,7 +2,7 @@
 import { findByName, type ResourceDefinition } from "../kit/api";
 import { button, form } from "../kit/forms";
 import type { Task } from "../kit/kernel";
-import type { Answer } from "../kit/runtime";
+import type { ProgramResponse } from "../kit/runtime";
 import { at, escapeMarkup, isRecord, readJson, recordsIn, textIn } from "../kit/shared";
 import { programs } from "../kit/shell";
 import { addressOf, ALL, link, notice, page, pathOf, type Api, type Fields } from "./markup";
@@ -122,7 +122,7 @@ function navigation(kind: string, namespace: string, namespaces: readonly string
 }
 
 /** @param problem why a change was refused */
-export function* view(api: Api, query: Fields, problem: string | undefined): Task<Answer> {
+export function* view(api: Api, query: Fields, problem: string | undefined): Task<ProgramResponse> {
   const { kind: asked = "", name = "" } = query;
   const namespace = query["namespace"] || "default";
   const known = recordsIn(at(readJson((yield* api("GET", "/api/v1/namespaces")).text), "items"));

@@ -3,7 +3,7 @@ import { html, JSON_TYPE, later, plain } from "../kit/answers";
 import type { Entry } from "../kit/entry";
 import { sentIn } from "../kit/forms";
 import type { Task } from "../kit/kernel";
-import type { Answer, Asked, Call } from "../kit/runtime";
+import type { ProgramResponse, ProgramRequest, Call } from "../kit/runtime";
 import { escapeMarkup, jsonOrText } from "../kit/shared";
 import { front, page } from "../kit/web-app";
 import { askRedis, command } from "../redis/images";
@@ -15,7 +15,7 @@ interface Book {
 }
 
 /** A browser gets at once what the script would fetch. Others get the page alone, which does not wait for redis. */
-function frontPage(asked: Asked, book: Book): Answer {
+function frontPage(asked: ProgramRequest, book: Book): ProgramResponse {
   const form =
     '<form method="post"><input name="message" placeholder="Messages"> <button>Submit</button></form>';
   if (asked.method !== "POST" && asked.headers["accept"]?.includes("html") !== true)
@@ -34,7 +34,7 @@ function frontPage(asked: Asked, book: Book): Answer {
 }
 
 /** The one in PHP keeps all messages in one text, with commas between them. */
-function guestbook(asked: Asked, call: Call): Answer {
+function guestbook(asked: ProgramRequest, call: Call): ProgramResponse {
   const { path, query } = asked;
   const { cmd, key = "messages", value = "" } = query;
   const isOld = /:v[1-4]$/.test(call.context.container.image);
@@ -49,7 +49,7 @@ function guestbook(asked: Asked, call: Call): Answer {
     });
   if (path !== "/guestbook.php") return plain("Not Found", 404);
   const [host, words] = cmd === "set" ? [leader, ["SET", key, value]] : [follower, ["GET", key]];
-  const read = (reply: string): Answer => ({
+  const read = (reply: string): ProgramResponse => ({
     status: 200,
     headers: JSON_TYPE,
     body: JSON.stringify(cmd === "set" ? { message: "Updated" } : { data: jsonOrText(reply) }),
@@ -58,14 +58,14 @@ function guestbook(asked: Asked, call: Call): Answer {
 }
 
 /** The guestbook that is written in Go has its lists in the path: `/rpush/guestbook/hello`. */
-function guestbookOfGo(asked: Asked, call: Call): Answer {
+function guestbookOfGo(asked: ProgramRequest, call: Call): ProgramResponse {
   const [, verb, key = "", value = ""] = asked.path.split("/");
-  const json = (body: unknown): Answer => ({
+  const json = (body: unknown): ProgramResponse => ({
     status: 200,
     headers: JSON_TYPE,
     body: JSON.stringify(body, null, 2),
   });
-  const list = (host: string): Answer => ({
+  const list = (host: string): ProgramResponse => ({
     ...plain(""),
     passes: { ...command(host, ["LRANGE", key, "0", "-1"]), read: (reply) => json(jsonOrText(reply)) },
   });
@@ -80,7 +80,7 @@ function guestbookOfGo(asked: Asked, call: Call): Answer {
       add: (_, message) => askRedis(call, "redis-master", ["RPUSH", "guestbook", message]),
     });
   if (verb !== "rpush") return plain("404 page not found\n", 404);
-  const read = (): Answer => list("redis-master");
+  const read = (): ProgramResponse => list("redis-master");
   return { ...plain(""), passes: { ...command("redis-master", ["RPUSH", key, value]), read } };
 }
 

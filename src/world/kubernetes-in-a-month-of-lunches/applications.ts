@@ -4,7 +4,14 @@ import { html, JSON_TYPE, plain } from "../kit/answers";
 import { formatTime } from "../kit/api";
 import { alpine, ordinary, type Entry } from "../kit/entry";
 import { MS, SECOND, type Task } from "../kit/kernel";
-import { behave, MIB, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import {
+  behave,
+  MIB,
+  type ProgramResponse,
+  type ProgramRequest,
+  type Call,
+  type Executable,
+} from "../kit/runtime";
 import { isRecord, programText, readJson, resolvePath } from "../kit/shared";
 import { FileError } from "../kit/shell";
 
@@ -36,7 +43,7 @@ export const settingsOf = (call: Call, ...sources: readonly string[]): ReadonlyM
 /** @param said lines logged at startup */
 export function serve(
   call: Call,
-  answer: (asked: Asked) => Answer,
+  answer: (asked: ProgramRequest) => ProgramResponse,
   said = ["Application started. Press Ctrl+C to shut down."],
 ): Task<number> {
   const port = Number(/:(\d+)/.exec(call.variables.get("ASPNETCORE_URLS") ?? "")?.[1] ?? 80);
@@ -80,15 +87,15 @@ const numbersApi: Executable = (call) => {
 
 const numbersWeb: Executable = (call) => {
   const url = call.variables.get("RngApi__Url") ?? `http://numbers-api${NUMBER}`;
-  const shown = (...lines: readonly string[]): Answer =>
+  const shown = (...lines: readonly string[]): ProgramResponse =>
     html(page("<h1>KIAMOL Random Number Generator</h1>", ...lines));
-  const told = (text: string): Answer => shown(`<p>${text}</p>`, `<p>(Using API at: ${url})</p>`);
+  const told = (text: string): ProgramResponse => shown(`<p>${text}</p>`, `<p>(Using API at: ${url})</p>`);
   const proxy = call.variables.get("http_proxy");
   // With a proxy, request the path from it and pass the original host.
   const [, host = "", path = "/"] = /^\w+:\/\/([^/]+)(.*)$/.exec(url) ?? [];
   const to = proxy === undefined ? url : proxy.replace(/\/$/, "") + path;
-  const ask = (name: string, otherwise: () => Answer): Answer => {
-    const read = (body: string, { status }: Answer): Answer =>
+  const ask = (name: string, otherwise: () => ProgramResponse): ProgramResponse => {
+    const read = (body: string, { status }: ProgramResponse): ProgramResponse =>
       status === 200 ? told(`Here it is: ${body.trim()}`) : otherwise();
     return {
       status: 200,
@@ -98,7 +105,7 @@ const numbersWeb: Executable = (call) => {
     };
   };
   // Behind an ExternalName a site knows only its own name: so it tries that, too.
-  const again = (): Answer =>
+  const again = (): ProgramResponse =>
     ask(call.variables.get("RngApi__RetryHost") ?? "", () => told("RNG service unavailable!"));
   return serve(call, ({ method }) =>
     method === "POST"
@@ -127,7 +134,7 @@ const pi: Executable = function* (call) {
     call.out(`${piTo(places(flag("-dp"), 20))}\n`);
     return 0;
   }
-  const answer = ({ path, query }: Asked): Answer => {
+  const answer = ({ path, query }: ProgramRequest): ProgramResponse => {
     if (!/^\/(?:pi(?:\/index)?\/?)?$/i.test(path)) return plain("", 404);
     const wanted = places(query["dp"], 6);
     // 30,000 places take a processor about a second.

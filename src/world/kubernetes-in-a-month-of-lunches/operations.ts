@@ -7,8 +7,8 @@ import {
   MIB,
   namesOf,
   takeMemory,
-  type Answer,
-  type Asked,
+  type ProgramResponse,
+  type ProgramRequest,
   type Call,
   type Executable,
 } from "../kit/runtime";
@@ -19,7 +19,7 @@ import { dotnet, page, serve } from "./applications";
 const simpleProxy: Executable = (call) => {
   const set = (name: string): string | undefined => call.variables.get(`Proxy__${name}`);
   const port = Number(set("Port")) || 1080;
-  const answer = ({ method, headers, text }: Asked): Answer => {
+  const answer = ({ method, headers, text }: ProgramRequest): ProgramResponse => {
     const wanted = `http://${headers.host ?? ""}${text}`;
     const target = wanted === set("Request__UriMap__Source") ? set("Request__UriMap__Target") : undefined;
     const isBlocked = target === undefined && set("Request__RejectUnknown") === "true";
@@ -94,7 +94,7 @@ const gallery: Executable = (call) => {
 
 const accessLog: Executable = (call) => {
   let logs = 0;
-  const answer = ({ path, ip }: Asked): Answer => {
+  const answer = ({ path, ip }: ProgramRequest): ProgramResponse => {
     if (path === "/stats") return json({ logs });
     if (path === "/metrics") return plain(`# TYPE access_log_total counter\naccess_log_total ${logs}\n`);
     if (path !== "/access-log") return plain("", 404);

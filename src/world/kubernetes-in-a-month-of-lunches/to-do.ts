@@ -2,7 +2,7 @@
 import { bodyOf, html, later, plain } from "../kit/answers";
 import type { Entry } from "../kit/entry";
 import type { Task } from "../kit/kernel";
-import type { Answer, Asked, Call } from "../kit/runtime";
+import type { ProgramResponse, ProgramRequest, Call } from "../kit/runtime";
 import { percentDecode, err, ok, readJson, resolvePath, textsIn, type Result } from "../kit/shared";
 import { FileError } from "../kit/shell";
 import { ask } from "../sql-databases/talk";
@@ -62,7 +62,7 @@ function* inPostgres(call: Call, settings: Settings, added: string | undefined):
   return put.ok ? yield* run(all) : put;
 }
 
-function* listed(call: Call, settings: Settings, asked: Asked): Task<Answer> {
+function* listed(call: Call, settings: Settings, asked: ProgramRequest): Task<ProgramResponse> {
   const field =
     asked.method === "POST" ? /(?:^|&)(?:ToDo\.)?Item=([^&]+)/.exec(bodyOf(asked))?.[1] : undefined;
   if (asked.path === "/new" && field === undefined) return html(page("<h1>New Item</h1>", FORM));
@@ -79,7 +79,7 @@ function* listed(call: Call, settings: Settings, asked: Asked): Task<Answer> {
 }
 
 /** Reads its settings anew for each request. */
-function answer(call: Call, asked: Asked): Answer {
+function answer(call: Call, asked: ProgramRequest): ProgramResponse {
   const settings = settingsOf(call, "env", ...FILES);
   if (/^\/(?:list|new)?$/.test(asked.path)) return later(() => listed(call, settings, asked));
   if (asked.path !== "/config") return plain("", 404);

@@ -4,13 +4,13 @@ import { plain } from "../kit/answers";
 import { certificateFrom } from "../kit/certificates";
 import { alpine, ordinary, type Entry } from "../kit/entry";
 import { MS } from "../kit/kernel";
-import { behave, MIB, type Answer, type Asked, type Executable } from "../kit/runtime";
+import { behave, MIB, type ProgramResponse, type ProgramRequest, type Executable } from "../kit/runtime";
 import { at } from "../kit/shared";
 
 const CERTIFICATE = "/run/secrets/tls/tls.crt";
 const MESSAGE = "automountServiceAccountToken must be set to false";
 
-function answer(asked: Asked): Answer {
+function answer(asked: ProgramRequest): ProgramResponse {
   const review = reviewIn(asked);
   if (review === undefined || !/^\/(?:validate|mutate)$/.test(asked.path)) return plain("", 404);
   if (asked.path === "/validate") {

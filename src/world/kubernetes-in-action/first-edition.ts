@@ -8,8 +8,8 @@ import {
   namesOf,
   recordsOf,
   versionOf,
-  type Answer,
-  type Asked,
+  type ProgramResponse,
+  type ProgramRequest,
   type Call,
   type Executable,
 } from "../kit/runtime";
@@ -28,12 +28,12 @@ const podOf = ({ context }: Call): string => context.sandbox.name;
 const kubiaVoice = {
   start: () => ["Kubia server starting..."],
   access:
-    ({ ip }: Asked) =>
+    ({ ip }: ProgramRequest) =>
     () =>
       `Received request from ::ffff:${ip}`,
 };
 
-const kubia = (names: string, answer: (request: Asked, call: Call) => Answer): Entry =>
+const kubia = (names: string, answer: (request: ProgramRequest, call: Call) => ProgramResponse): Entry =>
   hello(names, "*", {
     port: 8080,
     size: 250,
@@ -45,7 +45,7 @@ const kubia = (names: string, answer: (request: Asked, call: Call) => Answer): E
   });
 
 /** Its third version fails from its fifth request on: the one whose rollout has to be stopped. */
-function versioned(_: Asked, call: Call): Answer {
+function versioned(_: ProgramRequest, call: Call): ProgramResponse {
   const version = versionOf(call.context, "").replace(/^v/, "");
   if (!/^[1-4]$/.test(version)) return plain(`You've hit ${podOf(call)}\n`);
   if (version === "3" && count(call) >= 5)
@@ -56,7 +56,7 @@ function versioned(_: Asked, call: Call): Answer {
 const DATA = "/var/data/kubia.txt";
 const dataOf = ({ files }: Call): string => files.read(DATA) ?? "No data posted yet";
 
-function pet(request: Asked, call: Call): Answer {
+function pet(request: ProgramRequest, call: Call): ProgramResponse {
   if (request.method === "POST") {
     call.files.write(DATA, bodyOf(request));
     return plain(`Data stored on pod ${podOf(call)}\n`);
@@ -65,7 +65,7 @@ function pet(request: Asked, call: Call): Answer {
 }
 
 /** Discovers peers through their Service's SRV records and queries each. */
-function* peers(call: Call): Task<Answer> {
+function* peers(call: Call): Task<ProgramResponse> {
   const { process, context } = call;
   const { dns } = context.sandbox;
   const name = "kubia.default.svc.cluster.local";

@@ -7,7 +7,15 @@ import { flagOf } from "../kit/flags";
 import { MS, SECOND, type Process, type Task } from "../kit/kernel";
 import { slashed } from "../kit/log-formats";
 import { isOpen } from "../kit/probes";
-import { behave, MIB, versionOf, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import {
+  behave,
+  MIB,
+  versionOf,
+  type ProgramResponse,
+  type ProgramRequest,
+  type Call,
+  type Executable,
+} from "../kit/runtime";
 import { isRecord, readJson, textIn } from "../kit/shared";
 import { hello } from "../kit/web-app";
 import { documentsIn, METHOD, MONGO } from "../mongodb/server";
@@ -25,7 +33,7 @@ const since = (call: Call, version: number): boolean =>
 const statusOf = (call: Call): string => typed.get(call.process) ?? set(call, "INITIAL_STATUS_MESSAGE", "");
 
 /** The page for those who have no browser. */
-function text(asked: Asked, call: Call, quote = "", quiz = ""): string {
+function text(asked: ProgramRequest, call: Call, quote = "", quiz = ""): string {
   const version = versionOf(call.context, "0.1").split(".").slice(0, 2).join(".");
   const message = statusOf(call);
   const said = message === "" ? "" : `${message}\n`;
@@ -56,12 +64,12 @@ function question(body: string): string {
 }
 
 /** Fetches a quote and then a quiz question, and renders both. */
-function whole(asked: Asked, call: Call): Answer {
+function whole(asked: ProgramRequest, call: Call): ProgramResponse {
   const [quotes, quiz] = [
     set(call, "QUOTE_URL", "http://localhost/quote"),
     set(call, "QUIZ_URL", "http://localhost/quiz"),
   ];
-  const second = (quote: string): Answer => ({
+  const second = (quote: string): ProgramResponse => ({
     status: 200,
     body: "",
     passes: {
@@ -78,7 +86,7 @@ function whole(asked: Asked, call: Call): Answer {
   };
 }
 
-function page(asked: Asked, call: Call, startedAt: number): Answer {
+function page(asked: ProgramRequest, call: Call, startedAt: number): ProgramResponse {
   const { path, headers, method } = asked;
   // One version fails after a while: the one whose rollout has to stop.
   const fails = Number(set(call, "FAIL_AFTER_SECONDS", "30"));
@@ -135,11 +143,11 @@ const kiada: Executable = function* (call) {
     start: () => start.map(stamp),
     ...(since(call, 3) ? { stop: () => [stamp("Received SIGTERM. Server shutting down...")] } : {}),
     access:
-      ({ text: url, ip }: Asked) =>
+      ({ text: url, ip }: ProgramRequest) =>
       () =>
         stamp(`Received request for ${url} from ::ffff:${ip}`),
   };
-  const answer = (asked: Asked, itself: Call): Answer => page(asked, itself, startedAt);
+  const answer = (asked: ProgramRequest, itself: Call): ProgramResponse => page(asked, itself, startedAt);
   const serving = {
     ports: [port],
     onlyTcp: true,
@@ -158,7 +166,10 @@ const quiz: Executable = function* (call) {
   const { process } = call;
   const mongo = /\/\/([^/:,]+)(?::(\d+))?/.exec(flagOf(call.words, "mongo-address") ?? "") ?? [];
   const [, host = "127.0.0.1", at = MONGO] = mongo;
-  const ask = (line: string, read: (found: readonly Record<string, unknown>[]) => Answer): Answer => ({
+  const ask = (
+    line: string,
+    read: (found: readonly Record<string, unknown>[]) => ProgramResponse,
+  ): ProgramResponse => ({
     status: 200,
     body: "",
     passes: {
@@ -169,12 +180,12 @@ const quiz: Executable = function* (call) {
     },
     otherwise: () => plain("ERROR: connected to mongo, but couldn't execute the ping command\n", 500),
   });
-  const json = (value: unknown): Answer => ({
+  const json = (value: unknown): ProgramResponse => ({
     status: 200,
     headers: JSON_TYPE,
     body: `${JSON.stringify(value)}\n`,
   });
-  const answer = ({ path, request, method }: Asked): Answer => {
+  const answer = ({ path, request, method }: ProgramRequest): ProgramResponse => {
     if (path === "/") return plain(`This is the quiz service running in pod ${podOf(call)}\n`);
     if (path === "/healthz/ready") return ask("db.version()", () => plain("Readiness check successful"));
     const [, id = "", posts] = /^\/questions\/(\d+|random)(\/answers)?$/.exec(path) ?? [];

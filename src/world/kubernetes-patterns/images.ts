@@ -8,8 +8,8 @@ import {
   MIB,
   takeMemory,
   versionOf,
-  type Answer,
-  type Asked,
+  type ProgramResponse,
+  type ProgramRequest,
   type Call,
   type Executable,
 } from "../kit/runtime";
@@ -41,7 +41,7 @@ function setting({ variables, files }: Call, name: string): string | undefined {
 const lineOf = (process: Process, value: number): string =>
   `${formatTime(process.wallTime).slice(11, 19)}.000,${idOf(process)},${1000 + (Math.abs(value) % 9000)},${value}\n`;
 
-function answer(asked: Asked, call: Call): Answer {
+function answer(asked: ProgramRequest, call: Call): ProgramResponse {
   const { process, files } = call;
   const log = setting(call, "log.file");
   switch (asked.path) {
@@ -133,7 +133,7 @@ const java: Executable = function* (call) {
 };
 
 /** What its sidecars make of the same log. */
-const exporter = (_: Asked, { files, variables }: Call): Answer => {
+const exporter = (_: ProgramRequest, { files, variables }: Call): ProgramResponse => {
   const lines = (files.read(variables.get("LOG_FILE") ?? "") ?? "").split("\n").length - 1;
   return plain(`# TYPE random_total counter\nrandom_total ${lines}\n`);
 };

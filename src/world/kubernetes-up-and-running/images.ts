@@ -11,8 +11,8 @@ import {
   MIB,
   recordsOf,
   takeMemory,
-  type Answer,
-  type Asked,
+  type ProgramResponse,
+  type ProgramRequest,
   type Call,
   type DnsType,
   type Executable,
@@ -52,7 +52,7 @@ function stateOf(process: Process): State {
   return known;
 }
 
-const json = (value: unknown): Answer => ({
+const json = (value: unknown): ProgramResponse => ({
   status: 200,
   headers: JSON_TYPE,
   body: JSON.stringify(value),
@@ -60,7 +60,7 @@ const json = (value: unknown): Answer => ({
 const MEMORY = 14 * MIB;
 /** So many requests of a probe are remembered. */
 const HISTORY = 20;
-const NOTHING: Answer = { status: 200, body: "" };
+const NOTHING: ProgramResponse = { status: 200, body: "" };
 const MISSING = plain("404 page not found\n", 404);
 const COLOURS: Readonly<Record<string, string>> = {
   latest: "blue",
@@ -74,7 +74,7 @@ const word = (process: Process, length: number, letters: string): string => {
   return Array.from({ length }, () => letters.charAt(rng.below(letters.length))).join("");
 };
 
-function probeApi({ failing, history }: State, name: string, asked: Asked): Answer {
+function probeApi({ failing, history }: State, name: string, asked: ProgramRequest): ProgramResponse {
   if (asked.method === "PUT") {
     const wanted = /"failNext"\s*:\s*(-?\d+)/i.exec(bodyOf(asked))?.[1];
     if (wanted === undefined) return plain("invalid request\n", 400);
@@ -83,7 +83,7 @@ function probeApi({ failing, history }: State, name: string, asked: Asked): Answ
   return json({ probePath: `/${name}`, failNext: failing.get(name) ?? 0, history: history.get(name) ?? [] });
 }
 
-function probe({ failing, history }: State, name: string, { now }: Process): Answer {
+function probe({ failing, history }: State, name: string, { now }: Process): ProgramResponse {
   const left = failing.get(name) ?? 0;
   const code = left === 0 ? 200 : 500;
   const before = history.get(name) ?? [];
@@ -95,7 +95,7 @@ function probe({ failing, history }: State, name: string, { now }: Process): Ans
 }
 
 /** Takes memory and gives it back, to show what a limit does. */
-function memory({ method, path, query }: Asked, { process, context }: Call): Answer {
+function memory({ method, path, query }: ProgramRequest, { process, context }: Call): ProgramResponse {
   if (path === "/mem/api")
     return json({ memStats: { Alloc: process.memoryBytes, Sys: process.memoryBytes } });
   if (method !== "POST") return plain("Method Not Allowed\n", 405);
@@ -109,7 +109,7 @@ function memory({ method, path, query }: Asked, { process, context }: Call): Ans
 const TYPES: readonly DnsType[] = ["A", "AAAA", "CNAME", "PTR", "SRV"];
 
 /** Queries the pod's name server with each search domain until one resolves. */
-function* lookUp(wanted: unknown, { process, context }: Call): Task<Answer> {
+function* lookUp(wanted: unknown, { process, context }: Call): Task<ProgramResponse> {
   const type = TYPES.find((one) => one === textIn(wanted, "type").toUpperCase());
   if (type === undefined) return plain(`Unknown DNS type: ${textIn(wanted, "type")}\n`, 400);
   const { dns } = context.sandbox;
@@ -126,7 +126,7 @@ function* lookUp(wanted: unknown, { process, context }: Call): Task<Answer> {
 }
 
 /** Its queue in memory, from which other kuards take their work. */
-function memq({ queues }: State, asked: Asked, process: Process): Answer {
+function memq({ queues }: State, asked: ProgramRequest, process: Process): ProgramResponse {
   const { method, path } = asked;
   if (path.endsWith("/stats"))
     return json({
@@ -168,7 +168,7 @@ function memq({ queues }: State, asked: Asked, process: Process): Answer {
   return json(first);
 }
 
-function answer(asked: Asked, call: Call): Answer {
+function answer(asked: ProgramRequest, call: Call): ProgramResponse {
   // All pages are also served under /a, /b and /c, to demonstrate Ingress path routing.
   const path = asked.path.replace(/^\/[abc](?=\/)/, "");
   const state = stateOf(call.process);
@@ -274,7 +274,7 @@ const kuard: Executable = function* (call) {
     return lines.map((line) => `${slashed(process.wallTime)} ${line}`);
   };
   const access =
-    ({ ip, method, text }: Asked, { at }: { readonly at: number }) =>
+    ({ ip, method, text }: ProgramRequest, { at }: { readonly at: number }) =>
     () =>
       `${slashed(at)} ${ip}:${40_000 + (text.length % 1000)} ${method} ${text}`;
   const serving = {

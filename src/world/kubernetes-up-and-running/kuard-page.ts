@@ -3,11 +3,11 @@ import { html } from "../kit/answers";
 import { queryOf } from "../kit/api";
 import { button, sentIn } from "../kit/forms";
 import type { Task } from "../kit/kernel";
-import { MIB, type Answer, type Asked } from "../kit/runtime";
+import { MIB, type ProgramResponse, type ProgramRequest } from "../kit/runtime";
 import { at, escapeMarkup, isRecord, readJson, recordsIn, textIn } from "../kit/shared";
 
 type Api = (method: string, path: string, body?: unknown) => Task<unknown>;
-type Tab = (api: Api, fields: Readonly<Record<string, string>>, asked: Asked) => Task<string>;
+type Tab = (api: Api, fields: Readonly<Record<string, string>>, asked: ProgramRequest) => Task<string>;
 
 const row = (cells: readonly unknown[]): string =>
   `<tr><td>${cells.map((cell) => escapeMarkup(String(cell))).join("<td>")}\n`;
@@ -78,7 +78,11 @@ const TABS: Readonly<Record<string, readonly [title: string, tab: Tab]>> = {
  * @param head markup above the tabs
  * @param handler kuard's request handler
  */
-export function* kuardPage(asked: Asked, head: string, answer: (asked: Asked) => Answer): Task<Answer> {
+export function* kuardPage(
+  asked: ProgramRequest,
+  head: string,
+  answer: (asked: ProgramRequest) => ProgramResponse,
+): Task<ProgramResponse> {
   const api: Api = function* (method, address, body) {
     const [path = "", search = ""] = address.split("?");
     const first = answer({ ...asked, method, path, query: queryOf(search).query, request: { body } });

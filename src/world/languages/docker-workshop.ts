@@ -7,7 +7,7 @@ import { ordinary } from "../kit/entry";
 import { backTo, button, cannot, fieldsOf, form, sheet } from "../kit/forms";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import { isOpen } from "../kit/probes";
-import { behave, MIB, type Answer, type Asked, type Call } from "../kit/runtime";
+import { behave, MIB, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { escapeMarkup, readJson, recordsIn, resolvePath, textIn } from "../kit/shared";
 import { FileError } from "../kit/shell";
 import { MYSQL } from "../sql-databases/mysql";
@@ -91,7 +91,7 @@ function* inMysql(call: Call, host: string): Task<Keeper> {
 }
 
 /** The page has the words of its script, which the workshop has people change. */
-function page(items: readonly Item[], script: string): Answer {
+function page(items: readonly Item[], script: string): ProgramResponse {
   const empty = /<p className="text-center">(.*?)<\/p>/.exec(script)?.[1] ?? "";
   const add = /submitting \? ['"].*?['"] : ['"](.*?)['"]/.exec(script)?.[1] ?? "";
   const rows = items.map(({ id, name, completed }) => {
@@ -108,7 +108,12 @@ function page(items: readonly Item[], script: string): Answer {
   return sheet("Todo App", `${adding}\n${rows.join("\n") || `<p>${escapeMarkup(empty)}</p>`}`);
 }
 
-function* answer(asked: Asked, call: Call, { all, put }: Keeper, script: string): Task<Answer> {
+function* answer(
+  asked: ProgramRequest,
+  call: Call,
+  { all, put }: Keeper,
+  script: string,
+): Task<ProgramResponse> {
   const [, path = asked.path, id = ""] = /^(\/items\/)([^/]+)$/.exec(asked.path) ?? [];
   const fields = fieldsOf(asked);
   const fresh = (): Item => itemOf(newId(call.process, "items"), { name: fields["name"] });
@@ -162,7 +167,7 @@ export function* gettingStarted(call: Call, path: string): Task<number> {
   const keeper = yield* orEnd(call, opened());
   if (keeper === undefined) return 1;
   const script = resolvePath(path, "../static/js/app.js");
-  const serve = (asked: Asked): Answer =>
+  const serve = (asked: ProgramRequest): ProgramResponse =>
     later(function* () {
       const made = yield* orEnd(call, answer(asked, call, keeper, script));
       if (made === undefined) call.process.after(0, () => call.process.exit(1, "Error"), undefined);

@@ -4,7 +4,15 @@ import { busybox, debian, ordinary, type Entry, type InUnknownImages } from "../
 import { flagOf } from "../kit/flags";
 import { standingIn } from "../kit/helpers";
 import { MS, SECOND, type Task } from "../kit/kernel";
-import { behave, MIB, versionOf, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import {
+  behave,
+  MIB,
+  versionOf,
+  type ProgramResponse,
+  type ProgramRequest,
+  type Call,
+  type Executable,
+} from "../kit/runtime";
 import { at as within, readJson, resolvePath, textIn } from "../kit/shared";
 import { findPage } from "../kit/site";
 import { standIn } from "../kit/stand-in";
@@ -30,7 +38,7 @@ function* pythonServer(call: Call): Task<number> {
   const port = Number(call.words.slice(at + 1).find((word) => /^\d+$/.test(word)) ?? 8000);
   const option = call.words.findIndex((word) => word === "-d" || word === "--directory");
   const folder = option < 0 ? call.cwd : (call.words[option + 1] ?? call.cwd);
-  const answer = ({ path }: Asked): Answer => {
+  const answer = ({ path }: ProgramRequest): ProgramResponse => {
     const found = findPage(call.files, folder, path, ["index.html"]);
     if (found.kind === "page")
       return {

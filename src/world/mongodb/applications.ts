@@ -2,7 +2,7 @@
 import { json, plain } from "../kit/answers";
 import { decodeBase64 } from "../kit/api";
 import { backTo, cannot, fieldsOf, form, sheet } from "../kit/forms";
-import type { Answer, Asked, Call } from "../kit/runtime";
+import type { ProgramResponse, ProgramRequest, Call } from "../kit/runtime";
 import { escapeMarkup, readJson, textIn } from "../kit/shared";
 import { documentsIn, METHOD, MONGO } from "./server";
 
@@ -12,10 +12,10 @@ const quoted = JSON.stringify;
  * Creates a client that sends a shell command and transforms the reply.
  * @param address `USER:PASSWORD@HOST:PORT`
  */
-function clientOf(address: string, failed: (why: string) => Answer) {
+function clientOf(address: string, failed: (why: string) => ProgramResponse) {
   const [, user = "", password = "", host = "", port = MONGO] =
     /^(?:mongodb:\/\/)?(?:([^:@/]*):([^@]*)@)?([^:/?]*)(?::(\d+))?/.exec(address) ?? [];
-  return (database: string, text: string, then: (reply: string) => Answer): Answer => ({
+  return (database: string, text: string, then: (reply: string) => ProgramResponse): ProgramResponse => ({
     ...plain(""),
     passes: {
       url: `http://${host}:${port}/`,
@@ -33,7 +33,7 @@ function clientOf(address: string, failed: (why: string) => Answer) {
 const NAME = /^[\w-][\w.-]*$/;
 
 /** Shows and makes databases, collections and documents, for those who know its own name and password. */
-export function mongoExpress(asked: Asked, { variables }: Call): Answer {
+export function mongoExpress(asked: ProgramRequest, { variables }: Call): ProgramResponse {
   const set = (name: string, usual = ""): string => variables.get(`ME_CONFIG_${name}`) ?? usual;
   const login = `${set("BASICAUTH_USERNAME", "admin")}:${set("BASICAUTH_PASSWORD", "pass")}`;
   const given = decodeBase64(asked.headers["authorization"]?.replace(/^Basic /, "") ?? "");
@@ -54,7 +54,7 @@ export function mongoExpress(asked: Asked, { variables }: Call): Answer {
   const documents = `db.getCollection(${quoted(collection)})`;
   if (asked.method === "POST") {
     const wanted = textIn(fieldsOf(asked), kind.toLowerCase());
-    const done = (): Answer => backTo(path);
+    const done = (): ProgramResponse => backTo(path);
     if (kind === "Document") return ask(database, `${documents}.insertOne(${wanted})`, done);
     if (!NAME.test(wanted) || (kind === "Database" && wanted.includes(".")))
       return plain(`That ${kind.toLowerCase()} name is invalid.\n`, 400);
@@ -66,7 +66,7 @@ export function mongoExpress(asked: Asked, { variables }: Call): Answer {
     );
   }
   const maker = form(path, `<input name="${kind.toLowerCase()}"> <button>Create ${kind}</button>`);
-  const page = (items: readonly string[]): Answer =>
+  const page = (items: readonly string[]): ProgramResponse =>
     sheet("Mongo Express", `<p><a href="/">Home</a></p>\n<p>${kind}s: ${items.join(" ")}</p>\n${maker}`);
   if (kind === "Document")
     return ask(database, `${documents}.find()`, (reply) =>
@@ -81,7 +81,7 @@ export function mongoExpress(asked: Asked, { variables }: Call): Answer {
 const PROFILE = { name: "Anna Smith", email: "anna.smith@example.com", interests: "coding" };
 
 /** Renders the data that the real page's script would fetch. Like the real app, exits on a MongoDB error. */
-export function profile(asked: Asked, { variables, process, err }: Call): Answer {
+export function profile(asked: ProgramRequest, { variables, process, err }: Call): ProgramResponse {
   const [user, password, host] = ["USER_NAME", "USER_PWD", "DB_URL"].map((name) => variables.get(name));
   const ask = clientOf(`${user}:${password}@${host}`, (why) => {
     err(`${why}\n`);
@@ -97,7 +97,7 @@ export function profile(asked: Asked, { variables, process, err }: Call): Answer
   const find = "db.users.findOne({userid: 1})";
   if (route === "GET /get-profile") return ask("my-db", find, (reply) => json(documentsIn(reply)[0] ?? {}));
   if (route !== "GET /") return cannot(asked);
-  const page = (found: unknown): Answer => {
+  const page = (found: unknown): ProgramResponse => {
     const rows = Object.entries(PROFILE).map(
       ([name, usual]) =>
         `<p>${name}: <input name="${name}" value="${escapeMarkup(textIn(found, name) || usual)}"></p>\n`,

@@ -2,7 +2,7 @@
 import { NO_HTTP, plain } from "../kit/answers";
 import { flagOf } from "../kit/flags";
 import { SECOND } from "../kit/kernel";
-import { versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import { versionOf, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { compareText, isRecord, listIn, readJson, recordsIn, textIn, textsIn } from "../kit/shared";
 import { fetchUrl, FileError } from "../kit/shell";
 import { Store } from "./collections";
@@ -126,7 +126,7 @@ function mayAsk(call: Call, user: string, password: string): boolean | undefined
 
 const OPEN = /\b(?:ping|hello|isMaster|version)\b/;
 
-export function answerMongo({ method, request }: Asked, call: Call): Answer {
+export function answerMongo({ method, request }: ProgramRequest, call: Call): ProgramResponse {
   const asked = method === METHOD ? readJson(textIn(request, "body")) : undefined;
   if (!isRecord(asked)) return NO_HTTP;
   const path = textIn(asked, "path");
@@ -144,7 +144,7 @@ export function answerMongo({ method, request }: Asked, call: Call): Answer {
     version: versionOf(call.context, "8.2.1"),
     ...(role === undefined ? {} : { role: `${replicasOf(call)?.name ?? ""} [direct: ${role}] ` }),
   };
-  const answer = (reply: Reply): Answer => plain(JSON.stringify({ ...about, ...reply }));
+  const answer = (reply: Reply): ProgramResponse => plain(JSON.stringify({ ...about, ...reply }));
   if (may === false) return answer({ error: "MongoServerError: Authentication failed.", role: "refused" });
   if (may === undefined && (text ?? "").trim() !== "" && !OPEN.test(text ?? ""))
     return answer({ error: "MongoServerError[Unauthorized]: Command requires authentication" });

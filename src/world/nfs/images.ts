@@ -13,7 +13,7 @@ import {
   type Call,
   type Executable,
   type FileTree,
-  type NfsAnswer,
+  type NfsResponse,
 } from "../kit/runtime";
 import { textIn } from "../kit/shared";
 import { makeFolders } from "./provisioner";
@@ -47,7 +47,7 @@ const server: Executable = function* (call) {
     const inside = `${mount}/`.startsWith(`${folder}/`) ? mount.slice(folder.length) : mount;
     const root = nodeAt(tree.root, inside);
     const found = root?.kind === "folder" ? { ...tree, root } : undefined;
-    exchange.respond({ tree: found } satisfies NfsAnswer);
+    exchange.respond({ tree: found } satisfies NfsResponse);
   });
   call.out(`Serving ${folder}\nNFS started\n`);
   return yield* behave(ordinary({ memoryBytes: 12 * MIB }), call);

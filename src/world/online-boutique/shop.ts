@@ -2,7 +2,7 @@
 import { bodyOf, json, later, newId, plain } from "../kit/answers";
 import { backTo, button, fieldsOf, form, sheet } from "../kit/forms";
 import { SECOND, type Process, type Task } from "../kit/kernel";
-import { namesOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import { namesOf, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { err, escapeMarkup, ok, readJson, recordsIn, textIn, textsIn, type Result } from "../kit/shared";
 import { fetchUrl, parseUrl } from "../kit/shell";
 import { standInAnswer } from "../kit/stand-in";
@@ -15,14 +15,18 @@ const PRODUCTS = [
   { id: "1YMWWN1N4O", name: "Compass", price: "89.90" },
 ];
 
-export const catalogue = (asked: Asked, call: Call): Answer =>
+export const catalogue = (asked: ProgramRequest, call: Call): ProgramResponse =>
   asked.method === METHOD ? json(PRODUCTS) : standInAnswer(asked, call);
 
 /** Where no redis is named. */
 const inMemory = new WeakMap<Process, Map<string, readonly string[]>>();
 
 /** A cart is a list with a product's id for each piece. */
-function* stored(call: Call, method: string, [user = "", ...added]: readonly string[]): Task<Answer> {
+function* stored(
+  call: Call,
+  method: string,
+  [user = "", ...added]: readonly string[],
+): Task<ProgramResponse> {
   const redis = parseUrl(call.variables.get("REDIS_ADDR") ?? "");
   if (redis === undefined) {
     const carts = inMemory.get(call.process) ?? new Map<string, readonly string[]>();
@@ -35,7 +39,7 @@ function* stored(call: Call, method: string, [user = "", ...added]: readonly str
   return isDone ? json(reply) : plain("FailedPrecondition desc = Can't access cart storage.", 500);
 }
 
-export const cart = (asked: Asked, call: Call): Answer =>
+export const cart = (asked: ProgramRequest, call: Call): ProgramResponse =>
   asked.method === METHOD
     ? later(() => stored(call, asked.path, textsIn(readJson(bodyOf(asked)))))
     : standInAnswer(asked, call);
@@ -60,13 +64,13 @@ function* rpc(call: Call, service: string, method: string, ...words: readonly st
   return err(`rpc error: code = Unavailable desc = ${why}`);
 }
 
-function failed(call: Call, what: string, why: string, status = 500): Answer {
+function failed(call: Call, what: string, why: string, status = 500): ProgramResponse {
   const error = `${what}: ${why}`;
   call.out(`${JSON.stringify({ error, message: "request error", severity: "error" })}\n`);
   return { ...sheet("Online Boutique", `<h2>Uh, oh!</h2>\n<pre>${escapeMarkup(error)}</pre>`), status };
 }
 
-function* shop(asked: Asked, call: Call, user: string): Task<Answer> {
+function* shop(asked: ProgramRequest, call: Call, user: string): Task<ProgramResponse> {
   const { path, method } = asked;
   const adds = method === "POST" && path === "/cart";
   const money = adds ? ok([]) : yield* rpc(call, "CURRENCY", "GetSupportedCurrencies");
@@ -107,7 +111,7 @@ function* shop(asked: Asked, call: Call, user: string): Task<Answer> {
   return sheet("Online Boutique", [top, ...lines, ...end].join("\n"));
 }
 
-export function frontend(asked: Asked, call: Call): Answer {
+export function frontend(asked: ProgramRequest, call: Call): ProgramResponse {
   if (asked.path === "/_healthz") return plain("ok");
   if (!/^\/(?:cart|product\/.+)?$/.test(asked.path)) return plain("404 page not found\n", 404);
   const known = /\bshop_session-id=([\w-]+)/.exec(asked.headers["cookie"] ?? "")?.[1];

@@ -6,8 +6,8 @@ import { MS } from "../kit/kernel";
 import {
   behave,
   MIB,
-  type Answer,
-  type Asked,
+  type ProgramResponse,
+  type ProgramRequest,
   type Call,
   type Executable,
   type Serving,
@@ -18,7 +18,12 @@ import { findPage, SCRIPT_HEADER } from "../kit/site";
 import { standIn, UNKNOWN } from "../kit/stand-in";
 import { answerOfPage, notModelled } from "./library";
 
-const ran = (call: Call, text: string, asked: Asked, finish = (answer: Answer): Answer => answer): Answer =>
+const ran = (
+  call: Call,
+  text: string,
+  asked: ProgramRequest,
+  finish = (answer: ProgramResponse): ProgramResponse => answer,
+): ProgramResponse =>
   later(function* answer() {
     return finish((yield* answerOfPage(call, text, asked)) ?? notModelled(call));
   });
@@ -40,7 +45,7 @@ const site =
   (call) =>
     serving(call, apachePorts(call), (asked) => {
       const found = findPage(call.files, root, asked.path, INDEX);
-      const finish = (answer: Answer): Answer => served(server, answer);
+      const finish = (answer: ProgramResponse): ProgramResponse => served(server, answer);
       if (found.kind === "page" && found.path.endsWith(".php")) return ran(call, found.text, asked, finish);
       return finish(apachePage(asked, found.kind === "folder" ? { kind: "forbidden" } : found, call));
     });

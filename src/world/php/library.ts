@@ -1,7 +1,7 @@
 /** PHP built-ins for host and request information and database logins. */
 import { plain } from "../kit/answers";
 import type { Task } from "../kit/kernel";
-import { hostnameOf, versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import { hostnameOf, versionOf, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { escapeMarkup, own } from "../kit/shared";
 import { MYSQL } from "../sql-databases/mysql";
 import { ask } from "../sql-databases/talk";
@@ -34,7 +34,7 @@ class Page implements Run {
   readonly #call: Call;
   #refusal: string | null = null;
 
-  constructor(call: Call, asked: Asked | undefined) {
+  constructor(call: Call, asked: ProgramRequest | undefined) {
     this.#call = call;
     // Only the tag of a `php` image gives the PHP version.
     this.version = /^(?:.*\/)?php:/.test(call.context.container.runs ?? call.context.container.image)
@@ -126,8 +126,8 @@ function beyond(): never {
 export function* answerOfPage(
   call: Call,
   text: string,
-  asked: Asked | undefined,
-): Task<(Answer & { readonly code: number }) | undefined> {
+  asked: ProgramRequest | undefined,
+): Task<(ProgramResponse & { readonly code: number }) | undefined> {
   const page = new Page(call, asked);
   try {
     yield* runPage(text, page);
@@ -139,5 +139,5 @@ export function* answerOfPage(
   return { status, headers: { "x-powered-by": `PHP/${version}`, ...headers }, body, code };
 }
 
-export const notModelled = ({ context }: Call): Answer =>
+export const notModelled = ({ context }: Call): ProgramResponse =>
   plain(`${hostnameOf(context)}: what this program answers here is not modelled\n`);

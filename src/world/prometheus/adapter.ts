@@ -18,7 +18,7 @@ import type { RestClient } from "../kit/client";
 import type { Entry } from "../kit/entry";
 import { SECOND, type Micros, type Task } from "../kit/kernel";
 import { podClient } from "../kit/pod-client";
-import { MIB, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import { MIB, type ProgramResponse, type ProgramRequest, type Call, type Executable } from "../kit/runtime";
 import { fetchUrl, parseUrl } from "../kit/shell";
 import { standIn, standInThat, UNKNOWN } from "../kit/stand-in";
 
@@ -73,8 +73,8 @@ class Adapter {
     return [{ pod, at, said, values: new Map(values) }];
   }
 
-  answer({ path, query }: Asked, { process }: Call): Answer {
-    const json = (body: object, status = 200): Answer => ({ status, headers: JSON_TYPE, body });
+  answer({ path, query }: ProgramRequest, { process }: Call): ProgramResponse {
+    const json = (body: object, status = 200): ProgramResponse => ({ status, headers: JSON_TYPE, body });
     const [, namespace, resource, name = "", metricName = ""] =
       /\/namespaces\/([^/]+)\/([^/]+)\/([^/]+)\/([^/]+)$/.exec(path.replace("%2A", "*")) ?? [];
     if (namespace === undefined)

@@ -9,7 +9,7 @@ import {
   EXPOSITION,
   family,
   namesOf,
-  type Answer,
+  type ProgramResponse,
   type Executable,
   type Row,
 } from "../kit/runtime";
@@ -21,8 +21,8 @@ import { unixOf } from "./notation";
 import { repeat } from "./prometheus";
 import { flagsOf, NOT_FOUND, page, portOf, serve, tag } from "./serving";
 
-const exposed = (body: string): Answer => ({ status: 200, headers: EXPOSITION, body });
-const front = (title: string): Answer => page(title, { Metrics: "/metrics" }, [tag("h1", title)]);
+const exposed = (body: string): ProgramResponse => ({ status: 200, headers: EXPOSITION, body });
+const front = (title: string): ProgramResponse => page(title, { Metrics: "/metrics" }, [tag("h1", title)]);
 
 export const nodeExporter: Executable = (call) => {
   const { process } = call;

@@ -3,7 +3,14 @@ import { bodyOf, html, plain } from "../kit/answers";
 import { queryOf } from "../kit/api";
 import { busybox, ordinary, type Entry } from "../kit/entry";
 import { MS, type Task } from "../kit/kernel";
-import { behave, MIB, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import {
+  behave,
+  MIB,
+  type ProgramResponse,
+  type ProgramRequest,
+  type Call,
+  type Executable,
+} from "../kit/runtime";
 import { escapeMarkup, isRecord } from "../kit/shared";
 import { UNKNOWN } from "../kit/stand-in";
 import { labelsIn } from "./config";
@@ -26,20 +33,20 @@ export function serve(
   call: Call,
   ports: readonly number[],
   mebibytes: number,
-  answer: (asked: Asked) => Answer,
+  answer: (asked: ProgramRequest) => ProgramResponse,
 ): Task<number> {
   const serving = { ports, latency: [1 * MS, 4 * MS], cpuPerRequest: 1 * MS, answer } as const;
   return behave(ordinary({ serving, memoryBytes: mebibytes * MIB }), call);
 }
 
 /** Merges a request's query parameters with its form or JSON body. */
-export function fieldsOf(asked: Asked): Labels {
+export function fieldsOf(asked: ProgramRequest): Labels {
   const body = isRecord(asked.request) ? asked.request["body"] : undefined;
   return { ...asked.query, ...(isRecord(body) ? labelsIn(body) : queryOf(bodyOf(asked)).query) };
 }
 
 export const NOT_FOUND = plain("404 page not found\n", 404);
-export const redirect = (location: string, more: Labels = {}): Answer => ({
+export const redirect = (location: string, more: Labels = {}): ProgramResponse => ({
   status: 302,
   headers: { location, ...more },
   body: "",
@@ -50,7 +57,7 @@ const STYLE =
   "td,th{border:1px solid #bbb;padding:.3em .6em;text-align:left;overflow-wrap:anywhere}";
 
 /** @param links their texts, and where they lead */
-export function page(title: string, links: Labels, parts: readonly string[], status = 200): Answer {
+export function page(title: string, links: Labels, parts: readonly string[], status = 200): ProgramResponse {
   const nav = Object.entries(links).map(([text, to]) => `<a href="${escapeMarkup(to)}">${text}</a>`);
   const head = `<!DOCTYPE html>\n<html><head><title>${title}</title><style>${STYLE}</style></head>`;
   return html(`${head}\n<body><nav>${nav.join(" ")}</nav>\n${parts.join("\n")}\n</body></html>\n`, status);

@@ -8,8 +8,8 @@ import {
   family,
   imageOf,
   versionOf,
-  type Answer,
-  type Asked,
+  type ProgramResponse,
+  type ProgramRequest,
   type Call,
   type Executable,
 } from "../kit/runtime";
@@ -276,7 +276,7 @@ export const prometheus: Executable = function* (call) {
   const prefix = (flag("web.route-prefix")?.replace(/^\/?/, "/") ?? outside).replace(/\/$/, "");
   const counts = new Map<string, number>();
 
-  function reload({ method }: Asked): Answer {
+  function reload({ method }: ProgramRequest): ProgramResponse {
     if (flag("web.enable-lifecycle") === undefined) return plain("Lifecycle API is not enabled.", 403);
     if (method !== "POST" && method !== "PUT") return plain("Only POST or PUT requests allowed", 405);
     const err = self.load();
@@ -297,7 +297,7 @@ export const prometheus: Executable = function* (call) {
     ].join("");
   }
 
-  function answer(asked: Asked, path: string): Answer {
+  function answer(asked: ProgramRequest, path: string): ProgramResponse {
     if (path === "/" || path === "/graph")
       return redirect(`${outside}/query${/\?.*/.exec(asked.text)?.[0] ?? ""}`);
     if (path === "/-/healthy") return plain("Prometheus Server is Healthy.\n");

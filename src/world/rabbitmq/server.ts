@@ -2,7 +2,7 @@
 import { NO_HTTP, plain } from "../kit/answers";
 import { SECOND } from "../kit/kernel";
 import { isOpen } from "../kit/probes";
-import type { Answer, Asked, Call, Executable } from "../kit/runtime";
+import type { ProgramResponse, ProgramRequest, Call, Executable } from "../kit/runtime";
 import { isRecord, readJson, textIn, textsIn } from "../kit/shared";
 import { standIn } from "../kit/stand-in";
 import { AMQP, AMQP_PORT, HEARTBEAT } from "./tools";
@@ -89,7 +89,7 @@ function done(broker: Broker, words: readonly string[], now: number): readonly [
   }
 }
 
-export function answerAmqp({ method, headers, request }: Asked, call: Call): Answer {
+export function answerAmqp({ method, headers, request }: ProgramRequest, call: Call): ProgramResponse {
   if (method !== AMQP) return NO_HTTP;
   const { variables, files, process } = call;
   const [user, password] = ["USER", "PASS"].map(

@@ -4,7 +4,15 @@ import { debian, ordinary, type Entry, type InUnknownImages } from "../kit/entry
 import { standingIn, versioned } from "../kit/helpers";
 import { MS, SECOND, type Micros, type Process, type Task } from "../kit/kernel";
 import { REDIS } from "../kit/log-formats";
-import { behave, MIB, namesOf, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import {
+  behave,
+  MIB,
+  namesOf,
+  type ProgramResponse,
+  type ProgramRequest,
+  type Call,
+  type Executable,
+} from "../kit/runtime";
 import { isRecord } from "../kit/shared";
 import { fetchUrl, FileError } from "../kit/shell";
 import { leaderOf, READS, run, WRITES, type Reply, type Store } from "./commands";
@@ -74,12 +82,12 @@ function* server(call: Call): Task<number> {
     };
     call.process.spawn("replication", task());
   };
-  const answer = (asked: Asked): Answer => {
+  const answer = (asked: ProgramRequest): ProgramResponse => {
     const { method, request } = asked;
     forget(store, call.process.now);
     const words = method === METHOD ? wordsOf((request as { readonly body: unknown }).body) : undefined;
     if (words === undefined) return NO_HTTP;
-    const said = (reply: Reply): Answer => plain(JSON.stringify(reply));
+    const said = (reply: Reply): ProgramResponse => plain(JSON.stringify(reply));
     const needed = settings.get("requirepass") ?? "";
     if (needed !== "" && asked.headers.authorization !== needed)
       return said({ error: "NOAUTH Authentication required." });
@@ -117,7 +125,7 @@ function parsed(text: unknown): unknown {
   }
 }
 
-function replyTo(call: Call, store: Store, { ip }: Asked, words: readonly string[]): Reply {
+function replyTo(call: Call, store: Store, { ip }: ProgramRequest, words: readonly string[]): Reply {
   const [name = "", port = ""] = words;
   // Ours, for SUBSCRIBE: a subscriber fetches its messages each second.
   if (name === "NEWS") {
@@ -176,9 +184,9 @@ function take(store: Store, leader: string, reply: unknown): void {
  * Syncs before responding, because real followers receive changes immediately. The leader does not sync in turn, so
  * replication cycles are safe.
  */
-function refreshed(store: Store, leader: string, answer: () => Answer): Answer {
+function refreshed(store: Store, leader: string, answer: () => ProgramResponse): ProgramResponse {
   const [host = "", port = PORT] = leader.split(" ");
-  const after = (reply: unknown): Answer => {
+  const after = (reply: unknown): ProgramResponse => {
     take(store, leader, reply);
     return answer();
   };

@@ -4,7 +4,7 @@ import type { Entry, InUnknownImages } from "../kit/entry";
 import { SECOND } from "../kit/kernel";
 import { timestamp } from "../kit/log-formats";
 import { isOpen } from "../kit/probes";
-import type { Call, Executable, Voice } from "../kit/runtime";
+import type { Call, Executable, LogFormat } from "../kit/runtime";
 import { NEWEST } from "../kit/server-versions";
 import { BACKUPS } from "./backup";
 import { baseBackup, layOut } from "./base-backup";
@@ -68,7 +68,7 @@ const MARIADB_VARIABLES = [
   "MARIADB_RANDOM_ROOT_PASSWORD",
 ];
 
-const mysqlVoice: Voice = {
+const mysqlVoice: LogFormat = {
   start: ({ process }) => [
     `${timestamp(process.now)} 0 [System] [MY-010931] [Server] /usr/sbin/mysqld: ready for connections.`,
   ],

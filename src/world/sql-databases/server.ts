@@ -2,7 +2,7 @@
 import { NO_HTTP, plain } from "../kit/answers";
 import { formatTime } from "../kit/api";
 import { SECOND, type Process, type Task } from "../kit/kernel";
-import { versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import { versionOf, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { NEWEST } from "../kit/server-versions";
 import { isRecord, readJson, recordsIn, textIn } from "../kit/shared";
 import { FileError } from "../kit/shell";
@@ -230,12 +230,12 @@ const READS = /\b(?:from|show|describe|desc|use)\b|^\\/i;
 /** Runs one statement, or sends all data files to a replica. */
 export const answerSql =
   (product: Product) =>
-  ({ method, request, ip, port }: Asked, call: Call): Answer => {
+  ({ method, request, ip, port }: ProgramRequest, call: Call): ProgramResponse => {
     const asked = method === METHOD ? readJson(textIn(request, "body")) : undefined;
     if (!isRecord(asked)) return NO_HTTP;
     const folder = dataOf(call, product);
     const said = (): Reply => replyTo(call, product, asked, ip === "127.0.0.1" ? "localhost" : ip);
-    const reply = (): Answer => plain(JSON.stringify(said()));
+    const reply = (): ProgramResponse => plain(JSON.stringify(said()));
     if (asked["copies"] === true)
       return said().refused === true ? reply() : plain(JSON.stringify(copyOf(call.files, folder)));
     const statement = textIn(asked, "statement");
@@ -249,7 +249,7 @@ export const answerSql =
       method: METHOD,
       body: JSON.stringify({ ...login, copies: true }),
       connectTimeout: SECOND,
-      read(text: string): Answer {
+      read(text: string): ProgramResponse {
         takeCopy(call.files, folder, text);
         return reply();
       },

@@ -2,7 +2,15 @@
 import { html } from "../kit/answers";
 import { debian, ordinary, type Entry } from "../kit/entry";
 import { SECOND } from "../kit/kernel";
-import { behave, MIB, versionOf, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import {
+  behave,
+  MIB,
+  versionOf,
+  type ProgramResponse,
+  type ProgramRequest,
+  type Call,
+  type Executable,
+} from "../kit/runtime";
 import { dateText, unixTime } from "../kit/shell";
 import { findPage } from "../kit/site";
 
@@ -16,7 +24,7 @@ const WELCOME =
 
 const version = ({ context }: Call): string => versionOf(context, "11.0.15");
 
-function answer({ path }: Asked, call: Call): Answer {
+function answer({ path }: ProgramRequest, call: Call): ProgramResponse {
   const { files } = call;
   const [, first = ""] = path.split("/");
   const isOwn = first !== "" && files.isFolder(`${APPLICATIONS}/${first}`);

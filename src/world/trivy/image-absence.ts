@@ -1,13 +1,13 @@
 /** The reason that an image is unavailable to a machine, if any, determined without pulling it. */
 import { imagesOn, isPushed } from "../kit/containerd";
 import type { Host } from "../kit/kernel";
-import { askRegistry, type Absent } from "../kit/runtime";
+import { lookUpInRegistry, type Absent } from "../kit/runtime";
 import { parseImageReference, type ImageReference } from "../kit/shared";
 
 export const absenceOf = (host: Host, reference: ImageReference, name: string): Absent | undefined => {
   // podman keeps what it builds under `localhost/`.
   const names = new Set([reference.full, parseImageReference(`localhost/${name}`)?.full]);
   if (imagesOn(host).some((one) => names.has(one.reference)) || isPushed(host, reference)) return undefined;
-  const found = askRegistry(reference);
+  const found = lookUpInRegistry(reference);
   return typeof found === "string" ? found : undefined;
 };

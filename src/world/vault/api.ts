@@ -1,7 +1,7 @@
 /** Vault's API under `/v1`: secrets, policies, and logins by ServiceAccounts. */
 import { JSON_TYPE } from "../kit/answers";
 import { decodeBase64Url, formatMicroTime } from "../kit/api";
-import { versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import { versionOf, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { at, isRecord, readJson, textIn, textsIn } from "../kit/shared";
 import {
   change,
@@ -18,15 +18,15 @@ import {
 type Data = Readonly<Record<string, unknown>>;
 
 const NEWEST = "1.21.1";
-const said = (body: object | undefined, status = 200): Answer => ({
+const said = (body: object | undefined, status = 200): ProgramResponse => ({
   status: body === undefined ? 204 : status,
   headers: JSON_TYPE,
   body: body === undefined ? "" : JSON.stringify(body),
 });
-const refused = (status: number, ...errors: readonly string[]): Answer => said({ errors }, status);
-const data = (found: object): Answer => said({ data: found });
+const refused = (status: number, ...errors: readonly string[]): ProgramResponse => said({ errors }, status);
+const data = (found: object): ProgramResponse => said({ data: found });
 
-function bodyOf({ request }: Asked): Data {
+function bodyOf({ request }: ProgramRequest): Data {
   const body = isRecord(request) ? request["body"] : undefined;
   const read = typeof body === "string" ? readJson(body) : body;
   return isRecord(read) ? read : {};
@@ -47,7 +47,7 @@ function sealStatus(call: Call): Data {
 }
 
 /** Endpoints that need no token and work while sealed. */
-function openly(path: string, body: Data, call: Call): Answer | undefined {
+function openly(path: string, body: Data, call: Call): ProgramResponse | undefined {
   if (path === "sys/seal-status") return said(sealStatus(call));
   if (path === "sys/health") {
     const { initialized, sealed } = sealStatus(call);
@@ -104,7 +104,7 @@ function accountIn(jwt: string): readonly [string, string] {
 const listed = (value: unknown): readonly string[] =>
   typeof value === "string" ? value.split(",") : textsIn(value);
 
-function login(mount: string, body: Data, call: Call): Answer {
+function login(mount: string, body: Data, call: Call): ProgramResponse {
   const state = stateOf(call);
   const role = state.data[`auth/${mount}/role/${textIn(body, "role")}`];
   if (role === undefined) return refused(400, `invalid role name "${textIn(body, "role")}"`);
@@ -121,7 +121,7 @@ function login(mount: string, body: Data, call: Call): Answer {
   return said({ auth: { client_token: token, policies, lease_duration: 86_400, renewable: true } });
 }
 
-export function vaultAnswer(asked: Asked, call: Call): Answer {
+export function vaultAnswer(asked: ProgramRequest, call: Call): ProgramResponse {
   const { method, headers, query } = asked;
   const path = asked.path.replace(/^\/v1\//, "").replace(/\/$/, "");
   const body = bodyOf(asked);
@@ -152,7 +152,7 @@ interface Wish {
 }
 
 /** Mounts, ways to log in, and policies. */
-function system({ path, method, body }: Wish, call: Call): Answer {
+function system({ path, method, body }: Wish, call: Call): ProgramResponse {
   const state = stateOf(call);
   const [, kind = "", name = ""] = /^sys\/(mounts|auth|policies\/acl)\/?(.*)$/.exec(path) ?? [];
   const part = ({ mounts: "mounts", auth: "auth", "policies/acl": "policies" } as const)[kind];
@@ -178,7 +178,7 @@ function system({ path, method, body }: Wish, call: Call): Answer {
   return said(undefined);
 }
 
-function secrets({ path, method, isList, body }: Wish, call: Call): Answer {
+function secrets({ path, method, isList, body }: Wish, call: Call): ProgramResponse {
   const state = stateOf(call);
   const found = Object.entries({
     ...state.mounts,
@@ -221,7 +221,7 @@ function secrets({ path, method, isList, body }: Wish, call: Call): Answer {
   return isGone ? said(undefined) : data(metadata);
 }
 
-function keysBelow(all: readonly string[], folder: string): Answer {
+function keysBelow(all: readonly string[], folder: string): ProgramResponse {
   const below = all.filter((one) => one.startsWith(folder)).map((one) => one.slice(folder.length));
   const keys = [...new Set(below.map((one) => one.replace(/\/.*$/, "/")))];
   return keys.length === 0 ? refused(404) : data({ keys });

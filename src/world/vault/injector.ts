@@ -2,7 +2,7 @@
 import { answerTo, reviewIn, type Change } from "../kit/admission-review";
 import { plain } from "../kit/answers";
 import { encodeBase64, goText } from "../kit/api";
-import type { Answer, Asked, Call } from "../kit/runtime";
+import type { ProgramResponse, ProgramRequest, Call } from "../kit/runtime";
 import { at, isRecord, recordsIn } from "../kit/shared";
 
 const PREFIX = "vault.hashicorp.com/";
@@ -78,7 +78,7 @@ function changes(pod: unknown, { variables }: Call): readonly Change[] {
   ];
 }
 
-export function injected(asked: Asked, call: Call): Answer {
+export function injected(asked: ProgramRequest, call: Call): ProgramResponse {
   const review = reviewIn(asked);
   return review === undefined ? plain("", 204) : answerTo(review, { changes: changes(review.object, call) });
 }

@@ -4,7 +4,7 @@ import { html } from "../kit/answers";
 import type { Entry } from "../kit/entry";
 import { backTo, sentIn } from "../kit/forms";
 import type { Task } from "../kit/kernel";
-import { versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import { versionOf, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { escapeMarkup } from "../kit/shared";
 import { front, page } from "../kit/web-app";
 import { ask } from "../sql-databases/talk";
@@ -26,7 +26,7 @@ function serverOf(call: Call): { readonly host: string; readonly port: number } 
   return { host, port: Number(port) };
 }
 
-function* site(asked: Asked, call: Call): Task<Answer> {
+function* site(asked: ProgramRequest, call: Call): Task<ProgramResponse> {
   // Until 5.7 the image logs in as root, and makes its database.
   const [major = 0, minor = Infinity] = versionOf(call.context, "6").split(".").map(Number);
   const isOld = major < 5 || (major === 5 && minor < 7);

@@ -8,11 +8,11 @@ import {
   behave,
   MIB,
   PortableProgram,
-  type Answer,
-  type Asked,
+  type ProgramResponse,
+  type ProgramRequest,
   type Call,
   type Executable,
-  type Voice,
+  type LogFormat,
 } from "../kit/runtime";
 import { isRecord, readJson } from "../kit/shared";
 import { fetchUrl, RAW_TEXT, rawTextOf } from "../kit/shell";
@@ -56,7 +56,7 @@ const WORDS: ReadonlyMap<string, string> = new Map([
   ["isro", "rw"],
 ]);
 
-const fourLetters = ({ request }: Asked): Answer => ({
+const fourLetters = ({ request }: ProgramRequest): ProgramResponse => ({
   ...NO_HTTP,
   body: WORDS.get(rawTextOf(request)?.trim() ?? "") ?? "",
 });
@@ -132,7 +132,7 @@ class Nodes {
       this.#learn(yield* ask(this.#call, peer, { verb: "all", path: "/", data: "" }));
   }
 
-  answer(asked: Asked): Answer {
+  answer(asked: ProgramRequest): ProgramResponse {
     const { method, request } = asked;
     const wish = method === METHOD ? wishOf(request) : undefined;
     if (wish === undefined) return fourLetters(asked);
@@ -170,7 +170,7 @@ class Nodes {
   }
 }
 
-const voice: Voice = {
+const voice: LogFormat = {
   start: ({ process }) => [
     `${timestamp(process.now)} [main] INFO binding to port 0.0.0.0/0.0.0.0:${CLIENTS}`,
   ],
@@ -180,7 +180,7 @@ const voice: Voice = {
 const server: Executable = function* server(call) {
   const nodes = new Nodes(call, settled(call));
   call.process.spawn("follower", nodes.catchUp());
-  const answer = (asked: Asked): Answer => nodes.answer(asked);
+  const answer = (asked: ProgramRequest): ProgramResponse => nodes.answer(asked);
   const serving = { ports: [CLIENTS, 2888, 3888], latency: [300, 1000], cpuPerRequest: 100, answer } as const;
   const memoryBytes = 120 * MIB;
   const onTerm = { kind: "exit", code: 143 } as const;

@@ -2,7 +2,7 @@
 import type { StubBehavior } from "../../../shared/twin";
 import { MS, SECOND } from "../../kernel/time";
 import type { ContainerContext, ImageProgram } from "../../node/runtime/container-context";
-import { MIB, ORDINARY } from "../../node/runtime/image-catalog";
+import { MIB, DEFAULT_BEHAVIOR } from "../../node/runtime/image-catalog";
 import type { Behaviour } from "../../node/runtime/programs/behaviour";
 import type { Call } from "../../node/runtime/programs/call";
 import { behave } from "../../node/runtime/programs/interpreter";
@@ -32,7 +32,7 @@ function behaviourOf(
   const { memoryLimit } = container.resources;
   const wanted = Math.max(stub.memoryBytes ?? 0, MIN_MEMORY);
   const base: Behaviour = {
-    ...ORDINARY,
+    ...DEFAULT_BEHAVIOR,
     standsIn: true,
     voice: PLAIN,
     cpuMilli: stub.cpuMilli ?? 1,

@@ -16,8 +16,8 @@ import { askServer } from "../../sites/far";
 import type { DnsAnswer, DnsQuery } from "../../wire/dns";
 import { COREFILE, parseCorefile, type ServerBlock } from "./corefile";
 import { metricsText } from "./metrics";
-import { blockFor, outcomeOf, withBefore, type Forwarded } from "./plugins";
-import type { Known } from "./records";
+import { blockFor, outcomeOf, withBefore, type ForwardedQuery } from "./plugins";
+import type { ServiceLookup } from "./records";
 import { COREDNS_BUILD, COREDNS_VERSION } from "./version";
 
 /** How long CoreDNS waits for the API server before it starts serving unsynced (plugin/kubernetes). */
@@ -59,7 +59,7 @@ const ACCOUNT: ClientCertificate = {
   organizations: ["system:serviceaccounts", "system:serviceaccounts:kube-system", "system:authenticated"],
 };
 
-class CoreDns implements Known {
+class CoreDns implements ServiceLookup {
   readonly #process: Process;
   readonly #read: () => string | undefined;
   #blocks: readonly ServerBlock[] = [];
@@ -211,7 +211,7 @@ class CoreDns implements Known {
 /** Tries the upstream name servers in order. */
 function* forward(
   process: Process,
-  { servers, name, before }: Forwarded,
+  { servers, name, before }: ForwardedQuery,
   { type = "A", hops = 0 }: DnsQuery,
   answer: (found: DnsAnswer) => void,
 ): Task {

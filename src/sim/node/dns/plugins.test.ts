@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { Service } from "../../api/types";
 import { COREFILE, parseCorefile, type ServerBlock } from "./corefile";
-import { blockFor, outcomeOf, type Outcome } from "./plugins";
-import type { Known } from "./records";
+import { blockFor, outcomeOf, type DnsOutcome } from "./plugins";
+import type { ServiceLookup } from "./records";
 
 const alias = (externalName: string): Service =>
   ({ spec: { type: "ExternalName", externalName } }) as Service;
@@ -12,7 +12,7 @@ const SERVICES: Readonly<Record<string, Service | undefined>> = {
   outside: alias("db.example.com"),
   circle: alias("circle.default.svc.cluster.local"),
 };
-const known: Known = {
+const known: ServiceLookup = {
   service: (namespace, name) => (namespace === "default" ? SERVICES[name] : undefined),
   slices: () => [],
   hasNamespace: (name) => name === "default",
@@ -25,12 +25,12 @@ function blocksOf(text: string): readonly ServerBlock[] {
   return parsed.value;
 }
 
-function ask(text: string, name: string, synced = true): Outcome | undefined {
+function ask(text: string, name: string, synced = true): DnsOutcome | undefined {
   const block = blockFor(blocksOf(text), name);
   return block && outcomeOf(block, name, synced ? known : undefined);
 }
 
-const found = (...addresses: string[]): Outcome => ({ code: "NOERROR", addresses });
+const found = (...addresses: string[]): DnsOutcome => ({ code: "NOERROR", addresses });
 const WEB = "web.default.svc.cluster.local";
 /** As lessons change it: lines before the plugin `kubernetes`. */
 const withLines = (...lines: string[]): string =>

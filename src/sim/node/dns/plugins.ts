@@ -2,17 +2,17 @@
 import { outsideAddress } from "../../sites/sites";
 import { recordsOf, type DnsAnswer, type DnsRecord, type DnsType } from "../../wire/dns";
 import { isWithin, zoneOf, type Directive, type ServerBlock } from "./corefile";
-import { lookUp, rareRecords, type Known } from "./records";
+import { lookUp, rareRecords, type ServiceLookup } from "./records";
 
 /** A name, and the upstream servers to forward it to. */
-export interface Forwarded {
+export interface ForwardedQuery {
   readonly servers: readonly string[];
   readonly name: string;
   /** What led to that name. */
   readonly before?: readonly DnsRecord[];
 }
 
-export type Outcome = DnsAnswer | Forwarded;
+export type DnsOutcome = DnsAnswer | ForwardedQuery;
 
 /** An ExternalName may lead to another one; longer chains go in circles. */
 const MAX_ALIASES = 8;
@@ -38,12 +38,12 @@ export function blockFor(blocks: readonly ServerBlock[], name: string): ServerBl
 /** `known` is undefined until the caches have synced. */
 export function outcomeOf(
   block: ServerBlock,
-  asked: string,
-  known: Known | undefined,
+  queryName: string,
+  known: ServiceLookup | undefined,
   type: DnsType = "A",
   aliases = MAX_ALIASES,
-): Outcome {
-  const found = answerOf(block, asked, known, type);
+): DnsOutcome {
+  const found = answerOf(block, queryName, known, type);
   const alias = "servers" in found ? undefined : found.records?.at(-1);
   if (alias?.type !== "CNAME" || type === "CNAME") return found;
   if (aliases === 0) return SERVFAIL;
@@ -58,13 +58,18 @@ export function withBefore(answer: DnsAnswer, before: readonly DnsRecord[], name
   return { ...answer, code: "NOERROR", records: [...before, ...recordsOf(answer, name)] };
 }
 
-function answerOf(block: ServerBlock, asked: string, known: Known | undefined, type: DnsType): Outcome {
+function answerOf(
+  block: ServerBlock,
+  queryName: string,
+  known: ServiceLookup | undefined,
+  type: DnsType,
+): DnsOutcome {
   const all = (plugin: string): readonly Directive[] => block.directives.get(plugin) ?? [];
   const name = all("rewrite").reduce<string | undefined>(
-    (found, d) => found ?? rewritten(d, asked),
+    (found, d) => found ?? rewritten(d, queryName),
     undefined,
   );
-  const sought = name ?? asked;
+  const sought = name ?? queryName;
   for (const directive of all("hosts")) {
     const answer = fromHosts(directive, sought);
     if (answer !== undefined) return answer;
@@ -127,7 +132,7 @@ function fromCluster(
   directive: Directive,
   zones: readonly string[],
   { name, type }: { readonly name: string; readonly type: DnsType },
-  known: Known | undefined,
+  known: ServiceLookup | undefined,
 ): DnsAnswer | undefined {
   const own = directive.args.length > 0 ? directive.args.map(zoneOf) : zones;
   const zone = own.find((z) => isWithin(name, z));

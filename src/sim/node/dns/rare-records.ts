@@ -1,6 +1,6 @@
 /** SRV and PTR records, which the simulated programs do not need. */
 import type { DnsAnswer, DnsRecord } from "../../wire/dns";
-import { placesOf, type Known, type Place } from "./records";
+import { placesOf, type ServiceLookup, type Place } from "./records";
 
 /** Each port of each place, as SRV has it, and the addresses that belong to the names there. */
 export function servicesAt(name: string, places: readonly Place[]): DnsAnswer {
@@ -18,7 +18,7 @@ export function servicesAt(name: string, places: readonly Place[]): DnsAnswer {
 }
 
 /** Whose an address is: `7.0.96.10.in-addr.arpa`. */
-export function ownersOf(name: string, domain: string, known: Known): DnsAnswer {
+export function ownersOf(name: string, domain: string, known: ServiceLookup): DnsAnswer {
   const address = name
     .replace(/\.in-addr\.arpa$/, "")
     .split(".")

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { DnsType } from "../../wire/dns";
 import type { EndpointSlice, Service } from "../../api/types";
 import { ownersOf } from "./rare-records";
-import { lookUp, type Known } from "./records";
+import { lookUp, type ServiceLookup } from "./records";
 
 const specs: Readonly<Record<string, Partial<Service["spec"]>>> = {
   "default/web": { clusterIP: "10.96.0.7", ports: [{ name: "http", protocol: "TCP", port: 80 }] },
@@ -16,7 +16,7 @@ const endpoints = [
   { addresses: ["10.244.1.3"], hostname: "db-1", conditions: { ready: false } },
   { addresses: ["10.244.1.4"] },
 ];
-const known: Known = {
+const known: ServiceLookup = {
   service: (namespace, name) => {
     const spec = specs[`${namespace}/${name}`];
     return spec && ({ spec } as Service);

@@ -3,7 +3,7 @@ import { Lazy } from "../../../shared/late";
 import type { EndpointSlice, Service } from "../../api/types";
 import type { DnsAnswer, DnsType } from "../../wire/dns";
 
-export interface Known {
+export interface ServiceLookup {
   service(namespace: string, name: string): Service | undefined;
   slices(namespace: string, service: string): Iterable<EndpointSlice>;
   hasNamespace(name: string): boolean;
@@ -32,11 +32,11 @@ export const rareRecords = new Lazy<{
   /** Answers an SRV query. */
   readonly servicesAt: (name: string, places: readonly Place[]) => DnsAnswer;
   /** Answers a PTR query. */
-  readonly ownersOf: (name: string, domain: string, known: Known) => DnsAnswer;
+  readonly ownersOf: (name: string, domain: string, known: ServiceLookup) => DnsAnswer;
 }>("the rarer records of DNS");
 
 /** What a whole name means, `web.default.svc.cluster.local`; names of the world outside are unknown. */
-export function lookUp(name: string, domain: string, known: Known, type: DnsType = "A"): DnsAnswer {
+export function lookUp(name: string, domain: string, known: ServiceLookup, type: DnsType = "A"): DnsAnswer {
   if (!name.endsWith(`.${domain}`)) return NXDOMAIN;
   const labels = name.slice(0, -domain.length - 1).split(".");
   const kind = labels.pop();

@@ -33,11 +33,11 @@ export class HealthPorts {
     if (port === 0 || host.listener(ip, port) !== undefined) return;
     const checked = { port, endpoints };
     this.#open.set(key, checked);
-    this.#process.listen(port, (exchange) => exchange.respond(answer(key, checked)));
+    this.#process.listen(port, (exchange) => exchange.respond(healthResponse(key, checked)));
   }
 }
 
-function answer(key: string, { endpoints }: Checked): ApiResponse {
+function healthResponse(key: string, { endpoints }: Checked): ApiResponse {
   const [namespace, name] = key.split("/");
   const service = { namespace, name };
   const body = JSON.stringify({ service, localEndpoints: endpoints, serviceProxyHealthy: true }, null, "\t");

@@ -118,7 +118,7 @@ class KubeProxy implements KubeProxyView {
     process.listen(PORTS.proxyHealth.port, (exchange) =>
       exchange.respond({ status: this.#installed ? 200 : 503, headers: {}, body: "" }),
     );
-    process.listen(PORTS.proxyMetrics.port, servePeople(this.#mode));
+    process.listen(PORTS.proxyMetrics.port, serveStatus(this.#mode));
     this.#services.start(process);
     this.#slices.start(process);
     yield* this.#services.synced;
@@ -192,7 +192,7 @@ class KubeProxy implements KubeProxyView {
 const NO_PORTS = [] as const;
 
 /** Serves `/healthz` and `/proxyMode` on the node. */
-const servePeople =
+const serveStatus =
   (mode: string) =>
   (exchange: Exchange): void => {
     const body = { "/healthz": "ok", "/proxyMode": mode }[(exchange.request as ApiRequest).path];

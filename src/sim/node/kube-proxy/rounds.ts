@@ -19,5 +19,5 @@ export class RequestRound extends Round {
   /** When it met the rule, and the address that this chose. */
   matchedAt: Micros | undefined;
   target: string | undefined;
-  answer: RpcResult | undefined;
+  response: RpcResult | undefined;
 }

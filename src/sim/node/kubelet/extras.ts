@@ -20,11 +20,11 @@ export interface Extras {
 }
 
 /** What a kubelet logs as it gives up: the place in upstream's source, a message, and the error. */
-export type LastWords = readonly [where: string, message: string, err: string];
+export type FatalLogEntry = readonly [where: string, message: string, err: string];
 
-export const commandFailed = (err: string): LastWords => ["run.go:72", "command failed", err];
+export const commandFailed = (err: string): FatalLogEntry => ["run.go:72", "command failed", err];
 
-export function giveUp(process: Process, [where, message, err]: LastWords): void {
+export function logAndExit(process: Process, [where, message, err]: FatalLogEntry): void {
   klogS(process, "E", where, message, { err });
   process.exit(1, "Error");
 }
@@ -32,14 +32,14 @@ export function giveUp(process: Process, [where, message, err]: LastWords): void
 export const MEMORY_STATE = "/var/lib/kubelet/memory_manager_state";
 
 export const kubeletExtras = new Lazy<{
-  start(process: Process, options: KubeletOptions): Result<Extras, LastWords>;
+  start(process: Process, options: KubeletOptions): Result<Extras, FatalLogEntry>;
   takeMemory(host: Host, pod: Pod, container: Container): void;
   freeMemory(host: Host, podUid: string): void;
 }>("a kubelet's rarer settings");
 
 const isWritten = (content: unknown): boolean => typeof content === "string";
 
-export function extrasOf(process: Process, options: KubeletOptions): Result<Extras, LastWords> {
+export function extrasOf(process: Process, options: KubeletOptions): Result<Extras, FatalLogEntry> {
   const { disk } = process.host;
   const files = [disk.read(options.configFile ?? ""), disk.read(MEMORY_STATE), ...flagFiles(disk)];
   return files.some(isWritten) ? kubeletExtras.get().start(process, options) : ok({});

@@ -13,7 +13,7 @@ import { EXIT_EXEC } from "../../kernel/host";
 import type { Process, Program } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import { CriClient } from "../runtime/cri/client";
-import type { NodeRoom } from "./pods/admission";
+import type { NodeAdmissionState } from "./pods/admission";
 import type { DnsConfig, ImageRecord, PodStatus as CriPod } from "../runtime/cri/types";
 import { Allocations } from "./resize/allocations";
 import { configured, MANIFESTS } from "./configuration";
@@ -36,7 +36,7 @@ import { PodKiller } from "./pods/pod-killer";
 import { PodManager } from "./pods/pod-manager";
 import { PodRuntime } from "./pods/pod-runtime";
 import { KubeletPodSyncer } from "./pods/pod-syncer";
-import { commandFailed, extrasOf, giveUp, type Extras } from "./extras";
+import { commandFailed, extrasOf, logAndExit, type Extras } from "./extras";
 import { commandLineOf, launched, missingProgram } from "./launch";
 import { PodWorkers } from "./pods/pod-workers";
 import { ProbeManager } from "./probes/probe-manager";
@@ -66,11 +66,11 @@ export function kubeletProgram(options: KubeletOptions): Program {
     const { configFile } = typeof found === "string" ? options : found;
     if (configFile !== undefined) process.commandLine = () => commandLineOf(process.host.disk);
     const told = typeof found === "string" ? found : configured(process, found);
-    if (typeof told === "string") return giveUp(process, commandFailed(told));
+    if (typeof told === "string") return logAndExit(process, commandFailed(told));
     const extras = extrasOf(process, told);
     return extras.ok
       ? yield* new Kubelet(process, told, extras.value).run(extras.value)
-      : giveUp(process, extras.error);
+      : logAndExit(process, extras.error);
   };
 }
 
@@ -401,7 +401,7 @@ class Kubelet {
       pleg: this.#pleg,
       allocations: this.#allocations,
       resizes: this.#resizes,
-      room: () => this.#room(),
+      room: () => this.#admissionState(),
       housekeepingSoon: () => this.#housekeepingSoon(),
       process: this.#process,
     });
@@ -414,13 +414,13 @@ class Kubelet {
       allocations: this.#allocations,
       pod: (uid) => this.#podManager.pods.get(uid),
       active: () => this.#intake.active(),
-      room: () => this.#room(),
+      room: () => this.#admissionState(),
       sourcesReady: () => this.#podInformer.synced.settled,
       sync: (pod) => this.#workers.update(pod),
     });
   }
 
-  #room(): NodeRoom {
+  #admissionState(): NodeAdmissionState {
     return {
       allocatable: toResources(allocatableOf(this.#facts)),
       maxPods: this.#facts.maxPods,

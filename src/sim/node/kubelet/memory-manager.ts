@@ -6,7 +6,7 @@ import { formatBytes, quantityProblem, value } from "../../api/notation/quantity
 import { qosClass } from "../../api/objects/qos";
 import type { Container, Pod } from "../../api/types";
 import type { Host } from "../../kernel/host";
-import { commandFailed, MEMORY_STATE, type LastWords } from "./extras";
+import { commandFailed, MEMORY_STATE, type FatalLogEntry } from "./extras";
 import type { KubeletOptions } from "./options";
 import { NOTHING_RESERVED } from "./reserved";
 
@@ -73,7 +73,7 @@ function reservedMemory({ written, reserved = NOTHING_RESERVED }: KubeletOptions
 }
 
 /** As a kubelet starts. @returns why it cannot */
-export function startMemoryManager(host: Host, options: KubeletOptions): LastWords | undefined {
+export function startMemoryManager(host: Host, options: KubeletOptions): FatalLogEntry | undefined {
   const policy = textIn(options.written, "memoryManagerPolicy") || "None";
   const kept =
     policy === "Static" ? reservedMemory(options) : policy === "None" ? 0 : `unknown policy: "${policy}"`;

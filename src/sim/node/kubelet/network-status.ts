@@ -8,11 +8,11 @@ export const networkErrorOf = ({ network: { ready, reason, message } }: RuntimeS
   ready ? undefined : `NetworkReady=false reason:${reason} message:${message}`;
 
 /** Upstream polls every 5 s. This checks only when the status may have changed. */
-export function watchNetwork(process: Process, ask: () => void): void {
+export function watchNetwork(process: Process, check: () => void): void {
   const settled = (): void => {
     if (!process.alive) return;
-    watchNetwork(process, ask);
-    ask();
+    watchNetwork(process, check);
+    check();
   };
   process.host.disk.watch(CNI_FOLDER).wait().addWaiter({ settled });
 }

@@ -34,7 +34,7 @@ export class Pleg {
   /** Pods that changed since the last relist, and in whose name. */
   #dirty = new Map<string, KernelEvent>();
   /** Pods covered by the relist in flight. */
-  #asking = new Map<string, KernelEvent>();
+  #relisting = new Map<string, KernelEvent>();
   readonly #start: Micros;
   readonly #relisted: Signal;
   #armed = false;
@@ -78,7 +78,7 @@ export class Pleg {
 
   /** Waits until the cache is as new as what has been done to a pod so far. */
   *fresh(uid: string): Task {
-    while (this.#up && (this.#dirty.has(uid) || this.#asking.has(uid))) yield* this.#relisted.wait();
+    while (this.#up && (this.#dirty.has(uid) || this.#relisting.has(uid))) yield* this.#relisted.wait();
   }
 
   /** Watches runtime events until the kubelet exits. */
@@ -132,9 +132,9 @@ export class Pleg {
   *#relist(): Task {
     const asked = this.#dirty;
     this.#dirty = new Map();
-    this.#asking = asked;
+    this.#relisting = asked;
     const result = yield* this.#cri.call("ListPodSandbox", { podUids: [...asked.keys()] });
-    this.#asking = new Map();
+    this.#relisting = new Map();
     if (!result.ok) {
       for (const [uid, context] of asked) if (!this.#dirty.has(uid)) this.#dirty.set(uid, context);
       // A hung runtime keeps its stream open, so nothing else would trigger a retry.

@@ -38,7 +38,7 @@ export interface PodNote {
   readonly runtime?: CriPod | undefined;
 }
 
-const MOST_NOTES = 64;
+const MAX_NOTES = 64;
 
 export class PodRound extends Round {
   readonly pod: Pod;
@@ -89,7 +89,7 @@ class PodRounds {
     if (!notes) return;
     // What is tried again and again takes the place of its earlier attempts.
     const old =
-      notes.length < MOST_NOTES
+      notes.length < MAX_NOTES
         ? -1
         : notes.findLastIndex((one) => one.step === step && one.container === more?.container);
     if (old >= 0) notes.splice(old, 1);

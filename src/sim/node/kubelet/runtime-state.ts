@@ -9,10 +9,10 @@ import type { KubeletControl } from "./machine/control";
 import { aggregated } from "./machine/node-object";
 
 /** If the runtime dies meanwhile, `Pleg` finds the next one. */
-function* awaitStatus({ process, cri }: KubeletControl, onAnswer: () => void): Task {
+function* awaitStatus({ process, cri }: KubeletControl, onResponse: () => void): Task {
   for (;;) {
     const status = yield* cri.call("Status", {});
-    if (status.ok) return onAnswer();
+    if (status.ok) return onResponse();
     if (status.error.code !== "DeadlineExceeded") return;
     klogS(process, "E", "log.go:32", "Status from runtime service failed", {
       err: criErrorText(status.error),
@@ -72,13 +72,13 @@ export class RuntimeState {
    * Called every 10 s. Upstream always polls the runtime's status. This sends the request only when it will hang, so
    * that a healthy node costs nothing.
    */
-  check(kubelet: KubeletControl, onAnswer: () => void): void {
+  check(kubelet: KubeletControl, onResponse: () => void): void {
     const { process } = kubelet;
     const runtime = process.host.processes.get("containerd");
     const frozenSince = runtime?.frozen === true ? runtime.freezer?.since : undefined;
     if (this.#up && frozenSince !== undefined) {
       this.setUp(false, frozenSince);
-      process.spawn("runtime status", awaitStatus(kubelet, onAnswer));
+      process.spawn("runtime status", awaitStatus(kubelet, onResponse));
       for (const limit of [RUNTIME_GRACE, RELIST_THRESHOLD + 1])
         process.after(
           Math.max(0, frozenSince + limit - process.now),

@@ -55,7 +55,7 @@ export class MetricsApi {
     this.#nodes = nodes;
   }
 
-  *answer(request: ApiRequest, now: number): Task<ApiResponse> {
+  *handle(request: ApiRequest, now: number): Task<ApiResponse> {
     if (request.path === BASE || request.path === `${BASE}/`) return json(200, RESOURCE_LIST);
     const info = parsePath(request.path);
     if (request.method !== "GET" || info.group !== GROUP || info.subresource !== "")
@@ -64,14 +64,14 @@ export class MetricsApi {
     const selector = selectorOf(request.query["labelSelector"]);
     if (!selector.ok) return refuse(selector.error);
     const table = (request.headers["accept"] ?? "").includes("as=Table");
-    if (resource === "nodes") return this.#answerNodes(name, selector.value, now, table);
+    if (resource === "nodes") return this.#handleNodes(name, selector.value, now, table);
     if (resource !== "pods") return refuse(pathNotFound());
     const found = yield* this.#podMetrics(namespace, name, request.query["labelSelector"], now);
     if (!found.ok) return refuse(found.error);
     return present("PodMetrics", name === "" ? found.value : (found.value[0] as Metrics), table);
   }
 
-  #answerNodes(name: string, selector: Selector, now: number, table: boolean): ApiResponse {
+  #handleNodes(name: string, selector: Selector, now: number, table: boolean): ApiResponse {
     const all = this.#nodes()
       .filter((node) => (name === "" ? selector.matches(node.metadata.labels) : node.metadata.name === name))
       .sort((a, b) => compareText(a.metadata.name, b.metadata.name));

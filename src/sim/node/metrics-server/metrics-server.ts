@@ -92,12 +92,12 @@ class MetricsServer {
 
   *#serve(exchange: Exchange): Task {
     const request = exchange.request as ApiRequest;
-    exchange.respond(health(request.path, this.#store) ?? (yield* this.#answer(request)));
+    exchange.respond(health(request.path, this.#store) ?? (yield* this.#handle(request)));
   }
 
-  #answer(request: ApiRequest): Task<ApiResponse> {
+  #handle(request: ApiRequest): Task<ApiResponse> {
     const Api = metricsApi.get();
-    return new Api(this.#store, this.#client, () => [...this.#nodes.list()]).answer(
+    return new Api(this.#store, this.#client, () => [...this.#nodes.list()]).handle(
       request,
       this.#process.wallTime,
     );

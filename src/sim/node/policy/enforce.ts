@@ -6,13 +6,13 @@ import { Informer } from "../../client/informer";
 import type { Task } from "../../kernel/task";
 import { MS, type Micros } from "../../kernel/time";
 import { Firewall } from "./firewall";
-import { isolates, rulesOf, type Way } from "./judgement";
-import { tellRules, type Enforcing } from "./policy-agent";
+import { isolates, rulesOf, type PolicyDirection } from "./judgement";
+import { reportRules, type Enforcing } from "./policy-agent";
 
 /** How long it takes to write rules. */
 const WRITING: readonly [Micros, Micros] = [10 * MS, 40 * MS];
 
-const WAYS: readonly Way[] = ["Ingress", "Egress"];
+const WAYS: readonly PolicyDirection[] = ["Ingress", "Egress"];
 
 /**
  * Keeps the firewall of a node as NetworkPolicies want it; returns when there is none any more. Pods elsewhere and
@@ -36,7 +36,7 @@ export function* enforce({ process, client, policies, ofPlugin, changes }: Enfor
   here.start(process);
   yield* here.synced;
   while (policies.size + ofPlugin().length > 0) {
-    if (!everyone.started && speakOfOthers(policies.list(), here.list())) {
+    if (!everyone.started && needsPeerMetadata(policies.list(), here.list())) {
       everyone.start(process);
       everywhere.start(process);
       yield* everyone.synced;
@@ -57,7 +57,7 @@ export function* enforce({ process, client, policies, ofPlugin, changes }: Enfor
     const all = [...rules.policies, ...new Set(rules.ofPlugin.map(({ name }) => name))];
     if (!sameObjects(inForce, all)) {
       inForce = all;
-      tellRules(
+      reportRules(
         process,
         all.map((one) => (typeof one === "string" ? one : objectKey(one))),
       );
@@ -72,12 +72,12 @@ const sameObjects = (a: readonly unknown[], b: readonly unknown[]): boolean =>
   a.length === b.length && a.every((one, i) => one === b[i]);
 
 /** True if a policy on a local pod selects peers by their metadata. */
-const speakOfOthers = (all: readonly NetworkPolicy[], own: readonly Pod[]): boolean =>
+const needsPeerMetadata = (all: readonly NetworkPolicy[], own: readonly Pod[]): boolean =>
   all.some((policy) =>
     WAYS.some((way) => needsOthers(policy, way) && own.some((pod) => isolates(policy, way, pod))),
   );
 
-const needsOthers = (policy: NetworkPolicy, way: Way): boolean =>
+const needsOthers = (policy: NetworkPolicy, way: PolicyDirection): boolean =>
   rulesOf(policy, way).some(
     ({ peers, ports }) =>
       peers.some(({ ipBlock }) => ipBlock === undefined) ||

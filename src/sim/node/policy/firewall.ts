@@ -3,7 +3,7 @@ import { objectKey } from "../../api/objects/meta";
 import { fitsRule, type Attempt, type PluginPolicy } from "../../api/objects/plugin-policy";
 import type { Namespace, NetworkPolicy, Pod } from "../../api/types";
 import type { Host, Packet } from "../../kernel/host";
-import { isolates, stoppedBy, type Way } from "./judgement";
+import { isolates, blockingPolicies, type PolicyDirection } from "./judgement";
 import type { Stopped } from "./stopped";
 
 /** What a node's firewall goes by, beside pods elsewhere. */
@@ -71,9 +71,9 @@ export class Firewall {
     const [own, other] = incoming ? [ip, source] : [source, ip];
     const pod = this.#podHere(own);
     if (pod === undefined || other === own || other === this.#host.ip) return undefined;
-    const way: Way = incoming ? "Ingress" : "Egress";
+    const way: PolicyDirection = incoming ? "Ingress" : "Egress";
     const peer = this.#podHere(other) ?? this.#anywhere.get(other);
-    const by = stoppedBy(
+    const by = blockingPolicies(
       this.#policies,
       { way, pod, ip: other, peer, protocol, port },
       (name) => this.#namespaces.get(name)?.metadata.labels,
@@ -85,7 +85,12 @@ export class Firewall {
   /**
    * The policies that block a connection, taking the plugin's into account. `by` lists the blocking NetworkPolicies.
    */
-  #withPlugin(pod: Pod, way: Way, attempt: Attempt, by: string[] | undefined): string[] | undefined {
+  #withPlugin(
+    pod: Pod,
+    way: PolicyDirection,
+    attempt: Attempt,
+    by: string[] | undefined,
+  ): string[] | undefined {
     const own = this.#ofPlugin.filter((one) => one.way === way && one.pod === objectKey(pod));
     if (own.length === 0) return by;
     const isAllowed = by === undefined && this.#policies.some((one) => isolates(one, way, pod));

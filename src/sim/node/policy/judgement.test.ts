@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { NetworkPolicy, Pod } from "../../api/types";
-import { stoppedBy, type Contact, type Way } from "./judgement";
+import { blockingPolicies, type Contact, type PolicyDirection } from "./judgement";
 
 type Spec = NetworkPolicy["spec"];
 
@@ -33,12 +33,12 @@ const IN_PROD = pod({ app: "client" }, "prod");
 const OUTSIDE = "203.0.113.9";
 
 /** A connection between `web` and somebody: to `web`, or from it. */
-function contact(way: Way, peer: Pod | undefined, parts: Partial<Contact> = {}): Contact {
+function contact(way: PolicyDirection, peer: Pod | undefined, parts: Partial<Contact> = {}): Contact {
   return { way, pod: WEB, peer, ip: peer ? "10.244.1.7" : OUTSIDE, protocol: "TCP", port: 8080, ...parts };
 }
 
 const passes = (policies: readonly NetworkPolicy[], one: Contact): boolean =>
-  stoppedBy(policies, one, (namespace) => NAMESPACES[namespace]) === undefined;
+  blockingPolicies(policies, one, (namespace) => NAMESPACES[namespace]) === undefined;
 
 const from = (...peers: object[]): Partial<Spec> => ({ ingress: [{ from: peers }] }) as Partial<Spec>;
 const ports = (...list: object[]): Partial<Spec> => ({ ingress: [{ ports: list }] }) as Partial<Spec>;
@@ -119,7 +119,10 @@ describe("which pods are isolated", () => {
     const deny = policy({}, "default", "deny");
     const allow = policy(from(client), "default", "allow");
     expect(passes([deny, allow], contact("Ingress", CLIENT))).toBe(true);
-    expect(stoppedBy([deny, allow], contact("Ingress", undefined), () => undefined)).toEqual([deny, allow]);
+    expect(blockingPolicies([deny, allow], contact("Ingress", undefined), () => undefined)).toEqual([
+      deny,
+      allow,
+    ]);
   });
 });
 

@@ -4,13 +4,13 @@ import { selectsPod } from "../../api/objects/policy-selection";
 import { compileLabelSelector } from "../../api/requests/selector";
 import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, Pod } from "../../api/types";
 
-export type Way = "Ingress" | "Egress";
+export type PolicyDirection = "Ingress" | "Egress";
 
 type Labels = Readonly<Record<string, string>>;
 
 /** A connection as the pod at one end sees it. */
 export interface Contact {
-  readonly way: Way;
+  readonly way: PolicyDirection;
   readonly pod: Pod;
   /** The other end: its address, and whose it is when it is a pod's own. */
   readonly ip: string;
@@ -29,10 +29,10 @@ export interface Rule {
 }
 
 /** True if the policy applies to the pod in this direction. */
-export const isolates = (policy: NetworkPolicy, way: Way, pod: Pod): boolean =>
+export const isolates = (policy: NetworkPolicy, way: PolicyDirection, pod: Pod): boolean =>
   policy.spec.policyTypes?.includes(way) === true && selectsPod(policy, pod);
 
-export const rulesOf = ({ spec }: NetworkPolicy, way: Way): readonly Rule[] =>
+export const rulesOf = ({ spec }: NetworkPolicy, way: PolicyDirection): readonly Rule[] =>
   way === "Ingress"
     ? (spec.ingress ?? []).map(({ from = [], ports = [] }) => ({ peers: from, ports }))
     : (spec.egress ?? []).map(({ to = [], ports = [] }) => ({ peers: to, ports }));
@@ -41,7 +41,7 @@ export const rulesOf = ({ spec }: NetworkPolicy, way: Way): readonly Rule[] =>
  * Returns all policies that isolate the pod if none allows the connection, else undefined. A pod's traffic to itself
  * is not evaluated.
  */
-export function stoppedBy(
+export function blockingPolicies(
   policies: Iterable<NetworkPolicy>,
   contact: Contact,
   labelsOf: LabelsOf,

@@ -44,30 +44,30 @@ export class Changes {
 }
 
 /** Notes for those who look on which policies a node's firewall goes by from now on. */
-export const tellRules = (process: Process, policies: readonly string[]): void =>
+export const reportRules = (process: Process, policies: readonly string[]): void =>
   process.fact("firewall", `nodes/${process.host.name}`, { policies });
 
 /** A plugin's policies expire unless its pod resends them within this time. */
-const MEMORY = 30 * SECOND;
+const PLUGIN_POLICY_TTL = 30 * SECOND;
 
 /**
  * Receives the policies that the node's network plugin derives from its own kinds.
  * @returns a getter for the current policies
  */
-function hearPlugin(process: Process, changes: Changes): () => readonly PluginPolicy[] {
-  let heard: readonly PluginPolicy[] = [];
+function listenToPlugin(process: Process, changes: Changes): () => readonly PluginPolicy[] {
+  let received: readonly PluginPolicy[] = [];
   const take = (policies: readonly PluginPolicy[]): void => {
-    heard = policies;
+    received = policies;
     changes.touch();
   };
-  const forget = (old: readonly PluginPolicy[]): void => (old === heard ? take([]) : undefined);
+  const forget = (old: readonly PluginPolicy[]): void => (old === received ? take([]) : undefined);
   process.listen(PORTS.policyAgent.port, (exchange) => {
     // Only the models of plugins can reach this socket.
     take((exchange.request as { readonly body: readonly PluginPolicy[] }).body);
-    process.after(MEMORY, forget, heard);
+    process.after(PLUGIN_POLICY_TTL, forget, received);
     exchange.respond({ status: 200, headers: {}, body: "" });
   });
-  return () => heard;
+  return () => received;
 }
 
 /** What enforcing needs of the agent. */
@@ -94,7 +94,7 @@ export function policyAgentProgram({ apiServer }: PolicyAgentOptions): Program {
     const client = new RestClient(process, { ...apiServer, identity, userAgent: "policy-agent" });
     const policies = new Informer<NetworkPolicy>(client, networkPolicies);
     const changes = new Changes(process);
-    const ofPlugin = hearPlugin(process, changes);
+    const ofPlugin = listenToPlugin(process, changes);
     policies.addHandler(changes.handler);
     policies.start(process);
     yield* policies.synced;
@@ -105,7 +105,7 @@ export function policyAgentProgram({ apiServer }: PolicyAgentOptions): Program {
       else {
         if (process.host.packetFilter !== undefined) {
           process.host.packetFilter = undefined;
-          tellRules(process, []);
+          reportRules(process, []);
         }
         yield* changes.beyond(count);
       }

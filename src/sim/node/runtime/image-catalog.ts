@@ -90,7 +90,7 @@ const distroless: Layer = { id: "distroless:static", size: 820 * KIB };
 const app: Serving = { ports: [8080], onlyTcp: true, latency: [2 * MS, 8 * MS], cpuPerRequest: 2 * MS };
 
 /** Typical program behavior: no logs, low usage, and a prompt exit on SIGTERM. */
-export const ORDINARY: Behaviour = {
+export const DEFAULT_BEHAVIOR: Behaviour = {
   startup: 0,
   memoryBytes: 8 * MIB,
   leak: 0,
@@ -110,7 +110,7 @@ function component(size: number, programs?: Image["programs"]): Image {
 export const componentHelp = new Lazy<(name: string) => string | undefined>("the help of components");
 
 /** A component image whose binary prints its version or flags when run manually. */
-const asked = (name: string, size: number): Image => ({
+const componentWithCli = (name: string, size: number): Image => ({
   ...component(size),
   programs: {
     *[name]({ words, context: { container }, out, err }) {
@@ -131,7 +131,13 @@ const asked = (name: string, size: number): Image => ({
 });
 
 function lesson(behaviour: Partial<Behaviour>): Image {
-  const whole = { ...ORDINARY, configurable: true, voice: PLAIN, memoryBytes: 24 * MIB, ...behaviour };
+  const whole = {
+    ...DEFAULT_BEHAVIOR,
+    configurable: true,
+    voice: PLAIN,
+    memoryBytes: 24 * MIB,
+    ...behaviour,
+  };
   return { base: [alpine], size: 18 * MIB, tools: "teaching", entrypoint: ["app"], programs: { app: whole } };
 }
 
@@ -172,11 +178,13 @@ export function textsOf(image: Image | undefined): Readonly<Record<string, strin
 
 /** By repository; the programs of components are supplied by the cluster's composition. */
 const IMAGES: Readonly<Record<string, Image>> = {
-  "registry.k8s.io/pause": component(1, { pause: { ...ORDINARY, memoryBytes: MIB / 2, cpuMilli: 0 } }),
-  "registry.k8s.io/etcd": { ...asked("etcd", 22), tools: "etcd" },
-  "registry.k8s.io/kube-apiserver": asked("kube-apiserver", 27),
-  "registry.k8s.io/kube-controller-manager": asked("kube-controller-manager", 22),
-  "registry.k8s.io/kube-scheduler": asked("kube-scheduler", 17),
+  "registry.k8s.io/pause": component(1, {
+    pause: { ...DEFAULT_BEHAVIOR, memoryBytes: MIB / 2, cpuMilli: 0 },
+  }),
+  "registry.k8s.io/etcd": { ...componentWithCli("etcd", 22), tools: "etcd" },
+  "registry.k8s.io/kube-apiserver": componentWithCli("kube-apiserver", 27),
+  "registry.k8s.io/kube-controller-manager": componentWithCli("kube-controller-manager", 22),
+  "registry.k8s.io/kube-scheduler": componentWithCli("kube-scheduler", 17),
   "registry.k8s.io/kube-proxy": { ...component(25), more: ["iptables", "iptables-save"] },
   "registry.k8s.io/coredns/coredns": { ...component(22), entrypoint: ["/coredns"] },
   "registry.k8s.io/cloud-controller-manager": component(19),
@@ -233,7 +241,7 @@ export function keepBuilt(kernel: Kernel, image: Image, made: string, version: s
 /** Kubernetes' own images have nothing behind their version but the number of a release to come. */
 const UNRELEASED = /^registry\.k8s\.io\/kube-[\w-]+:v[\d.]+-(?!alpha|beta|rc)/;
 
-export function askRegistry(reference: ImageReference): Image | Absent {
+export function lookUpInRegistry(reference: ImageReference): Image | Absent {
   const { repository, tag } = reference;
   const image = own(IMAGES, repository);
   if (image !== undefined) return VERSION.test(tag) && !UNRELEASED.test(reference.full) ? image : "no tag";
@@ -243,7 +251,7 @@ export function askRegistry(reference: ImageReference): Image | Absent {
 
 /** The image behind a reference; undefined: the registry has no such repository or tag. */
 export function findImage(reference: ImageReference): Image | undefined {
-  const found = askRegistry(reference);
+  const found = lookUpInRegistry(reference);
   return typeof found === "string" ? undefined : found;
 }
 

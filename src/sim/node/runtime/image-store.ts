@@ -10,7 +10,15 @@ import type { Micros } from "../../kernel/time";
 import { diskSpaces } from "../../kernel/disk-space";
 import type { Cast } from "./cast";
 import { PULL_BYTES_PER_SECOND, PULL_JITTER_PERCENT, TIMES } from "./defaults";
-import { askRegistry, buildScopeOf, imageOf, layersOf, MIB, type Absent, type Image } from "./image-catalog";
+import {
+  lookUpInRegistry,
+  buildScopeOf,
+  imageOf,
+  layersOf,
+  MIB,
+  type Absent,
+  type Image,
+} from "./image-catalog";
 import { parseImageReference, type ImageReference } from "../../../shared/image-reference";
 import type { CriCalls, CriError, CriResult, ImageRecord, RegistryLogin } from "./cri/types";
 import { standInRecord } from "./stand-in";
@@ -27,7 +35,7 @@ export interface Pull {
 }
 
 /** Placeholder for an image from a dump that no simulated registry has. */
-const STRANGE: Image = { base: [], size: 50 * MIB, tools: "teaching", anything: nothing };
+const UNKNOWN_IMAGE: Image = { base: [], size: 50 * MIB, tools: "teaching", anything: nothing };
 
 function* nothing(): Task<number> {
   return 0;
@@ -103,7 +111,7 @@ export class ImageStore {
       const message = `failed to parse image name "${image}": invalid reference format`;
       return err({ code: "InvalidArgument", message });
     }
-    const found = this.#ask(reference);
+    const found = this.#resolveImage(reference);
     if (
       typeof found !== "string" &&
       !this.#isOutage &&
@@ -111,7 +119,7 @@ export class ImageStore {
       !logins.some((login) => opens(login, reference))
     ) {
       yield this.#process.kernel.rng(`containerd/${this.#host.name}`).between(...TIMES.resolveImage);
-      return err(refused(reference, "no login"));
+      return err(pullError(reference, "no login"));
     }
     const running = this.#pulling.get(reference.full);
     if (running !== undefined) {
@@ -137,20 +145,20 @@ export class ImageStore {
   }
 
   /** Looks up an image in the registries, unless a dump overrides them. */
-  #ask(reference: ImageReference): Image | Absent {
+  #resolveImage(reference: ImageReference): Image | Absent {
     const runs = this.#pushed(reference)?.runs;
     if (runs !== undefined)
       return imageOf({ image: runs, buildScope: buildScopeOf(this.#process.kernel) }) ?? "no tag";
     const has = this.#cast?.hasImage(reference.full);
     if (has === false) return "no tag";
-    const found = askRegistry(reference);
+    const found = lookUpInRegistry(reference);
     if (has !== true) return found;
-    return typeof found === "string" ? STRANGE : { ...found, isPrivate: false };
+    return typeof found === "string" ? UNKNOWN_IMAGE : { ...found, isPrivate: false };
   }
 
   *#fetch(reference: ImageReference): Task<PullResult> {
     const rng = this.#process.kernel.rng(`containerd/${this.#host.name}`);
-    const known = this.#ask(reference);
+    const known = this.#resolveImage(reference);
     const found = this.#isOutage && known !== "no host" && known !== "nobody there" ? "outage" : known;
     const resolveTime = rng.between(...TIMES.resolveImage);
     const missing = typeof found === "string" ? 0 : this.#missingBytes(found, reference);
@@ -158,9 +166,9 @@ export class ImageStore {
     const transferTime = missing === 0 ? 0 : rng.jitter(transfer, PULL_JITTER_PERCENT);
     this.#note(reference, { end: this.#process.now + resolveTime + transferTime });
     yield resolveTime;
-    if (typeof found === "string") return err(refused(reference, found));
+    if (typeof found === "string") return err(pullError(reference, found));
     if (transferTime > 0) yield transferTime;
-    if (this.#isOutage) return err(refused(reference, "outage"));
+    if (this.#isOutage) return err(pullError(reference, "outage"));
     if (missing > (diskSpaces.get(this.#host.disk)?.available() ?? missing)) return err(noSpace(reference));
     const record = this.#pushed(reference) ?? recordOf(found, reference);
     this.#save([...this.list().filter((r) => r.reference !== record.reference), record]);
@@ -189,7 +197,7 @@ export class ImageStore {
     const records: ImageRecord[] = [];
     for (const image of images) {
       const reference = parseImageReference(image);
-      const catalog = reference && this.#ask(reference);
+      const catalog = reference && this.#resolveImage(reference);
       if (reference !== undefined && typeof catalog === "object") records.push(recordOf(catalog, reference));
     }
     this.#save(records);
@@ -207,7 +215,7 @@ function opens({ registry, username, password }: RegistryLogin, { repository }: 
 }
 
 /** containerd's error text. Docker Hub does not distinguish missing repositories from private ones. */
-function refused({ full, repository, tag }: ImageReference, why: Absent | "no login" | "outage"): CriError {
+function pullError({ full, repository, tag }: ImageReference, why: Absent | "no login" | "outage"): CriError {
   const begin = `failed to pull and unpack image "${full}": failed to resolve reference "${full}": `;
   const slash = repository.indexOf("/");
   const host = repository.slice(0, slash);

@@ -25,8 +25,8 @@ export function* forwardPorts(runtime: Process, exchange: Exchange, sandboxId: s
     const item = yield* exchange.input.receive();
     if (item === STREAM_END) break;
     const { channel, data } = item as StreamInput;
-    const said = channel === CHANNEL.stdin ? readForwardInput(data) : undefined;
-    if (said !== undefined) ports.hear(said);
+    const frame = channel === CHANNEL.stdin ? readForwardInput(data) : undefined;
+    if (frame !== undefined) ports.handleInput(frame);
   }
   ports.close();
 }
@@ -43,20 +43,20 @@ class PodPorts {
     this.#sandboxId = sandboxId;
   }
 
-  hear(said: ForwardInput): void {
-    const { id } = said;
+  handleInput(frame: ForwardInput): void {
+    const { id } = frame;
     const known = this.#open.get(id);
-    if (said.t === "connect") {
-      if (known === undefined) this.#runtime.spawn("port-forward", this.#connect(id, said.port));
+    if (frame.t === "connect") {
+      if (known === undefined) this.#runtime.spawn("port-forward", this.#connect(id, frame.port));
     } else if (known === undefined) return;
-    else if (said.t === "close") this.#drop(id);
-    else if (said.t === "ask") {
-      if (!known.calls.has(said.call))
-        this.#runtime.spawn("port-forward", this.#ask(id, known, said.call, said.request));
+    else if (frame.t === "close") this.#drop(id);
+    else if (frame.t === "ask") {
+      if (!known.calls.has(frame.call))
+        this.#runtime.spawn("port-forward", this.#forwardRequest(id, known, frame.call, frame.request));
     } else {
-      const call = known.calls.get(said.call);
-      if (said.t === "cancel") call?.cancel();
-      else if (call?.streaming === true) call.send(said.item);
+      const call = known.calls.get(frame.call);
+      if (frame.t === "cancel") call?.cancel();
+      else if (call?.streaming === true) call.send(frame.item);
     }
   }
 
@@ -77,7 +77,7 @@ class PodPorts {
     if (!this.#open.has(id)) return;
     if (error === undefined) {
       const { certificate } = connection;
-      this.#say({ t: "connected", id, ...(certificate === undefined ? {} : { certificate }) });
+      this.#send({ t: "connected", id, ...(certificate === undefined ? {} : { certificate }) });
       return;
     }
     const how = error === "refused" ? "refused" : "timed out";
@@ -90,7 +90,7 @@ class PodPorts {
     );
   }
 
-  *#ask(id: number, { connection, port, calls }: Forwarded, call: number, request: unknown): Task {
+  *#forwardRequest(id: number, { connection, port, calls }: Forwarded, call: number, request: unknown): Task {
     const asked = connection.start(request, { timeout: 0 });
     calls.set(call, asked);
     const answer = yield* asked.response;
@@ -98,15 +98,15 @@ class PodPorts {
       this.#broke(id, port, answer.error);
       return;
     }
-    this.#say({ t: "answer", id, call, value: answer.value, more: asked.streaming });
+    this.#send({ t: "answer", id, call, value: answer.value, more: asked.streaming });
     while (asked.streaming) {
       const item = yield* asked.inbox.receive();
       if (item === STREAM_END) break;
-      this.#say({ t: "item", id, call, item });
+      this.#send({ t: "item", id, call, item });
     }
     calls.delete(call);
     if (!asked.streaming) return;
-    if (asked.endError === undefined) this.#say({ t: "end", id, call });
+    if (asked.endError === undefined) this.#send({ t: "end", id, call });
     else this.#broke(id, port, asked.endError);
   }
 
@@ -126,7 +126,7 @@ class PodPorts {
 
   #fail(id: number, port: number, why: string): void {
     this.#drop(id);
-    this.#say({
+    this.#send({
       t: "failed",
       id,
       error: `error forwarding port ${port} to pod ${this.#sandboxId}, uid : ${why}`,
@@ -139,7 +139,7 @@ class PodPorts {
     known?.connection.close();
   }
 
-  #say(said: ForwardOutput): void {
-    this.#exchange.push({ channel: CHANNEL.stdout, data: JSON.stringify(said) } satisfies StreamOutput);
+  #send(frame: ForwardOutput): void {
+    this.#exchange.push({ channel: CHANNEL.stdout, data: JSON.stringify(frame) } satisfies StreamOutput);
   }
 }

@@ -53,7 +53,7 @@ export class ContainerShim {
   /** Who has attached to its output. */
   readonly viewers = new Set<Output>();
   readonly terminal: Terminal | undefined;
-  readonly #live: Pipe;
+  readonly #stdin: Pipe;
   readonly #output = createLineBuffer((line) => this.log(line));
   readonly #shims: Shims;
   readonly #stop: StopAction;
@@ -65,7 +65,7 @@ export class ContainerShim {
     const { kernel, disk } = shims.host;
     this.logFile = new LogFile(shims.host.clock.at);
     if (config.tty) this.terminal = new Terminal(kernel, (text) => this.#show(text));
-    this.#live = this.terminal?.input ?? new Pipe(kernel, true);
+    this.#stdin = this.terminal?.input ?? new Pipe(kernel, true);
     disk.write(logPath(sandbox.config, config.name, config.attempt), this.logFile);
     disk.write(logLink(sandbox.config, config.name, id), this.logFile);
     this.id = id;
@@ -119,19 +119,19 @@ export class ContainerShim {
 
   /** The standard input of the main program. */
   get input(): Pipe {
-    return this.config.stdin ? this.#live : emptyPipe(this.#shims.host.kernel);
+    return this.config.stdin ? this.#stdin : emptyPipe(this.#shims.host.kernel);
   }
 
   /** What somebody who has attached types. */
   type(data: string): void {
     if (!this.config.stdin) return;
-    if (this.terminal === undefined) this.#live.write(data);
+    if (this.terminal === undefined) this.#stdin.write(data);
     else this.terminal.type(data);
   }
 
   /** Somebody who has attached will type no more. */
   closeInput(): void {
-    if (this.config.stdinOnce === true) this.#live.end();
+    if (this.config.stdinOnce === true) this.#stdin.end();
   }
 
   /** Standard output and error of the main program. */

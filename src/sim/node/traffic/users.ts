@@ -26,11 +26,11 @@ export interface TrafficControl {
   /** The address that users know for the site; undefined: none has been published. */
   readonly target: () => Site | undefined;
   /** For a read model that counts every request. */
-  onOutcome?: (outcome: Outcome) => void;
+  onOutcome?: (outcome: UserRequestOutcome) => void;
 }
 
 /** How one request went. */
-export interface Outcome {
+export interface UserRequestOutcome {
   /** When it ended. */
   readonly at: Micros;
   readonly took: Micros;
@@ -49,11 +49,11 @@ export interface OutcomeCount {
 export interface UsersView {
   /** Requests since the beginning. */
   readonly total: number;
-  readonly answered: number;
+  readonly succeeded: number;
   /** The outcomes of the last `window` microseconds, counted. */
   recent(window: Micros): OutcomeCount;
   /** The newest outcomes, oldest first. */
-  outcomes(): readonly Outcome[];
+  outcomes(): readonly UserRequestOutcome[];
 }
 
 /** Users outside the cluster, each request over a connection of its own, as from a different person each time. */
@@ -78,7 +78,7 @@ function byName(host: string, path: string): ApiRequest {
 }
 
 /** One request over a connection of its own: what came back, and from whom. */
-export function* askSite(
+export function* requestSite(
   process: Process,
   { ip, port, host, path = "/" }: Site,
   source = process.ip,
@@ -94,17 +94,17 @@ export function* askSite(
 
 class Users implements UsersView {
   total = 0;
-  answered = 0;
+  succeeded = 0;
   readonly #process: Process;
   readonly #control: TrafficControl;
-  #outcomes: Outcome[] = [];
+  #outcomes: UserRequestOutcome[] = [];
 
   constructor(process: Process, control: TrafficControl) {
     this.#process = process;
     this.#control = control;
   }
 
-  outcomes(): readonly Outcome[] {
+  outcomes(): readonly UserRequestOutcome[] {
     return this.#outcomes;
   }
 
@@ -114,7 +114,7 @@ class Users implements UsersView {
     let ok = 0;
     let lastError = "";
     for (let i = this.#outcomes.length - 1; i >= 0; i--) {
-      const outcome = this.#outcomes[i] as Outcome;
+      const outcome = this.#outcomes[i] as UserRequestOutcome;
       if (outcome.at < from) break;
       total++;
       if (outcome.error === "") ok++;
@@ -142,13 +142,13 @@ class Users implements UsersView {
 
   *#request(site: Site): Task {
     const from = this.#process.now;
-    const { answer } = yield* askSite(this.#process, site);
+    const { answer } = yield* requestSite(this.#process, site);
     const status = answer.ok ? (answer.value as ApiResponse).status : 0;
     let error = "";
     if (!answer.ok) error = ERRORS[answer.error];
     else if (status >= 400) error = `HTTP ${status}`;
     this.total++;
-    if (error === "") this.answered++;
+    if (error === "") this.succeeded++;
     const { now } = this.#process;
     const outcome = { at: now, took: now - from, error };
     this.#outcomes.push(outcome);

@@ -58,7 +58,7 @@ function* df(io: ShellIo): Task<number> {
     .filter(([, mount = ""]) => wanted.length === 0 || wanted.some((path) => holder(path) === mount))
     .map(([device = "", mount = "", type = ""]) => {
       const { host } = io.process;
-      const room = io.files.room?.(mount) ?? (type === "tmpfs" ? host.memoryBytes : DISK_BYTES);
+      const room = io.files.capacityAt?.(mount) ?? (type === "tmpfs" ? host.memoryBytes : DISK_BYTES);
       const all = Math.floor(room / KIB);
       const isMachines = device === "/dev/vda1" || device === "overlay";
       const used = isMachines ? all - diskSpaceOf.get()(host).available() / KIB : usedBelow(io, mount);

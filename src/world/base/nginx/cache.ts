@@ -1,7 +1,7 @@
 /** `proxy_cache`: responses are stored in files, so they last as long as the cache folder. */
 import { utf8 } from "../../kit/api";
 import { SECOND, type Micros } from "../../kit/kernel";
-import type { Answer, Call } from "../../kit/runtime";
+import type { ProgramResponse, Call } from "../../kit/runtime";
 import { isRecord, jsonOrText, md5, own, resolvePath } from "../../kit/shared";
 import { FileError } from "../../kit/shell";
 import type { Directive } from "./conf";
@@ -13,9 +13,9 @@ const USUAL_CODES = ["200", "301", "302"];
 export interface Slot {
   /** `$upstream_cache_status`. */
   readonly status: "HIT" | "MISS" | "EXPIRED";
-  readonly kept: Answer | undefined;
+  readonly kept: ProgramResponse | undefined;
   /** Caches a response according to the matching `proxy_cache_valid`. */
-  readonly keep: (answer: Answer, valid: readonly Directive[]) => void;
+  readonly keep: (answer: ProgramResponse, valid: readonly Directive[]) => void;
 }
 
 /** undefined: there is no such zone. */
@@ -69,7 +69,7 @@ function lifeOf(status: number, valid: readonly Directive[]): Micros {
 }
 
 /** Anybody may have written into the file. */
-function answerIn(text: string): Answer | undefined {
+function answerIn(text: string): ProgramResponse | undefined {
   const read = jsonOrText(text);
   if (!isRecord(read) || typeof read["status"] !== "number" || !isRecord(read["headers"])) return undefined;
   const headers = Object.entries(read["headers"]).map(([name, value]) => [name, String(value)] as const);

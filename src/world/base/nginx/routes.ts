@@ -1,6 +1,6 @@
 /** nginx request routing: selects a server and location, and applies their directives. */
 import { HTML, reasonOf, served } from "../../kit/answers";
-import type { Answer, Asked, Call } from "../../kit/runtime";
+import type { ProgramResponse, ProgramRequest, Call } from "../../kit/runtime";
 import { baseName, compileExpression, ExpressionError } from "../../kit/shared";
 import { findPage, SCRIPT_HEADER } from "../../kit/site";
 import { slotOf } from "./cache";
@@ -61,7 +61,7 @@ export const refusesOldTls = (site: Site, port: number): boolean =>
   tlsSetting(site, port, "ssl_protocols")?.includes("TLSv1.2") === false;
 
 /** nginx's own page for what went wrong. */
-export function errorPage(status: number, version: string): Answer {
+export function errorPage(status: number, version: string): ProgramResponse {
   const title = `${status} ${reasonOf(status)}`;
   const lines = [
     "<html>",
@@ -75,12 +75,12 @@ export function errorPage(status: number, version: string): Answer {
   return { status, headers: HTML, body: lines.map((line) => `${line}\r\n`).join("") };
 }
 
-export function answerOf(site: Site, asked: Asked, call: Call): Answer {
+export function answerOf(site: Site, asked: ProgramRequest, call: Call): ProgramResponse {
   const answer = route(site, asked, call);
   return answer.passes === undefined ? served(site.version, answer) : answer;
 }
 
-function route(site: Site, asked: Asked, call: Call): Answer {
+function route(site: Site, asked: ProgramRequest, call: Call): ProgramResponse {
   const server = serverOf(site, asked);
   if (server === undefined) return errorPage(404, site.version);
   const own = server.block ?? [];
@@ -96,7 +96,7 @@ function route(site: Site, asked: Asked, call: Call): Answer {
 }
 
 /** The log that a request goes into. */
-export function accessLogOf(site: Site, asked: Asked): string {
+export function accessLogOf(site: Site, asked: ProgramRequest): string {
   const own = serverOf(site, asked)?.block ?? [];
   const location = locationOf(own, asked.path)?.block ?? [];
   return argsOf([location, own, site.http], "access_log")?.[0] ?? ACCESS_LOG;
@@ -104,15 +104,16 @@ export function accessLogOf(site: Site, asked: Asked): string {
 
 /** A request, and the server that it came to. */
 interface Request {
-  readonly asked: Asked;
+  readonly asked: ProgramRequest;
   readonly call: Call;
   readonly server: Directive;
   readonly cacheStatus?: string;
 }
 
-const hostOf = ({ headers }: Asked): string => (headers.host ?? "").replace(/:\d+$/, "").toLowerCase();
+const hostOf = ({ headers }: ProgramRequest): string =>
+  (headers.host ?? "").replace(/:\d+$/, "").toLowerCase();
 
-function serverOf({ servers }: Site, asked: Asked): Directive | undefined {
+function serverOf({ servers }: Site, asked: ProgramRequest): Directive | undefined {
   const here = servers.filter((server) => portsOf(server).includes(asked.port));
   const host = hostOf(asked);
   const names = (server: Directive): readonly string[] =>
@@ -164,7 +165,12 @@ function locationOf(block: readonly Directive[], path: string): Directive | unde
   return (found?.block && locationOf(found.block, path)) ?? found;
 }
 
-function within(site: Site, request: Request, chain: Chain, location: Directive | undefined): Answer {
+function within(
+  site: Site,
+  request: Request,
+  chain: Chain,
+  location: Directive | undefined,
+): ProgramResponse {
   const { asked, call } = request;
   const block = chain[0] ?? [];
   const early = named(block, "return")[0];
@@ -179,7 +185,7 @@ function within(site: Site, request: Request, chain: Chain, location: Directive 
   const root = expand(folder ?? argsOf(chain, "root")?.[0] ?? "/etc/nginx/html", request);
   const cut = folder === undefined ? 0 : (location?.args.at(-1) ?? "").length;
   const index = argsOf(chain, "index") ?? ["index.html"];
-  const look = (path: string): Answer | undefined => {
+  const look = (path: string): ProgramResponse | undefined => {
     const found = findPage(call.files, root, path.slice(cut) || "/", index);
     switch (found.kind) {
       case "page": {
@@ -223,7 +229,7 @@ function within(site: Site, request: Request, chain: Chain, location: Directive 
 }
 
 /** Delegates to a FastCGI location if an index or the `try_files` fallback leads to one. */
-function scripted(site: Site, request: Request, path: string): Answer | undefined {
+function scripted(site: Site, request: Request, path: string): ProgramResponse | undefined {
   const own = request.server.block ?? [];
   const location = locationOf(own, path);
   const [pass] = named(location?.block ?? [], "fastcgi_pass");
@@ -249,7 +255,7 @@ const addedHeaders = (chain: Chain, request: Request): Readonly<Record<string, s
       .filter(([, value]) => value !== ""),
   );
 
-function returned(site: Site, { args }: Directive, request: Request): Answer {
+function returned(site: Site, { args }: Directive, request: Request): ProgramResponse {
   const [first = "", second] = args;
   const isCode = /^\d{3}$/.test(first);
   const status = isCode ? Number(first) : 302;
@@ -260,7 +266,13 @@ function returned(site: Site, { args }: Directive, request: Request): Answer {
   return { ...page, headers: { ...page.headers, location: text } };
 }
 
-function passed(site: Site, pass: Directive, request: Request, location: Directive, chain: Chain): Answer {
+function passed(
+  site: Site,
+  pass: Directive,
+  request: Request,
+  location: Directive,
+  chain: Chain,
+): ProgramResponse {
   const { asked, call } = request;
   const target = expand(pass.args[0] ?? "", request);
   const [, scheme = "http", host = "", path = ""] = /^(?:(https?):\/\/)?([^/]+)(\/.*)?$/.exec(target) ?? [];
@@ -276,7 +288,7 @@ function passed(site: Site, pass: Directive, request: Request, location: Directi
   const zone = /^(?:GET|HEAD)$/.test(asked.method) ? argsOf(chain, "proxy_cache")?.[0] : undefined;
   const slot = zone === undefined ? undefined : slotOf(call, site.http, zone, expand(key, request));
   const added = addedHeaders(chain, { ...request, cacheStatus: slot?.status ?? "" });
-  const sent = (answer: Answer): Answer =>
+  const sent = (answer: ProgramResponse): ProgramResponse =>
     answer.status < 400 ? { ...answer, headers: { ...answer.headers, ...added } } : answer;
   const isFastCgi = pass.name === "fastcgi_pass";
   if (slot?.kept !== undefined) return sent(slot.kept);

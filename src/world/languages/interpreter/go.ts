@@ -1,7 +1,7 @@
 /** Interprets small Go programs, with the packages that a basic server needs. Types are skipped. */
 import { plain, TEXT } from "../../kit/answers";
 import { slashed } from "../../kit/log-formats";
-import type { Answer, Asked } from "../../kit/runtime";
+import type { ProgramResponse, ProgramRequest } from "../../kit/runtime";
 import { baseName, own } from "../../kit/shared";
 import { Expressions, functionOf, inOrder, scoped, type Code, type Statement } from "./expressions";
 import { branching, counted, doing, endless, FOREVER, LOAD, loading, naming, NOTHING } from "./statements";
@@ -157,7 +157,7 @@ function printers(
 const write = (text: string, to: Value): Value =>
   invoke(to instanceof Thing ? to.fields.get("Write") : to, [text]);
 
-function handle(routes: ReadonlyMap<string, Value>, asked: Asked): Answer {
+function handle(routes: ReadonlyMap<string, Value>, asked: ProgramRequest): ProgramResponse {
   const { path, method, headers: sent, query } = asked;
   // The longest that fits; one that ends with a slash stands for all below it.
   const [pattern] = [...routes.keys()]

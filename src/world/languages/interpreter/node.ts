@@ -2,7 +2,7 @@
 import { html, JSON_TYPE } from "../../kit/answers";
 import { queryOf } from "../../kit/api";
 import { SECOND } from "../../kit/kernel";
-import type { Answer, Asked } from "../../kit/runtime";
+import type { ProgramResponse, ProgramRequest } from "../../kit/runtime";
 import { own, resolvePath } from "../../kit/shared";
 import { unixTime } from "../../kit/shell";
 import { findPage } from "../../kit/site";
@@ -33,9 +33,9 @@ const HTML = "text/html; charset=utf-8";
 function handle(
   world: World,
   handler: Value,
-  asked: Asked,
+  asked: ProgramRequest,
   parts: ReadonlyMap<string, string> = new Map(),
-): Answer {
+): ProgramResponse {
   const headers: Record<string, string> = {};
   const made = { body: "", isEnded: false };
   const set: Act = ([name, value]) => {
@@ -87,7 +87,7 @@ function handle(
   return { status: Number(textOf(response.fields.get("statusCode"))), headers, body: made.body };
 }
 
-function server(world: World, answer: (asked: Asked) => Answer): Thing {
+function server(world: World, answer: (asked: ProgramRequest) => ProgramResponse): Thing {
   const made: Thing = thing({
     listen(args) {
       const [port, host] = args;
@@ -111,7 +111,7 @@ function express(world: World): Thing {
       if (more.length > 0 || handler === undefined) throw BEYOND;
       return void routes.push({ methods, path: textOf(path), handler });
     };
-  const answer = (asked: Asked): Answer => {
+  const answer = (asked: ProgramRequest): ProgramResponse => {
     for (const folder of folders) {
       const page = findPage(world.call.files, folder, asked.path, ["index.html"]);
       if (page.kind === "page")

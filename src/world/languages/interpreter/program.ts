@@ -8,8 +8,8 @@ import {
   PATH,
   shareOf,
   takeMore,
-  type Answer,
-  type Asked,
+  type ProgramResponse,
+  type ProgramRequest,
   type Call,
   type OnTerm,
 } from "../../kit/runtime";
@@ -108,7 +108,12 @@ function* repeat(call: Run, scope: Scope, { first, turn }: World["turns"][number
 }
 
 /** @param weight what the program held when it began to serve */
-function answering(call: Run, scope: Scope, world: World, weight: number): (asked: Asked) => Answer {
+function answering(
+  call: Run,
+  scope: Scope,
+  world: World,
+  weight: number,
+): (asked: ProgramRequest) => ProgramResponse {
   const { server } = world;
   return (asked) => {
     if (server === undefined) return NO_HTTP;

@@ -1,6 +1,6 @@
 /** Parts of Python's standard library and Flask, for interpreted programs. */
 import { html } from "../../kit/answers";
-import type { Answer, Asked } from "../../kit/runtime";
+import type { ProgramResponse, ProgramRequest } from "../../kit/runtime";
 import { own } from "../../kit/shared";
 import { dateText, unixTime } from "../../kit/shell";
 import { Bulk } from "./bulk";
@@ -31,7 +31,11 @@ const DECIMAL = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i;
 const text = (value: Value): string => textOf(value, true);
 
 /** The line that both kinds of server log for a request. */
-function logged(world: World, { ip, method, text: path }: Asked, answer: Answer): Answer {
+function logged(
+  world: World,
+  { ip, method, text: path }: ProgramRequest,
+  answer: ProgramResponse,
+): ProgramResponse {
   world.out(
     `${ip} - - [${clock(world, "%d/%b/%Y %H:%M:%S")}] "${method} ${path} HTTP/1.1" ${answer.status} -\n`,
   );
@@ -41,7 +45,7 @@ function logged(world: World, { ip, method, text: path }: Asked, answer: Answer)
 const clock = (world: World, format: Value): string => dateText(unixTime(world.now), text(format));
 
 /** What a function of Flask has returned: a text or data, and perhaps a status. */
-function answerOf(returned: Value): Answer {
+function answerOf(returned: Value): ProgramResponse {
   const [body, code = 200] = isList(returned) && typeof returned[1] === "number" ? returned : [returned];
   const status = Number(text(code));
   if (typeof body === "string")
@@ -60,7 +64,7 @@ function flask(world: World): Thing {
       const methods = isList(given) ? given.map(text) : [usual];
       return action(([handler]) => (routes.push({ methods, path: text(path), handler }), handler));
     };
-  const answer = (asked: Asked): Answer => {
+  const answer = (asked: ProgramRequest): ProgramResponse => {
     const found = routeFor(routes, asked);
     if (found === undefined)
       return html("<!doctype html>\n<title>404 Not Found</title>\n<h1>Not Found</h1>\n", 404);
@@ -92,7 +96,7 @@ function flask(world: World): Thing {
 }
 
 /** Dispatches a request to the handler class's `do_METHOD`. */
-function handle(handler: Value, asked: Asked): Answer {
+function handle(handler: Value, asked: ProgramRequest): ProgramResponse {
   if (!(handler instanceof Thing)) throw BEYOND;
   const method = handler.fields.get(`do_${asked.method}`);
   if (method === undefined) return html(`<p>Message: Unsupported method ('${asked.method}').</p>\n`, 501);

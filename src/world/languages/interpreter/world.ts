@@ -1,7 +1,7 @@
 /** The language-independent environment of an interpreted program: files, a clock and a port with routes. */
 import { formatTime } from "../../kit/api";
 import { SECOND, type Micros } from "../../kit/kernel";
-import { hostnameOf, type Answer, type Asked, type Call } from "../../kit/runtime";
+import { hostnameOf, type ProgramResponse, type ProgramRequest, type Call } from "../../kit/runtime";
 import { resolvePath } from "../../kit/shared";
 import { FileError } from "../../kit/shell";
 import { BEYOND, invoke, textOf, type Value } from "./values";
@@ -29,7 +29,11 @@ export class World {
   out: (text: string) => void;
   /** Where it listens, once it does. `isLocal`: for its own pod alone. */
   server:
-    | { readonly port: number; readonly isLocal: boolean; readonly answer: (asked: Asked) => Answer }
+    | {
+        readonly port: number;
+        readonly isLocal: boolean;
+        readonly answer: (asked: ProgramRequest) => ProgramResponse;
+      }
     | undefined;
   /** What it does once its last line is done. */
   readonly soon: Value[] = [];
@@ -109,7 +113,7 @@ export class World {
     return undefined;
   }
 
-  listen(port: Value, host: Value, answer: (asked: Asked) => Answer): void {
+  listen(port: Value, host: Value, answer: (asked: ProgramRequest) => ProgramResponse): void {
     const number = Number(textOf(port));
     if (this.server !== undefined || !Number.isInteger(number) || number < 1 || number > 65_535) throw BEYOND;
     this.server = { port: number, isLocal: host === "127.0.0.1" || host === "localhost", answer };
@@ -127,7 +131,7 @@ export interface Route {
 /** The first route for a request, and the parts of its path that have names. */
 export function routeFor(
   routes: readonly Route[],
-  { method, path }: Asked,
+  { method, path }: ProgramRequest,
 ): { readonly handler: Value; readonly parts: ReadonlyMap<string, string> } | undefined {
   const given = path.split("/");
   for (const { methods, path: pattern, handler } of routes) {

@@ -3,7 +3,7 @@ import { APPARMOR_CONTAINER } from "../../../../shared/profile-annotations";
 import type { Container, Pod } from "../../../api/types";
 import { err, ok, type Result } from "../../../../shared/result";
 import type { ContainerConfig, DnsConfig, EnvVar, SandboxConfig } from "../../runtime/cri/types";
-import { wantedResources } from "./container-resources";
+import { desiredResources } from "./container-resources";
 import { expand, valuesOf } from "./expansion";
 import { containerHash } from "../pods/pod-actions";
 import { specGrace } from "../pods/pod-kind";
@@ -11,9 +11,9 @@ import { runAs } from "./run-as";
 import type { LastingVolumes } from "../volumes/lasting-volumes";
 import { containerMounts } from "../volumes/volume-paths";
 
-const HOSTNAME_LENGTH = 63;
+const MAX_HOSTNAME_LENGTH = 63;
 /** The kernel's limit for a hostname. */
-const FULL_NAME_LENGTH = 64;
+const MAX_FQDN_LENGTH = 64;
 
 /** What nearly all containers have. */
 const LAST_WORDS = { path: "/dev/termination-log", orLogs: false } as const;
@@ -38,8 +38,8 @@ export function sandboxConfig(
   };
   const extras: { -readonly [K in keyof SandboxConfig]?: SandboxConfig[K] } = {};
   if (hostname !== undefined && hostname !== "") extras.hostname = hostname;
-  else if (name.length > HOSTNAME_LENGTH)
-    extras.hostname = name.slice(0, HOSTNAME_LENGTH).replace(/[-.]+$/, "");
+  else if (name.length > MAX_HOSTNAME_LENGTH)
+    extras.hostname = name.slice(0, MAX_HOSTNAME_LENGTH).replace(/[-.]+$/, "");
   if (subdomain !== undefined && subdomain !== "") {
     extras.fullName = `${extras.hostname ?? name}.${subdomain}.${namespace}.svc.${clusterDomain}`;
     if (spec.setHostnameAsFQDN === true) extras.goesByFullName = true;
@@ -56,15 +56,15 @@ export function sandboxConfig(
   if (spec.hostUsers === false) extras.firstUser = firstUserOf(podUid);
   if (shareProcessNamespace === true) extras.sharedProcesses = true;
   if (spec.hostPID === true) extras.hostPid = true;
-  if (spec.resources !== undefined) extras.resources = wantedResources(spec);
+  if (spec.resources !== undefined) extras.resources = desiredResources(spec);
   const ports = [...(spec.initContainers ?? []), ...spec.containers]
     .flatMap((container) => container.ports ?? [])
     .filter(({ hostPort = 0, protocol = "TCP" }) => hostPort !== 0 && protocol === "TCP");
   if (ports.length > 0 && !config.hostNetwork)
     extras.ports = new Map(ports.map(({ hostPort = 0, containerPort }) => [hostPort, containerPort]));
   const { fullName = "" } = extras;
-  if (extras.goesByFullName === true && fullName.length > FULL_NAME_LENGTH) {
-    const figures = `(${FULL_NAME_LENGTH} characters is the max, ${fullName.length} characters requested)`;
+  if (extras.goesByFullName === true && fullName.length > MAX_FQDN_LENGTH) {
+    const figures = `(${MAX_FQDN_LENGTH} characters is the max, ${fullName.length} characters requested)`;
     const problem = `FQDN ${fullName} is too long ${figures}`;
     return err(`failed to construct FQDN from pod hostname and cluster domain, ${problem}`);
   }
@@ -122,7 +122,7 @@ export function containerConfig(
     command: expanded(container.command),
     args: expanded(container.args),
     env,
-    resources: wantedResources(container),
+    resources: desiredResources(container),
     mounts: mounts.value,
     stdin: container.stdin ?? false,
     tty: container.tty ?? false,

@@ -8,7 +8,7 @@ export type Requirements = NonNullable<Container["resources"]>;
 const NONE: Requirements = Object.freeze({});
 
 /** The desired resources of a container or of a whole pod. */
-export function wantedResources({ resources }: Pick<Container, "resources">): ContainerResources {
+export function desiredResources({ resources }: Pick<Container, "resources">): ContainerResources {
   const { requests, limits } = resources ?? NONE;
   const cpu = (text: string | undefined): number => (text === undefined ? 0 : milliValue(text));
   const bytes = (text: string | undefined): number => (text === undefined ? 0 : value(text));
@@ -33,7 +33,7 @@ function compare(container: Container, record: CriContainer): Comparison {
   const resources = container.resources ?? NONE;
   const known = compared.get(record);
   if (known?.with === resources) return known;
-  const wanted = wantedResources(container);
+  const wanted = desiredResources(container);
   const given = record.resources;
   const equal =
     wanted.cpuRequest === given.cpuRequest &&
@@ -46,7 +46,7 @@ function compare(container: Container, record: CriContainer): Comparison {
 }
 
 /** True if a running container's resources match its spec. */
-export function hasWanted(container: Container, record: CriContainer): boolean {
+export function hasDesiredResources(container: Container, record: CriContainer): boolean {
   return compare(container, record).equal;
 }
 

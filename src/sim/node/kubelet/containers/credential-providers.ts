@@ -90,7 +90,7 @@ export function providersIn(place: PluginPlace, file: string, folder: string): r
   return providers;
 }
 
-function* ask(
+function* execProvider(
   place: PluginPlace,
   folder: string,
   provider: Provider,
@@ -127,7 +127,7 @@ export function loginsFrom(
     const keys = { Image: `${name} ${image}`, Registry: `${name} ${firstPart(image)}`, Global: name };
     const known = Object.values(keys).find((key) => (kept.get(key)?.until ?? 0) > process.now);
     if (known !== undefined) return kept.get(known)?.auth;
-    const answer = yield* ask(place, folder, provider, image);
+    const answer = yield* execProvider(place, folder, provider, image);
     if (!answer.ok)
       return complain(
         `Failed getting credential from external registry credential provider: ${answer.error}`,

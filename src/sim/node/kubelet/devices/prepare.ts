@@ -36,7 +36,7 @@ function stored({ host }: Process): readonly Prepared[] {
 const store = ({ host }: Process, all: readonly Prepared[]): void =>
   host.disk.write(STATE, JSON.stringify(all));
 
-function* ask(process: Process, driver: string, call: DeviceCall): Task<Result<unknown, string>> {
+function* callDriver(process: Process, driver: string, call: DeviceCall): Task<Result<unknown, string>> {
   const ip = process.host.disk.read(registrationOf(driver));
   const unknown = err(`DRA driver ${driver} is not registered`);
   if (typeof ip !== "string") return unknown;
@@ -54,7 +54,7 @@ function* prepare(process: Process, claim: ResourceClaim, pod: string): Task<str
     let devices = stored(process).find(isIt)?.devices;
     if (devices === undefined) {
       const own = results.filter((one) => one.driver === driver);
-      const answer = yield* ask(process, driver, {
+      const answer = yield* callDriver(process, driver, {
         method: "NodePrepareResources",
         claim: uid,
         devices: own,
@@ -107,5 +107,5 @@ export function* releaseDevices(process: Process, pod: string): Task {
     all.filter(({ pods }) => pods.length > 0),
   );
   for (const { claim, driver } of all.filter(({ pods }) => pods.length === 0))
-    yield* ask(process, driver, { method: "NodeUnprepareResources", claim, devices: [] });
+    yield* callDriver(process, driver, { method: "NodeUnprepareResources", claim, devices: [] });
 }

@@ -76,7 +76,7 @@ export class NodeAgent {
     if (statusPeriod > DEFAULT_HEARTBEAT.statusPeriod) this.#process.spawn("node checks", this.#tick());
     const rng = this.#process.kernel.rng(`kubelet/${this.#process.host.name}`);
     for (;;) {
-      this.#tellCordon();
+      this.#reportCordon();
       yield* this.#report(reportPeriod);
       if (!this.#poked) {
         // Up to 4 % of jitter, so that the nodes of a cluster spread over time.
@@ -106,7 +106,7 @@ export class NodeAgent {
       const made = yield* this.#client.create<Node>(nodes, undefined, draft);
       if (made.ok) {
         this.#node = made.value;
-        this.#tellConditions(undefined, status);
+        this.#reportConditions(undefined, status);
         this.registered.resolve(made.value.metadata.uid);
         klogS(this.#process, "I", "kubelet_node_status.go:78", "Successfully registered node", {
           node: made.value.metadata.name,
@@ -158,7 +158,7 @@ export class NodeAgent {
     const due = now - this.#reportedAt >= period + this.#jitter;
     const health = this.#health();
     if (!due && this.#reported !== undefined && this.#seen(health)) return;
-    const status = withOthers(
+    const status = withExtendedResources(
       nodeStatus(this.#facts, health, before?.conditions ?? [], this.#process.wallTime),
       before,
     );
@@ -186,7 +186,7 @@ export class NodeAgent {
       return;
     }
     this.#node = result.value;
-    this.#tellConditions(before, status);
+    this.#reportConditions(before, status);
     this.#reported = status;
     this.#reportedAt = now;
     const rng = this.#process.kernel.rng(`kubelet/${this.#process.host.name}`);
@@ -207,7 +207,7 @@ export class NodeAgent {
     return errors.length === health.errors.length && errors.every((e, i) => e === health.errors[i]);
   }
 
-  #tellCordon(): void {
+  #reportCordon(): void {
     const isCordoned = this.#node?.spec.unschedulable === true;
     if (isCordoned === this.#isCordoned) return;
     this.#isCordoned = isCordoned;
@@ -216,7 +216,7 @@ export class NodeAgent {
   }
 
   /** An Event for each condition that is another than before. */
-  #tellConditions(before: NodeStatus | undefined, status: NodeStatus): void {
+  #reportConditions(before: NodeStatus | undefined, status: NodeStatus): void {
     const name = this.#facts.nodeName;
     for (const [type, whenTrue, whenFalse] of EVENTS) {
       const now = conditionStatus(status.conditions, type);
@@ -245,7 +245,7 @@ const extendedIn = (status: NodeStatus | undefined): readonly string[] =>
   Object.keys(status?.allocatable ?? {}).filter((name) => name.includes("/"));
 
 /** Makes capacity advertised by other clients allocatable too. */
-function withOthers(status: NodeStatus, before: NodeStatus | undefined): NodeStatus {
+function withExtendedResources(status: NodeStatus, before: NodeStatus | undefined): NodeStatus {
   const others = Object.entries(before?.capacity ?? {}).filter(
     ([name]) => status.capacity?.[name] === undefined,
   );

@@ -126,7 +126,7 @@ export function nodeStatus(
   now: Micros,
 ): NodeStatus {
   return {
-    ...unchanging(facts),
+    ...staticStatus(facts),
     conditions: nodeConditions(health, before, now),
     images: imageList(health.images),
     ...(health.volumesInUse.length === 0 ? {} : { volumesInUse: health.volumesInUse as string[] }),
@@ -137,10 +137,10 @@ const known = new WeakMap<NodeFacts, NodeStatus>();
 
 /** What pods can have of a node. */
 export const allocatableOf = (facts: NodeFacts): NonNullable<NodeStatus["allocatable"]> =>
-  unchanging(facts).allocatable ?? {};
+  staticStatus(facts).allocatable ?? {};
 
 /** Status fields that are constant while the kubelet runs. */
-function unchanging(facts: NodeFacts): NodeStatus {
+function staticStatus(facts: NodeFacts): NodeStatus {
   const found = known.get(facts);
   if (found !== undefined) return found;
   const { host, version } = facts;

@@ -7,13 +7,13 @@ import type { Node, Pod } from "../../../api/types";
 import { isCritical, isStatic } from "./pod-kind";
 
 /** Why a node will not run a pod: becomes the reason and message of its status. */
-export interface Refusal {
+export interface AdmissionRejection {
   readonly reason: string;
   readonly message: string;
 }
 
 /** What a node has to give, and what it is. */
-export interface NodeRoom {
+export interface NodeAdmissionState {
   readonly allocatable: Resources;
   readonly maxPods: number;
   /** As last seen in the API; undefined: never yet. */
@@ -29,10 +29,14 @@ export interface NodeRoom {
  * (`pkg/kubelet/lifecycle/predicate.go`, `pkg/kubelet/eviction/eviction_manager.go` Admit). Static and critical pods
  * are never rejected for lack of resources. Pass all pods with their allocated resources.
  */
-export function refuse(pod: Pod, others: Iterable<Pod>, room: NodeRoom): Refusal | undefined {
-  if (room.isShuttingDown === true)
+export function checkPodAdmission(
+  pod: Pod,
+  others: Iterable<Pod>,
+  nodeState: NodeAdmissionState,
+): AdmissionRejection | undefined {
+  if (nodeState.isShuttingDown === true)
     return { reason: "NodeShutdown", message: "Pod was rejected as the node is shutting down." };
-  const allowed = [...Object.keys(SAFE_SYSCTLS), ...(room.unsafeSysctls ?? [])];
+  const allowed = [...Object.keys(SAFE_SYSCTLS), ...(nodeState.unsafeSysctls ?? [])];
   const forbidden = pod.spec.securityContext?.sysctls?.find(
     ({ name }) =>
       !allowed.some((one) => (one.endsWith("*") ? name.startsWith(one.slice(0, -1)) : name === one)),
@@ -41,13 +45,13 @@ export function refuse(pod: Pod, others: Iterable<Pod>, room: NodeRoom): Refusal
     const message = `forbidden sysctl: "${forbidden.name}" not allowlisted`;
     return { reason: "SysctlForbidden", message };
   }
-  const pressure = refuseUnderPressure(pod, room);
+  const pressure = refuseUnderPressure(pod, nodeState);
   if (pressure !== undefined) return pressure;
   if (!isCritical(pod)) {
-    const lacking = refuseForRoom(pod, others, room);
+    const lacking = checkResourceFit(pod, others, nodeState);
     if (lacking !== undefined) return lacking;
   }
-  const { node } = room;
+  const { node } = nodeState;
   if (node === undefined || isStatic(pod)) return undefined;
   if (!matchesRequiredNodeAffinity(pod.spec, node)) {
     return {
@@ -65,7 +69,11 @@ export function refuse(pod: Pod, others: Iterable<Pod>, room: NodeRoom): Refusal
 const AFFINITY = "Predicate NodeAffinity failed: node(s) didn't match Pod's node affinity/selector";
 
 /** Rejects a pod whose requests do not fit alongside `others`. */
-export function refuseForRoom(pod: Pod, others: Iterable<Pod>, room: NodeRoom): Refusal | undefined {
+export function checkResourceFit(
+  pod: Pod,
+  others: Iterable<Pod>,
+  nodeState: NodeAdmissionState,
+): AdmissionRejection | undefined {
   let count = 0;
   let cpu = 0;
   let memory = 0;
@@ -77,8 +85,8 @@ export function refuseForRoom(pod: Pod, others: Iterable<Pod>, room: NodeRoom): 
     memory += used.memoryBytes;
   }
   const asks = specRequests(pod.spec);
-  const { cpuMilli, memoryBytes } = room.allocatable;
-  if (count + 1 > room.maxPods) return lack("pods", 1, count, room.maxPods);
+  const { cpuMilli, memoryBytes } = nodeState.allocatable;
+  if (count + 1 > nodeState.maxPods) return lack("pods", 1, count, nodeState.maxPods);
   if (asks.cpuMilli > 0 && cpu + asks.cpuMilli > cpuMilli) return lack("cpu", asks.cpuMilli, cpu, cpuMilli);
   if (asks.memoryBytes > 0 && memory + asks.memoryBytes > memoryBytes) {
     return lack("memory", asks.memoryBytes, memory, memoryBytes);
@@ -86,7 +94,7 @@ export function refuseForRoom(pod: Pod, others: Iterable<Pod>, room: NodeRoom): 
   return undefined;
 }
 
-function lack(resource: string, requested: number, used: number, capacity: number): Refusal {
+function lack(resource: string, requested: number, used: number, capacity: number): AdmissionRejection {
   const message =
     `Node didn't have enough resource: ${resource}, ` +
     `requested: ${requested}, used: ${used}, capacity: ${capacity}`;
@@ -95,12 +103,12 @@ function lack(resource: string, requested: number, used: number, capacity: numbe
 
 const MEMORY_PRESSURE = { key: "node.kubernetes.io/memory-pressure", effect: "NoSchedule" } as const;
 
-function refuseUnderPressure(pod: Pod, room: NodeRoom): Refusal | undefined {
-  if (room.diskPressure === true && !isCritical(pod)) {
-    const conditions = `${room.memoryPressure ? "MemoryPressure " : ""}DiskPressure`;
+function refuseUnderPressure(pod: Pod, nodeState: NodeAdmissionState): AdmissionRejection | undefined {
+  if (nodeState.diskPressure === true && !isCritical(pod)) {
+    const conditions = `${nodeState.memoryPressure ? "MemoryPressure " : ""}DiskPressure`;
     return { reason: "Evicted", message: `The node had condition: [${conditions}]. ` };
   }
-  if (!room.memoryPressure || isCritical(pod) || qosClass(pod.spec) !== "BestEffort") return undefined;
+  if (!nodeState.memoryPressure || isCritical(pod) || qosClass(pod.spec) !== "BestEffort") return undefined;
   if (toleratesAny(pod.spec.tolerations, MEMORY_PRESSURE)) return undefined;
   return { reason: "Evicted", message: "The node had condition: [MemoryPressure]. " };
 }

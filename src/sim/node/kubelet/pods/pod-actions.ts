@@ -5,7 +5,7 @@ import type {
   PodStatus as CriPod,
   SandboxStatus,
 } from "../../runtime/cri/types";
-import { hasWanted, wantedResources } from "../containers/container-resources";
+import { hasDesiredResources, desiredResources } from "../containers/container-resources";
 import { newest, shouldRestart } from "../status/container-statuses";
 import { isSidecar } from "./pod-kind";
 import { toReset } from "./restart-all";
@@ -97,7 +97,7 @@ export function podActions(
     }
     const verdict = judge(pod, container, last, verdicts);
     if (verdict === undefined) {
-      if (!hasWanted(container, last)) toResize.push({ container, record: last });
+      if (!hasDesiredResources(container, last)) toResize.push({ container, record: last });
       kept++;
       continue;
     }
@@ -138,7 +138,7 @@ function judge(
       ? "startup"
       : undefined;
   if (why === undefined) {
-    if (hasWanted(container, last) || !needsRestart(container, last)) return undefined;
+    if (hasDesiredResources(container, last) || !needsRestart(container, last)) return undefined;
     return { message: `Container ${container.name} resize requires restart`, restart: true };
   }
   const then = restart ? ", will be restarted" : "";
@@ -147,7 +147,7 @@ function judge(
 
 /** May a container's resources change only with a restart? (`determineContainerResize`) */
 function needsRestart(container: Container, { resources: given }: CriContainer): boolean {
-  const wanted = wantedResources(container);
+  const wanted = desiredResources(container);
   const changes = {
     cpu: wanted.cpuRequest !== given.cpuRequest || wanted.cpuLimit !== given.cpuLimit,
     memory: wanted.memoryRequest !== given.memoryRequest || wanted.memoryLimit !== given.memoryLimit,
@@ -202,7 +202,7 @@ function nextInit(pod: Pod, status: CriPod | undefined, verdicts: ProbeVerdicts)
         if (verdict !== undefined) {
           kill.push({ container: last, name: container.name, message: verdict.message });
           start.push(container);
-        } else if (!hasWanted(container, last)) resize.push({ container, record: last });
+        } else if (!hasDesiredResources(container, last)) resize.push({ container, record: last });
         if (!begun && !verdicts.started(container, last.id)) return stop(false);
         continue;
       }

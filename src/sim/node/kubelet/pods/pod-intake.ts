@@ -5,7 +5,7 @@ import { klogS } from "../../../api/klog";
 import type { Pod, PodStatus } from "../../../api/types";
 import type { Process } from "../../../kernel/process";
 import { objectRef, type EventRecorder } from "../../../client/event-recorder";
-import { refuse, type NodeRoom, type Refusal } from "./admission";
+import { checkPodAdmission, type NodeAdmissionState, type AdmissionRejection } from "./admission";
 import type { Allocations } from "../resize/allocations";
 import type { MirrorPods } from "./mirror-pods";
 import type { Pleg } from "../pleg";
@@ -26,7 +26,7 @@ export interface PodIntakeParts {
   readonly allocations: Allocations;
   readonly resizes: ResizeManager;
   /** What the node has to give now. */
-  readonly room: () => NodeRoom;
+  readonly room: () => NodeAdmissionState;
   readonly housekeepingSoon: () => void;
   readonly process: Process;
 }
@@ -50,7 +50,7 @@ export class PodIntake {
       this.#mirrorChanged(pod);
       return;
     }
-    this.#say("SyncLoop ADD", pod);
+    this.#log("SyncLoop ADD", pod);
     this.#parts.pods.set(pod);
     this.#parts.allocations.restore(pod);
     if (pod.metadata.deletionTimestamp === undefined) {
@@ -89,7 +89,7 @@ export class PodIntake {
       if (of !== undefined) this.#parts.mirrors.ensure(of);
       return;
     }
-    this.#say("SyncLoop REMOVE", pod);
+    this.#log("SyncLoop REMOVE", pod);
     this.#parts.pods.delete(pod);
     const { uid } = pod.metadata;
     if (this.#parts.workers.get(uid) === undefined) this.#parts.statuses.forget(uid);
@@ -99,7 +99,7 @@ export class PodIntake {
     this.#parts.housekeepingSoon();
   }
 
-  #say(message: string, { metadata: { namespace, name } }: Pod): void {
+  #log(message: string, { metadata: { namespace, name } }: Pod): void {
     klogS(this.#parts.process, "I", "kubelet.go:2537", message, {
       source: "api",
       pods: [`${namespace}/${name}`],
@@ -155,7 +155,7 @@ export class PodIntake {
     const candidates = all.filter((pod) => !isStatic(pod));
     candidates.sort((a, b) => compareText(a.metadata.creationTimestamp, b.metadata.creationTimestamp));
     for (const pod of candidates) {
-      const refusal = isExempt(pod) ? undefined : refuse(pod, admitted, room);
+      const refusal = isExempt(pod) ? undefined : checkPodAdmission(pod, admitted, room);
       if (refusal === undefined) admitted.push(pod);
       else {
         this.#parts.statuses.setFinal(pod, { qosClass: qosClass(pod.spec), ...this.#reject(pod, refusal) });
@@ -177,7 +177,7 @@ export class PodIntake {
   /** Runs admission. A rejected pod is never started, and its status gives the reason. */
   #admit(pod: Pod): boolean {
     const { allocations } = this.#parts;
-    const refusal = refuse(allocations.apply(pod), this.#promised(), this.#parts.room());
+    const refusal = checkPodAdmission(allocations.apply(pod), this.#promised(), this.#parts.room());
     // Pods that were started before a restart of the kubelet are checked by `readmit`.
     if (refusal === undefined || this.#parts.pleg.get(pod.metadata.uid) !== undefined) return true;
     if (pod.status.phase === "Running" || isPodTerminal(pod)) return true;
@@ -186,7 +186,7 @@ export class PodIntake {
   }
 
   /** Records the Event of a rejection, and returns its status fields. */
-  #reject(pod: Pod, refusal: Refusal): PodStatus {
+  #reject(pod: Pod, refusal: AdmissionRejection): PodStatus {
     this.#parts.recorder.event(objectRef(pod), "Warning", refusal.reason, refusal.message);
     podRounds(this.#parts.process)?.begin(pod, "refuse");
     const message = `Pod was rejected: ${refusal.message}`;

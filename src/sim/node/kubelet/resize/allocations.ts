@@ -7,10 +7,10 @@ import { isSidecar } from "../pods/pod-kind";
 const DIRECTORY = "/var/lib/kubelet/allocated/";
 
 /** What was promised to each container that can be resized, by name: the content of a checkpoint. */
-type Promised = Readonly<Record<string, Requirements>>;
+type Allocated = Readonly<Record<string, Requirements>>;
 
 interface Allocation {
-  readonly promised: Promised;
+  readonly promised: Allocated;
   /** The spec that was looked at last, and the same with what was promised. */
   seen: PodSpec;
   spec: PodSpec;
@@ -31,7 +31,7 @@ export class Allocations {
   /** Loads a pod's allocation from before a kubelet restart. */
   restore({ metadata, spec }: Pod): void {
     if (this.#known.has(metadata.uid)) return;
-    const promised = this.#disk.read(DIRECTORY + metadata.uid) as Promised | undefined;
+    const promised = this.#disk.read(DIRECTORY + metadata.uid) as Allocated | undefined;
     if (promised === undefined) return;
     this.#known.set(metadata.uid, { promised, seen: spec, spec: withPromised(spec, promised) });
   }
@@ -74,14 +74,14 @@ export class Allocations {
   }
 }
 
-function withPromised(spec: PodSpec, promised: Promised): PodSpec {
+function withPromised(spec: PodSpec, promised: Allocated): PodSpec {
   const containers = replaced(spec.containers, promised);
   const inits = spec.initContainers && replaced(spec.initContainers, promised);
   if (containers === spec.containers && inits === spec.initContainers) return spec;
   return inits === undefined ? { ...spec, containers } : { ...spec, containers, initContainers: inits };
 }
 
-function replaced(containers: Container[], promised: Promised): Container[] {
+function replaced(containers: Container[], promised: Allocated): Container[] {
   let changed = false;
   const made = containers.map((container) => {
     const resources = promised[container.name];

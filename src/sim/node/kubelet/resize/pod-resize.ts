@@ -2,7 +2,7 @@ import type { Pod } from "../../../api/types";
 import type { Task } from "../../../kernel/task";
 import { criErrorText, type CriClient } from "../../runtime/cri/client";
 import type { ContainerResources } from "../../runtime/cri/types";
-import { wantedResources } from "../containers/container-resources";
+import { desiredResources } from "../containers/container-resources";
 import { isSidecar } from "../pods/pod-kind";
 import type { Resize } from "../pods/pod-actions";
 
@@ -24,7 +24,7 @@ export function* resizeContainers(
   const steps = resizes.map<Step>(({ container, record }) => ({
     container,
     record,
-    wanted: wantedResources(container),
+    wanted: desiredResources(container),
     given: record.resources,
   }));
   const tooSmall = yield* checkUsage(cri, pod, steps);
@@ -89,7 +89,7 @@ function isLess(limit: number, than: number): boolean {
 /** Limits of memory of the pod as a whole: the sums, if all of its containers have one; else 0. */
 function podLimits(pod: Pod, steps: readonly Step[]): { readonly wanted: number; readonly given: number } {
   const containers = [...pod.spec.containers, ...(pod.spec.initContainers ?? []).filter(isSidecar)];
-  const wanted = containers.map((container) => wantedResources(container).memoryLimit);
+  const wanted = containers.map((container) => desiredResources(container).memoryLimit);
   const given = containers.map(({ name }, i) => {
     const step = steps.find(({ container }) => container.name === name);
     return step === undefined ? wanted[i]! : step.given.memoryLimit;

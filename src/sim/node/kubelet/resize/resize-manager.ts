@@ -7,9 +7,9 @@ import { objectRef, type EventRecorder } from "../../../client/event-recorder";
 import type { KernelEvent } from "../../../kernel/event-queue";
 import type { Process } from "../../../kernel/process";
 import type { PodStatus as CriPod } from "../../runtime/cri/types";
-import { refuseForRoom, type NodeRoom, type Refusal } from "../pods/admission";
+import { checkResourceFit, type NodeAdmissionState, type AdmissionRejection } from "../pods/admission";
 import type { Allocations } from "./allocations";
-import { hasWanted } from "../containers/container-resources";
+import { hasDesiredResources } from "../containers/container-resources";
 import { newest } from "../status/container-statuses";
 import { RESIZE_RETRY } from "../defaults";
 import { isSidecar } from "../pods/pod-kind";
@@ -29,7 +29,7 @@ export interface ResizeManagerParts {
   readonly pod: (uid: string) => Pod | undefined;
   /** Pods that consume node resources. */
   readonly active: () => Iterable<Pod>;
-  readonly room: () => NodeRoom;
+  readonly room: () => NodeAdmissionState;
   /** Have all pods been listed? */
   readonly sourcesReady: () => boolean;
   /** Has a pod's worker look at it. */
@@ -122,14 +122,14 @@ export class ResizeManager {
     const rank = (pod: Pod): number => (qosClass(pod.spec) === "Guaranteed" ? 0 : 1);
     return found.sort(
       (a, b) =>
-        Number(this.#asksForMore(a)) - Number(this.#asksForMore(b)) ||
+        Number(this.#increasesRequests(a)) - Number(this.#increasesRequests(b)) ||
         (b.spec.priority ?? 0) - (a.spec.priority ?? 0) ||
         rank(a) - rank(b) ||
         compareText(since(a), since(b)),
     );
   }
 
-  #asksForMore(pod: Pod): boolean {
+  #increasesRequests(pod: Pod): boolean {
     const before = specRequests(this.#parts.allocations.apply(pod).spec);
     const after = specRequests(pod.spec);
     return after.cpuMilli > before.cpuMilli || after.memoryBytes > before.memoryBytes;
@@ -168,19 +168,19 @@ export class ResizeManager {
     recorder.event(objectRef(pod), "Warning", `Resize${reason}`, text);
   }
 
-  #refuse(pod: Pod): Refusal | undefined {
+  #refuse(pod: Pod): AdmissionRejection | undefined {
     const { allocations, active } = this.#parts;
     const room = this.#parts.room();
     const { cpuMilli, memoryBytes } = specRequests(pod.spec);
     const { allocatable } = room;
-    const never = (resource: string, requested: number, capacity: number): Refusal => {
+    const never = (resource: string, requested: number, capacity: number): AdmissionRejection => {
       const which = `${resource}, requested: ${requested}, capacity: ${capacity}`;
       return { reason: "Infeasible", message: `Node didn't have enough capacity: ${which}` };
     };
     if (memoryBytes > allocatable.memoryBytes) return never("memory", memoryBytes, allocatable.memoryBytes);
     if (cpuMilli > allocatable.cpuMilli) return never("cpu", cpuMilli, allocatable.cpuMilli);
     const others = [...active()].map((other) => allocations.apply(other));
-    const lacking = refuseForRoom(pod, others, room);
+    const lacking = checkResourceFit(pod, others, room);
     return lacking === undefined ? undefined : { reason: "Deferred", message: lacking.message };
   }
 
@@ -225,7 +225,7 @@ export class ResizeManager {
     type: string,
     old: PodCondition | undefined,
     observedGeneration: number,
-    why?: Refusal,
+    why?: AdmissionRejection,
   ): PodCondition {
     const now = formatTime(this.#parts.process.wallTime);
     const since = old?.reason === why?.reason ? old?.lastTransitionTime : undefined;
@@ -238,12 +238,12 @@ function isBeingResized(pod: Pod, runtime: CriPod): boolean {
   const { containers, initContainers } = pod.spec;
   for (const container of containers) {
     const last = newest(runtime, container.name);
-    if (last?.state === "RUNNING" && !hasWanted(container, last)) return true;
+    if (last?.state === "RUNNING" && !hasDesiredResources(container, last)) return true;
   }
   for (const container of initContainers ?? []) {
     if (!isSidecar(container)) continue;
     const last = newest(runtime, container.name);
-    if (last?.state === "RUNNING" && !hasWanted(container, last)) return true;
+    if (last?.state === "RUNNING" && !hasDesiredResources(container, last)) return true;
   }
   return false;
 }

@@ -8,22 +8,22 @@ import { httpOnly, SELF_SIGNED, type ApiRequest, type ApiResponse } from "../../
 import type { Exchange } from "../../../kernel/connection";
 import type { Task } from "../../../kernel/task";
 import type { bearerOf } from "./bearer";
-import type { answerPeople } from "./people";
+import type { handleUserRequest } from "./people";
 import { text, type ServerParts } from "./parts";
 import { resourceMetrics } from "./resource-metrics";
-import { Doorman } from "./who";
+import { KubeletAuthorizer } from "./who";
 
 const METRICS = "/metrics/resource";
 /** The header of requests that people send by way of the API server (`nodes/NAME/proxy`). */
 const FORWARDED = "x-forwarded-uri";
 
 /** Endpoints that only users request. */
-export const lateAnswers = new Lazy<typeof answerPeople>("what people ask a kubelet for");
-export const lateBearers = new Lazy<typeof bearerOf>("tokens at a kubelet");
+export const lazyUserHandlers = new Lazy<typeof handleUserRequest>("what people ask a kubelet for");
+export const lazyBearerAuth = new Lazy<typeof bearerOf>("tokens at a kubelet");
 
 /** Opens the port: every request is a thread of the kubelet. */
 export function serveKubelet(parts: ServerParts): void {
-  const doorman = new Doorman(parts.process, parts.client, parts.options.answers);
+  const authorizer = new KubeletAuthorizer(parts.process, parts.client, parts.options.answers);
   parts.process.listen(
     parts.options.port ?? PORTS.kubelet.port,
     httpOnly((exchange) => {
@@ -32,12 +32,12 @@ export function serveKubelet(parts: ServerParts): void {
       if (
         path === METRICS &&
         headers[FORWARDED] === undefined &&
-        doorman.knows(exchange.connection.identity, METRICS)
+        authorizer.isCachedAsAllowed(exchange.connection.identity, METRICS)
       ) {
         exchange.respond(resourceMetrics(parts));
         return;
       }
-      parts.process.spawn("kubelet request", serve(parts, doorman, exchange));
+      parts.process.spawn("kubelet request", serve(parts, authorizer, exchange));
     }),
     SELF_SIGNED,
   );
@@ -46,12 +46,12 @@ export function serveKubelet(parts: ServerParts): void {
   if (port > 0 && !parts.process.host.isTaken(parts.process.ip, port))
     parts.process.listen(
       port,
-      httpOnly((exchange) => void parts.process.spawn("kubelet request", show(parts, exchange))),
+      httpOnly((exchange) => void parts.process.spawn("kubelet request", serveReadOnly(parts, exchange))),
     );
 }
 
 /** The read-only port does not authenticate. */
-function* show(parts: ServerParts, exchange: Exchange): Task {
+function* serveReadOnly(parts: ServerParts, exchange: Exchange): Task {
   const request = exchange.request as ApiRequest;
   const isOpen = /^\/(?:pods|metrics|stats|healthz)\b/.test(request.path);
   const response = isOpen
@@ -60,12 +60,12 @@ function* show(parts: ServerParts, exchange: Exchange): Task {
   if (response !== undefined) exchange.respond(response);
 }
 
-function* serve(parts: ServerParts, doorman: Doorman, exchange: Exchange): Task {
+function* serve(parts: ServerParts, authorizer: KubeletAuthorizer, exchange: Exchange): Task {
   const request = exchange.request as ApiRequest;
   const { authorization } = request.headers;
   const who =
-    exchange.connection.identity ?? (authorization && (yield* lateBearers.get()(parts, authorization)));
-  const refused = yield* doorman.ask(who || undefined, request.path);
+    exchange.connection.identity ?? (authorization && (yield* lazyBearerAuth.get()(parts, authorization)));
+  const refused = yield* authorizer.authorize(who || undefined, request.path);
   const response = refused ?? (yield* route(parts, exchange, request));
   if (response !== undefined) exchange.respond(response);
 }
@@ -75,5 +75,5 @@ function* route(parts: ServerParts, exchange: Exchange, request: ApiRequest): Ta
   const wantsText = (request.headers[FORWARDED] ?? request.headers["authorization"]) !== undefined;
   if (request.path === METRICS && !wantsText) return resourceMetrics(parts);
   if (request.path === "/healthz") return text(200, "ok");
-  return yield* lateAnswers.get()(parts, exchange, request);
+  return yield* lazyUserHandlers.get()(parts, exchange, request);
 }

@@ -9,7 +9,7 @@ import { configPage, metricsPage, ownMetricsPage, podsPage, summaryPage } from "
 import { text, type ServerParts } from "./parts";
 
 /** Returns undefined if the response is streamed. */
-export function* answerPeople(
+export function* handleUserRequest(
   parts: ServerParts,
   exchange: Exchange,
   request: ApiRequest,

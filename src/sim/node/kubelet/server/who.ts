@@ -16,7 +16,7 @@ const REFUSED_FOR: Micros = 30 * SECOND;
 
 const ANONYMOUS = { commonName: "system:anonymous", organizations: ["system:unauthenticated"] };
 
-interface Answer {
+interface CachedDecision {
   readonly allowed: boolean;
   readonly until: Micros;
 }
@@ -25,40 +25,40 @@ interface Answer {
  * Authorizes kubelet requests through the API server and caches the decisions (`pkg/kubelet/server/auth.go`, Webhook
  * mode).
  */
-export class Doorman {
+export class KubeletAuthorizer {
   readonly #process: Process;
   readonly #client: RestClient;
-  readonly #answersTo: KubeletOptions["answers"];
-  readonly #answers = new Map<string, Answer>();
+  readonly #accessOptions: KubeletOptions["answers"];
+  readonly #decisions = new Map<string, CachedDecision>();
 
   constructor(process: Process, client: RestClient, answers: KubeletOptions["answers"]) {
-    this.#answersTo = answers;
+    this.#accessOptions = answers;
     this.#process = process;
     this.#client = client;
   }
 
-  knows(identity: unknown, path: string): boolean {
+  isCachedAsAllowed(identity: unknown, path: string): boolean {
     if (identity === undefined) return false;
-    const known = this.#answers.get(keyOf(identity as ClientCertificate, path));
+    const known = this.#decisions.get(keyOf(identity as ClientCertificate, path));
     return known?.allowed === true && known.until > this.#process.now;
   }
 
   /** Returns an error response, or undefined if the request is allowed. */
-  *ask(given: unknown, path: string): Task<ApiResponse | undefined> {
-    const identity = given ?? (this.#answersTo?.anonymous === true ? ANONYMOUS : undefined);
+  *authorize(presented: unknown, path: string): Task<ApiResponse | undefined> {
+    const identity = presented ?? (this.#accessOptions?.anonymous === true ? ANONYMOUS : undefined);
     if (identity === undefined) return text(401, "Unauthorized");
-    if (this.#answersTo?.all === true) return undefined;
+    if (this.#accessOptions?.all === true) return undefined;
     const { commonName: user, organizations } = identity as ClientCertificate;
     if (organizations.some((o) => TRUSTED.has(o))) return undefined;
     const subresource = subresourceOf(path);
     const key = keyOf(identity as ClientCertificate, path);
-    const known = this.#answers.get(key);
+    const known = this.#decisions.get(key);
     if (known !== undefined && known.until > this.#process.now)
       return refusalOf(known.allowed, user, subresource);
     const asked = yield* this.#review(identity as ClientCertificate, subresource);
     if (asked === undefined) return text(500, "Authorization error");
     const until = this.#process.now + (asked ? ALLOWED_FOR : REFUSED_FOR);
-    this.#answers.set(key, { allowed: asked, until });
+    this.#decisions.set(key, { allowed: asked, until });
     return refusalOf(asked, user, subresource);
   }
 

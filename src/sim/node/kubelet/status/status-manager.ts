@@ -192,7 +192,7 @@ export class StatusManager {
     if (entry.written < version || known === undefined) {
       const base = known ?? object;
       const { uid: of, namespace, name } = object.metadata;
-      const told = this.#told(uid, base, entry);
+      const told = this.#reportableStatus(uid, base, entry);
       const body = statusPatch(of, base.status, told);
       entry.delayed = told !== entry.status;
       entry.base = base;
@@ -217,11 +217,14 @@ export class StatusManager {
 
   /** True if the API object's status differs from the kubelet's. */
   #differs(uid: string, object: Pod, entry: Entry): boolean {
-    return statusPatch(object.metadata.uid, object.status, this.#told(uid, object, entry)) !== undefined;
+    return (
+      statusPatch(object.metadata.uid, object.status, this.#reportableStatus(uid, object, entry)) !==
+      undefined
+    );
   }
 
   /** Withholds a terminal phase while any of the pod's containers could still be running. */
-  #told(uid: string, { status: recorded }: Pod, { status }: Entry): PodStatus {
+  #reportableStatus(uid: string, { status: recorded }: Pod, { status }: Entry): PodStatus {
     return isOver(status) && !isOver(recorded) && this.couldRun(uid) ? notYetOver(recorded, status) : status;
   }
 

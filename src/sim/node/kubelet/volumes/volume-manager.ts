@@ -108,12 +108,12 @@ export class VolumeManager {
       podRounds(process)?.note(pod, "volumes", "waiting", { message: [...problems.values()].map(textOf)[0] });
       const wait = Math.min(held.retryAt, end) - process.now;
       if (wait > 0 && (yield* within(cancel, wait)) !== TIMED_OUT) return false;
-      if (process.now >= end) return this.#gaveUp(held, problems, "context deadline exceeded");
+      if (process.now >= end) return this.#reportMountFailure(held, problems, "context deadline exceeded");
       problems = yield* this.#setUp(held, held.missing);
       held.missing = [...problems.keys()];
       if (cancel.settled) return false;
       const unknown = [...problems.values()].filter(({ kind }) => kind === "unknown");
-      if (unknown.length > 0) return this.#gaveUp(held, problems, unknown.map(textOf).join("; "));
+      if (unknown.length > 0) return this.#reportMountFailure(held, problems, unknown.map(textOf).join("; "));
       // No attempt counts until the node has requested the disk.
       const tried = [...problems.values()].some((problem) => problem.kind !== "unattached" || problem.asked);
       if (held.backoff === 0 || !tried) held.backoff = RETRY_INITIAL;
@@ -125,7 +125,7 @@ export class VolumeManager {
   }
 
   /** Reports why a pod cannot start (`pkg/kubelet/volumemanager/volume_manager.go` WaitForAttachAndMount). */
-  #gaveUp(held: Held, problems: Problems, why: string): false {
+  #reportMountFailure(held: Held, problems: Problems, why: string): false {
     const names = (kind?: MountProblem["kind"]): string =>
       held.missing
         .filter((volume) => kind === undefined || problems.get(volume)?.kind === kind)
@@ -201,7 +201,7 @@ export class VolumeManager {
   #follow(held: Held, renewal?: Micros): void {
     const { process } = this.#parts;
     const { now } = process;
-    const lives = shown(held).flatMap(tokenLives);
+    const lives = shown(held).flatMap(tokenTtls);
     held.renewTokens = now + (renewal ?? Math.min(...lives) * TOKEN_RENEWAL * SECOND);
     const { volumes = [] } = held.pod.spec;
     const changes = shown(held).some((volume) => !isApiAccess(volume)) || volumes.some(isLasting);
@@ -280,7 +280,7 @@ function isApiAccess({ name, projected }: Volume): boolean {
 }
 
 /** Seconds for which the tokens in a volume are good. */
-function tokenLives({ projected }: Volume): readonly number[] {
+function tokenTtls({ projected }: Volume): readonly number[] {
   return (projected?.sources ?? []).flatMap(({ serviceAccountToken }) =>
     serviceAccountToken === undefined ? [] : [serviceAccountToken.expirationSeconds ?? TOKEN_SECONDS],
   );

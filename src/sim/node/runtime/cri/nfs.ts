@@ -7,7 +7,7 @@ export interface NfsRequest {
   readonly mount: string;
 }
 
-export interface NfsAnswer {
+export interface NfsResponse {
   /** undefined: it has no such folder. */
   readonly tree: FileTree | undefined;
 }

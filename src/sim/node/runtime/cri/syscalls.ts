@@ -29,8 +29,8 @@ const watchers = new WeakMap<Host, Set<Watcher>>();
 export function reportSyscall(host: Host, syscall: () => Syscall): void {
   const all = watchers.get(host);
   if (all === undefined || all.size === 0) return;
-  const told = syscall();
-  for (const watcher of all) watcher(told);
+  const event = syscall();
+  for (const watcher of all) watcher(event);
 }
 
 /** @returns how to stop watching */

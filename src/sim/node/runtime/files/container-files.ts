@@ -7,7 +7,7 @@ import { FileError, mayDo, type FileStat, type Folders } from "../../../userland
 import type { Host } from "../../../kernel/host";
 import type { Micros } from "../../../kernel/time";
 import { reportSyscall, type Syscall } from "../cri/syscalls";
-import { ALL_DEVICES, USUAL_DEVICES } from "../cri/devices";
+import { ALL_DEVICES, DEFAULT_DEVICES } from "../cri/devices";
 import { fileTree, makeFolders, mountsOf, nodeAt, volumeAt, type FileTree } from "../cri/file-tree";
 import type { ContainerConfig, Mount, RunAs, SandboxConfig } from "../cri/types";
 import { imageOf, textsOf } from "../image-catalog";
@@ -137,7 +137,7 @@ class ContainerFiles implements OwnFiles {
   read(path: string): string | undefined {
     const place = this.#find(path);
     const text = place.files.read(place.path);
-    if (text !== undefined) this.#tell("read", path);
+    if (text !== undefined) this.#reportSyscall("read", path);
     if (text !== undefined) this.#mustBeAllowed(path, place.files.stat(place.path), READ);
     return text;
   }
@@ -162,9 +162,9 @@ class ContainerFiles implements OwnFiles {
     return place.files.linkAt?.(place.path);
   }
 
-  room(path: string): number | undefined {
+  capacityAt(path: string): number | undefined {
     const place = this.#find(path);
-    return place.files.room?.(place.path);
+    return place.files.capacityAt?.(place.path);
   }
 
   list(path: string): readonly string[] | undefined {
@@ -276,11 +276,11 @@ class ContainerFiles implements OwnFiles {
   }
 
   #call(call: SystemCall, path: string): void {
-    this.#tell("call", path, call);
+    this.#reportSyscall("call", path, call);
     if (!mayCall(this.#host, this.#config, call)) throw new FileError(path, "Operation not permitted");
   }
 
-  #tell(kind: Syscall["kind"], path: string, call?: string): void {
+  #reportSyscall(kind: Syscall["kind"], path: string, call?: string): void {
     const { uid } = this.#user;
     reportSyscall(this.#host, () => ({
       kind,
@@ -294,7 +294,7 @@ class ContainerFiles implements OwnFiles {
 
   /** A place where the user may write a file, new or not. */
   #writable(path: string): Mounted & { readonly path: string } {
-    this.#tell("write", path);
+    this.#reportSyscall("write", path);
     if (path.length >= LONGEST_PATH) throw new FileError(path, "File name too long");
     const place = this.#owned(path);
     const known = place.files.stat(place.path);
@@ -368,7 +368,7 @@ function ownTree(
   const tree = containerRoot(place, { ...textsOf(image), ...hardwareOf(host) }, image?.scripts);
   const files = new TreeFiles(tree, tree.root, user);
   if (config.workingDir !== undefined) makeFolders(tree.root, config.workingDir, ROOT);
-  makeDevices(tree, config.privileged === true ? ALL_DEVICES : USUAL_DEVICES);
+  makeDevices(tree, config.privileged === true ? ALL_DEVICES : DEFAULT_DEVICES);
   // Of an unknown image, a folder that no system has is its program's own.
   if (image?.anything !== undefined)
     for (const { at } of mounts) {

@@ -62,15 +62,15 @@ export function kernelSettings(host: Host, own: ReadonlyMap<string, string> | un
     trees.set(SETTINGS, machine);
   }
   if (own === undefined) return machine;
-  const tree = { ...machine, root: copyOf(machine.root) };
+  const tree = { ...machine, root: cloneFolder(machine.root) };
   for (const [name, value] of own) put(tree.root, name, value);
   return tree;
 }
 
 /** The same files in folders of its own. */
-function copyOf(folder: FolderNode): FolderNode {
+function cloneFolder(folder: FolderNode): FolderNode {
   const entries = [...folder.entries].map(
-    ([name, node]) => [name, node.kind === "folder" ? copyOf(node) : node] as const,
+    ([name, node]) => [name, node.kind === "folder" ? cloneFolder(node) : node] as const,
   );
   return { ...folder, entries: new Map(entries) };
 }

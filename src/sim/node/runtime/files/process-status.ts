@@ -6,7 +6,7 @@ import { imageOf } from "../image-catalog";
 import { firstProcessOf, environmentOf } from "../programs/shell/environment";
 
 /** containerd's defaults. */
-const USUAL = new Set(
+const DEFAULT_CAPABILITIES = new Set(
   (
     "CHOWN DAC_OVERRIDE FOWNER FSETID KILL SETGID SETUID SETPCAP NET_BIND_SERVICE NET_RAW SYS_CHROOT MKNOD " +
     "AUDIT_WRITE SETFCAP"
@@ -20,7 +20,7 @@ export function isCapable(
 ): boolean {
   const named = (list: readonly string[]): boolean =>
     list.some((one) => ["ALL", name].includes(one.replace(/^CAP_/, "")));
-  return privileged === true || named(add) || (USUAL.has(name) && !named(drop));
+  return privileged === true || named(add) || (DEFAULT_CAPABILITIES.has(name) && !named(drop));
 }
 
 function allowed(config: ContainerConfig): string {

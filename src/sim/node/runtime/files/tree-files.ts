@@ -66,7 +66,7 @@ export class TreeFiles implements Folders {
     return entry?.kind === "link" ? entry.target : undefined;
   }
 
-  room(): number | undefined {
+  capacityAt(): number | undefined {
     return this.#tree.device === undefined ? undefined : this.#tree.limit;
   }
 
@@ -106,7 +106,7 @@ export class TreeFiles implements Folders {
     if (known === undefined) {
       const { folder, name } = this.#parent(path);
       const mode = content instanceof ProgramFile ? 0o755 : 0o644;
-      folder.entries.set(name, { kind: "file", content: kept, changed, ...this.#made(folder, mode) });
+      folder.entries.set(name, { kind: "file", content: kept, changed, ...this.#newOwnership(folder, mode) });
     } else Object.assign(known, { content: kept, changed });
     if (!fits) throw new FileError(path, NO_SPACE);
   }
@@ -133,7 +133,7 @@ export class TreeFiles implements Folders {
   mkdir(path: string): void {
     if (this.#at(path) !== undefined) return;
     const { folder, name } = this.#parent(path);
-    folder.entries.set(name, folderNode(this.#made(folder, 0o755)));
+    folder.entries.set(name, folderNode(this.#newOwnership(folder, 0o755)));
   }
 
   move(from: string, to: string): void {
@@ -188,7 +188,7 @@ export class TreeFiles implements Folders {
   }
 
   /** A new file belongs to its creator, and inherits the group of a setgid folder. */
-  #made(folder: FolderNode, mode: number): { mode: number; uid: number; gid: number } {
+  #newOwnership(folder: FolderNode, mode: number): { mode: number; uid: number; gid: number } {
     const { uid, gid } = this.#user;
     if ((folder.mode & SET_GROUP) === 0) return { mode, uid, gid };
     return { mode: mode === 0o755 ? mode | SET_GROUP : mode, uid, gid: folder.gid };

@@ -1,7 +1,7 @@
 import type { Task } from "../../../kernel/task";
 import type { Micros } from "../../../kernel/time";
 import type { Call } from "./call";
-import type { Voice } from "./log-lines";
+import type { LogFormat } from "./log-lines";
 
 /** What the stop signal does. `drain`: finish the requests at hand, then end. `ignore`: as PID 1 without a handler. */
 export type OnTerm =
@@ -10,7 +10,7 @@ export type OnTerm =
   | { readonly kind: "ignore" };
 
 /** A request received on one of a program's ports. */
-export interface Asked {
+export interface ProgramRequest {
   readonly port: number;
   readonly method: string;
   /** Path and query as they came. */
@@ -25,7 +25,7 @@ export interface Asked {
   readonly request: unknown;
 }
 
-export interface Answer {
+export interface ProgramResponse {
   /** 0: it does not speak HTTP. */
   readonly status: number;
   readonly body: unknown;
@@ -36,15 +36,15 @@ export interface Answer {
   /** URLs to call in sequence first. If one fails, so does this request. */
   readonly asks?: readonly string[];
   /** Produces the response asynchronously. */
-  readonly later?: () => Task<Answer>;
+  readonly later?: () => Task<ProgramResponse>;
   /** Proxies the request to another server. */
-  readonly passes?: Passed;
+  readonly passes?: UpstreamRequest;
   /** The response if an upstream call fails. By default it names the upstream and the error. */
-  readonly otherwise?: (status: number) => Answer;
+  readonly otherwise?: (status: number) => ProgramResponse;
 }
 
 /** A proxied request. Omitted fields are taken from the incoming one. */
-export interface Passed {
+export interface UpstreamRequest {
   readonly url: string;
   /** Fallback URLs, tried in order when a connection fails. */
   readonly others?: readonly string[];
@@ -55,7 +55,7 @@ export interface Passed {
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
   /** Transforms the upstream response. By default it passes through. */
-  readonly read?: (body: string, answer: Answer) => Answer;
+  readonly read?: (body: string, answer: ProgramResponse) => ProgramResponse;
 }
 
 /** Describes how a program serves requests. */
@@ -68,13 +68,13 @@ export interface Serving {
   /** CPU time that a request takes. */
   readonly cpuPerRequest: Micros;
   /** undefined: the names of its pod and its image, on every path. */
-  readonly answer?: (asked: Asked, call: Call) => Answer;
+  readonly answer?: (asked: ProgramRequest, call: Call) => ProgramResponse;
   /** What it proves to be on a port that speaks TLS. */
   readonly certificate?: (port: number) => unknown;
   /** Called once the program is serving, with a function that opens more ports. */
   readonly opens?: (open: (port: number) => void) => void;
   /** Writes a line about a request; default: into the container's log. */
-  readonly log?: (asked: Asked, line: () => string) => void;
+  readonly log?: (asked: ProgramRequest, line: () => string) => void;
 }
 
 /**
@@ -94,7 +94,7 @@ export interface Behaviour {
   /** It ends by itself. */
   readonly ends?: { readonly after: Micros; readonly code: number };
   readonly onTerm: OnTerm;
-  readonly voice: Voice;
+  readonly voice: LogFormat;
   /** Does its environment change it? */
   readonly configurable: boolean;
   /** Is it there for a program that the simulation does not know? */

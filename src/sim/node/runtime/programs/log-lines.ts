@@ -1,10 +1,10 @@
 import { ANY_PORT } from "../../../kernel/listener";
 import type { Micros } from "../../../kernel/time";
-import type { Asked } from "./behaviour";
+import type { ProgramRequest } from "./behaviour";
 import type { Call } from "./call";
 
 /** What a program writes about itself. */
-export interface Voice {
+export interface LogFormat {
   /** When it is ready. */
   readonly start?: (call: Call, ports: readonly number[]) => readonly string[];
   /** Lines logged on the stop signal. */
@@ -14,21 +14,21 @@ export interface Voice {
   /** When somebody else has its port. */
   readonly taken?: (port: number, at: Micros) => string;
   /** A request's access log line, if any. Formatted lazily when read. */
-  readonly access?: (asked: Asked, answer: Answered) => (() => string) | undefined;
+  readonly access?: (request: ProgramRequest, response: ResponseRecord) => (() => string) | undefined;
 }
 
-export interface Answered {
+export interface ResponseRecord {
   readonly status: number;
   readonly bytes: number;
   readonly at: Micros;
   /** How long it took. */
   readonly took: Micros;
   /** Whom it was passed to, one after the other. */
-  readonly tries: readonly Try[];
+  readonly tries: readonly UpstreamAttempt[];
 }
 
 /** One upstream call and its result. Status 0 means no response. */
-export interface Try {
+export interface UpstreamAttempt {
   readonly url: string;
   readonly status: number;
   readonly bytes: number;
@@ -36,7 +36,7 @@ export interface Try {
 }
 
 /** As the teaching images write. */
-export const PLAIN: Voice = {
+export const PLAIN: LogFormat = {
   start: (_, [port]) => {
     if (port === undefined) return [];
     return [port === ANY_PORT ? "listening" : `listening on :${port}`];

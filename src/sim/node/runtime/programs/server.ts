@@ -7,10 +7,10 @@ import { MS, SECOND, type Micros } from "../../../kernel/time";
 import { FileError } from "../../../userland/files";
 import { fetchUrl, parseUrl, type HttpOutcome } from "../../../userland/http";
 import { mayCall } from "../files/confinement";
-import type { Answer, Asked, Behaviour, Passed, Serving } from "./behaviour";
+import type { ProgramResponse, ProgramRequest, Behaviour, UpstreamRequest, Serving } from "./behaviour";
 import type { Call } from "./call";
 import { httpGuards } from "./http-guard";
-import type { Try, Voice } from "./log-lines";
+import type { UpstreamAttempt, LogFormat } from "./log-lines";
 import { cpuOf } from "./usage";
 import { traitOf } from "../../../world";
 
@@ -32,7 +32,7 @@ export class RequestServer {
   readonly #serving: Serving;
   readonly #rng: Rng;
   readonly #calls: readonly string[];
-  readonly #voice: Voice;
+  readonly #logFormat: LogFormat;
   readonly #idleCpu: number;
   #busyUntil: Micros = 0;
   #windowStart: Micros = 0;
@@ -55,7 +55,7 @@ export class RequestServer {
     this.#serving = serving;
     this.#rng = call.process.kernel.rng("programs");
     this.#calls = calls;
-    this.#voice = behaviour.voice;
+    this.#logFormat = behaviour.voice;
     this.#idleCpu = behaviour.cpuMilli;
     this.standsIn = behaviour.standsIn === true;
   }
@@ -86,8 +86,8 @@ export class RequestServer {
     if (this.standsIn) exchange.connection.client.reportGap("response", context.container.image);
     const { cpuPerRequest, latency } = this.#serving;
     const now = this.#process.now;
-    const asked = askedOf(exchange, port);
-    const answer = httpGuards.get(this.#process.host)?.(asked, this.#call) ?? this.#answer(asked);
+    const asked = toProgramRequest(exchange, port);
+    const answer = httpGuards.get(this.#process.host)?.(asked, this.#call) ?? this.#buildResponse(asked);
     const cpu = cpuPerRequest + (answer.cpu ?? 0);
     this.inFlight++;
     this.#account(cpu);
@@ -95,12 +95,15 @@ export class RequestServer {
     this.#busyUntil = Math.max(this.#busyUntil, now) + work;
     const wait = this.#busyUntil - now + this.#rng.between(latency[0], latency[1]) + (answer.wait ?? 0);
     const pending: Pending = { server: this as RequestServer, exchange, asked, answer, from: now, tries: [] };
-    if ((answer.asks ?? answer.passes ?? answer.later) !== undefined || this.#asksFirst(asked).length > 0)
-      this.#process.spawn("request", this.#answerLater(pending, wait));
+    if (
+      (answer.asks ?? answer.passes ?? answer.later) !== undefined ||
+      this.#dependencyUrls(asked).length > 0
+    )
+      this.#process.spawn("request", this.#respondAsync(pending, wait));
     else this.#process.after(wait, finish, pending);
   }
 
-  #answer(asked: Asked): Answer {
+  #buildResponse(asked: ProgramRequest): ProgramResponse {
     try {
       const answer = this.#serving.answer?.(asked, this.#call) ?? this.#itself();
       const body = traitOf("emptyPages", asked.headers["user-agent"]);
@@ -111,16 +114,16 @@ export class RequestServer {
     }
   }
 
-  #itself(): Answer {
+  #itself(): ProgramResponse {
     const { container, sandbox } = this.#call.context;
     return { status: 200, body: `${sandbox.name} ${container.image}\n` };
   }
 
-  *#answerLater(pending: Pending, wait: Micros): Task {
+  *#respondAsync(pending: Pending, wait: Micros): Task {
     const { asked, answer } = pending;
     yield wait;
-    for (const url of [...this.#asksFirst(asked), ...(answer.asks ?? [])]) {
-      const outcome = yield* this.#ask({ url });
+    for (const url of [...this.#dependencyUrls(asked), ...(answer.asks ?? [])]) {
+      const outcome = yield* this.#callUpstream({ url });
       if (outcome === undefined || (outcome.ok && outcome.status < 400)) continue;
       const why = outcome.ok ? `HTTP ${outcome.status}` : outcome.failure;
       const status = statusOf(outcome);
@@ -135,15 +138,15 @@ export class RequestServer {
   }
 
   /** Passes a request on, to the next one when a connection fails. */
-  *#pass(pending: Pending, passes: Passed): Task<Pending> {
+  *#pass(pending: Pending, passes: UpstreamRequest): Task<Pending> {
     const { asked } = pending;
     const { body } = asked.request as Partial<ApiRequest>;
     const given = body === undefined ? {} : { body: typeof body === "string" ? body : JSON.stringify(body) };
-    const tries: Try[] = [];
+    const tries: UpstreamAttempt[] = [];
     let outcome: HttpOutcome | undefined;
     for (const url of [passes.url, ...(passes.others ?? [])]) {
       const from = this.#process.now;
-      outcome = yield* this.#ask(
+      outcome = yield* this.#callUpstream(
         { method: asked.method, headers: asked.headers, ...given, ...passes, url },
         "anybody",
       );
@@ -154,19 +157,19 @@ export class RequestServer {
     return { ...pending, tries, answer: this.#made(pending.answer, passes, outcome) };
   }
 
-  #made(answer: Answer, passes: Passed, outcome: HttpOutcome | undefined): Answer {
+  #made(answer: ProgramResponse, passes: UpstreamRequest, outcome: HttpOutcome | undefined): ProgramResponse {
     if (outcome?.ok === true) return passes.read?.(outcome.body, outcome) ?? outcome;
     const status = statusOf(outcome);
     return answer.otherwise?.(status) ?? { status, body: "" };
   }
 
   /** URLs that a teaching image calls for every request except health checks. */
-  #asksFirst({ path }: Asked): readonly string[] {
+  #dependencyUrls({ path }: ProgramRequest): readonly string[] {
     return path === "/healthz" || path === "/readyz" || path === "/livez" ? [] : this.#calls;
   }
 
-  *#ask(
-    { url: text, method, headers, body, timeout = CALL_TIMEOUT, connectTimeout }: Passed,
+  *#callUpstream(
+    { url: text, method, headers, body, timeout = CALL_TIMEOUT, connectTimeout }: UpstreamRequest,
     trust = "",
   ): Task<HttpOutcome | undefined> {
     const url = parseUrl(text);
@@ -195,7 +198,7 @@ export class RequestServer {
     const body = asked.method === "HEAD" ? "" : answer.body;
     const { now, wallTime: at } = this.#process;
     const bytes = String(body).length;
-    const line = this.#voice.access?.(asked, { status, bytes, at, took: now - from, tries });
+    const line = this.#logFormat.access?.(asked, { status, bytes, at, took: now - from, tries });
     if (line !== undefined && this.#serving.log !== undefined) this.#serving.log(asked, line);
     else if (line !== undefined) this.#call.context.log(line);
     exchange.respond({ status, headers, body } satisfies ApiResponse);
@@ -244,11 +247,11 @@ function statusOf(outcome: HttpOutcome | undefined): number {
 interface Pending {
   readonly server: RequestServer;
   readonly exchange: Exchange;
-  readonly asked: Asked;
-  readonly answer: Answer;
+  readonly asked: ProgramRequest;
+  readonly answer: ProgramResponse;
   /** When it came. */
   readonly from: Micros;
-  readonly tries: readonly Try[];
+  readonly tries: readonly UpstreamAttempt[];
 }
 
 function finish(pending: Pending): void {
@@ -257,7 +260,7 @@ function finish(pending: Pending): void {
 
 const LOCALHOST = "127.0.0.1";
 
-function askedOf({ request, connection }: Exchange, port: number): Asked {
+function toProgramRequest({ request, connection }: Exchange, port: number): ProgramRequest {
   const { method = "GET", path = "/", headers = {}, query = {} } = request as Partial<ApiRequest>;
   const at = path.indexOf("?");
   const search = Object.entries(query).map((pair) => pair.map(encodeURIComponent).join("="));

@@ -2,7 +2,7 @@ import type { Process } from "../../../../kernel/process";
 import type { Task } from "../../../../kernel/task";
 import { SECOND } from "../../../../kernel/time";
 import type { FileTree } from "../../../runtime/cri/file-tree";
-import { NFS_PORT, type NfsAnswer, type NfsRequest } from "../../../runtime/cri/nfs";
+import { NFS_PORT, type NfsResponse, type NfsRequest } from "../../../runtime/cri/nfs";
 import { err, ok, type Result } from "../../../../../shared/result";
 
 /** How long `mount.nfs` tries before it gives up; it would go on for two minutes. */
@@ -25,7 +25,7 @@ export function* mountNfs(
   if (!answer.ok) {
     return err(`mount.nfs: Connection ${answer.error === "refused" ? "refused" : "timed out"}`);
   }
-  const { tree } = answer.value as Partial<NfsAnswer>;
+  const { tree } = answer.value as Partial<NfsResponse>;
   if (tree !== undefined) return ok(tree);
   return err(
     `mount.nfs: mounting ${server}:${path} failed, reason given by server: No such file or directory`,

@@ -22,7 +22,7 @@ import type { Thread } from "../../../../kernel/thread";
 
 const CGROUP = "/sys/fs/cgroup";
 /** Tools that listen for Ctrl+C: it ends them also as the first process. */
-const HEAR_INTERRUPTS = /^(?:\S*\/)?(?:ping|top|watch)\b/;
+const HANDLES_SIGINT = /^(?:\S*\/)?(?:ping|top|watch)\b/;
 
 /** A program takes at least this long: a fork, an exec. */
 export const FORK = 2 * MS;
@@ -132,7 +132,7 @@ function addMain(
         startWorker();
         return true;
       }
-      if (signal === "INT" && HEAR_INTERRUPTS.test(titleOf(container))) process.exit(0, "Completed");
+      if (signal === "INT" && HANDLES_SIGINT.test(titleOf(container))) process.exit(0, "Completed");
       if (signal === "TERM" || signal === "QUIT") term.resolve();
       return signal === "TERM";
     },
