@@ -8,43 +8,43 @@ import type { Message, Snapshot } from "./types";
  */
 export function handleAppend(r: Raft, m: Message): void {
   const { log } = r;
-  const answer = r.message("MsgAppResp", m.from);
-  answer.quiet = m.quiet;
+  const response = r.message("MsgAppResp", m.from);
+  response.quiet = m.quiet;
   if (m.index < log.committed) {
     // Stale or duplicate. Committed entries match every leader's log.
-    answer.index = log.committed;
-    sendWhenDurable(r, answer);
+    response.index = log.committed;
+    sendWhenDurable(r, response);
     return;
   }
   const last = log.maybeAppend(m.index, m.logTerm, m.entries);
   if (last !== undefined) {
     log.commitTo(Math.min(m.commit, last));
-    answer.index = last;
-    sendWhenDurable(r, answer);
+    response.index = last;
+    sendWhenDurable(r, response);
     return;
   }
   // Whole terms are skipped: nothing of a later term than the leader's at that place can agree with it.
-  answer.reject = true;
-  answer.index = m.index;
-  answer.hint = log.findConflictByTerm(Math.min(m.index, log.lastIndex), m.logTerm);
-  answer.logTerm = Math.max(log.term(answer.hint), 0);
-  r.send(answer);
+  response.reject = true;
+  response.index = m.index;
+  response.hint = log.findConflictByTerm(Math.min(m.index, log.lastIndex), m.logTerm);
+  response.logTerm = Math.max(log.term(response.hint), 0);
+  r.send(response);
 }
 
 export function handleHeartbeat(r: Raft, m: Message): void {
   r.log.commitTo(m.commit);
-  const answer = r.message("MsgHeartbeatResp", m.from);
-  answer.context = m.context;
-  answer.quiet = m.quiet;
-  r.send(answer);
+  const response = r.message("MsgHeartbeatResp", m.from);
+  response.context = m.context;
+  response.quiet = m.quiet;
+  r.send(response);
 }
 
 export function handleSnapshot(r: Raft, m: Message): void {
   const { snapshot } = m;
   assert(snapshot !== null, "MsgSnap without a snapshot");
-  const answer = r.message("MsgAppResp", m.from);
-  answer.index = restore(r, snapshot) ? r.log.lastIndex : r.log.committed;
-  sendWhenDurable(r, answer);
+  const response = r.message("MsgAppResp", m.from);
+  response.index = restore(r, snapshot) ? r.log.lastIndex : r.log.committed;
+  sendWhenDurable(r, response);
 }
 
 /** False when the snapshot brings nothing that the log does not have. */
@@ -59,7 +59,7 @@ function restore(r: Raft, snapshot: Snapshot): boolean {
 }
 
 /** An acknowledgement counts towards a majority: it must not come before the entries are on disk. */
-function sendWhenDurable(r: Raft, answer: Message): void {
-  if (r.isDurable(answer.index) && r.incomingSnapshot === undefined) r.send(answer);
-  else r.sendAfterSync(answer);
+function sendWhenDurable(r: Raft, response: Message): void {
+  if (r.isDurable(response.index) && r.incomingSnapshot === undefined) r.send(response);
+  else r.sendAfterSync(response);
 }

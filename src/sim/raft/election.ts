@@ -8,16 +8,16 @@ export type CampaignKind = "pre-vote" | "vote" | "transfer";
 
 /** Requests votes from the other voters. Models etcd-io/raft: raft.go (campaign). */
 export function campaign(r: Raft, kind: CampaignKind): void {
-  const asksOnly = kind === "pre-vote";
-  if (asksOnly) r.becomePreCandidate();
+  const isPreVote = kind === "pre-vote";
+  if (isPreVote) r.becomePreCandidate();
   else r.becomeCandidate();
   for (const id of r.membership.voters) {
     if (id === r.id) continue;
-    const m = r.message(asksOnly ? "MsgPreVote" : "MsgVote", id);
+    const m = r.message(isPreVote ? "MsgPreVote" : "MsgVote", id);
     m.index = r.log.lastIndex;
     m.logTerm = r.log.lastTerm;
     m.context = kind === "transfer" ? 1 : 0;
-    if (asksOnly) {
+    if (isPreVote) {
       m.term = r.term + 1;
       r.send(m);
     } else {
@@ -26,7 +26,7 @@ export function campaign(r: Raft, kind: CampaignKind): void {
     }
   }
   // A real vote for oneself counts when it is on disk (see `persisted`); a pre-vote promises nothing.
-  if (asksOnly) recordVote(r, r.id, true);
+  if (isPreVote) recordVote(r, r.id, true);
 }
 
 /** Records a vote response and acts on the tally. */
@@ -53,16 +53,16 @@ export function handleVoteRequest(r: Raft, m: Message): void {
   const isPreVote = m.type === "MsgPreVote";
   const free = r.vote === m.from || (r.vote === NONE && r.lead === NONE) || (isPreVote && m.term > r.term);
   const granted = free && r.log.isUpToDate(m.index, m.logTerm);
-  const answer = r.message(isPreVote ? "MsgPreVoteResp" : "MsgVoteResp", m.from);
-  answer.reject = !granted;
+  const response = r.message(isPreVote ? "MsgPreVoteResp" : "MsgVoteResp", m.from);
+  response.reject = !granted;
   // A granted pre-vote carries the request's term, not the local one.
-  if (granted) answer.term = m.term;
+  if (granted) response.term = m.term;
   if (granted && !isPreVote) {
     r.electionElapsed = 0;
     r.vote = m.from;
-    r.sendAfterSync(answer);
+    r.sendAfterSync(response);
   } else {
-    r.send(answer);
+    r.send(response);
   }
 }
 

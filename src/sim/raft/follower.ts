@@ -8,15 +8,15 @@ import { NONE } from "./types";
 export function stepFollower(r: Raft, m: Message): void {
   switch (m.type) {
     case "MsgApp":
-      heardLeader(r, m);
+      recordLeaderContact(r, m);
       handleAppend(r, m);
       break;
     case "MsgHeartbeat":
-      heardLeader(r, m);
+      recordLeaderContact(r, m);
       handleHeartbeat(r, m);
       break;
     case "MsgSnap":
-      heardLeader(r, m);
+      recordLeaderContact(r, m);
       handleSnapshot(r, m);
       break;
     case "MsgProp":
@@ -27,7 +27,7 @@ export function stepFollower(r: Raft, m: Message): void {
         r.send(Object.assign(r.message(m.type, NONE), m, { to: r.lead }));
       break;
     case "MsgReadIndexResp":
-      r.answerRead(m.index, m.context);
+      r.addReadState(m.index, m.context);
       break;
     case "MsgTimeoutNow":
       // The leader wants us to take over: no pre-vote, and voters ignore their lease.
@@ -38,7 +38,7 @@ export function stepFollower(r: Raft, m: Message): void {
   }
 }
 
-function heardLeader(r: Raft, m: Message): void {
+function recordLeaderContact(r: Raft, m: Message): void {
   r.electionElapsed = 0;
   r.lead = m.from;
 }

@@ -9,7 +9,7 @@ import type { ConfChange, Message, NodeId, Proposal } from "./types";
 import { NO_ENTRIES, NONE } from "./types";
 
 /** Ticks, in election timeouts, after which a snapshot that nobody acknowledged counts as lost. */
-const SNAPSHOT_PATIENCE = 5;
+const SNAPSHOT_TIMEOUT = 5;
 
 /** Scratch for `reachedByMajority`: commits are counted thousands of times a second. */
 const scratch: number[] = [];
@@ -149,7 +149,7 @@ function sendAppends(r: Raft, p: Progress): void {
     m.logTerm = previousTerm;
     m.commit = log.committed;
     m.entries = last > previous ? log.slice(p.next, last) : NO_ENTRIES;
-    m.quiet = !probing && isQuietNews(r, p, m);
+    m.quiet = !probing && isQuietAppend(r, p, m);
     r.send(m);
     p.sentCommit = log.committed;
     p.sent(last, m.entries.length);
@@ -159,7 +159,7 @@ function sendAppends(r: Raft, p: Progress): void {
 }
 
 /** True if all new and newly committed entries in this append are quiet. */
-function isQuietNews(r: Raft, p: Progress, m: Message): boolean {
+function isQuietAppend(r: Raft, p: Progress, m: Message): boolean {
   for (let i = 0; i < m.entries.length; i++) if (m.entries[i]?.quiet === false) return false;
   const from = Math.max(p.sentCommit + 1, r.log.firstIndex);
   for (let i = from; i <= m.commit; i++) if (!r.log.entry(i).quiet) return false;
@@ -207,7 +207,7 @@ function handleAcknowledgement(r: Raft, p: Progress, m: Message): void {
 function handleHeartbeatResponse(r: Raft, p: Progress, m: Message): void {
   p.probeSent = false;
   if (p.state === "replicate" && p.windowFull) p.freeOldest();
-  if (p.state === "snapshot" && p.snapshotTicks > SNAPSHOT_PATIENCE * r.config.electionTicks) {
+  if (p.state === "snapshot" && p.snapshotTicks > SNAPSHOT_TIMEOUT * r.config.electionTicks) {
     // The follower acknowledges heartbeats but not the snapshot, so the snapshot was lost.
     p.pendingSnapshot = 0;
     p.becomeProbe();
@@ -263,7 +263,7 @@ function confirmReads(r: Raft): void {
 
 function deliverRead(r: Raft, from: NodeId, index: number, context: number, quiet: boolean): void {
   if (from === r.id) {
-    r.answerRead(index, context);
+    r.addReadState(index, context);
     return;
   }
   const m = r.message("MsgReadIndexResp", from);

@@ -301,7 +301,7 @@ export class Raft {
     return new MessageFields(type, this.id, to, this.term);
   }
 
-  answerRead(index: number, context: number): void {
+  addReadState(index: number, context: number): void {
     this.#reads.push({ index, context });
   }
 
@@ -423,10 +423,10 @@ export class Raft {
     const isVote = m.type === "MsgVote" || m.type === "MsgPreVote";
     if (m.term > this.term) {
       const byTransfer = m.context === 1;
-      const heardLeader =
+      const inLease =
         this.config.checkQuorum && this.lead !== NONE && this.electionElapsed < this.config.electionTicks;
       // Ignore vote requests while the leader is active (§6 of the paper, §4.2.3 of the thesis).
-      if (isVote && heardLeader && !byTransfer) return false;
+      if (isVote && inLease && !byTransfer) return false;
       // Requesting or granting a pre-vote for a higher term does not change the term.
       if (m.type === "MsgPreVote" || (m.type === "MsgPreVoteResp" && !m.reject)) return true;
       const fromLeader = m.type === "MsgApp" || m.type === "MsgHeartbeat" || m.type === "MsgSnap";
@@ -439,9 +439,9 @@ export class Raft {
       // them.
       this.send(this.message("MsgAppResp", m.from));
     } else if (m.type === "MsgPreVote") {
-      const answer = this.message("MsgPreVoteResp", m.from);
-      answer.reject = true;
-      this.send(answer);
+      const response = this.message("MsgPreVoteResp", m.from);
+      response.reject = true;
+      this.send(response);
     }
     return false;
   }
