@@ -28,7 +28,7 @@ export const SCHEDULER_NAME = "default-scheduler";
 /** Decisions that are kept for views. */
 export const DECISIONS_KEPT = 64;
 /** Above this many nodes, a decision records only the best ones and a count per rejection reason. */
-export const NODES_TOLD = 50;
+export const MAX_DETAILED_NODES = 50;
 
 /**
  * How many feasible nodes end the search: all below 100 nodes, else an adaptive share: 50 % less one point for each

@@ -1,6 +1,6 @@
 import type { Micros } from "../kernel/time";
 import type { Attempt } from "./algorithm";
-import { NODES_TOLD } from "./config";
+import { MAX_DETAILED_NODES } from "./config";
 import { countReasons, type ReasonCount } from "./diagnosis";
 import type { Candidate } from "./preemption/victims";
 import type { PodInfo } from "./pod-info";
@@ -42,8 +42,8 @@ export interface Decision {
   readonly preemption?: { readonly node: string; readonly victims: readonly string[] };
 }
 
-/** Number of nodes recorded when there are more than `NODES_TOLD`. */
-const BEST_TOLD = 10;
+/** Number of nodes recorded when there are more than `MAX_DETAILED_NODES`. */
+const TOP_NODES_REPORTED = 10;
 
 /** Puts an attempt on record. */
 export function toDecision(
@@ -76,7 +76,7 @@ export function toDecision(
 }
 
 function verdicts({ chosen, diagnosis, feasible, scores, totals }: Attempt): NodeVerdict[] {
-  const few = feasible.length + diagnosis.rejected.length <= NODES_TOLD;
+  const few = feasible.length + diagnosis.rejected.length <= MAX_DETAILED_NODES;
   const order = feasible.map((_, i) => i);
   order.sort((a, b) => {
     const difference = (totals[b] ?? 0) - (totals[a] ?? 0);
@@ -85,7 +85,7 @@ function verdicts({ chosen, diagnosis, feasible, scores, totals }: Attempt): Nod
     return feasible[a] === chosen ? -1 : feasible[b] === chosen ? 1 : a - b;
   });
   const told: NodeVerdict[] = [];
-  for (const i of few ? order : order.slice(0, BEST_TOLD)) {
+  for (const i of few ? order : order.slice(0, TOP_NODES_REPORTED)) {
     told.push({
       node: feasible[i]!.name,
       score: totals[i] ?? 0,

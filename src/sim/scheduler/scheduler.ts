@@ -267,7 +267,7 @@ class Scheduler {
       const message = "no nodes available to schedule pods";
       this.#record(item, info, attempt, message, undefined);
       this.#logUnfit(item.key, message);
-      this.#putBack(item, new Set(), "Unschedulable", message, undefined);
+      this.#handleSchedulingFailure(item, new Set(), "Unschedulable", message, undefined);
       return;
     }
     const nominated = item.pod.status.nominatedNodeName ?? "";
@@ -280,12 +280,18 @@ class Scheduler {
     const rejectedBy = rejectingPlugins(attempt.diagnosis);
     if (candidate === undefined) {
       if (verdict.clearsNomination) this.#nominator.remove(item.key);
-      this.#putBack(item, rejectedBy, "Unschedulable", message, verdict.clearsNomination ? "" : undefined);
+      this.#handleSchedulingFailure(
+        item,
+        rejectedBy,
+        "Unschedulable",
+        message,
+        verdict.clearsNomination ? "" : undefined,
+      );
       return;
     }
     this.#preempting.add(item.key);
     this.#nominator.nominate(info, candidate.node.name);
-    this.#putBack(item, rejectedBy, "Unschedulable", message, candidate.node.name);
+    this.#handleSchedulingFailure(item, rejectedBy, "Unschedulable", message, candidate.node.name);
     this.#process.spawn(`preempt for ${item.key}`, this.#endsRound(this.#preempt(item, candidate)));
   }
 
@@ -295,7 +301,7 @@ class Scheduler {
   }
 
   /** Reports the failure and requeues the pod (upstream `handleSchedulingFailure`). */
-  #putBack(
+  #handleSchedulingFailure(
     item: QueuedPod,
     rejectedBy: ReadonlySet<string>,
     reason: string,
@@ -354,7 +360,7 @@ class Scheduler {
     this.#noteError(message);
     this.#cache.forget(key);
     this.#queue.moveAll({ kind: POD_DELETED, what: "pod", old: pod, new: undefined });
-    this.#putBack(item, new Set(), "SchedulerError", message, undefined);
+    this.#handleSchedulingFailure(item, new Set(), "SchedulerError", message, undefined);
   }
 
   *#preempt(item: QueuedPod, candidate: Candidate): Task {

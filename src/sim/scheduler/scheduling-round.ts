@@ -16,7 +16,7 @@ export interface DroppedNode extends Pick<
   readonly rejection: Rejection;
 }
 
-const MOST_NODES = 32;
+const MAX_NODES = 32;
 
 export class SchedulingRound extends Round {
   readonly pod: PodInfo;
@@ -37,7 +37,7 @@ export class SchedulingRound extends Round {
     this.decision = decision;
     this.queued = queued;
     this.others = others && { rejection: others, count: nodes - rejected.length - decision.feasible };
-    this.dropped = rejected.slice(0, MOST_NODES).map(({ node, rejection }) => {
+    this.dropped = rejected.slice(0, MAX_NODES).map(({ node, rejection }) => {
       const { name, hardTaints, allocatable, usedCpu, usedMemory } = node;
       return { name, hardTaints, allocatable, usedCpu, usedMemory, rejection };
     });

@@ -12,7 +12,7 @@ export interface Offer {
 }
 
 /** So many choices are tried for one node: upstream gives up after ten seconds. */
-const MOST_TRIES = 20_000;
+const MAX_ATTEMPTS = 20_000;
 
 export const keyOf = ({ driver, pool, device }: Omit<DeviceResult, "request">): string =>
   `${driver}/${pool}/${device}`;
@@ -111,7 +111,7 @@ export function allocate(
   ): readonly Pick[] | undefined => {
     if (count <= 0) return meet(i + 1, picks);
     for (const [at, pick] of from.slice(0, Math.max(0, from.length - count + 1)).entries()) {
-      if (++tries > MOST_TRIES) return undefined;
+      if (++tries > MAX_ATTEMPTS) return undefined;
       const more = [...picks, pick];
       if (picks.some(({ offer }) => offer === pick.offer) || !agree(pick.claim, more)) continue;
       const found = choose(i, more, from.slice(at + 1), count - 1);

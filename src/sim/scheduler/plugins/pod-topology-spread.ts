@@ -39,7 +39,7 @@ class Domains {
   readonly constraint: SpreadConstraint;
   readonly selfMatch: 0 | 1;
   readonly #counts: Map<string, number>;
-  #least: number | undefined;
+  #cachedMinimum: number | undefined;
 
   constructor(constraint: SpreadConstraint, selfMatch: 0 | 1, counts: Map<string, number>) {
     this.constraint = constraint;
@@ -49,7 +49,7 @@ class Domains {
 
   add(value: string, n: number): void {
     this.#counts.set(value, (this.#counts.get(value) ?? 0) + n);
-    this.#least = undefined;
+    this.#cachedMinimum = undefined;
   }
 
   has(value: string): boolean {
@@ -67,10 +67,10 @@ class Domains {
 
   #minimum(): number {
     if (this.#counts.size < this.constraint.minDomains) return 0;
-    if (this.#least !== undefined) return this.#least;
+    if (this.#cachedMinimum !== undefined) return this.#cachedMinimum;
     let least = Infinity;
     for (const n of this.#counts.values()) if (n < least) least = n;
-    return (this.#least = least === Infinity ? 0 : least);
+    return (this.#cachedMinimum = least === Infinity ? 0 : least);
   }
 }
 
