@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { evaluate } from "./arithmetic";
 
 /** Expressions for `$((…))`, with their results in bash 5.2. */
-const ANSWERS = `
+const BASH_RESULTS = `
 -7 / 2, -7 % 2, 7 % -2                    1
 -7 / 2                                    -3
 -7 % 2                                    -1
@@ -57,7 +57,7 @@ odd                                       1 2: syntax error in expression (error
 me                                        me: expression recursion level exceeded (error token is "me")
 `;
 
-const rows = ANSWERS.trim()
+const rows = BASH_RESULTS.trim()
   .split("\n")
   .map((row) => [row.slice(0, 42).trim(), row.slice(42)] as const);
 

@@ -3,7 +3,7 @@
 /** Brackets and signs may nest so deep, and so deep variables that hold the names of others. */
 const DEEPEST = 100;
 /** So many numbers and names go into one result: each of two variables may hold the other one twice. */
-const MOST_OPERANDS = 100_000;
+const MAX_OPERANDS = 100_000;
 
 type Operation = (a: bigint, b: bigint) => bigint;
 
@@ -225,7 +225,7 @@ class Evaluation {
 
   #operand(): bigint {
     const token = this.#tokens[this.#at];
-    if (++this.#spent.operands > MOST_OPERANDS)
+    if (++this.#spent.operands > MAX_OPERANDS)
       throw this.#wrong("Kubarium stops expressions that take so long");
     if (token?.kind === "name") return this.#named(token.text);
     if (token?.kind === "number") {

@@ -2,7 +2,7 @@
 import { INCOMPLETE, ScriptFault, TOO_DEEP } from "./fault";
 
 /** Brackets may lie so deep within brackets. */
-const MOST_BRACKETS = 200;
+const MAX_BRACKETS = 200;
 
 /** `<<END`, with the end in one of three groups by how it is quoted. */
 export const DOCUMENT = /<<(-?)[ \t]*(?:'([^'\n]+)'|"([^"\n]+)"|\\?([^\s'"<>|;&()]+))/y;
@@ -24,7 +24,7 @@ export function closingBracket(text: string, open: number): number {
     if (c === "\\") escaped = ++i;
     else if (c === "(" && (closes === ")" || before === "$")) {
       const counts = text[i + 1] === "(" || (inner === "1" && before !== "$");
-      if (within.push(counts ? "1" : c) > MOST_BRACKETS) throw new ScriptFault(TOO_DEEP);
+      if (within.push(counts ? "1" : c) > MAX_BRACKETS) throw new ScriptFault(TOO_DEEP);
     } else if (c === closes) {
       within.pop();
       if (within.length === 0) return i;

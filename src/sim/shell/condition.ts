@@ -1,7 +1,7 @@
 /** Evaluates `test` and `[`. */
 
 /** Returns a file's metadata, or undefined if it does not exist. */
-export type AskStat = (
+export type StatLookup = (
   name: string,
 ) =>
   | { readonly kind: "file" | "folder" | "link" | "device"; readonly size: number; readonly mode: number }
@@ -12,7 +12,7 @@ export type AskStat = (
  * @param args without the name of the program and without `]`
  * @returns a text: what is wrong with it
  */
-export function holds(args: readonly string[], ask: AskStat): boolean | string {
+export function evaluateTest(args: readonly string[], ask: StatLookup): boolean | string {
   // What has an operator in the middle is about its two sides, whatever they are.
   if (args.length <= 3) return term(args, ask);
   let any = false;
@@ -37,7 +37,7 @@ function split(args: readonly string[], at: string): string[][] {
   return parts;
 }
 
-function term(args: readonly string[], ask: AskStat): boolean | string {
+function term(args: readonly string[], ask: StatLookup): boolean | string {
   let negated = false;
   let at = 0;
   while (
@@ -52,7 +52,7 @@ function term(args: readonly string[], ask: AskStat): boolean | string {
   return typeof result === "string" ? result : result !== negated;
 }
 
-function plain(args: readonly string[], ask: AskStat): boolean | string {
+function plain(args: readonly string[], ask: StatLookup): boolean | string {
   const [a = "", b = "", c = ""] = args;
   switch (args.length) {
     case 0:
@@ -71,10 +71,10 @@ function plain(args: readonly string[], ask: AskStat): boolean | string {
 
 const hasMode =
   (bits: number) =>
-  (ask: AskStat, name: string): boolean =>
+  (ask: StatLookup, name: string): boolean =>
     ((ask(name)?.mode ?? 0) & bits) !== 0;
 
-const UNARY: ReadonlyMap<string, (ask: AskStat, text: string) => boolean> = new Map([
+const UNARY: ReadonlyMap<string, (ask: StatLookup, text: string) => boolean> = new Map([
   ["-f", (ask, name) => ask(name)?.kind === "file"],
   ["-d", (ask, name) => ask(name)?.kind === "folder"],
   ["-c", (ask, name) => ask(name)?.kind === "device"],

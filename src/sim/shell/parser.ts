@@ -20,8 +20,8 @@ import type {
 import { alone } from "./walk";
 
 /** Nesting limits for loops and groups, and for `$(…)`. The first applies anew inside each substitution. */
-const MOST_NESTED = 12;
-const MOST_SUBSTITUTIONS = 6;
+const MAX_NESTING_DEPTH = 12;
+const MAX_SUBSTITUTION_DEPTH = 6;
 
 const TARGETS: Partial<Record<Operator, (target: Word) => Redirect>> = {
   ">": (target) => ({ kind: "write", fd: 1, target }),
@@ -76,7 +76,7 @@ export function parseScript(text: string): Result<Script, ScriptError> {
 
 /** @param depth how many `$(…)` the text stands in */
 function parseAt(text: string, depth: number, line: number): Script {
-  if (depth > MOST_SUBSTITUTIONS) throw new ScriptFault(TOO_DEEP);
+  if (depth > MAX_SUBSTITUTION_DEPTH) throw new ScriptFault(TOO_DEEP);
   const inner = (part: string, from: number): Script => parseAt(part, depth + 1, from);
   return new Parser(tokenize(text, inner, line)).whole();
 }
@@ -119,7 +119,7 @@ class Parser {
 
   /** A list that must not be empty, and what closes it. */
   #body(...closing: readonly string[]): Script {
-    if (++this.#depth > MOST_NESTED) throw new ScriptFault(TOO_DEEP);
+    if (++this.#depth > MAX_NESTING_DEPTH) throw new ScriptFault(TOO_DEEP);
     const body = this.#list(closing);
     this.#depth--;
     if (body.length === 0 && this.#token !== undefined) throw new ScriptFault(unexpected(shown(this.#token)));
@@ -233,7 +233,7 @@ class Parser {
       }
       this.#expect(")");
       this.#at++;
-      if (++this.#depth > MOST_NESTED) throw new ScriptFault(TOO_DEEP);
+      if (++this.#depth > MAX_NESTING_DEPTH) throw new ScriptFault(TOO_DEEP);
       branches.push({ patterns, body: this.#list([";;", "esac"]) });
       this.#depth--;
       this.#expect(";;", "esac");
@@ -260,7 +260,7 @@ class Parser {
   }
 
   #either(): Test {
-    if (++this.#depth > MOST_NESTED) throw new ScriptFault(TOO_DEEP);
+    if (++this.#depth > MAX_NESTING_DEPTH) throw new ScriptFault(TOO_DEEP);
     const tests = [this.#both()];
     while (this.#isOperator("||")) {
       this.#at++;

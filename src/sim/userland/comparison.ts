@@ -1,7 +1,7 @@
 /** Evaluates one condition in `[[ … ]]`, which extends `test` with patterns, arithmetic and variables. */
 import { resolvePath } from "../../shared/path";
 import type { Task } from "../kernel/task";
-import { holds } from "../shell/condition";
+import { evaluateTest } from "../shell/condition";
 import type { Word } from "../shell/script";
 import { itemOf } from "./arrays";
 import { matches } from "./glob";
@@ -32,7 +32,7 @@ export function* comparison(shell: Interpreter, words: readonly Word[]): Task<nu
       texts = [String(a), operator, String(b)];
     }
   }
-  const result = holds(texts, (name) => {
+  const result = evaluateTest(texts, (name) => {
     const path = resolvePath(at.cwd, name);
     const stat = at.files.stat(path);
     if (stat === undefined) shell.place.process.reportGap("file", path, shell.place.system.isExec);

@@ -2,7 +2,7 @@
 import { resolvePath } from "../../shared/path";
 import { dateText, unixTime } from "./dates";
 import type { Task } from "../kernel/task";
-import { holds } from "../shell/condition";
+import { evaluateTest } from "../shell/condition";
 import { unescaped, unescapedUntilStop } from "../shell/escapes";
 import { filledFormat, shownFloat, shownInteger, shownText, type Directive } from "./format";
 import type { ShellIo, ShellProgram } from "./shell-io";
@@ -132,7 +132,7 @@ function* condition(io: ShellIo): Task<number> {
     if (found === undefined) io.reportGap("file", file);
     return found;
   };
-  const result = holds(bracketed ? io.args.slice(0, -1) : io.args, stat);
+  const result = evaluateTest(bracketed ? io.args.slice(0, -1) : io.args, stat);
   return typeof result === "string" ? io.complain(`${io.name}: ${result}`, 2) : Number(!result);
 }
 
