@@ -7,7 +7,7 @@ import { MS, type Micros } from "../kernel/time";
 import type { DnsAnswer, DnsQuery } from "../wire/dns";
 import { isOutside, NAME_SERVERS, outsideAddress } from "./sites";
 
-const FAR: Micros = 90 * MS;
+const EXTERNAL_LATENCY: Micros = 90 * MS;
 
 /**
  * Waits for an external address to respond, or for `timeout` if a firewall blocks the caller.
@@ -17,7 +17,7 @@ export function* reachOutside(
   process: Process,
   ip: string,
   port: number,
-  patience: Micros,
+  timeout: Micros,
   protocol: Protocol = "TCP",
 ): Task<boolean | undefined> {
   if (!isOutside(ip)) return undefined;
@@ -25,12 +25,12 @@ export function* reachOutside(
   const packet = { protocol, source, ip, port };
   const isStopped = (host.packetFilter?.(packet, false) ?? host.firewall?.(packet, false)) !== undefined;
   if (!isStopped && protocol === "TCP") process.reportGap("address", ip);
-  yield isStopped ? patience : FAR;
+  yield isStopped ? timeout : EXTERNAL_LATENCY;
   return !isStopped;
 }
 
 /** Sends one query to a cluster or external name server. Returns undefined if there is no response. */
-export function* askServer(
+export function* queryNameServer(
   process: Process,
   server: string,
   query: DnsQuery,

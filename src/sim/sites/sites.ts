@@ -5,7 +5,7 @@ import { world } from "../world";
 /** A documentation range (RFC 5737; the cloud uses the others), shared by DNS lookups and HTTP requests. */
 const NETWORK = "198.51.100.";
 
-export interface SiteAnswer {
+export interface SiteResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
@@ -17,7 +17,7 @@ export interface Sites {
   /** What helps whoever looks for something else. */
   readonly hint: string;
   /** Fetches from a site. `path` begins with a slash; `login` is `USER:PASSWORD`. */
-  readonly visit: (host: string, path: string, login?: string) => SiteAnswer;
+  readonly visit: (host: string, path: string, login?: string) => SiteResponse;
 }
 
 /** The address (IPv4) behind a name of the world outside; undefined: it has no such name. */

@@ -3,7 +3,7 @@ import { err, ok, type Result } from "../../shared/result";
 import type { Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import { SECOND, type Micros } from "../kernel/time";
-import { askServer } from "../sites/far";
+import { queryNameServer } from "../sites/far";
 import { outsideAddress, RESOLVER } from "../sites/sites";
 import type { DnsAnswer, DnsQuery } from "../wire/dns";
 import type { Files } from "./files";
@@ -111,7 +111,7 @@ export function* question(
     for (const server of servers) {
       const timeout = Math.min(DNS_TIMEOUT, end - process.now);
       if (timeout <= 0) return undefined;
-      const answer = yield* askServer(process, server, query, timeout);
+      const answer = yield* queryNameServer(process, server, query, timeout);
       if (answer !== undefined && answer.code !== "SERVFAIL") return answer;
     }
   }

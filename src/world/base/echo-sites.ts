@@ -1,6 +1,6 @@
 /** Echo sites: httpbin.org, and services that return the client's IP address. */
 import { own } from "../kit/shared";
-import type { SiteAnswer } from "../kit/shell";
+import type { SiteResponse } from "../kit/shell";
 
 /** The address that the whole cluster has outside (RFC 5737). */
 const WE = "192.0.2.1";
@@ -9,13 +9,13 @@ const MIRRORS_OF_US = ["api.ipify.org", "checkip.amazonaws.com", "icanhazip.com"
 
 export const SERVICE_HOSTS: readonly string[] = ["httpbin.org", ...MIRRORS_OF_US];
 
-const answer = (status: number, type: string, body: string): SiteAnswer => ({
+const answer = (status: number, type: string, body: string): SiteResponse => ({
   status,
   headers: { "content-type": type },
   body,
 });
 
-const json = (value: unknown): SiteAnswer =>
+const json = (value: unknown): SiteResponse =>
   answer(200, "application/json", `${JSON.stringify(value, null, 2)}\n`);
 
 const asked = (host: string, path: string): Readonly<Record<string, unknown>> => ({
@@ -28,7 +28,7 @@ const asked = (host: string, path: string): Readonly<Record<string, unknown>> =>
 });
 
 /** Static pages of httpbin.org. */
-const PAGES: Readonly<Record<string, SiteAnswer>> = {
+const PAGES: Readonly<Record<string, SiteResponse>> = {
   "/": answer(200, "text/html; charset=utf-8", "<!DOCTYPE html>\n<title>httpbin.org</title>\n"),
   "/html": answer(200, "text/html; charset=utf-8", "<!DOCTYPE html>\n<h1>Herman Melville - Moby-Dick</h1>\n"),
   "/ip": json({ origin: WE }),
@@ -39,7 +39,7 @@ const PAGES: Readonly<Record<string, SiteAnswer>> = {
 const NUMBER = "raw.githubusercontent.com/sixeyed/kiamol/master/ch03/numbers/rng";
 
 /** undefined: it is none of these. */
-export function served(host: string, path: string, login: string): SiteAnswer | undefined {
+export function served(host: string, path: string, login: string): SiteResponse | undefined {
   if (host + path === NUMBER) return answer(200, "text/plain; charset=utf-8", "42\n");
   if (MIRRORS_OF_US.includes(host))
     return host === "ipinfo.io" && !path.startsWith("/ip")

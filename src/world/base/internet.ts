@@ -1,7 +1,7 @@
 /** Content of the internet URLs that tutorials fetch. */
 import { released, type Mirror, type Release } from "../kit/releases";
 import { compareText, firstPart, own } from "../kit/shared";
-import type { SiteAnswer, Sites } from "../kit/shell";
+import type { SiteResponse, Sites } from "../kit/shell";
 import { served, SERVICE_HOSTS } from "./echo-sites";
 
 /** Names that send to others. */
@@ -37,7 +37,12 @@ interface Published {
   readonly mirrors: readonly Mirror[];
 }
 
-function visit({ texts, releases, mirrors }: Published, host: string, path: string, login = ""): SiteAnswer {
+function visit(
+  { texts, releases, mirrors }: Published,
+  host: string,
+  path: string,
+  login = "",
+): SiteResponse {
   const answer = served(host, path, login);
   if (answer !== undefined) return answer;
   const address = `${host}${path.replace(/\?.*$/, "")}`;

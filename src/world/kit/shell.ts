@@ -2,7 +2,7 @@
 export { parseScript } from "../../sim/shell/parser";
 export type { Word } from "../../sim/shell/script";
 export { commandsOf } from "../../sim/shell/walk";
-export type { SiteAnswer, Sites } from "../../sim/sites/sites";
+export type { SiteResponse, Sites } from "../../sim/sites/sites";
 export { labourOf } from "../../sim/userland/busy";
 export { CAPABILITIES } from "../../sim/userland/capabilities";
 export { inColumns, paddedCells } from "../../sim/userland/columns";

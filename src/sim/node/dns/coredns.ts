@@ -12,7 +12,7 @@ import type { Exchange } from "../../kernel/exchange";
 import type { Process, Program } from "../../kernel/process";
 import { within, type Task } from "../../kernel/task";
 import { MS, SECOND, type Micros } from "../../kernel/time";
-import { askServer } from "../../sites/far";
+import { queryNameServer } from "../../sites/far";
 import type { DnsAnswer, DnsQuery } from "../../wire/dns";
 import { COREFILE, parseCorefile, type ServerBlock } from "./corefile";
 import { metricsText } from "./metrics";
@@ -217,7 +217,7 @@ function* forward(
 ): Task {
   // Real CoreDNS exits when it detects a forwarding loop (`plugin/loop`); here only the query fails.
   for (const server of hops < MAX_HOPS ? servers : []) {
-    const found = yield* askServer(process, server, { name, type, hops: hops + 1 }, FORWARD_TIMEOUT);
+    const found = yield* queryNameServer(process, server, { name, type, hops: hops + 1 }, FORWARD_TIMEOUT);
     if (found !== undefined) {
       answer(before === undefined ? found : withBefore(found, before, name));
       return;
