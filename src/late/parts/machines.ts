@@ -20,7 +20,7 @@ import { lsmod, modprobe, service, swapoff, swapon } from "../../sim/terminal/pr
 import { kubeadmWith } from "../../sim/terminal/programs/kubeadm/kubeadm";
 import { withProcFiles } from "../../sim/cluster/live-files";
 import { ctr } from "../../sim/terminal/programs/crictl/ctr";
-import { liveFiles, machineFile } from "../../sim/terminal/files";
+import { lazyProcFiles, machineFile } from "../../sim/terminal/files";
 import { textOfMachineFile } from "../../sim/terminal/programs/machine-files";
 import { systemctl } from "../../sim/terminal/programs/systemctl";
 import { machinePrograms } from "../../sim/userland/programs";
@@ -46,7 +46,7 @@ diskSpaceOf.provide(diskUsageOf);
 diskMonitor.provide(monitorDisk);
 kubeletExtras.provide({ start: startExtras, takeMemory, freeMemory });
 sandboxProcesses.provide(pausesOn);
-liveFiles.provide(withProcFiles);
+lazyProcFiles.provide(withProcFiles);
 machineFile.provide(textOfMachineFile);
 machinePrograms.provide(
   new Map([

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { shellWord } from "../../shared/shell-word";
-import { completeFiles, completePrograms, cursorAt, readOffer, withoutAlias } from "./completion";
+import { completeFiles, completePrograms, cursorAt, parseCobraCompletions, withoutAlias } from "./completion";
 import { diskFiles } from "../userland/disk-files";
 import { newState } from "../userland/shell-state";
 import { TestTerminal } from "./test-terminal";
@@ -59,7 +59,7 @@ it.each([
   ["x\n:1\n", { values: [], noSpace: false, files: false }],
   ["garbage", { values: [], noSpace: false, files: false }],
 ])("reads the offer %j", (output, offer) => {
-  expect(readOffer(output)).toEqual(offer);
+  expect(parseCobraCompletions(output)).toEqual(offer);
 });
 
 it("quotes words that need it", () => {

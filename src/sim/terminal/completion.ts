@@ -83,7 +83,7 @@ export function withoutAlias(words: readonly string[], state: ShellState): reado
   return meant === undefined ? words : [...meant.split(/\s+/), ...rest];
 }
 
-export interface Offered {
+export interface CobraCompletions {
   readonly values: readonly string[];
   /** Another word may not follow at once: `--namespace=`. */
   readonly noSpace: boolean;
@@ -98,7 +98,7 @@ const FILTER_EXTENSIONS = 8;
 const FILTER_FOLDERS = 16;
 
 /** Parses `__complete` output: `value<tab>description`, `:DIRECTIVE`. Models spf13/cobra: completions.go. */
-export function readOffer(output: string): Offered {
+export function parseCobraCompletions(output: string): CobraCompletions {
   const lines = output.split("\n").filter((line) => line !== "");
   const at = lines.findLastIndex((line) => /^:\d+$/.test(line));
   const directive = at < 0 ? ERROR : Number(lines[at]?.slice(1));

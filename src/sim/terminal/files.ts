@@ -9,7 +9,7 @@ export const machineFile = new Lazy<(path: string, host: Host, api: string) => s
 );
 
 /** Lays what a running machine has below `/proc` behind the files of its disk. */
-export const liveFiles = new Lazy<(host: Host, disk: Folders) => Folders>("the files of processes");
+export const lazyProcFiles = new Lazy<(host: Host, disk: Folders) => Folders>("the files of processes");
 
 /** gzip compression. `unpack` returns an error message on failure. */
 export const gzipped = new Lazy<{

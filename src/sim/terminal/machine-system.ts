@@ -8,7 +8,7 @@ import { machinePrograms, programs, workshopPrograms } from "../userland/program
 import { Child } from "../userland/signals";
 import type { System } from "../userland/system";
 import { diskFiles } from "../userland/disk-files";
-import { liveFiles } from "./files";
+import { lazyProcFiles } from "./files";
 import { namesOfMachine } from "../userland/resolver";
 import { world } from "../world";
 
@@ -47,7 +47,7 @@ export function machineSystem({ host, has }: Machine): System {
   const { kernel } = host;
   // Deferred until a command runs, so that a terminal opens without lazy modules.
   let made: System["files"] | undefined;
-  const files = (): System["files"] => (made ??= liveFiles.get()(host, diskFiles(host.disk)));
+  const files = (): System["files"] => (made ??= lazyProcFiles.get()(host, diskFiles(host.disk)));
   const children = new WeakMap<Process, Child>();
   const childOf = (process: Process, command = process.commandLine?.() || process.name): Child => {
     let child = children.get(process);

@@ -75,7 +75,7 @@ function remoteCommand(words: readonly string[]): string {
 
 /** Options of `curl` with which it writes a file, or sends something. */
 const CURL_CHANGES = /^(?:-\w*[oOdFTX]|--(?:output|remote-name|data|form|json|request|upload-file))/;
-const CURL_ASKS = /^(?:-\w*X|--request[ =]) ?(?:GET|HEAD)\b/;
+const CURL_READ_METHOD = /^(?:-\w*X|--request[ =]) ?(?:GET|HEAD)\b/;
 
 function looksOnly(words: readonly string[]): boolean {
   const [program, ...rest] = words;
@@ -94,7 +94,7 @@ function looksOnly(words: readonly string[]): boolean {
       return !rest.some((word) => /^(?:-[nEr]*i|--in-place)/.test(word));
     case "curl":
       return !rest.some(
-        (word, i) => CURL_CHANGES.test(word) && !CURL_ASKS.test(`${word} ${rest[i + 1] ?? ""}`),
+        (word, i) => CURL_CHANGES.test(word) && !CURL_READ_METHOD.test(`${word} ${rest[i + 1] ?? ""}`),
       );
     case "wget":
       return rest.some((word, i) => /^-\w*O-$/.test(word) || (/^-\w*O$/.test(word) && rest[i + 1] === "-"));

@@ -24,7 +24,7 @@ export interface SshLogin {
   readonly password: string | undefined;
 }
 
-export interface SshVerdict {
+export interface SshLoginResult {
   readonly isIn: boolean;
   /** What sshd takes: `publickey`, `password`. */
   readonly methods: readonly string[];
@@ -57,7 +57,7 @@ export type SshRequest =
   | { readonly method: "forward"; readonly destination: Destination };
 
 /** Session messages from server to client. */
-export type SshNews =
+export type SshOutput =
   | { readonly t: "text"; readonly stream: "out" | "err"; readonly text: string; readonly ref?: ObjectRef }
   /** Something reads: a line is wanted. */
   | { readonly t: "read" }

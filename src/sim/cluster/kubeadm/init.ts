@@ -10,7 +10,7 @@ import type { Task } from "../../kernel/task";
 import { configurationOf } from "../../node/kubelet/configuration";
 import { KUBECONFIG } from "../../node/kubelet/launch";
 import { machineFile } from "../../terminal/files";
-import { givenConfiguration } from "../../terminal/programs/kubeadm/cluster-configuration";
+import { readKubeadmConfig } from "../../terminal/programs/kubeadm/cluster-configuration";
 import { programs } from "../../userland/programs";
 import { resolve } from "../../userland/resolver";
 import type { ShellIo } from "../../userland/shell-io";
@@ -129,7 +129,7 @@ function* planOf(io: ShellIo, flags: GoFlags): Task<Result<Plan, string>> {
   if (!endpoint.ok) return err(`dial tcp: lookup ${name}: no such host`);
   const kubelet = programs.get().yaml.write({
     ...configurationOf({ apiServer: { ip: host.ip, port: ADDRESSES.apiPort }, clusterDns: defaults.dns }),
-    ...givenConfiguration(io, "KubeletConfiguration"),
+    ...readKubeadmConfig(io, "KubeletConfiguration"),
   });
   return ok({ network: { ...defaults, pods, services }, api: `${endpoint.value.address}:${port}`, kubelet });
 }
@@ -137,7 +137,7 @@ function* planOf(io: ShellIo, flags: GoFlags): Task<Result<Plan, string>> {
 function writeManifests(io: ShellIo, network: ClusterNetwork, isWanted: (file: string) => boolean): void {
   const { host } = io.process;
   const cloud = host.kernel.network.hosts.get("cloud")?.units.includes("cloud") === true;
-  const configuration = givenConfiguration(io);
+  const configuration = readKubeadmConfig(io);
   logPhase(io, "control-plane", `Using manifest folder "${MANIFEST_DIRECTORY}"`);
   for (const [file, pod] of masterManifests({
     name: host.name,

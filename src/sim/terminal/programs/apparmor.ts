@@ -9,9 +9,12 @@ const POLICIES = `${KERNEL}/policy/profiles/`;
 const PROFILE =
   /^\s*(?:profile\s+)?("[^"]+"|[\w./-]+)\s*(?:flags=\((?<flags>[^)]*)\))?\s*\{(?<rules>[^]*?)^\s*\}/gm;
 /** The one that containers run under which name no other. */
-const USUAL = "cri-containerd.apparmor.d";
+const DEFAULT_PROFILE = "cri-containerd.apparmor.d";
 
-const loaded = (io: ShellIo): readonly string[] => [USUAL, ...(io.files.list(POLICIES.slice(0, -1)) ?? [])];
+const loaded = (io: ShellIo): readonly string[] => [
+  DEFAULT_PROFILE,
+  ...(io.files.list(POLICIES.slice(0, -1)) ?? []),
+];
 
 export function* apparmorParser(io: ShellIo): Task<number> {
   const given = options(io.args, {

@@ -10,7 +10,7 @@ import { misused } from "../../userland/tools/inputs";
 import { options, type OptionRules, type Options } from "../../userland/tools/options";
 
 /** Limit on the decompressed size of one file. */
-const MOST = 16_000_000;
+const MAX_OUTPUT_BYTES = 16_000_000;
 const RULES: OptionRules = {
   flags: "cdfknqrtv123456789",
   long: { stdout: "c", "to-stdout": "c", decompress: "d", uncompress: "d", force: "f", keep: "k", test: "t" },
@@ -70,7 +70,7 @@ export function unpacked(bytes: Uint8Array): Uint8Array | string {
   // `tar -z` compresses nothing here.
   if (textOfBytes(bytes.subarray(257, 262)) === "ustar") return bytes;
   if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) return "not in gzip format";
-  const found = gunzip(bytes, MOST);
+  const found = gunzip(bytes, MAX_OUTPUT_BYTES);
   if (found === undefined) return "too large to be unpacked here";
   return found.isWhole ? found.bytes : "unexpected end of file";
 }

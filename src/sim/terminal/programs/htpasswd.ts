@@ -7,7 +7,7 @@ import { misused } from "../../userland/tools/inputs";
 import { options } from "../../userland/tools/options";
 
 /** @returns undefined when the second differs from the first */
-function* asked(io: ShellIo): Task<string | undefined> {
+function* promptPassword(io: ShellIo): Task<string | undefined> {
   io.err("New password: ");
   const first = yield* io.input.line();
   io.err("Re-type new password: ");
@@ -30,7 +30,7 @@ export function* htpasswd(io: ShellIo): Task<number> {
   const kept = lines.filter((line) => !line.startsWith(`${user}:`));
   const verb = has("D") ? "Deleting" : kept.length < lines.length ? "Updating" : "Adding";
   if (!has("D")) {
-    const password = given ?? (yield* has("i") ? io.input.line() : asked(io));
+    const password = given ?? (yield* has("i") ? io.input.line() : promptPassword(io));
     if (password === undefined) return misused(io, "password verification error", 3);
     if (has("B")) io.err("htpasswd: Kubarium has no bcrypt, and takes MD5\n");
     const rng = io.process.kernel.rng("salts");

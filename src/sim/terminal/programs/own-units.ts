@@ -23,7 +23,7 @@ const ROOT = { name: "root", uid: 0, gid: 0, groups: [] };
 const BEGINS: Micros = 50 * MS;
 const PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 /** Limit on the program output retained for a service. */
-const MOST = 65_536;
+const MAX_CAPTURED_CHARS = 65_536;
 
 /** No shell reads it: `$NAME` counts as a word of its own, `${NAME}` anywhere, and `>` is a word like others. */
 const commandOf = (line: string, variables: ReadonlyMap<string, string>): readonly string[] =>
@@ -97,8 +97,8 @@ export function* runUnattended(
     const keyboard = filled(process.kernel, input);
     const place = placeOf(process, system, {
       keyboard,
-      out: (text) => void (said = (said + text).slice(0, MOST)),
-      err: (text) => void (complaints = (complaints + text).slice(0, MOST)),
+      out: (text) => void (said = (said + text).slice(0, MAX_CAPTURED_CHARS)),
+      err: (text) => void (complaints = (complaints + text).slice(0, MAX_CAPTURED_CHARS)),
     });
     const state = newState("", new Map([["PATH", PATH], ...env]), { cwd: "/" });
     const { Interpreter } = programs.get();

@@ -6,11 +6,11 @@ import type { ShellIo } from "../../userland/shell-io";
 import { misused } from "../../userland/tools/inputs";
 import { options, type Options } from "../../userland/tools/options";
 import type { SshFile } from "../sshd";
-import { unreachable, wayTo, type Way } from "./ssh-way";
+import { unreachable, connectSsh, type SshConnection } from "./ssh-way";
 
 /** Options and open logins, which are reused to avoid a second password prompt. */
-interface Given extends Options {
-  readonly ways: Map<string, Way | number>;
+interface ScpOptions extends Options {
+  readonly ways: Map<string, SshConnection | number>;
 }
 
 /** A local or remote source or destination. */
@@ -28,7 +28,7 @@ function placeOf(name: string): Place {
 }
 
 export function* scp(io: ShellIo): Task<number> {
-  const given: Given = { ...options(io.args, { flags: "qvCBp346r", values: "PioF" }), ways: new Map() };
+  const given: ScpOptions = { ...options(io.args, { flags: "qvCBp346r", values: "PioF" }), ways: new Map() };
   if (given.problem !== undefined) return misused(io, given.problem);
   const target = given.rest.at(-1);
   const sources = given.rest.slice(0, -1);
@@ -38,16 +38,16 @@ export function* scp(io: ShellIo): Task<number> {
   }
   let code = 0;
   for (const source of sources) {
-    const failed = yield* copied(io, given, placeOf(source), placeOf(target));
+    const failed = yield* transferFile(io, given, placeOf(source), placeOf(target));
     if (failed) code = 1;
   }
   return code;
 }
 
 /** Copies a folder into an existing one or to a new name. Returns true on any failure. */
-function* copiedFolder(
+function* transferFolder(
   io: ShellIo,
-  given: Given,
+  given: ScpOptions,
   from: Place,
   to: Place,
   names: readonly string[],
@@ -55,19 +55,19 @@ function* copiedFolder(
   const isThere =
     to.host === undefined
       ? io.files.isFolder(resolvePath(io.cwd, to.path))
-      : (yield* asked(io, given, to.host, { method: "get", path: to.path }))?.names !== undefined;
+      : (yield* requestFile(io, given, to.host, { method: "get", path: to.path }))?.names !== undefined;
   const folder = isThere ? `${to.path || "."}/${baseName(from.path.replace(/\/+$/, ""))}` : to.path;
   let failed = false;
   for (const entry of names) {
     const name = entry.replace(/\/$/, "");
     const inner = { ...from, path: `${from.path}/${name}` };
-    if (yield* copied(io, given, inner, { ...to, path: `${folder}/${name}` })) failed = true;
+    if (yield* transferFile(io, given, inner, { ...to, path: `${folder}/${name}` })) failed = true;
   }
   return failed;
 }
 
 /** Copies one file. Returns true on failure. */
-function* copied(io: ShellIo, given: Given, from: Place, to: Place): Task<boolean> {
+function* transferFile(io: ShellIo, given: ScpOptions, from: Place, to: Place): Task<boolean> {
   let content: unknown;
   const name = baseName(from.path);
   const problem = (text: string): true => {
@@ -78,7 +78,7 @@ function* copied(io: ShellIo, given: Given, from: Place, to: Place): Task<boolea
     const path = resolvePath(io.cwd, from.path);
     content = io.files.content(path);
     const names = io.files.list(path);
-    if (names !== undefined && given.has("r")) return yield* copiedFolder(io, given, from, to, names);
+    if (names !== undefined && given.has("r")) return yield* transferFolder(io, given, from, to, names);
     if (content === undefined)
       return problem(
         io.files.isFolder(path)
@@ -86,16 +86,16 @@ function* copied(io: ShellIo, given: Given, from: Place, to: Place): Task<boolea
           : `stat local "${from.path}": No such file or directory`,
       );
   } else {
-    const answer = yield* asked(io, given, from.host, { method: "get", path: from.path });
+    const answer = yield* requestFile(io, given, from.host, { method: "get", path: from.path });
     if (answer === undefined) return true;
     if (answer.names !== undefined && given.has("r"))
-      return yield* copiedFolder(io, given, from, to, answer.names);
+      return yield* transferFolder(io, given, from, to, answer.names);
     if (answer.problem !== undefined) return problem(`${from.path}: ${answer.problem}`);
     ({ content } = answer);
   }
   if (to.host !== undefined) {
     const request = { method: "put", path: to.path, name, content } as const;
-    const answer = yield* asked(io, given, to.host, request);
+    const answer = yield* requestFile(io, given, to.host, request);
     if (answer === undefined) return true;
     if (answer.problem !== undefined) return problem(`dest open "${to.path}": ${answer.problem}`);
   } else {
@@ -112,13 +112,13 @@ const isSshFile = (answer: unknown): answer is SshFile =>
   isRecord(answer) && Object.keys(answer).every((key) => /^(?:content|names|problem)$/.test(key));
 
 /** Sends a file request to sshd. Without a response, prints an error and returns undefined. */
-function* asked(
+function* requestFile(
   io: ShellIo,
-  given: Given,
+  given: ScpOptions,
   destination: string,
   request: { readonly method: "get" | "put"; readonly path: string },
 ): Task<SshFile | undefined> {
-  const way = given.ways.get(destination) ?? (yield* wayTo(io, destination, given, "P"));
+  const way = given.ways.get(destination) ?? (yield* connectSsh(io, destination, given, "P"));
   given.ways.set(destination, way);
   if (typeof way !== "number") {
     const result = yield* way.connection.call({ ...request, user: way.user }, { timeout: 0, quiet: false });

@@ -48,10 +48,12 @@ export function publicHalfOf(text = ""): string | undefined {
   return rest.length === 0 ? undefined : encodeBytes(rest.slice(0, high * 256 + low));
 }
 
-const usualKey = ({ env }: ShellIo, kind: string): string => `${env.get("HOME") ?? "/root"}/.ssh/id_${kind}`;
+const defaultKeyPath = ({ env }: ShellIo, kind: string): string =>
+  `${env.get("HOME") ?? "/root"}/.ssh/id_${kind}`;
 
 /** Where ssh looks for keys by itself. */
-export const usualKeys = (io: ShellIo): readonly string[] => KINDS.map((kind) => usualKey(io, kind));
+export const defaultKeyPaths = (io: ShellIo): readonly string[] =>
+  KINDS.map((kind) => defaultKeyPath(io, kind));
 
 /** What a public key of RSA has beside its large number, in bytes. */
 const RSA_FRAME = 23;
@@ -87,7 +89,7 @@ export function* sshKeygen(io: ShellIo): Task<number> {
   const say = (line: string): void => void (given.has("q") || io.out(`${line}\n`));
   say(`Generating public/private ${kind} key pair.`);
   const { system } = io.place;
-  const usual = usualKey(io, kind);
+  const usual = defaultKeyPath(io, kind);
   const said = given.value("f") ?? (yield* ask(`Enter file in which to save the key (${usual}): `));
   const path = resolvePath(io.cwd, said === "" ? usual : said);
   if (io.files.isFile(path)) {
@@ -123,7 +125,8 @@ export function* sshCopyId(io: ShellIo): Task<number> {
     );
   const say = (text: string): void => io.err(`/usr/bin/ssh-copy-id: ${text}\n`);
   const name =
-    given.value("i")?.replace(/\.pub$/, "") ?? usualKeys(io).find((path) => io.files.isFile(`${path}.pub`));
+    given.value("i")?.replace(/\.pub$/, "") ??
+    defaultKeyPaths(io).find((path) => io.files.isFile(`${path}.pub`));
   if (name === undefined) return (say("ERROR: No identities found"), 1);
   const key = io.files.read(resolvePath(io.cwd, `${name}.pub`))?.trim();
   if (key === undefined) return (say(`ERROR: failed to open ID file '${name}.pub': No such file`), 1);

@@ -6,7 +6,7 @@ import type { Process } from "../../kernel/process";
 import { accountOf, groupNamesOf, isPasswordOf, type Account } from "../../userland/accounts";
 import type { Files } from "../../userland/files";
 import { matches } from "../../userland/glob";
-import { sshdFiles, type SshLogin, type SshVerdict } from "../sshd";
+import { sshdFiles, type SshLogin, type SshLoginResult } from "../sshd";
 
 /** All values of a keyword; the first one counts, but for lists. */
 type Settings = (keyword: string) => readonly string[];
@@ -60,19 +60,19 @@ function isProven(files: Files, { name, home }: Account, { password, keys, isOpe
 }
 
 /** The reason for a rejection goes to the journal, never to the client. */
-export function verdictOn(
+export function authenticateSshLogin(
   login: SshLogin,
   sshd: Process,
   files: Files,
   { source: from }: Connection,
-): SshVerdict {
+): SshLoginResult {
   const said = settingsOf(sshd);
   const choice = (keyword: string): string | undefined => said(keyword)[0]?.toLowerCase();
   const methods = [
     ...(choice("PubkeyAuthentication") === "no" ? [] : ["publickey"]),
     ...(choice("PasswordAuthentication") === "no" ? [] : ["password"]),
   ];
-  const verdict = (isIn: boolean, line?: string): SshVerdict => {
+  const verdict = (isIn: boolean, line?: string): SshLoginResult => {
     if (line !== undefined) sshd.output?.(line);
     return { isIn, methods };
   };

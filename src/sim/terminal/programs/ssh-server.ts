@@ -17,8 +17,8 @@ import { Group } from "../../userland/signals";
 import type { Screen } from "../../userland/system";
 import { machineSystem, type Machine } from "../machine-system";
 import { environment, streamsOf } from "../shell";
-import type { SshFile, SshInput, SshNews, SshRequest } from "../sshd";
-import { verdictOn } from "./ssh-logins";
+import type { SshFile, SshInput, SshOutput, SshRequest } from "../sshd";
+import { authenticateSshLogin } from "./ssh-logins";
 import { forward } from "./tunnels";
 
 const HOME = "/root";
@@ -28,7 +28,9 @@ export function serveSsh(machine: Machine, sshd: Process, exchange: Exchange): v
   const request = exchange.request as SshRequest;
   switch (request.method) {
     case "login":
-      exchange.respond(verdictOn(request, sshd, machineSystem(machine).files, exchange.connection));
+      exchange.respond(
+        authenticateSshLogin(request, sshd, machineSystem(machine).files, exchange.connection),
+      );
       break;
     case "stay":
       exchange.begin({ ok: true });
@@ -86,7 +88,7 @@ class Session {
   readonly #keyboard: Pipe;
   readonly #group: Group;
   #editor: Future<string | undefined> | undefined;
-  #asked = false;
+  #isAwaitingLine = false;
 
   constructor(
     machine: Machine,
@@ -99,7 +101,7 @@ class Session {
     this.#exchange = exchange;
     this.#request = request;
     this.#group = new Group(sshd.kernel);
-    this.#keyboard = new Pipe(sshd.kernel, !request.tty, () => this.#ask());
+    this.#keyboard = new Pipe(sshd.kernel, !request.tty, () => this.#requestLine());
   }
 
   /** Starts its bash. */
@@ -160,7 +162,7 @@ class Session {
   }
 
   #end(code: number): void {
-    this.#say({ t: "exit", code });
+    this.#send({ t: "exit", code });
     this.#exchange.end();
   }
 
@@ -170,18 +172,18 @@ class Session {
       if (item === STREAM_END) return;
       switch (item.t) {
         case "line":
-          this.#asked = false;
+          this.#isAwaitingLine = false;
           this.#keyboard.write(`${item.text}\n`);
           break;
         case "end":
-          this.#asked = false;
+          this.#isAwaitingLine = false;
           this.#keyboard.end();
           break;
         case "edited":
           this.#editor?.resolve(item.text);
           break;
         case "interrupt":
-          this.#asked = false;
+          this.#isAwaitingLine = false;
           this.#group.interrupt();
       }
     }
@@ -190,21 +192,21 @@ class Session {
   *#edit(name: string, text: string): Task<string | undefined> {
     const saved = new Future<string | undefined>(this.#sshd.kernel);
     this.#editor = saved;
-    this.#say({ t: "edit", name, text });
+    this.#send({ t: "edit", name, text });
     return yield* saved;
   }
 
-  #ask(): void {
-    if (this.#asked) return;
-    this.#asked = true;
-    this.#say({ t: "read" });
+  #requestLine(): void {
+    if (this.#isAwaitingLine) return;
+    this.#isAwaitingLine = true;
+    this.#send({ t: "read" });
   }
 
   #write(stream: "out" | "err", text: string, ref?: ObjectRef): void {
-    this.#say({ t: "text", stream, text, ...(ref === undefined ? {} : { ref }) });
+    this.#send({ t: "text", stream, text, ...(ref === undefined ? {} : { ref }) });
   }
 
-  #say(news: SshNews): void {
+  #send(news: SshOutput): void {
     this.#exchange.push(news);
   }
 }

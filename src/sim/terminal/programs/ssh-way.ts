@@ -9,18 +9,18 @@ import { CONNECT_TIMEOUT } from "../../userland/dial";
 import { resolve } from "../../userland/resolver";
 import type { ShellIo } from "../../userland/shell-io";
 import type { Options } from "../../userland/tools/options";
-import type { SshLogin, SshVerdict } from "../sshd";
+import type { SshLogin, SshLoginResult } from "../sshd";
 import { labHint } from "./lab-names";
-import { publicHalfOf, usualKeys } from "./ssh-keygen";
+import { publicHalfOf, defaultKeyPaths } from "./ssh-keygen";
 
 /** Exit code of ssh itself, as against that of what ran there. */
 export const FAILED = 255;
 /** ServerAliveInterval 15 × ServerAliveCountMax 3. */
-const SILENCE: Micros = 45 * SECOND;
+const KEEPALIVE_TIMEOUT: Micros = 45 * SECOND;
 const TRIES = 3;
 
 /** A way to the sshd of a machine. */
-export interface Way {
+export interface SshConnection {
   readonly user: string;
   readonly host: string;
   readonly port: number;
@@ -37,12 +37,12 @@ function machinesOf({ process: { host } }: ShellIo): readonly string[] {
 }
 
 /** Connects and logs in. On failure, prints an error and returns the exit code. */
-export function* wayTo(
+export function* connectSsh(
   io: ShellIo,
   destination: string,
   given: Options,
   portFlag: string,
-): Task<Way | number> {
+): Task<SshConnection | number> {
   const [, user = given.value("l") ?? io.place.system.user.name, host = ""] =
     /^(?:([^@]*)@)?(.*)$/.exec(destination) ?? [];
   const found = yield* resolve(io.process, host, io.place.system.names);
@@ -59,7 +59,10 @@ export function* wayTo(
   }
   const seconds = Number(optionOf(given, "ConnectTimeout"));
   const dialTimeout = seconds > 0 ? seconds * SECOND : CONNECT_TIMEOUT;
-  const connection = io.process.connect(found.value.address, port, { dialTimeout, keepalive: SILENCE });
+  const connection = io.process.connect(found.value.address, port, {
+    dialTimeout,
+    keepalive: KEEPALIVE_TIMEOUT,
+  });
   return yield* logIn(io, given, { user, host, port, connection });
 }
 
@@ -71,7 +74,7 @@ const WHY: Readonly<Record<TransportError, string>> = {
   closed: "Connection reset by peer",
 };
 
-export function unreachable(io: ShellIo, { host, port }: Way, error: TransportError): number {
+export function unreachable(io: ShellIo, { host, port }: SshConnection, error: TransportError): number {
   io.err(`ssh: connect to host ${host} port ${port}: ${WHY[error]}\n`);
   return FAILED;
 }
@@ -80,14 +83,14 @@ export function unreachable(io: ShellIo, { host, port }: Way, error: TransportEr
 const optionOf = (given: Options, name: string): string | undefined =>
   given.all("o").flatMap((one) => new RegExp(`^${name}[= ](.+)$`, "i").exec(one)?.[1] ?? [])[0];
 
-const isVerdict = (answer: unknown): answer is SshVerdict => isRecord(answer) && "isIn" in answer;
+const isVerdict = (answer: unknown): answer is SshLoginResult => isRecord(answer) && "isIn" in answer;
 
 /** Tries keys, then prompts for a password. On failure, prints an error and returns the exit code. */
-function* logIn(io: ShellIo, given: Options, way: Way): Task<Way | number> {
+function* logIn(io: ShellIo, given: Options, way: SshConnection): Task<SshConnection | number> {
   const { user, host, connection } = way;
   const { screen, system } = io.place;
   const named = given.all("i").map((name) => resolvePath(io.cwd, name));
-  const keys = (named.length > 0 ? named : usualKeys(io)).flatMap(
+  const keys = (named.length > 0 ? named : defaultKeyPaths(io)).flatMap(
     (path) => publicHalfOf(io.files.read(path)) ?? [],
   );
   const isOperator = system.user.uid === 0 && optionOf(given, "IdentitiesOnly") !== "yes";

@@ -1,7 +1,7 @@
 /** ssh: shells and commands on the machines of the cluster. Messages are OpenSSH's. */
 import { scp } from "./scp";
 import { sshCopyId, sshKeygen } from "./ssh-keygen";
-import { FAILED, unreachable, wayTo, type Way } from "./ssh-way";
+import { FAILED, unreachable, connectSsh, type SshConnection } from "./ssh-way";
 import { shellLine } from "../../../shared/shell-word";
 import { openTunnel, tunnelsIn, type Tunnel } from "./tunnels";
 import { resolvePath } from "../../../shared/path";
@@ -14,7 +14,7 @@ import type { Thread } from "../../kernel/thread";
 import { CONNECT_TIMEOUT } from "../../userland/dial";
 import { emptyPipe } from "../../userland/pipe";
 import type { ShellIo, ShellProgram } from "../../userland/shell-io";
-import type { SshInput, SshNews, SshRequest } from "../sshd";
+import type { SshInput, SshOutput, SshRequest } from "../sshd";
 import { misused } from "../../userland/tools/inputs";
 import { CriClient } from "../../node/runtime/cri/client";
 import { sh } from "../../userland/sh";
@@ -35,7 +35,7 @@ function* ssh(io: ShellIo): Task<number> {
   }
   const tunnels = tunnelsIn(given);
   if (!tunnels.ok) return io.complain(tunnels.error, FAILED);
-  const way = yield* wayTo(io, destination, given, "p");
+  const way = yield* connectSsh(io, destination, given, "p");
   if (typeof way === "number") return way;
   const command = words.slice(words[0] === "--" ? 1 : 0).join(" ") || undefined;
   if (given.has("N")) return yield* stay(io, given, way, tunnels.value);
@@ -43,7 +43,7 @@ function* ssh(io: ShellIo): Task<number> {
     return command === undefined
       ? io.complain("Cannot fork into background without a command to execute.", FAILED)
       : yield* stay(io, given, way, tunnels.value, command);
-  if (!areOpen(io, io.process, given, way, tunnels.value)) return FAILED;
+  if (!openTunnels(io, io.process, given, way, tunnels.value)) return FAILED;
   const wanted = command === undefined || given.has("t");
   if (wanted && io.input.piped)
     io.err("Pseudo-terminal will not be allocated because stdin is not a terminal.\n");
@@ -60,11 +60,11 @@ function* ssh(io: ShellIo): Task<number> {
 }
 
 /** Opens the tunnels' ports. @returns false if one is in use and ssh is configured to exit on that */
-function areOpen(
+function openTunnels(
   io: ShellIo,
   process: Process,
   given: Options,
-  way: Way,
+  way: SshConnection,
   tunnels: readonly Tunnel[],
 ): boolean {
   const taken = tunnels.filter((one) => !openTunnel(process, one, way.connection, (text) => io.err(text)));
@@ -76,7 +76,7 @@ function areOpen(
 function* stay(
   io: ShellIo,
   given: Options,
-  way: Way,
+  way: SshConnection,
   tunnels: readonly Tunnel[],
   command?: string,
 ): Task<number> {
@@ -86,7 +86,7 @@ function* stay(
     const exchange = connection.start({ method: "stay" } satisfies SshRequest, { timeout: 0, quiet: false });
     const begun = yield* exchange.response;
     if (!begun.ok || !exchange.streaming) return unreachable(io, way, begun.ok ? "reset" : begun.error);
-    if (!areOpen(io, process, given, way, tunnels)) return FAILED;
+    if (!openTunnels(io, process, given, way, tunnels)) return FAILED;
     opened.resolve(0);
     if (command !== undefined) {
       const alone = { ...io, process, input: emptyPipe(process.kernel) };
@@ -122,8 +122,8 @@ function* session(
   const begun = yield* exchange.response;
   // A server that responds without a stream is not sshd.
   if (!begun.ok || !exchange.streaming) return { begun: begun.ok ? "reset" : begun.error };
-  const say = (input: SshInput): void => exchange.send(input, false);
-  const code = yield* follow(io, exchange, say, tty);
+  const send = (input: SshInput): void => exchange.send(input, false);
+  const code = yield* follow(io, exchange, send, tty);
   connection.close();
   return { code, end: exchange.endError };
 }
@@ -200,7 +200,7 @@ function* nsenter(io: ShellIo): Task<number> {
 function* follow(
   io: ShellIo,
   exchange: Exchange,
-  say: (input: SshInput) => void,
+  send: (input: SshInput) => void,
   tty: boolean,
 ): Task<number | undefined> {
   let reader: Thread<void> | undefined;
@@ -208,10 +208,10 @@ function* follow(
     io.onInterrupt(() => {
       // The session will request input again.
       reader?.kill();
-      say({ t: "interrupt" });
+      send({ t: "interrupt" });
     });
   for (;;) {
-    const item = (yield* exchange.inbox.receive()) as SshNews | typeof STREAM_END;
+    const item = (yield* exchange.inbox.receive()) as SshOutput | typeof STREAM_END;
     if (item === STREAM_END) return undefined;
     switch (item.t) {
       case "text":
@@ -219,10 +219,10 @@ function* follow(
         else io.err(item.text);
         break;
       case "read":
-        reader = io.process.spawn("stdin", typed(io, say));
+        reader = io.process.spawn("stdin", typed(io, send));
         break;
       case "edit":
-        io.process.spawn("editor", edited(io, item.name, item.text, say));
+        io.process.spawn("editor", edited(io, item.name, item.text, send));
         break;
       case "exit":
         return item.code;
@@ -230,13 +230,13 @@ function* follow(
   }
 }
 
-function* typed(io: ShellIo, say: (input: SshInput) => void): Task {
+function* typed(io: ShellIo, send: (input: SshInput) => void): Task {
   const text = yield* io.input.line();
-  say(text === undefined ? { t: "end" } : { t: "line", text });
+  send(text === undefined ? { t: "end" } : { t: "line", text });
 }
 
-function* edited(io: ShellIo, name: string, text: string, say: (input: SshInput) => void): Task {
-  say({ t: "edited", text: yield* io.edit(name, text) });
+function* edited(io: ShellIo, name: string, text: string, send: (input: SshInput) => void): Task {
+  send({ t: "edited", text: yield* io.edit(name, text) });
 }
 
 /** The ways out of a container. */

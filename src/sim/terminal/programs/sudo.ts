@@ -14,7 +14,7 @@ import { allowing, faultIn, filesOfSudo, grantsOf, grantText, SUDOERS } from "./
 const SHELL = ["bash", "-l"];
 const TRIES = 3;
 /** sudo does not prompt again on the same terminal within this time. */
-const TRUST: Micros = 15 * 60 * SECOND;
+const PASSWORD_CACHE_TTL: Micros = 15 * 60 * SECOND;
 const trusted = new WeakMap<Screen, { readonly user: string; readonly until: Micros }>();
 
 /** Runs a shell as somebody else. `fresh`: with the variables of a login alone. */
@@ -28,7 +28,7 @@ function* as(io: ShellIo, account: Account, args: readonly string[], fresh: bool
 }
 
 /** Prompts for the caller's password. On failure, prints an error and returns false. */
-function* isProven(io: ShellIo, given: Options): Task<boolean> {
+function* authenticate(io: ShellIo, given: Options): Task<boolean> {
   const { screen, system } = io.place;
   const user = system.user.name;
   const before = trusted.get(screen);
@@ -46,7 +46,7 @@ function* isProven(io: ShellIo, given: Options): Task<boolean> {
     const password = yield* (given.has("S") ? io.input : screen.keyboard).line();
     if (password === undefined) break;
     if (!isPasswordOf(io.files, user, password)) continue;
-    trusted.set(screen, { user, until: io.process.now + TRUST });
+    trusted.set(screen, { user, until: io.process.now + PASSWORD_CACHE_TTL });
     return true;
   }
   misused(
@@ -64,7 +64,8 @@ function* list(io: ShellIo, given: Options): Task<number> {
   const user = accountOf(io.files, name);
   if (user === undefined) return misused(io, `unknown user ${name}`);
   const own = grantsOf(system, caller).flatMap(({ commands }) => commands);
-  if (caller.uid !== 0 && own.every((one) => one.needsPassword) && !(yield* isProven(io, given))) return 1;
+  if (caller.uid !== 0 && own.every((one) => one.needsPassword) && !(yield* authenticate(io, given)))
+    return 1;
   if (caller.uid !== 0 && own.length === 0)
     return io.complain(`Sorry, user ${caller.name} may not run sudo on ${hostname}.`);
   const grants = grantsOf(system, user);
@@ -90,7 +91,7 @@ function* isAllowed(io: ShellIo, given: Options, target: Account, words: readonl
   if (uid === 0) return true;
   const grants = grantsOf(system, system.user);
   const found = allowing(io.files, grants, target, words);
-  if (found?.needsPassword !== false && !(yield* isProven(io, given))) return false;
+  if (found?.needsPassword !== false && !(yield* authenticate(io, given))) return false;
   if (grants.length === 0) io.err(`${name} is not in the sudoers file.\n`);
   else if (found === undefined)
     io.err(

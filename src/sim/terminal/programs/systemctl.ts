@@ -73,7 +73,7 @@ function listUnits(io: ShellIo, given: Options, isFiles: boolean): void {
   io.out(`\n${rows.length} ${isFiles ? "unit files" : "loaded units"} listed.\n`);
 }
 
-function answer({ io, given }: Call, word: string, code: number): number {
+function printState({ io, given }: Call, word: string, code: number): number {
   if (!given.has("q")) io.out(`${word}\n`);
   return code;
 }
@@ -138,14 +138,14 @@ function unmask({ io, unit }: Call): number {
 }
 
 /** Queries that also work for a nonexistent service. */
-const QUESTIONS: Readonly<Record<string, (call: Call) => number>> = {
-  "is-active": (call) => answer(call, call.unit.ActiveState, call.unit.MainPID === 0 ? INACTIVE : 0),
-  "is-failed": (call) => answer(call, call.unit.ActiveState, Number(call.unit.ActiveState !== "failed")),
+const QUERIES: Readonly<Record<string, (call: Call) => number>> = {
+  "is-active": (call) => printState(call, call.unit.ActiveState, call.unit.MainPID === 0 ? INACTIVE : 0),
+  "is-failed": (call) => printState(call, call.unit.ActiveState, Number(call.unit.ActiveState !== "failed")),
   show,
 };
 
-const VERBS: typeof QUESTIONS = {
-  ...QUESTIONS,
+const VERBS: typeof QUERIES = {
+  ...QUERIES,
   start: ({ io, name }) => (io.process.host.startUnit(name), 0),
   stop: ({ io, name }) => (io.process.host.stopUnit(name), 0),
   restart,
@@ -168,7 +168,7 @@ const VERBS: typeof QUESTIONS = {
   enable: switched(true),
   disable: switched(false),
   "is-enabled": (call) =>
-    answer(call, call.unit.UnitFileState, call.unit.UnitFileState === "enabled" ? 0 : 1),
+    printState(call, call.unit.UnitFileState, call.unit.UnitFileState === "enabled" ? 0 : 1),
   mask,
   unmask,
 };
@@ -179,7 +179,7 @@ function refused(verb: string, { io, name, unit: { Id, LoadState } }: Call): num
     io.err(`Failed to ${verb} ${Id}: Unit ${Id} is masked.\n`);
     return 1;
   }
-  if (LoadState !== "not-found" || Object.hasOwn(QUESTIONS, verb)) return undefined;
+  if (LoadState !== "not-found" || Object.hasOwn(QUERIES, verb)) return undefined;
   if (verb === "status") io.err(`Unit ${Id} could not be found.\n`);
   else if (verb === "cat") io.err(`No files found for ${Id}.\n`);
   else io.err(`Failed to ${verb} ${Id}: Unit ${Id} not ${verb === "stop" ? "loaded" : "found"}.\n`);

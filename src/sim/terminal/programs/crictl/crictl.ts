@@ -128,8 +128,8 @@ class Ended extends Error {
 }
 
 /** Prints JSON, YAML or template output if requested. @returns whether it printed */
-function written({ io, given }: Call, value: () => object, usual = "table"): boolean {
-  const format = given.value("output") ?? usual;
+function written({ io, given }: Call, value: () => object, defaultFormat = "table"): boolean {
+  const format = given.value("output") ?? defaultFormat;
   if (format === "table") return false;
   const json = JSON.stringify(value(), null, 2);
   if (format === "json") io.out(`${json}\n`);

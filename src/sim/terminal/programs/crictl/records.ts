@@ -38,7 +38,7 @@ export function containerRecord(found: Found): object {
 }
 
 /** containerd's own profile, without the some hundred calls that it lets through. */
-const USUAL_PROFILE = {
+const DEFAULT_SECCOMP_PROFILE = {
   defaultAction: "SCMP_ACT_ERRNO",
   architectures: ["SCMP_ARCH_X86_64", "SCMP_ARCH_X86", "SCMP_ARCH_X32"],
   syscalls: [{ names: ["..."], action: "SCMP_ACT_ALLOW" }],
@@ -46,15 +46,15 @@ const USUAL_PROFILE = {
 
 /** The container's OCI runtime spec. */
 function runtimeSpec({ config, pid }: ContainerDetails, user: RunAs, read: Read): object {
-  const told = (file: string): readonly string[] | undefined =>
+  const readProcList = (file: string): readonly string[] | undefined =>
     read(`/proc/${pid}/${file}`)?.split("\0").slice(0, -1);
-  const usual = config.seccompDefault === true ? USUAL_PROFILE : undefined;
+  const usual = config.seccompDefault === true ? DEFAULT_SECCOMP_PROFILE : undefined;
   return {
     linux: { seccomp: config.seccomp === undefined ? usual : readJson(read(config.seccomp) ?? "") },
     process: {
-      args: told("cmdline") ?? [...config.command, ...config.args],
+      args: readProcList("cmdline") ?? [...config.command, ...config.args],
       cwd: config.workingDir ?? "/",
-      env: told("environ") ?? config.env.map(({ name, value }) => `${name}=${value}`),
+      env: readProcList("environ") ?? config.env.map(({ name, value }) => `${name}=${value}`),
       user: { additionalGids: user.groups, gid: user.gid, uid: user.uid },
       apparmorProfile: config.apparmor ?? "cri-containerd.apparmor.d",
       noNewPrivileges: config.noNewPrivileges === true,

@@ -11,7 +11,7 @@ export type Refusal = readonly [why: string, code: number];
 export const NO_CHAIN: Refusal = ["No chain/target/match by that name.", 1];
 export const PROXY_RULES: Refusal = ["removing kube-proxy's rules is not simulated in Kubarium", 1];
 const NO_RULE: Refusal = ["Bad rule (does a matching rule exist in that chain?).", 1];
-const MOST_RULES = 1000;
+const MAX_RULES = 1000;
 const TARGETS = /^(?:ACCEPT|DROP|REJECT|RETURN|LOG)$/;
 
 interface Wish {
@@ -45,8 +45,8 @@ const withRule =
   };
 
 const isFull = (chains: Chains): boolean =>
-  Array.from(chains.values()).reduce((sum, { rules }) => sum + rules.length + 1, 0) >= MOST_RULES;
-const FULL: Refusal = [`Kubarium keeps ${MOST_RULES} rules and chains of your own on a machine.`, 1];
+  Array.from(chains.values()).reduce((sum, { rules }) => sum + rules.length + 1, 0) >= MAX_RULES;
+const FULL: Refusal = [`Kubarium keeps ${MAX_RULES} rules and chains of your own on a machine.`, 1];
 
 function insert(chain: Chain, rule: Rule, number: number, wish: Wish): Refusal | undefined {
   const between = ofProxy(wish);

@@ -1,7 +1,7 @@
 /** User-defined rules in a machine's `filter` table. Lost on power-off. */
 import type { Host, HostFirewall, Packet } from "../../../kernel/host";
 import { ECHO_PORT } from "../../../userland/dial";
-import { isAbout, type Asked, type Rule } from "./rule";
+import { matchesPacket, type PacketFields, type Rule } from "./rule";
 
 export const FILTER_CHAINS: readonly string[] = ["INPUT", "FORWARD", "OUTPUT"];
 /** Clients have no ports here: this one is of the range that Linux gives them. */
@@ -61,7 +61,7 @@ function judge(
 }
 
 /** What stops a packet in the chains that it passes. */
-function stop(host: Host, chains: Chains, packet: Omit<Asked, "in" | "out">): Verdict {
+function stop(host: Host, chains: Chains, packet: Omit<PacketFields, "in" | "out">): Verdict {
   const { source, destination } = packet;
   const link = (ip: string): string => (ip === host.ip ? "lo" : host.ownsAddress(ip) ? "cni0" : "eth0");
   const asked = { ...packet, in: link(source), out: link(destination) };
@@ -72,11 +72,11 @@ function stop(host: Host, chains: Chains, packet: Omit<Asked, "in" | "out">): Ve
 }
 
 /** @param passed chains already visited for this packet, including those in progress */
-function through(chains: Chains, name: string, packet: Asked, passed: Set<string>): Verdict {
+function through(chains: Chains, name: string, packet: PacketFields, passed: Set<string>): Verdict {
   if (passed.has(name)) return undefined;
   passed.add(name);
   for (const rule of chains.get(name)?.rules ?? []) {
-    const [target = ""] = isAbout(rule, packet) ? rule.jump : [];
+    const [target = ""] = matchesPacket(rule, packet) ? rule.jump : [];
     if (target === "RETURN") break;
     const verdict =
       target === "ACCEPT" || target === "DROP" || target === "REJECT"

@@ -5,7 +5,7 @@ import { addressBits, isWithin, parseCidr } from "../../../api/notation/cidr";
 import type { ChainRule } from "../../../node/kube-proxy/chains";
 
 /** The packet fields that rules can match. */
-export interface Asked {
+export interface PacketFields {
   readonly source: string;
   readonly destination: string;
   readonly protocol: string;
@@ -19,7 +19,7 @@ export interface Asked {
 }
 
 interface Condition {
-  readonly about: keyof Asked;
+  readonly about: keyof PacketFields;
   /** As iptables-save writes it. */
   readonly value: string;
   readonly isNegated: boolean;
@@ -32,7 +32,7 @@ export interface Rule {
   readonly jump: readonly string[];
 }
 
-const FLAGS: Readonly<Record<keyof Asked, string>> = {
+const FLAGS: Readonly<Record<keyof PacketFields, string>> = {
   source: "-s --source --src",
   destination: "-d --destination --dst",
   in: "-i --in-interface",
@@ -44,9 +44,9 @@ const FLAGS: Readonly<Record<keyof Asked, string>> = {
   ctstate: "--ctstate --state",
 };
 // The keys of a record of them.
-const ABOUT = Object.keys(FLAGS) as (keyof Asked)[];
+const ABOUT = Object.keys(FLAGS) as (keyof PacketFields)[];
 const MATCHES = /^(?:tcp|udp|icmp|multiport|conntrack|state|comment)$/;
-const TOLD = /^--(?:reject-with|log-prefix|log-level)$/;
+const TARGET_OPTION = /^--(?:reject-with|log-prefix|log-level)$/;
 const SERVICES: Readonly<Record<string, string>> = { ssh: "22", domain: "53", http: "80", https: "443" };
 const ICMP_TYPES: Readonly<Record<string, string>> = { "echo-reply": "0", "echo-request": "8", ping: "8" };
 
@@ -68,7 +68,7 @@ export function blockIn(text: string): string | undefined {
   return `${bytes.map((bits) => Number.parseInt(bits, 2)).join(".")}/${length}`;
 }
 
-function valueOf(about: keyof Asked, text: string): Result<string, string> {
+function valueOf(about: keyof PacketFields, text: string): Result<string, string> {
   const given = (value: string | undefined, why: string): Result<string, string> =>
     value === undefined ? err(why) : ok(value);
   const word = (known: RegExp, value: string): string | undefined => known.exec(value)?.[0];
@@ -114,7 +114,7 @@ export function readRule(words: readonly string[]): Result<Rule, string> {
       if (!value.ok) return value;
       conditions.push({ about, value: value.value, isNegated });
     } else if (/^(?:-j|--jump)$/.test(flag)) jump.unshift(text);
-    else if (TOLD.test(flag)) jump.push(flag, text);
+    else if (TARGET_OPTION.test(flag)) jump.push(flag, text);
     else if (flag === "--comment") comment = text;
     else if (!/^(?:-m|--match)$/.test(flag)) return err(`unknown option "${flag}"`);
     else if (!MATCHES.test(text))
@@ -134,7 +134,7 @@ export function readRule(words: readonly string[]): Result<Rule, string> {
   });
 }
 
-function holds({ about, value }: Condition, packet: Asked): boolean {
+function holds({ about, value }: Condition, packet: PacketFields): boolean {
   const given = packet[about];
   if (about === "source" || about === "destination") {
     const block = parseCidr(value);
@@ -149,12 +149,12 @@ function holds({ about, value }: Condition, packet: Asked): boolean {
   return value === "all" || value.split(",").includes(given);
 }
 
-export const isAbout = ({ conditions }: Rule, packet: Asked): boolean =>
+export const matchesPacket = ({ conditions }: Rule, packet: PacketFields): boolean =>
   conditions.every((one) => holds(one, packet) !== one.isNegated);
 
 /** In the form of kube-proxy's, beside which it is listed. */
 export function asListed(chain: string, { conditions, comment, jump }: Rule): ChainRule {
-  const said = (name: keyof Asked): string | undefined => {
+  const said = (name: keyof PacketFields): string | undefined => {
     const found = conditions.find(({ about }) => about === name);
     return found && (found.isNegated ? `! ${found.value}` : found.value);
   };

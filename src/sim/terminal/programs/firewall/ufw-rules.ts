@@ -93,7 +93,7 @@ export function conditionsOf([
 }
 
 /** The To, Action and From cells. `showDirection` includes the direction even if it is the default. */
-export function cellsOf(rule: UfwRule, hasWay: boolean): readonly string[] {
+export function cellsOf(rule: UfwRule, showDirection: boolean): readonly string[] {
   const [action, protocol, port, to, sourcePort, from, way] = rule;
   const end = (block: string, ports: string): string =>
     [
@@ -104,7 +104,7 @@ export function cellsOf(rule: UfwRule, hasWay: boolean): readonly string[] {
       .trim() || "Anywhere";
   return [
     end(to, port),
-    (hasWay || way === "out" ? `${action} ${way}` : action).toUpperCase(),
+    (showDirection || way === "out" ? `${action} ${way}` : action).toUpperCase(),
     end(from, sourcePort),
   ];
 }

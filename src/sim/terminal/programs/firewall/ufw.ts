@@ -14,7 +14,7 @@ const UNIT = "ufw";
 const RULES = "/etc/ufw/user.rules";
 const CONFIGURATION = "/etc/ufw/ufw.conf";
 const DEFAULTS = "/etc/default/ufw";
-const MOST_RULES = 400;
+const MAX_RULES = 400;
 const WAYS = [
   { way: "in", word: "incoming", chain: "INPUT", usual: "DROP" },
   { way: "out", word: "outgoing", chain: "OUTPUT", usual: "ACCEPT" },
@@ -65,11 +65,11 @@ function fail(io: ShellIo, why: string): number {
 }
 
 /** Writes a file, applies it and prints `message`. */
-function keep(io: ShellIo, path: string, text: string, told: string): number {
+function saveAndApply(io: ShellIo, path: string, text: string, message: string): number {
   io.files.write(path, text);
   const { host } = io.process;
   apply(host, path === CONFIGURATION ? isEnabled(host) : isActive(host));
-  io.out(`${told}\n`);
+  io.out(`${message}\n`);
   return 0;
 }
 
@@ -95,7 +95,7 @@ function* enable(io: ShellIo): Task<number> {
       },
     });
   host.startUnit(UNIT);
-  return keep(io, CONFIGURATION, "ENABLED=yes\n", "Firewall is active and enabled on system startup");
+  return saveAndApply(io, CONFIGURATION, "ENABLED=yes\n", "Firewall is active and enabled on system startup");
 }
 
 function setDefault(io: ShellIo, [action = "", word = "incoming"]: readonly string[]): number {
@@ -104,8 +104,8 @@ function setDefault(io: ShellIo, [action = "", word = "incoming"]: readonly stri
   const lines = WAYS.map(
     (one) => `DEFAULT_${one.chain}_POLICY="${one.word === word ? target : policyOf(io.process.host, one)}"\n`,
   );
-  const told = `Default ${word} policy changed to '${action}'\n(be sure to update your rules accordingly)`;
-  return keep(io, DEFAULTS, lines.join(""), told);
+  const message = `Default ${word} policy changed to '${action}'\n(be sure to update your rules accordingly)`;
+  return saveAndApply(io, DEFAULTS, lines.join(""), message);
 }
 
 /** @param number its place; default: that of a rule about the same packets, or the last */
@@ -116,7 +116,7 @@ function add(io: ShellIo, words: readonly string[], number?: number): number {
   const rules = rulesOn(io.process.host);
   if (number !== undefined && rules[number - 1] === undefined)
     return fail(io, `Invalid position '${number}'`);
-  if (rules.length >= MOST_RULES) return fail(io, `Kubarium's ufw keeps ${MOST_RULES} rules`);
+  if (rules.length >= MAX_RULES) return fail(io, `Kubarium's ufw keeps ${MAX_RULES} rules`);
   const same = rules.findIndex((one) => one.slice(1).join() === rule.slice(1).join());
   if (rules[same]?.[0] === rule[0] || (same >= 0 && number !== undefined)) {
     io.out(`Skipping ${number === undefined ? "adding" : "inserting"} existing rule\n`);
@@ -128,7 +128,12 @@ function add(io: ShellIo, words: readonly string[], number?: number): number {
 }
 
 const keepRules = (io: ShellIo, rules: readonly UfwRule[], done: string): number =>
-  keep(io, RULES, rules.map(lineOf).join(""), isActive(io.process.host) ? `Rule ${done}` : "Rules updated");
+  saveAndApply(
+    io,
+    RULES,
+    rules.map(lineOf).join(""),
+    isActive(io.process.host) ? `Rule ${done}` : "Rules updated",
+  );
 
 function* remove(io: ShellIo, words: readonly string[]): Task<number> {
   const rules = rulesOn(io.process.host);
@@ -172,7 +177,7 @@ function status(io: ShellIo, how: string | undefined): number {
 function* reset(io: ShellIo): Task<number> {
   if (!(yield* agrees(io, "Resetting all rules to installed defaults. "))) return 0;
   for (const path of [RULES, DEFAULTS]) io.files.remove(path);
-  return keep(io, CONFIGURATION, "ENABLED=no\n", "");
+  return saveAndApply(io, CONFIGURATION, "ENABLED=no\n", "");
 }
 
 export function* ufw(io: ShellIo): Task<number> {
@@ -183,7 +188,12 @@ export function* ufw(io: ShellIo): Task<number> {
     case "enable":
       return yield* enable(io);
     case "disable":
-      return keep(io, CONFIGURATION, "ENABLED=no\n", "Firewall stopped and disabled on system startup");
+      return saveAndApply(
+        io,
+        CONFIGURATION,
+        "ENABLED=no\n",
+        "Firewall stopped and disabled on system startup",
+      );
     case "reload":
       apply(host);
       io.out(isActive(host) ? "Firewall reloaded\n" : "Firewall not enabled (skipping reload)\n");

@@ -15,7 +15,7 @@ import { SECOND } from "../../../kernel/time";
 import { durationOrProblem } from "../../../kubectl/cli/duration";
 import type { ShellIo } from "../../../userland/shell-io";
 import { notSimulated } from "../../../userland/tools/inputs";
-import { givenConfiguration } from "./cluster-configuration";
+import { readKubeadmConfig } from "./cluster-configuration";
 
 export const PKI = "/etc/kubernetes/pki";
 const CONFIGS = "/etc/kubernetes";
@@ -83,7 +83,7 @@ function residualTime(seconds: number): string {
 /** Resolves a path against `--cert-dir` or the `--config` file. */
 function located(io: ShellIo, path: string): string {
   const folder =
-    /--cert-dir[= ](\S+)/.exec(io.args.join(" "))?.[1] ?? textIn(givenConfiguration(io), "certificatesDir");
+    /--cert-dir[= ](\S+)/.exec(io.args.join(" "))?.[1] ?? textIn(readKubeadmConfig(io), "certificatesDir");
   return folder && !isConf(path) ? resolvePath(io.cwd, folder + path.slice(PKI.length)) : path;
 }
 
@@ -124,7 +124,7 @@ export function* renew(io: ShellIo): Task<number> {
   const config = given.value("config");
   if (config !== undefined && !io.files.isFile(resolvePath(io.cwd, config)))
     return io.complain(`unable to read config from "${config}" : open ${config}: no such file or directory`);
-  const period = durationOrProblem(textIn(givenConfiguration(io), "certificateValidityPeriod") || "8760h");
+  const period = durationOrProblem(textIn(readKubeadmConfig(io), "certificateValidityPeriod") || "8760h");
   if (typeof period === "string") return io.complain(period);
   const chosen = Object.entries(FILES).filter(([name]) => wanted === "all" || wanted === name);
   if (chosen.length === 0)
@@ -198,7 +198,7 @@ export function* userConfig(io: ShellIo): Task<number> {
     );
   const seconds = Math.floor(period / SECOND);
   const { certificate, key } = issue(KUBERNETES, subject, ["client auth"], undefined, nowOf(io), seconds);
-  const configuration = givenConfiguration(io);
+  const configuration = readKubeadmConfig(io);
   const cluster = textIn(configuration, "clusterName") || "kubernetes";
   const endpoint = textIn(configuration, "controlPlaneEndpoint");
   const token = given.value("token");

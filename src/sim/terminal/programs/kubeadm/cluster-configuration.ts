@@ -5,7 +5,7 @@ import { readYaml, splitDocuments } from "../../../api/text/yaml";
 import type { ShellIo } from "../../../userland/shell-io";
 
 /** That of a kind in the file which `--config` names; undefined: there is none. */
-export function givenConfiguration(io: ShellIo, kind = "ClusterConfiguration"): object | undefined {
+export function readKubeadmConfig(io: ShellIo, kind = "ClusterConfiguration"): object | undefined {
   const path = /--config[= ](\S+)/.exec(io.args.join(" "))?.[1];
   const text = path === undefined ? undefined : io.files.read(resolvePath(io.cwd, path));
   return splitDocuments(text ?? "")

@@ -6,7 +6,7 @@ import { unixTime } from "../../../userland/dates";
 import type { Task } from "../../../kernel/task";
 import type { ShellIo } from "../../../userland/shell-io";
 import { PKI } from "./certs";
-import { givenConfiguration } from "./cluster-configuration";
+import { readKubeadmConfig } from "./cluster-configuration";
 import { MANIFESTS } from "./upgrade";
 
 interface Kind {
@@ -43,7 +43,7 @@ const KINDS: Readonly<Record<string, Kind>> = {
       const { host } = io.process;
       const more =
         /--apiserver-cert-extra-sans[= ](\S+)/.exec(io.args.join(" "))?.[1]?.split(",") ??
-        textsIn(at(givenConfiguration(io), "apiServer.certSANs"));
+        textsIn(at(readKubeadmConfig(io), "apiServer.certSANs"));
       const ips = more.filter((name) => /^[\d.]+$/.test(name));
       return {
         ...NO_NAMES,

@@ -9,7 +9,7 @@ import { compareVersions, releasesOf } from "../../../userland/tools/kube-packag
 export const MANIFESTS = "/etc/kubernetes/manifests";
 const KUBELET_CONF = "/etc/kubernetes/kubelet.conf";
 /** Longest that a pod may take to come back. */
-const PATIENCE = 5 * MINUTE;
+const UPGRADE_TIMEOUT = 5 * MINUTE;
 
 interface Part {
   readonly name: string;
@@ -199,7 +199,7 @@ function* upgrade(io: ShellIo, target: string, isDry: boolean): Task<number> {
     io.out(`[upgrade/staticpods] Upgrading ${name}: ${version} to ${target}\n`);
     const path = `${MANIFESTS}/${name}.yaml`;
     io.files.write(path, (io.files.read(path) ?? "").replace(`${name}:${version}`, `${name}:${target}`));
-    const end = io.process.now + PATIENCE;
+    const end = io.process.now + UPGRADE_TIMEOUT;
     // Workers have no credentials to poll the pod. Their kubelet restarts it regardless.
     while (io.files.isFile("/etc/kubernetes/admin.conf")) {
       const state = yield* io.output(
