@@ -2,12 +2,12 @@ import { expect, it } from "vitest";
 import { firstPart } from "../shared/path";
 import { SECOND } from "../sim/kernel/time";
 import { KubectlStation } from "../sim/testing/kubectl";
-import { World } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/world";
 import { inspect } from "./inspect";
 import { leaderOf } from "./path";
 
 it("attributes each step of a new pod to the right component", () => {
-  const world = new World({ masters: 3, workers: 1, workload: "none" });
+  const world = new ClusterHarness({ masters: 3, workers: 1, workload: "none" });
   const station = new KubectlStation(world);
   station.run("create deployment shop --image=nginx:1.27");
   station.run("expose deployment shop --port=80 --type=LoadBalancer");

@@ -2,13 +2,13 @@ import { describe, expect, it } from "vitest";
 import { isPodReady } from "../sim/api/objects/meta";
 import type { Pod } from "../sim/api/types";
 import { SECOND } from "../sim/kernel/time";
-import { World } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/world";
 import { updateArchive } from "./archive";
 import { inspect } from "./inspect";
 import type { Row } from "./inspect-types";
 
 /** Advances time, updating the archive every ten seconds. */
-function pass(world: World, seconds: number): void {
+function pass(world: ClusterHarness, seconds: number): void {
   for (let i = 0; i < seconds; i += 10) {
     world.run(10 * SECOND);
     updateArchive(world.cluster);
@@ -19,7 +19,7 @@ const rows = (summary: readonly Row[]): Record<string, string> =>
   Object.fromEntries(summary.map(([key, value]) => [key, value]));
 
 describe("inspect, at an earlier time", () => {
-  const world = new World({ seed: 3 });
+  const world = new ClusterHarness({ seed: 3 });
   updateArchive(world.cluster);
   const webPods = (): readonly Pod[] =>
     [...world.cluster.recorded.pods.values()].filter(({ metadata }) => metadata.name.startsWith("web-"));

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { actorPathsOf } from "../shared/hands";
 import { SECOND } from "../sim/kernel/time";
-import { World } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/world";
 import { SceneBuilder } from "./scene-builder";
 
 it("orders beats so that their scenes never go back in time", () => {
-  const world = new World();
+  const world = new ClusterHarness();
   world.scale("web", 8);
   world.run(40 * SECOND);
   const builder = new SceneBuilder(world.cluster);
@@ -39,7 +39,7 @@ it("orders beats so that their scenes never go back in time", () => {
 });
 
 it("keeps a displayed beat's count in sync with the scene", () => {
-  const world = new World({ traffic: 0, workload: "none" });
+  const world = new ClusterHarness({ traffic: 0, workload: "none" });
   const builder = new SceneBuilder(world.cluster);
   const waiting = (): number =>
     Object.values(builder.snapshot().pods).filter(({ node, recorded }) => recorded && node === "").length;
@@ -74,7 +74,7 @@ it("keeps a displayed beat's count in sync with the scene", () => {
 });
 
 it("counts a controller's whole batch, but not pods that came too late", () => {
-  const world = new World();
+  const world = new ClusterHarness();
   const builder = new SceneBuilder(world.cluster);
   builder.snapshot();
   /** Returns the beats after scaling to this many replicas. */
@@ -97,7 +97,7 @@ it("counts a controller's whole batch, but not pods that came too late", () => {
 });
 
 it("lists exactly the actors of the pods that a beat still mentions", () => {
-  const world = new World();
+  const world = new ClusterHarness();
   const builder = new SceneBuilder(world.cluster);
   builder.snapshot();
   builder.onUserAction();

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../sim/kernel/time";
 import type { Fact } from "../sim/kernel/trace";
-import { World } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/world";
 import { captionOf } from "./captions";
 import { SceneBuilder } from "./scene-builder";
 import type { CaptionView } from "./types";
 
 /** Returns a getter for the captions emitted from now on. */
-function story(world: World): () => readonly CaptionView[] {
+function story(world: ClusterHarness): () => readonly CaptionView[] {
   const builder = new SceneBuilder(world.cluster);
   const before = builder.snapshot().captions.length;
   return () => builder.snapshot().captions.slice(before);
@@ -15,7 +15,7 @@ function story(world: World): () => readonly CaptionView[] {
 
 describe("captions", () => {
   it("narrate a worker failure, linking each caption to its cause", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     const narrated = story(world);
     world.do({ type: "power-off", host: "worker-2" });
     world.run(400 * SECOND);
@@ -45,7 +45,7 @@ describe("captions", () => {
   });
 
   it("do not report a finished rollout after scaling down", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     const narrated = story(world);
     world.scale("web", 1);
     world.run(40 * SECOND);
@@ -55,7 +55,7 @@ describe("captions", () => {
   });
 
   it("link a scale request to the resulting pod", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     const narrated = story(world);
     world.scale("web", 4);
     world.run(20 * SECOND);
@@ -71,7 +71,7 @@ describe("captions", () => {
   });
 
   it("report an external client's write and why it failed", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     const narrated = story(world);
     const path = "/api/v1/namespaces/default/configmaps?fieldManager=kubectl-create";
     const headers = { "User-Agent": "kubectl/v1.36.3 (linux/amd64) kubernetes/abc" };
@@ -97,7 +97,7 @@ describe("captions", () => {
   });
 
   it("name the substitute for a pod from another run", () => {
-    const world = new World({ masters: 1, workers: 1 });
+    const world = new ClusterHarness({ masters: 1, workers: 1 });
     const narrated = story(world);
     const pod = [...world.cluster.recorded.pods.values()].find((p) => p.metadata.name.startsWith("web-"));
     const name = pod?.metadata.name ?? "";
@@ -113,7 +113,7 @@ describe("captions", () => {
   });
 
   it("report a finished Job pod as completed, not unready", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     const narrated = story(world);
     world.do({ type: "shell", id: "a", session: "s", line: "kubectl create -f job.yaml", width: 80 });
     world.run(120 * SECOND);
@@ -124,7 +124,7 @@ describe("captions", () => {
   });
 
   it("report a namespace deletion before and after its contents", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     const line = "kubectl create ns shop\nkubectl create deployment till --image=nginx --replicas=3 -n shop";
     world.do({ type: "shell", id: "a", session: "s", line, width: 80 });
     world.run(60 * SECOND);
@@ -139,14 +139,14 @@ describe("captions", () => {
   });
 
   it("include typed commands", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     const narrated = story(world);
     world.do({ type: "shell", id: "a", session: "s", line: "echo one\necho two", width: 80 });
     expect(narrated()[0]).toMatchObject({ key: "you-typed", values: { line: "echo one" }, weight: 0 });
   });
 
   it("report the loss and return of etcd quorum and the API", () => {
-    const world = new World({ workers: 1 });
+    const world = new ClusterHarness({ workers: 1 });
     const narrated = story(world);
     const masters = ["master-1", "master-2", "master-3"];
     for (const host of masters) {
@@ -169,7 +169,7 @@ describe("captions", () => {
   });
 
   it("report an isolated machine in one caption", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     const narrated = story(world);
     world.do({ type: "cut", a: "worker-1", b: "*", direction: "both" });
     world.run(SECOND);

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { SECOND } from "../sim/kernel/time";
 import { KubectlStation } from "../sim/testing/kubectl";
-import { World } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/world";
 import { inspect } from "./inspect";
 
 it("explains skipped checks for stand-ins, but not for modelled programs", () => {
-  const world = new World({ masters: 1, workers: 1, workload: "none" });
+  const world = new ClusterHarness({ masters: 1, workers: 1, workload: "none" });
   const station = new KubectlStation(world);
   station.run("run shop --image=ghcr.io/acme/shop:1");
   station.run("run web --image=nginx:1.27");

@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
 import { SECOND } from "../sim/kernel/time";
-import { World } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/world";
 import { inspect } from "./inspect";
 import { leaderOf } from "./path";
 import { SceneBuilder } from "./scene-builder";
 
 it("reports the controller's comparison, and which controller deletes or evicts", () => {
-  const world = new World();
+  const world = new ClusterHarness();
   const builder = new SceneBuilder(world.cluster);
   const of = (key: string) => builder.snapshot().captions.findLast((caption) => caption.key === key);
 

@@ -2,11 +2,11 @@ import { expect, it } from "vitest";
 import { PORTS } from "../sim/api/ports";
 import { idle, serving, createTestNetwork as hosts } from "../sim/kernel/test-world";
 import { SECOND } from "../sim/kernel/time";
-import { World } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/world";
 import { messageView } from "./message-view";
 
 it("classifies only user requests and their responses as traffic", () => {
-  const world = new World({ masters: 1, workers: 2, traffic: 2 });
+  const world = new ClusterHarness({ masters: 1, workers: 2, traffic: 2 });
   const { trace } = world.cluster.kernel;
   const ends = { traffic: new Set<boolean>(), call: new Set<boolean>() };
   for (let second = 0, seen = trace.messageCount; second < 30; second++, seen = trace.messageCount) {

@@ -1,14 +1,14 @@
 import { expect, it } from "vitest";
 import { resources } from "../sim/api/registry";
 import { SECOND } from "../sim/kernel/time";
-import { World } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/world";
 import { SceneBuilder } from "./scene-builder";
 import { sourceOf } from "./source";
 
 const DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 
 it("does not mistake a custom resource for a known kind with the same name", () => {
-  const world = new World({ masters: 1, workers: 1 });
+  const world = new ClusterHarness({ masters: 1, workers: 1 });
   const builder = new SceneBuilder(world.cluster);
   const post = (path: string, body: object) =>
     world.request({ method: "POST", path, headers: { "content-type": "application/json" }, body }).status;

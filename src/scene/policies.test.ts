@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { Pod } from "../sim/api/types";
 import { SECOND } from "../sim/kernel/time";
 import { KubectlStation } from "../sim/testing/kubectl";
-import { World } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/world";
 import { inspect } from "./inspect";
 import type { InspectTarget } from "./inspect-types";
 import { SceneBuilder } from "./scene-builder";
@@ -10,7 +10,7 @@ import type { CaptionView, Scene } from "./types";
 
 const POLICIES = "/apis/networking.k8s.io/v1/namespaces/default/networkpolicies";
 
-const world = new World({ masters: 1, workers: 2, traffic: 5 });
+const world = new ClusterHarness({ masters: 1, workers: 2, traffic: 5 });
 const builder = new SceneBuilder(world.cluster);
 const station = new KubectlStation(world);
 

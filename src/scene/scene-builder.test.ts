@@ -3,7 +3,7 @@ import { isPodReady } from "../sim/api/objects/meta";
 import { SECOND } from "../sim/kernel/time";
 import { Rng } from "../sim/kernel/rng";
 import { containersOn } from "../sim/node/runtime/shims";
-import { World } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/world";
 import { SceneBuilder } from "./scene-builder";
 import type { PodView, Scene, SceneDelta } from "./types";
 
@@ -33,7 +33,7 @@ function withoutSlots(scene: Scene): unknown {
   return { ...scene, pods, captions: [] };
 }
 
-function injectFault(world: World, rng: Rng): void {
+function injectFault(world: ClusterHarness, rng: Rng): void {
   const host = `worker-${1 + rng.below(3)}`;
   const powered = world.cluster.kernel.network.host(host).powered;
   switch (rng.below(4)) {
@@ -53,7 +53,7 @@ function injectFault(world: World, rng: Rng): void {
 
 describe("SceneBuilder", () => {
   it.each([1, 2, 3])("seed %i: applied deltas equal a fresh snapshot and match the cluster", (seed) => {
-    const world = new World({ seed });
+    const world = new ClusterHarness({ seed });
     const rng = new Rng(seed, "scene");
     const builder = new SceneBuilder(world.cluster);
     let scene = builder.snapshot();
@@ -67,7 +67,7 @@ describe("SceneBuilder", () => {
   });
 
   it("keeps pod slots stable and unique", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     const builder = new SceneBuilder(world.cluster);
     const first = builder.snapshot();
     world.scale("web", 12);
@@ -81,7 +81,7 @@ describe("SceneBuilder", () => {
   });
 
   it("emits an empty delta when nothing changed, and each message once", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     const builder = new SceneBuilder(world.cluster);
     builder.snapshot();
     builder.messages();
@@ -97,7 +97,7 @@ describe("SceneBuilder", () => {
 });
 
 /** Checks every view against the recorded objects and the hosts. */
-function expectMatchesCluster(world: World, scene: Scene): void {
+function expectMatchesCluster(world: ClusterHarness, scene: Scene): void {
   const { recorded, kernel } = world.cluster;
   recorded.refresh();
   for (const host of kernel.network.hosts.values()) {

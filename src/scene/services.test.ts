@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { SECOND } from "../sim/kernel/time";
-import { World } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/world";
 import { inspect } from "./inspect";
 import { SceneBuilder } from "./scene-builder";
 
 it("captions an empty Service, user failures and recovery once, and nothing on deletion", () => {
-  const world = new World();
+  const world = new ClusterHarness();
   const builder = new SceneBuilder(world.cluster);
   const told = () =>
     builder
@@ -35,7 +35,7 @@ it("captions an empty Service, user failures and recovery once, and nothing on d
 });
 
 it("keeps a dead pod among a Service's targets until the cluster notices", () => {
-  const world = new World();
+  const world = new ClusterHarness();
   const builder = new SceneBuilder(world.cluster);
   const targets = () => {
     const { services, traffic, pods } = builder.snapshot();

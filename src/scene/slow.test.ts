@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import { SECOND } from "../sim/kernel/time";
-import { World } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/world";
 import { SceneBuilder } from "./scene-builder";
 
 it("reports write latency while the leader's disk is slow", () => {
-  const world = new World();
+  const world = new ClusterHarness();
   const builder = new SceneBuilder(world.cluster);
   const leader =
     Object.values(builder.snapshot().hosts).find((host) => host.etcd?.role === "leader")?.id ?? "";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { SECOND } from "../sim/kernel/time";
-import { World } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/world";
 import { updateArchive } from "./archive";
 import { nodeGraceTimer } from "./outlook";
 import { podTimers } from "./pod-timers";
@@ -8,7 +8,7 @@ import { clusterHealthOf } from "./standing";
 
 /** End times, in seconds, of the timers after a machine failure. Each is read once the clocks are correct again. */
 function ends(seconds: number): number[] {
-  const world = new World({ masters: 1, workers: 2 });
+  const world = new ClusterHarness({ masters: 1, workers: 2 });
   const { cluster } = world;
   const { recorded, kernel } = cluster;
   const set = (on: boolean): void => {

@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
 import { KubectlStation } from "../sim/testing/kubectl";
-import { World } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/world";
 import { SECOND } from "../sim/kernel/time";
 import { inspect } from "./inspect";
 import { SceneBuilder } from "./scene-builder";
 import type { WorkloadView } from "./types";
 
 it("has rows for StatefulSets, DaemonSets and Jobs, with their pods", () => {
-  const world = new World({ masters: 1, workers: 2, workload: "none" });
+  const world = new ClusterHarness({ masters: 1, workers: 2, workload: "none" });
   const builder = new SceneBuilder(world.cluster);
   const rows = (): Readonly<Record<string, WorkloadView>> => builder.snapshot().workloads;
   const template = (name: string): object => ({
@@ -47,7 +47,7 @@ it("has rows for StatefulSets, DaemonSets and Jobs, with their pods", () => {
 });
 
 it("shows a rollout from the template change until no old pod is left, even while stalled", () => {
-  const world = new World({ masters: 1, workers: 3 });
+  const world = new ClusterHarness({ masters: 1, workers: 3 });
   const builder = new SceneBuilder(world.cluster);
   const row = (): WorkloadView | undefined => builder.snapshot().workloads["Deployment/default/web"];
   const update = (body: object): void => {
@@ -84,7 +84,7 @@ it("shows a rollout from the template change until no old pod is left, even whil
 });
 
 it("attributes pods to the current owner of their ReplicaSet", () => {
-  const world = new World({ masters: 1, workers: 1, workload: "none" });
+  const world = new ClusterHarness({ masters: 1, workers: 1, workload: "none" });
   const station = new KubectlStation(world);
   const builder = new SceneBuilder(world.cluster);
   const create = "create deployment web --image=nginx:1.27 --replicas=3";

@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import { inspect } from "../scene/inspect";
 import type { Container, Deployment, Pod, PodSpec } from "../sim/api/types";
 import { SECOND } from "../sim/kernel/time";
-import { World } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/world";
 
 interface Part {
   readonly image: string;
@@ -141,7 +141,7 @@ const GUESTBOOK: Application = {
 
 const APPLICATIONS = { boutique: BOUTIQUE, "sock-shop": SOCKS, vote: VOTE, guestbook: GUESTBOOK };
 
-function install(world: World, namespace: string, parts: Application): void {
+function install(world: ClusterHarness, namespace: string, parts: Application): void {
   const post = (path: string, body: object): void =>
     expect(world.request({ method: "POST", path, body }).status).toBe(201);
   post("/api/v1/namespaces", { apiVersion: "v1", kind: "Namespace", metadata: { name: namespace } });
@@ -170,7 +170,7 @@ function install(world: World, namespace: string, parts: Application): void {
 }
 
 /** What a pod finds at some addresses. */
-function visit(world: World, urls: readonly string[]): string {
+function visit(world: ClusterHarness, urls: readonly string[]): string {
   const command = ["sh", "-c", urls.map((url) => `wget -q -O - '${url}'; echo`).join("\n")];
   const spec = { restartPolicy: "Never", containers: [{ name: "main", image: "busybox:1.37", command }] };
   const path = "/api/v1/namespaces/default/pods";
@@ -185,7 +185,7 @@ function visit(world: World, urls: readonly string[]): string {
 }
 
 it("famous applications run from their manifests", () => {
-  const world = new World({ masters: 1, workers: 3, workload: "none" });
+  const world = new ClusterHarness({ masters: 1, workers: 3, workload: "none" });
   for (const [namespace, parts] of Object.entries(APPLICATIONS)) install(world, namespace, parts);
   const waiting = (): readonly string[] =>
     (world.get("/apis/apps/v1/deployments").body as { readonly items: readonly Deployment[] }).items

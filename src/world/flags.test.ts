@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { products } from "../late/parts/tools";
 import { Operator } from "../sim/testing/operator";
-import { World } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/world";
 
-const operator = new Operator(new World({ masters: 1, workers: 1 }));
+const operator = new Operator(new ClusterHarness({ masters: 1, workers: 1 }));
 
 /** Lines with flags that the real programs have. */
 const LINES = [

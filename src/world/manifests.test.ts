@@ -2,9 +2,9 @@
 import texts from "virtual:sites";
 import { expect, it } from "vitest";
 import { KubectlStation } from "../sim/testing/kubectl";
-import { World } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/world";
 
-const world = new World({ seed: 1, masters: 1, workers: 1, workload: "none", traffic: 0 });
+const world = new ClusterHarness({ seed: 1, masters: 1, workers: 1, workload: "none", traffic: 0 });
 const station = new KubectlStation(world);
 const MANIFEST = /\.(?:ya?ml|json)$/;
 /**

@@ -2,13 +2,13 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { SceneBuilder } from "../../scene/scene-builder";
 import { SECOND } from "../../sim/kernel/time";
-import { World } from "../../sim/testing/world";
+import { ClusterHarness } from "../../sim/testing/world";
 import { KNOBS, type ScenarioResult, type Knob } from "../experiment";
 import { knobScenarios, workloadsWith } from "../knobs";
 import { runScenario } from "./live";
 
 const WEB = "Deployment/default/web";
-const world = new World({ masters: 1 });
+const world = new ClusterHarness({ masters: 1 });
 const scene = () => new SceneBuilder(world.cluster).snapshot();
 
 /** Runs a knob's first and last scenario. */

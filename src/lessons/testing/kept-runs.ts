@@ -4,12 +4,12 @@
  */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { ENGINE } from "../../sim/cluster/engine";
-import type { ToldRun } from "../../sim/testing/told-run";
+import type { RecordedRun } from "../../sim/testing/told-run";
 
 const FOLDER = "node_modules/.cache/runs";
 const fileOf = (name: string): string => `${FOLDER}/${name}.json`;
 
-export function cacheRun(run: ToldRun): void {
+export function cacheRun(run: RecordedRun): void {
   mkdirSync(FOLDER, { recursive: true });
   writeFileSync(fileOf(run.name), JSON.stringify(run));
 }
@@ -22,6 +22,6 @@ export function readCachedRun(name: string): string | undefined {
   } catch {
     return undefined;
   }
-  const { engine }: Partial<ToldRun> = JSON.parse(text);
+  const { engine }: Partial<RecordedRun> = JSON.parse(text);
   return engine === ENGINE ? text : undefined;
 }

@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import process from "node:process";
 import { randomRun } from "../../sim/testing/random-run";
-import { ToldRun } from "../../sim/testing/told-run";
+import { RecordedRun } from "../../sim/testing/told-run";
 import { readLesson } from "../format/read-lesson";
 import { readCachedRun } from "./kept-runs";
 import { Student } from "./student";
@@ -13,11 +13,11 @@ import { Student } from "./student";
 const FOLDER = "src/lessons";
 const SEEDS = [1, 2, 3];
 
-function lessonRun(file: string): ToldRun {
+function lessonRun(file: string): RecordedRun {
   const reading = readLesson(readFileSync(`${FOLDER}/${file}`, "utf8"));
   if (!reading.ok) throw new Error(`${file}: ${JSON.stringify(reading.problems)}`);
   const { cluster, steps } = reading.lesson;
-  const run = new ToldRun(file, cluster);
+  const run = new RecordedRun(file, cluster);
   const student = new Student(reading.lesson, (now) => run.look(now));
   for (const step of steps) if (!student.solve(step)) throw new Error(`${file}: ${step.title}: not solved`);
   return run;

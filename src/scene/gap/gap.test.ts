@@ -2,8 +2,8 @@ import { expect, it } from "vitest";
 import { Cluster } from "../../sim/cluster/cluster";
 import { Rng } from "../../sim/kernel/rng";
 import { SECOND } from "../../sim/kernel/time";
-import { doSomething } from "../../sim/testing/swarm/deeds";
-import { World } from "../../sim/testing/world";
+import { performRandomAction } from "../../sim/testing/swarm/deeds";
+import { ClusterHarness } from "../../sim/testing/world";
 import { PodViews } from "../pod-views";
 import { SceneBuilder } from "../scene-builder";
 import { workloadViews } from "../workload-views";
@@ -29,12 +29,12 @@ function differing(cluster: Cluster, pods: PodViews): string[] {
 }
 
 it.each([1, 2, 3])("matches the ledger in random run %i, and replays to the same log", (seed) => {
-  const world = new World({ seed, traffic: 2 }, OPTIONS);
+  const world = new ClusterHarness({ seed, traffic: 2 }, OPTIONS);
   const { cluster } = world;
   const pods = new PodViews(cluster);
   const rng = new Rng(seed, "gap");
   for (let step = 0; step < 240; step++) {
-    if (step % 10 === 0) doSomething(cluster, rng);
+    if (step % 10 === 0) performRandomAction(cluster, rng);
     world.run(rng.below(step % 10 < 5 ? 30_000 : 2 * SECOND));
     expect(differing(cluster, pods)).toEqual([]);
   }
@@ -43,7 +43,7 @@ it.each([1, 2, 3])("matches the ledger in random run %i, and replays to the same
 });
 
 it("matches the ledger after every event, even when a ReplicaSet loses its owner", () => {
-  const world = new World({}, OPTIONS);
+  const world = new ClusterHarness({}, OPTIONS);
   const { cluster } = world;
   const pods = new PodViews(cluster);
   const [one = "", another = ""] = [...pods.build().values()]
@@ -60,8 +60,8 @@ it("matches the ledger after every event, even when a ReplicaSet loses its owner
   expect(gapOf(cluster, {}).workloads.join()).toContain("ReplicaSet/default/web-");
 });
 
-function after(act: (world: World) => void, seconds: number) {
-  const world = new World({ traffic: 5 }, OPTIONS);
+function after(act: (world: ClusterHarness) => void, seconds: number) {
+  const world = new ClusterHarness({ traffic: 5 }, OPTIONS);
   const builder = new SceneBuilder(world.cluster);
   const from = world.now;
   act(world);

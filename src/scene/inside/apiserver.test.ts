@@ -3,14 +3,14 @@ import { SAMPLE_REQUESTS } from "../../shared/sample-requests";
 import { RequestRound } from "../../sim/apiserver/request-round";
 import { Rng } from "../../sim/kernel/rng";
 import { SECOND } from "../../sim/kernel/time";
-import { doSomething } from "../../sim/testing/swarm/deeds";
-import { World } from "../../sim/testing/world";
+import { performRandomAction } from "../../sim/testing/swarm/deeds";
+import { ClusterHarness } from "../../sim/testing/world";
 import { rejectionCaption } from "../refusals";
 import { lookInside } from "./inside";
 import { requestView } from "./request-view";
 
 /** Runs a command and returns the first stop of its trail. */
-function follow(world: World, line: string, seconds = 2) {
+function follow(world: ClusterHarness, line: string, seconds = 2) {
   const id = `line-${world.now}`;
   world.do({ type: "shell", id, session: id, line, width: 80 });
   world.run(seconds * SECOND);
@@ -22,7 +22,7 @@ function follow(world: World, line: string, seconds = 2) {
 }
 
 it("shows each request at the gate where it has stopped", () => {
-  const world = new World({}, { rounds: true });
+  const world = new ClusterHarness({}, { rounds: true });
   const samples = SAMPLE_REQUESTS.map(([, line]) => follow(world, line));
   expect(samples).toMatchObject([
     { status: 201, stop: undefined, client: "", proof: "certificate", storage: "written", next: "etcd" },
@@ -75,11 +75,11 @@ it("shows each request at the gate where it has stopped", () => {
 });
 
 it.each([1, 2])("links each client write in random run %i to its request", (seed) => {
-  const world = new World({ seed }, { rounds: true });
+  const world = new ClusterHarness({ seed }, { rounds: true });
   const { rounds, trace } = world.cluster.kernel;
   const rng = new Rng(seed, "visits");
   for (let step = 0; step < 12; step++) {
-    doSomething(world.cluster, rng);
+    performRandomAction(world.cluster, rng);
     world.run(3 * SECOND);
   }
   const writes = [...trace.factsAfter(0)].flatMap((fact) =>
@@ -96,7 +96,7 @@ it.each([1, 2])("links each client write in random run %i to its request", (seed
 });
 
 it("attributes no request of the installation to the user", () => {
-  const { cluster } = new World({}, { rounds: true });
+  const { cluster } = new ClusterHarness({}, { rounds: true });
   const requests = ["master-1", "master-2", "master-3"].flatMap((host) => {
     const picture = lookInside(cluster, { component: "kube-apiserver", host })?.picture;
     return picture?.kind === "apiserver" ? picture.requests : [];

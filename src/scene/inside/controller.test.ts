@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import type { InsidePlace } from "../../shared/components";
 import { SECOND } from "../../sim/kernel/time";
-import { World } from "../../sim/testing/world";
+import { ClusterHarness } from "../../sim/testing/world";
 import { lookInside } from "./inside";
 
-function inside(world: World, loop: string, more: Partial<InsidePlace> = {}) {
+function inside(world: ClusterHarness, loop: string, more: Partial<InsidePlace> = {}) {
   const view = lookInside(world.cluster, {
     component: "kube-controller-manager",
     loop: `${loop}-controller`,
@@ -14,10 +14,11 @@ function inside(world: World, loop: string, more: Partial<InsidePlace> = {}) {
   return { ...view, ...view.picture };
 }
 
-const create = (world: World, path: string, body: object) => world.request({ method: "POST", path, body });
+const create = (world: ClusterHarness, path: string, body: object) =>
+  world.request({ method: "POST", path, body });
 
 it("shows each loop's inputs and requests for a scale-up, even after its process died", () => {
-  const world = new World({}, { rounds: true });
+  const world = new ClusterHarness({}, { rounds: true });
   world.scale("web", 4);
   world.run(10 * SECOND);
   const { sync, host } = inside(world, "replicaset");
@@ -40,7 +41,7 @@ it("shows each loop's inputs and requests for a scale-up, even after its process
 });
 
 it("shows backoff after a rejected write, an unreachable node, and a stale cache", () => {
-  const world = new World({}, { rounds: true });
+  const world = new ClusterHarness({}, { rounds: true });
   create(world, "/api/v1/namespaces/default/resourcequotas", {
     metadata: { name: "small" },
     spec: { hard: { pods: "3" } },
@@ -66,7 +67,7 @@ it("shows backoff after a rejected write, an unreachable node, and a stale cache
 });
 
 it.each([0.01, 5])("keeps the round of a scale-up when no-op commands follow after %f s", (pause) => {
-  const world = new World({}, { rounds: true });
+  const world = new ClusterHarness({}, { rounds: true });
   const since = world.now;
   const scale = "kubectl scale deployment web --replicas=5";
   for (const [index, line] of [scale, scale, "kubectl get pods"].entries()) {
@@ -83,7 +84,7 @@ it.each([0.01, 5])("keeps the round of a scale-up when no-op commands follow aft
 it.each(["endpoints", "endpointslice"])(
   "lists the addresses that the %s controller adds and removes",
   (loop) => {
-    const world = new World({}, { rounds: true });
+    const world = new ClusterHarness({}, { rounds: true });
     const ip = expect.stringMatching(/^10\.\d+\.\d+\.\d+$/);
     for (const [replicas, change] of [
       [4, "added"],

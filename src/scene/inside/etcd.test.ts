@@ -1,18 +1,18 @@
 import { expect, it } from "vitest";
 import { Rng } from "../../sim/kernel/rng";
 import { SECOND } from "../../sim/kernel/time";
-import { doSomething } from "../../sim/testing/swarm/deeds";
-import { World } from "../../sim/testing/world";
+import { performRandomAction } from "../../sim/testing/swarm/deeds";
+import { ClusterHarness } from "../../sim/testing/world";
 import { lookInside } from "./inside";
 import type { InsideQuery } from "./types";
 
-function inside(world: World, more: Partial<InsideQuery> = {}) {
+function inside(world: ClusterHarness, more: Partial<InsideQuery> = {}) {
   const picture = lookInside(world.cluster, { component: "etcd", ...more })?.picture;
   if (picture?.kind !== "etcd") throw new Error("no etcd");
   return { ...picture, entry: picture.entries.at(-1)! };
 }
 
-function write(world: World, name: string): void {
+function write(world: ClusterHarness, name: string): void {
   const body = { metadata: { name }, stringData: { word: "sesame" } };
   world.do({
     type: "http",
@@ -23,7 +23,7 @@ function write(world: World, name: string): void {
 }
 
 it("shows an entry missing on a dead member, its value, and an entry without quorum", () => {
-  const world = new World({}, { rounds: true });
+  const world = new ClusterHarness({}, { rounds: true });
   const [dead = "", other = ""] = inside(world).members.flatMap(({ host, role }) =>
     role === "leader" ? [] : host,
   );
@@ -51,7 +51,7 @@ it("shows an entry missing on a dead member, its value, and an entry without quo
 });
 
 it("shows only ciphertext for values encrypted at rest", () => {
-  const world = new World({ masters: 1 }, { rounds: true });
+  const world = new ClusterHarness({ masters: 1 }, { rounds: true });
   const providers = [{ aescbc: { keys: [{ name: "first", secret: btoa("0123456789abcdef") }] } }];
   const resources = [{ resources: ["secrets"], providers }];
   const config = { apiVersion: "apiserver.config.k8s.io/v1", kind: "EncryptionConfiguration", resources };
@@ -70,10 +70,10 @@ it("shows only ciphertext for values encrypted at rest", () => {
 });
 
 it.each([1, 2])("marks an entry committed only with a majority, in random run %i", (seed) => {
-  const world = new World({ seed }, { rounds: true });
+  const world = new ClusterHarness({ seed }, { rounds: true });
   const rng = new Rng(seed, "visits");
   for (let step = 0; step < 12; step++) {
-    doSomething(world.cluster, rng);
+    performRandomAction(world.cluster, rng);
     world.run(3 * SECOND);
     const entries = [...inside(world).entries, ...inside(world, { at: world.now - SECOND }).entries];
     expect(entries).not.toEqual([]);
@@ -89,7 +89,7 @@ it.each([
   [3, 2],
   [5, 3],
 ])("with %i members, shows the instant at which %i have stored an entry", (masters, quorum) => {
-  const world = new World({ masters }, { rounds: true });
+  const world = new ClusterHarness({ masters }, { rounds: true });
   write(world, "one");
   const { copies, copiesAtQuorum } = inside(world).entry;
   expect(copies.filter((copy) => copy === "applied")).toHaveLength(masters);

@@ -2,11 +2,11 @@ import { expect, it } from "vitest";
 import type { Component } from "../../shared/components";
 import type { FaultName } from "../../shared/faults";
 import { SECOND } from "../../sim/kernel/time";
-import { World } from "../../sim/testing/world";
+import { ClusterHarness } from "../../sim/testing/world";
 import { lookInside } from "./inside";
 
 function opened(masters: number) {
-  const world = new World({ masters, workers: 2 }, { rounds: true });
+  const world = new ClusterHarness({ masters, workers: 2 }, { rounds: true });
   return {
     world,
     set: (fault: FaultName, target: string, on = true) => world.do({ type: "fault", fault, target, on }),

@@ -3,16 +3,16 @@ import { COMPONENTS, isComponent } from "../../shared/components";
 import { textIn } from "../../shared/record";
 import { Rng } from "../../sim/kernel/rng";
 import { SECOND } from "../../sim/kernel/time";
-import { doSomething } from "../../sim/testing/swarm/deeds";
+import { performRandomAction } from "../../sim/testing/swarm/deeds";
 import { injectFault } from "../../sim/testing/swarm/faults";
-import { World } from "../../sim/testing/world";
+import { ClusterHarness } from "../../sim/testing/world";
 import { lookInside } from "./inside";
 
 /** Leases and Events are written outside the loops, and no controller registers CSI drivers. */
 const WRITES_WITHOUT_ROUND = /\/(?:leases|events|csidrivers|csinodes)(?:\/|$)/;
 
 function simulate(seed: number, rounds: boolean) {
-  const world = new World({ seed, traffic: 2 }, { rounds });
+  const world = new ClusterHarness({ seed, traffic: 2 }, { rounds });
   const { cluster } = world;
   const log = cluster.kernel.rounds;
   const noted = new Set<unknown>();
@@ -36,7 +36,7 @@ function simulate(seed: number, rounds: boolean) {
   const rng = new Rng(seed, "visits");
   const components = Object.keys(COMPONENTS).filter(isComponent);
   for (let step = 0; step < 24; step++) {
-    doSomething(cluster, rng);
+    performRandomAction(cluster, rng);
     if (step > 16) injectFault(cluster, rng);
     world.run(4 * SECOND);
     // The last one is watched until the next step.

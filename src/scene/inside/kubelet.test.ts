@@ -2,13 +2,13 @@ import { expect, it } from "vitest";
 import { Rng } from "../../sim/kernel/rng";
 import { MS, SECOND } from "../../sim/kernel/time";
 import { containerdView } from "../../sim/node/runtime/containerd";
-import { doSomething } from "../../sim/testing/swarm/deeds";
-import { World } from "../../sim/testing/world";
+import { performRandomAction } from "../../sim/testing/swarm/deeds";
+import { ClusterHarness } from "../../sim/testing/world";
 import { lookInside } from "./inside";
 
 const PODS = "/api/v1/namespaces/default/pods";
 
-function inside(world: World, host = "worker-1", round?: number, at?: number) {
+function inside(world: ClusterHarness, host = "worker-1", round?: number, at?: number) {
   const view = lookInside(world.cluster, { component: "kubelet", host, round, at });
   if (view?.picture.kind !== "kubelet") throw new Error("no kubelet");
   const { sync } = view.picture;
@@ -16,7 +16,7 @@ function inside(world: World, host = "worker-1", round?: number, at?: number) {
   return { ...view, ...view.picture, ...sync, held, ids: sync?.steps.map(({ id }) => id).join(" ") };
 }
 
-function bind(world: World, name: string, container: object = {}, spec: object = {}) {
+function bind(world: ClusterHarness, name: string, container: object = {}, spec: object = {}) {
   const containers = [{ name: "main", image: "nginx", ...container }];
   world.request({
     method: "POST",
@@ -25,13 +25,13 @@ function bind(world: World, name: string, container: object = {}, spec: object =
   });
 }
 
-function after(world: World, seconds: number) {
+function after(world: ClusterHarness, seconds: number) {
   world.run(seconds * SECOND);
   return inside(world);
 }
 
 it("shows a new pod's whole startup as one stop, before kube-proxy's", () => {
-  const world = new World({}, { rounds: true });
+  const world = new ClusterHarness({}, { rounds: true });
   world.scale("web", 4);
   world.run(15 * SECOND);
   const { trail } = lookInside(world.cluster, { component: "kubelet", withTrail: true })!;
@@ -48,7 +48,7 @@ it("shows a new pod's whole startup as one stop, before kube-proxy's", () => {
 });
 
 it("shows a pull, a restart, a back-off and a stop", () => {
-  const world = new World({}, { rounds: true });
+  const world = new ClusterHarness({}, { rounds: true });
   bind(world, "one");
   for (let i = 0; i < 100 && !inside(world).after?.containers[0]?.pulled; i++) world.run(100 * MS);
   const pulling = inside(world);
@@ -70,7 +70,7 @@ it("shows a pull, a restart, a back-off and a stop", () => {
 });
 
 it("shows why a pod cannot run or its status cannot be reported", () => {
-  const world = new World({}, { rounds: true });
+  const world = new ClusterHarness({}, { rounds: true });
   bind(world, "large", { resources: { requests: { cpu: "100" } } });
   expect(after(world, 1)).toMatchObject({
     held: { id: "admit", reason: "OutOfcpu" },
@@ -97,10 +97,10 @@ it("shows why a pod cannot run or its status cannot be reported", () => {
 });
 
 it.each([1, 2])("agrees with containerd in random run %i", (seed) => {
-  const world = new World({ seed }, { rounds: true });
+  const world = new ClusterHarness({ seed }, { rounds: true });
   const rng = new Rng(seed, "visits");
   for (let step = 0; step < 20; step++) {
-    doSomething(world.cluster, rng);
+    performRandomAction(world.cluster, rng);
     world.run(3 * SECOND);
     for (const host of world.cluster.kernel.network.hosts.values()) {
       const pods = containerdView(host.processes.get("containerd"))?.pods();

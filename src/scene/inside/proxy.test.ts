@@ -3,19 +3,19 @@ import { parseHistory } from "../../sim/cluster/history";
 import { Rng } from "../../sim/kernel/rng";
 import { SECOND } from "../../sim/kernel/time";
 import { RuleTable } from "../../sim/node/kube-proxy/rule-table";
-import { doSomething } from "../../sim/testing/swarm/deeds";
-import { World } from "../../sim/testing/world";
+import { performRandomAction } from "../../sim/testing/swarm/deeds";
+import { ClusterHarness } from "../../sim/testing/world";
 import { lookInside } from "./inside";
 
 const SEND = { type: "send-request", host: "worker-1", namespace: "default", service: "web" } as const;
 
-function inside(world: World, detail?: string) {
+function inside(world: ClusterHarness, detail?: string) {
   const view = lookInside(world.cluster, { component: "kube-proxy", host: SEND.host, detail });
   if (view?.picture.kind !== "proxy") throw new Error("no kube-proxy");
   return view.picture;
 }
 
-function send(world: World, more: object = {}) {
+function send(world: ClusterHarness, more: object = {}) {
   world.do({ ...SEND, ...more });
   world.run(2.5 * SECOND);
   const { round, ofRound } = inside(world);
@@ -23,7 +23,7 @@ function send(world: World, more: object = {}) {
 }
 
 it("shows a new rule, a rule to a dead pod, and rules that outlive kube-proxy", () => {
-  const world = new World({ traffic: 5 }, { rounds: true });
+  const world = new ClusterHarness({ traffic: 5 }, { rounds: true });
   world.scale("web", 4);
   world.run(15 * SECOND);
   expect(inside(world)).toMatchObject({
@@ -41,7 +41,7 @@ it("shows a new rule, a rule to a dead pod, and rules that outlive kube-proxy", 
 });
 
 it("sends to any Service, and refuses requests without a rule", () => {
-  const world = new World({}, { rounds: true });
+  const world = new ClusterHarness({}, { rounds: true });
   expect(send(world, { service: "kubernetes" })).toBe("up answered");
   expect(send(world, { namespace: "kube-system", service: "kube-dns" })).toMatch(/^up /);
   expect(inside(world, "default/web")).toMatchObject({ service: "web", round: { kind: "change" } });
@@ -61,10 +61,10 @@ it("sends to any Service, and refuses requests without a rule", () => {
 
 it.each([1, 2])("matches the machine's rules in random run %i, with or without recording rounds", (seed) => {
   const [seen, unseen] = [true, false].map((rounds) => {
-    const world = new World({ seed, traffic: 2 }, { rounds });
+    const world = new ClusterHarness({ seed, traffic: 2 }, { rounds });
     const rng = new Rng(seed, "visits");
     const counts = Array.from({ length: 15 }, () => {
-      doSomething(world.cluster, rng);
+      performRandomAction(world.cluster, rng);
       world.cluster.apply(SEND);
       world.run(3 * SECOND);
       if (rounds) return inside(world, "default/web").now?.total;

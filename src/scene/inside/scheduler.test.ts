@@ -1,15 +1,15 @@
 import { expect, it } from "vitest";
 import { SECOND } from "../../sim/kernel/time";
-import { World } from "../../sim/testing/world";
+import { ClusterHarness } from "../../sim/testing/world";
 import { lookInside } from "./inside";
 
-function inside(world: World) {
+function inside(world: ClusterHarness) {
   const picture = lookInside(world.cluster, { component: "kube-scheduler" })?.picture;
   if (picture?.kind !== "scheduler" || !picture.attempt) throw new Error("no attempt");
   return { ...picture.attempt, now: picture.queues };
 }
 
-function run(world: World, name: string, cpu: string, more = {}) {
+function run(world: ClusterHarness, name: string, cpu: string, more = {}) {
   const containers = [{ name, image: "nginx", resources: { requests: { cpu } } }];
   const body = { metadata: { name }, spec: { containers, ...more } };
   world.request({ method: "POST", path: "/api/v1/namespaces/default/pods", body });
@@ -18,7 +18,7 @@ function run(world: World, name: string, cpu: string, more = {}) {
 }
 
 it.each([1, 2, 3])("shows scores that add up to the chosen node (seed %i)", (seed) => {
-  const world = new World({ seed, workers: 2 * seed }, { rounds: true });
+  const world = new ClusterHarness({ seed, workers: 2 * seed }, { rounds: true });
   for (const name of ["a", "b", "c"]) {
     const { feasible, dropped, chosen, binding } = run(world, name, `${300 * seed}m`);
     for (const { points, total } of feasible) expect(points.reduce((a, b) => a + b)).toBe(total);
@@ -32,7 +32,7 @@ it.each([1, 2, 3])("shows scores that add up to the chosen node (seed %i)", (see
 });
 
 it("shows free capacity for an unschedulable pod, and the victims of a preemption", () => {
-  const world = new World({ workers: 1 }, { rounds: true });
+  const world = new ClusterHarness({ workers: 1 }, { rounds: true });
   run(world, "first", "3");
   const { dropped, binding, now } = run(world, "second", "3");
   expect(dropped[0]).toMatchObject({ name: "worker-1", short: { of: "cpu", all: 4000 } });

@@ -9,8 +9,8 @@ import { registerTwin } from "../../sim/cluster/twin/twins";
 import { Rng } from "../../sim/kernel/rng";
 import { SECOND } from "../../sim/kernel/time";
 import { Operator } from "../../sim/testing/operator";
-import { doSomething } from "../../sim/testing/swarm/deeds";
-import { World } from "../../sim/testing/world";
+import { performRandomAction } from "../../sim/testing/swarm/deeds";
+import { ClusterHarness } from "../../sim/testing/world";
 import { updateArchive } from "../archive";
 import { inspect } from "../inspect";
 import { graphOf } from "./graph";
@@ -18,19 +18,19 @@ import { objectsOf } from "./objects";
 import { storedAt } from "./stored";
 import type { ObjectEdge, ObjectsQuery, ObjectsView } from "./types";
 
-function viewOf(world: World, query: ObjectsQuery = {}): ObjectsView {
+function viewOf(world: ClusterHarness, query: ObjectsQuery = {}): ObjectsView {
   const view = objectsOf(world.cluster, query);
   if (view === null) throw new Error("no view");
   return view;
 }
 
-function after(...lines: readonly string[]): World {
-  const world = new World({ masters: 1, workers: 2, traffic: 0 });
+function after(...lines: readonly string[]): ClusterHarness {
+  const world = new ClusterHarness({ masters: 1, workers: 2, traffic: 0 });
   type(world, ...lines);
   return world;
 }
 
-function type(world: World, ...lines: readonly string[]): void {
+function type(world: ClusterHarness, ...lines: readonly string[]): void {
   const operator = new Operator(world);
   for (const line of lines) expect(operator.type(line).code, line).toBe(0);
   world.run(5 * SECOND);
@@ -50,7 +50,7 @@ function shapeOf({ cards, edges }: ObjectsView): string[] {
 const pairs = (edges: readonly ObjectEdge[], wanted: string): Set<string> =>
   new Set(edges.flatMap(({ from, to, type }) => (type === wanted ? `${from} ${to}` : [])));
 
-function expectAsInEtcd(world: World, namespace: string): void {
+function expectAsInEtcd(world: ClusterHarness, namespace: string): void {
   const { nodes, edges } = graphOf(storedAt(world.cluster) ?? new Map(), namespace);
   const objects = world.cluster.recorded
     .entries()
@@ -98,7 +98,7 @@ function expectAsInEtcd(world: World, namespace: string): void {
 it.each([1, 2, 3, 4])("matches the owner references and selectors in etcd, in random run %i", (seed) => {
   expect.hasAssertions();
   const rng = new Rng(seed, "objects");
-  const world = new World({ seed, masters: rng.pick([1, 3]), workers: 3, traffic: 0 });
+  const world = new ClusterHarness({ seed, masters: rng.pick([1, 3]), workers: 3, traffic: 0 });
   const lines = [
     "kubectl label pod -l app=web app=stray --overwrite",
     "kubectl delete deployment web --cascade=orphan --wait=false",
@@ -110,7 +110,7 @@ it.each([1, 2, 3, 4])("matches the owner references and selectors in etcd, in ra
   ];
   for (let deeds = 0; deeds < 12; deeds++) {
     if (deeds < 4) new Operator(world).type(rng.pick(lines));
-    else doSomething(world.cluster, rng);
+    else performRandomAction(world.cluster, rng);
     for (const span of [SECOND / 50, SECOND, 8 * SECOND]) {
       world.cluster.kernel.runUntil(world.now + rng.below(span));
       for (const namespace of ["default", "kube-system"]) expectAsInEtcd(world, namespace);

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Command } from "../../sim/cluster/commands";
 import { SECOND } from "../../sim/kernel/time";
-import { World } from "../../sim/testing/world";
+import { ClusterHarness } from "../../sim/testing/world";
 import { gapOf } from "../gap/gap";
 import { gapLogOf } from "../gap/recorder";
 import type { Action } from "./roots";
@@ -9,7 +9,7 @@ import { sequenceOf } from "./sequence";
 import type { SequenceQuery } from "./types";
 
 function setup() {
-  const world = new World({ traffic: 0 }, { rounds: true, traceMessages: 1024, onOpen: gapLogOf });
+  const world = new ClusterHarness({ traffic: 0 }, { rounds: true, traceMessages: 1024, onOpen: gapLogOf });
   const { cluster } = world;
   const leader = cluster.kernel.trace.factsAfter(0).findLast(({ kind }) => kind === "raft-leader")!.host;
   const actions: Action[] = [];

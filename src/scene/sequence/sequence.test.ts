@@ -4,8 +4,8 @@ import { DEPTHS } from "../../shared/views";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { Rng } from "../../sim/kernel/rng";
 import { SECOND } from "../../sim/kernel/time";
-import { doSomething } from "../../sim/testing/swarm/deeds";
-import { World } from "../../sim/testing/world";
+import { performRandomAction } from "../../sim/testing/swarm/deeds";
+import { ClusterHarness } from "../../sim/testing/world";
 import { rootsOf, type Action } from "./roots";
 import { sequenceOf } from "./sequence";
 import { groupsAt, MAX_ROWS, traceSegmentAt } from "./stretch";
@@ -19,7 +19,7 @@ const actionsOf = ({ history }: Cluster): Action[] =>
   }));
 
 function opened(traceMessages = 1024) {
-  const world = new World({ traffic: 0 }, { rounds: true, traceMessages });
+  const world = new ClusterHarness({ traffic: 0 }, { rounds: true, traceMessages });
   const { cluster } = world;
   const look = (query: SequenceQuery = {}) => sequenceOf(cluster, query, actionsOf(cluster))!;
   const keys = (query?: SequenceQuery) =>
@@ -159,14 +159,14 @@ it("offers another replay when more effects have occurred", () => {
 
 it.each([1, 2, 3, 4])("draws only traced messages and writes, each after its cause: seed %i", (seed) => {
   const rng = new Rng(seed, "sequence");
-  const world = new World(
+  const world = new ClusterHarness(
     { seed, masters: rng.pick([1, 3]), traffic: 0 },
     { rounds: true, traceMessages: 8192 },
   );
   const { cluster } = world;
   const { trace } = cluster.kernel;
   for (let deeds = 0; deeds < 10; deeds++) {
-    doSomething(cluster, rng);
+    performRandomAction(cluster, rng);
     world.run(rng.below(20 * SECOND));
   }
   const sent = new Set(trace.loudSince(0));

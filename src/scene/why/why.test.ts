@@ -3,7 +3,7 @@ import { milliValue } from "../../sim/api/notation/quantity";
 import type { Pod } from "../../sim/api/types";
 import { SECOND } from "../../sim/kernel/time";
 import { PageTerminal } from "../../sim/testing/page-terminal";
-import { World } from "../../sim/testing/world";
+import { ClusterHarness } from "../../sim/testing/world";
 import { inspect } from "../inspect";
 import type { InspectTarget } from "../inspect-types";
 import { SceneBuilder } from "../scene-builder";
@@ -12,20 +12,21 @@ import type { Reason, Why } from "./reasons";
 const WEB = "/apis/apps/v1/namespaces/default/deployments/web";
 const DEPLOYMENT: InspectTarget = { kind: "workload", id: "Deployment/default/web" };
 
-const why = (world: World, target: InspectTarget): Why => inspect(world.cluster, target).why;
-const first = (world: World, target: InspectTarget): Reason | undefined => why(world, target).reasons[0];
+const why = (world: ClusterHarness, target: InspectTarget): Why => inspect(world.cluster, target).why;
+const first = (world: ClusterHarness, target: InspectTarget): Reason | undefined =>
+  why(world, target).reasons[0];
 
 /** Patches the container of `web` and lets the rollout start. */
-function change(world: World, container: object, seconds = 60): void {
+function change(world: ClusterHarness, container: object, seconds = 60): void {
   const spec = { template: { spec: { containers: [{ name: "web", ...container }] } } };
   const headers = { "content-type": "application/strategic-merge-patch+json" };
   expect(world.request({ method: "PATCH", path: WEB, headers, body: { spec } }).status).toBe(200);
   world.run(seconds * SECOND);
 }
 
-const webPods = (world: World): readonly Pod[] =>
+const webPods = (world: ClusterHarness): readonly Pod[] =>
   [...world.cluster.recorded.pods.values()].filter(({ metadata }) => metadata.name.startsWith("web-"));
-const newest = (world: World): InspectTarget => {
+const newest = (world: ClusterHarness): InspectTarget => {
   const pods = webPods(world).toSorted((a, b) =>
     a.metadata.creationTimestamp < b.metadata.creationTimestamp ? 1 : -1,
   );
@@ -34,7 +35,7 @@ const newest = (world: World): InspectTarget => {
 
 describe("why", () => {
   it("reports a missing image for both the pod and its workload", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     change(world, { image: "kubarium/nothing:1" });
     const expected = { key: "no-image", values: { image: "kubarium/nothing:1" } };
     expect(first(world, newest(world))).toMatchObject(expected);
@@ -44,7 +45,7 @@ describe("why", () => {
   });
 
   it("names the scheduler that a pod waits for, and its gate", () => {
-    const world = new World({ masters: 1, workers: 1, workload: "none" });
+    const world = new ClusterHarness({ masters: 1, workers: 1, workload: "none" });
     const reasonOf = (name: string, more: object): Reason | undefined => {
       const body = { metadata: { name }, spec: { containers: [{ name, image: "nginx" }], ...more } };
       const headers = { "content-type": "application/json" };
@@ -64,7 +65,7 @@ describe("why", () => {
   });
 
   it("stops reporting a missing StorageClass once it exists", () => {
-    const world = new World({ masters: 1, workers: 1, workload: "none" });
+    const world = new ClusterHarness({ masters: 1, workers: 1, workload: "none" });
     const post = (path: string, body: object): void => {
       world.request({ method: "POST", path, headers: { "content-type": "application/json" }, body });
       world.run(20 * SECOND);
@@ -82,7 +83,7 @@ describe("why", () => {
   });
 
   it("reports firewalls that block a machine from the API or partition etcd", () => {
-    const world = new World({ workers: 1, workload: "none" });
+    const world = new ClusterHarness({ workers: 1, workload: "none" });
     const terminal = new PageTerminal(world.cluster, "a");
     const worker: InspectTarget = { kind: "host", host: "worker-1" };
     terminal.type("ssh worker-1 iptables -A OUTPUT -p tcp --dport 6443 -j DROP").finish(5);
@@ -102,7 +103,7 @@ describe("why", () => {
   });
 
   it("reports a failing probe's message, also in the pod view", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     change(world, { readinessProbe: { httpGet: { path: "/", port: 9 }, periodSeconds: 2 } });
     const target = newest(world);
     const message = expect.stringMatching(/^Readiness probe failed: .*connection refused/) as string;
@@ -112,7 +113,7 @@ describe("why", () => {
   });
 
   it("reports a pod's requests and the free capacity", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     const node = world.cluster.recorded.nodes.get("worker-1");
     const needs = milliValue(node?.status.allocatable?.["cpu"] ?? "0");
     change(world, { resources: { requests: { cpu: `${needs}m` } } }, 5);
@@ -126,7 +127,7 @@ describe("why", () => {
   });
 
   it("reports the toleration countdown and the actual cause", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     const pod = webPods(world).find(({ spec }) => spec.nodeName === "worker-2");
     const target: InspectTarget = { kind: "pod", uid: pod?.metadata.uid ?? "" };
     world.do({ type: "power-off", host: "worker-2" });
@@ -145,7 +146,7 @@ describe("why", () => {
   });
 
   it("reports the crash count and the time to the next restart", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     change(world, { command: ["sh", "-c", "exit 3"] });
     const reason = first(world, newest(world)) as Extract<Reason, { key: "crashes" }>;
     expect(reason).toMatchObject({ key: "crashes", values: { code: 3 } });
@@ -164,13 +165,13 @@ describe("why", () => {
     ],
     ["exec /app/run", { key: "last-words", values: { text: expect.stringContaining("/app/run") } }],
   ])("shows a container's last log line: %s", (script, words) => {
-    const world = new World();
+    const world = new ClusterHarness();
     change(world, { command: ["sh", "-c", script] });
     expect(why(world, newest(world)).reasons).toMatchObject([{ key: "crashes" }, words]);
   });
 
   it("reports the probe for which a container was killed", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     const livenessProbe = { httpGet: { port: 8081 }, periodSeconds: 1 };
     change(world, { livenessProbe });
     expect(why(world, newest(world)).reasons).toMatchObject([
@@ -180,7 +181,7 @@ describe("why", () => {
   });
 
   it("reports the init container that a pod is waiting for", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     const command = ["sh", "-c", "until nslookup api; do sleep 2; done"];
     const spec = { template: { spec: { initContainers: [{ name: "wait", image: "busybox", command }] } } };
     const headers = { "content-type": "application/strategic-merge-patch+json" };
@@ -193,7 +194,7 @@ describe("why", () => {
   });
 
   it("reports a pod's missing volume", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     const spec = { template: { spec: { volumes: [{ name: "look", configMap: { name: "colors" } }] } } };
     const headers = { "content-type": "application/strategic-merge-patch+json" };
     world.request({ method: "PATCH", path: WEB, headers, body: { spec } });
@@ -207,7 +208,7 @@ describe("why", () => {
   });
 
   it("reports a missing executable", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     change(world, { command: ["/app/run.sh"] });
     const message = 'exec: "/app/run.sh": stat /app/run.sh: no such file or directory';
     expect(first(world, newest(world))).toEqual({
@@ -217,7 +218,7 @@ describe("why", () => {
   });
 
   it("reports a Service that selects no pods", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     const path = "/api/v1/namespaces/default/services";
     const spec = { selector: { app: "wbe" }, ports: [{ port: 80 }] };
     const body = { apiVersion: "v1", kind: "Service", metadata: { name: "typo" }, spec };
@@ -230,7 +231,7 @@ describe("why", () => {
   });
 
   it("reports lost etcd quorum", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     for (const host of ["master-1", "master-2"]) world.do({ type: "power-off", host });
     world.run(5 * SECOND);
     const lost = { key: "no-quorum", values: { alive: 1, members: 3 } };
@@ -239,7 +240,7 @@ describe("why", () => {
   });
 
   it("explains why a healthy object exists", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     expect(first(world, newest(world))).toEqual({
       key: "kept",
       values: { kind: "Deployment", name: "web", want: 3 },
@@ -250,7 +251,7 @@ describe("why", () => {
   });
 
   it("reports the result of the latest request", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     world.get("/api/v1/namespaces/default/pods/no");
     expect(first(world, { kind: "host", host: "workstation" })).toMatchObject({
       key: "refused",

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { Operator } from "../testing/operator";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 
 describe("the components as the API server finds them", () => {
-  const operator = new Operator(new World({ masters: 1, workers: 1 }));
+  const operator = new Operator(new ClusterHarness({ masters: 1, workers: 1 }));
 
   it("are asked when somebody wants to know", () => {
     const { screen } = operator.type("kubectl get componentstatuses");

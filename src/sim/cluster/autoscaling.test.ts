@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { ApiList, Event, HorizontalPodAutoscaler } from "../api/types";
 import { SECOND } from "../kernel/time";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 
 const HPAS = "/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers";
 const JSON_HEADERS = { "content-type": "application/json" };
@@ -25,27 +25,27 @@ function autoscaler(name: string, spec: object = {}) {
   };
 }
 
-const create = (world: World, body: object, path = HPAS) =>
+const create = (world: ClusterHarness, body: object, path = HPAS) =>
   world.request({ method: "POST", path, headers: JSON_HEADERS, body });
 
-const get = (world: World, name = "web"): HorizontalPodAutoscaler =>
+const get = (world: ClusterHarness, name = "web"): HorizontalPodAutoscaler =>
   world.get(`${HPAS}/${name}`).body as HorizontalPodAutoscaler;
 
 const condition = (hpa: HorizontalPodAutoscaler, type: string) =>
   hpa.status.conditions?.find((c) => c.type === type);
 
-const messages = (world: World, reason: string): string[] =>
+const messages = (world: ClusterHarness, reason: string): string[] =>
   (world.get("/api/v1/namespaces/default/events").body as ApiList<Event>).items
     .filter((e) => e.reason === reason)
     .map((e) => e.message ?? "");
 
-function replicas(world: World): number {
+function replicas(world: ClusterHarness): number {
   const scale = world.get("/apis/apps/v1/namespaces/default/deployments/web/scale");
   return (scale.body as { spec: { replicas: number } }).spec.replicas;
 }
 
 describe("HorizontalPodAutoscaler", () => {
-  const world = new World({ masters: 1, workers: 3, traffic: 0 });
+  const world = new ClusterHarness({ masters: 1, workers: 3, traffic: 0 });
 
   it("sets its conditions and keeps the replicas while there are no metrics", () => {
     expect(create(world, autoscaler("web", { minReplicas: 2 })).status).toBe(201);

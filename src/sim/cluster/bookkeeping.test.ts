@@ -3,7 +3,7 @@ import { beforeAll, expect, it } from "vitest";
 import { at, recordsIn, textIn } from "../../shared/record";
 import { serialized } from "../api/requests/serialized";
 import { SECOND } from "../kernel/time";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 
 const CORE = "/api/v1/namespaces/default";
 const APPS = "/apis/apps/v1/namespaces/default";
@@ -13,9 +13,9 @@ const workload = (app: string) => ({
   template: { metadata: { labels: { app } }, spec: { containers } },
 });
 
-let world: World;
+let world: ClusterHarness;
 beforeAll(() => {
-  world = new World({ masters: 1, workers: 2, workload: "none" });
+  world = new ClusterHarness({ masters: 1, workers: 2, workload: "none" });
 });
 
 function create(path: string, name: string, spec: object, seconds = 3): unknown {

@@ -1,10 +1,10 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import type { ApiList, ApiObject, Lease } from "../api/types";
 import { SECOND } from "../kernel/time";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 
 const SYSTEM = "/api/v1/namespaces/kube-system/pods";
-let world: World;
+let world: ClusterHarness;
 
 function log(pod: string, query = ""): string {
   const answer = world.get(`${SYSTEM}/${pod}/log${query}`);
@@ -37,7 +37,7 @@ function messages(text: string): string[] {
 }
 
 beforeAll(() => {
-  world = new World({ masters: 3, workers: 2 });
+  world = new ClusterHarness({ masters: 3, workers: 2 });
   world.run(60 * SECOND);
 });
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../kernel/time";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 import { Cluster } from "./cluster";
 
 /** A session with several kinds of command, some issued in the middle of an instant. */
-function session(seed: number): World {
-  const world = new World({ seed });
+function session(seed: number): ClusterHarness {
+  const world = new ClusterHarness({ seed });
   world.do({ type: "power-off", host: "worker-1" });
   world.run(7 * SECOND + 123);
   for (let i = 0; i < 500; i++) world.cluster.kernel.step();
@@ -36,7 +36,7 @@ describe("a run", () => {
   });
 
   it("is not changed by a rejected command", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     const before = world.cluster.hash();
     expect(world.cluster.apply({ type: "power-off", host: "nowhere" }).ok).toBe(false);
     expect(world.cluster.apply({ type: "crash-process", host: "worker-1", process: "etcd" }).ok).toBe(false);
@@ -47,7 +47,7 @@ describe("a run", () => {
   it("has the same hash with or without observers, even while etcd is down", () => {
     const crash = { type: "crash-process", host: "master-1", process: "etcd" } as const;
     const [alone, watched] = [false, true].map((looks) => {
-      const { cluster } = new World({ seed: 0, masters: 1, workers: 1, workload: "none" });
+      const { cluster } = new ClusterHarness({ seed: 0, masters: 1, workers: 1, workload: "none" });
       cluster.apply(crash);
       return Array.from({ length: 9 }, (_, i) => {
         for (let j = 0; j < 4 + i; j++) {
@@ -63,7 +63,7 @@ describe("a run", () => {
 });
 
 it("replays scripts, volumes and crashes of user pods exactly", () => {
-  const world = new World({ seed: 3, masters: 1, workers: 2, workload: "none" });
+  const world = new ClusterHarness({ seed: 3, masters: 1, workers: 2, workload: "none" });
   const post = (path: string, body: object): void =>
     expect(world.request({ method: "POST", path, body }).status).toBe(201);
   const metadata = { name: "own", labels: { app: "own" } };

@@ -2,12 +2,12 @@ import { describe, expect, it } from "vitest";
 import type { StreamInput, StreamOutput } from "../api/requests/http";
 import type { Pod, Status } from "../api/types";
 import { MS, SECOND } from "../kernel/time";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 import type { WorkstationResponse } from "./workstation";
 
 const PODS = "/api/v1/namespaces/default/pods";
 
-function makePod(world: World, name: string, container: object, spec: object = {}): void {
+function makePod(world: ClusterHarness, name: string, container: object, spec: object = {}): void {
   const body = {
     apiVersion: "v1",
     kind: "Pod",
@@ -27,9 +27,9 @@ class StreamSession {
   status: Status | undefined;
   ended = false;
   readonly send: (input: StreamInput) => void;
-  readonly #world: World;
+  readonly #world: ClusterHarness;
 
-  constructor(world: World, path: string, upgrade = true) {
+  constructor(world: ClusterHarness, path: string, upgrade = true) {
     this.#world = world;
     let call: { send(input: StreamInput): void } | undefined;
     world.cluster.kernel.external(() => {
@@ -74,7 +74,7 @@ function command(...words: string[]): string {
 }
 
 describe("exec", () => {
-  const world = new World({ masters: 1, workers: 2 });
+  const world = new ClusterHarness({ masters: 1, workers: 2 });
   world.run(120 * SECOND);
   makePod(world, "box", { image: "busybox:1.37", command: ["sh", "-c", "sleep 100000"] });
   const exec = (words: readonly string[], flags = "stdout=true&stderr=true") =>
@@ -171,7 +171,7 @@ describe("exec", () => {
 });
 
 describe("ephemeral containers", () => {
-  const world = new World({ masters: 1, workers: 1, workload: "none" });
+  const world = new ClusterHarness({ masters: 1, workers: 1, workload: "none" });
   world.run(60 * SECOND);
   makePod(world, "site", { image: "nginx:1.28" });
   const add = (name: string, extra: object = {}): WorkstationResponse =>
@@ -223,7 +223,7 @@ describe("ephemeral containers", () => {
 
 describe("attach", () => {
   it("streams the main process's output, and forwards input to its shell", () => {
-    const world = new World({ masters: 1, workers: 1, workload: "none" });
+    const world = new ClusterHarness({ masters: 1, workers: 1, workload: "none" });
     world.run(60 * SECOND);
     makePod(world, "shell", { image: "busybox:1.37", stdin: true, tty: true }, { restartPolicy: "Never" });
     const session = new StreamSession(world, "shell/attach?stdin=true&stdout=true&tty=true");

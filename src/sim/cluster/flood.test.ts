@@ -10,7 +10,7 @@ import type { Exchange } from "../kernel/connection";
 import type { Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import { MS, SECOND } from "../kernel/time";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 
 /** The number of requests sent at once in each interval. */
 const BURST = 500;
@@ -51,7 +51,7 @@ class Flood {
 const isReady = (node: Node) => conditionHolds(node.status.conditions, "Ready");
 
 it("lets kubelets renew their leases while a client floods the API server", () => {
-  const world = new World({ masters: 1, workers: 2, workload: "none" });
+  const world = new ClusterHarness({ masters: 1, workers: 2, workload: "none" });
   const role = {
     apiVersion: "rbac.authorization.k8s.io/v1",
     kind: "ClusterRoleBinding",

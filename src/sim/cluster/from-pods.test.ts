@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { ConfigMap } from "../api/types";
 import { SECOND } from "../kernel/time";
 import { KubectlStation } from "../testing/kubectl";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 import { fetchUrl, parseUrl, type HttpOptions, type HttpOutcome, type Url } from "../userland/http";
 
 const PODS = "https://kubernetes.default.svc/api/v1/namespaces/default/pods";
@@ -15,7 +15,7 @@ const DNS = {
 
 /** Fetches a URL from inside a `web` pod. */
 function fetchFromPod(
-  world: World,
+  world: ClusterHarness,
   url: string,
   token = "",
   options: Partial<HttpOptions> = {},
@@ -39,7 +39,7 @@ function fetchFromPod(
 }
 
 describe("from inside a pod", () => {
-  const world = new World({ masters: 1 });
+  const world = new ClusterHarness({ masters: 1 });
   const json = { "content-type": "application/json" };
 
   it("the API is reachable by DNS name, and authorizes the token's account by its roles", () => {

@@ -2,18 +2,18 @@
 import { describe, expect, it } from "vitest";
 import { encodeBase64 } from "../api/notation/base64";
 import { Operator } from "../testing/operator";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 
 const PKI = "/etc/kubernetes/pki";
 const MANIFESTS = "/etc/kubernetes/manifests";
 const ETCDCTL = "source etcd.env; etcdctl";
 
 class Admin {
-  readonly world: World;
+  readonly world: ClusterHarness;
   readonly #operator: Operator;
 
   constructor(masters = 1) {
-    this.world = new World({ masters, workers: 1, workload: "none" });
+    this.world = new ClusterHarness({ masters, workers: 1, workload: "none" });
     this.#operator = new Operator(this.world);
   }
 

@@ -3,7 +3,7 @@ import type { ConfigMap } from "../api/types";
 import { readYaml } from "../api/text/yaml";
 import { KUBERNETES_VERSION } from "../api/version";
 import { Operator } from "../testing/operator";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 import { defaultClusterNetwork } from "./topology";
 
 function parse(text: string): unknown {
@@ -12,7 +12,7 @@ function parse(text: string): unknown {
 }
 
 describe("kubeadm", () => {
-  const world = new World({ masters: 1, workers: 1 });
+  const world = new ClusterHarness({ masters: 1, workers: 1 });
   const operator = new Operator(world);
   const onMaster = (line: string) => operator.type(`ssh master-1 "${line}"`, 600);
   const NEXT = KUBERNETES_VERSION.replace(/\d+$/, (patch) => String(Number(patch) + 1));

@@ -3,12 +3,12 @@ import type { Pod } from "../api/types";
 import { SECOND } from "../kernel/time";
 import { KubectlStation } from "../testing/kubectl";
 import { Operator } from "../testing/operator";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 
 const PODS = "/api/v1/namespaces/default/pods";
 
 describe("the kubelet and the API server", () => {
-  const world = new World({ masters: 1, workers: 2 });
+  const world = new ClusterHarness({ masters: 1, workers: 2 });
   const station = new KubectlStation(world);
   const pod = (name: string, namespace = "default"): Pod | undefined =>
     world.cluster.recorded.pods.get(`${namespace}/${name}`);

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../kernel/time";
 import type { ApiList, Pod } from "../api/types";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 import type { WorkstationResponse } from "./workstation";
 
 const BASE = "/api/v1/namespaces/default/pods";
 
-function makePod(world: World, name: string, spec: object): void {
+function makePod(world: ClusterHarness, name: string, spec: object): void {
   const body = { apiVersion: "v1", kind: "Pod", metadata: { name }, spec };
   const headers = { "content-type": "application/json" };
   const made = world.request({ method: "POST", path: BASE, headers, body });
@@ -17,18 +17,18 @@ function sh(script: string, name = "main") {
   return { name, image: "busybox:1.37", command: ["sh", "-c", script] };
 }
 
-function podOf(world: World, name: string): Pod {
+function podOf(world: ClusterHarness, name: string): Pod {
   return world.get(`${BASE}/${name}`).body as Pod;
 }
 
-function log(world: World, pod: string, query = ""): WorkstationResponse {
+function log(world: ClusterHarness, pod: string, query = ""): WorkstationResponse {
   return world.get(`${BASE}/${pod}/log${query}`);
 }
 
 const message = (response: WorkstationResponse): string => (response.body as { message: string }).message;
 
 /** Follows a log, collecting its text and how the stream ended. */
-function follow(world: World, pod: string) {
+function follow(world: ClusterHarness, pod: string) {
   const seen = { text: "", status: 0, ended: false, error: "" };
   world.cluster.kernel.external(() => {
     world.cluster.stream(
@@ -44,7 +44,7 @@ function follow(world: World, pod: string) {
 }
 
 describe("pod logs", () => {
-  const world = new World({ masters: 1, workers: 2, workload: "none" });
+  const world = new ClusterHarness({ masters: 1, workers: 2, workload: "none" });
   world.until("workers are ready", () => {
     const nodes = world.get("/api/v1/nodes").body as ApiList<
       Pod & { status: { conditions: { type: string; status: string }[] } }

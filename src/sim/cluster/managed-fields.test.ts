@@ -10,13 +10,13 @@ import { resources } from "../api/registry";
 import { shapeOf } from "../api/schema/shapes";
 import type { ApiList, ApiObject } from "../api/types";
 import { SECOND } from "../kernel/time";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 
 const objects: ApiObject[] = [];
 
 /** Collect all objects of a cluster after pods were created and deleted. */
 beforeAll(() => {
-  const world = new World({ traffic: 5 });
+  const world = new ClusterHarness({ traffic: 5 });
   world.scale("web", 5);
   world.run(40 * SECOND);
   world.scale("web", 2);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Pod } from "../api/types";
 import { SECOND } from "../kernel/time";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 import type { WorkstationResponse } from "./workstation";
 
 const BASE = "/apis/metrics.k8s.io/v1beta1";
@@ -22,7 +22,7 @@ const items = (response: WorkstationResponse): readonly Metrics[] =>
 const milli = (usage: Usage | undefined): number => Number(usage?.cpu.replace("n", "")) / 1e6;
 
 describe("metrics.k8s.io", () => {
-  const world = new World({ masters: 1, workers: 2, traffic: 0 });
+  const world = new ClusterHarness({ masters: 1, workers: 2, traffic: 0 });
   world.until("there are metrics of all nodes", () => {
     const response = world.get(`${BASE}/nodes`);
     return response.status === 200 && items(response).length === 3;
@@ -149,7 +149,7 @@ it.each([
   ["in the cloud", true, 10_255],
   ["on-premises", false, 10_250],
 ])("metrics-server runs %s with the image and port of older manifests", (_, cloud, port) => {
-  const world = new World({ masters: 1, workers: 1, traffic: 0, cloud });
+  const world = new ClusterHarness({ masters: 1, workers: 1, traffic: 0, cloud });
   const path = "/apis/apps/v1/namespaces/kube-system/deployments/metrics-server";
   world.until("it is there", () => world.get(path).status === 200);
   const container = {

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import { SECOND } from "../kernel/time";
 import { Operator } from "../testing/operator";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 
 it("empties a deleted namespace, but keeps it Terminating until metrics-server is back", () => {
-  const world = new World({ masters: 1, workers: 1, workload: "none" });
+  const world = new ClusterHarness({ masters: 1, workers: 1, workload: "none" });
   const operator = new Operator(world);
   operator.type("kubectl scale deploy -n kube-system metrics-server --replicas=0");
   operator.type("kubectl create ns shop; kubectl run p -n shop --image=nginx; kubectl create cm c -n shop");

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { ApiList, Node, Pod } from "../api/types";
 import { SECOND } from "../kernel/time";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 
 const PODS = "/api/v1/namespaces/default/pods";
 
@@ -20,7 +20,7 @@ function clientPod(node: string, address: string): object {
 
 describe("on-premises", () => {
   it("nodes announce their pod routes, so pods reach pods and DNS on other nodes", () => {
-    const world = new World({ masters: 1, workers: 3, cloud: false });
+    const world = new ClusterHarness({ masters: 1, workers: 3, cloud: false });
     const all = () => (world.get(PODS).body as ApiList<Pod>).items;
     world.until("pods run", () => all().filter((p) => p.status.phase === "Running").length >= 3);
     const { items: nodes } = world.get("/api/v1/nodes").body as ApiList<Node>;

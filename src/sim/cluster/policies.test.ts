@@ -2,23 +2,23 @@ import { describe, expect, it } from "vitest";
 import type { Pod } from "../api/types";
 import { SECOND } from "../kernel/time";
 import { KubectlStation, type KubectlRun } from "../testing/kubectl";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 
 const POLICIES = "/apis/networking.k8s.io/v1/namespaces/default/networkpolicies";
 
-function create(world: World, name: string, spec: object): void {
+function create(world: ClusterHarness, name: string, spec: object): void {
   const body = { apiVersion: "networking.k8s.io/v1", kind: "NetworkPolicy", metadata: { name }, spec };
   expect(world.request({ method: "POST", path: POLICIES, body }).status).toBe(201);
   world.run(1 * SECOND);
 }
 
-function remove(world: World, name: string): void {
+function remove(world: ClusterHarness, name: string): void {
   expect(world.request({ method: "DELETE", path: `${POLICIES}/${name}` }).status).toBe(200);
   world.run(1 * SECOND);
 }
 
 /** The share of user requests that succeeded in the last ten seconds, and the last error. */
-function users(world: World): readonly [share: number, error: string] {
+function users(world: ClusterHarness): readonly [share: number, error: string] {
   world.run(15 * SECOND);
   const { ok, total, lastError } = world.cluster.machines.users.outcomes();
   expect(total).toBeGreaterThan(10);
@@ -30,7 +30,7 @@ const SERVED = [1, ""] as const;
 const BLOCKED = [0, "timed out"] as const;
 
 describe("NetworkPolicies and external users", () => {
-  const world = new World({ traffic: 5, workers: 2 });
+  const world = new ClusterHarness({ traffic: 5, workers: 2 });
   const { network } = world.cluster.kernel;
   const systemctl = (verb: "stopUnit" | "startUnit", host: string): void =>
     world.cluster.kernel.external(() => network.host(host)[verb]("policy-agent"));
@@ -85,7 +85,7 @@ describe("NetworkPolicies and external users", () => {
 });
 
 describe("NetworkPolicies between pods", () => {
-  const world = new World({ masters: 1, workers: 2 });
+  const world = new ClusterHarness({ masters: 1, workers: 2 });
   const station = new KubectlStation(world);
   const podOf = (name: string): Pod | undefined => world.cluster.recorded.pods.get(`default/${name}`);
   const curl = (url: string, from = "client", limit = 3): KubectlRun =>

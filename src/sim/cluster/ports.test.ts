@@ -2,7 +2,7 @@ import { afterAll, expect, it, vi } from "vitest";
 import { baseName } from "../../shared/path";
 import { PORTS } from "../api/ports";
 import { Host } from "../kernel/host";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 
 const opened = new Set<string>();
 const endpoints: { host: Host; ip: string; port: number | string }[] = [];
@@ -18,7 +18,7 @@ const watched = vi.spyOn(Host.prototype, "openPort").mockImplementation(function
 });
 afterAll(() => watched.mockRestore());
 
-const world = new World({ masters: 1, workers: 1, workload: "none" });
+const world = new ClusterHarness({ masters: 1, workers: 1, workload: "none" });
 
 it("PORTS lists exactly the ports that components listen on", () => {
   world.run(120_000_000);

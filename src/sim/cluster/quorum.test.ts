@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../kernel/time";
 import { KubectlStation } from "../testing/kubectl";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 
 const CACHED = "/api/v1/namespaces/default/pods?resourceVersion=0";
 
@@ -10,7 +10,7 @@ describe("with two of three masters powered off", () => {
     ["1", "2"],
     ["2", "3"],
   ])("(%s and %s) requests hang and fail until one master returns", (...lost) => {
-    const world = new World();
+    const world = new ClusterHarness();
     for (const n of lost) world.do({ type: "power-off", host: `master-${n}` });
     // First wait for connections to the powered-off masters to be detected as dead.
     world.until("an answer", () => world.get(CACHED).status === 200, 15 * SECOND);

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../kernel/time";
 import { Operator } from "../testing/operator";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 
 describe("admission after a kubelet restart", () => {
-  const world = new World({ masters: 1, workers: 1, workload: "none" });
+  const world = new ClusterHarness({ masters: 1, workers: 1, workload: "none" });
   const operator = new Operator(world);
   const run = (line: string, seconds = 0): string => {
     const { screen } = operator.type(line);

@@ -2,17 +2,17 @@ import { expect, it } from "vitest";
 import { SLOW_DISK, VERY_SLOW_DISK } from "../../shared/faults";
 import { SECOND } from "../kernel/time";
 import { PageTerminal } from "../testing/page-terminal";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 import { memberOf } from "./member-of";
 
-function typed({ cluster }: World, line: string): string {
+function typed({ cluster }: ClusterHarness, line: string): string {
   const typing = new PageTerminal(cluster, `at-${cluster.kernel.now}`).type(line);
   typing.finish(120);
   return typing.screen;
 }
 
 it("an etcd leader survives a slow disk, and loses leadership on a very slow one", () => {
-  const world = new World({ workers: 1, workload: "none" });
+  const world = new ClusterHarness({ workers: 1, workload: "none" });
   const leader = (): string =>
     [...world.cluster.kernel.network.hosts.values()].find((h) => memberOf(h)?.role === "leader")?.name ?? "";
   const host = leader();
@@ -31,7 +31,7 @@ it("an etcd leader survives a slow disk, and loses leadership on a very slow one
 });
 
 it("dd with oflag=dsync makes the controllers lose their leases until it is killed", () => {
-  const world = new World({ masters: 1, workers: 1, workload: "none" });
+  const world = new ClusterHarness({ masters: 1, workers: 1, workload: "none" });
   const { disk } = world.cluster.kernel.network.host("master-1");
   typed(
     world,

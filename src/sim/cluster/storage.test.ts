@@ -9,12 +9,12 @@ import type {
 } from "../api/types";
 import { SECOND } from "../kernel/time";
 import { KubectlStation } from "../testing/kubectl";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 
 const CLAIM = { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "5Gi" } } };
 
-function setup(config: ConstructorParameters<typeof World>[0] = {}) {
-  const world = new World({ masters: 1, workload: "none", ...config });
+function setup(config: ConstructorParameters<typeof ClusterHarness>[0] = {}) {
+  const world = new ClusterHarness({ masters: 1, workload: "none", ...config });
   const kubectl = new KubectlStation(world);
   // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- objects of any kind
   const list = <T>(path: string): readonly T[] => (world.get(path).body as ApiList<T>).items;

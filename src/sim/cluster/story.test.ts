@@ -3,15 +3,15 @@ import { compareText } from "../../shared/compare";
 import type { Node, Pod } from "../api/types";
 import { SECOND } from "../kernel/time";
 import { actualReady } from "../testing/actual-ready";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 
 /** Ready pods of the Deployment `web`, as recorded. */
-function webPods(world: World): Pod[] {
+function webPods(world: ClusterHarness): Pod[] {
   world.cluster.recorded.refresh();
   return [...world.cluster.recorded.pods.values()].filter((p) => p.metadata.labels?.["app"] === "web");
 }
 
-function node(world: World, name: string): Node {
+function node(world: ClusterHarness, name: string): Node {
   world.cluster.recorded.refresh();
   const n = world.cluster.recorded.nodes.get(name);
   if (n === undefined) throw new Error(`no Node ${name}`);
@@ -22,7 +22,7 @@ function ready(n: Node): string {
   return n.status.conditions?.find((c) => c.type === "Ready")?.status ?? "none";
 }
 
-function settled(world: World, replicas: number): void {
+function settled(world: ClusterHarness, replicas: number): void {
   world.until(`${replicas} ready`, () => {
     const pods = webPods(world).filter((p) => p.metadata.deletionTimestamp === undefined);
     return world.cluster.recorded.workloadsReady() && pods.length === replicas;
@@ -30,7 +30,7 @@ function settled(world: World, replicas: number): void {
 }
 
 /** The worker that runs the most replicas of `web`. */
-function busiest(world: World): string {
+function busiest(world: ClusterHarness): string {
   const count = new Map<string, number>();
   for (const p of webPods(world))
     count.set(p.spec.nodeName ?? "", (count.get(p.spec.nodeName ?? "") ?? 0) + 1);
@@ -39,7 +39,7 @@ function busiest(world: World): string {
 
 describe("worker power loss", () => {
   it("the node stays Ready until its lease expires, its pods are replaced, and it rejoins", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     const lost = busiest(world);
     const before = webPods(world).filter((p) => p.spec.nodeName === lost);
     const running = actualReady(world.cluster);
@@ -82,7 +82,7 @@ describe("worker power loss", () => {
 
 describe("master power loss", () => {
   it("writes survive one loss and fail after two; pods keep running and the cluster recovers", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     world.do({ type: "power-off", host: "master-1" });
     world.run(30 * SECOND);
     expect(world.scale("web", 4).status).toBe(200);
@@ -110,7 +110,7 @@ describe("processes and containers crash", () => {
   it.each(["etcd", "kube-apiserver", "kube-scheduler", "kube-controller-manager", "kubelet", "containerd"])(
     "%s on a master restarts",
     (process) => {
-      const world = new World();
+      const world = new ClusterHarness();
       world.do({ type: "crash-process", host: "master-1", process });
       const host = world.cluster.kernel.network.host("master-1");
       expect(host.processes.has(process)).toBe(false);
@@ -122,7 +122,7 @@ describe("processes and containers crash", () => {
   );
 
   it("a container restarts in the same pod, with a rising restart count and backoff", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     const { name, namespace, uid } = (webPods(world)[0] as Pod).metadata;
     const restarts = (): number =>
       world.cluster.recorded.pods.get(`default/${name}`)?.status.containerStatuses?.[0]?.restartCount ?? 0;
@@ -147,7 +147,7 @@ describe("processes and containers crash", () => {
   });
 
   it("a deleted pod is replaced by one with another name", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     const { name } = (webPods(world)[0] as Pod).metadata;
     expect(world.request({ method: "DELETE", path: `/api/v1/namespaces/default/pods/${name}` }).status).toBe(
       200,
@@ -159,7 +159,7 @@ describe("processes and containers crash", () => {
 
 describe("workloads change", () => {
   it("scales to 0 and to 50", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     for (const n of [0, 50, 3]) {
       expect(world.scale("web", n).status).toBe(200);
       settled(world, n);
@@ -169,7 +169,7 @@ describe("workloads change", () => {
   });
 
   it("rolls out a new image with two ReplicaSets, within maxUnavailable", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     world.scale("web", 4);
     settled(world, 4);
     const body = {
@@ -199,7 +199,7 @@ describe("workloads change", () => {
   });
 
   it("cordons, adds and removes workers", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     expect(world.patch("/api/v1/nodes/worker-1", { spec: { unschedulable: true } }).status).toBe(200);
     world.do({ type: "add-worker" });
     world.until("four workers", () => world.cluster.recorded.nodesReady() === 7, 120 * SECOND);
@@ -222,7 +222,7 @@ describe("workloads change", () => {
 
 describe("network partition", () => {
   it("an unreachable worker turns Unknown, keeps its pods running, and is Ready once healed", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     const lost = busiest(world);
     const running = actualReady(world.cluster);
     world.do({ type: "cut", a: lost, b: "*", direction: "both" });
@@ -236,15 +236,15 @@ describe("network partition", () => {
 
 describe("cloud provider", () => {
   it("gives a LoadBalancer Service an address; on-premises it stays pending", () => {
-    const address = (world: World): string | undefined => {
+    const address = (world: ClusterHarness): string | undefined => {
       world.cluster.recorded.refresh();
       return world.cluster.recorded.services.get("default/web")?.status.loadBalancer?.ingress?.[0]?.ip;
     };
-    const cloud = new World({ traffic: 5 });
+    const cloud = new ClusterHarness({ traffic: 5 });
     cloud.until("an address", () => address(cloud) !== undefined, 120 * SECOND);
     cloud.run(20 * SECOND);
     expect(cloud.cluster.machines.users.outcomes().ok).toBeGreaterThan(40);
-    const own = new World({ cloud: false });
+    const own = new ClusterHarness({ cloud: false });
     own.run(120 * SECOND);
     expect(address(own)).toBeUndefined();
   });
@@ -252,7 +252,7 @@ describe("cloud provider", () => {
 
 describe("cluster sizes", () => {
   it.each([1, 5, 7])("boots with %i masters", (masters) => {
-    const world = new World({ masters, workers: 1 });
+    const world = new ClusterHarness({ masters, workers: 1 });
     expect(world.cluster.recorded.nodesReady()).toBe(masters + 1);
     expect(world.scale("web", 1).status).toBe(200);
     settled(world, 1);

@@ -3,10 +3,10 @@ import { resources } from "../api/registry";
 import type { ApiList, ApiObject } from "../api/types";
 import { decodeObject } from "../api/schema/decode";
 import { SECOND } from "../kernel/time";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 
 it("every stored object passes strict validation", () => {
-  const world = new World({ workers: 2, masters: 1 });
+  const world = new ClusterHarness({ workers: 2, masters: 1 });
   world.run(90 * SECOND);
   const kinds = new Set<string>();
   const problems: string[] = [];

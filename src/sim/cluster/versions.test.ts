@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { KUBERNETES_VERSION } from "../api/version";
 import { Operator } from "../testing/operator";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 
 /** The version that a machine is upgraded to. */
 const NEXT = "v1.37.0";
 
 describe("each component reports the version installed on its machine", () => {
-  const world = new World({ masters: 1, workers: 2 });
+  const world = new ClusterHarness({ masters: 1, workers: 2 });
   const operator = new Operator(world);
   const hostOf = (name: string) => world.cluster.kernel.network.host(name);
 

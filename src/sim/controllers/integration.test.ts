@@ -14,16 +14,16 @@ import type {
   ServiceAccount,
 } from "../api/types";
 import { SECOND } from "../kernel/time";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 import { ControllerManagerView } from "./manager";
 
 const APPS = "/apis/apps/v1/namespaces/default";
 const CORE = "/api/v1/namespaces/default";
 
-let world: World;
+let world: ClusterHarness;
 
 beforeEach(() => {
-  world = new World({ masters: 1, workers: 2, cloud: false, workload: "none" });
+  world = new ClusterHarness({ masters: 1, workers: 2, cloud: false, workload: "none" });
 });
 
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- who asks knows what comes
@@ -208,7 +208,7 @@ it("fills in token secrets with tokens that the server accepts", () => {
 });
 
 it("hands over to another manager when the leader dies, and goes on where it was", () => {
-  world = new World({ masters: 3, workers: 2, cloud: false, workload: "none" });
+  world = new ClusterHarness({ masters: 3, workers: 2, cloud: false, workload: "none" });
   const views = () =>
     [...world.cluster.kernel.network.hosts.values()].flatMap((host) => {
       const found = [...host.processes.values()].filter((p) => p.view instanceof ControllerManagerView);
@@ -227,7 +227,7 @@ it("hands over to another manager when the leader dies, and goes on where it was
 });
 
 it("has nothing to tell while nothing happens: heartbeats, polls and renewals are quiet", () => {
-  world = new World({ masters: 3, workers: 2, cloud: false });
+  world = new ClusterHarness({ masters: 3, workers: 2, cloud: false });
   world.run(120 * SECOND);
   const { trace } = world.cluster.kernel;
   const loud: string[] = [];

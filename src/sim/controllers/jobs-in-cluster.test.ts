@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
 import type { CronJob, Job, Pod } from "../api/types";
 import { MINUTE, SECOND } from "../kernel/time";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 
 /** Jobs and CronJobs in a whole cluster: their pods really run, end and fail. */
 const BATCH = "/apis/batch/v1/namespaces/default";
 
-function boot(workers = 2): World {
-  return new World({ masters: 1, workers, workload: "none" });
+function boot(workers = 2): ClusterHarness {
+  return new ClusterHarness({ masters: 1, workers, workload: "none" });
 }
 
 function podSpec(command: readonly string[], more: object = {}): object {
@@ -15,25 +15,26 @@ function podSpec(command: readonly string[], more: object = {}): object {
   return { restartPolicy: "Never", terminationGracePeriodSeconds: 1, containers, ...more };
 }
 
-function create(world: World, plural: string, kind: string, name: string, spec: object): void {
+function create(world: ClusterHarness, plural: string, kind: string, name: string, spec: object): void {
   const body = { apiVersion: "batch/v1", kind, metadata: { name }, spec };
   const answer = world.request({ method: "POST", path: `${BATCH}/${plural}`, body });
   if (answer.status !== 201) throw new Error(JSON.stringify(answer.body));
 }
 
-const job = (world: World, name: string): Job => world.get(`${BATCH}/jobs/${name}`).body as unknown as Job;
+const job = (world: ClusterHarness, name: string): Job =>
+  world.get(`${BATCH}/jobs/${name}`).body as unknown as Job;
 
-function condition(world: World, name: string): string | undefined {
+function condition(world: ClusterHarness, name: string): string | undefined {
   const last = job(world, name).status.conditions?.at(-1);
   return last === undefined ? undefined : `${last.type} ${last.reason}`;
 }
 
-function pods(world: World, name: string): Pod[] {
+function pods(world: ClusterHarness, name: string): Pod[] {
   world.cluster.recorded.refresh();
   return [...world.cluster.recorded.pods.values()].filter((p) => p.metadata.labels?.["job-name"] === name);
 }
 
-function ended(world: World, name: string, limit = 5 * MINUTE): void {
+function ended(world: ClusterHarness, name: string, limit = 5 * MINUTE): void {
   const end = world.now + limit;
   while (!/^(Complete|Failed) /.test(condition(world, name) ?? "")) {
     if (world.now > end) throw new Error(`${name} has not ended: ${JSON.stringify(job(world, name).status)}`);

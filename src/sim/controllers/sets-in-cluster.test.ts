@@ -1,10 +1,10 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import type { Pod } from "../api/types";
 import { MINUTE, SECOND } from "../kernel/time";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 
 /** StatefulSets and DaemonSets in a whole cluster: real scheduler, kubelets, network. */
-let world: World;
+let world: ClusterHarness;
 
 const SETS = "/apis/apps/v1/namespaces/default";
 const template = (app: string, image = "nginx:1.27") => ({
@@ -38,7 +38,7 @@ const nodesOf = (app: string): string[] =>
     .toSorted();
 
 beforeEach(() => {
-  world = new World({ masters: 1, workers: 2, workload: "none" });
+  world = new ClusterHarness({ masters: 1, workers: 2, workload: "none" });
 });
 
 describe("a StatefulSet", () => {

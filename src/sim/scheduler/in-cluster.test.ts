@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import type { ApiList, Event, Node, Pod, Service } from "../api/types";
 import { SECOND } from "../kernel/time";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 import type { Decision } from "./decision";
 
 /** The whole cluster: what scheduler, controllers and cloud do together with a real API server and real kubelets. */
-function setUp(config: ConstructorParameters<typeof World>[0] = {}) {
-  const world = new World({ workload: "none", ...config });
+function setUp(config: ConstructorParameters<typeof ClusterHarness>[0] = {}) {
+  const world = new ClusterHarness({ workload: "none", ...config });
   const list = <T>(path: string): T[] => (world.get(path).body as ApiList<T>).items;
   return {
     world,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { Operator } from "../testing/operator";
-import { World } from "../testing/world";
+import { ClusterHarness } from "../testing/world";
 
 describe("what exercises call now and then", () => {
-  const operator = new Operator(new World({ masters: 1, workers: 1 }));
+  const operator = new Operator(new ClusterHarness({ masters: 1, workers: 1 }));
   const type = (line: string) => operator.type(line);
   const on = (machine: string, line: string) => operator.type(`ssh ${machine} "${line}"`);
 

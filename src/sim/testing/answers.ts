@@ -1,7 +1,7 @@
 /** Human-readable transcripts of real tools' output. `userland/testdata/answers.txt` describes the format. */
 
 /** A line that was typed, and what came of it. */
-export interface Answer {
+export interface Transcript {
   readonly line: string;
   readonly out: string;
   readonly err: string;
@@ -11,7 +11,7 @@ export interface Answer {
 }
 
 /** A transcript, heading or comment. */
-export type Item = Answer | string;
+export type TranscriptItem = Transcript | string;
 
 /** Characters that cannot be seen, but for tabs, have pictures: ␛ is Escape, ␠ a blank at a line's end. */
 const pictured = (text: string): string =>
@@ -20,14 +20,14 @@ const pictured = (text: string): string =>
 const unpictured = (text: string): string =>
   text.replace(/[\u2400-\u2420]/g, (c) => String.fromCharCode(c.charCodeAt(0) - 0x2400));
 
-export function readAnswers(text: string): readonly Item[] {
+export function parseTranscripts(text: string): readonly TranscriptItem[] {
   return text
     .trimEnd()
     .split("\n\n")
-    .map((block) => (block.startsWith("$ ") ? answerIn(block.split("\n")) : block));
+    .map((block) => (block.startsWith("$ ") ? parseTranscript(block.split("\n")) : block));
 }
 
-function answerIn(rows: readonly string[]): Answer {
+function parseTranscript(rows: readonly string[]): Transcript {
   const marked = (mark: string): string[] =>
     rows.filter((row) => row.startsWith(mark)).map((row) => unpictured(row.slice(2)));
   return {
@@ -50,7 +50,7 @@ const marked = (text: string, mark: string): string[] =>
         .map((row) => (row === "" ? mark : `${mark} ${pictured(row)}`));
 
 /** Formats a transcript's result, without the command line. */
-export function answerRows({ out, err, code, refusal }: Omit<Answer, "line">): readonly string[] {
+export function transcriptRows({ out, err, code, refusal }: Omit<Transcript, "line">): readonly string[] {
   const open = out.endsWith("\n") ? "" : out.slice(out.lastIndexOf("\n") + 1);
   return [
     ...marked(out.slice(0, out.length - open.length), "|"),
@@ -61,11 +61,11 @@ export function answerRows({ out, err, code, refusal }: Omit<Answer, "line">): r
   ];
 }
 
-export function writeAnswers(items: readonly Item[]): string {
+export function formatTranscripts(items: readonly TranscriptItem[]): string {
   const blocks = items.map((item) =>
     typeof item === "string"
       ? item
-      : [`$ ${item.line.replaceAll("\n", "\n> ")}`, ...answerRows(item)].join("\n"),
+      : [`$ ${item.line.replaceAll("\n", "\n> ")}`, ...transcriptRows(item)].join("\n"),
   );
   return `${blocks.join("\n\n")}\n`;
 }

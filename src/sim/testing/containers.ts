@@ -32,7 +32,7 @@ export class ContainerMachine {
     this.host.addUnit({ name: "containerd", program: containerdProgram(), restartDelay: 5 * SECOND });
     this.host.powerOn();
     this.wait(1);
-    this.#ask((cri) => cri.call("UpdateRuntimeConfig", { podCidr: "10.244.1.0/24" }));
+    this.#callRuntime((cri) => cri.call("UpdateRuntimeConfig", { podCidr: "10.244.1.0/24" }));
   }
 
   wait(seconds: number): void {
@@ -67,7 +67,7 @@ export class ContainerMachine {
       ...none,
       ...config,
     };
-    const id = this.#ask(function* start(cri) {
+    const id = this.#callRuntime(function* start(cri) {
       const pulled = yield* cri.call("PullImage", { image, podUid: name });
       if (!pulled.ok) throw new Error(pulled.error.message);
       const made = yield* cri.call("RunPodSandbox", { config: pod });
@@ -82,13 +82,15 @@ export class ContainerMachine {
   }
 
   exec(containerId: string, command: readonly string[]): ExecResult {
-    const result = this.#ask((cri) => cri.call("ExecSync", { containerId, command, timeout: 30 * SECOND }));
+    const result = this.#callRuntime((cri) =>
+      cri.call("ExecSync", { containerId, command, timeout: 30 * SECOND }),
+    );
     if (!result.ok) throw new Error(result.error.message);
     return result.value;
   }
 
   stop(containerId: string): void {
-    this.#ask((cri) => cri.call("StopContainer", { containerId, timeout: 30 * SECOND }));
+    this.#callRuntime((cri) => cri.call("StopContainer", { containerId, timeout: 30 * SECOND }));
   }
 
   /** Fetches a URL from a client process on this machine. */
@@ -103,7 +105,7 @@ export class ContainerMachine {
     });
   }
 
-  #ask<T>(body: (cri: CriClient) => Task<T>): T {
+  #callRuntime<T>(body: (cri: CriClient) => Task<T>): T {
     return this.#task((cri) => body(cri));
   }
 

@@ -135,12 +135,12 @@ export class FakeApiServer {
       this.#watch(x, path, request);
       return;
     }
-    const body = this.#answer(request, path);
+    const body = this.#buildResponse(request, path);
     const code = (body as Status).kind === "Status" ? (body as Status).code : 200;
     x.respond({ status: code, headers: {}, body } satisfies ApiResponse);
   }
 
-  #answer(request: ApiRequest, path: ResourcePath): unknown {
+  #buildResponse(request: ApiRequest, path: ResourcePath): unknown {
     if (request.path === "/apis") return { kind: "APIGroupDiscoveryList", items: [] };
     const { resource, namespace, name } = path;
     const def = findResource(path.group, path.version, resource);

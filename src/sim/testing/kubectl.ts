@@ -8,7 +8,7 @@ import { SECOND } from "../kernel/time";
 import { download } from "../userland/download";
 import type { ObjectRef, ProgramIo } from "../userland/io";
 import type { Names } from "../userland/resolver";
-import type { World } from "./world";
+import type { ClusterHarness } from "./world";
 
 /** What a run of kubectl printed and how it ended. */
 export interface KubectlRun {
@@ -39,9 +39,9 @@ const ADMIN = issue(KUBERNETES, [
 /** A workstation with a home folder, at which a test types commands of kubectl. */
 export class KubectlStation {
   readonly files = new Map<string, string>();
-  readonly #world: World;
+  readonly #world: ClusterHarness;
 
-  constructor(world: World) {
+  constructor(world: ClusterHarness) {
     this.#world = world;
     this.files.set("/home/operator/.kube/config", kubeconfigText());
   }

@@ -1,13 +1,13 @@
 import { SECOND } from "../kernel/time";
 import { PageTerminal, type TypedLine } from "./page-terminal";
-import type { World } from "./world";
+import type { ClusterHarness } from "./world";
 
 /** Test driver that types commands into the page's terminal and reads their output. */
 export class Operator {
-  readonly #world: World;
+  readonly #world: ClusterHarness;
   readonly #terminal: PageTerminal;
 
-  constructor(world: World) {
+  constructor(world: ClusterHarness) {
     this.#world = world;
     this.#terminal = new PageTerminal(world.cluster, "operator");
   }

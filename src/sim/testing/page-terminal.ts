@@ -2,7 +2,7 @@ import type { Cluster } from "../cluster/cluster";
 import type { ClusterConfig } from "../cluster/commands";
 import { SECOND } from "../kernel/time";
 import type { ShellInput } from "../terminal/terminal";
-import { World } from "./world";
+import { ClusterHarness } from "./world";
 
 /** Columns of the terminal. */
 const WIDTH = 160;
@@ -91,7 +91,7 @@ export class TypedLine {
 
 /** A small, empty cluster. @returns what types a line at its terminal, and gives what that has printed */
 export function smallTerminal(config: Partial<ClusterConfig> = {}): (line: string) => string {
-  const world = new World({ masters: 1, workers: 2, workload: "none", ...config });
+  const world = new ClusterHarness({ masters: 1, workers: 2, workload: "none", ...config });
   world.run(40 * SECOND);
   const terminal = new PageTerminal(world.cluster, "test");
   return (line) => {

@@ -1,21 +1,21 @@
 import { Cluster } from "../cluster/cluster";
 import { Rng } from "../kernel/rng";
 import { SECOND } from "../kernel/time";
-import { doSomething } from "./swarm/deeds";
-import { ToldRun } from "./told-run";
-import { World } from "./world";
+import { performRandomAction } from "./swarm/deeds";
+import { RecordedRun } from "./told-run";
+import { ClusterHarness } from "./world";
 
-const DEEDS = 10;
+const ACTION_COUNT = 10;
 
 /** A session in which anything may be done to a cluster, and undone. */
-export function randomRun(seed: number): ToldRun {
+export function randomRun(seed: number): RecordedRun {
   const rng = new Rng(seed, "random run");
   const config = { seed, masters: rng.pick([1, 3]), workers: rng.between(2, 4), traffic: rng.below(40) };
-  let { cluster } = new World(config);
-  const run = new ToldRun(`random run ${seed}`, cluster.config);
-  for (let deeds = 0; deeds < DEEDS; deeds++) {
+  let { cluster } = new ClusterHarness(config);
+  const run = new RecordedRun(`random run ${seed}`, cluster.config);
+  for (let deeds = 0; deeds < ACTION_COUNT; deeds++) {
     if (rng.chance(150_000)) cluster = withoutSome(cluster, rng);
-    else doSomething(cluster, rng);
+    else performRandomAction(cluster, rng);
     const { kernel } = cluster;
     for (let looks = rng.between(1, 20); looks > 0; looks--) {
       kernel.runUntil(kernel.now + rng.below(SECOND));

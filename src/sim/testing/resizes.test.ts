@@ -4,12 +4,12 @@ import { milliValue } from "../api/notation/quantity";
 import { Invariants } from "./invariants/invariants";
 import { Rng } from "../kernel/rng";
 import { MS, SECOND } from "../kernel/time";
-import { World } from "./world";
+import { ClusterHarness } from "./world";
 
 const PODS = "/api/v1/namespaces/default/pods";
 const STRATEGIC = { "content-type": "application/strategic-merge-patch+json" };
 
-function pods(world: World): Pod[] {
+function pods(world: ClusterHarness): Pod[] {
   return [...world.cluster.recorded.pods.values()].filter((p) => p.metadata.labels?.["app"] === "sized");
 }
 
@@ -25,7 +25,7 @@ function isSettled({ spec, status }: Pod): boolean {
 
 it.each([1, 2, 3])("resizes amid faults overcommit no node, and all of them settle (seed %i)", (seed) => {
   const rng = new Rng(seed, "resizes");
-  const world = new World({ seed, masters: 1, workers: 2 });
+  const world = new ClusterHarness({ seed, masters: 1, workers: 2 });
   const requests = { cpu: "200m", memory: "64Mi" };
   const template = {
     metadata: { labels: { app: "sized" } },
@@ -75,7 +75,7 @@ it.each([1, 2, 3])("resizes amid faults overcommit no node, and all of them sett
 });
 
 it("a pod that is resized to less makes room for one that waits, and one that wants more keeps others away", () => {
-  const world = new World({ masters: 1, workers: 1 });
+  const world = new ClusterHarness({ masters: 1, workers: 1 });
   const create = (name: string, cpu: string): void => {
     const containers = [{ name: "c", image: "kubarium/web:1.0", resources: { requests: { cpu } } }];
     world.request({ method: "POST", path: PODS, body: { metadata: { name }, spec: { containers } } });

@@ -5,7 +5,7 @@ import { ENGINE } from "../cluster/engine";
 import type { Micros } from "../kernel/time";
 
 /** One look at a cluster: how it came there since the last one, and the hash of its run. */
-export interface Told {
+export interface RunUpdate {
   /** So much of the history still holds; the rest has been undone. */
   readonly kept: number;
   readonly entries: readonly HistoryEntry[];
@@ -14,11 +14,11 @@ export interface Told {
 }
 
 /** Records a cluster's run as a sequence of updates for replay elsewhere. */
-export class ToldRun {
+export class RecordedRun {
   readonly name: string;
   readonly engine = ENGINE;
   readonly config: ClusterConfig;
-  readonly told: Told[] = [];
+  readonly told: RunUpdate[] = [];
   #known: readonly HistoryEntry[] = [];
 
   constructor(name: string, config: ClusterConfig) {

@@ -1,10 +1,10 @@
 import { SECOND } from "../kernel/time";
 import { PageTerminal } from "./page-terminal";
-import { World } from "./world";
+import { ClusterHarness } from "./world";
 
 /** A small cluster whose components are reconfigured through the terminal, as a user would do it. */
 export class TunedCluster {
-  readonly world: World = new World({ masters: 1, workers: 2, workload: "none" });
+  readonly world: ClusterHarness = new ClusterHarness({ masters: 1, workers: 2, workload: "none" });
 
   constructor() {
     this.world.run(40 * SECOND);

@@ -6,7 +6,7 @@ import { MS, SECOND } from "../kernel/time";
 const DEFAULTS: ClusterConfig = { seed: 1, masters: 3, workers: 3, cloud: true, workload: "web", traffic: 0 };
 
 /** A booted cluster and the words in which tests talk to it. */
-export class World {
+export class ClusterHarness {
   readonly cluster: Cluster;
   #requests = 0;
 

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { TestTerminal } from "../terminal/test-terminal";
-import { answerRows, readAnswers, type Answer } from "../testing/answers";
+import { transcriptRows, parseTranscripts, type Transcript } from "../testing/answers";
 
 const DATA = new URL("testdata/", import.meta.url);
 const HOME = "/home/learner";
@@ -11,11 +11,13 @@ const LIMIT = 20;
 
 const read = (name: string): string => readFileSync(new URL(name, DATA), "utf8");
 const FILES = readdirSync(new URL("home/", DATA)).map((name) => [name, read(`home/${name}`)] as const);
-const answers = readAnswers(read("answers.txt")).filter((item): item is Answer => typeof item !== "string");
+const answers = parseTranscripts(read("answers.txt")).filter(
+  (item): item is Transcript => typeof item !== "string",
+);
 
 const terminal = new TestTerminal();
 
-function ask(line: string): Omit<Answer, "line"> {
+function ask(line: string): Omit<Transcript, "line"> {
   const { disk } = terminal.host;
   for (const name of disk.list(`${HOME}/`)) disk.remove(name);
   for (const [name, text] of FILES) disk.write(`${HOME}/${name}`, text);
@@ -25,12 +27,12 @@ function ask(line: string): Omit<Answer, "line"> {
   return { out: terminal.out, err: terminal.err, code: terminal.code ?? -1, refusal: undefined };
 }
 
-function compare({ line, refusal, ...real }: Answer): void {
+function compare({ line, refusal, ...real }: Transcript): void {
   const ours = ask(line);
-  if (refusal === undefined) expect(answerRows(ours)).toEqual(answerRows({ ...real, refusal }));
+  if (refusal === undefined) expect(transcriptRows(ours)).toEqual(transcriptRows({ ...real, refusal }));
   else {
     expect(ours.err).toContain(refusal);
-    expect(answerRows(ours)).not.toEqual(answerRows({ ...real, refusal: undefined }));
+    expect(transcriptRows(ours)).not.toEqual(transcriptRows({ ...real, refusal: undefined }));
   }
 }
 

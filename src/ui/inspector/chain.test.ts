@@ -4,15 +4,15 @@ import { inspect } from "../../scene/inspect";
 import type { InspectTarget } from "../../scene/inspect-types";
 import { SceneBuilder } from "../../scene/scene-builder";
 import { SECOND } from "../../sim/kernel/time";
-import { World } from "../../sim/testing/world";
+import { ClusterHarness } from "../../sim/testing/world";
 import { chainOf } from "./chain";
 
 /** Creates a test cluster whose story is recorded, and a function that returns a target's causal chain. */
 function told(): {
-  readonly world: World;
+  readonly world: ClusterHarness;
   readonly keys: (target: InspectTarget, truth?: boolean) => readonly string[];
 } {
-  const world = new World();
+  const world = new ClusterHarness();
   const builder = new SceneBuilder(world.cluster);
   const keys = (target: InspectTarget, truth = true): readonly string[] =>
     chainOf(builder.snapshot().captions, inspect(world.cluster, target).why, truth).map(({ caption, deed }) =>

@@ -8,7 +8,7 @@ import { sequenceOf } from "../../scene/sequence/sequence";
 import type { Scene } from "../../scene/types";
 import { FAULT_TARGETS } from "../../shared/faults";
 import { SECOND } from "../../sim/kernel/time";
-import { World } from "../../sim/testing/world";
+import { ClusterHarness } from "../../sim/testing/world";
 import { deedOf } from "../../worker/host/deeds";
 import type { Command } from "../../worker/protocol/protocol";
 import { faultActions, mendActions } from "../actions/fault-actions";
@@ -22,11 +22,11 @@ const sent = vi.hoisted((): Command[] => []);
 vi.mock("../store/session", () => ({ run: (command: Command) => Promise.resolve(sent.push(command)) }));
 
 class Watched {
-  readonly world: World;
+  readonly world: ClusterHarness;
   readonly builder: SceneBuilder;
 
   constructor(masters = 3) {
-    this.world = new World({ masters });
+    this.world = new ClusterHarness({ masters });
     this.builder = new SceneBuilder(this.world.cluster);
   }
 

@@ -3,7 +3,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import type { Step } from "../../lessons/format/lesson";
 import template from "../../lessons/template.md?raw";
 import { cacheRun } from "../../lessons/testing/kept-runs";
-import { ToldRun } from "../../sim/testing/told-run";
+import { RecordedRun } from "../../sim/testing/told-run";
 import { carryOut } from "../lessons/moves";
 import { giveUp, openLesson, predict, showMe, takeUp, toStep } from "../lessons/player";
 import { usePlayer } from "../lessons/player-state";
@@ -37,7 +37,7 @@ const typedIn = (step: Step | undefined): readonly string[] =>
 const withTypo = (line: string): string => line.replace(/(\w)(\w)(\W*)$/, "$2$1$3");
 
 /** Lets time pass until the step is solved. @returns whether it was */
-async function solved(seconds = 20 * 60, run?: ToldRun): Promise<boolean> {
+async function solved(seconds = 20 * 60, run?: RecordedRun): Promise<boolean> {
   const end = useCluster.getState().clock.time + seconds * SECOND;
   while (usePlayer.getState().phase !== "why") {
     const { time } = useCluster.getState().clock;
@@ -50,7 +50,7 @@ async function solved(seconds = 20 * 60, run?: ToldRun): Promise<boolean> {
 
 async function play(shelved: Shelved): Promise<void> {
   const { cluster, steps } = shelved.lesson;
-  const run = new ToldRun(`${shelved.id}.md`, cluster);
+  const run = new RecordedRun(`${shelved.id}.md`, cluster);
   vi.mocked(carryOut).mockClear();
   await startSession(cluster);
   await openLesson(shelved);

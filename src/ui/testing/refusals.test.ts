@@ -3,11 +3,11 @@ import "../../late/whole";
 import { SceneBuilder } from "../../scene/scene-builder";
 import type { CaptionView } from "../../scene/types";
 import { SECOND } from "../../sim/kernel/time";
-import { World } from "../../sim/testing/world";
+import { ClusterHarness } from "../../sim/testing/world";
 import { tell } from "../i18n/tell";
 
-function failures(act: (world: World) => unknown, seconds = 3): CaptionView[] {
-  const world = new World();
+function failures(act: (world: ClusterHarness) => unknown, seconds = 3): CaptionView[] {
+  const world = new ClusterHarness();
   const builder = new SceneBuilder(world.cluster);
   act(world);
   for (let i = 0; i < seconds; i++) {
@@ -17,7 +17,7 @@ function failures(act: (world: World) => unknown, seconds = 3): CaptionView[] {
   return builder.snapshot().captions.filter(({ key, weight }) => weight > 0 && /refused|no-answer/.test(key));
 }
 
-const typing = (line: string) => (world: World) =>
+const typing = (line: string) => (world: ClusterHarness) =>
   world.do({ type: "shell", id: "a", session: "a", line, width: 80 });
 
 it.each([
@@ -26,7 +26,7 @@ it.each([
   ["no permission", typing("kubectl get pods --as=eve")],
   ["cannot find", typing("kubectl run a --image=nginx -n nowhere")],
   ["quota", typing("kubectl create quota q --hard=pods=1; sleep 1; kubectl run a --image=nginx")],
-  ["not valid", (world: World) => world.scale("web", -1)],
+  ["not valid", (world: ClusterHarness) => world.scale("web", -1)],
 ])("captions a rejection, with a path that ends at the API server: %s", (words, act) => {
   const told = failures(act);
   expect(told.map((one) => tell(one).sentence)).toEqual([expect.stringContaining(words)]);
@@ -37,7 +37,7 @@ it("does not caption a NotFound that kubectl expects", () => {
   expect(failures(typing("kubectl create ns a --dry-run=client -o yaml | kubectl apply -f -"))).toEqual([]);
 });
 
-it.each([typing("kubectl create ns a"), (world: World) => world.scale("web", 4)])(
+it.each([typing("kubectl create ns a"), (world: ClusterHarness) => world.scale("web", 4)])(
   "names the lost etcd quorum %#",
   (act) => {
     const told = failures((world) => {
@@ -50,7 +50,7 @@ it.each([typing("kubectl create ns a"), (world: World) => world.scale("web", 4)]
 );
 
 it("immediately explains why a request hangs", () => {
-  const world = new World();
+  const world = new ClusterHarness();
   const builder = new SceneBuilder(world.cluster);
   for (const host of ["master-1", "master-2"]) world.do({ type: "power-off", host });
   world.run(20 * SECOND);
@@ -62,7 +62,7 @@ it("immediately explains why a request hangs", () => {
 });
 
 it("captions a manual binding and the kubelet's rejection of the pod", () => {
-  const world = new World();
+  const world = new ClusterHarness();
   const builder = new SceneBuilder(world.cluster);
   const path = "/api/v1/namespaces/default/pods";
   const metadata = { name: "huge" };

@@ -5,7 +5,7 @@ import { describesState } from "../../scene/as-seen";
 import { beatHolds, type VisibleState } from "../../scene/truths";
 import { Rng } from "../../sim/kernel/rng";
 import { SECOND } from "../../sim/kernel/time";
-import { doSomething } from "../../sim/testing/swarm/deeds";
+import { performRandomAction } from "../../sim/testing/swarm/deeds";
 import { Session } from "../../worker/host/session";
 import type { CaptionView, ClusterConfig, Pace, Scene } from "../../worker/protocol/protocol";
 import { tellText } from "../i18n/tell";
@@ -63,7 +63,7 @@ function live(seed: number): { told: string[]; lies: string[] } {
   for (let frame = 1; frame < DEEDS * PAUSE; frame++) {
     if (frame % PAUSE === 0 && session.cluster !== undefined) {
       session.acted();
-      doSomething(session.cluster, rng);
+      performRandomAction(session.cluster, rng);
     }
     session.tick(FRAME_MS);
     const news = session.frame(frame);

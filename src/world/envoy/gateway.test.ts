@@ -1,7 +1,7 @@
 import texts from "virtual:sites";
 import { describe, expect, it } from "vitest";
 import { Operator } from "../../sim/testing/operator";
-import { World } from "../../sim/testing/world";
+import { ClusterHarness } from "../../sim/testing/world";
 
 const EG = "https://github.com/envoyproxy/gateway/releases/download/v1.6.0";
 const ROUTE = `apiVersion: gateway.networking.k8s.io/v1
@@ -31,7 +31,7 @@ spec:
 `;
 
 describe("a controller of the Gateway API", () => {
-  const world = new World({ masters: 1, workers: 2 });
+  const world = new ClusterHarness({ masters: 1, workers: 2 });
   const operator = new Operator(world);
   const run = (line: string): string => operator.type(line).screen;
 

@@ -4,14 +4,14 @@ import { issue, makeAuthority } from "../../sim/api/pki/authorities";
 import { NO_NAMES } from "../../sim/api/pki/names";
 import { SECOND } from "../../sim/kernel/time";
 import { Operator } from "../../sim/testing/operator";
-import { World } from "../../sim/testing/world";
+import { ClusterHarness } from "../../sim/testing/world";
 
 const CONTROLLER =
   "src/world/ingress-nginx/sites/raw.githubusercontent.com/" +
   "kubernetes/ingress-nginx/deploy/static/provider/cloud/deploy.yaml";
 
 describe("an ingress controller", () => {
-  const world = new World({ masters: 1, workers: 2 });
+  const world = new ClusterHarness({ masters: 1, workers: 2 });
   const operator = new Operator(world);
   const kubectl = (line: string): string => operator.type(`kubectl ${line}`).screen;
 
@@ -68,7 +68,7 @@ describe("an ingress controller", () => {
 });
 
 it("DNS has records for Services of every kind", () => {
-  const world = new World({ masters: 1, workers: 1, workload: "none" });
+  const world = new ClusterHarness({ masters: 1, workers: 1, workload: "none" });
   const operator = new Operator(world);
   const run = (line: string): string => operator.type(line).screen;
   operator.apply(`apiVersion: v1

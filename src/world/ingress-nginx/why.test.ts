@@ -4,7 +4,7 @@ import type { Recorded } from "../../sim/cluster/recorded";
 import { expect, it } from "vitest";
 import { SECOND } from "../../sim/kernel/time";
 import { KubectlStation } from "../../sim/testing/kubectl";
-import { World } from "../../sim/testing/world";
+import { ClusterHarness } from "../../sim/testing/world";
 import { inspect } from "../../scene/inspect";
 import { SceneBuilder } from "../../scene/scene-builder";
 
@@ -12,7 +12,7 @@ const DEPLOY =
   "https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/cloud/deploy.yaml";
 
 it("says why an Ingress leads nowhere, and users come through it once it leads to the site", () => {
-  const world = new World({ masters: 1, workers: 2, traffic: 5 });
+  const world = new ClusterHarness({ masters: 1, workers: 2, traffic: 5 });
   const station = new KubectlStation(world);
   const builder = new SceneBuilder(world.cluster);
   const id = "Ingress/default/shop";
@@ -57,7 +57,7 @@ it.each([
   ],
   ["contour", "kubectl apply -f https://projectcontour.io/quickstart/contour.yaml", "projectcontour"],
 ])("knows which Ingresses %s serves", (name, install, namespace) => {
-  const { cluster } = new World({ masters: 1, workers: 1, cloud: true, traffic: 0 });
+  const { cluster } = new ClusterHarness({ masters: 1, workers: 1, cloud: true, traffic: 0 });
   const terminal = new PageTerminal(cluster, "test");
   const type = (line: string) => terminal.type(line).finish(400);
   const classes = { named: `--class=${name}`, bare: "", typo: "--class=typo", far: "--class=external-lb" };

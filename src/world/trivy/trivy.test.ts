@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { PageTerminal } from "../../sim/testing/page-terminal";
-import { World } from "../../sim/testing/world";
+import { ClusterHarness } from "../../sim/testing/world";
 import { scan } from "./vulnerabilities";
 
-const terminal = new PageTerminal(new World({ masters: 1, workers: 1, traffic: 0 }).cluster, "test");
+const terminal = new PageTerminal(new ClusterHarness({ masters: 1, workers: 1, traffic: 0 }).cluster, "test");
 function ask(line: string) {
   const typed = terminal.type(line);
   typed.finish(60);

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { SECOND } from "../../sim/kernel/time";
 import { KubectlStation } from "../../sim/testing/kubectl";
-import { World } from "../../sim/testing/world";
+import { ClusterHarness } from "../../sim/testing/world";
 import { inspect } from "../../scene/inspect";
 import { SceneBuilder } from "../../scene/scene-builder";
 
@@ -38,7 +38,7 @@ const part = (name: string, image: string, folder: string, env: object[], port: 
 ];
 
 it("follows WordPress and its database from a machine that died to another one", () => {
-  const world = new World({ masters: 1, workload: "none" });
+  const world = new ClusterHarness({ masters: 1, workload: "none" });
   const kubectl = new KubectlStation(world);
   const scene = new SceneBuilder(world.cluster);
   const views = () => Object.values(scene.snapshot().volumes);

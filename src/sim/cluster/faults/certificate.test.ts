@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { Operator } from "../../testing/operator";
-import { World } from "../../testing/world";
+import { ClusterHarness } from "../../testing/world";
 
 const EXPIRED =
   "tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time";
@@ -8,7 +8,7 @@ const PKI = "/etc/kubernetes/pki";
 const RESTART = "crictl stop $(crictl ps -q --name kube-apiserver)";
 
 function begin() {
-  const world = new World({ masters: 1, workers: 1 });
+  const world = new ClusterHarness({ masters: 1, workers: 1 });
   const { cluster } = world;
   const operator = new Operator(world);
   const type = (line: string): string => operator.type(line, 900).screen;

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { Operator } from "../../testing/operator";
-import { World } from "../../testing/world";
+import { ClusterHarness } from "../../testing/world";
 
 const DAY = 86_400;
 
 function begin(masters = 1) {
-  const world = new World({ masters, workers: 1 });
+  const world = new ClusterHarness({ masters, workers: 1 });
   const operator = new Operator(world);
   const type = (line: string): string => operator.type(line, 900).screen.trim();
   return {

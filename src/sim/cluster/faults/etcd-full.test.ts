@@ -1,27 +1,27 @@
 import { expect, it } from "vitest";
 import { SECOND } from "../../kernel/time";
 import { PageTerminal } from "../../testing/page-terminal";
-import { World } from "../../testing/world";
+import { ClusterHarness } from "../../testing/world";
 
 const NO_SPACE = "etcdserver: mvcc: database space exceeded";
 const WRITE = "kubectl create configmap more";
 const FILL = { type: "fault", fault: "etcd-full", target: "master-1", on: true } as const;
 const FREE = { ...FILL, on: false };
 
-function typed({ cluster }: World, line: string): string {
+function typed({ cluster }: ClusterHarness, line: string): string {
   const typing = new PageTerminal(cluster, `at-${cluster.kernel.now}`).type(`source etcd.env; ${line}`);
   typing.finish(120);
   return typing.screen;
 }
 
-function reboot(world: World): void {
+function reboot(world: ClusterHarness): void {
   world.do({ type: "power-off", host: "master-1" });
   world.do({ type: "power-on", host: "master-1" });
   world.run(90 * SECOND);
 }
 
 it("a full etcd needs compact, defrag and disarm, even across reboots", () => {
-  const world = new World({ masters: 1, workers: 1, workload: "none" });
+  const world = new ClusterHarness({ masters: 1, workers: 1, workload: "none" });
   const { faults } = world.cluster.kernel;
   typed(world, "kubectl create configmap old");
   world.do(FILL);
@@ -42,7 +42,7 @@ it("a full etcd needs compact, defrag and disarm, even across reboots", () => {
 });
 
 it("one full member blocks all writes, and is freed once it restarts", () => {
-  const world = new World({ workers: 1, workload: "none" });
+  const world = new ClusterHarness({ workers: 1, workload: "none" });
   world.do(FILL);
   world.run(SECOND);
   world.do({ type: "power-off", host: "master-1" });
@@ -55,7 +55,7 @@ it("one full member blocks all writes, and is freed once it restarts", () => {
 });
 
 it("a quota that is too small has to be raised", () => {
-  const world = new World({ masters: 1, workers: 1, workload: "none" });
+  const world = new ClusterHarness({ masters: 1, workers: 1, workload: "none" });
   const edit = (script: string): string =>
     typed(world, `ssh master-1 'sed -i "${script}" /etc/kubernetes/manifests/etcd.yaml'; sleep 60; ${WRITE}`);
   expect(edit(String.raw`s|- --data-dir|- --quota-backend-bytes=100000\n    &|`)).toContain(NO_SPACE);

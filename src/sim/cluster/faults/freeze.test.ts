@@ -2,15 +2,15 @@ import { expect, it } from "vitest";
 import { SECOND } from "../../kernel/time";
 import { smallTerminal } from "../../testing/page-terminal";
 import { machinesOf } from "../../testing/swarm/deeds";
-import { complaints } from "../../testing/swarm/health";
-import { World } from "../../testing/world";
+import { healthViolations } from "../../testing/swarm/health";
+import { ClusterHarness } from "../../testing/world";
 import { memberOf } from "../member-of";
 
-const freeze = (world: World, target: string, on: boolean): void =>
+const freeze = (world: ClusterHarness, target: string, on: boolean): void =>
   world.do({ type: "fault", fault: target.includes("/") ? "process-frozen" : "machine-frozen", target, on });
 
 it("a frozen leader loses its lease, and exits on resuming when it cannot renew", () => {
-  const world = new World({ workers: 1, workload: "none" });
+  const world = new ClusterHarness({ workers: 1, workload: "none" });
   const lease = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler";
   const holder = (): string => /(master-\d)_/.exec(JSON.stringify(world.get(lease)))?.[1] ?? "";
   const first = holder();
@@ -28,7 +28,7 @@ it("a frozen leader loses its lease, and exits on resuming when it cannot renew"
 it.each(["", "/etcd", "/kube-apiserver"])(
   "keeps working with a frozen master%s, which rejoins when resumed",
   (part) => {
-    const world = new World({ workers: 2 });
+    const world = new ClusterHarness({ workers: 2 });
     const leaders = (): string[] =>
       machinesOf(world.cluster).flatMap((host) => (memberOf(host)?.role === "leader" ? host.name : []));
     const target = `${leaders()[0]}${part}`;
@@ -37,7 +37,7 @@ it.each(["", "/etcd", "/kube-apiserver"])(
     expect(world.scale("web", 4)).toMatchObject({ status: 200 });
     freeze(world, target, false);
     world.run(60 * SECOND);
-    expect([leaders().length, complaints(world.cluster)]).toEqual([1, []]);
+    expect([leaders().length, healthViolations(world.cluster)]).toEqual([1, []]);
   },
 );
 

@@ -2,13 +2,18 @@ import { describe, expect, it } from "vitest";
 import type { FaultName } from "../../../shared/faults";
 import { SECOND } from "../../kernel/time";
 import { PageTerminal } from "../../testing/page-terminal";
-import { World } from "../../testing/world";
+import { ClusterHarness } from "../../testing/world";
 
 const NODE = "worker-1";
 const FULL = "No space left on device";
 
 function lab(workers = 1) {
-  const world = new World({ masters: 1, workers, cloud: false, workload: workers > 1 ? "web" : "none" });
+  const world = new ClusterHarness({
+    masters: 1,
+    workers,
+    cloud: false,
+    workload: workers > 1 ? "web" : "none",
+  });
   const { kernel, recorded } = world.cluster;
   const terminal = new PageTerminal(world.cluster, "test");
   const wait = (seconds: number): void => world.run(seconds * SECOND);

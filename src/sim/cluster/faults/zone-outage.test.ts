@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { machinesOf } from "../../testing/swarm/deeds";
-import { World } from "../../testing/world";
+import { ClusterHarness } from "../../testing/world";
 
 it("powers off a zone's machines, and lasts until all are powered on again", () => {
-  const world = new World({ masters: 1, workload: "none" });
+  const world = new ClusterHarness({ masters: 1, workload: "none" });
   const { cluster } = world;
   const zone = (target: string, on: boolean): void =>
     world.do({ type: "fault", fault: "zone-outage", target, on });

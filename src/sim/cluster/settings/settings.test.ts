@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { simulatedFlags, simulatedKubeletFields } from "../../../shared/simulated-settings";
 import { SETTINGS } from "../../node/kubelet/server/settings";
 import { Operator } from "../../testing/operator";
-import { World } from "../../testing/world";
+import { ClusterHarness } from "../../testing/world";
 import { isFlag } from "./tables";
 
 const API = "kube-apiserver";
@@ -13,7 +13,7 @@ const PKI = "/etc/kubernetes/pki";
 const CONFIG = "/var/lib/kubelet/config.yaml";
 
 class Lab {
-  readonly world = new World({ masters: 1, workers: 1, cloud: true, workload: "none" });
+  readonly world = new ClusterHarness({ masters: 1, workers: 1, cloud: true, workload: "none" });
   readonly #operator = new Operator(this.world);
 
   sh(line: string): string {

@@ -4,12 +4,12 @@ import { expect, it } from "vitest";
 import type { ConfigMap } from "../../api/types";
 import { formatTime } from "../../api/notation/time";
 import { SECOND } from "../../kernel/time";
-import { World } from "../../testing/world";
+import { ClusterHarness } from "../../testing/world";
 
 const SECRETS = "/api/v1/namespaces/kube-system/secrets";
 
 it("signs cluster-info with each token, until its time is over", () => {
-  const world = new World({ masters: 1, workers: 1, workload: "none" });
+  const world = new ClusterHarness({ masters: 1, workers: 1, workload: "none" });
   const info = () =>
     (world.get("/api/v1/namespaces/kube-public/configmaps/cluster-info").body as unknown as ConfigMap).data ??
     {};

@@ -9,15 +9,15 @@ import { requestText } from "../../api/pki/request";
 import type { CertificateSigningRequest, Status } from "../../api/types";
 import { MINUTE, SECOND } from "../../kernel/time";
 import { KubectlStation } from "../../testing/kubectl";
-import { World } from "../../testing/world";
+import { ClusterHarness } from "../../testing/world";
 
 const PATH = "/apis/certificates.k8s.io/v1/certificatesigningrequests";
 const KEY = newKey("rsa:2048", "jane");
-let world: World;
+let world: ClusterHarness;
 let station: KubectlStation;
 
 beforeAll(() => {
-  world = new World({ masters: 1, workers: 1, workload: "none" });
+  world = new ClusterHarness({ masters: 1, workers: 1, workload: "none" });
   station = new KubectlStation(world);
 });
 

@@ -3,16 +3,16 @@ import { beforeEach, describe, expect, it } from "vitest";
 import type { ApiList, Pod, PodDisruptionBudget, Status } from "../../api/types";
 import { SECOND } from "../../kernel/time";
 import type { WorkstationResponse } from "../../cluster/workstation";
-import { World } from "../../testing/world";
+import { ClusterHarness } from "../../testing/world";
 
 const CORE = "/api/v1/namespaces/default";
 const APPS = "/apis/apps/v1/namespaces/default";
 const BUDGETS = "/apis/policy/v1/namespaces/default/poddisruptionbudgets";
 
-let world: World;
+let world: ClusterHarness;
 
 beforeEach(() => {
-  world = new World({ masters: 1, workers: 2, cloud: false, workload: "none" });
+  world = new ClusterHarness({ masters: 1, workers: 2, cloud: false, workload: "none" });
 });
 
 function post(path: string, body: object): WorkstationResponse {

@@ -3,12 +3,12 @@ import { beforeEach, describe, expect, it } from "vitest";
 import type { ApiList, ApiObject } from "../../api/types";
 import type { WorkstationResponse } from "../../cluster/workstation";
 import { SECOND } from "../../kernel/time";
-import { World } from "../../testing/world";
+import { ClusterHarness } from "../../testing/world";
 
 const CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 const CRD = `${CRDS}/widgets.example.com`;
 
-let world: World;
+let world: ClusterHarness;
 
 function post(path: string, body: object): WorkstationResponse {
   return world.request({ method: "POST", path, headers: { "content-type": "application/json" }, body });
@@ -34,7 +34,7 @@ function makeOwned(owner: ApiObject, namespace: string): void {
 }
 
 beforeEach(() => {
-  world = new World({ masters: 1, workers: 1, cloud: false, workload: "none" });
+  world = new ClusterHarness({ masters: 1, workers: 1, cloud: false, workload: "none" });
   const openAPIV3Schema = { type: "object", "x-kubernetes-preserve-unknown-fields": true };
   const versions = [{ name: "v1", served: true, storage: true, schema: { openAPIV3Schema } }];
   const names = { plural: "widgets", kind: "Widget" };

@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
 import type { ClusterRole } from "../../api/types";
 import { SECOND } from "../../kernel/time";
-import { World } from "../../testing/world";
+import { ClusterHarness } from "../../testing/world";
 
 const ROLES = "/apis/rbac.authorization.k8s.io/v1/clusterroles";
 const RULE = { apiGroups: ["example.com"], resources: ["widgets"], verbs: ["get"] };
 
 it("gives roles that are made of others their rules, and again when those change", () => {
-  const world = new World({ masters: 1, workers: 0, cloud: false, workload: "none" });
+  const world = new ClusterHarness({ masters: 1, workers: 0, cloud: false, workload: "none" });
   const role = (name: string) => world.get(`${ROLES}/${name}`).body as ClusterRole;
   const count = (name: string) => role(name).rules?.length ?? 0;
   world.until("rules of view", () => count("view") > 0, 30 * SECOND);

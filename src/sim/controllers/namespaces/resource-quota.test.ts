@@ -3,14 +3,14 @@ import { beforeEach, describe, expect, it } from "vitest";
 import type { ApiList, Event, Pod, ResourceQuota, Status } from "../../api/types";
 import type { WorkstationResponse } from "../../cluster/workstation";
 import { SECOND } from "../../kernel/time";
-import { World } from "../../testing/world";
+import { ClusterHarness } from "../../testing/world";
 
 const CORE = "/api/v1/namespaces/default";
 
-let world: World;
+let world: ClusterHarness;
 
 beforeEach(() => {
-  world = new World({ masters: 1, workers: 1, cloud: false, workload: "none" });
+  world = new ClusterHarness({ masters: 1, workers: 1, cloud: false, workload: "none" });
 });
 
 function post(path: string, body: object): WorkstationResponse {

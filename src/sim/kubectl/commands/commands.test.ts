@@ -1,11 +1,11 @@
 /** Runs command lines against a booted cluster, and checks stdout, stderr and the resulting objects. */
 import { beforeAll, describe, expect, it } from "vitest";
 import { KubectlStation } from "../../testing/kubectl";
-import { World } from "../../testing/world";
+import { ClusterHarness } from "../../testing/world";
 
 let station: KubectlStation;
 beforeAll(() => {
-  station = new KubectlStation(new World({ masters: 1, workers: 2, cloud: false }));
+  station = new KubectlStation(new ClusterHarness({ masters: 1, workers: 2, cloud: false }));
 });
 
 type Case = readonly [line: string, out: string | RegExp, err: string | RegExp, code: number];

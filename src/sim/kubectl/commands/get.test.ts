@@ -1,10 +1,10 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { KubectlStation } from "../../testing/kubectl";
-import { World } from "../../testing/world";
+import { ClusterHarness } from "../../testing/world";
 
 let station: KubectlStation;
 beforeAll(() => {
-  station = new KubectlStation(new World({ masters: 1, workers: 2, cloud: false }));
+  station = new KubectlStation(new ClusterHarness({ masters: 1, workers: 2, cloud: false }));
 });
 
 const SEPARATE =

@@ -1,12 +1,12 @@
 /** The commands that tunnel through kubectl: port-forward, cp and proxy. */
 import { beforeAll, describe, expect, it } from "vitest";
 import { PageTerminal, type TypedLine } from "../../testing/page-terminal";
-import { World } from "../../testing/world";
+import { ClusterHarness } from "../../testing/world";
 
-let world: World;
+let world: ClusterHarness;
 let terminal: PageTerminal;
 beforeAll(() => {
-  world = new World({ masters: 1, workers: 2, workload: "none" });
+  world = new ClusterHarness({ masters: 1, workers: 2, workload: "none" });
   terminal = new PageTerminal(world.cluster, "a");
   run("kubectl run hello --image=nginx:1.28 --port=80");
   run("kubectl expose pod hello --port=8000 --target-port=80");

@@ -1,12 +1,12 @@
 /** kuberc preferences change command behaviour unless overridden. */
 import { beforeAll, expect, it } from "vitest";
 import { KubectlStation } from "../../testing/kubectl";
-import { World } from "../../testing/world";
+import { ClusterHarness } from "../../testing/world";
 
 const FILE = "/home/operator/.kube/kuberc";
 let station: KubectlStation;
 beforeAll(() => {
-  station = new KubectlStation(new World({ masters: 1, workers: 2, cloud: false }));
+  station = new KubectlStation(new ClusterHarness({ masters: 1, workers: 2, cloud: false }));
 });
 
 const names = (line: string, env = {}): string => station.run(line, { env }).out;

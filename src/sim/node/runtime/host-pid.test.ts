@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { Operator } from "../../testing/operator";
-import { World } from "../../testing/world";
+import { ClusterHarness } from "../../testing/world";
 
 it("a pod with hostPID sees the processes of its machine, and no other pod does", () => {
-  const operator = new Operator(new World({ masters: 1, workers: 1 }));
+  const operator = new Operator(new ClusterHarness({ masters: 1, workers: 1 }));
   for (const [name, spec] of [
     ["all", `{"hostPID":true}`],
     ["own", "{}"],

@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { isMainThread, Worker } from "node:worker_threads";
 import "../../../late/whole";
-import { serve, type Answer, type Order } from "./worker";
+import { serve, type FuzzMessage, type FuzzJob } from "./worker";
 
 const FOLDER = "reports/fuzz";
 const USAGE = `usage: npm run fuzz -- [--minutes N] [--threads N] [--seed N]
@@ -21,16 +21,16 @@ const USAGE = `usage: npm run fuzz -- [--minutes N] [--threads N] [--seed N]
 A run that breaks a promise is made short, and written to ${FOLDER}: drop the file on the page to see it.
 `;
 const SEEDS = 2 ** 32;
-const TELL_EVERY = 15_000;
+const PROGRESS_INTERVAL_MS = 15_000;
 
-const say = (text: string): unknown => process.stdout.write(`${text}\n`);
+const printLine = (text: string): unknown => process.stdout.write(`${text}\n`);
 
 /** Parses an optional integer option within bounds. */
-function number(name: string, text: string | undefined, least: number, most: number): number | undefined {
+function number(name: string, text: string | undefined, min: number, max: number): number | undefined {
   if (text === undefined) return undefined;
   const value = /^\d+$/.test(text) ? Number(text) : NaN;
-  if (value >= least && value <= most) return value;
-  throw new Error(`--${name} must be a whole number from ${least} to ${most}, not ${text}`);
+  if (value >= min && value <= max) return value;
+  throw new Error(`--${name} must be a whole number from ${min} to ${max}, not ${text}`);
 }
 
 class Fuzz {
@@ -40,7 +40,7 @@ class Fuzz {
   readonly #known = new Set<string>();
   /** Remaining action count of each run being shrunk, by seed. */
   readonly #shrinking = new Map<number, number>();
-  #lived = 0;
+  #completed = 0;
   #failed = 0;
 
   constructor(next: () => number | undefined) {
@@ -49,10 +49,10 @@ class Fuzz {
 
   /** @returns how many runs failed */
   async run(threads: number): Promise<number> {
-    const timer = setInterval(() => this.#tell(), TELL_EVERY);
+    const timer = setInterval(() => this.#printProgress(), PROGRESS_INTERVAL_MS);
     await Promise.all(Array.from({ length: threads }, () => this.#work()));
     clearInterval(timer);
-    this.#tell();
+    this.#printProgress();
     return this.#failed;
   }
 
@@ -63,18 +63,18 @@ class Fuzz {
       const order = (): void => {
         const seed = this.#next();
         if (seed === undefined) void worker.terminate().then(() => resolve());
-        else worker.postMessage({ seed, known: [...this.#known] } satisfies Order);
+        else worker.postMessage({ seed, known: [...this.#known] } satisfies FuzzJob);
       };
       worker.on("error", reject);
-      worker.on("message", (answer: Answer) => {
-        if (this.#hear(answer)) order();
+      worker.on("message", (answer: FuzzMessage) => {
+        if (this.#handleMessage(answer)) order();
       });
       order();
     });
   }
 
   /** @returns whether its thread has nothing left to do */
-  #hear(answer: Answer): boolean {
+  #handleMessage(answer: FuzzMessage): boolean {
     const { seed } = answer;
     if (answer.kind === "shorter") {
       this.#shrinking.set(seed, answer.deeds);
@@ -85,24 +85,24 @@ class Fuzz {
       const file = path.join(FOLDER, `seed-${seed}.kubarium.json`);
       mkdirSync(FOLDER, { recursive: true });
       writeFileSync(file, answer.session);
-      say(`seed ${seed}, made short: ${file}\n${answer.story.map((line) => `    ${line}`).join("\n")}`);
+      printLine(`seed ${seed}, made short: ${file}\n${answer.story.map((line) => `    ${line}`).join("\n")}`);
       return true;
     }
-    this.#lived++;
+    this.#completed++;
     const [first] = answer.problems;
     if (first === undefined) return true;
     this.#failed++;
-    say(`seed ${seed} fails: npm run fuzz -- --seed ${seed}`);
-    for (const problem of answer.problems) say(`    ${problem}`);
+    printLine(`seed ${seed} fails: npm run fuzz -- --seed ${seed}`);
+    for (const problem of answer.problems) printLine(`    ${problem}`);
     this.#known.add(answer.promise);
     return !answer.goesOn;
   }
 
-  #tell(): void {
+  #printProgress(): void {
     const seconds = Math.round((Date.now() - this.#started) / 1000);
     const time = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
     const shrinking = [...this.#shrinking].map(([seed, deeds]) => `; seed ${seed} is down to ${deeds} deeds`);
-    say(`${time}: ${this.#lived} runs, ${this.#failed} failed${shrinking.join("")}`);
+    printLine(`${time}: ${this.#completed} runs, ${this.#failed} failed${shrinking.join("")}`);
   }
 }
 
@@ -116,7 +116,7 @@ async function main(): Promise<void> {
     },
   });
   if (values.help) {
-    say(USAGE);
+    printLine(USAGE);
     return;
   }
   const minutes = number("minutes", values.minutes, 1, 100_000) ?? 5;

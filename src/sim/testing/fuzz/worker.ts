@@ -4,15 +4,15 @@ import type { HistoryEntry } from "../../cluster/commands";
 import { sessionOf, writeSession } from "../../cluster/saved";
 import { SECOND } from "../../kernel/time";
 import { shrink } from "../swarm/shrink";
-import { swarm, type Life } from "../swarm/swarm";
+import { swarm, type SwarmRun } from "../swarm/swarm";
 
-export interface Order {
+export interface FuzzJob {
   readonly seed: number;
   /** Promises whose breaking need not be made short any more. */
   readonly known: readonly string[];
 }
 
-export type Answer = { readonly seed: number } & (
+export type FuzzMessage = { readonly seed: number } & (
   | {
       readonly kind: "lived";
       readonly problems: readonly string[];
@@ -26,10 +26,10 @@ export type Answer = { readonly seed: number } & (
   | { readonly kind: "short"; readonly session: string; readonly story: readonly string[] }
 );
 
-export const problemsOf = ({ problems }: Life): string[] =>
+export const problemsOf = ({ problems }: SwarmRun): string[] =>
   problems.slice(0, 5).map(({ promise, evidence, at }) => `${promise} (at ${at / SECOND} s): ${evidence}`);
 
-function told({ at, command }: HistoryEntry): string {
+function formatEntry({ at, command }: HistoryEntry): string {
   const what = command.type === "shell" ? `$ ${command.line}` : JSON.stringify(command);
   return `${(at / SECOND).toFixed(2).padStart(7)} s  ${what}`;
 }
@@ -37,8 +37,8 @@ function told({ at, command }: HistoryEntry): string {
 export function serve(): void {
   const main = parentPort;
   if (main === null) throw new Error("this is no thread of another program");
-  const answer = (what: Answer): void => main.postMessage(what);
-  main.on("message", ({ seed, known }: Order) => {
+  const answer = (what: FuzzMessage): void => main.postMessage(what);
+  main.on("message", ({ seed, known }: FuzzJob) => {
     const life = swarm(seed);
     const promise = life.problems[0]?.promise ?? "";
     const goesOn = promise !== "" && !known.includes(promise);
@@ -49,7 +49,7 @@ export function serve(): void {
     const { masters, workers } = config;
     const story = [
       `masters: ${masters}, workers: ${workers}`,
-      ...short.deeds.map(told),
+      ...short.deeds.map(formatEntry),
       ...problemsOf(short),
     ];
     answer({ kind: "short", seed, session: writeSession(sessionOf(history, kernel.now)), story });

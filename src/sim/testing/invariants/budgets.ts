@@ -10,7 +10,7 @@ import type { Ledger } from "./ledger";
 import type { Change, Report, Watcher } from "./watcher";
 
 /** Upper bound for a controller to observe a loss, under any network and disk conditions. */
-const NEWS = 60 * SECOND;
+const PROPAGATION_TIMEOUT = 60 * SECOND;
 
 /** The controller counts cached pods, so it misses those just created, as upstream does. */
 const RECOUNT = 2 * SECOND;
@@ -44,7 +44,7 @@ export class Budgets implements Watcher {
   }
 
   #evicted({ metadata: { name, namespace, labels } }: Pod, at: number): void {
-    if (at - (this.#lost.get(namespace) ?? -NEWS) < NEWS) return;
+    if (at - (this.#lost.get(namespace) ?? -PROPAGATION_TIMEOUT) < PROPAGATION_TIMEOUT) return;
     for (const budget of this.#in<PodDisruptionBudget>(namespace, "poddisruptionbudgets")) {
       const selector = compileLabelSelector(budget.spec.selector);
       if (!selector.matches(labels)) continue;
@@ -68,7 +68,7 @@ export class Budgets implements Watcher {
     for (const { metadata } of this.#in<ResourceQuota>(namespace, "resourcequotas")) {
       const subject = `resourcequotas/${namespace}/${metadata.name}`;
       const limit = this.#limits.get(subject);
-      if (limit?.most === undefined || at - limit.since < NEWS) continue;
+      if (limit?.most === undefined || at - limit.since < PROPAGATION_TIMEOUT) continue;
       if (at - (this.#recounted.get(subject) ?? -RECOUNT) < RECOUNT) continue;
       const most = Number(limit.most);
       const there = this.#in<Pod>(namespace, "pods").filter((pod) => isCounted(pod, at)).length;

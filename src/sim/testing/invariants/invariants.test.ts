@@ -2,11 +2,11 @@ import { describe, expect, it } from "vitest";
 import type { Pod } from "../../api/types";
 import { Future } from "../../kernel/future";
 import { SECOND } from "../../kernel/time";
-import { World } from "../world";
+import { ClusterHarness } from "../world";
 import { Invariants } from "./invariants";
 
 /** Lets time pass under the eyes of the invariants. */
-function watch(world: World, invariants: Invariants, seconds: number): void {
+function watch(world: ClusterHarness, invariants: Invariants, seconds: number): void {
   for (let i = 0; i < seconds * 20; i++) {
     world.run(SECOND / 20);
     invariants.check();
@@ -17,7 +17,7 @@ const broken = (invariants: Invariants): Set<string> =>
   new Set(invariants.violations.map((v) => v.invariant));
 
 /** All masters lose their power at once, and get it back. */
-function blackout(world: World, invariants: Invariants): void {
+function blackout(world: ClusterHarness, invariants: Invariants): void {
   const masters = ["master-1", "master-2", "master-3"];
   for (const host of masters) world.do({ type: "power-off", host });
   watch(world, invariants, 1);
@@ -27,7 +27,7 @@ function blackout(world: World, invariants: Invariants): void {
 
 describe("Invariants", () => {
   it("find nothing wrong with an honest cluster that loses all its masters at once", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     const invariants = new Invariants(world.cluster);
     world.scale("web", 5);
     watch(world, invariants, 20);
@@ -36,7 +36,7 @@ describe("Invariants", () => {
   });
 
   it("catch disks that vouch for what is not on them yet", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     const { kernel } = world.cluster;
     for (const host of kernel.network.hosts.values()) {
       if (host.kind !== "master") continue;
@@ -55,7 +55,7 @@ describe("Invariants", () => {
   });
 
   it("catch a pod that is bound a second time", () => {
-    const world = new World();
+    const world = new ClusterHarness();
     const invariants = new Invariants(world.cluster);
     invariants.check();
     const { pods } = world.cluster.recorded;

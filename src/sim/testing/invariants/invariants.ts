@@ -5,7 +5,7 @@ import { Consensus } from "./consensus";
 import { Course } from "./course";
 import { Ledger } from "./ledger";
 import { OrderedSets } from "./ordered-sets";
-import { Places } from "./places";
+import { PlacementInvariants } from "./places";
 import { Rollouts } from "./rollouts";
 import { Running } from "./running";
 import type { Watcher } from "./watcher";
@@ -36,7 +36,7 @@ export class Invariants {
     this.#startedOver = cluster.recorded.resetCount;
     const report = (invariant: string, evidence: string): void =>
       void this.violations.push({ invariant, at: cluster.kernel.now, evidence });
-    this.#watchers = [Consensus, Places, Course, Rollouts, Budgets, OrderedSets, Running].map(
+    this.#watchers = [Consensus, PlacementInvariants, Course, Rollouts, Budgets, OrderedSets, Running].map(
       (Kind) => new Kind(cluster, report, this.#ledger),
     );
   }

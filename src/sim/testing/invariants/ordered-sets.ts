@@ -6,7 +6,7 @@ import type { Ledger } from "./ledger";
 import type { Change, Report, Watcher } from "./watcher";
 
 /** Upper bound for the controller to observe a pod change, under any network and disk conditions. */
-const NEWS = 60 * SECOND;
+const PROPAGATION_TIMEOUT = 60 * SECOND;
 
 /** A StatefulSet makes its pods one after the other, each when those before it are ready. */
 export class OrderedSets implements Watcher {
@@ -33,7 +33,11 @@ export class OrderedSets implements Watcher {
     const { of, ordinal } = placeOf(pod);
     const owner = controllerOf(pod)?.uid;
     const set = this.#ledger.all<StatefulSet>("statefulsets").find(({ metadata }) => metadata.uid === owner);
-    if (set?.spec.podManagementPolicy !== "OrderedReady" || at - (this.#lost.get(of) ?? -NEWS) < NEWS) return;
+    if (
+      set?.spec.podManagementPolicy !== "OrderedReady" ||
+      at - (this.#lost.get(of) ?? -PROPAGATION_TIMEOUT) < PROPAGATION_TIMEOUT
+    )
+      return;
     const before = this.#ledger.all<Pod>("pods").filter((one) => placeOf(one).of === of && isPodReady(one));
     const first = set.spec.ordinals?.start ?? 0;
     const ready = new Set(before.map((one) => placeOf(one).ordinal));

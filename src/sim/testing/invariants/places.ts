@@ -6,7 +6,7 @@ import type { Cluster } from "../../cluster/cluster";
 import type { Report, Watcher } from "./watcher";
 
 /** Checks that a pod never changes nodes and that no node is overcommitted. */
-export class Places implements Watcher {
+export class PlacementInvariants implements Watcher {
   readonly #cluster: Cluster;
   readonly #report: Report;
   /** Nodes of pods, by uid. */
@@ -36,7 +36,7 @@ export class Places implements Watcher {
       const node = pod.spec.nodeName;
       if (node === undefined || isPodTerminal(pod)) continue;
       const sum = load.get(node) ?? { cpu: 0, memory: 0, pods: 0 };
-      const r = promised(pod);
+      const r = minAllocated(pod);
       load.set(node, { cpu: sum.cpu + r.cpu, memory: sum.memory + r.memory, pods: sum.pods + 1 });
     }
     for (const [name, sum] of load) {
@@ -65,7 +65,7 @@ export class Places implements Watcher {
  * A lower bound on a pod's allocation. During a resize this is the minimum of spec and status, because the spec may
  * be infeasible and the status lags.
  */
-function promised(pod: Pod): { readonly cpu: number; readonly memory: number } {
+function minAllocated(pod: Pod): { readonly cpu: number; readonly memory: number } {
   const { spec, status, metadata } = pod;
   const wanted = specRequests(spec);
   if ((metadata.generation ?? 1) <= 1) return { cpu: wanted.cpuMilli, memory: wanted.memoryBytes };

@@ -30,13 +30,13 @@ interface Hand {
 }
 
 /** How often something is done, of a hundred or so; and with what. Undefined: it cannot be done now. */
-type Deed<T extends Command["type"]> = readonly [
+type WeightedAction<T extends Command["type"]> = readonly [
   weight: number,
   draw: (hand: Hand) => Extract<Command, { type: T }> | undefined,
 ];
 
 /** `faults.ts` draws the command `fault`. */
-const DEEDS: { readonly [T in Exclude<Command["type"], "fault">]: Deed<T> } = {
+const ACTIONS: { readonly [T in Exclude<Command["type"], "fault">]: WeightedAction<T> } = {
   "power-off": [5, ({ host }) => ({ type: "power-off", host: host.name })],
   "power-on": [
     10,
@@ -145,7 +145,7 @@ const DEEDS: { readonly [T in Exclude<Command["type"], "fault">]: Deed<T> } = {
   "remove-file": [1, () => ({ type: "remove-file", path: "/root/web.yaml" })],
 };
 
-const ALL = Object.values(DEEDS) as readonly Deed<Command["type"]>[];
+const ALL = Object.values(ACTIONS) as readonly WeightedAction<Command["type"]>[];
 const TOTAL = ALL.reduce((sum, [weight]) => sum + weight, 0);
 
 /** Lines that were typed and have not ended. */
@@ -160,11 +160,11 @@ export const machinesOf = ({ kernel }: Cluster): Host[] =>
   [...kernel.network.hosts.values()].filter(({ kind }) => kind === "master" || kind === "worker");
 
 /** Does something. What is refused (a dead host's process) is simply not done. */
-export function doSomething(cluster: Cluster, rng: Rng): void {
+export function performRandomAction(cluster: Cluster, rng: Rng): void {
   const hosts = machinesOf(cluster);
   const hand = { cluster, rng, hosts, host: rng.pick(hosts), id: `deed-${cluster.history.entries.length}` };
   let left = rng.below(TOTAL);
-  const [, draw] = ALL.find(([weight]) => (left -= weight) < 0) as Deed<Command["type"]>;
+  const [, draw] = ALL.find(([weight]) => (left -= weight) < 0) as WeightedAction<Command["type"]>;
   const command = draw(hand);
   if (command !== undefined) cluster.apply(command);
 }

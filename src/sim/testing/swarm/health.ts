@@ -40,16 +40,16 @@ import { listOf } from "../invariants/list-of";
 import { machinesOf } from "./deeds";
 
 /** What is not so, in words. */
-type Look = (cluster: Cluster) => string[];
+type HealthCheck = (cluster: Cluster) => string[];
 
 /** Kinds written even in an idle cluster: events, heartbeats and metrics. */
-const CHATTER = new Set(["events", "leases", "horizontalpodautoscalers"]);
+const PERIODICALLY_WRITTEN = new Set(["events", "leases", "horizontalpodautoscalers"]);
 
 const stored = resources.filter(({ virtual, conversion }) => !virtual && conversion === undefined);
 
 const CONTROL_PLANE_TAINT = "node-role.kubernetes.io/control-plane";
 
-const nodes: Look = (cluster) => {
+const nodes: HealthCheck = (cluster) => {
   const hosts = machinesOf(cluster);
   const machines = new Set(hosts.map(({ name }) => name));
   // A node without a kubelet stays Ready for nearly a minute.
@@ -80,7 +80,7 @@ function differing(
     );
 }
 
-const workloads: Look = ({ recorded }) => [
+const workloads: HealthCheck = ({ recorded }) => [
   ...[...recorded.deployments.values()].flatMap((d) => {
     const want = d.spec.replicas ?? 1;
     const { observedGeneration, replicas, updatedReplicas, availableReplicas } = d.status;
@@ -135,7 +135,7 @@ const workloads: Look = ({ recorded }) => [
 ];
 
 /** Each owner has its declared number of pods. */
-const owned: Look = ({ recorded }) => {
+const owned: HealthCheck = ({ recorded }) => {
   const count = new Map<string, number>();
   for (const pod of recorded.pods.values()) {
     const { uid = "" } = controllerOf(pod) ?? {};
@@ -158,14 +158,14 @@ const owned: Look = ({ recorded }) => {
 const isStatic = ({ metadata }: Pod): boolean =>
   metadata.annotations?.["kubernetes.io/config.mirror"] !== undefined;
 
-const pods: Look = ({ recorded }) =>
+const pods: HealthCheck = ({ recorded }) =>
   [...recorded.pods.values()].flatMap((pod) => {
     if (pod.metadata.deletionTimestamp !== undefined) return [`pod ${objectKey(pod)} is still there`];
     return isPodTerminal(pod) || isPodReady(pod) ? [] : [`pod ${objectKey(pod)} is not Ready`];
   });
 
 /** Belief and truth agree. */
-const truth: Look = (cluster) => {
+const truth: HealthCheck = (cluster) => {
   const { recorded } = cluster;
   const wanted = new Map<string, string>();
   for (const pod of recorded.pods.values()) {
@@ -193,7 +193,7 @@ const readyAddresses = ({ recorded }: Cluster, { metadata, spec }: Service): str
     .map((pod) => pod.status.podIP ?? "")
     .sort(compareText);
 
-const services: Look = (cluster) => {
+const services: HealthCheck = (cluster) => {
   const { recorded } = cluster;
   const legacy = new Map(listOf<Endpoints>(cluster, endpoints).map((e) => [objectKey(e), e]));
   return [...recorded.services.values()].flatMap((service) => {
@@ -222,7 +222,7 @@ const services: Look = (cluster) => {
 };
 
 /** Each node sends connections to a Service's address to where its endpoints are. */
-const rules: Look = (cluster) => {
+const rules: HealthCheck = (cluster) => {
   const known = [...cluster.recorded.services.values()].filter(
     ({ spec }) => spec.selector !== undefined && spec.type !== "ExternalName" && spec.clusterIP !== "None",
   );
@@ -255,7 +255,7 @@ const cloudOf = ({ kernel }: Cluster): CloudApiView | undefined =>
   kernel.network.hosts.get("cloud")?.processes.get("cloud")?.view as CloudApiView | undefined;
 
 /** Nothing is rented that nobody needs, and packets for pods go to their node. */
-const rented: Look = (cluster) => {
+const rented: HealthCheck = (cluster) => {
   const { recorded } = cluster;
   const { loadBalancers = [], routes = [] } = cloudOf(cluster) ?? {};
   return [
@@ -269,14 +269,14 @@ const rented: Look = (cluster) => {
 };
 
 /** Each API server shows what is recorded. */
-const caches: Look = (cluster) => {
+const caches: HealthCheck = (cluster) => {
   const versions = (objects: readonly ApiObject[]): string =>
     objects
       .map((object) => `${objectKey(object)}@${object.metadata.resourceVersion}`)
       .sort(compareText)
       .join(" ");
   return stored
-    .filter(({ resource }) => !CHATTER.has(resource))
+    .filter(({ resource }) => !PERIODICALLY_WRITTEN.has(resource))
     .flatMap((definition) => {
       const want = versions(listOf(cluster, definition));
       return machinesOf(cluster)
@@ -294,7 +294,7 @@ const uses = (pod: Pod, claim: PersistentVolumeClaim | undefined): boolean =>
   pod.spec.volumes?.some((v) => v.persistentVolumeClaim?.claimName === claim?.metadata.name) === true;
 
 /** Claims, volumes and disks belong together, and disks are where they are used. */
-const volumes: Look = (cluster) => {
+const volumes: HealthCheck = (cluster) => {
   const { persistentVolumes, persistentVolumeClaims, pods: all } = cluster.recorded;
   const claimed = [...persistentVolumes.values()].flatMap(({ metadata, spec, status }) => {
     const claim = persistentVolumeClaims.get(`${spec.claimRef?.namespace}/${spec.claimRef?.name}`);
@@ -330,7 +330,7 @@ const volumes: Look = (cluster) => {
 };
 
 /** Nothing is left of what had an owner, and no namespace or Service is half gone. */
-const leftovers: Look = (cluster) => {
+const leftovers: HealthCheck = (cluster) => {
   const all = stored.flatMap((definition) => listOf<StoredObject>(cluster, definition));
   const uids = new Set(all.map(({ metadata }) => metadata.uid));
   const orphans = all.filter(
@@ -350,7 +350,7 @@ const leftovers: Look = (cluster) => {
 };
 
 /** What is counted is what is there. */
-const counts: Look = (cluster) => {
+const counts: HealthCheck = (cluster) => {
   const all = [...cluster.recorded.pods.values()];
   const within = (namespace: string): Pod[] => all.filter(({ metadata }) => metadata.namespace === namespace);
   return [
@@ -376,7 +376,7 @@ const counts: Look = (cluster) => {
   ];
 };
 
-const LOOKS: readonly Look[] = [
+const HEALTH_CHECKS: readonly HealthCheck[] = [
   nodes,
   workloads,
   owned,
@@ -392,11 +392,15 @@ const LOOKS: readonly Look[] = [
 ];
 
 /** All that is not as it should be. */
-export const complaints = (cluster: Cluster): string[] => LOOKS.flatMap((look) => look(cluster));
+export const healthViolations = (cluster: Cluster): string[] =>
+  HEALTH_CHECKS.flatMap((look) => look(cluster));
 
 /** What was written since a fact, though there was nothing to do. */
 export const unrest = ({ kernel }: Cluster, since: number): string[] =>
   kernel.trace
     .factsAfter(since)
-    .filter(({ kind, subject }) => kind === "object" && !CHATTER.has(subject.slice(0, subject.indexOf("/"))))
+    .filter(
+      ({ kind, subject }) =>
+        kind === "object" && !PERIODICALLY_WRITTEN.has(subject.slice(0, subject.indexOf("/"))),
+    )
     .map(({ subject, data }) => `${subject} is written by ${(data as ObjectFact).user}`);

@@ -183,7 +183,7 @@ const isLeftBehind = (pod: Pod): boolean =>
   );
 
 /** By a clock that was ahead: `minReadySeconds` count from that date. */
-const isReadyInFuture = (pod: Pod, { kernel }: Cluster): boolean =>
+const hasPostdatedReadiness = (pod: Pod, { kernel }: Cluster): boolean =>
   pod.metadata.namespace !== "kube-system" &&
   isPodReady(pod) &&
   (podCondition(pod, "Ready")?.lastTransitionTime ?? "") > formatTime(kernel.now);
@@ -199,7 +199,7 @@ function podRepairs(cluster: Cluster): string[] {
     if (deletionTimestamp !== undefined) return [];
     // Its name may be that which a StatefulSet's next pod must have.
     if (labels?.["app"] === ASTRAY || isLeftBehind(pod)) return [away];
-    if (isReadyInFuture(pod, cluster)) return [away];
+    if (hasPostdatedReadiness(pod, cluster)) return [away];
     if (isPodReady(pod) || isPodTerminal(pod)) return [];
     if (pod.status.containerStatuses?.some(({ state }) => state?.waiting?.reason === NO_SETTINGS) === true)
       return [`kubectl create configmap -n ${namespace} ${SETTINGS}`];

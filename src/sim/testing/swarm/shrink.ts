@@ -1,10 +1,10 @@
 /** Shrinks a failing run to fewer actions and a smaller cluster that violate the same invariant. */
 import type { ClusterConfig, HistoryEntry } from "../../cluster/commands";
 import type { Micros } from "../../kernel/time";
-import { live, type Life } from "./swarm";
+import { executeRun, type SwarmRun } from "./swarm";
 
 /** More runs are not worth the wait. */
-const MOST_RUNS = 120;
+const MAX_RUNS = 120;
 
 interface Script {
   readonly config: ClusterConfig;
@@ -12,9 +12,9 @@ interface Script {
 }
 
 /** Does again what was done, at the same times, up to `end`. What cannot be done any more is left out. */
-function again({ config, deeds }: Script, end: Micros, until: string): Life {
+function again({ config, deeds }: Script, end: Micros, until: string): SwarmRun {
   let done = 0;
-  return live(
+  return executeRun(
     config,
     (cluster) => {
       const { now } = cluster.kernel;
@@ -30,19 +30,19 @@ function again({ config, deeds }: Script, end: Micros, until: string): Life {
  * @param onProgress called with the number of actions left
  * @returns the shortest run found that violates the first invariant that `failedRun` violated
  */
-export function shrink(life: Life, tell: (deeds: number) => void = () => undefined): Life {
-  const { end } = life;
-  const promise = life.problems[0]?.promise ?? "";
-  let best = life;
-  let script: Script = { config: life.cluster.config, deeds: life.deeds };
+export function shrink(failedRun: SwarmRun, onProgress: (deeds: number) => void = () => undefined): SwarmRun {
+  const { end } = failedRun;
+  const promise = failedRun.problems[0]?.promise ?? "";
+  let best = failedRun;
+  let script: Script = { config: failedRun.cluster.config, deeds: failedRun.deeds };
   let runs = 0;
   const holds = (shorter: Script): boolean => {
-    if (runs++ >= MOST_RUNS) return false;
+    if (runs++ >= MAX_RUNS) return false;
     const lived = again(shorter, end, promise);
     if (!lived.problems.some((problem) => problem.promise === promise)) return false;
     best = lived;
     script = shorter;
-    tell(script.deeds.length);
+    onProgress(script.deeds.length);
     return true;
   };
   const fewer = (): void => {

@@ -5,9 +5,9 @@ import { Rng } from "../../kernel/rng";
 import { MS, SECOND, type Micros } from "../../kernel/time";
 import { Invariants } from "../invariants/invariants";
 import { listOf } from "../invariants/list-of";
-import { doSomething } from "./deeds";
+import { performRandomAction } from "./deeds";
 import { injectFault } from "./faults";
-import { complaints, unrest } from "./health";
+import { healthViolations, unrest } from "./health";
 import { endFaults, repair } from "./repairs";
 import { PLAIN_SEEDS } from "./seeds";
 
@@ -32,7 +32,7 @@ export interface Problem {
 }
 
 /** A run that completed, or stopped at the first problem of a chosen kind. */
-export interface Life {
+export interface SwarmRun {
   readonly cluster: Cluster;
   readonly problems: readonly Problem[];
   /** What was done before everything was put right. */
@@ -42,10 +42,10 @@ export interface Life {
 }
 
 /** Acts on a cluster. Called repeatedly until it returns false. */
-export type Doer = (cluster: Cluster) => boolean;
+export type SwarmActor = (cluster: Cluster) => boolean;
 
 /** Runs random faults and user actions, deterministically for each seed. */
-export function swarm(seed: number): Life {
+export function swarm(seed: number): SwarmRun {
   const rng = new Rng(seed, "swarm");
   const config: ClusterConfig = {
     seed,
@@ -58,11 +58,11 @@ export function swarm(seed: number): Life {
   const faults = new Rng(seed, "faults");
   const faultsPpm = PLAIN_SEEDS.includes(seed) ? 0 : faults.pick([50_000, 150_000, 300_000]);
   let next = 0;
-  return live(config, (cluster) => {
+  return executeRun(config, (cluster) => {
     const { now } = cluster.kernel;
     if (now >= next) {
       if (faults.chance(faultsPpm)) injectFault(cluster, faults);
-      else doSomething(cluster, rng);
+      else performRandomAction(cluster, rng);
       next = now + rng.between(100, 3500) * MS;
     }
     return now < cluster.openedAt + FAULTS;
@@ -70,14 +70,14 @@ export function swarm(seed: number): Life {
 }
 
 /** Executes a run and then repairs the cluster. Stops early if the invariant `until` is violated. */
-export function live(config: ClusterConfig, act: Doer, until?: string): Life {
+export function executeRun(config: ClusterConfig, act: SwarmActor, until?: string): SwarmRun {
   const cluster = new Cluster(config);
   const problems: Problem[] = [];
-  const faults = (): Pick<Life, "deeds" | "end"> => ({
+  const faults = (): Pick<SwarmRun, "deeds" | "end"> => ({
     deeds: [...cluster.history.entries],
     end: cluster.kernel.now,
   });
-  let before: Pick<Life, "deeds" | "end"> | undefined;
+  let before: Pick<SwarmRun, "deeds" | "end"> | undefined;
   try {
     cluster.boot();
     const invariants = new Invariants(cluster);
@@ -112,7 +112,7 @@ function recover(cluster: Cluster, pass: (time: Micros) => boolean): string[] {
   for (;;) {
     for (let time = 0; time < REPAIR_EVERY; time += GLANCE) if (!pass(GLANCE)) return [];
     const lasting = cluster.kernel.faults.active.map(({ fault, target }) => `${fault} ${target} lasts`);
-    const left = [...lasting, ...complaints(cluster)];
+    const left = [...lasting, ...healthViolations(cluster)];
     if (cluster.kernel.now > end || (!repair(cluster) && left.length === 0)) return left;
   }
 }
@@ -124,5 +124,5 @@ function rest(cluster: Cluster, pass: (time: Micros) => boolean): string[] {
   for (let time = 0; time < settling; time += GLANCE) if (!pass(GLANCE)) return [];
   const since = cluster.kernel.trace.lastFact;
   for (let time = 0; time < REST; time += GLANCE) if (!pass(GLANCE)) return [];
-  return [...complaints(cluster), ...unrest(cluster, since)];
+  return [...healthViolations(cluster), ...unrest(cluster, since)];
 }

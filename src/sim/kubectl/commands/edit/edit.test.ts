@@ -1,7 +1,7 @@
 /** `kubectl edit`: the text passed to the editor, and the handling of its result. */
 import { beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { KubectlStation, type KubectlRun } from "../../../testing/kubectl";
-import { World } from "../../../testing/world";
+import { ClusterHarness } from "../../../testing/world";
 
 const HEAD =
   "# Please edit the object below. Lines beginning with a '#' will be ignored,\n" +
@@ -10,7 +10,7 @@ const HEAD =
 
 let station: KubectlStation;
 beforeAll(() => {
-  station = new KubectlStation(new World({ masters: 1, workers: 1, cloud: false }));
+  station = new KubectlStation(new ClusterHarness({ masters: 1, workers: 1, cloud: false }));
 });
 
 beforeEach(() => {
