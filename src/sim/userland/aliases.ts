@@ -26,7 +26,7 @@ export function* runAlias(shell: Interpreter, name: string, command: SimpleComma
   for (const { name: variable, value } of command.assignments)
     given.push(`${variable}=${quotedForShell(yield* expandText(value, shell.surroundings()))}`);
   const streams = yield* redirect(command.redirects, shell.streams, shell.surroundings(), devicesOf(shell));
-  if ("trouble" in streams) return shell.complain(streams.trouble, streams.what, streams.why);
+  if ("trouble" in streams) return shell.reportError(streams.trouble, streams.what, streams.why);
   const meant = state.aliases.get(name) ?? "";
   // Within itself, its name is that of a program.
   state.aliases.delete(name);

@@ -5,7 +5,7 @@ import type { PlaceOf } from "../shell/arithmetic";
 
 export type ShellArray = readonly (string | undefined)[] | ReadonlyMap<string, string>;
 
-const MOST_ITEMS = 10_000;
+const MAX_ITEMS = 10_000;
 /** Of bash's table of names. */
 const BUCKETS = 1024;
 
@@ -42,11 +42,11 @@ export function withItem(
     const named = new Map(array);
     if (value === undefined) named.delete(index);
     else named.set(index, value);
-    return named.size > MOST_ITEMS ? undefined : named;
+    return named.size > MAX_ITEMS ? undefined : named;
   }
   const asked = placeOf(index);
   const place = asked < 0 ? array.length + asked : asked;
-  if (!(place >= 0 && place <= MOST_ITEMS)) return undefined;
+  if (!(place >= 0 && place <= MAX_ITEMS)) return undefined;
   const values = [...array];
   while (values.length < place) values.push(undefined);
   values[place] = value;

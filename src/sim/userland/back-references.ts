@@ -1,6 +1,6 @@
 /** A backtracking matcher for patterns with backreferences (`\(.\)\1`), which Go's regexp lacks. */
 import { compileExpression, ExpressionError, type Expression } from "../../shared/expression";
-import { TooMuch } from "./effort";
+import { LimitExceededError } from "./effort";
 
 /** Tries for one text, and how many of them may wait for each other: each takes up to ten places on the stack. */
 const [MOST_TRIES, MOST_DEPTH] = [500_000, 400];
@@ -35,7 +35,7 @@ const counted =
   (part: Part): Part =>
   (attempt, at, rest) => {
     if (++attempt.tries > MOST_TRIES || ++attempt.depth > MOST_DEPTH)
-      throw new TooMuch("Kubarium stops searches that take so long");
+      throw new LimitExceededError("Kubarium stops searches that take so long");
     const fits = part(attempt, at, rest);
     attempt.depth--;
     return fits;

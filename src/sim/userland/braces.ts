@@ -1,20 +1,20 @@
 import type { Part, Word } from "../shell/script";
-import { TooMuch } from "./effort";
+import { LimitExceededError } from "./effort";
 
 /** So many words may come out of those of one command. */
-const MOST = 250_000;
+const MAX_EXPANSION = 250_000;
 /** Longest text in which braces are looked for. */
 const LONGEST = 4096;
 /** Braces in braces. */
 const DEEPEST = 20;
 
-const tooMany = (count: number): TooMuch =>
-  new TooMuch(`brace expansion: failed to allocate memory for ${count} elements`);
+const tooMany = (count: number): LimitExceededError =>
+  new LimitExceededError(`brace expansion: failed to allocate memory for ${count} elements`);
 
 /** `{a,b}` and `{1..5}` in what is neither quoted nor expanded otherwise: one word for each. */
 export function expandBraces(words: readonly Word[]): readonly Word[] {
   const found: Word[] = [];
-  for (const word of words) found.push(...expandWord(word, MOST - found.length));
+  for (const word of words) found.push(...expandWord(word, MAX_EXPANSION - found.length));
   return found;
 }
 
@@ -41,7 +41,7 @@ function alternatives(text: string, depth: number): readonly string[] {
         : sequence(pieces[0] ?? "");
     if (inner.length === 0) continue;
     const rest = alternatives(text.slice(close + 1), depth + 1);
-    if (inner.length * rest.length > MOST) throw tooMany(inner.length * rest.length);
+    if (inner.length * rest.length > MAX_EXPANSION) throw tooMany(inner.length * rest.length);
     const head = text.slice(0, open);
     return inner.flatMap((middle) => rest.map((tail) => head + middle + tail));
   }
@@ -77,7 +77,7 @@ function sequence(text: string): readonly string[] {
   if (from === undefined || to === undefined) return [];
   const by = Math.abs(Number(numbers?.[3] ?? 1)) || 1;
   const count = Math.floor(Math.abs(to - from) / by) + 1;
-  if (count > MOST) throw tooMany(count);
+  if (count > MAX_EXPANSION) throw tooMany(count);
   const padded = [numbers?.[1] ?? "", numbers?.[2] ?? ""].some((n) => /^-?0\d/.test(n));
   const width = padded ? Math.max(numbers?.[1]?.length ?? 0, numbers?.[2]?.length ?? 0) : 0;
   return Array.from({ length: count }, (_, i) => {

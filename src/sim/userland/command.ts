@@ -11,11 +11,11 @@ import { isByName, itemOf, valuesIn, withItem } from "./arrays";
 import { builtins } from "./builtins";
 import { labourOf } from "./busy";
 import { download } from "./download";
-import { TooMuch } from "./effort";
+import { LimitExceededError } from "./effort";
 import { expandWords } from "./expand";
 import { expandText, ExpansionError, placesIn, type Surroundings } from "./values";
 import { isProgramText } from "../../shared/program-text";
-import { refusal } from "./dialect";
+import { fileAccessError } from "./dialect";
 import { FileError, interpreterOf, mayDo, ProgramFile, ReleasedFile } from "./files";
 import type { Interpreter, Shadowed } from "./interpreter";
 import type { ObjectRef } from "./io";
@@ -42,7 +42,7 @@ export function* runSimple(shell: Interpreter, command: SimpleCommand): Task<num
   const given = new Map<string, string>();
   for (const assignment of command.assignments)
     if (!(yield* assign(shell, assignment, words.length === 0 ? undefined : given)))
-      return shell.complain("other", "out of memory", "", 2);
+      return shell.reportError("other", "out of memory", "", 2);
   // Ctrl+C has ended what stood in a `$(…)`: nothing is made of the half of it.
   if (place.group.interrupted) return INTERRUPTED;
   if (state.options.has("x")) trace(shell, command, words);
@@ -52,7 +52,7 @@ export function* runSimple(shell: Interpreter, command: SimpleCommand): Task<num
     const isSocket = /^\/dev\/(?:tcp|udp)\//.test(path);
     if (streams.trouble === "read" && !isSocket && !place.system.files.isFile(path))
       place.process.reportGap("file", path, place.system.isExec);
-    return shell.complain(streams.trouble, streams.what, streams.why);
+    return shell.reportError(streams.trouble, streams.what, streams.why);
   }
   if (words[0] === "exec" && words.length === 1) {
     const named = new Set(
@@ -178,13 +178,13 @@ export function* execute(
   );
   if (program === undefined) {
     place.process.reportGap("program", first, system.isExec);
-    if (name.includes("/")) return shell.complain("program", name, "No such file or directory", 127);
-    const code = shell.complain("command", name, "", 127);
+    if (name.includes("/")) return shell.reportError("program", name, "No such file or directory", 127);
+    const code = shell.reportError("command", name, "", 127);
     const hint = place.typed ? system.elsewhere?.(name) : undefined;
     if (hint !== undefined) shell.streams.err(`${hint}\n`);
     return code;
   }
-  if (shell.isCrowded) return yield* shell.crowded();
+  if (shell.isAtProcessLimit) return yield* shell.reportForkFailure();
   const child = system.start(run, (process, self) => {
     // In a container it is a thread of another's process, whose output is the log.
     process.output ??= (line) => void shell.streams.err(`${typeof line === "string" ? line : line()}\n`);
@@ -202,16 +202,16 @@ function scriptOf(shell: Interpreter, name: string): readonly string[] | number 
   const { files } = shell.place.system;
   const path = name.includes("/") ? resolvePath(shell.state.cwd, name) : inPath(shell, name);
   if (path === undefined) return undefined;
-  if (files.isFolder(path)) return shell.complain("program", name, "Is a directory", 126);
+  if (files.isFolder(path)) return shell.reportError("program", name, "Is a directory", 126);
   const stat = files.stat(path);
   const { user } = shell.place.system;
   // Of what packages have brought it is known where it lies.
   const isElsewhere =
     files.content(`/usr/bin/${baseName(path)}`) instanceof ReleasedFile && !path.startsWith("/bin/");
   if (stat === undefined)
-    return isElsewhere ? shell.complain("program", name, "No such file or directory", 127) : undefined;
+    return isElsewhere ? shell.reportError("program", name, "No such file or directory", 127) : undefined;
   if (!(mayDo(user, stat, 1) && mayDo(user, stat, 4)))
-    return shell.complain("program", name, "Permission denied", 126);
+    return shell.reportError("program", name, "Permission denied", 126);
   const text = files.content(path);
   if (text instanceof ProgramFile) return [path];
   if (typeof text !== "string") return undefined;
@@ -227,12 +227,12 @@ function inPath({ place, state }: Interpreter, name: string): string | undefined
 }
 
 /** Applies backpressure: after each wait, the program resumes only when its output has buffer space. */
-function* paced(task: Task<number>, room: () => Task): Task<number> {
+function* paced(task: Task<number>, waitForSpace: () => Task): Task<number> {
   try {
     for (let next = task.next(); ;) {
       if (next.done === true) return next.value;
       const given: unknown = yield next.value;
-      yield* room();
+      yield* waitForSpace();
       next = task.next(given);
     }
   } finally {
@@ -242,19 +242,20 @@ function* paced(task: Task<number>, room: () => Task): Task<number> {
 
 /** Runs a program to its end, or to what it cannot do. */
 function* guarded(shell: Interpreter, name: string, program: ShellProgram, io: ShellIo): Task<number> {
-  const { room } = shell.streams;
+  const { room: waitForSpace } = shell.streams;
   try {
-    const code = yield* room === undefined ? program(io) : paced(program(io), room);
-    if (room !== undefined) yield* room();
+    const code = yield* waitForSpace === undefined ? program(io) : paced(program(io), waitForSpace);
+    if (waitForSpace !== undefined) yield* waitForSpace();
     return code;
   } catch (e) {
     if (e instanceof BrokenPipe) return BROKEN_PIPE;
     if (e instanceof FileError) {
       const typed = io.args.find((arg) => resolvePath(io.cwd, arg) === e.path) ?? e.path;
-      return io.complain(refusal(name, io.args, typed, e.message));
+      return io.complain(fileAccessError(name, io.args, typed, e.message));
     }
-    if (e instanceof TooMuch || e instanceof FlagError) io.reportGap("feature", `${name}: ${e.message}`);
-    if (e instanceof TooMuch) return io.complain(`${name}: ${e.message}`, 2);
+    if (e instanceof LimitExceededError || e instanceof FlagError)
+      io.reportGap("feature", `${name}: ${e.message}`);
+    if (e instanceof LimitExceededError) return io.complain(`${name}: ${e.message}`, 2);
     if (e instanceof HelpRequest) {
       const complain = (usage: string): number => (io.passOn(`${usage}\n`), 0);
       if (e.message !== "" || io.args.length === 0) return complain(e.message);
@@ -278,7 +279,7 @@ function* call(
 ): Task<number> {
   const { state, frame } = shell;
   if (frame.locals.length >= DEEPEST_CALL)
-    return shell.complain("other", `maximum function nesting level exceeded (${DEEPEST_CALL})`);
+    return shell.reportError("other", `maximum function nesting level exceeded (${DEEPEST_CALL})`);
   yield STEP;
   const outer = { args: state.args, loops: frame.loops };
   const before: Shadowed = new Map();
@@ -397,13 +398,13 @@ function makeIo(
     row: (text, ref) => emit(`${text}\n`, ref),
     err: (text) => void streams.err(text),
     complain(problem, code = 1) {
-      if (child === undefined) return shell.complain("other", problem, "", code);
+      if (child === undefined) return shell.reportError("other", problem, "", code);
       streams.err(`${system.dialect.tool(problem)}\n`);
       return code;
     },
     reportGap: (kind, subject) =>
       process.reportGap(kind, kind === "file" ? resolvePath(state.cwd, subject) : subject, system.isExec),
-    trouble: (trouble, what, why) => shell.complain(trouble, what, why),
+    trouble: (trouble, what, why) => shell.reportError(trouble, what, why),
     edit: (name, text, editor) => edited(shell, editor, name, text),
     download: (url) => download(process, system.names, url),
     inputAt: (fd) => behind(streams, devicesOf(shell), fd)?.input,

@@ -28,7 +28,7 @@ export function* comparison(shell: Interpreter, words: readonly Word[]): Task<nu
     if (/^-(?:eq|ne|[lg][te])$/.test(operator)) {
       const [a, b] = [at.value(text), at.value(other)];
       const wrong = [a, b].find((value) => typeof value === "string");
-      if (wrong !== undefined) return shell.complain("other", `[[: ${wrong}`);
+      if (wrong !== undefined) return shell.reportError("other", `[[: ${wrong}`);
       texts = [String(a), operator, String(b)];
     }
   }
@@ -38,7 +38,7 @@ export function* comparison(shell: Interpreter, words: readonly Word[]): Task<nu
     if (stat === undefined) shell.place.process.reportGap("file", path, shell.place.system.isExec);
     return stat;
   });
-  return typeof result === "string" ? shell.complain("other", result, "", 2) : Number(!result);
+  return typeof result === "string" ? shell.reportError("other", result, "", 2) : Number(!result);
 }
 
 function matched({ state }: Interpreter, text: string, pattern: string): number {

@@ -1,11 +1,11 @@
 /** Special redirection targets: the console, the kernel log and bash's `/dev/tcp/HOST/PORT`. */
 import type { Task } from "../kernel/task";
-import { CONNECT_TIMEOUT, dialled } from "./dial";
+import { CONNECT_TIMEOUT, dialTcp } from "./dial";
 import { Pipe } from "./pipe";
 import { resolve } from "./resolver";
 import type { Place, ShellState } from "./shell-io";
-import { LONGEST_FILE, type Devices, type Opened, type Write } from "./streams";
-import { exchanged } from "./tools/network-tools";
+import { MAX_FILE_CHARS, type Devices, type Opened, type Write } from "./streams";
+import { exchangeText } from "./tools/network-tools";
 
 /** What is written there is sent once somebody reads: servers here take whole requests. */
 function* socketAt(place: Place, path: string): Task<Opened | string | undefined> {
@@ -14,13 +14,13 @@ function* socketAt(place: Place, path: string): Task<Opened | string | undefined
   const { process, system } = place;
   const found = yield* resolve(process, name, system.names);
   if (!found.ok) return "Name or service not known";
-  const [error, connection] = yield* dialled(process, found.value.address, Number(port), CONNECT_TIMEOUT);
+  const [error, connection] = yield* dialTcp(process, found.value.address, Number(port), CONNECT_TIMEOUT);
   if (error !== undefined) return error === "refused" ? "Connection refused" : "Connection timed out";
   const peer = connection && { ip: connection.ip, port: connection.port, server: connection.server };
   connection?.close();
   let sent: string | undefined = "";
   const answer = function* answer(text: string): Task {
-    input.write(yield* exchanged({ process, place }, peer, name, text, 0));
+    input.write(yield* exchangeText({ process, place }, peer, name, text, 0));
     input.end();
   };
   const input: Pipe = new Pipe(process.kernel, true, () => {
@@ -29,7 +29,7 @@ function* socketAt(place: Place, path: string): Task<Opened | string | undefined
   });
   const write = (text: string): boolean => {
     if (sent !== undefined) sent += text;
-    return (sent?.length ?? 0) <= LONGEST_FILE;
+    return (sent?.length ?? 0) <= MAX_FILE_CHARS;
   };
   return { input, write };
 }

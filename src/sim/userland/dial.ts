@@ -8,15 +8,15 @@ import { reachOutside } from "../sites/far";
 export const CONNECT_TIMEOUT: Micros = 127 * SECOND;
 
 /** Returns an error or a connection, or neither if an external host was reached. */
-export function* dialled(
+export function* dialTcp(
   process: Process,
   address: string,
   port: number,
-  patience: Micros,
+  timeout: Micros,
 ): Task<readonly [error?: string | undefined, connection?: Connection]> {
-  const isReached = yield* reachOutside(process, address, port, patience);
+  const isReached = yield* reachOutside(process, address, port, timeout);
   if (isReached !== undefined) return isReached ? [] : ["timeout"];
-  const connection = process.connect(address, port, { dialTimeout: patience });
+  const connection = process.connect(address, port, { dialTimeout: timeout });
   const error = yield* connection.open();
   return error === undefined ? [undefined, connection] : [error];
 }

@@ -5,11 +5,11 @@
 import { own } from "../../shared/own";
 
 /** What can be wrong for the shell itself, each with what it is about and why. */
-export type Trouble = "command" | "program" | "read" | "write" | "source" | "cd" | "unset" | "other";
+export type ShellErrorKind = "command" | "program" | "read" | "write" | "source" | "cd" | "unset" | "other";
 
-type Say = (what: string, why: string) => string;
+type ErrorFormatter = (what: string, why: string) => string;
 
-const BASH: Readonly<Record<Trouble, Say>> = {
+const BASH: Readonly<Record<ShellErrorKind, ErrorFormatter>> = {
   command: (what) => `${what}: command not found`,
   program: (what, why) => `${what}: ${why}`,
   read: (what, why) => `${what}: ${why}`,
@@ -22,7 +22,7 @@ const BASH: Readonly<Record<Trouble, Say>> = {
 
 const absent = /^No such file or directory$/;
 /** Matches bash's arithmetic error (`shell/arithmetic`): expression, reason and token. */
-const reckoning = /^(.*): (.*) \(error token is ".*"\)$/s;
+const ARITHMETIC_ERROR = /^(.*): (.*) \(error token is ".*"\)$/s;
 
 const DASH: typeof BASH = {
   command: (what) => `${what}: not found`,
@@ -34,7 +34,7 @@ const DASH: typeof BASH = {
   unset: (what) => `${what}: parameter not set`,
   other: (what) =>
     what
-      .replace(reckoning, (_, expression: string, why: string) => {
+      .replace(ARITHMETIC_ERROR, (_, expression: string, why: string) => {
         const plain = /division/.test(why)
           ? "division by zero"
           : `expecting ${/operand/.test(why) ? "primary" : "EOF"}`;
@@ -53,7 +53,7 @@ const ASH: typeof BASH = {
   cd: (what, why) => `cd: can't cd to ${what}: ${why}`,
   other: (what) =>
     what
-      .replace(reckoning, (_, _expression, why: string) =>
+      .replace(ARITHMETIC_ERROR, (_, _expression, why: string) =>
         /division/.test(why) ? "divide by zero" : /less than 0/.test(why) ? why : "arithmetic syntax error",
       )
       .replace(/^(?:\[|test): /, "")
@@ -79,7 +79,7 @@ const REFUSED: Readonly<Record<string, string>> = {
 };
 
 /** A tool's error message for a file that it may not read or modify. */
-export function refusal(tool: string, args: readonly string[], path: string, why: string): string {
+export function fileAccessError(tool: string, args: readonly string[], path: string, why: string): string {
   const [source = path, target = path] = args.filter((arg) => !arg.startsWith("-")).slice(-2);
   const isSource = tool === "cp" && source === path;
   const form = isSource ? "cannot open '%s' for reading" : (own(REFUSED, tool) ?? "%s");
@@ -108,7 +108,7 @@ const BUSYBOX: readonly (readonly [RegExp, string])[] = [
 /** How the programs of a system speak. */
 export interface Dialect {
   /** What is wrong, without the name of the shell; its `sh` may be another shell than its `bash`. */
-  trouble(isBash: boolean, trouble: Trouble, what: string, why: string): string;
+  trouble(isBash: boolean, trouble: ShellErrorKind, what: string, why: string): string;
   /** What stands before it. `line`: of the script; undefined when somebody types. */
   prefix(isBash: boolean, line: number | undefined): string;
   /** @param text with the tool's name before it */
@@ -126,7 +126,7 @@ export const GNU: Dialect = {
   tool: (text) => text,
 };
 
-export const BUSYBOX_WORDS: Dialect = {
+export const BUSYBOX_DIALECT: Dialect = {
   busybox: true,
   trouble: (_isBash, trouble, what, why) => ASH[trouble](what, why),
   prefix: () => "",
@@ -137,4 +137,4 @@ export const BUSYBOX_WORDS: Dialect = {
 };
 
 /** BusyBox before 1.29, which tutorials use because its `nslookup` applies the search domains. */
-export const OLD_BUSYBOX_WORDS: Dialect = { ...BUSYBOX_WORDS, looksUpAsAll: true };
+export const OLD_BUSYBOX_DIALECT: Dialect = { ...BUSYBOX_DIALECT, looksUpAsAll: true };

@@ -143,9 +143,9 @@ function filesOn(disk: Disk): Folders {
 /** Throws if the file does not fit. A large file first consumes the remaining space. */
 function claim(disk: Disk, path: string, content: unknown): void {
   const space = diskSpaces.get(disk);
-  const room = space?.grant(usedBy(disk.read(path)), usedBy(content));
-  if (room === undefined || room >= usedBy(content)) return;
-  if (typeof content !== "string") store(disk, path, largeFile(room));
+  const granted = space?.grant(usedBy(disk.read(path)), usedBy(content));
+  if (granted === undefined || granted >= usedBy(content)) return;
+  if (typeof content !== "string") store(disk, path, largeFile(granted));
   throw new FileError(path, NO_SPACE);
 }
 

@@ -2,10 +2,10 @@ import type { Kernel } from "../kernel/kernel";
 import { MS, type Micros } from "../kernel/time";
 
 /** Terminates a program that exceeds a time or size limit, with this message. */
-export class TooMuch extends Error {}
+export class LimitExceededError extends Error {}
 
 /** A step is roughly the work of examining one character. */
-const STINT = 50_000;
+const STEPS_PER_MS = 50_000;
 /** After so many stints without a rest each takes twice as long, up to 256 ms: what never ends must cost little. */
 const TIRING = 100;
 const SLOWEST = 8;
@@ -36,8 +36,8 @@ export class Effort {
       this.#done = 0;
     }
     this.#done += steps;
-    if (this.#done < STINT) return 0;
-    const stints = Math.floor(this.#done / STINT);
+    if (this.#done < STEPS_PER_MS) return 0;
+    const stints = Math.floor(this.#done / STEPS_PER_MS);
     this.#done = 0;
     if (now > this.#rested) this.#stints = 0;
     const pace = MS << Math.min(SLOWEST, Math.floor(this.#stints / TIRING));

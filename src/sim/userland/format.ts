@@ -1,8 +1,8 @@
 /** `printf` formatting for the shell and awk. */
-import { TooMuch } from "./effort";
+import { LimitExceededError } from "./effort";
 
-const WIDEST = 100_000;
-const MOST_DIGITS = 100;
+const MAX_WIDTH = 100_000;
+const MAX_DIGITS = 100;
 
 /** `%-5.2f`: how a value is to be shown. */
 export interface Directive {
@@ -41,8 +41,8 @@ export function filledFormat(
       const value = Number(
         text === "*" ? next({ flags: "", width: 0, precision: undefined, kind: "*", time }) : text,
       );
-      if (Math.abs(value) > WIDEST)
-        throw new TooMuch(`%${text}${kind}: so wide a value is not to be had here`);
+      if (Math.abs(value) > MAX_WIDTH)
+        throw new LimitExceededError(`%${text}${kind}: so wide a value is not to be had here`);
       return value || 0;
     };
     const columns = number(width);
@@ -102,7 +102,7 @@ function general(value: number, precision: number, keepsZeros: boolean): string 
   const exponent = value === 0 ? 0 : Number(value.toExponential(digits - 1).split("e")[1]);
   const isShort = exponent >= -4 && exponent < digits;
   const text = isShort
-    ? value.toFixed(Math.min(MOST_DIGITS, digits - 1 - exponent))
+    ? value.toFixed(Math.min(MAX_DIGITS, digits - 1 - exponent))
     : exponential(value, digits - 1);
   return keepsZeros || !text.includes(".") ? text : text.replace(/\.?0+(?=$|e)/, "");
 }
@@ -110,7 +110,7 @@ function general(value: number, precision: number, keepsZeros: boolean): string 
 export function shownFloat(value: number, directive: Directive): string {
   const { kind, precision = 6, flags } = directive;
   const size = Math.abs(value);
-  const digits = Math.min(precision, MOST_DIGITS);
+  const digits = Math.min(precision, MAX_DIGITS);
   const isFinite = Number.isFinite(value);
   let text = "nan";
   if (size === Number.POSITIVE_INFINITY) text = "inf";

@@ -1,6 +1,6 @@
 import { resolvePath } from "../../shared/path";
 import { matchesWildcards, type Wildcard } from "../../shared/wildcards";
-import { TooMuch } from "./effort";
+import { LimitExceededError } from "./effort";
 import type { Folders } from "./files";
 
 /** A text as a pattern that matches it alone. */
@@ -32,12 +32,12 @@ export function patternSource(pattern: string, greedy: boolean): string {
 }
 
 /** Signs of a pattern times characters: more is not compared at one go. */
-const MOST_WORK = 100_000_000;
+const MAX_WORK = 100_000_000;
 
 /** Does a pattern of the shell match a whole text? */
 export function matches(text: string, pattern: string): boolean {
-  if (text.length * pattern.length > MOST_WORK && pattern.includes("*"))
-    throw new TooMuch("Kubarium stops searches that take so long");
+  if (text.length * pattern.length > MAX_WORK && pattern.includes("*"))
+    throw new LimitExceededError("Kubarium stops searches that take so long");
   return matchesWildcards(text, globPattern(pattern));
 }
 

@@ -7,8 +7,8 @@ import type { Choice, CountingLoop, ForLoop, Loop, Pipeline } from "../shell/scr
 import { devicesOf } from "./devices";
 import { lineAlias, runAlias } from "./aliases";
 import { execute, runSimple } from "./command";
-import type { Trouble } from "./dialect";
-import { TooMuch } from "./effort";
+import type { ShellErrorKind } from "./dialect";
+import { LimitExceededError } from "./effort";
 import { expandWords } from "./expand";
 import { expandNumber, expandPattern, expandText, ExpansionError, type Surroundings } from "./values";
 import { matches } from "./glob";
@@ -29,14 +29,14 @@ const COMMAND = 64;
 /** Scripts may run scripts (`source`, `eval`) so deep. */
 const DEEPEST = 8;
 /** Jobs in the background at a time. */
-const MOST_JOBS = 100;
+const MAX_JOBS = 100;
 /** To start one takes so long: a loop that does nothing else starts about as many as on a real machine. */
 const FORK = MS;
 /** A loop without an end that waits for nothing turns slowly after so many turns: it only keeps a processor busy. */
 const FAST_SPINS = 1000;
 const SLOW_SPIN = 100 * MS;
 /** Threads of a process, and processes of a machine: a script that starts itself twice would freeze the page. */
-const MOST_AT_A_TIME = 1000;
+const MAX_CONCURRENT = 1000;
 
 /** The names that a function keeps to itself, with what they were before. */
 export type Shadowed = Map<
@@ -85,7 +85,7 @@ export class Interpreter {
   *text(text: string): Task<number> {
     const script = parseScript(text);
     if (script.ok) return yield* this.#whole(this.#script(script.value));
-    return (this.state.status = this.complain("other", script.error.message, "", 2));
+    return (this.state.status = this.reportError("other", script.error.message, "", 2));
   }
 
   /** Runs one command that has been taken apart already. */
@@ -94,11 +94,11 @@ export class Interpreter {
   }
 
   /** Prints an error in this shell's dialect and returns the exit code. */
-  complain(trouble: Trouble, what: string, why = "", code = 1): number {
+  reportError(errorKind: ShellErrorKind, what: string, why = "", code = 1): number {
     const { typed, system } = this.place;
     const { isBash, name } = this.state;
     const line = system.dialect.prefix(isBash, typed ? undefined : this.frame.line);
-    this.streams.err(`${name}: ${line}${system.dialect.trouble(isBash, trouble, what, why)}\n`);
+    this.streams.err(`${name}: ${line}${system.dialect.trouble(isBash, errorKind, what, why)}\n`);
     return code;
   }
 
@@ -107,8 +107,8 @@ export class Interpreter {
     try {
       return yield* task;
     } catch (e) {
-      if (!(e instanceof ExpansionError || e instanceof TooMuch)) throw e;
-      const code = this.complain("other", e.message, "", this.state.isBash ? 1 : 2);
+      if (!(e instanceof ExpansionError || e instanceof LimitExceededError)) throw e;
+      const code = this.reportError("other", e.message, "", this.state.isBash ? 1 : 2);
       if (!this.place.typed) this.frame.leaving = { kind: "exit", levels: 0 };
       return (this.state.status = code);
     }
@@ -142,7 +142,7 @@ export class Interpreter {
       if (tested) frame.tested--;
       if (this.place.group.interrupted) return (state.status = INTERRUPTED);
       if (state.status !== 0 && !tested && frame.tested === 0 && isChecked(pipeline)) yield* this.#failed();
-      yield* this.#hear();
+      yield* this.#runPendingTraps();
       if (this.over) break;
       onContinue?.();
     }
@@ -160,7 +160,7 @@ export class Interpreter {
   }
 
   /** Does what is to be done on the signals that have come. */
-  *#hear(): Task {
+  *#runPendingTraps(): Task {
     const { pending } = this.place.signals;
     while (pending.length > 0 && !this.over) {
       const trap = this.state.traps.get(pending.shift() ?? "");
@@ -209,7 +209,7 @@ export class Interpreter {
     const { process, system, screen, typed } = place;
     const { kernel } = process;
     state.jobs = state.jobs.filter((job) => !job.child.done.settled || job.child.pid === state.lastJob);
-    if (state.jobs.length >= MOST_JOBS || this.isCrowded) return yield* this.crowded();
+    if (state.jobs.length >= MAX_JOBS || this.isAtProcessLimit) return yield* this.reportForkFailure();
     const group = new Group(kernel);
     const input = screen.tty ? this.streams.input : filled(kernel, "");
     const own = this.#subshell({ ...this.streams, input }, { ...place, group });
@@ -239,27 +239,27 @@ export class Interpreter {
     return 0;
   }
 
-  get isCrowded(): boolean {
+  get isAtProcessLimit(): boolean {
     const { process } = this.place;
-    return Math.max(process.threads, process.host.processes.size) >= MOST_AT_A_TIME;
+    return Math.max(process.threads, process.host.processes.size) >= MAX_CONCURRENT;
   }
 
   /** Pauses before failing, as a real shell does while waiting for a process to exit. */
-  *crowded(): Task<number> {
+  *reportForkFailure(): Task<number> {
     yield SECOND;
-    return this.complain("other", "fork: Resource temporarily unavailable", "", 254);
+    return this.reportError("other", "fork: Resource temporarily unavailable", "", 254);
   }
 
   /** Each command in a subshell of its own, all at once; gives their exit codes. */
   *#pipe(commands: readonly Command[]): Task<readonly number[]> {
-    if (this.isCrowded) return [yield* this.crowded()];
+    if (this.isAtProcessLimit) return [yield* this.reportForkFailure()];
     const { process } = this.place;
     let { input } = this.streams;
     const threads = commands.map((command, i) => {
       const last = i === commands.length - 1;
       const next = last ? undefined : new Pipe(process.kernel, true);
       const out: Write = next === undefined ? this.streams.out : (text, ref) => next.write(text, ref);
-      const room = next === undefined ? this.streams.room : () => next.room();
+      const room = next === undefined ? this.streams.room : () => next.waitForSpace();
       const streams = { ...this.streams, input, out, room, terminal: this.streams.terminal && last };
       const thread = process.spawn("pipe", this.#subshell(streams).#stage(command, i > 0, next));
       if (next !== undefined) [input, next.means] = [next, meansOf(process, this.place.system)];
@@ -312,7 +312,7 @@ export class Interpreter {
   *captured(text: string): Task<string> {
     const script = parseScript(text);
     if (script.ok) return yield* this.output(script.value, LONGEST_VALUE);
-    this.complain("other", script.error.message, "", 2);
+    this.reportError("other", script.error.message, "", 2);
     return "";
   }
 
@@ -324,7 +324,7 @@ export class Interpreter {
   /** Runs lines as if they stood here. */
   *nested(text: string, isFile = false): Task<number> {
     const { group } = this.place;
-    if (group.depth >= DEEPEST) return this.complain("other", "too many levels of nesting");
+    if (group.depth >= DEEPEST) return this.reportError("other", "too many levels of nesting");
     // It takes time, so that what runs itself again and again does not stop the clock.
     yield MS;
     group.depth++;
@@ -347,7 +347,7 @@ export class Interpreter {
     const { redirects } = command;
     if (redirects.length === 0) return yield* this.#compound(command);
     const streams = yield* redirect(redirects, this.streams, this.surroundings(), devicesOf(this));
-    if ("trouble" in streams) return this.complain(streams.trouble, streams.what, streams.why);
+    if ("trouble" in streams) return this.reportError(streams.trouble, streams.what, streams.why);
     return yield* this.with(streams).#compound(command);
   }
 

@@ -2,7 +2,7 @@
 import type { Task } from "../kernel/task";
 import { diskSpaceOf, largeFile, usedBy } from "../kernel/disk-space";
 import type { ShellIo } from "./shell-io";
-import { LONGEST_FILE } from "./streams";
+import { MAX_FILE_CHARS } from "./streams";
 
 /** A disk writes so many bytes in a microsecond. */
 export const DISK_SPEED = 500;
@@ -10,7 +10,7 @@ export const DISK_SPEED = 500;
 /** Creates a file of `size` bytes, or fills the disk and throws. `used` is smaller for sparse files. */
 export function fill(io: ShellIo, path: string, size: number, used = size): void {
   if (path === "/dev/null") return;
-  if (size <= LONGEST_FILE) return io.files.write(path, "\0".repeat(size));
+  if (size <= MAX_FILE_CHARS) return io.files.write(path, "\0".repeat(size));
   diskSpaceOf.get()(io.process.host);
   io.files.put(path, largeFile(size, used));
 }
@@ -18,7 +18,7 @@ export function fill(io: ShellIo, path: string, size: number, used = size): void
 /** Adds so many bytes to standard output, if that is a file and they are too many for a text. @returns if it did */
 export function* pour(io: ShellIo, bytes: number): Task<boolean> {
   const path = io.outFile;
-  if (path === undefined || bytes <= LONGEST_FILE || io.files.stat(path)?.kind !== "file") return false;
+  if (path === undefined || bytes <= MAX_FILE_CHARS || io.files.stat(path)?.kind !== "file") return false;
   const perSecond = DISK_SPEED * 1_000_000;
   for (let left = bytes; left > 0; left -= perSecond) {
     const piece = Math.min(left, perSecond);

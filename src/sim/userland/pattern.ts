@@ -2,10 +2,10 @@
 import { compileExpression, ExpressionError } from "../../shared/expression";
 import { err, ok, type Result } from "../../shared/result";
 import { withReferences, type Finder } from "./back-references";
-import { TooMuch } from "./effort";
+import { LimitExceededError } from "./effort";
 
 /** Parts of an expression times characters: more is not looked for at one go. */
-const MOST_WORK = 20_000_000;
+const MAX_WORK = 20_000_000;
 
 /** Where something stands, and each of its groups: `[start, end)`, -1 for one that took no part. */
 export type Spans = readonly (readonly [start: number, end: number])[];
@@ -28,8 +28,8 @@ export class Search {
   }
 
   #checked(text: string): Finder {
-    if (text.length * this.#expression.size > MOST_WORK)
-      throw new TooMuch("Kubarium stops searches that take so long");
+    if (text.length * this.#expression.size > MAX_WORK)
+      throw new LimitExceededError("Kubarium stops searches that take so long");
     return this.#expression;
   }
 

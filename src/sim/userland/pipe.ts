@@ -2,17 +2,17 @@ import type { Kernel } from "../kernel/kernel";
 import { Signal, type Task } from "../kernel/task";
 import type { Micros } from "../kernel/time";
 import type { Means } from "./busy";
-import { Effort, TooMuch } from "./effort";
+import { Effort, LimitExceededError } from "./effort";
 import type { Input, ObjectRef } from "./io";
 
 /** With so many characters in it a pipe is full: who writes waits as soon as it can. */
 const FULL = 1_000_000;
 /** More it does not take, as a page's memory has an end. */
-const MOST = 16_000_000;
+const MAX_CHARS = 16_000_000;
 /** What a line takes up beside its text, in characters; and the work that it is to take it. */
 const ROW = 16;
 /** Chunk size for reads that ignore line boundaries. */
-const MOST_AT_A_TIME = 32_768;
+const MAX_CHUNK_CHARS = 32_768;
 /** So many characters can be passed on in one step of work. */
 const PER_STEP = 32;
 
@@ -81,7 +81,7 @@ export class Pipe implements RowInput {
     return this.#held + this.#partial.length;
   }
 
-  *room(): Task {
+  *waitForSpace(): Task {
     while (this.#weight > FULL && !this.#broken && !this.#ended) yield* this.#emptied.wait();
   }
 
@@ -93,7 +93,7 @@ export class Pipe implements RowInput {
 
   /** @returns whether it was taken: false when nobody reads any more, or there is far too much in it */
   write(text: string, ref?: ObjectRef): boolean {
-    if (this.#ended || this.#broken || this.#weight > MOST) return false;
+    if (this.#ended || this.#broken || this.#weight > MAX_CHARS) return false;
     // What grows by a character at a time is not looked through each time.
     const whole = this.#partial + text;
     const end = text.includes("\n") ? whole.lastIndexOf("\n") + 1 : 0;
@@ -124,9 +124,9 @@ export class Pipe implements RowInput {
   }
 
   /** @param minChars a partial line of this length is enough */
-  *#wait(least: number): Task {
+  *#wait(minChars: number): Task {
     const isEmpty = (): boolean =>
-      this.#head === this.#pieces.length && !this.#ended && this.#partial.length < least;
+      this.#head === this.#pieces.length && !this.#ended && this.#partial.length < minChars;
     while (isEmpty()) {
       const had = this.#partial.length;
       this.waiting = true;
@@ -179,7 +179,7 @@ export class Pipe implements RowInput {
     let text = "";
     while (this.#head === this.#pieces.length && !this.#ended) {
       text += (yield* this.some())?.text ?? "";
-      if (text.length > MOST) yield* this.overflow(text.length);
+      if (text.length > MAX_CHARS) yield* this.overflow(text.length);
       yield* this.#wait(1);
     }
     const end = yield* this.row();
@@ -207,7 +207,7 @@ export class Pipe implements RowInput {
     } finally {
       hold?.(-held);
     }
-    throw new TooMuch("memory exhausted");
+    throw new LimitExceededError("memory exhausted");
   }
 
   /** What comes next, as it was written: some lines, or part of one. */
@@ -217,7 +217,7 @@ export class Pipe implements RowInput {
     yield* this.#wait(1);
     const piece = this.#pieces[this.#head];
     const found = piece ?? { text: this.#partial, ref: this.#partialRef };
-    const end = this.#at + MOST_AT_A_TIME;
+    const end = this.#at + MAX_CHUNK_CHARS;
     const text = found.text.slice(this.#at, end);
     if (this.#head === this.#pieces.length) this.#partial = this.#partial.slice(text.length);
     else if (end < found.text.length) this.#at = end;
@@ -252,7 +252,7 @@ export class Pipe implements RowInput {
       const piece = yield* this.some();
       if (piece === undefined) return text;
       text += piece.text;
-      if (text.length > MOST) yield* this.overflow(keeps ? text.length : undefined);
+      if (text.length > MAX_CHARS) yield* this.overflow(keeps ? text.length : undefined);
     }
   }
 }

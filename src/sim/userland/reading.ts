@@ -11,7 +11,7 @@ import { options } from "./tools/options";
 import { readOnly, setVariable } from "./variables";
 
 /** Exit code of a `read` that has waited long enough. */
-const TOO_LATE = 142;
+const EXIT_TIMEOUT = 142;
 const CLOSED = "invalid file descriptor: Bad file descriptor";
 
 /** Reads a line into variables. */
@@ -73,7 +73,7 @@ function* lineOf(
   timer?.cancel();
   if (which !== 0) {
     reading.cancel();
-    return which === 1 ? INTERRUPTED : TOO_LATE;
+    return which === 1 ? INTERRUPTED : EXIT_TIMEOUT;
   }
   const row = reading.done.value;
   return { text: row?.text ?? "", ended: row?.whole !== true };

@@ -17,7 +17,7 @@ const answers = parseTranscripts(read("answers.txt")).filter(
 
 const terminal = new TestTerminal();
 
-function ask(line: string): Omit<Transcript, "line"> {
+function runSimulated(line: string): Omit<Transcript, "line"> {
   const { disk } = terminal.host;
   for (const name of disk.list(`${HOME}/`)) disk.remove(name);
   for (const [name, text] of FILES) disk.write(`${HOME}/${name}`, text);
@@ -28,7 +28,7 @@ function ask(line: string): Omit<Transcript, "line"> {
 }
 
 function compare({ line, refusal, ...real }: Transcript): void {
-  const ours = ask(line);
+  const ours = runSimulated(line);
   if (refusal === undefined) expect(transcriptRows(ours)).toEqual(transcriptRows({ ...real, refusal }));
   else {
     expect(ours.err).toContain(refusal);

@@ -69,7 +69,7 @@ export function* resolve(
   if (machine !== undefined) return ok({ name, address: machine, addresses: [machine] });
   if (outside !== undefined) return ok({ name, address: outside, addresses: [outside] });
   for (const candidate of candidates(name, names.dns)) {
-    const answer = yield* question(process, { name: candidate }, names.dns.servers, end);
+    const answer = yield* queryNameServers(process, { name: candidate }, names.dns.servers, end);
     if (answer === undefined) return err("no-dns");
     const { addresses } = answer;
     const [address] = addresses;
@@ -101,7 +101,7 @@ function inHosts(text: string, name: string): string | undefined {
 }
 
 /** Tries each name server in turn. Returns undefined if none responds. */
-export function* question(
+export function* queryNameServers(
   process: Process,
   query: DnsQuery,
   servers: readonly string[],

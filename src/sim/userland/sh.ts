@@ -9,7 +9,7 @@ import { newState, withTilde } from "./shell-state";
 import { Group } from "./signals";
 import { absence, type Streams } from "./streams";
 
-interface Asked {
+interface ShellArguments {
   readonly name: string;
   readonly args: readonly string[];
   readonly options: Set<string>;
@@ -21,7 +21,7 @@ interface Asked {
 }
 
 export function* sh(io: ShellIo): Task<number> {
-  const asked = askedOf(io);
+  const asked = parseArguments(io);
   if (typeof asked === "number") return asked;
   const { name, args, options, script, login } = asked;
   const { process, child, place: outer } = io;
@@ -68,7 +68,7 @@ export function* sh(io: ShellIo): Task<number> {
   return yield* new Conversation(io, place, state, streams).run();
 }
 
-function askedOf(io: ShellIo): Asked | number {
+function parseArguments(io: ShellIo): ShellArguments | number {
   const { args } = io;
   const options = new Set<string>();
   let at = 0;

@@ -3,7 +3,7 @@ import type { Micros } from "../kernel/time";
 import type { CompoundCommand } from "../shell/script";
 import type { ShellArray } from "./arrays";
 import type { Means } from "./busy";
-import type { Trouble } from "./dialect";
+import type { ShellErrorKind } from "./dialect";
 import type { Folders } from "./files";
 import type { ObjectRef, ProgramIo } from "./io";
 import type { Pipe } from "./pipe";
@@ -116,7 +116,7 @@ export interface ShellIo extends ProgramIo, Means {
   /** Reports something that may exist in reality and has no model. A file's name may be relative. */
   reportGap(kind: ModelGapKind, subject: string): void;
   /** Prints a builtin's error about `what`. */
-  trouble(trouble: Trouble, what: string, why: string): number;
+  trouble(trouble: ShellErrorKind, what: string, why: string): number;
   /** For what is part of the shell: leaves the script, a function or loops. @returns false when there is none */
   leave(departure: Departure): boolean;
   /**
@@ -135,7 +135,7 @@ export interface ShellIo extends ProgramIo, Means {
   /** Accounts for long work, one step per character examined, so that Ctrl+C can interrupt it. */
   work(steps: number): Task;
   /** Installs a handler for Ctrl+C, which then no longer terminates the program. */
-  onInterrupt(tell: () => void): void;
+  onInterrupt(handler: () => void): void;
   /** Writes a line with what it is about. */
   row(text: string, ref: ObjectRef | undefined): void;
 }

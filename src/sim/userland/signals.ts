@@ -82,11 +82,11 @@ export class Child {
 
   signal(name: string): void {
     if (this.done.settled || name === "0" || this.#facts.relay?.(name) === true) return;
-    this.hear(name);
+    this.receiveSignal(name);
   }
 
   /** Does what it does about a signal. */
-  hear(name: string): void {
+  receiveSignal(name: string): void {
     if ((name !== "KILL" && this.onSignal?.(name) === true) || IGNORED.has(name)) return;
     if (!this.isInit) this.#facts.end(128 + (NUMBERS[name] ?? 0));
   }

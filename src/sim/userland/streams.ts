@@ -3,7 +3,7 @@ import { resolvePath } from "../../shared/path";
 import type { Kernel } from "../kernel/kernel";
 import type { Task } from "../kernel/task";
 import type { Redirect } from "../shell/script";
-import type { Trouble } from "./dialect";
+import type { ShellErrorKind } from "./dialect";
 import { largeFile, NO_SPACE, statedSize, usedBy } from "../kernel/disk-space";
 import { endless } from "./endless";
 import { expandText, type Surroundings } from "./values";
@@ -11,7 +11,7 @@ import { FileError, type Folders } from "./files";
 import type { ObjectRef } from "./io";
 import { filled, type Pipe } from "./pipe";
 
-export const LONGEST_FILE = 4_000_000;
+export const MAX_FILE_CHARS = 4_000_000;
 
 export const KERNEL_LOG = "/dev/kmsg";
 
@@ -40,7 +40,7 @@ export interface Opened {
 
 /** Why a redirection cannot be done. */
 export interface Refusal {
-  readonly trouble: Trouble;
+  readonly trouble: ShellErrorKind;
   readonly what: string;
   readonly why: string;
 }
@@ -197,9 +197,9 @@ function fileWriter(files: Folders, path: string, append: boolean): Write | stri
 export function appendTo(files: Folders, path: string, text: string): void {
   const content = files.content(path);
   const size = statedSize(content) ?? 0;
-  if (size > LONGEST_FILE)
+  if (size > MAX_FILE_CHARS)
     return files.put(path, largeFile(size + text.length, usedBy(content) + text.length));
   const whole = (files.read(path) ?? "") + text;
-  if (whole.length > LONGEST_FILE) throw new FileError(path, NO_SPACE);
+  if (whole.length > MAX_FILE_CHARS) throw new FileError(path, NO_SPACE);
   files.write(path, whole);
 }

@@ -106,7 +106,7 @@ function* valuesOf(part: Part, position: number, at: Surroundings): Task<readonl
 
 function* variableValues(written: Variable, at: Surroundings): Task<readonly Value[]> {
   const { change, quoted } = written;
-  const [part, index] = meant(written, written.index && (yield* expandText(written.index, at)), at);
+  const [part, index] = resolveIndirect(written, written.index && (yield* expandText(written.index, at)), at);
   const of = index === "@" || index === "*" ? index : part.name;
   const isList = index === undefined ? of === "@" || of === "*" : of === index;
   const found = valuesFound(part, index, isList, at);
@@ -132,7 +132,11 @@ function* variableValues(written: Variable, at: Surroundings): Task<readonly Val
 const one = (text: string, quoted: boolean): Value => ({ text, quoted, split: !quoted, next: false });
 
 /** Returns the variable and index, following `${!NAME}` indirection. */
-function meant(part: Variable, index: string | undefined, at: Surroundings): [Variable, string | undefined] {
+function resolveIndirect(
+  part: Variable,
+  index: string | undefined,
+  at: Surroundings,
+): [Variable, string | undefined] {
   if (part.indirect !== true || index === "@" || index === "*") return [part, index];
   const { indirect: _, ...direct } = part;
   const [value] = valuesFound(direct, index, false, at);

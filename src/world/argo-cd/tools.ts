@@ -12,7 +12,7 @@ import {
   textIn,
   type GoFlags,
 } from "../kit/shared";
-import { inColumns, misused, type ShellIo, type Tool } from "../kit/shell";
+import { inColumns, reportToolError, type ShellIo, type Tool } from "../kit/shell";
 import { refusal, SECRET, withPassword } from "./admin-password";
 
 /** The real CLI's flags for these commands. Most are ignored. */
@@ -147,7 +147,7 @@ const APP: Readonly<Record<string, Command>> = {
   *create(io, flags) {
     const [name = ""] = flags.rest;
     if (name === "" || !flags.has("repo") || !(flags.has("path") || flags.has("helm-chart")))
-      return misused(
+      return reportToolError(
         io,
         `Here: argocd app create NAME --repo URL --path FOLDER --dest-server URL --dest-namespace NAMESPACE`,
       );
@@ -279,13 +279,13 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   *app(io, flags) {
     const [verb = "", ...rest] = flags.rest;
     const command = Object.hasOwn(APP, verb) ? APP[verb] : undefined;
-    if (command === undefined) return misused(io, `Here: argocd app ${Object.keys(APP).join(", ")}`);
+    if (command === undefined) return reportToolError(io, `Here: argocd app ${Object.keys(APP).join(", ")}`);
     return yield* command(io, { ...flags, rest });
   },
   *admin(io, flags) {
     const password = decodeBase64(yield* io.output(secret)) ?? "";
     if (flags.rest[0] !== "initial-password" || password === "")
-      return misused(io, "Here: argocd admin initial-password -n argocd");
+      return reportToolError(io, "Here: argocd admin initial-password -n argocd");
     io.out(
       `${password}\n\n This password must be only used for first time login. We strongly recommend you update the ` +
         "password using `argocd account update-password`.\n",
@@ -305,7 +305,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   },
   *account(io, flags) {
     if (flags.rest[0] !== "update-password" || (flags.value("account") ?? "admin") !== "admin")
-      return misused(io, "Here: argocd account update-password, for admin");
+      return reportToolError(io, "Here: argocd account update-password, for admin");
     const old =
       flags.value("current-password") ??
       (yield* typed(io, "*** Enter password of currently logged in user (admin)"));
@@ -341,7 +341,7 @@ export function* argocd(io: ShellIo): Task<number> {
   const flags = goFlags(io.args, FLAGS);
   const [verb = "", ...rest] = flags.rest;
   const command = Object.hasOwn(COMMANDS, verb) ? COMMANDS[verb] : undefined;
-  if (command === undefined) return misused(io, `Here: argocd ${Object.keys(COMMANDS).join(", ")}`);
+  if (command === undefined) return reportToolError(io, `Here: argocd ${Object.keys(COMMANDS).join(", ")}`);
   return yield* command(io, { ...flags, rest });
 }
 

@@ -3,7 +3,7 @@ import { namespaceOption } from "../kit/flags";
 import type { Task } from "../kit/kernel";
 import { binaryAtGitHub, type Release } from "../kit/releases";
 import { at, goFlags, KUBECONFIG_FLAGS, readJson, recordsIn, textIn } from "../kit/shared";
-import { inColumns, misused, type ShellIo, type Tool } from "../kit/shell";
+import { inColumns, reportToolError, type ShellIo, type Tool } from "../kit/shell";
 
 /** The real CLI's flags for these commands. Most are ignored. */
 const FLAGS = `all-namespaces,A cache-dir= full kloglevel,v= loglevel= name= no-color server,s= short
@@ -149,7 +149,7 @@ function* undone(io: ShellIo, name: string, where: string, wanted?: string): Tas
     .filter((set) => isOf(set, rollout))
     .sort((a, b) => revisionOf(b) - revisionOf(a));
   const set = wanted === undefined ? sets[1] : sets.find((one) => revisionOf(one) === Number(wanted));
-  if (set === undefined) return misused(io, `no revision found for rollout "${name}"`);
+  if (set === undefined) return reportToolError(io, `no revision found for rollout "${name}"`);
   return yield* patched(
     io,
     name,
@@ -188,7 +188,7 @@ export function* rollouts(io: ShellIo): Task<number> {
     );
     return yield* patched(io, name, where, { spec: { template: { spec: { containers } } } }, "image updated");
   } else
-    return misused(
+    return reportToolError(
       io,
       "Here: kubectl argo rollouts get, list, set image, promote, abort, retry, undo, version",
     );

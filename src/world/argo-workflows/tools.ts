@@ -2,7 +2,7 @@
 import { namespaceOption } from "../kit/flags";
 import type { Task } from "../kit/kernel";
 import { at, goFlags, KUBECONFIG_FLAGS, readJson, recordsIn, textIn } from "../kit/shared";
-import { misused, type ShellIo, type Tool } from "../kit/shell";
+import { reportToolError, type ShellIo, type Tool } from "../kit/shell";
 
 /** The real CLI's flags for these commands. Most are ignored. */
 const FLAGS = `all all-namespaces,A argo-base-href= argo-http1 argo-server,s= chunk-size= completed container,c=
@@ -33,7 +33,8 @@ function* show(io: ShellIo, name: string, where: string): Task<number> {
 
 export function* argo(io: ShellIo): Task<number> {
   const flags = goFlags(io.args, io.args.includes("logs") ? `follow,f previous,p ${FLAGS}` : FLAGS);
-  if (["dry-run", "server-dry-run"].some(flags.has)) return misused(io, "a dry run is not modelled here");
+  if (["dry-run", "server-dry-run"].some(flags.has))
+    return reportToolError(io, "a dry run is not modelled here");
   const where = namespaceOption(flags);
   const [verb = "", given = ""] = flags.rest;
   const newest = `kubectl get workflows${where} --sort-by=.metadata.creationTimestamp -o name | tail -1 | cut -d/ -f2`;
@@ -51,7 +52,7 @@ export function* argo(io: ShellIo): Task<number> {
     if (["watch", "wait", "log"].some(flags.has))
       yield* io.runLine(`kubectl wait ${FINISHED} workflow/${made}${where} --timeout=300s > /dev/null`);
     return yield* show(io, made, where);
-  } else return misused(io, "Here: argo submit, list, get, logs, delete, version");
+  } else return reportToolError(io, "Here: argo submit, list, get, logs, delete, version");
   return 0;
 }
 

@@ -2,7 +2,7 @@
 import { MINUTE, SECOND, type Task } from "../kit/kernel";
 import { archiveAtGitHub, type Release } from "../kit/releases";
 import { at, goFlags, readJson, recordsIn, textIn } from "../kit/shared";
-import { misused, quotedForShell, type ShellIo, type Tool } from "../kit/shell";
+import { reportToolError, quotedForShell, type ShellIo, type Tool } from "../kit/shell";
 
 /** What the real program takes with these commands. Those of `install` go to Helm. */
 const FLAGS = `as= as-group= client context= helm-release-name= ignore-warnings interactive kubeconfig= namespace,n=
@@ -61,7 +61,7 @@ export function* cilium(io: ShellIo): Task<number> {
   if (verb === "status") return yield* status(io, flags.has("wait"));
   if (verb === "uninstall") return yield* io.runLine("helm uninstall cilium -n kube-system >/dev/null");
   if (verb !== "install" && verb !== "version")
-    return misused(io, "Here: cilium install, status, uninstall, version");
+    return reportToolError(io, "Here: cilium install, status, uninstall, version");
   if (verb === "install") {
     const words = [
       "install",

@@ -6,7 +6,7 @@ import { MINUTE, SECOND, type Micros, type Process, type Task } from "../kit/ker
 import { TOKEN } from "../kit/pod-client";
 import { MIB, namesOf, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { at as within, escapeMarkup, isRecord, readJson, recordsIn, textIn } from "../kit/shared";
-import { dialled, fetchUrl, FileError, resolve, type HttpFailure } from "../kit/shell";
+import { dialTcp, fetchUrl, FileError, resolve, type HttpFailure } from "../kit/shell";
 import { hello } from "../kit/web-app";
 import { METHOD } from "../sql-databases/server";
 import { WEBHOOKS } from "./webhooks";
@@ -192,7 +192,7 @@ function* obstacleTo(call: Call, host: string, port: number): Task<string | unde
   const found = yield* resolve(call.process, host, namesOf(call));
   if (!found.ok)
     return found.error === "no-dns" ? "[Errno -3] Try again" : "[Errno -2] Name does not resolve";
-  const [problem, connection] = yield* dialled(call.process, found.value.address, port, 2 * SECOND);
+  const [problem, connection] = yield* dialTcp(call.process, found.value.address, port, 2 * SECOND);
   connection?.close();
   if (problem === undefined) return undefined;
   return problem === "refused" ? "[Errno 111] Connection refused" : "timed out";

@@ -12,7 +12,15 @@ import {
 } from "../kit/kernel";
 import { watchSyscalls, type Syscall } from "../kit/runtime";
 import { isRecord, resolvePath } from "../kit/shared";
-import { diskFiles, misused, options, programs, type Files, type ShellIo, type Tool } from "../kit/shell";
+import {
+  diskFiles,
+  reportToolError,
+  options,
+  programs,
+  type Files,
+  type ShellIo,
+  type Tool,
+} from "../kit/shell";
 import { FIELD_NAMES, fieldOf, told, type Seen } from "./event";
 import { FALCO } from "./files";
 import { readRules, type Rule } from "./rules";
@@ -187,7 +195,8 @@ export function* falco(io: ShellIo): Task<number> {
     optional: "L",
     long: { version: "v", unbuffered: "U" },
   });
-  if (given.problem !== undefined && !io.args.includes("--version")) return misused(io, given.problem);
+  if (given.problem !== undefined && !io.args.includes("--version"))
+    return reportToolError(io, given.problem);
   if (io.args.includes("--version")) {
     io.out(`Falco version: ${VERSION}\n`);
     return 0;
@@ -228,7 +237,7 @@ export function* sysdig(io: ShellIo): Task<number> {
     values: "Mp",
     long: { list: "l", print: "p", unbuffered: "A" },
   });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return reportToolError(io, given.problem);
   if (given.has("l")) {
     for (const name of FIELD_NAMES) io.out(`${name}\n`);
     return 0;
@@ -241,7 +250,7 @@ export function* sysdig(io: ShellIo): Task<number> {
   const say = (line: string): void => io.out(line.replace(/^(?:\S+: Notice (.*)|.*)$/s, "$1\n").trimStart());
   const time = given.has("M") ? (Number(given.value("M")) || 0) * SECOND : undefined;
   const wrong = yield* watch(io.process, files, say, ["filter"], time);
-  return wrong === undefined ? 0 : misused(io, wrong);
+  return wrong === undefined ? 0 : reportToolError(io, wrong);
 }
 
 service.provide({ program: falcoService, files: FALCO });

@@ -1,7 +1,7 @@
 /** grpcurl. gRPC calls are simulated as `POST /service/method` with JSON bodies. */
 import { SECOND, type Task } from "../kit/kernel";
 import { readJson, tryGoFlags } from "../kit/shared";
-import { fetchUrl, misused, parseUrl, type ShellIo, type Tool } from "../kit/shell";
+import { fetchUrl, reportToolError, parseUrl, type ShellIo, type Tool } from "../kit/shell";
 
 const FLAGS = "plaintext insecure authority= d= H,rpc-header=";
 /** The method that lists a server's services. */
@@ -20,7 +20,7 @@ export function* grpcurl(io: ShellIo): Task<number> {
   const method = verb === "list" ? REFLECTION : verb.replace(/^([^/]+)\.(?=\w+$)/, "$1/");
   const url = parseUrl(`${given.has("plaintext") ? "http" : "https"}://${address}/${method}`);
   if (given.problem !== undefined || url === undefined || !method.includes("/"))
-    return misused(
+    return reportToolError(
       io,
       "Here: grpcurl [-plaintext] [-insecure] [-authority NAME] [-H A:B] [-d JSON] ADDRESS list|METHOD",
       2,

@@ -1,7 +1,7 @@
 /** `istioctl analyze`: finds namespaces and pods without proxies, and dangling references in VirtualServices. */
 import type { Task } from "../kit/kernel";
 import { at, jsonOrText, recordsIn, textIn, textsIn, type GoFlags } from "../kit/shared";
-import { misused, type ShellIo } from "../kit/shell";
+import { reportToolError, type ShellIo } from "../kit/shell";
 
 type Item = Readonly<Record<string, unknown>>;
 
@@ -51,7 +51,7 @@ function lacksProxy(pod: Item): boolean {
 
 export function* analyze(io: ShellIo, flags: GoFlags): Task<number> {
   if (flags.rest.some((arg) => /\.ya?ml$/.test(arg)))
-    return misused(io, "Error: only the cluster is analyzed here, no files");
+    return reportToolError(io, "Error: only the cluster is analyzed here, no files");
   const isAll = flags.has("all-namespaces");
   const space =
     flags.value("namespace") ??
@@ -68,7 +68,7 @@ export function* analyze(io: ShellIo, flags: GoFlags): Task<number> {
   const spaces = all("Namespace").filter((one) =>
     isAll ? !/^(?:kube-|istio-system$)/.test(nameOf(one)) : nameOf(one) === space,
   );
-  if (spaces.length === 0) return misused(io, `Error: namespace "${space}" not found`);
+  if (spaces.length === 0) return reportToolError(io, `Error: namespace "${space}" not found`);
   const labelled = (value: string): readonly string[] =>
     spaces.filter((one) => textIn(at(one, "metadata.labels"), "istio-injection") === value).map(nameOf);
   const errors = all("VirtualService")

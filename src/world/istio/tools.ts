@@ -2,7 +2,7 @@
 import type { Task } from "../kit/kernel";
 import { readObjects, readyIn } from "../kit/manifests";
 import { at, goFlags, isRecord, own, recordsIn, textIn, type GoFlags } from "../kit/shared";
-import { misused, programs, type Child, type ShellIo, type Tool } from "../kit/shell";
+import { reportToolError, programs, type Child, type ShellIo, type Tool } from "../kit/shell";
 import { analyze } from "./analyze";
 import { injected } from "./sidecar";
 
@@ -40,7 +40,7 @@ function* installed(io: ShellIo, flags: GoFlags): Task<number> {
   const profile = set.get("profile") ?? (textIn(spec, "profile") || "default");
   const usual = own(PROFILES, profile);
   if (usual === undefined)
-    return misused(io, `Error: here are the profiles ${Object.keys(PROFILES).join(", ")}`);
+    return reportToolError(io, `Error: here are the profiles ${Object.keys(PROFILES).join(", ")}`);
   const inside = (name: string): readonly string[] =>
     recordsIn([at(spec, name)]).flatMap((part) => Object.keys(part).map((one) => `${name}.${one}`));
   for (const name of [...set.keys(), ...["meshConfig", "values", "components"].flatMap(inside)])
@@ -78,7 +78,7 @@ function* installed(io: ShellIo, flags: GoFlags): Task<number> {
 /** Shows a manifest with a proxy in each of its pods. */
 function* withProxies(io: ShellIo, flags: GoFlags): Task<number> {
   const file = flags.value("filename");
-  if (file === undefined) return misused(io, "Error: filename not specified (see --filename or -f)");
+  if (file === undefined) return reportToolError(io, "Error: filename not specified (see --filename or -f)");
   const image = `docker.io/istio/proxyv2:${ISTIO}`;
   const changed = (object: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> => {
     const { spec, items } = object;
@@ -102,9 +102,9 @@ const DASHBOARDS: Readonly<Record<string, readonly [port: number, path: string]>
 function* dashboard(io: ShellIo, flags: GoFlags): Task<number> {
   const [, name = ""] = flags.rest;
   const [port, path] = own(DASHBOARDS, name) ?? [];
-  if (port === undefined) return misused(io, "Here: istioctl dashboard kiali, prometheus");
+  if (port === undefined) return reportToolError(io, "Here: istioctl dashboard kiali, prometheus");
   if ((yield* io.runLine(`kubectl get pods -n istio-system -l app=${name} -o name | grep -q .`)) !== 0)
-    return misused(io, `Error: no pods found with selector app=${name}`);
+    return reportToolError(io, `Error: no pods found with selector app=${name}`);
   const url = `http://localhost:${port}${path}`;
   io.out(`${url}\n`);
   const open = flags.value("browser") === "false" ? "" : `read -r _ && xdg-open ${url} 2> /dev/null; `;
@@ -135,7 +135,7 @@ export function* istioctl(io: ShellIo): Task<number> {
   const flags = goFlags(io.args, io.args.includes("version") ? `short,s ${FLAGS}` : FLAGS);
   const [verb = ""] = flags.rest;
   const beyond = io.args.find((arg) => /^(?:--dry-run|--revision|-r)(?:=(?!false|default)|$)/.test(arg));
-  if (beyond !== undefined) return misused(io, `${beyond} is not simulated: nothing was done`);
+  if (beyond !== undefined) return reportToolError(io, `${beyond} is not simulated: nothing was done`);
   if (/^d(?:ash(?:board)?)?$/.test(verb)) return yield* dashboard(io, flags);
   const isThere = (yield* io.output("kubectl get deployment istiod -n istio-system 2>/dev/null")) !== "";
   if (verb === "install") return yield* installed(io, flags);
@@ -148,10 +148,10 @@ export function* istioctl(io: ShellIo): Task<number> {
     return 0;
   }
   if (verb === "kube-inject")
-    return isThere ? yield* withProxies(io, flags) : misused(io, `Error: ${ABSENT}`);
+    return isThere ? yield* withProxies(io, flags) : reportToolError(io, `Error: ${ABSENT}`);
   if (verb === "analyze") return yield* analyze(io, flags);
   if (verb === "uninstall") return yield* uninstall(io);
-  return misused(io, "Here: istioctl install, analyze, kube-inject, dashboard, uninstall, version");
+  return reportToolError(io, "Here: istioctl install, analyze, kube-inject, dashboard, uninstall, version");
 }
 
 export const TOOLS: Readonly<Record<string, Tool>> = { istioctl: { run: istioctl } };

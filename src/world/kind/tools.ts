@@ -15,7 +15,7 @@ import {
   textIn,
   textsIn,
 } from "../kit/shared";
-import { misused, programs, quotedForShell, readNamed, type ShellIo, type Tool } from "../kit/shell";
+import { reportToolError, programs, quotedForShell, readNamed, type ShellIo, type Tool } from "../kit/shell";
 
 /** The real CLI's flags for these commands. Most are ignored. */
 const FLAGS = `all,all-clusters,A config= image= internal kubeconfig= loglevel= name,n= nodes= quiet,q retain
@@ -177,17 +177,20 @@ function* configure(io: ShellIo, file: string, config: unknown): Task<string> {
 function* create(io: ShellIo, given: string | undefined, file: string | undefined): Task<number> {
   const text = file === undefined ? "" : file === "-" ? yield* io.input.rest() : readNamed(io, file);
   const config = programs.get().yaml.read(text ?? "");
-  if (text === undefined || !config.ok) return misused(io, `error reading file: ${file}`);
+  if (text === undefined || !config.ok) return reportToolError(io, `error reading file: ${file}`);
   const name = given ?? (textIn(config.value, "name") || "kind");
   if (!/^[a-z0-9.-]+$/.test(name))
-    return misused(io, `'${name}' is not a valid cluster name, cluster names must match \`^[a-z0-9.-]+$\``);
+    return reportToolError(
+      io,
+      `'${name}' is not a valid cluster name, cluster names must match \`^[a-z0-9.-]+$\``,
+    );
   if ((yield* clusters(io)).includes(name))
-    return misused(io, `node(s) already exist for a cluster with the name "${name}"`);
+    return reportToolError(io, `node(s) already exist for a cluster with the name "${name}"`);
   const done =
     file === undefined ? "" : yield* configure(io, file === "-" ? "the configuration" : file, config.value);
   const nodes = yield* nodesOf(io);
   if (!(yield* patchControlPlane(io, config.value, withRole(nodes, "control-plane"))))
-    return misused(
+    return reportToolError(
       io,
       "the control plane does not start with these patches: see /etc/kubernetes/manifests on a master",
     );
@@ -235,7 +238,7 @@ function* remove(io: ShellIo, name: string): Task<number> {
 /** `kind export logs`: what each machine's journal has of its two services. */
 function* exportLogs(io: ShellIo, cluster: string, folder: string): Task<number> {
   const nodes = kindNodesOf(io.process.host).filter((node) => node.cluster === cluster);
-  if (nodes.length === 0) return misused(io, `unknown cluster "${cluster}"`);
+  if (nodes.length === 0) return reportToolError(io, `unknown cluster "${cluster}"`);
   io.out(`Exporting logs for cluster "${cluster}" to:\n${folder}\n`);
   for (const { name, machine } of nodes)
     for (const unit of ["containerd", "kubelet"]) {
@@ -276,7 +279,7 @@ export function* kind(io: ShellIo): Task<number> {
     return verb === "get" ? yield* io.run(["kubectl", "config", "view", "--minify", "--raw"]) : 0;
   if (verb === "get" && what === "nodes")
     return yield* io.run(["kubectl", "get", "nodes", "-o", "custom-columns=:.metadata.name", "--no-headers"]);
-  return misused(
+  return reportToolError(
     io,
     "Here: kind create cluster, delete cluster, get clusters, get nodes, " +
       "load docker-image, load image-archive, export logs",

@@ -1,12 +1,12 @@
 /** Manifests that tools print or change. */
 import type { Task } from "./kernel";
 import { isRecord } from "./shared";
-import { misused, programs, readNamed, type ShellIo } from "./shell";
+import { reportToolError, programs, readNamed, type ShellIo } from "./shell";
 
 /** Shows a manifest that lies in the world outside. */
 export function* manifest(io: ShellIo, address: string): Task<number> {
   const found = yield* io.download(`https://${address}`);
-  if (!("body" in found)) return misused(io, found.problem);
+  if (!("body" in found)) return reportToolError(io, found.problem);
   io.out(found.body);
   return 0;
 }

@@ -7,7 +7,7 @@ export { labourOf } from "../../sim/userland/busy";
 export { CAPABILITIES } from "../../sim/userland/capabilities";
 export { inColumns, paddedCells } from "../../sim/userland/columns";
 export { dateText, unixTime } from "../../sim/userland/dates";
-export { CONNECT_TIMEOUT, dialled, ECHO_PORT } from "../../sim/userland/dial";
+export { CONNECT_TIMEOUT, dialTcp, ECHO_PORT } from "../../sim/userland/dial";
 export { diskFiles } from "../../sim/userland/disk-files";
 export { download } from "../../sim/userland/download";
 export { FileError, nameOf, type Files, type Folders } from "../../sim/userland/files";
@@ -17,11 +17,17 @@ export { filled } from "../../sim/userland/pipe";
 export { quotedForShell } from "../../sim/userland/printing";
 export { programs } from "../../sim/userland/programs";
 export { RAW_TEXT, rawTextOf } from "../../sim/userland/raw-text";
-export { candidates, namesOfMachine, question, resolve, type Names } from "../../sim/userland/resolver";
+export {
+  candidates,
+  namesOfMachine,
+  queryNameServers,
+  resolve,
+  type Names,
+} from "../../sim/userland/resolver";
 export type { ShellIo, ShellProgram } from "../../sim/userland/shell-io";
 export type { Child } from "../../sim/userland/signals";
 export { below } from "../../sim/userland/tools/folders";
-export { misused, readNamed } from "../../sim/userland/tools/inputs";
+export { reportToolError, readNamed } from "../../sim/userland/tools/inputs";
 export { options, type OptionRules, type Options } from "../../sim/userland/tools/options";
 export { toolsIn } from "../../sim/userland/tools/packages";
 export type { InstalledUnit, Tool } from "../../sim/world";

@@ -2,7 +2,7 @@
 import type { Task } from "../kit/kernel";
 import { GITHUB, type Release } from "../kit/releases";
 import { goFlags, KLOG_FLAGS, own } from "../kit/shared";
-import { misused, type ShellIo, type Tool } from "../kit/shell";
+import { reportToolError, type ShellIo, type Tool } from "../kit/shell";
 
 /** The real CLI's flags for these commands. Most are ignored. */
 const FLAGS = `archive= enable-netrc force manifest-url= manifest= netrc-file= no-update-index ${KLOG_FLAGS}`;
@@ -33,13 +33,16 @@ export function* krew(io: ShellIo): Task<number> {
     for (const [name = "", about = "", is] of [["NAME", "DESCRIPTION", "INSTALLED"], ...rows])
       io.out(`${name.padEnd(8)}${about.padEnd(58)}${is}\n`);
   } else if (verb !== "install" && verb !== "uninstall")
-    return misused(io, "Here: kubectl krew install, uninstall, list, search, update");
+    return reportToolError(io, "Here: kubectl krew install, uninstall, list, search, update");
   for (const name of verb.endsWith("install") ? names : []) {
     const [line] = own(PLUGINS, name) ?? [];
     if (line === undefined)
-      return misused(io, `plugin "${name}" is not simulated; these are: ${Object.keys(PLUGINS).join(", ")}`);
+      return reportToolError(
+        io,
+        `plugin "${name}" is not simulated; these are: ${Object.keys(PLUGINS).join(", ")}`,
+      );
     if (verb === "uninstall") {
-      if (!io.files.remove(pathOf(name))) return misused(io, `plugin "${name}" is not installed`);
+      if (!io.files.remove(pathOf(name))) return reportToolError(io, `plugin "${name}" is not installed`);
       io.err(`Uninstalled plugin: ${name}\n`);
       continue;
     }

@@ -13,7 +13,7 @@ import {
   type Call,
   type Executable,
 } from "../kit/runtime";
-import { fetchUrl, question } from "../kit/shell";
+import { fetchUrl, queryNameServers } from "../kit/shell";
 import { hello } from "../kit/web-app";
 
 const asked = new WeakMap<Process, number>();
@@ -69,7 +69,12 @@ function* peers(call: Call): Task<ProgramResponse> {
   const { process, context } = call;
   const { dns } = context.sandbox;
   const name = "kubia.default.svc.cluster.local";
-  const found = yield* question(process, { name, type: "SRV" }, dns.servers, process.now + 5 * SECOND);
+  const found = yield* queryNameServers(
+    process,
+    { name, type: "SRV" },
+    dns.servers,
+    process.now + 5 * SECOND,
+  );
   let text = `You've hit ${podOf(call)}\nData stored in the cluster:\n`;
   if (found?.code !== "NOERROR")
     return plain(`${text}Could not look up DNS SRV records: Error: querySrv ENOTFOUND ${name}`);

@@ -18,7 +18,7 @@ import {
   type Executable,
 } from "../kit/runtime";
 import { escapeMarkup, readJson, textIn } from "../kit/shared";
-import { candidates, fetchUrl, parseUrl, question } from "../kit/shell";
+import { candidates, fetchUrl, parseUrl, queryNameServers } from "../kit/shell";
 import { findPage } from "../kit/site";
 import { kuardPage } from "./kuard-page";
 
@@ -115,7 +115,7 @@ function* lookUp(wanted: unknown, { process, context }: Call): Task<ProgramRespo
   const { dns } = context.sandbox;
   let result = "";
   for (const name of candidates(textIn(wanted, "name").toLowerCase(), { ...dns, ndots: Infinity })) {
-    const said = yield* question(process, { name, type }, dns.servers, process.now + 2 * SECOND);
+    const said = yield* queryNameServers(process, { name, type }, dns.servers, process.now + 2 * SECOND);
     if (said === undefined) return plain(`read udp ${dns.servers[0]}:53: i/o timeout\n`, 400);
     const records = recordsOf(said, name).filter(({ isExtra }) => isExtra !== true);
     const lines = records.map((one) => `${one.name}.\t30\tIN\t${one.type}\t${one.data}\n`).join("");

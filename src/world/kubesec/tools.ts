@@ -2,7 +2,7 @@
 import type { Task } from "../kit/kernel";
 import { archiveAtGitHub, type Release } from "../kit/releases";
 import { at, goFlags, isRecord, recordsIn, textIn, textsIn } from "../kit/shared";
-import { misused, programs, readNamed, type ShellIo, type Tool } from "../kit/shell";
+import { reportToolError, programs, readNamed, type ShellIo, type Tool } from "../kit/shell";
 
 /** The real CLI's flags for these commands. Most are ignored. */
 const FLAGS = `absolute-path debug exit-code= format,f= kubernetes-version= output,o= rules,r= schema-location=
@@ -215,7 +215,7 @@ export function* kubesec(io: ShellIo): Task<number> {
     io.out("version 2.14.2\n");
     return 0;
   }
-  if (verb !== "scan" || file === undefined) return misused(io, "Here: kubesec scan FILE");
+  if (verb !== "scan" || file === undefined) return reportToolError(io, "Here: kubesec scan FILE");
   const isInput = file === "-" || file === "/dev/stdin";
   const text = isInput ? yield* io.input.rest() : readNamed(io, file);
   if (text === undefined) return 1;

@@ -2,7 +2,7 @@
 import type { Task } from "../kit/kernel";
 import { manifest, readObjects, readyIn } from "../kit/manifests";
 import { at, goFlags, isRecord, recordsIn, textIn } from "../kit/shared";
-import { misused, programs, type ShellIo, type Tool } from "../kit/shell";
+import { reportToolError, programs, type ShellIo, type Tool } from "../kit/shell";
 
 /** The real CLI's flags for these commands. Most are ignored. */
 const FLAGS = `admin-port= api-addr= as-group= as= cli-version-override= client close-wait-timeout= cluster-domain=
@@ -132,7 +132,8 @@ export function* linkerd(io: ShellIo): Task<number> {
   if (verb === "viz" && more === "install") return yield* manifest(io, "run.linkerd.io/viz.yaml");
   if (verb === "viz" && more === "check") return yield* check(io, [VIZ]);
   if (verb === "inject") return yield* inject(io, more || "-");
-  if (verb !== "check") return misused(io, "Here: linkerd check, install, inject, viz install, version");
+  if (verb !== "check")
+    return reportToolError(io, "Here: linkerd check, install, inject, viz install, version");
   if (has("pre")) return yield* check(io, BEFORE);
   if (!has("proxy")) {
     const hasViz = (yield* io.output("kubectl get namespace linkerd-viz 2>/dev/null")) !== "";

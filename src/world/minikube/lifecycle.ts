@@ -1,7 +1,7 @@
 /** minikube commands that start, stop and delete the cluster, applied to the existing machines. */
 import { SECOND, type Task } from "../kit/kernel";
 import { isRecord, readJson } from "../kit/shared";
-import { misused, type ShellIo } from "../kit/shell";
+import { reportToolError, type ShellIo } from "../kit/shell";
 
 export const MASTERS = "kubectl get nodes -l node-role.kubernetes.io/control-plane";
 const NAMES = "-o jsonpath='{.items[*].metadata.name}'";
@@ -46,7 +46,7 @@ export function* resume(io: ShellIo): Task<number> {
       io.out(`${counted(machines.length, "node")} started again.\n`);
       return 0;
     }
-  return misused(io, "the API server does not answer");
+  return reportToolError(io, "the API server does not answer");
 }
 
 export function* status(io: ShellIo): Task<number> {
@@ -82,13 +82,14 @@ export function* config(io: ShellIo): Task<number> {
   const all = new Map(Object.entries(isRecord(read) ? read : {}).map(([key, value]) => [key, String(value)]));
   const [verb, key = "", value] = io.args;
   if (verb === "view") for (const [name, one] of all) io.out(`- ${name}: ${one}\n`);
-  else if (verb === "get" && !all.has(key)) return misused(io, "specified key could not be found in config");
+  else if (verb === "get" && !all.has(key))
+    return reportToolError(io, "specified key could not be found in config");
   else if (verb === "get") io.out(`${all.get(key)}\n`);
   else if (verb === "unset") all.delete(key);
   else if (verb === "set" && value !== undefined) {
     all.set(key, value);
     io.out("This is kept, and changes nothing: minikube makes no cluster here.\n");
-  } else return misused(io, "Here: minikube config set KEY VALUE, get KEY, unset KEY, view");
+  } else return reportToolError(io, "Here: minikube config set KEY VALUE, get KEY, unset KEY, view");
   io.files.write(path, JSON.stringify(Object.fromEntries(all), undefined, 4));
   return 0;
 }

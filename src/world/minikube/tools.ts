@@ -12,7 +12,7 @@ import {
   textIn,
   type GoFlags,
 } from "../kit/shared";
-import { misused, paddedCells, type ShellIo, type Tool } from "../kit/shell";
+import { reportToolError, paddedCells, type ShellIo, type Tool } from "../kit/shell";
 import { config, halt, MASTERS, nameOf, namesOf, PROFILE, remove, resume, status } from "./lifecycle";
 
 /** The real CLI's flags for these commands. Most are ignored. */
@@ -90,7 +90,7 @@ const COMMANDS: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<nu
   "update-context": (io) => io.runLine(contextLine(io)),
   *node(io) {
     if (io.args[0] !== "list")
-      return misused(io, "Here: minikube node list. Machines are added and removed on the stage.");
+      return reportToolError(io, "Here: minikube node list. Machines are added and removed on the stage.");
     const row = '{.metadata.name}{"\\t"}{.status.addresses[0].address}{"\\n"}';
     return yield* io.run(["kubectl", "get", "nodes", "-o", `jsonpath={range .items[*]}${row}{end}`]);
   },
@@ -117,7 +117,8 @@ const COMMANDS: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<nu
   },
   *cp(io) {
     const [from = "", to = ""] = io.args;
-    if (!/^(?:[\w-]+:)?\//.test(to)) return misused(io, "Here: minikube cp FILE [NODE:]/ABSOLUTE/PATH");
+    if (!/^(?:[\w-]+:)?\//.test(to))
+      return reportToolError(io, "Here: minikube cp FILE [NODE:]/ABSOLUTE/PATH");
     const [path = "", named] = to.split(":").toReversed();
     const machine = named === undefined || named === "minikube" ? yield* io.output(ADDRESS) : named;
     yield* io.run(["ssh", machine, `mkdir -p ${shellWord(path.replace(/[^/]*$/, ""))}`]);
@@ -237,7 +238,7 @@ function* image(io: ShellIo, { all, value }: GoFlags): Task<number> {
     return 0;
   }
   if (verb !== "ls" && verb !== "list")
-    return misused(io, "Here: minikube image build, load, ls, pull, rm; cache add");
+    return reportToolError(io, "Here: minikube image build, load, ls, pull, rm; cache add");
   const listed = yield* io.output(`ssh ${yield* io.output(ADDRESS)} crictl images`);
   for (const row of listed.trim().split("\n").slice(1)) io.out(`${row.split(/\s+/, 2).join(":")}\n`);
   return 0;
@@ -261,7 +262,7 @@ function* services(io: ShellIo, namespace: string | undefined): Task<number> {
 /** `minikube service web --url`: where a Service is reached from outside. */
 function* service(io: ShellIo, { rest, has, value }: GoFlags): Task<number> {
   if (rest[0] === "list" || has("all")) return yield* services(io, value("namespace"));
-  if (rest.length === 0) return misused(io, "You must specify a service name");
+  if (rest.length === 0) return reportToolError(io, "You must specify a service name");
   const words = [...rest.slice(0, 1), ...(has("namespace") ? ["-n", value("namespace") ?? ""] : [])];
   const ports = "{range .spec.ports[*]}{.nodePort}{' '}{end}".replaceAll("'", '"');
   const found = yield* io.output(
@@ -269,7 +270,7 @@ function* service(io: ShellIo, { rest, has, value }: GoFlags): Task<number> {
   );
   const address = yield* io.output(ADDRESS);
   const open = found.split(" ").filter((port) => port !== "");
-  if (open.length === 0) return misused(io, `service ${words[0]} has no node port`);
+  if (open.length === 0) return reportToolError(io, `service ${words[0]} has no node port`);
   const format = value("format") ?? `http${has("https") ? "s" : ""}://{{.IP}}:{{.Port}}`;
   const urls = open.map((port) => format.replace("{{.IP}}", address).replace("{{.Port}}", port));
   for (const url of urls) io.out(`${url}\n`);
@@ -304,7 +305,7 @@ function* addons(io: ShellIo): Task<number> {
   }
   const from = Object.hasOwn(ADDONS, name) ? ADDONS[name] : undefined;
   if (from === undefined || (verb !== "enable" && verb !== "disable"))
-    return misused(io, `Here: addons list, enable, disable; ${Object.keys(ADDONS).join(", ")}`);
+    return reportToolError(io, `Here: addons list, enable, disable; ${Object.keys(ADDONS).join(", ")}`);
   const command = verb === "enable" ? "apply" : "delete --ignore-not-found";
   const code = from === "" ? 0 : yield* io.runLine(`kubectl ${command} -f ${from} > /dev/null`);
   if (code === 0 && verb === "enable" && name === "ingress") yield* openPorts(io);

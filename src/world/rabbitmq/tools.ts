@@ -3,7 +3,7 @@ import { SECOND, type Task } from "../kit/kernel";
 import { isRecord, readJson, textIn } from "../kit/shared";
 import {
   fetchUrl,
-  misused,
+  reportToolError,
   options,
   type OptionRules,
   type Options,
@@ -65,7 +65,7 @@ const program = (
 ): ShellProgram =>
   function* (io) {
     const given = options(io.args, { ...rules, long });
-    if (given.problem !== undefined) return misused(io, given.problem);
+    if (given.problem !== undefined) return reportToolError(io, given.problem);
     if (needs === "" || given.value(needs) !== undefined) return yield* work(io, given);
     io.err(`${io.name}: no ${needs === "q" ? "queue" : "routing key"} specified\n`);
     return 1;
@@ -102,7 +102,7 @@ const get = program({ flags: "", values: "usq" }, "q", function* (io, given) {
 
 /** Gives each message to a command, and waits for more. */
 const consume = program({ flags: "xAd", values: "userqcp", strict: true }, "q", function* (io, given) {
-  if (given.rest.length === 0) return misused(io, "consuming command not specified");
+  if (given.rest.length === 0) return reportToolError(io, "consuming command not specified");
   const most = Number(given.value("c") ?? 0) || Infinity;
   for (let count = 0; count < most;) {
     const reply = yield* ask(io, given, ["take", given.value("q") ?? ""]);

@@ -1,7 +1,7 @@
 /** stern: tails the logs of all pods whose names match a pattern. */
 import type { Task } from "../kit/kernel";
 import { shellWord, tryGoFlags } from "../kit/shared";
-import { misused, type ShellIo, type Tool } from "../kit/shell";
+import { reportToolError, type ShellIo, type Tool } from "../kit/shell";
 
 const FLAGS = "namespace,n= all-namespaces,A container,c= selector,l= since,s= tail= context= no-follow";
 
@@ -12,7 +12,7 @@ export function* stern(io: ShellIo): Task<number> {
   const given = tryGoFlags(io.args, FLAGS);
   const [query = "."] = given.rest;
   if (given.problem !== undefined || (given.rest.length === 0 && !given.has("selector")))
-    return misused(
+    return reportToolError(
       io,
       given.problem ?? "Here: stern POD-QUERY [-n NAMESPACE] [-c CONTAINER] [--since 5m] [--tail 10]",
     );

@@ -2,7 +2,7 @@
 import { namespaceOption } from "../kit/flags";
 import type { Task } from "../kit/kernel";
 import { at, goFlags, readJson, recordsIn, textIn, type GoFlags } from "../kit/shared";
-import { misused, type ShellIo, type Tool } from "../kit/shell";
+import { reportToolError, type ShellIo, type Tool } from "../kit/shell";
 
 /** The real CLI's flags for these commands. Most are ignored. */
 const FLAGS = `all,a all-namespaces,A allow-missing-template-keys check component= context,c= dry-run
@@ -76,7 +76,7 @@ function* start(io: ShellIo, kind: string, name: string, flags: GoFlags): Task<n
 export function* tkn(io: ShellIo): Task<number> {
   const own = io.args.some((arg) => /^(?:pr$|pipeline)/.test(arg)) ? "follow,f task,t=" : "follow,f";
   const flags = goFlags(io.args, `${io.args.includes("logs") ? own : ""} ${FLAGS}`);
-  if (flags.has("dry-run")) return misused(io, "a dry run is not modelled here");
+  if (flags.has("dry-run")) return reportToolError(io, "a dry run is not modelled here");
   const where = namespaceOption(flags);
   const [what = "", verb = "", given = ""] = flags.rest;
   if (what === "version") {
@@ -85,7 +85,10 @@ export function* tkn(io: ShellIo): Task<number> {
   }
   const kind = Object.hasOwn(KINDS, what) ? (KINDS[what] ?? "") : "";
   if (kind === "")
-    return misused(io, "Here: tkn task, pipeline, taskrun, pipelinerun; with start, list, logs, describe");
+    return reportToolError(
+      io,
+      "Here: tkn task, pipeline, taskrun, pipelinerun; with start, list, logs, describe",
+    );
   const last = `kubectl get ${kind}${where} --sort-by=.metadata.creationTimestamp -o name | tail -1 | cut -d/ -f2`;
   const name = flags.has("last") ? (yield* io.output(last)).trim() : given.replaceAll(/[^\w.-]/g, "");
   if (verb === "logs") return yield* logs(io, kind, name, where);

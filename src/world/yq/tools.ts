@@ -3,7 +3,7 @@ import { readYaml, splitDocuments } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import { jq, toYaml } from "../kit/kubectl";
 import { jsonOrText, resolvePath, tryGoFlags } from "../kit/shared";
-import { filled, misused, readNamed, type ShellIo, type Tool } from "../kit/shell";
+import { filled, reportToolError, readNamed, type ShellIo, type Tool } from "../kit/shell";
 
 const FLAGS = `inplace,i null-input,n unwrapScalar,r prettyPrint,P no-colors,M colors,C output,output-format,o=
   input-format,p=`;
@@ -15,7 +15,7 @@ export function* yq(io: ShellIo): Task<number> {
   const isFile =
     words.length === 1 && (words[0] === "-" || io.files.isFile(resolvePath(io.state.cwd, words[0] ?? "")));
   const [expression = ".", ...names] = isFile ? [".", ...words] : words;
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return reportToolError(io, given.problem);
   const shown: string[] = [];
   const isJson = given.value("output")?.startsWith("j") === true;
   const join = (documents: readonly string[]): string => documents.join(isJson ? "" : "---\n");
@@ -31,7 +31,7 @@ export function* yq(io: ShellIo): Task<number> {
       // Nothing stands before the line that the first document begins with.
       if (i === 0 && one.trim() === "") continue;
       const read = readYaml(one);
-      if (!read.ok) return misused(io, `bad file '${name}': ${read.error}`);
+      if (!read.ok) return reportToolError(io, `bad file '${name}': ${read.error}`);
       const rows = yield* asked(io, expression, read.value ?? null);
       if (rows === undefined) return 1;
       if (rows.length > 0) made.push(rows.map((row) => printed(row, isJson)).join(""));

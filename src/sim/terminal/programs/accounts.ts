@@ -2,7 +2,7 @@
 import type { Task } from "../../kernel/task";
 import { secretOf } from "../../userland/accounts";
 import type { ShellIo, ShellProgram } from "../../userland/shell-io";
-import { misused, notSimulated } from "../../userland/tools/inputs";
+import { reportToolError, notSimulated } from "../../userland/tools/inputs";
 import { options, type Options } from "../../userland/tools/options";
 
 const USERS = "/etc/passwd";
@@ -64,12 +64,13 @@ const wanted = (io: ShellIo, values: string): Options =>
 
 function addUser(io: ShellIo, name: string, given: Options): number {
   const users = rowsOf(io, USERS);
-  if (find(users, name) !== undefined) return misused(io, `user '${name}' already exists`, 9);
+  if (find(users, name) !== undefined) return reportToolError(io, `user '${name}' already exists`, 9);
   const groups = rowsOf(io, GROUPS);
   const main = given.value("g");
   const known =
     main === undefined ? undefined : (find(groups, main) ?? groups.find(([, , id]) => id === main));
-  if (main !== undefined && known === undefined) return misused(io, `group '${main}' does not exist`, 6);
+  if (main !== undefined && known === undefined)
+    return reportToolError(io, `group '${main}' does not exist`, 6);
   const id = given.value("u") ?? freeId(users);
   if (known === undefined) write(io, GROUPS, [...groups, [name, "x", id, ""]]);
   const home = given.value("d") ?? `/home/${name}`;
@@ -77,7 +78,7 @@ function addUser(io: ShellIo, name: string, given: Options): number {
   write(io, USERS, [...users, [name, "x", id, known?.[2] ?? id, given.value("c") ?? "", home, shell]]);
   if (given.has("m") || io.name === "adduser") io.files.mkdir(home);
   const missing = join(io, name, (given.value("G") ?? "").split(",").filter(Boolean), false);
-  return missing === undefined ? 0 : misused(io, `group '${missing}' does not exist`, 6);
+  return missing === undefined ? 0 : reportToolError(io, `group '${missing}' does not exist`, 6);
 }
 
 /** On a machine, `adduser` prompts for a password and user details. */
@@ -98,13 +99,13 @@ function* interview(io: ShellIo, name: string, given: Options): Task<number> {
 
 const useradd: ShellProgram = function* useradd(io) {
   const given = wanted(io, "sGgucd");
-  if (given.problem !== undefined) return misused(io, given.problem, 2);
+  if (given.problem !== undefined) return reportToolError(io, given.problem, 2);
   const [name, group] = given.rest;
-  if (name === undefined) return misused(io, "name a user", 2);
+  if (name === undefined) return reportToolError(io, "name a user", 2);
   // `adduser NAME GROUP`
   if (group === undefined) return addUser(io, name, given) || (yield* interview(io, name, given));
   const missing = join(io, name, [group], true);
-  return missing === undefined ? 0 : misused(io, `The group \`${missing}' does not exist.`);
+  return missing === undefined ? 0 : reportToolError(io, `The group \`${missing}' does not exist.`);
 };
 
 const usermod: ShellProgram = function* usermod(io) {
@@ -115,7 +116,7 @@ const usermod: ShellProgram = function* usermod(io) {
   const given = wanted(io, "sGgucdl");
   const [name = ""] = given.rest;
   const users = rowsOf(io, USERS);
-  if (find(users, name) === undefined) return misused(io, `user '${name}' does not exist`, 6);
+  if (find(users, name) === undefined) return reportToolError(io, `user '${name}' does not exist`, 6);
   if (io.args.some((arg) => /^(?:-[LU]|--(?:un)?lock)$/.test(arg)))
     lock(io, name, io.args.includes("-L") || io.args.includes("--lock"));
   const changes: Readonly<Record<number, string | undefined>> = {
@@ -132,14 +133,14 @@ const usermod: ShellProgram = function* usermod(io) {
   );
   const groups = given.value("G")?.split(",").filter(Boolean);
   const missing = groups && join(io, name, groups, given.has("a"));
-  return missing === undefined ? 0 : misused(io, `group '${missing}' does not exist`, 6);
+  return missing === undefined ? 0 : reportToolError(io, `group '${missing}' does not exist`, 6);
 };
 
 const userdel: ShellProgram = function* userdel(io) {
   const name = io.args.find((arg) => !arg.startsWith("-")) ?? "";
   const users = rowsOf(io, USERS);
   const user = find(users, name);
-  if (user === undefined) return misused(io, `user '${name}' does not exist`, 6);
+  if (user === undefined) return reportToolError(io, `user '${name}' does not exist`, 6);
   write(
     io,
     USERS,
@@ -168,10 +169,10 @@ const groupadd: ShellProgram = function* groupadd(io) {
       GROUPS,
       groups.filter(([group]) => group !== name),
     );
-    return isThere ? 0 : misused(io, `group '${name}' does not exist`, 6);
+    return isThere ? 0 : reportToolError(io, `group '${name}' does not exist`, 6);
   }
   if (name === "" || isThere)
-    return misused(io, name === "" ? "name a group" : `group '${name}' already exists`, 9);
+    return reportToolError(io, name === "" ? "name a group" : `group '${name}' already exists`, 9);
   write(io, GROUPS, [...groups, [name, "x", given.value("g") ?? freeId(groups), ""]]);
   return 0;
 };
@@ -181,9 +182,9 @@ const gpasswd: ShellProgram = function* gpasswd(io) {
   const [verb, user = "", group = ""] = io.args;
   const groups = rowsOf(io, GROUPS);
   const row = find(groups, group);
-  if (row === undefined) return misused(io, `group '${group}' does not exist in ${GROUPS}`, 3);
+  if (row === undefined) return reportToolError(io, `group '${group}' does not exist in ${GROUPS}`, 3);
   const isIn = membersOf(row).includes(user);
-  if (verb === "-d" && !isIn) return misused(io, `user '${user}' is not a member of '${group}'`, 3);
+  if (verb === "-d" && !isIn) return reportToolError(io, `user '${user}' is not a member of '${group}'`, 3);
   const others = membersOf(row).filter((name) => name !== user);
   const members = (verb === "-a" ? [...others, user] : others).join(",");
   write(
@@ -214,7 +215,8 @@ function lock(io: ShellIo, name: string, isLocked: boolean): void {
 /** `echo will:secret | chpasswd` */
 function* chpasswd(io: ShellIo): Task<number> {
   for (const [, name = "", password = ""] of (yield* io.input.rest()).matchAll(/^([^:\n]+):(.*)$/gm)) {
-    if (find(rowsOf(io, USERS), name) === undefined) return misused(io, `user '${name}' does not exist`);
+    if (find(rowsOf(io, USERS), name) === undefined)
+      return reportToolError(io, `user '${name}' does not exist`);
     keepSecret(io, name, secretOf(name, password));
   }
   return 0;
@@ -223,7 +225,8 @@ function* chpasswd(io: ShellIo): Task<number> {
 /** `passwd will`: prompts twice. */
 function* passwd(io: ShellIo): Task<number> {
   const name = io.args.find((arg) => !arg.startsWith("-")) ?? io.place.system.user.name;
-  if (find(rowsOf(io, USERS), name) === undefined) return misused(io, `user '${name}' does not exist`);
+  if (find(rowsOf(io, USERS), name) === undefined)
+    return reportToolError(io, `user '${name}' does not exist`);
   const [flag] = /^-[ludS]$/.exec(io.args.find((arg) => arg.startsWith("-")) ?? "") ?? [];
   if (flag === "-S") {
     const secret = secretIn(io, name);
@@ -241,7 +244,7 @@ function* passwd(io: ShellIo): Task<number> {
     io.err(question);
     given.push(yield* io.input.line());
   }
-  if (!given[0] || given[0] !== given[1]) return misused(io, "password unchanged", 10);
+  if (!given[0] || given[0] !== given[1]) return reportToolError(io, "password unchanged", 10);
   keepSecret(io, name, secretOf(name, given[0] ?? ""));
   io.err("passwd: password updated successfully\n");
   return 0;

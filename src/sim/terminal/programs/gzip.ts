@@ -6,7 +6,7 @@ import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../../userland/shell-io";
 import { grepped } from "../../userland/tools/grep";
-import { misused } from "../../userland/tools/inputs";
+import { reportToolError } from "../../userland/tools/inputs";
 import { options, type OptionRules, type Options } from "../../userland/tools/options";
 
 /** Limit on the decompressed size of one file. */
@@ -18,7 +18,7 @@ const RULES: OptionRules = {
 
 export function* gzip(io: ShellIo): Task<number> {
   const given = options(io.args, RULES);
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return reportToolError(io, given.problem);
   const unpacks = io.name !== "gzip" || given.has("d") || given.has("t");
   const names = given.rest.length === 0 ? ["-"] : given.rest;
   let code = 0;
@@ -34,7 +34,7 @@ function readFile(io: ShellIo, name: string): string | undefined {
   const path = resolvePath(io.cwd, name);
   const text = io.files.isFolder(path) ? undefined : io.files.read(path);
   if (text === undefined)
-    misused(
+    reportToolError(
       io,
       io.files.isFolder(path) ? `${name} is a directory -- ignored` : `${name}: No such file or directory`,
     );
@@ -44,13 +44,14 @@ function readFile(io: ShellIo, name: string): string | undefined {
 function* convert(io: ShellIo, given: Options, name: string, text: string, unpacks: boolean): Task<number> {
   const toScreen = name === "-" || given.has("c") || io.name === "zcat";
   const target = unpacks ? name.replace(/\.gz$/, "").replace(/\.tgz$/, ".tar") : `${name}.gz`;
-  if (!toScreen && unpacks && target === name) return misused(io, `${name}: unknown suffix -- ignored`, 2);
+  if (!toScreen && unpacks && target === name)
+    return reportToolError(io, `${name}: unknown suffix -- ignored`, 2);
   if (!toScreen && !unpacks && name.endsWith(".gz"))
-    return misused(io, `${name} already has .gz suffix -- unchanged`, 2);
+    return reportToolError(io, `${name} already has .gz suffix -- unchanged`, 2);
   const bytes = bytesOfText(text);
   yield* io.work(bytes.length);
   const content = unpacks ? unpacked(bytes) : packed(bytes);
-  if (typeof content === "string") return misused(io, `${name === "-" ? "stdin" : name}: ${content}`);
+  if (typeof content === "string") return reportToolError(io, `${name === "-" ? "stdin" : name}: ${content}`);
   if (given.has("t")) return 0;
   const result = textOfBytes(content);
   if (toScreen) {
@@ -59,7 +60,7 @@ function* convert(io: ShellIo, given: Options, name: string, text: string, unpac
   }
   const path = resolvePath(io.cwd, target);
   if (io.files.isFile(path) && !given.has("f"))
-    return misused(io, `${target} already exists;\tnot overwritten`, 2);
+    return reportToolError(io, `${target} already exists;\tnot overwritten`, 2);
   io.files.write(path, result);
   if (!given.has("k")) io.files.remove(resolvePath(io.cwd, name));
   return 0;
@@ -81,7 +82,7 @@ export const packText = (text: string): string => textOfBytes(packed(bytesOfText
 export function* zgrep(io: ShellIo): Task<number> {
   const files = grepped(io);
   if (files === undefined || files.length > 1)
-    return misused(io, "Here: zgrep [OPTION]... PATTERN [FILE]", 2);
+    return reportToolError(io, "Here: zgrep [OPTION]... PATTERN [FILE]", 2);
   const [name = "-"] = files;
   const text = name === "-" ? yield* io.input.rest(false) : readFile(io, name);
   if (text === undefined) return 2;

@@ -3,7 +3,7 @@ import { resolvePath } from "../../../shared/path";
 import { apr1, bySha, SALT_LETTERS } from "../../api/pki/passwords";
 import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../../userland/shell-io";
-import { misused } from "../../userland/tools/inputs";
+import { reportToolError } from "../../userland/tools/inputs";
 import { options } from "../../userland/tools/options";
 
 /** @returns undefined when the second differs from the first */
@@ -18,20 +18,20 @@ export function* htpasswd(io: ShellIo): Task<number> {
   const { has, rest, problem } = options(io.args, { flags: "bcinmsBD", values: "C" });
   const [file = "", user, given] = has("n") ? ["", ...rest] : rest;
   if (problem !== undefined || user === undefined || has("b") !== (given !== undefined))
-    return misused(
+    return reportToolError(
       io,
       "Usage: htpasswd [-cimsD] FILE USER; -b: with the password after it; -n: without a file",
       2,
     );
   const path = resolvePath(io.cwd, file);
   const old = has("c") || has("n") ? "" : io.files.read(path);
-  if (old === undefined) return misused(io, `cannot modify file ${file}; use '-c' to create it`);
+  if (old === undefined) return reportToolError(io, `cannot modify file ${file}; use '-c' to create it`);
   const lines = old.split("\n").filter((line) => line !== "");
   const kept = lines.filter((line) => !line.startsWith(`${user}:`));
   const verb = has("D") ? "Deleting" : kept.length < lines.length ? "Updating" : "Adding";
   if (!has("D")) {
     const password = given ?? (yield* has("i") ? io.input.line() : promptPassword(io));
-    if (password === undefined) return misused(io, "password verification error", 3);
+    if (password === undefined) return reportToolError(io, "password verification error", 3);
     if (has("B")) io.err("htpasswd: Kubarium has no bcrypt, and takes MD5\n");
     const rng = io.process.kernel.rng("salts");
     const salt = Array.from({ length: 8 }, () => SALT_LETTERS[rng.below(SALT_LETTERS.length)]).join("");

@@ -8,7 +8,7 @@ import { dateText, readDate, unixTime } from "../../userland/dates";
 import { matches } from "../../userland/glob";
 import { readPattern } from "../../userland/pattern";
 import type { ShellIo } from "../../userland/shell-io";
-import { misused } from "../../userland/tools/inputs";
+import { reportToolError } from "../../userland/tools/inputs";
 import { options, type Options } from "../../userland/tools/options";
 import { installedUnit } from "../../world";
 
@@ -87,14 +87,14 @@ function filterOf(host: Host, given: Options, now: number): ((entry: JournalEntr
 
 export function* journalctl(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "fqexrbkla", values: "unSoUpgt", long: LONG });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return reportToolError(io, given.problem);
   const { host } = io.process;
   const { journal } = host;
   const isBare = given.value("o") === "cat";
   const most = Number(given.value("n") ?? (given.has("f") ? 10 : 1e6));
-  if (!(most >= 0)) return misused(io, `Failed to parse lines '${given.value("n")}'`);
+  if (!(most >= 0)) return reportToolError(io, `Failed to parse lines '${given.value("n")}'`);
   const isAsked = filterOf(io.process.host, given, unixTime(io.process.wallTime));
-  if (typeof isAsked === "string") return misused(io, isAsked);
+  if (typeof isAsked === "string") return reportToolError(io, isAsked);
   let seen = journal.count;
   const found = journal
     .entries()

@@ -1,13 +1,13 @@
 /** Tools that prepare a machine for Kubernetes: kernel modules, swap and hostname. */
 import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../../userland/shell-io";
-import { misused, notSimulated } from "../../userland/tools/inputs";
+import { reportToolError, notSimulated } from "../../userland/tools/inputs";
 
 const LOADED: readonly string[] = ["overlay", "br_netfilter", "nf_conntrack", "xt_comment"];
 
 export function* modprobe(io: ShellIo): Task<number> {
   const names = io.args.filter((arg) => !arg.startsWith("-"));
-  if (names.length === 0) return misused(io, "no module name given");
+  if (names.length === 0) return reportToolError(io, "no module name given");
   const without = io.args.some((arg) => /^(?:-[a-z]*r[a-z]*|--remove)$/.test(arg));
   const changed = names.find((name) => LOADED.includes(name.replaceAll("-", "_")) === without);
   return changed === undefined ? 0 : notSimulated(io, `${without ? "unloading" : "loading"} ${changed}`);
@@ -35,6 +35,6 @@ export function* swapoff(): Task<number> {
 /** `service kubelet status` */
 export function* service(io: ShellIo): Task<number> {
   const [name, verb] = io.args;
-  if (name === undefined || verb === undefined) return misused(io, "usage: service NAME COMMAND");
+  if (name === undefined || verb === undefined) return reportToolError(io, "usage: service NAME COMMAND");
   return yield* io.run(["systemctl", verb, name]);
 }

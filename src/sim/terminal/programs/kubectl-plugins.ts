@@ -6,7 +6,7 @@ import { ROOT } from "../../kubectl/commands/table";
 import { kubectl } from "../../kubectl/kubectl";
 import { withNames } from "../../userland/with-names";
 import type { ShellIo } from "../../userland/shell-io";
-import { misused } from "../../userland/tools/inputs";
+import { reportToolError } from "../../userland/tools/inputs";
 import { labHint } from "./lab-names";
 
 const PREFIX = "kubectl-";
@@ -61,7 +61,7 @@ function list(io: ShellIo): number {
       .filter((name) => name.startsWith(PREFIX) && !name.endsWith("/"))
       .map((name) => ({ name, path: resolvePath(folder, name) })),
   );
-  if (found.length === 0) return misused(io, "unable to find any kubectl plugins in your PATH");
+  if (found.length === 0) return reportToolError(io, "unable to find any kubectl plugins in your PATH");
   io.out("The following compatible plugins are available:\n\n");
   const first = new Map<string, string>();
   let count = 0;

@@ -2,14 +2,14 @@
 import { baseName } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../../userland/shell-io";
-import { misused } from "../../userland/tools/inputs";
+import { reportToolError } from "../../userland/tools/inputs";
 import { options } from "../../userland/tools/options";
 
 const PORTS = 65_535;
 
 export function* lsof(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "nPta", optional: "i", values: "spc" });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return reportToolError(io, given.problem);
   if (!given.has("i")) {
     io.err("lsof: Kubarium knows who listens, not which files are open: it lists sockets alone\n");
     if (given.rest.length > 0) return 1;

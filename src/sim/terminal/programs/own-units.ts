@@ -53,7 +53,7 @@ function variablesOf({ files }: System, said: Settings): Map<string, string> {
 /** Whatever is started in it ends with the service, in the background too. */
 export function endingWith({ exited }: Process, system: System): System {
   const running = new Set<Child>();
-  exited.addWaiter({ settled: () => running.forEach((child) => child.hear("KILL")) });
+  exited.addWaiter({ settled: () => running.forEach((child) => child.receiveSignal("KILL")) });
   const start: System["start"] = (words, program) => {
     const child = system.start(words, program);
     running.add(child);

@@ -3,7 +3,7 @@ import { baseName, resolvePath } from "../../../shared/path";
 import { isRecord } from "../../../shared/record";
 import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../../userland/shell-io";
-import { misused } from "../../userland/tools/inputs";
+import { reportToolError } from "../../userland/tools/inputs";
 import { options, type Options } from "../../userland/tools/options";
 import type { SshFile } from "../sshd";
 import { unreachable, connectSsh, type SshConnection } from "./ssh-way";
@@ -29,7 +29,7 @@ function placeOf(name: string): Place {
 
 export function* scp(io: ShellIo): Task<number> {
   const given: ScpOptions = { ...options(io.args, { flags: "qvCBp346r", values: "PioF" }), ways: new Map() };
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return reportToolError(io, given.problem);
   const target = given.rest.at(-1);
   const sources = given.rest.slice(0, -1);
   if (target === undefined || sources.length === 0) {

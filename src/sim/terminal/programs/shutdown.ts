@@ -5,7 +5,7 @@ import type { Task } from "../../kernel/task";
 import { MINUTE, MS, SECOND, type Micros } from "../../kernel/time";
 import { dateText, unixTime } from "../../userland/dates";
 import type { ShellIo, ShellProgram } from "../../userland/shell-io";
-import { misused } from "../../userland/tools/inputs";
+import { reportToolError } from "../../userland/tools/inputs";
 import { options } from "../../userland/tools/options";
 
 /** Begins a shutdown. @returns whether something delays it */
@@ -40,7 +40,7 @@ function* force(host: Host, reboots: boolean): Task {
 
 function* shutdown(io: ShellIo, shutDown: ShutDown): Task<number> {
   const given = options(io.args, RULES);
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return reportToolError(io, given.problem);
   const { host, kernel } = io.process;
   const reboots = given.has("r") || (io.name === "reboot" && !given.has("p") && !given.has("P"));
   const [when = "+1"] = io.name === "shutdown" && !given.has("c") ? given.rest : ["now"];

@@ -5,7 +5,7 @@ import { pemText } from "../../api/pki/pem";
 import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../../userland/shell-io";
-import { misused } from "../../userland/tools/inputs";
+import { reportToolError } from "../../userland/tools/inputs";
 import { options } from "../../userland/tools/options";
 import { shellLine } from "../../../shared/shell-word";
 
@@ -75,13 +75,13 @@ function showFingerprint(io: ShellIo, name: string): number {
 
 export function* sshKeygen(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "ql", values: "tbfNC" });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return reportToolError(io, given.problem);
   if (given.has("l")) return showFingerprint(io, given.value("f") ?? "");
   const kind = KINDS.find((one) => one === (given.value("t") ?? "ed25519"));
-  if (kind === undefined) return misused(io, `unknown key type ${given.value("t")}`);
+  if (kind === undefined) return reportToolError(io, `unknown key type ${given.value("t")}`);
   const bits = kind === "rsa" ? Number(given.value("b") ?? 3072) : 256;
   if (!Number.isInteger(bits / 8) || bits > 16_384 || (kind === "rsa" && bits < 1024))
-    return misused(io, `Invalid ${kind.toUpperCase()} key length: ${given.value("b")}`);
+    return reportToolError(io, `Invalid ${kind.toUpperCase()} key length: ${given.value("b")}`);
   const ask = function* (question: string): Task<string> {
     io.out(question);
     return (yield* io.input.line()) ?? "";

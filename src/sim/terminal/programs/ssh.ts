@@ -15,7 +15,7 @@ import { CONNECT_TIMEOUT } from "../../userland/dial";
 import { emptyPipe } from "../../userland/pipe";
 import type { ShellIo, ShellProgram } from "../../userland/shell-io";
 import type { SshInput, SshOutput, SshRequest } from "../sshd";
-import { misused } from "../../userland/tools/inputs";
+import { reportToolError } from "../../userland/tools/inputs";
 import { CriClient } from "../../node/runtime/cri/client";
 import { sh } from "../../userland/sh";
 import type { System } from "../../userland/system";
@@ -25,7 +25,7 @@ const RULES: OptionRules = { flags: "tTqvAxXnN46Cf", values: "plioFEJLD", strict
 
 function* ssh(io: ShellIo): Task<number> {
   const given = options(io.args, RULES);
-  if (given.problem !== undefined) return misused(io, given.problem, FAILED);
+  if (given.problem !== undefined) return reportToolError(io, given.problem, FAILED);
   const [destination, ...words] = given.rest;
   if (destination === undefined) {
     io.err(
@@ -155,9 +155,10 @@ function* chroot(io: ShellIo): Task<number> {
 /** `nsenter -t PID -n ss -tln`: the machine's programs in a container's network; with `-m`, the container's own. */
 function* enterContainer(io: ShellIo, given: Options): Task<number> {
   const pid = given.value("t");
-  if (pid === undefined) return misused(io, "no target PID specified");
+  if (pid === undefined) return reportToolError(io, "no target PID specified");
   const target = [...io.process.host.processes.values()].find((one) => String(one.pid) === pid);
-  if (target === undefined) return misused(io, `cannot open /proc/${pid}/ns/net: No such file or directory`);
+  if (target === undefined)
+    return reportToolError(io, `cannot open /proc/${pid}/ns/net: No such file or directory`);
   const words = given.rest.length === 0 ? ["sh"] : given.rest;
   const known = yield* new CriClient(io.process).call("ContainerDetails", {});
   const id = known.ok ? known.value.find((one) => one.pid === target.pid)?.id : undefined;
@@ -184,15 +185,15 @@ function* nsenter(io: ShellIo): Task<number> {
     long,
     strict: true,
   });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return reportToolError(io, given.problem);
   const { machine, isPrivileged } = io.place.system;
   if (given.value("t") !== "1")
     return machine === undefined
       ? yield* enterContainer(io, given)
-      : misused(io, "from a container only the namespaces of process 1 can be entered here");
+      : reportToolError(io, "from a container only the namespaces of process 1 can be entered here");
   if (machine === undefined) return yield* io.run(given.rest.length === 0 ? ["sh"] : given.rest);
   if (isPrivileged !== true)
-    return misused(io, "reassociate to namespace 'ns/ipc' failed: Operation not permitted");
+    return reportToolError(io, "reassociate to namespace 'ns/ipc' failed: Operation not permitted");
   return yield* enter(io, machine, given.rest);
 }
 

@@ -8,7 +8,7 @@ import { watchSyscalls, type Syscall } from "../../node/runtime/cri/syscalls";
 import { interpreterOf, type Folders } from "../../userland/files";
 import type { ShellIo } from "../../userland/shell-io";
 import type { System } from "../../userland/system";
-import { misused } from "../../userland/tools/inputs";
+import { reportToolError } from "../../userland/tools/inputs";
 import { options } from "../../userland/tools/options";
 import { tools } from "../../userland/tools/tools";
 
@@ -77,7 +77,7 @@ function* run(io: ShellIo, words: readonly string[], note: Note): Task<number> {
   const [name = "", ...args] = [...(script ?? []), ...words];
   const { system } = io.place;
   const program = system.find(baseName(name));
-  if (program === undefined) return misused(io, `Can't stat '${name}': No such file or directory`);
+  if (program === undefined) return reportToolError(io, `Can't stat '${name}': No such file or directory`);
   const files = traced(io.files, note);
   const inner: System = Object.create(system, { files: { value: files }, tell: { value: note } });
   const out = (text: string): void => {
@@ -103,7 +103,8 @@ function* run(io: ShellIo, words: readonly string[], note: Note): Task<number> {
 function* attach(io: ShellIo, pid: number, note: Note): Task<number> {
   const { host } = io.process;
   const process = [...host.processes.values()].find((one) => one.pid === pid);
-  if (process === undefined) return misused(io, `attach: ptrace(PTRACE_SEIZE, ${pid}): No such process`);
+  if (process === undefined)
+    return reportToolError(io, `attach: ptrace(PTRACE_SEIZE, ${pid}): No such process`);
   const known = yield* new CriClient(io.process).call("ContainerDetails", {});
   const config = known.ok ? known.value.find((one) => one.pid === pid)?.config : undefined;
   io.err(`strace: Process ${pid} attached\n`);
@@ -127,7 +128,7 @@ export function* strace(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "cCfwtTqvy", values: "peos", strict: true });
   const pid = given.value("p");
   if (given.problem !== undefined || (pid === undefined && given.rest.length === 0))
-    return misused(io, given.problem ?? "must have PROG [ARGS] or -p PID");
+    return reportToolError(io, given.problem ?? "must have PROG [ARGS] or -p PID");
   const file = given.has("o") ? resolvePath(io.cwd, given.value("o") ?? "") : undefined;
   if (file !== undefined) io.files.write(file, "");
   const say = (line: string): void =>

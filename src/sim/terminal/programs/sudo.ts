@@ -7,7 +7,7 @@ import { accountOf, isPasswordOf, refusalOf, systemFor, type Account } from "../
 import { sh } from "../../userland/sh";
 import type { ShellIo } from "../../userland/shell-io";
 import type { Screen } from "../../userland/system";
-import { misused } from "../../userland/tools/inputs";
+import { reportToolError } from "../../userland/tools/inputs";
 import { options, type Options } from "../../userland/tools/options";
 import { allowing, faultIn, filesOfSudo, grantsOf, grantText, SUDOERS } from "./sudoers";
 
@@ -34,7 +34,7 @@ function* authenticate(io: ShellIo, given: Options): Task<boolean> {
   const before = trusted.get(screen);
   if (before?.user === user && io.process.now < before.until) return true;
   if (!given.has("n") && !given.has("S") && !screen.tty)
-    misused(
+    reportToolError(
       io,
       "a terminal is required to read the password; " +
         "either use the -S option to read from standard input or configure an askpass helper",
@@ -49,7 +49,7 @@ function* authenticate(io: ShellIo, given: Options): Task<boolean> {
     trusted.set(screen, { user, until: io.process.now + PASSWORD_CACHE_TTL });
     return true;
   }
-  misused(
+  reportToolError(
     io,
     wrong === 0 ? "a password is required" : `${wrong} incorrect password attempt${wrong > 1 ? "s" : ""}`,
   );
@@ -62,7 +62,7 @@ function* list(io: ShellIo, given: Options): Task<number> {
   const { hostname, user: caller } = system;
   const name = given.value("U") ?? caller.name;
   const user = accountOf(io.files, name);
-  if (user === undefined) return misused(io, `unknown user ${name}`);
+  if (user === undefined) return reportToolError(io, `unknown user ${name}`);
   const own = grantsOf(system, caller).flatMap(({ commands }) => commands);
   if (caller.uid !== 0 && own.every((one) => one.needsPassword) && !(yield* authenticate(io, given)))
     return 1;
@@ -103,19 +103,20 @@ function* isAllowed(io: ShellIo, given: Options, target: Account, words: readonl
 
 export function* sudo(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "EHSPbiklnsv", values: "ugpU", strict: true });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return reportToolError(io, given.problem);
   const { system, screen } = io.place;
   if (given.has("k")) trusted.delete(screen);
   if (given.has("l")) return yield* list(io, given);
   const isShell = given.has("i") || given.has("s");
   if (given.has("v")) return yield* list({ ...io, out() {} }, given);
-  if (given.rest.length === 0 && !isShell) return given.has("k") ? 0 : misused(io, "a command is missing");
+  if (given.rest.length === 0 && !isShell)
+    return given.has("k") ? 0 : reportToolError(io, "a command is missing");
   // `sudo NAME=value COMMAND`
   const words = /^\w+=/.test(given.rest[0] ?? "") ? ["env", ...given.rest] : given.rest;
   const user = given.value("u") ?? "root";
   if (user === system.user.name) return yield* io.run(words.length === 0 ? SHELL : words);
   const account = accountOf(io.files, user);
-  if (account === undefined) return misused(io, `unknown user ${user}`);
+  if (account === undefined) return reportToolError(io, `unknown user ${user}`);
   const asked = isShell ? ["/bin/bash", ...(words.length === 0 ? [] : ["-c", ...words])] : words;
   if (!(yield* isAllowed(io, given, account, asked))) return 1;
   const refusal = given.has("i") ? refusalOf(account.shell) : undefined;
@@ -126,7 +127,7 @@ export function* sudo(io: ShellIo): Task<number> {
 /** `visudo`, `visudo -c`, `visudo -f /etc/sudoers.d/will`: what sudo could not read is not saved. */
 export function* visudo(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "cqs", values: "f", long: { check: "c", file: "f" } });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return reportToolError(io, given.problem);
   const named = given.value("f") ?? given.rest[0];
   const path = resolvePath(io.cwd, named ?? SUDOERS);
   const isRight = (file: string, text: string): boolean => {
@@ -136,13 +137,13 @@ export function* visudo(io: ShellIo): Task<number> {
   if (given.has("c")) {
     for (const file of named === undefined ? filesOfSudo(io.files) : [path]) {
       const text = io.files.read(file);
-      if (text === undefined) return misused(io, `unable to open ${file}: No such file or directory`);
+      if (text === undefined) return reportToolError(io, `unable to open ${file}: No such file or directory`);
       if (!isRight(file, text)) return 1;
       if (!given.has("q")) io.out(`${file}: parsed OK\n`);
     }
     return 0;
   }
-  if (io.place.system.user.uid !== 0) return misused(io, `${path}: Permission denied`);
+  if (io.place.system.user.uid !== 0) return reportToolError(io, `${path}: Permission denied`);
   const text = yield* io.edit(path, io.files.read(path) ?? "");
   if (text === undefined) return 0;
   if (!isRight(path, text)) return 1;
@@ -157,13 +158,13 @@ export function* su(io: ShellIo): Task<number> {
     values: "cs",
     long: { login: "l", command: "c", shell: "s" },
   });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return reportToolError(io, given.problem);
   const user = given.rest.find((word) => word !== "-") ?? "root";
   const command = given.value("c");
   const { name, uid } = io.place.system.user;
   // In a container nobody has a password.
   if (uid !== 0 && io.known("sudo") === undefined)
-    return misused(
+    return reportToolError(
       io,
       io.known("ash") === undefined ? "Authentication failure" : "must be suid to work properly",
     );
@@ -171,14 +172,14 @@ export function* su(io: ShellIo): Task<number> {
   if (user === name) return yield* io.run([shell, ...(command === undefined ? ["-l"] : ["-c", command])]);
   const account = accountOf(io.files, user);
   if (account === undefined)
-    return misused(
+    return reportToolError(
       io,
       `user ${user} does not exist or the user entry does not contain all the required fields`,
     );
   if (uid !== 0) {
     io.err("Password: ");
     if (!isPasswordOf(io.files, user, (yield* io.input.line()) ?? ""))
-      return misused(io, "Authentication failure");
+      return reportToolError(io, "Authentication failure");
   }
   // Root alone may choose another shell.
   const refusal = refusalOf((uid === 0 ? given.value("s") : undefined) ?? account.shell);

@@ -1,7 +1,7 @@
 /** Commands that print information about a machine and its programs. */
 import type { Task } from "../../kernel/task";
 import type { ShellIo, ShellProgram } from "../../userland/shell-io";
-import { misused, notSimulated } from "../../userland/tools/inputs";
+import { reportToolError, notSimulated } from "../../userland/tools/inputs";
 
 const CONFIG = "/etc/containerd/config.toml";
 
@@ -19,9 +19,12 @@ function* service(io: ShellIo): Task<number> {
     return 0;
   }
   if (io.name === "runsc" && io.args[0] === "install")
-    return misused(io, `install is for Docker, and is not modelled; containerd finds runsc by ${CONFIG}`);
+    return reportToolError(
+      io,
+      `install is for Docker, and is not modelled; containerd finds runsc by ${CONFIG}`,
+    );
   if (io.name !== "containerd" || io.args.join(" ") !== "config default")
-    return misused(
+    return reportToolError(
       io,
       `it runs as a service: systemctl status ${io.name === "kubelet" ? io.name : "containerd"}`,
     );

@@ -5,7 +5,7 @@ import type { Task } from "../../kernel/task";
 import { inColumns } from "../../userland/columns";
 import { matches } from "../../userland/glob";
 import type { ShellIo } from "../../userland/shell-io";
-import { misused, notSimulated } from "../../userland/tools/inputs";
+import { reportToolError, notSimulated } from "../../userland/tools/inputs";
 import { options, type Options } from "../../userland/tools/options";
 import { readSshdFiles, sshdFiles } from "../sshd";
 import { unitNamed } from "./journalctl";
@@ -202,7 +202,7 @@ function* kill({ io, given, unit }: Call): Task<number> {
 
 export function* systemctl(io: ShellIo): Task<number> {
   const given = options(io.args, RULES);
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return reportToolError(io, given.problem);
   const [verb = "list-units", ...names] = given.rest;
   findUnits(io);
   const ends = endsOn(io.process.host);

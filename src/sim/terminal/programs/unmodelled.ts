@@ -1,6 +1,6 @@
 /** Stubs for unsupported programs that exercises use. Each prints a notice and an alternative. */
 import type { ShellProgram } from "../../userland/shell-io";
-import { misused } from "../../userland/tools/inputs";
+import { reportToolError } from "../../userland/tools/inputs";
 
 const MACHINES =
   "Kubarium's machines are there already: kubectl get nodes names them, and ssh NAME leads to one";
@@ -27,7 +27,7 @@ export const unmodelled: ReadonlyMap<string, ShellProgram> = new Map(
   Object.entries(INSTEAD).map(([name, words]): [string, ShellProgram] => [
     name,
     function* run(io) {
-      return misused(io, words);
+      return reportToolError(io, words);
     },
   ]),
 );

@@ -2,14 +2,14 @@
 import type { Task } from "../../kernel/task";
 import { parseUrl } from "../../userland/http";
 import type { ShellIo, ShellProgram } from "../../userland/shell-io";
-import { misused } from "../../userland/tools/inputs";
+import { reportToolError } from "../../userland/tools/inputs";
 
 function* xdgOpen(io: ShellIo): Task<number> {
   const url = io.args.find((arg) => !arg.startsWith("-")) ?? "";
   if (parseUrl(url) === undefined)
-    return misused(io, `Here it opens pages alone: ${io.name} http://ADDRESS:PORT`, 1);
+    return reportToolError(io, `Here it opens pages alone: ${io.name} http://ADDRESS:PORT`, 1);
   const { browse } = io.place.screen;
-  if (browse === undefined) return misused(io, `no method available for opening '${url}'`, 3);
+  if (browse === undefined) return reportToolError(io, `no method available for opening '${url}'`, 3);
   browse(url);
   return 0;
 }

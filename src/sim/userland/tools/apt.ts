@@ -8,7 +8,7 @@ import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
 import { matches } from "../glob";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { misused, notSimulated, readNamed } from "./inputs";
+import { reportToolError, notSimulated, readNamed } from "./inputs";
 import { fetchLists, packageVersion, repositoryOf, sourcesOf, versionsOf } from "./kube-packages";
 import { apk, install, isPackage, reportUnknownPackage, refresh, toolsIn, uninstall } from "./packages";
 import { addService, removeService, SERVERS } from "./servers";
@@ -123,7 +123,7 @@ function* remove(io: ShellIo, names: readonly string[]): Task<number> {
   io.out(READING);
   for (const [name] of names.length === 0 ? [] : installed(io, names)) {
     if (offered(io, name).length > 0)
-      return misused(io, `Kubarium's machines keep ${name}; kubeadm reset makes a blank one`, FAILED);
+      return reportToolError(io, `Kubarium's machines keep ${name}; kubeadm reset makes a blank one`, FAILED);
     yield SECOND;
     io.out(`Removing ${name} ...\n`);
     for (const tool of toolsIn(name)) uninstall(io, tool);
@@ -168,10 +168,10 @@ const CHANGES: Readonly<Record<string, (io: ShellIo, names: readonly string[]) =
   "full-upgrade": upgrade,
 };
 
-type Question = (io: ShellIo, name: string, now: string, all: readonly string[]) => void;
+type Query = (io: ShellIo, name: string, now: string, all: readonly string[]) => void;
 
 /** Queries on an installed package, which receive its available versions. */
-const QUESTIONS: Readonly<Record<string, Question>> = {
+const QUERIES: Readonly<Record<string, Query>> = {
   list(io, name, now, all) {
     const isOld = all[0] !== now;
     if (io.args.some((arg) => arg.startsWith("--upgrad"))) {
@@ -201,7 +201,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
 /** `apt-get update`, `apt install -y curl`, `apt-cache madison kubeadm` */
 function* apt(io: ShellIo): Task<number> {
   const [verb = "", ...names] = wordsOf(io);
-  const [question, change] = [own(QUESTIONS, verb), own(CHANGES, verb)];
+  const [question, change] = [own(QUERIES, verb), own(CHANGES, verb)];
   if (question !== undefined) {
     if (verb === "list") io.out("Listing... Done\n");
     for (const [name, now] of installed(io, names)) {
@@ -216,8 +216,8 @@ function* apt(io: ShellIo): Task<number> {
   }
   if (verb === "clean" || verb === "autoclean") return 0;
   if (change !== undefined) return yield* change(io, names);
-  const known = Object.keys({ ...CHANGES, ...QUESTIONS }).join(", ");
-  return misused(io, `this one knows ${known}, not: ${verb}`, FAILED);
+  const known = Object.keys({ ...CHANGES, ...QUERIES }).join(", ");
+  return reportToolError(io, `this one knows ${known}, not: ${verb}`, FAILED);
 }
 
 /** `dpkg -l`, `dpkg -i FILE`, `dpkg --print-architecture` */
@@ -234,12 +234,12 @@ function* dpkg(io: ShellIo): Task<number> {
     for (const path of names) {
       const name = packageAt(io, path);
       if (!io.files.isFile(resolvePath(io.cwd, path)))
-        return misused(io, `error: cannot access archive '${path}': No such file or directory`, 2);
-      if (name === undefined) return misused(io, `error: '${path}' is not a Debian format archive`);
+        return reportToolError(io, `error: cannot access archive '${path}': No such file or directory`, 2);
+      if (name === undefined) return reportToolError(io, `error: '${path}' is not a Debian format archive`);
       io.out(`Selecting previously unselected package ${name}.\nUnpacking ${name} ...\n`);
       yield* add(io, [name]);
     }
-  else return misused(io, `this one knows -i, -l, -r and --print-architecture, not: ${verb}`, 2);
+  else return reportToolError(io, `this one knows -i, -l, -r and --print-architecture, not: ${verb}`, 2);
   return 0;
 }
 
@@ -251,7 +251,7 @@ function* mark(io: ShellIo): Task<number> {
     return 0;
   }
   if (verb !== "hold" && verb !== "unhold")
-    return misused(io, `this one knows hold, unhold and showhold, not: ${verb ?? ""}`);
+    return reportToolError(io, `this one knows hold, unhold and showhold, not: ${verb ?? ""}`);
   keep(io, HELD, names, verb === "hold");
   for (const name of names)
     io.out(verb === "hold" ? `${name} set on hold.\n` : `Canceled hold on ${name}.\n`);
@@ -261,10 +261,10 @@ function* mark(io: ShellIo): Task<number> {
 /** `apt-key add -`: nothing here is signed, so a key is only kept. */
 function* key(io: ShellIo): Task<number> {
   const [verb, name = "-"] = io.args;
-  if (verb !== "add") return misused(io, `this one knows add, not: ${verb ?? ""}`);
+  if (verb !== "add") return reportToolError(io, `this one knows add, not: ${verb ?? ""}`);
   io.err("Warning: apt-key is deprecated. Manage keyring files in trusted.gpg.d instead (see apt-key(8)).\n");
   const text = name === "-" ? yield* io.input.rest() : readNamed(io, name);
-  if (text?.includes("PGP") !== true) return misused(io, "gpg: no valid OpenPGP data found.", 2);
+  if (text?.includes("PGP") !== true) return reportToolError(io, "gpg: no valid OpenPGP data found.", 2);
   io.files.write("/etc/apt/trusted.gpg", text);
   io.out("OK\n");
   return 0;

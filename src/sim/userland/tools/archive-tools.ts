@@ -2,7 +2,7 @@
 import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { misused, readNamed, unsupported } from "./inputs";
+import { reportToolError, readNamed, unsupported } from "./inputs";
 import { options } from "./options";
 import { sums } from "./sums";
 import { tar } from "./tar";
@@ -12,11 +12,11 @@ function* gpg(io: ShellIo): Task<number> {
   const long = { dearmor: "d", yes: "y", batch: "b", output: "o", "no-tty": "b" };
   const given = options(io.args, { flags: "dyb", values: "o", long });
   if (given.problem !== undefined) return unsupported(io, given.problem, 2);
-  if (!given.has("d")) return misused(io, "this one knows --dearmor alone", 2);
+  if (!given.has("d")) return reportToolError(io, "this one knows --dearmor alone", 2);
   const [name] = given.rest;
   const text = name === undefined ? yield* io.input.rest() : readNamed(io, name);
   const key = /^-----BEGIN PGP [^\n]*\n(?:[^\n]+\n)*\n?([^-]+)/.exec(text ?? "")?.[1];
-  if (key === undefined) return misused(io, "no valid OpenPGP data found.", 2);
+  if (key === undefined) return reportToolError(io, "no valid OpenPGP data found.", 2);
   const file = given.value("o");
   if (file === undefined) io.out(key);
   else io.files.write(resolvePath(io.cwd, file), key);

@@ -9,12 +9,12 @@ import { isEndless } from "../endless";
 import { FileError } from "../files";
 import { DISK_SPEED, fill, pour } from "../large-files";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { appendTo, LONGEST_FILE } from "../streams";
+import { appendTo, MAX_FILE_CHARS } from "../streams";
 import { du } from "./du";
 import { modeText, owner } from "./file-tools";
 import { baseName, find } from "./find";
 import { below } from "./folders";
-import { missingFile, misused, unsupported } from "./inputs";
+import { missingFile, reportToolError, unsupported } from "./inputs";
 import { options } from "./options";
 
 /** Yields the paths to change, recursively if `deep`. */
@@ -55,7 +55,7 @@ function changedMode(text: string, before: number): number | undefined {
 function* chmod(io: ShellIo): Task<number> {
   const deep = io.args.includes("-R");
   const [mode, ...names] = io.args.filter((arg) => !/^-[Rvcf]+$/.test(arg));
-  if (mode === undefined || names.length === 0) return misused(io, "missing operand");
+  if (mode === undefined || names.length === 0) return reportToolError(io, "missing operand");
   if (changedMode(mode, 0) === undefined) return unsupported(io, `invalid mode: '${mode}'`);
   const paths = chosen(io, names, deep);
   for (;;) {
@@ -76,7 +76,7 @@ function idOf(io: ShellIo, name: string, file: string): number | undefined {
 function* chown(io: ShellIo): Task<number> {
   const deep = io.args.some((arg) => /^(?:-[vcfh]*R[vcfh]*|--recursive)$/.test(arg));
   const [owner, ...names] = io.args.filter((arg) => !/^(?:-[Rvcfh]+|--recursive|--verbose)$/.test(arg));
-  if (owner === undefined || names.length === 0) return misused(io, "missing operand");
+  if (owner === undefined || names.length === 0) return reportToolError(io, "missing operand");
   const [user = "", group = ""] = io.name === "chgrp" ? ["", owner] : owner.split(/[:.]/);
   const uid = user === "" ? undefined : idOf(io, user, "/etc/passwd");
   const gid = group === "" ? undefined : idOf(io, group, "/etc/group");
@@ -95,15 +95,15 @@ function* ln(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "sfnvT" });
   if (given.problem !== undefined) return unsupported(io, given.problem);
   const [target, name = baseName(target ?? "")] = given.rest;
-  if (target === undefined) return misused(io, "missing file operand");
+  if (target === undefined) return reportToolError(io, "missing file operand");
   const to = resolvePath(io.cwd, name);
   const isLink = io.files.linkAt?.(to) !== undefined;
   const isInto = io.files.isFolder(to) && !given.has("T") && !(given.has("n") && isLink);
   const path = isInto ? resolvePath(to, baseName(target)) : to;
   if (io.files.stat(path) !== undefined) {
     if (given.has("f") && path === to && !isLink && io.files.isFolder(to))
-      return misused(io, `${name}: cannot overwrite directory`);
-    if (!given.has("f")) return misused(io, `cannot create link '${name}': File exists`);
+      return reportToolError(io, `${name}: cannot overwrite directory`);
+    if (!given.has("f")) return reportToolError(io, `cannot create link '${name}': File exists`);
     io.files.remove(path);
   }
   if (given.has("s") && io.files.link !== undefined) io.files.link(target, path);
@@ -179,7 +179,7 @@ function bytesOf(text: string): number | undefined {
 function* dd(io: ShellIo): Task<number> {
   const given = new Map(io.args.map((arg) => [arg.split("=")[0] ?? "", arg.slice(arg.indexOf("=") + 1)]));
   const block = bytesOf(given.get("bs") ?? "512");
-  if (!block) return misused(io, `invalid number: '${given.get("bs")}'`);
+  if (!block) return reportToolError(io, `invalid number: '${given.get("bs")}'`);
   // A block lies in memory, as far as the source fills it.
   const buffer = isEndless(given.get("if") ?? "") ? block : 0;
   try {
@@ -192,7 +192,7 @@ function* dd(io: ShellIo): Task<number> {
 
 function* copyBlocks(io: ShellIo, given: ReadonlyMap<string, string>, block: number): Task<number> {
   const count = given.has("count") ? bytesOf(given.get("count") ?? "") : Number.POSITIVE_INFINITY;
-  if (count === undefined) return misused(io, `invalid number: '${given.get("count")}'`);
+  if (count === undefined) return reportToolError(io, `invalid number: '${given.get("count")}'`);
   const source = given.get("if");
   const endless = isEndless(source ?? "");
   const text = endless
@@ -209,12 +209,12 @@ function* copyBlocks(io: ShellIo, given: ReadonlyMap<string, string>, block: num
   if (target !== undefined) return yield* writeBlocks(io, given, block, size, text);
   if (yield* pour(io, size)) return summary(io, size, block);
   yield* io.labour(timeToWrite(size));
-  io.out((text ?? "\0".repeat(Math.min(size, LONGEST_FILE))).slice(0, size));
+  io.out((text ?? "\0".repeat(Math.min(size, MAX_FILE_CHARS))).slice(0, size));
   return summary(io, size, block);
 }
 
 /** Nobody waits for more than a few seconds. */
-const timeToWrite = (size: number): number => Math.round(Math.min(size, LONGEST_FILE * 1000) / DISK_SPEED);
+const timeToWrite = (size: number): number => Math.round(Math.min(size, MAX_FILE_CHARS * 1000) / DISK_SPEED);
 
 const isNoSpace = (e: unknown): boolean => e instanceof FileError && e.message === NO_SPACE;
 
@@ -241,7 +241,7 @@ function* writeBlocks(
     return summary(io, size, block);
   } catch (e) {
     if (!isNoSpace(e)) throw e;
-    misused(io, `error writing '${target}': ${NO_SPACE}`);
+    reportToolError(io, `error writing '${target}': ${NO_SPACE}`);
     summary(io, (io.files.stat(path)?.size ?? before) - before, block);
     return 1;
   }
@@ -260,22 +260,25 @@ function* allocate(io: ShellIo): Task<number> {
   const text = given.value("l") ?? given.value("s");
   const size = bytesOf(text ?? "");
   if (size === undefined)
-    return misused(io, text === undefined ? "no length argument specified" : `invalid length: ${text}`);
-  if (given.rest.length === 0) return misused(io, "no filename specified");
+    return reportToolError(
+      io,
+      text === undefined ? "no length argument specified" : `invalid length: ${text}`,
+    );
+  if (given.rest.length === 0) return reportToolError(io, "no filename specified");
   try {
     for (const path of given.rest.map((name) => resolvePath(io.cwd, name)))
       // What truncate adds is a hole.
       fill(io, path, size, io.name === "truncate" ? Math.min(size, usedBy(io.files.content(path))) : size);
   } catch (e) {
     if (!isNoSpace(e)) throw e;
-    return misused(io, `${io.name} failed: ${NO_SPACE}`);
+    return reportToolError(io, `${io.name} failed: ${NO_SPACE}`);
   }
   return 0;
 }
 
 function* basename(io: ShellIo): Task<number> {
   const [path, suffix = ""] = io.args;
-  if (path === undefined) return misused(io, "missing operand");
+  if (path === undefined) return reportToolError(io, "missing operand");
   const name = baseName(path);
   io.out(
     `${suffix !== "" && name !== suffix && name.endsWith(suffix) ? name.slice(0, -suffix.length) : name}\n`,
@@ -284,7 +287,7 @@ function* basename(io: ShellIo): Task<number> {
 }
 
 function* dirname(io: ShellIo): Task<number> {
-  if (io.args.length === 0) return misused(io, "missing operand");
+  if (io.args.length === 0) return reportToolError(io, "missing operand");
   for (const path of io.args) {
     const plain = path.replace(/(.)\/+$/, "$1");
     const slash = plain.lastIndexOf("/");
@@ -294,14 +297,14 @@ function* dirname(io: ShellIo): Task<number> {
 }
 
 /** Linux follows so many links in one path. */
-const MOST_LINKS = 40;
+const MAX_LINKS = 40;
 
 /** A path without links in it. */
 function followed({ files }: ShellIo, path: string): string {
   let [done, left] = ["/", path.split("/")];
   for (let links = 0; left.length > 0;) {
     const next = resolvePath(done, left.shift() ?? "");
-    const target = links < MOST_LINKS ? files.linkAt?.(next) : undefined;
+    const target = links < MAX_LINKS ? files.linkAt?.(next) : undefined;
     if (target === undefined) done = next;
     else
       [done, left, links] = [target.startsWith("/") ? "/" : done, [...target.split("/"), ...left], links + 1];

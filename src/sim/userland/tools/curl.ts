@@ -21,11 +21,11 @@ import { statusLine } from "../../api/requests/status-line";
 import { curlFailure } from "../http-words";
 import type { ShellIo } from "../shell-io";
 import { cookiesFor, withCookie } from "./cookies";
-import { misused } from "./inputs";
+import { reportToolError } from "./inputs";
 import { options, type Options } from "./options";
 import { TRUSTED } from "./openssl/trust";
 
-type Answered = HttpOutcome & { readonly ok: true };
+type CompletedResponse = HttpOutcome & { readonly ok: true };
 
 const VERSION = "8.14.1";
 
@@ -109,7 +109,7 @@ export function* curl(io: ShellIo): Task<number> {
     long: LONG,
   });
   if (given.problem !== undefined)
-    return misused(
+    return reportToolError(
       io,
       given.problem.replace(
         /^.*? (?:'(--[^']+)'|-- '(.)')$/,
@@ -118,7 +118,7 @@ export function* curl(io: ShellIo): Task<number> {
       2,
     );
   const urls = [...given.all("U"), ...given.rest];
-  if (urls.length === 0) return misused(io, "(2) no URL specified", 2);
+  if (urls.length === 0) return reportToolError(io, "(2) no URL specified", 2);
   let code = 0;
   for (const [i, pattern] of urls.entries())
     for (const { url, parts } of given.has("g") ? [{ url: pattern, parts: [] }] : globbed(pattern)) {
@@ -126,13 +126,17 @@ export function* curl(io: ShellIo): Task<number> {
         /#(\d)/g,
         (all, n: string) => parts[Number(n) - 1] ?? all,
       );
-      code = yield* tried(io, { ...given, value: (name) => (name === "o" ? file : given.value(name)) }, url);
+      code = yield* fetchWithRetries(
+        io,
+        { ...given, value: (name) => (name === "o" ? file : given.value(name)) },
+        url,
+      );
     }
   return code;
 }
 
 /** No more addresses are made of one. */
-const MOST_URLS = 10_000;
+const MAX_URLS = 10_000;
 
 /** The addresses that `{a,b}` and `[1-3]` stand for, each with what was put in: `#1` in a file's name is the first. */
 function globbed(pattern: string): readonly { readonly url: string; readonly parts: readonly string[] }[] {
@@ -141,10 +145,10 @@ function globbed(pattern: string): readonly { readonly url: string; readonly par
     const inner = piece.slice(1, -1);
     const [from = 0, to = 0] = inner.split("-").map(Number);
     const counted = (): string[] =>
-      Array.from({ length: Math.min(to - from + 1, MOST_URLS) }, (_, n) => String(from + n));
+      Array.from({ length: Math.min(to - from + 1, MAX_URLS) }, (_, n) => String(from + n));
     const choices = i % 2 === 0 ? [piece] : piece.startsWith("{") ? inner.split(",") : counted();
     all = all
-      .slice(0, Math.ceil(MOST_URLS / choices.length))
+      .slice(0, Math.ceil(MAX_URLS / choices.length))
       .flatMap(({ url, parts }) =>
         choices.map((one) => ({ url: url + one, parts: i % 2 === 0 ? parts : [...parts, one] })),
       );
@@ -153,7 +157,7 @@ function globbed(pattern: string): readonly { readonly url: string; readonly par
 }
 
 /** Implements `--retry`. */
-function* tried(io: ShellIo, given: Options, text: string): Task<number> {
+function* fetchWithRetries(io: ShellIo, given: Options, text: string): Task<number> {
   for (let left = Math.min(Number(given.value("r") ?? 0) || 0, 100); ; left--) {
     const code = yield* fetched(io, given, text);
     const again = code === 28 || (given.has("Q") && code !== 0);
@@ -165,15 +169,15 @@ function* tried(io: ShellIo, given: Options, text: string): Task<number> {
 function* fetched(io: ShellIo, given: Options, text: string): Task<number> {
   const began = io.process.now;
   let url = parseUrl(text);
-  const fail = (code: number, why: string, outcome?: Answered): number => {
+  const fail = (code: number, why: string, outcome?: CompletedResponse): number => {
     writeFacts(io, given, url, outcome, began);
-    return given.has("s") && !given.has("S") ? code : misused(io, `(${code}) ${why}`, code);
+    return given.has("s") && !given.has("S") ? code : reportToolError(io, `(${code}) ${why}`, code);
   };
   for (let turn = 0, sends = true; ; turn++) {
     if (url === undefined) return fail(3, "URL rejected: Malformed input to a URL function");
     const wrong = url.scheme === "https" ? pairProblem(io, given) : undefined;
     if (wrong !== undefined) return fail(58, wrong);
-    const outcome: HttpOutcome = yield* asked(io, given, url, sends);
+    const outcome: HttpOutcome = yield* sendRequest(io, given, url, sends);
     if (!outcome.ok) {
       const { code, text: why } = curlFailure(outcome, url);
       const hint = hintFor(url, io.place.system.names, outcome);
@@ -206,7 +210,12 @@ export const headOf = (status: number, headers: Readonly<Record<string, string>>
   ...Object.entries(headers).map(([name, value]) => `${headerName(name)}: ${value}`),
 ];
 
-function show(io: ShellIo, given: Options, url: Url, { status, headers, body, certificate }: Answered): void {
+function show(
+  io: ShellIo,
+  given: Options,
+  url: Url,
+  { status, headers, body, certificate }: CompletedResponse,
+): void {
   if (given.has("v") && certificate?.subject !== undefined)
     io.err(`* Server certificate:\n*  subject: ${certificate.subject}\n*  issuer: ${certificate.issuedBy}\n`);
   const lines = headOf(status, headers);
@@ -233,7 +242,7 @@ function writeFacts(
   io: ShellIo,
   given: Options,
   url: Url | undefined,
-  outcome: Answered | undefined,
+  outcome: CompletedResponse | undefined,
   began: Micros,
 ): void {
   const { status = 0, headers = {}, body = "" } = outcome ?? {};
@@ -255,7 +264,7 @@ function writeFacts(
 }
 
 /** @param sends whether to include the request body */
-function* asked(io: ShellIo, given: Options, url: Url, sends: boolean): Task<HttpOutcome> {
+function* sendRequest(io: ShellIo, given: Options, url: Url, sends: boolean): Task<HttpOutcome> {
   const json = sends ? given.value("J") : undefined;
   const encoded = given.all("Z").map((data) => {
     const at = data.indexOf("=") + 1;

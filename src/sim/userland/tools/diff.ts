@@ -2,11 +2,11 @@
 import { diffArrays } from "diff";
 import type { Task } from "../../kernel/task";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { misused, opened, unsupported } from "./inputs";
+import { reportToolError, opened, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 
 /** Lines that two files may differ in; beyond that all is taken for changed from the first such line to the last. */
-const MOST_EDITS = 500;
+const MAX_EDITS = 500;
 
 /** Lines from one place up to another in both files, of which those of the one stand for those of the other. */
 interface Change {
@@ -21,7 +21,7 @@ function changesOf(a: readonly string[], b: readonly string[]): readonly Change[
   while (end < a.length - start && end < b.length - start && a.at(-1 - end) === b.at(-1 - end)) end++;
   const [inA, inB] = [a.slice(start, a.length - end), b.slice(start, b.length - end)];
   if (inA.length + inB.length === 0) return [];
-  const parts = diffArrays(inA, inB, { maxEditLength: MOST_EDITS });
+  const parts = diffArrays(inA, inB, { maxEditLength: MAX_EDITS });
   const changes: Change[] = [];
   let [i, j] = [start, start];
   if (parts === undefined) return [{ a: [start, a.length - end], b: [start, b.length - end] }];
@@ -127,8 +127,8 @@ function* diff(io: ShellIo): Task<number> {
   if (given.problem !== undefined) return unsupported(io, given.problem, 2);
   const { rest: names } = given;
   const [left = "", right = ""] = names;
-  if (names.length < 2) return misused(io, `missing operand after '${names[0] ?? "diff"}'`, 2);
-  if (names.length > 2) return misused(io, `extra operand '${names[2]}'`, 2);
+  if (names.length < 2) return reportToolError(io, `missing operand after '${names[0] ?? "diff"}'`, 2);
+  if (names.length > 2) return reportToolError(io, `extra operand '${names[2]}'`, 2);
   const pair = yield* pairOf(io, names);
   if (pair === undefined) return 2;
   const linesOf = (text: string): string[] => text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
@@ -167,7 +167,8 @@ function* colordiff(io: ShellIo): Task<number> {
 function* cmp(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "sl", long: { silent: "s", quiet: "s" } });
   if (given.problem !== undefined) return unsupported(io, given.problem, 2);
-  if (given.rest.length < 2) return misused(io, `missing operand after '${given.rest[0] ?? "cmp"}'`, 2);
+  if (given.rest.length < 2)
+    return reportToolError(io, `missing operand after '${given.rest[0] ?? "cmp"}'`, 2);
   const pair = yield* pairOf(io, given.rest.slice(0, 2));
   if (pair === undefined) return 2;
   const [a, b] = pair;

@@ -3,12 +3,12 @@ import { formatTime } from "../../api/notation/time";
 import type { Task } from "../../kernel/task";
 import { MS, SECOND } from "../../kernel/time";
 import { recordsOf, type DnsAnswer, type DnsRecord, type DnsType } from "../../wire/dns";
-import { candidates, question, resolve, serversOf } from "../resolver";
+import { candidates, queryNameServers, resolve, serversOf } from "../resolver";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { misused } from "./inputs";
+import { reportToolError } from "./inputs";
 
 /** Longest wait for all servers and tries. */
-const PATIENCE = 20 * SECOND;
+const QUERY_TIMEOUT = 20 * SECOND;
 /** Whose address clusters hand to their pods as a name server. */
 const DNS_SERVICE = "kube-dns.kube-system.svc.cluster.local";
 const TYPES = new Set<string>(["A", "AAAA", "CNAME", "SRV", "PTR", "TXT", "NS", "MX", "SOA", "ANY"]);
@@ -19,7 +19,7 @@ const isAddress = (text: string): boolean => /^\d{1,3}(?:\.\d{1,3}){3}$/.test(te
 /** The name under which DNS has what an address is called. */
 const reversed = (address: string): string => `${address.split(".").reverse().join(".")}.in-addr.arpa`;
 
-interface Asked {
+interface LookupResult {
   readonly name: string;
   readonly type: DnsType;
   readonly server: string;
@@ -37,19 +37,19 @@ interface Question {
 }
 
 /** Performs a forward or reverse lookup. */
-function* ask(io: ShellIo, { name, type, server, searches }: Question): Task<Asked> {
+function* lookUp(io: ShellIo, { name, type, server, searches }: Question): Task<LookupResult> {
   const { names } = io.place.system;
   const given = isAddress(name);
   const wanted = type ?? (given ? "PTR" : "A");
   const whole = given ? reversed(name) : name.toLowerCase();
   const tried = searches && !given ? candidates(whole, names.dns) : [whole.replace(/\.$/, "")];
-  const found = server === undefined ? undefined : yield* resolve(io.process, server, names, PATIENCE);
+  const found = server === undefined ? undefined : yield* resolve(io.process, server, names, QUERY_TIMEOUT);
   const servers = found === undefined ? serversOf(names) : found.ok ? [found.value.address] : [];
   const [first = ""] = servers;
-  let last: Asked = { name: whole, type: wanted, server: first, answer: undefined };
+  let last: LookupResult = { name: whole, type: wanted, server: first, answer: undefined };
   for (const candidate of tried) {
     const query = { name: candidate, type: wanted };
-    const answer = yield* question(io.process, query, servers, io.process.now + PATIENCE);
+    const answer = yield* queryNameServers(io.process, query, servers, io.process.now + QUERY_TIMEOUT);
     last = { type: wanted, server: first, name: candidate, answer };
     if (answer === undefined || recordsOf(answer, candidate).length > 0) break;
   }
@@ -69,7 +69,7 @@ function* nslookup(io: ShellIo): Task<number> {
   const { names, dialect } = io.place.system;
   const [name = "", server] = io.args.filter((arg) => !arg.startsWith("-"));
   if (dialect.looksUpAsAll === true) return yield* oldNslookup(io, name, server);
-  const asked = yield* ask(io, { name, server, type: typeIn(io.args), searches: true });
+  const asked = yield* lookUp(io, { name, server, type: typeIn(io.args), searches: true });
   const { answer } = asked;
   if (answer === undefined) {
     io.out(`${NO_SERVERS}\n`);
@@ -84,13 +84,13 @@ function* nslookup(io: ShellIo): Task<number> {
     return 1;
   }
   const records = recordsOf(answer, asked.name).filter(({ isExtra }) => isExtra !== true);
-  for (const record of records) io.out(said(record, dot));
+  for (const record of records) io.out(formatRecord(record, dot));
   if (records.length === 0) io.out(`*** Can't find ${name}: No answer\n`);
   io.out("\n");
   return records.length === 0 ? 1 : 0;
 }
 
-function said({ name, type, data }: DnsRecord, dot: string): string {
+function formatRecord({ name, type, data }: DnsRecord, dot: string): string {
   switch (type) {
     case "A":
       return `Name:\t${name}\nAddress: ${data}\n`;
@@ -109,7 +109,7 @@ function said({ name, type, data }: DnsRecord, dot: string): string {
 function* oldNslookup(io: ShellIo, name: string, asked: string | undefined): Task<number> {
   const own = io.place.system.names;
   const other = asked === undefined ? undefined : yield* resolve(io.process, asked, own);
-  if (other?.ok === false) return misused(io, `bad address '${asked}'`);
+  if (other?.ok === false) return reportToolError(io, `bad address '${asked}'`);
   const names = other === undefined ? own : { ...own, dns: { ...own.dns, servers: [other.value.address] } };
   const found = yield* resolve(io.process, name, { ...names, hosts: () => undefined });
   if (!found.ok && found.error === "no-dns") {
@@ -120,11 +120,11 @@ function* oldNslookup(io: ShellIo, name: string, asked: string | undefined): Tas
   const dns = yield* resolve(io.process, DNS_SERVICE, own);
   const called = dns.ok && dns.value.address === server ? ` ${DNS_SERVICE}` : "";
   io.out(`Server:    ${server}\nAddress 1: ${server}${called}\n\n`);
-  if (!found.ok) return misused(io, `can't resolve '${name}'`);
+  if (!found.ok) return reportToolError(io, `can't resolve '${name}'`);
   const { addresses } = found.value;
   io.out(`Name:      ${name}\n`);
   for (const [i, address] of addresses.entries()) {
-    const { answer } = yield* ask(io, { name: address, searches: false });
+    const { answer } = yield* lookUp(io, { name: address, searches: false });
     const owner = answer?.records?.[0]?.data;
     io.out(`Address ${i + 1}: ${address}${owner === undefined ? "" : ` ${owner}`}\n`);
   }
@@ -160,7 +160,7 @@ const line = ({ name, type, data }: DnsRecord): string =>
 function* dig(io: ShellIo): Task<number> {
   const { name, type, server, flags } = digOptions(io.args);
   const from = io.process.now;
-  const asked = yield* ask(io, { name: name || ".", type, server, searches: flags.has("search") });
+  const asked = yield* lookUp(io, { name: name || ".", type, server, searches: flags.has("search") });
   const { answer } = asked;
   const command = `\n; <<>> DiG 9.18.41 <<>> ${io.args.join(" ")}\n;; global options: +cmd\n`;
   const isShort = flags.has("short");
@@ -201,8 +201,8 @@ function* dig(io: ShellIo): Task<number> {
 
 function* host(io: ShellIo): Task<number> {
   const { name, type, server } = digOptions(io.args);
-  if (name === "") return misused(io, "no name given");
-  const { answer, name: whole } = yield* ask(io, { name, type, server, searches: true });
+  if (name === "") return reportToolError(io, "no name given");
+  const { answer, name: whole } = yield* lookUp(io, { name, type, server, searches: true });
   if (answer === undefined) {
     io.out(NO_SERVERS);
     return 1;

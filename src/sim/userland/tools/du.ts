@@ -5,7 +5,7 @@ import { BLOCK, diskSpaceOf, RUNTIME_FOLDER, usedBy } from "../../kernel/disk-sp
 import { mayDo } from "../files";
 import { humanSize } from "../large-files";
 import type { ShellIo } from "../shell-io";
-import { missingFile, misused, unsupported } from "./inputs";
+import { missingFile, reportToolError, unsupported } from "./inputs";
 import { options } from "./options";
 
 const RULES = {
@@ -37,7 +37,7 @@ export function* du(io: ShellIo): Task<number> {
   const given = options(io.args, RULES);
   if (given.problem !== undefined) return unsupported(io, given.problem);
   const deepest = given.has("s") ? 0 : Number(given.value("d") ?? Infinity);
-  if (!(deepest >= 0)) return misused(io, `invalid maximum depth '${given.value("d")}'`);
+  if (!(deepest >= 0)) return reportToolError(io, `invalid maximum depth '${given.value("d")}'`);
   const unit = given.has("b") ? 1 : given.has("m") ? 1024 * 1024 : 1024;
   const show = (bytes: number, name: string): void =>
     io.out(`${given.has("h") ? humanSize(bytes) : Math.ceil(bytes / unit)}\t${name}\n`);

@@ -6,7 +6,7 @@ import { readJson } from "../../../shared/read-json";
 import { fromUtf8, utf8 } from "../../api/notation/base64";
 import type { Task } from "../../kernel/task";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { LONGEST_FILE } from "../streams";
+import { MAX_FILE_CHARS } from "../streams";
 import { opened, unsupported } from "./inputs";
 import { options } from "./options";
 
@@ -39,11 +39,11 @@ function pairs(at: number, bytes: readonly number[]): string {
 }
 
 /** @param maxChars read limit, because some files are endless */
-function* textOf(io: ShellIo, name = "-", most = Infinity): Task<string | undefined> {
+function* textOf(io: ShellIo, name = "-", maxChars = Infinity): Task<string | undefined> {
   const input = opened(io, name);
-  if (input === undefined || most === Infinity) return yield* input?.rest() ?? [];
+  if (input === undefined || maxChars === Infinity) return yield* input?.rest() ?? [];
   let text = "";
-  while (text.length < Math.min(most, LONGEST_FILE)) {
+  while (text.length < Math.min(maxChars, MAX_FILE_CHARS)) {
     const piece = yield* input.some();
     if (piece === undefined) break;
     text += piece.text;
@@ -104,10 +104,10 @@ const od: ShellProgram = function* od(io) {
   const [, type, size = type === "c" ? 1 : 4] = /^(c$|[doux])([1248])?$/.exec(asked) ?? [];
   if (given.problem !== undefined || type === undefined)
     return unsupported(io, given.problem ?? `invalid type string '${asked}'`);
-  const most = Number(given.value("N") ?? Infinity);
-  const text = yield* textOf(io, given.rest[0], most);
+  const maxChars = Number(given.value("N") ?? Infinity);
+  const text = yield* textOf(io, given.rest[0], maxChars);
   if (text === undefined) return 1;
-  const bytes = utf8(text).slice(0, most);
+  const bytes = utf8(text).slice(0, maxChars);
   yield* io.work(10 * bytes.length);
   const base = own(BASES, given.value("A") ?? "o");
   const place = (at: number): string =>
@@ -133,10 +133,10 @@ const dump = (
       io.name === "xxd" ? { flags: "pr", values: "lc" } : { flags: "Cv", values: "n" },
     );
     if (given.problem !== undefined) return io.complain(`${io.name}: ${given.problem}`);
-    const most = Number(given.value("n") ?? given.value("l") ?? Infinity);
-    const text = yield* textOf(io, given.rest[0], most);
+    const maxChars = Number(given.value("n") ?? given.value("l") ?? Infinity);
+    const text = yield* textOf(io, given.rest[0], maxChars);
     if (text === undefined) return 1;
-    const bytes = utf8(text).slice(0, most);
+    const bytes = utf8(text).slice(0, maxChars);
     yield* io.work(bytes.length);
     if (given.has("r")) return undumped(io, text, given.has("p"));
     if (given.has("p")) return plainHex(io, bytes, Number(given.value("c") ?? 30) || bytes.length);

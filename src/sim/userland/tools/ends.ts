@@ -6,7 +6,7 @@ import { isEndless } from "../endless";
 import { pour } from "../large-files";
 import type { Pipe, Row } from "../pipe";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { emit, Lines, misused, opened, textOf, unsupported } from "./inputs";
+import { emit, Lines, reportToolError, opened, textOf, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 
 /** `tail -f` looks so often. */
@@ -91,7 +91,7 @@ function* head(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "qvz", values: "nc", long: LONG, number: "n" });
   if (given.problem !== undefined) return unsupported(io, given.problem);
   const asked = countOf(given);
-  if (typeof asked === "string") return misused(io, asked);
+  if (typeof asked === "string") return reportToolError(io, asked);
   const title = headings(io, given);
   let failed = false;
   for (const name of given.rest.length === 0 ? ["-"] : given.rest) {
@@ -137,7 +137,7 @@ function* tail(io: ShellIo): Task<number> {
   const given = options(args, { flags: "qfFvz", values: "ncs", long, number: "n" });
   if (given.problem !== undefined) return unsupported(io, given.problem);
   const asked = countOf(given);
-  if (typeof asked === "string") return misused(io, asked);
+  if (typeof asked === "string") return reportToolError(io, asked);
   const { count, sign, bytes } = asked;
   const title = headings(io, given);
   const read: string[] = [];

@@ -7,12 +7,12 @@ import { humanSize } from "../large-files";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { kernelLogOf } from "../devices";
 import { KERNEL_LOG, appendTo } from "../streams";
-import { missingFile, misused, unsupported } from "./inputs";
+import { missingFile, reportToolError, unsupported } from "./inputs";
 import { touch } from "./touch";
 import { options, type OptionRules, type Options } from "./options";
 
 /** `ls -R` looks into so many folders. */
-const MOST_FOLDERS = 10_000;
+const MAX_FOLDERS = 10_000;
 
 const LISTED = { flags: "la1RhFdtrSAinspLo", long: { all: "a", color: "p", directory: "d", recursive: "R" } };
 
@@ -47,7 +47,7 @@ function* ls(io: ShellIo): Task<number> {
     );
     if (names.length > 1 || given.has("R")) io.out(`${i > 0 || files.length > 0 ? "\n" : ""}${name}:\n`);
     listNames(io, path, given.has("a") ? [".", "..", ...found] : found, given, true);
-    if (!given.has("R") || folders.length > MOST_FOLDERS) continue;
+    if (!given.has("R") || folders.length > MAX_FOLDERS) continue;
     const inner = found
       .filter((entry) => entry.endsWith("/"))
       .map((entry) => `${name}/${entry.slice(0, -1)}`);
@@ -114,14 +114,14 @@ function* remove(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "rRfv", long: { force: "f", recursive: "r", verbose: "v" } });
   if (given.problem !== undefined) return unsupported(io, given.problem);
   const force = given.has("f");
-  if (given.rest.length === 0) return force ? 0 : misused(io, "missing operand");
+  if (given.rest.length === 0) return force ? 0 : reportToolError(io, "missing operand");
   let code = 0;
   for (const name of given.rest) {
     const path = resolvePath(io.cwd, name);
     if (io.files.remove(path)) continue;
     if (io.files.isFolder(path) && path !== "/") {
       if (given.has("r") || given.has("R")) io.files.rmdir(path);
-      else code = misused(io, `cannot remove '${name}': Is a directory`);
+      else code = reportToolError(io, `cannot remove '${name}': Is a directory`);
     } else if (!force) code = missingFile(io, name, `cannot remove '${name}': No such file or directory`);
   }
   return code;
@@ -155,8 +155,8 @@ const transfer = (program: "cp" | "mv"): ShellProgram =>
     if (given.problem !== undefined) return unsupported(io, given.problem);
     const names = [...given.rest];
     const target = given.value("t") ?? names.pop();
-    if (target === undefined) return misused(io, "missing file operand");
-    if (names.length === 0) return misused(io, `missing destination file operand after '${target}'`);
+    if (target === undefined) return reportToolError(io, "missing file operand");
+    if (names.length === 0) return reportToolError(io, `missing destination file operand after '${target}'`);
     const to = resolvePath(io.cwd, target);
     const intoFolder = io.files.isFolder(to);
     if (!intoFolder && (names.length > 1 || target.endsWith("/"))) {
@@ -175,7 +175,7 @@ const transfer = (program: "cp" | "mv"): ShellProgram =>
       if (io.files.isFile(end) && (given.has("n") || given.value("U")?.startsWith("none") === true)) continue;
       const problem = transferProblem(io, program, { name, from, target, end }, folders);
       if (io.files.stat(from) === undefined) io.reportGap("file", from);
-      if (problem !== undefined) code = misused(io, problem);
+      if (problem !== undefined) code = reportToolError(io, problem);
       else if (program === "mv") io.files.move(from, end);
       else io.files.copy(from, end);
     }
@@ -215,13 +215,14 @@ function* mkdir(io: ShellIo): Task<number> {
   const long = { parents: "p", verbose: "v", mode: "m" };
   const given = options(io.args, { flags: "pv", values: "m", long });
   if (given.problem !== undefined) return unsupported(io, given.problem);
-  if (given.rest.length === 0) return misused(io, "missing operand");
+  if (given.rest.length === 0) return reportToolError(io, "missing operand");
   const made: string[] = [];
   let code = 0;
   for (const name of given.rest) {
     const path = resolvePath(io.cwd, name);
     const there = io.files.isFolder(path) || io.files.isFile(path);
-    if (there && !given.has("p")) code = misused(io, `cannot create directory '${name}': File exists`);
+    if (there && !given.has("p"))
+      code = reportToolError(io, `cannot create directory '${name}': File exists`);
     else if (!there) {
       io.files.mkdir(path);
       made.push(path);
@@ -235,7 +236,7 @@ function* mkdir(io: ShellIo): Task<number> {
 function* rmdir(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "pv" });
   if (given.problem !== undefined) return unsupported(io, given.problem);
-  if (given.rest.length === 0) return misused(io, "missing operand");
+  if (given.rest.length === 0) return reportToolError(io, "missing operand");
   let code = 0;
   for (const name of given.rest) {
     const path = resolvePath(io.cwd, name);
@@ -249,7 +250,7 @@ function* rmdir(io: ShellIo): Task<number> {
           ? "Directory not empty"
           : undefined;
     if (why === undefined) io.files.rmdir(path);
-    else code = misused(io, `failed to remove '${name}': ${why}`);
+    else code = reportToolError(io, `failed to remove '${name}': ${why}`);
   }
   return code;
 }
@@ -264,18 +265,18 @@ function* install(io: ShellIo): Task<number> {
   if (given.problem !== undefined) return unsupported(io, given.problem);
   const names = [...given.rest];
   const mode = parseInt(given.value("m") ?? "755", 8);
-  if (Number.isNaN(mode)) return misused(io, `invalid mode '${given.value("m")}'`);
+  if (Number.isNaN(mode)) return reportToolError(io, `invalid mode '${given.value("m")}'`);
   if (given.has("d") && names.length > 0) {
     for (const name of names) {
       const path = resolvePath(io.cwd, name);
-      if (io.files.isFile(path)) return misused(io, `cannot create directory '${name}': File exists`);
+      if (io.files.isFile(path)) return reportToolError(io, `cannot create directory '${name}': File exists`);
       if (!io.files.isFolder(path)) io.files.mkdir(path);
       io.files.chmod?.(path, mode);
     }
     return 0;
   }
   const target = given.value("t") ?? names.pop();
-  if (target === undefined || names.length === 0) return misused(io, "missing file operand");
+  if (target === undefined || names.length === 0) return reportToolError(io, "missing file operand");
   const to = resolvePath(io.cwd, target);
   let code = 0;
   for (const name of names) {

@@ -6,7 +6,7 @@ import { statOf, type FileStat } from "../files";
 import { matches } from "../glob";
 import type { ShellIo } from "../shell-io";
 import { below } from "./folders";
-import { missingFile, misused } from "./inputs";
+import { missingFile, reportToolError } from "./inputs";
 
 /** A file that was found, as it is shown and as it lies on the disk. */
 interface Found {
@@ -45,8 +45,8 @@ class Expression {
   #at = 0;
   /** True if the expression has an action. Otherwise names are printed. */
   acts = false;
-  deepest = Number.POSITIVE_INFINITY;
-  least = 0;
+  maxDepth = Number.POSITIVE_INFINITY;
+  minDepth = 0;
   /** What is run at the end for all at once (`-exec … +`). */
   readonly gathered: { readonly command: readonly string[]; readonly paths: string[] }[] = [];
 
@@ -164,10 +164,10 @@ class Expression {
       case "-mount":
         return simple(() => true);
       case "-maxdepth":
-        this.deepest = Number(this.#value(name));
+        this.maxDepth = Number(this.#value(name));
         return simple(() => true);
       case "-mindepth":
-        this.least = Number(this.#value(name));
+        this.minDepth = Number(this.#value(name));
         return simple(() => true);
       case "-print":
       case "-print0":
@@ -218,7 +218,7 @@ export function* find(io: ShellIo): Task<number> {
   try {
     test = expression.whole();
   } catch (e) {
-    if (e instanceof Wrong) return misused(io, e.message);
+    if (e instanceof Wrong) return reportToolError(io, e.message);
     throw e;
   }
   let code = 0;
@@ -233,7 +233,7 @@ export function* find(io: ShellIo): Task<number> {
       const rest = path.slice(top === "/" ? 1 : top.length + 1);
       const depth = rest === "" ? 0 : rest.split("/").length;
       const stat = statOf(io.files, path);
-      if (depth > expression.deepest || depth < expression.least || stat === undefined) continue;
+      if (depth > expression.maxDepth || depth < expression.minDepth || stat === undefined) continue;
       const found = { shown: rest === "" ? root : `${root.replace(/\/$/, "")}/${rest}`, path, stat };
       if ((yield* test(found)) && !expression.acts) io.out(`${found.shown}\n`);
     }

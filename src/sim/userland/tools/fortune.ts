@@ -1,7 +1,7 @@
 import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../shell-io";
-import { misused } from "./inputs";
+import { reportToolError } from "./inputs";
 
 const SAYINGS = [
   "Fortune favours the prepared.\n",
@@ -13,7 +13,8 @@ const SAYINGS = [
 export function* fortune(io: ShellIo): Task<number> {
   const file = io.args.find((arg) => !arg.startsWith("-"));
   const text = file === undefined ? undefined : io.files.read(resolvePath(io.cwd, file));
-  if (file !== undefined && text === undefined) return misused(io, `${file}: No such file or directory`);
+  if (file !== undefined && text === undefined)
+    return reportToolError(io, `${file}: No such file or directory`);
   const sayings = text?.split(/^%\n/m).filter((one) => one.trim() !== "") ?? SAYINGS;
   io.out(sayings[io.process.kernel.rng("fortune").below(Math.max(1, sayings.length))] ?? "");
   return 0;

@@ -6,7 +6,7 @@ import { readPattern, type Search } from "../pattern";
 import type { Pipe, Row } from "../pipe";
 import type { ShellIo } from "../shell-io";
 import { below } from "./folders";
-import { misused, opened, readNamed, unsupported } from "./inputs";
+import { reportToolError, opened, readNamed, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 
 const LONG = {
@@ -67,7 +67,7 @@ class Filter {
   readonly #prefix: string;
   readonly #before: number;
   readonly #after: number;
-  readonly #most: number;
+  readonly #maxCount: number;
   count = 0;
   #line = 0;
   #offset = 0;
@@ -83,7 +83,7 @@ class Filter {
     const around = Number(given.value("C") ?? 0);
     this.#before = Number(given.value("B") ?? around);
     this.#after = Number(given.value("A") ?? around);
-    this.#most = Number(given.value("m") ?? Number.POSITIVE_INFINITY);
+    this.#maxCount = Number(given.value("m") ?? Number.POSITIVE_INFINITY);
   }
 
   *read(input: Pipe): Task {
@@ -100,18 +100,18 @@ class Filter {
   #take(row: Row): boolean {
     const line = ++this.#line;
     const { given } = this.#wanted;
-    if (this.#matches(row.text) && this.count < this.#most) {
+    if (this.#matches(row.text) && this.count < this.#maxCount) {
       this.count++;
       if (given.has("q") || given.has("l") || given.has("L")) return false;
       this.#flush(line);
       this.#print(row, line, ":");
       this.#owed = this.#after;
-      return this.count < this.#most || this.#owed > 0;
+      return this.count < this.#maxCount || this.#owed > 0;
     }
     if (this.#owed > 0) {
       this.#owed--;
       this.#print(row, line, "-");
-      return this.count < this.#most || this.#owed > 0;
+      return this.count < this.#maxCount || this.#owed > 0;
     }
     if (this.#before > 0) {
       this.#held.push({ row, line });
@@ -215,7 +215,7 @@ export function* grep(io: ShellIo): Task<number> {
   const tests: Search[] = [];
   for (const pattern of wanted.patterns) {
     const read = readPattern(pattern, how);
-    if (!read.ok) return misused(io, read.error, 2);
+    if (!read.ok) return reportToolError(io, read.error, 2);
     tests.push(read.value);
   }
   const files = filesOf(io, given, wanted.files);
@@ -227,7 +227,7 @@ export function* grep(io: ShellIo): Task<number> {
     const filter = new Filter(io, { given, tests, coloured: colour }, many ? shown : "");
     const path = resolvePath(io.cwd, name);
     if (name !== "-" && io.files.isFolder(path)) {
-      misused(io, `${name}: Is a directory`);
+      reportToolError(io, `${name}: Is a directory`);
       failed = true;
       continue;
     }

@@ -5,7 +5,7 @@ import type { ApiResponse } from "../../api/requests/http";
 import { Future } from "../../kernel/future";
 import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../shell-io";
-import { misused, unsupported } from "./inputs";
+import { reportToolError, unsupported } from "./inputs";
 import { options } from "./options";
 
 function pageAt({ files }: ShellIo, home: string, asked: string): ApiResponse {
@@ -25,10 +25,10 @@ export function* httpd(io: ShellIo): Task<number> {
   const { process } = io;
   const port = Number(/(?:^|:)(\d{1,5})$/.exec(given.value("p") ?? "80")?.[1] ?? 0);
   const home = resolvePath(io.cwd, given.value("h") ?? ".");
-  if (port < 1 || port > 65_535) return misused(io, `bad address '${given.value("p")}'`);
+  if (port < 1 || port > 65_535) return reportToolError(io, `bad address '${given.value("p")}'`);
   if (!io.files.isFolder(home))
-    return misused(io, `can't change directory to '${given.value("h")}': No such file or directory`);
-  if (process.host.isTaken(process.ip, port)) return misused(io, "bind: Address already in use");
+    return reportToolError(io, `can't change directory to '${given.value("h")}': No such file or directory`);
+  if (process.host.isTaken(process.ip, port)) return reportToolError(io, "bind: Address already in use");
   process.listen(port, (exchange) => {
     const page = pageAt(io, home, textIn(exchange.request, "path") ?? "/");
     if (given.has("v") && given.has("f"))

@@ -6,7 +6,7 @@ import type { ShellIo } from "../shell-io";
 import { absence } from "../streams";
 
 /** Limit on the input that a program retains. */
-const MOST = 16_000_000;
+const MAX_BUFFERED_CHARS = 16_000_000;
 
 /** How some of GNU's tools put it that they cannot read a file; all others only name it. */
 const CANNOT: Readonly<Record<string, (name: string) => string>> = {
@@ -90,7 +90,7 @@ export class Lines {
       if (row === undefined) return rows;
       rows.push(row);
       size += row.text.length + 1;
-      if (size > MOST) yield* (this.#input ?? this.#io.input).overflow(size);
+      if (size > MAX_BUFFERED_CHARS) yield* (this.#input ?? this.#io.input).overflow(size);
     }
   }
 }
@@ -104,19 +104,19 @@ export function rowsIn(text: string, end = "\n"): Row[] {
 }
 
 /** Prints an error prefixed with the program's name, and returns the exit code. */
-export const misused = (io: ShellIo, problem: string, code = 1): number =>
+export const reportToolError = (io: ShellIo, problem: string, code = 1): number =>
   io.complain(`${io.name}: ${problem}`, code);
 
-/** Like `misused`, for input that the real program may accept. */
+/** Like `reportToolError`, for input that the real program may accept. */
 export function unsupported(io: ShellIo, problem: string, code = 1): number {
   io.reportGap("feature", `${io.name}: ${problem}`);
-  return misused(io, problem, code);
+  return reportToolError(io, problem, code);
 }
 
-/** Like `misused`, for a file that the real system may have. */
+/** Like `reportToolError`, for a file that the real system may have. */
 export function missingFile(io: ShellIo, name: string, problem: string, code = 1): number {
   io.reportGap("file", name);
-  return misused(io, problem, code);
+  return reportToolError(io, problem, code);
 }
 
 /** Refuses a change that the simulation cannot make. */

@@ -5,7 +5,7 @@ import { world } from "../../world";
 import { isCapableOf } from "../capabilities";
 import { inColumns } from "../columns";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { misused, notSimulated } from "./inputs";
+import { reportToolError, notSimulated } from "./inputs";
 
 interface Device {
   readonly name: string;
@@ -230,7 +230,7 @@ function change(io: ShellIo, object: string | undefined, words: readonly string[
 function* ip(io: ShellIo): Task<number> {
   const [what = "", ...rest] = io.args.filter((arg) => !arg.startsWith("-"));
   const object = ["address", "link", "route", "neighbour"].find((one) => what !== "" && one.startsWith(what));
-  if (what === "") return misused(io, "Usage: ip { addr | link | route | neigh }", 255);
+  if (what === "") return reportToolError(io, "Usage: ip { addr | link | route | neigh }", 255);
   if (what === "netns" && /^(?:ls|list|show|)$/.test(rest[0] ?? "")) {
     for (const [id, pod] of podsOf(io).entries()) io.out(`${netnsOf(pod)} (id: ${id})\n`);
     return 0;
@@ -244,7 +244,7 @@ function* ip(io: ShellIo): Task<number> {
     return 255;
   }
   if (object === undefined && what !== "netns")
-    return misused(io, `Object "${what}" is unknown, try "ip help".`);
+    return reportToolError(io, `Object "${what}" is unknown, try "ip help".`);
   const [verb = "show"] = rest;
   const isShow = verb === "s" && (object !== "link" || rest.length < 3);
   if (object === undefined || (!isShow && CHANGE_VERBS.some((one) => one.startsWith(verb))))
@@ -286,7 +286,7 @@ function* ifconfig(io: ShellIo): Task<number> {
   }
   return all.length > 0
     ? 0
-    : misused(io, `${wanted}: error fetching interface information: Device not found`);
+    : reportToolError(io, `${wanted}: error fetching interface information: Device not found`);
 }
 
 function* route(io: ShellIo): Task<number> {

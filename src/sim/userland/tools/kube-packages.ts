@@ -5,7 +5,7 @@ import type { ShellIo } from "../shell-io";
 const SOURCES = "/etc/apt/sources.list.d";
 /** The minor versions whose lists `apt-get update` has fetched. */
 const FETCHED = "/var/lib/apt/lists/kubernetes";
-const MOST_PATCHES = 14;
+const MAX_PATCHES = 14;
 
 export const repositoryOf = (minor: string): string => `https://pkgs.k8s.io/core:/stable:/v${minor}/deb`;
 
@@ -22,7 +22,7 @@ export function compareVersions(a: string, b: string): number {
 export function releasesOf(minor: string): readonly string[] {
   const [, own = 0, patch = 0] = numbersOf(KUBERNETES_VERSION);
   const behind = own - (numbersOf(minor)[1] ?? 0);
-  const count = behind < -1 ? 0 : behind < 0 ? 2 : Math.min(patch + 1 + 4 * behind, MOST_PATCHES) + 1;
+  const count = behind < -1 ? 0 : behind < 0 ? 2 : Math.min(patch + 1 + 4 * behind, MAX_PATCHES) + 1;
   return Array.from({ length: count }, (_, n) => `v${minor}.${count - 1 - n}`);
 }
 

@@ -6,7 +6,7 @@ import { Future } from "../../kernel/future";
 import type { Process } from "../../kernel/process";
 import { race, type Task } from "../../kernel/task";
 import { MS, SECOND, type Micros } from "../../kernel/time";
-import { CONNECT_TIMEOUT, dialled, ECHO_PORT } from "../dial";
+import { CONNECT_TIMEOUT, dialTcp, ECHO_PORT } from "../dial";
 import { fetchUrl, hintFor, nextUrl, parseUrl, type HttpOutcome, type Url } from "../http";
 import { statusLine } from "../../api/requests/status-line";
 import { wgetFailure } from "../http-words";
@@ -15,14 +15,14 @@ import { resolve } from "../resolver";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { curl, limitOf } from "./curl";
 import { requestIn, requestText, responseIn, responseText } from "./http-text";
-import { misused, unsupported } from "./inputs";
+import { reportToolError, unsupported } from "./inputs";
 import { options } from "./options";
 import { world } from "../../world";
 
 /** Redirections that wget follows. */
 const REDIRECTS = 20;
 /** Longest wait of a request that names none. */
-const PATIENCE = 900 * SECOND;
+const DEFAULT_TIMEOUT = 900 * SECOND;
 
 const WGET_LONG = {
   quiet: "q",
@@ -48,9 +48,9 @@ function* wget(io: ShellIo): Task<number> {
   if (given.problem !== undefined) return unsupported(io, given.problem);
   const list = given.value("i");
   const listed = list === undefined ? "" : io.files.read(resolvePath(io.cwd, list));
-  if (listed === undefined) return misused(io, `${list}: No such file or directory`);
+  if (listed === undefined) return reportToolError(io, `${list}: No such file or directory`);
   const urls = [...given.rest, ...(listed.match(/\S+/g) ?? [])];
-  if (urls.length === 0) return misused(io, "missing URL");
+  if (urls.length === 0) return reportToolError(io, "missing URL");
   const log = given.value("o");
   const path = resolvePath(io.cwd, log ?? "");
   // `-o` names where its messages go, which many take for `-O`.
@@ -74,14 +74,14 @@ function* download(io: ShellIo, given: ReturnType<typeof options>, text: string)
   };
   const { names } = io.place.system;
   const request = { headers, ...(body === undefined ? {} : { method: "POST", body }) };
-  const timeout = limitOf(given.value("T")) || PATIENCE;
+  const timeout = limitOf(given.value("T")) || DEFAULT_TIMEOUT;
   let next: string | undefined = text;
   let url: Url | undefined;
   let outcome: HttpOutcome;
   for (let turn = 0; ; turn++) {
     const address: string = next;
     url = parseUrl(address);
-    if (url === undefined) return misused(io, `bad address '${address}'`);
+    if (url === undefined) return reportToolError(io, `bad address '${address}'`);
     const found = yield* resolve(io.process, url.host, names);
     const { authority = url.host } = /^(?:https?:\/\/)?(?<authority>[^/?#]+)/i.exec(address)?.groups ?? {};
     if (found.ok) say(`Connecting to ${authority} (${found.value.address}:${url.port})`);
@@ -91,17 +91,17 @@ function* download(io: ShellIo, given: ReturnType<typeof options>, text: string)
       : { ok: false, failure: found.error, address: "", elapsed: 0 };
     const hint = hintFor(url, names, outcome);
     if (!outcome.ok)
-      return misused(
+      return reportToolError(
         io,
         wgetFailure(outcome, { ...url, host: authority }) + (hint === undefined ? "" : `\n${hint}`),
       );
     next = nextUrl(url, outcome);
     if (next === undefined) break;
-    if (turn === REDIRECTS) return misused(io, "too many redirections");
+    if (turn === REDIRECTS) return reportToolError(io, "too many redirections");
   }
   if (given.has("S")) io.err(`  HTTP/1.1 ${statusLine(outcome.status)}\n`);
   if (outcome.status >= 400)
-    return misused(io, `server returned error: HTTP/1.1 ${statusLine(outcome.status)}`);
+    return reportToolError(io, `server returned error: HTTP/1.1 ${statusLine(outcome.status)}`);
   if (given.has("s")) {
     say("remote file exists");
     return 0;
@@ -145,14 +145,14 @@ export function* nc(io: ShellIo): Task<number> {
   const [first = "", second] = given.rest;
   const port = Number(given.has("l") ? (given.value("p") ?? second ?? first) : second);
   if (!Number.isInteger(port) || port < 1 || port > 65_535)
-    return misused(io, second === undefined ? "missing port number" : `bad port '${second}'`);
+    return reportToolError(io, second === undefined ? "missing port number" : `bad port '${second}'`);
   if (given.has("l")) return yield* served(io, port, given.has("k"), io.args.slice(end + 1));
   const found = yield* resolve(io.process, first, io.place.system.names);
-  if (!found.ok) return misused(io, `bad address '${first}'`);
+  if (!found.ok) return reportToolError(io, `bad address '${first}'`);
   const { address } = found.value;
   const limit = limitOf(given.value("w"));
   const patience = limit || CONNECT_TIMEOUT;
-  const [problem, connection] = yield* dialled(io.process, address, port, patience);
+  const [problem, connection] = yield* dialTcp(io.process, address, port, patience);
   // The only external hosts that respond are web servers.
   const isSilent = problem === undefined && connection === undefined && port !== 80 && !given.has("z");
   if (isSilent) yield patience;
@@ -160,12 +160,12 @@ export function* nc(io: ShellIo): Task<number> {
   const verbose = given.has("v");
   if (error !== undefined) {
     const why = error === "refused" ? "Connection refused" : "Connection timed out";
-    return verbose || !given.has("z") ? misused(io, `${first} (${address}:${port}): ${why}`) : 1;
+    return verbose || !given.has("z") ? reportToolError(io, `${first} (${address}:${port}): ${why}`) : 1;
   }
   if (verbose) io.err(`${first} (${address}:${port}) open\n`);
   try {
     if (given.has("z")) return 0;
-    io.out(yield* exchanged(io, connection, first, yield* io.input.rest(), limit));
+    io.out(yield* exchangeText(io, connection, first, yield* io.input.rest(), limit));
     return 0;
   } finally {
     connection?.close();
@@ -173,20 +173,20 @@ export function* nc(io: ShellIo): Task<number> {
 }
 
 /** Sends text and returns the response. Without a connection, the server is external. */
-export function* exchanged(
+export function* exchangeText(
   { process, place }: Pick<ShellIo, "process" | "place">,
   connection: Pick<Connection, "ip" | "port" | "server"> | undefined,
   name: string,
   text: string,
   timeout: Micros,
 ): Task<string> {
-  if (connection === undefined) return siteSays(name, text);
+  if (connection === undefined) return externalSiteResponse(name, text);
   const { ip: host, port, server } = connection;
-  const written = server !== undefined && answering.has(server) ? undefined : requestIn(text);
+  const written = server !== undefined && portHandlers.has(server) ? undefined : requestIn(text);
   // Servers take requests alone: any other text is the body of one.
   const { path, ...rest } = written ?? { method: RAW_TEXT, path: "/", headers: {}, body: text };
   const url = { scheme: "http", host, port: Number(port), path } as const;
-  const how = { names: place.system.names, timeout: timeout || PATIENCE };
+  const how = { names: place.system.names, timeout: timeout || DEFAULT_TIMEOUT };
   const outcome = yield* fetchUrl(process, { url, ...rest }, how);
   if (!outcome.ok) return "";
   // What does not speak HTTP has no status.
@@ -197,13 +197,13 @@ export function* exchanged(
 /** `telnet HOST PORT`: reports whether it connected, then sends stdin up to an empty line. */
 function* telnet(io: ShellIo): Task<number> {
   const [name, port = "23"] = io.args;
-  if (name === undefined || !/^\d+$/.test(port)) return misused(io, "usage: telnet HOST [PORT]");
+  if (name === undefined || !/^\d+$/.test(port)) return reportToolError(io, "usage: telnet HOST [PORT]");
   const found = yield* resolve(io.process, name, io.place.system.names);
-  if (!found.ok) return misused(io, `bad address '${name}'`);
+  if (!found.ok) return reportToolError(io, `bad address '${name}'`);
   const { address } = found.value;
-  const [problem, connection] = yield* dialled(io.process, address, Number(port), CONNECT_TIMEOUT);
+  const [problem, connection] = yield* dialTcp(io.process, address, Number(port), CONNECT_TIMEOUT);
   if (problem !== undefined)
-    return misused(
+    return reportToolError(
       io,
       `can't connect to remote host (${address}): Connection ${problem === "refused" ? problem : "timed out"}`,
     );
@@ -215,13 +215,13 @@ function* telnet(io: ShellIo): Task<number> {
     line = yield* io.input.line()
   )
     stdin += `${line}\n`;
-  if (stdin !== "") io.out(yield* exchanged(io, connection, name, `${stdin}\n`, 0));
+  if (stdin !== "") io.out(yield* exchangeText(io, connection, name, `${stdin}\n`, 0));
   connection?.close();
   io.out("Connection closed by foreign host\n");
   return 1;
 }
 
-function siteSays(name: string, text: string): string {
+function externalSiteResponse(name: string, text: string): string {
   const request = requestIn(text);
   if (request?.method !== "GET") return responseText(400, {}, "");
   const host = (request.headers["host"] ?? name).replace(/:\d+$/, "");
@@ -230,7 +230,7 @@ function siteSays(name: string, text: string): string {
 }
 
 /** Responds with raw wire text. */
-export function answerWith(exchange: Exchange, text: string): void {
+export function respondWithText(exchange: Exchange, text: string): void {
   const isRaw = rawTextOf(exchange.request) !== undefined;
   const answer = isRaw ? { status: 0, headers: {}, body: text } : responseIn(text);
   // An HTTP client accepts only an HTTP response.
@@ -238,24 +238,24 @@ export function answerWith(exchange: Exchange, text: string): void {
   else exchange.respond(answer);
 }
 
-type Answering = (exchange: Exchange) => void;
+type PortHandler = (exchange: Exchange) => void;
 /** Handlers for the ports opened by `nc -l`. A process never releases its ports. */
-const answering = new WeakMap<Process, Map<number, Answering | undefined>>();
+const portHandlers = new WeakMap<Process, Map<number, PortHandler | undefined>>();
 
 function* served(io: ShellIo, port: number, again: boolean, program: readonly string[]): Task<number> {
   const { process } = io;
-  const ports = answering.get(process) ?? new Map<number, Answering | undefined>();
-  answering.set(process, ports);
+  const ports = portHandlers.get(process) ?? new Map<number, PortHandler | undefined>();
+  portHandlers.set(process, ports);
   const mine = ports.has(port);
   if (mine ? ports.get(port) !== undefined : process.host.listener(process.ip, port) !== undefined)
-    return misused(io, "bind: Address already in use");
+    return reportToolError(io, "bind: Address already in use");
   const text = io.input.piped && program.length === 0 ? yield* io.input.rest() : "";
   const done = new Future<void>(process.kernel);
   function* respond(exchange: Exchange): Task {
     const heard = rawTextOf(exchange.request) ?? requestText(exchange.request);
     if (program.length === 0) io.out(heard);
     const line = `printf %s ${quotedForShell(heard)} | ${program.map(quotedForShell).join(" ")}`;
-    answerWith(exchange, program.length === 0 ? text : yield* io.output(line));
+    respondWithText(exchange, program.length === 0 ? text : yield* io.output(line));
     if (!again) done.resolve();
   }
   ports.set(port, (exchange) => void process.spawn("nc", respond(exchange)));
@@ -282,21 +282,22 @@ function* ping(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "q46n", values: "cWiwsM" });
   if (given.problem !== undefined) return unsupported(io, given.problem);
   const [name] = given.rest;
-  if (name === undefined) return misused(io, "usage error: Destination address required");
+  if (name === undefined) return reportToolError(io, "usage error: Destination address required");
   const found = yield* resolve(io.process, name, io.place.system.names);
-  if (!found.ok) return misused(io, `bad address '${name}'`);
+  if (!found.ok) return reportToolError(io, `bad address '${name}'`);
   const { address } = found.value;
   const size = Number(given.value("s") ?? 56);
-  if (!Number.isInteger(size) || size < 0) return misused(io, `invalid argument: '${given.value("s")}'`);
+  if (!Number.isInteger(size) || size < 0)
+    return reportToolError(io, `invalid argument: '${given.value("s")}'`);
   io.out(`PING ${name} (${address}): ${size} data bytes\n`);
   if (given.value("M") === "do" && size + HEADERS > MTU && !address.startsWith("127."))
-    return misused(io, `local error: message too long, mtu=${MTU}`);
+    return reportToolError(io, `local error: message too long, mtu=${MTU}`);
   const count = Number(given.value("c") ?? Number.POSITIVE_INFINITY);
   const interval = limitOf(given.value("i")) || SECOND;
   let received = 0;
   for (let seq = 0; seq < count; seq++) {
     const began = io.process.now;
-    const [error, connection] = yield* dialled(io.process, address, ECHO_PORT, SECOND);
+    const [error, connection] = yield* dialTcp(io.process, address, ECHO_PORT, SECOND);
     connection?.close();
     const taken = io.process.now - began;
     if (error === undefined || error === "refused") {

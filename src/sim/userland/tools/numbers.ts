@@ -3,7 +3,7 @@ import type { Task } from "../../kernel/task";
 import { filledFormat, shownFloat } from "../format";
 import { readPattern } from "../pattern";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { misused, unsupported } from "./inputs";
+import { reportToolError, unsupported } from "./inputs";
 import { options } from "./options";
 
 const NUMBER = /^[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d{1,2})?$/;
@@ -26,13 +26,13 @@ function* seq(io: ShellIo): Task<number> {
   if (given.problem !== undefined) return unsupported(io, given.problem);
   const { rest } = given;
   const wrong = rest.find((text) => !NUMBER.test(text));
-  if (wrong !== undefined) return misused(io, `invalid floating point argument: '${wrong}'`);
-  if (rest.length === 0) return misused(io, "missing operand");
-  if (rest.length > 3) return misused(io, `extra operand '${rest[3]}'`);
+  if (wrong !== undefined) return reportToolError(io, `invalid floating point argument: '${wrong}'`);
+  if (rest.length === 0) return reportToolError(io, "missing operand");
+  if (rest.length > 3) return reportToolError(io, `extra operand '${rest[3]}'`);
   const [from = "1", by = "1"] = rest.length === 1 ? [] : rest.length === 2 ? [rest[0]] : rest;
   const to = rest.at(-1) ?? "";
   const [start, step, end] = [Number(from), Number(by), Number(to)];
-  if (step === 0) return misused(io, `invalid Zero increment value: '${by}'`);
+  if (step === 0) return reportToolError(io, `invalid Zero increment value: '${by}'`);
   const digits = Math.max(...[from, by].map((text) => text.split(".")[1]?.length ?? 0));
   const width = given.has("w") ? Math.max(...[start, end].map((n) => n.toFixed(digits).length)) : 0;
   const format = given.value("f");
@@ -172,14 +172,14 @@ class Sum {
 
 /** `expr 1 + 2`, comparisons, `length TEXT` and `TEXT : PATTERN`. */
 function* expr(io: ShellIo): Task<number> {
-  if (io.args.length === 0) return misused(io, "missing operand", 2);
+  if (io.args.length === 0) return reportToolError(io, "missing operand", 2);
   try {
     const value = new Sum(io.args.slice(0, 1000)).whole();
     io.out(`${value}\n`);
     return Number(isNothing(value));
   } catch (e) {
     if (!(e instanceof Wrong)) throw e;
-    return misused(io, e.message, 2);
+    return reportToolError(io, e.message, 2);
   }
 }
 

@@ -1,7 +1,7 @@
 /** Programs that do one small thing each. */
 import { resolvePath } from "../../../shared/path";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { misused } from "./inputs";
+import { reportToolError } from "./inputs";
 
 const atOnce = (run: (io: ShellIo) => number): ShellProgram =>
   function* program(io) {
@@ -32,7 +32,7 @@ export const oneLiners: ReadonlyMap<string, ShellProgram> = new Map<string, Shel
     atOnce((io) =>
       io.files.remove(resolvePath(io.cwd, io.args[0] ?? ""))
         ? 0
-        : misused(io, `cannot unlink '${io.args[0] ?? ""}': No such file or directory`),
+        : reportToolError(io, `cannot unlink '${io.args[0] ?? ""}': No such file or directory`),
     ),
   ],
   ["usleep", (io) => io.run(["sleep", (Number(io.args[0]) / 1e6).toFixed(6)])],

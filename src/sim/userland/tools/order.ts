@@ -4,7 +4,7 @@ import type { Task } from "../../kernel/task";
 import type { Row } from "../pipe";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { byVersion, generalNumber, humanNumber, monthNumber, plainNumber } from "./order-keys";
-import { emit, Lines, misused, opened, textOf, unsupported } from "./inputs";
+import { emit, Lines, reportToolError, opened, textOf, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 
 const byText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
@@ -186,7 +186,7 @@ function* sort(io: ShellIo): Task<number> {
   const keys: Key[] = [];
   for (const text of given.all("k")) {
     const key = keyOf(text, general.join(""));
-    if (key === undefined) return misused(io, `invalid field specification '${text}'`, 2);
+    if (key === undefined) return reportToolError(io, `invalid field specification '${text}'`, 2);
     keys.push(key);
   }
   const order = new Order(keys, given, general.join(""));
@@ -213,7 +213,9 @@ function checked(io: ShellIo, items: readonly Item[], order: Order, given: Optio
   const wrong = items.findIndex((item, i) => i > 0 && order.compare(items[i - 1] as Item, item) >= least);
   if (wrong < 0) return 0;
   const name = given.rest[0] ?? "-";
-  return given.has("C") ? 1 : misused(io, `${name}:${wrong + 1}: disorder: ${items[wrong]?.row.text}`);
+  return given.has("C")
+    ? 1
+    : reportToolError(io, `${name}:${wrong + 1}: disorder: ${items[wrong]?.row.text}`);
 }
 
 const UNIQ = {
@@ -270,7 +272,7 @@ const linesIn = (text: string): string[] => (text === "" ? [] : text.replace(/\n
 function* comm(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "123" });
   if (given.problem !== undefined) return unsupported(io, given.problem);
-  if (given.rest.length !== 2) return misused(io, "missing operand");
+  if (given.rest.length !== 2) return reportToolError(io, "missing operand");
   const pair = yield* pairOf(io, given.rest);
   if (pair === undefined) return 1;
   const [a, b] = pair;
@@ -293,7 +295,7 @@ function* comm(io: ShellIo): Task<number> {
 function* join(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "", values: "12jtav" });
   if (given.problem !== undefined) return unsupported(io, given.problem);
-  if (given.rest.length !== 2) return misused(io, "missing operand");
+  if (given.rest.length !== 2) return reportToolError(io, "missing operand");
   const pair = yield* pairOf(io, given.rest);
   if (pair === undefined) return 1;
   const by = given.value("t");

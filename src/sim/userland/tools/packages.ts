@@ -4,7 +4,7 @@ import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
 import { INSTALLED } from "../files";
 import type { ShellIo } from "../shell-io";
-import { misused } from "./inputs";
+import { reportToolError } from "./inputs";
 import { installedUnit } from "../../world";
 
 /** What is in packages, by the names of Debian's and Alpine's. */
@@ -152,7 +152,8 @@ export function* apk(io: ShellIo): Task<number> {
   }
   if (verb === "del") for (const tool of names.flatMap(toolsIn)) uninstall(io, tool);
   if (verb === "update" || verb === "upgrade" || verb === "del") return 0;
-  if (verb !== "add") return misused(io, `this one knows update, upgrade, add and del, not: ${verb ?? ""}`);
+  if (verb !== "add")
+    return reportToolError(io, `this one knows update, upgrade, add and del, not: ${verb ?? ""}`);
   // Without a list, or with an old one, it fetches that itself.
   const missing = unknown(names);
   if (missing.length > 0) {

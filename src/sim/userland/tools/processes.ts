@@ -5,7 +5,7 @@ import { readPattern } from "../pattern";
 import { sendSignal } from "../send-signal";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { signalName, type Child } from "../signals";
-import { misused, unsupported } from "./inputs";
+import { reportToolError, unsupported } from "./inputs";
 import { options, type OptionRules, type Options } from "./options";
 
 const RULES: OptionRules = {
@@ -75,7 +75,7 @@ function chosen(io: ShellIo, given: Options): readonly Child[] | string {
 function* byPattern(io: ShellIo): Task<number> {
   const given = optionsOf(io);
   const found = given.problem ?? chosen(io, given);
-  if (typeof found === "string") return misused(io, found, 2);
+  if (typeof found === "string") return reportToolError(io, found, 2);
   const shown = (one: Child): string =>
     given.has("a")
       ? `${one.pid} ${one.command}`

@@ -9,7 +9,7 @@ import { dateText, unixTime } from "../dates";
 import { isStopped } from "../send-signal";
 import type { ShellIo } from "../shell-io";
 import type { Child } from "../signals";
-import { misused } from "./inputs";
+import { reportToolError } from "./inputs";
 
 interface Row {
   readonly child: Child;
@@ -82,13 +82,13 @@ const ALIASES: Readonly<Record<string, string>> = {
   state: "s",
 };
 
-const USUAL = "pid tty time cmd";
+const DEFAULT_COLUMNS = "pid tty time cmd";
 const FULL = "uid pid ppid c stime tty time cmd";
 const BSD = "pid tty stat bsdtime command";
 const AUX = "user pid pcpu pmem vsz rss tty stat start bsdtime command";
 
 /** Returns the columns and the selected processes (undefined for all). */
-function asked(args: readonly string[]): {
+function parseArguments(args: readonly string[]): {
   readonly columns: readonly string[];
   readonly pids?: ReadonlySet<string>;
   /** The selected program names. */
@@ -111,7 +111,7 @@ function asked(args: readonly string[]): {
       ? BSD
       : /-\w*f/.test(letters)
         ? FULL
-        : USUAL;
+        : DEFAULT_COLUMNS;
   return {
     columns: (shape ?? usual).split(/[\s,]+/).map((name) => name.replace(/=.*$/, "").toLowerCase()),
     programs: valueOf(/^-C/)?.split(","),
@@ -131,11 +131,11 @@ export function* ps(io: ShellIo): Task<number> {
       io.out(`${String(pid).padStart(5)} ${name.padEnd(8)}  0:00 ${command}\n`);
     return 0;
   }
-  const { columns: names, pids, programs, order = "pid", isTitled } = asked(io.args);
+  const { columns: names, pids, programs, order = "pid", isTitled } = parseArguments(io.args);
   const columns: Column[] = [];
   for (const name of names) {
     const column = COLUMNS[ALIASES[name] ?? name];
-    if (column === undefined) return misused(io, `unknown user-defined format specifier "${name}"`);
+    if (column === undefined) return reportToolError(io, `unknown user-defined format specifier "${name}"`);
     columns.push(column);
   }
   const line = (cells: readonly string[]): string =>
@@ -148,7 +148,7 @@ export function* ps(io: ShellIo): Task<number> {
       .trimEnd();
   const by = order.replace(/^[-+]/, "");
   const key = COLUMNS[ALIASES[by] ?? by];
-  if (key === undefined) return misused(io, "unknown sort specifier");
+  if (key === undefined) return reportToolError(io, "unknown sort specifier");
   if (isTitled) io.out(`${line(columns.map(({ title }) => title))}\n`);
   const shown = inOrder
     .filter(({ pid }) => pids?.has(String(pid)) !== false)

@@ -1,11 +1,11 @@
 /** GNU sed, with all commands except `e`. */
 import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
-import { TooMuch } from "../effort";
+import { LimitExceededError } from "../effort";
 import type { Search } from "../pattern";
 import type { Row } from "../pipe";
 import type { ShellIo } from "../shell-io";
-import { emit, Lines, misused, readNamed, rowsIn, unsupported } from "./inputs";
+import { emit, Lines, reportToolError, readNamed, rowsIn, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 import { Reader, SedFault, type Address, type Command } from "./sed-script";
 
@@ -96,7 +96,7 @@ class Editor {
   /** A pattern that is looked for, or the one before. */
   #found(search: Search | undefined): Search {
     const found = search ?? this.#search;
-    if (found === undefined) throw new TooMuch("no previous regular expression");
+    if (found === undefined) throw new LimitExceededError("no previous regular expression");
     return (this.#search = found);
   }
 
@@ -164,7 +164,8 @@ class Editor {
         if (left !== undefined) return left;
       }
       if (name === "t" || name === "T") this.#replaced = false;
-      if (this.#text.length + this.#hold.length > LONGEST) throw new TooMuch("couldn't re-allocate memory");
+      if (this.#text.length + this.#hold.length > LONGEST)
+        throw new LimitExceededError("couldn't re-allocate memory");
     }
     this.#end();
     return "next";
@@ -334,9 +335,9 @@ export function* sed(io: ShellIo): Task<number> {
   if (typeof asked === "number") return asked;
   const { scripts, names } = asked;
   const commands = commandsOf(scripts, given.has("E") || given.has("r"));
-  if (typeof commands === "string") return misused(io, commands);
+  if (typeof commands === "string") return reportToolError(io, commands);
   const backup = given.value("i");
-  if (backup !== undefined && names.length === 0) return misused(io, "no input files", 4);
+  if (backup !== undefined && names.length === 0) return reportToolError(io, "no input files", 4);
   let [code, failed] = [0, false];
   const apart = backup !== undefined || (given.has("s") && names.length > 0);
   const groups = apart ? names.map((name) => [name]) : [names];

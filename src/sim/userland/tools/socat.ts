@@ -5,8 +5,8 @@ import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
 import { resolve } from "../resolver";
 import type { ShellIo } from "../shell-io";
-import { misused } from "./inputs";
-import { answerWith, nc } from "./network-tools";
+import { reportToolError } from "./inputs";
+import { respondWithText, nc } from "./network-tools";
 import { options } from "./options";
 
 const LISTENS = /^tcp4?-l(?:isten)?:(\d+)(?:,|$)/i;
@@ -32,7 +32,7 @@ function* forward({ process, place }: ShellIo, port: number, name: string, to: n
 function* serve(io: ShellIo, port: number, command: string): Task {
   const { process } = io;
   function* answer(exchange: Exchange): Task {
-    answerWith(exchange, yield* io.output(command));
+    respondWithText(exchange, yield* io.output(command));
   }
   process.listen(port, (exchange) => void process.spawn("fork", answer(exchange)));
   yield* new Future<void>(process.kernel);
@@ -40,18 +40,19 @@ function* serve(io: ShellIo, port: number, command: string): Task {
 
 export function* socat(io: ShellIo): Task<number> {
   const { rest, problem } = options(io.args, { flags: "dvxuU4", values: "tT" });
-  if (problem !== undefined) return misused(io, problem);
-  if (rest.length !== 2) return misused(io, `exactly 2 addresses required (there are ${rest.length})`);
+  if (problem !== undefined) return reportToolError(io, problem);
+  if (rest.length !== 2)
+    return reportToolError(io, `exactly 2 addresses required (there are ${rest.length})`);
   const among = (form: RegExp): readonly string[] => rest.flatMap((one) => form.exec(one) ?? []);
   const [[, port], [, name, to = ""], [, command]] = [among(LISTENS), among(CONNECTS), among(COMMAND)];
   const other = port === undefined ? name && [name, to] : ["-lk", "-p", port];
   if (other && among(STREAMS).length > 0) return yield* nc({ ...io, args: other });
   const number = Number(port);
   if (!(number > 0 && number < 65_536) || (name ?? command) === undefined)
-    return misused(io, `this one knows ${KNOWN}`);
+    return reportToolError(io, `this one knows ${KNOWN}`);
   const { process } = io;
   if (process.host.isTaken(process.ip, number))
-    return misused(io, `bind(0.0.0.0:${port}): Address already in use`);
+    return reportToolError(io, `bind(0.0.0.0:${port}): Address already in use`);
   try {
     if (name !== undefined) yield* forward(io, number, name, Number(to));
     else yield* serve(io, number, command?.replaceAll(/\\([:,])/g, "$1") ?? "");

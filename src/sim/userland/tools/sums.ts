@@ -3,7 +3,7 @@ import { bytesOfText } from "../../../shared/bytes-text";
 import { md5, sha1, sha256, sha512 } from "../../../shared/digests";
 import type { Task } from "../../kernel/task";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { misused, opened, unsupported } from "./inputs";
+import { reportToolError, opened, unsupported } from "./inputs";
 import { options } from "./options";
 
 type Sum = (bytes: Uint8Array) => string;
@@ -31,7 +31,7 @@ function* check(io: ShellIo, sum: Sum, text: string, isQuiet: boolean): Task<num
     if (!isRight || !isQuiet)
       io.out(`${name}: ${isRight ? "OK" : found === undefined ? "FAILED open or read" : "FAILED"}\n`);
   }
-  if (seen === 0) return misused(io, "no properly formatted checksum lines found");
+  if (seen === 0) return reportToolError(io, "no properly formatted checksum lines found");
   if (wrong > 0)
     io.err(`${io.name}: WARNING: ${wrong} computed checksum${wrong > 1 ? "s" : ""} did NOT match\n`);
   return wrong > 0 ? 1 : 0;
@@ -45,7 +45,7 @@ const summing: ShellProgram = function* summing(io) {
   });
   if (given.problem !== undefined) return unsupported(io, given.problem);
   const sum = SUMS[/\d+/.exec(io.name)?.[0] ?? given.value("a") ?? "1"];
-  if (sum === undefined) return misused(io, `unrecognized algorithm: ${given.value("a")}`);
+  if (sum === undefined) return reportToolError(io, `unrecognized algorithm: ${given.value("a")}`);
   let code = 0;
   for (const name of given.rest.length === 0 ? ["-"] : given.rest) {
     const text = yield* textOf(io, name);

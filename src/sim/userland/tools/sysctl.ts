@@ -2,7 +2,7 @@ import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import { FileError } from "../files";
 import type { ShellIo } from "../shell-io";
-import { misused, unsupported } from "./inputs";
+import { reportToolError, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 
 const SETTINGS = "/proc/sys";
@@ -57,7 +57,7 @@ export function* sysctl(io: ShellIo): Task<number> {
       if (value !== undefined) io.files.write(path, `${value}\n`);
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
-      code = misused(io, `error setting key '${name}': ${error.message}`);
+      code = reportToolError(io, `error setting key '${name}': ${error.message}`);
       continue;
     }
     const shown = value ?? before.trimEnd();

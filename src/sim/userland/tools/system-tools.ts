@@ -9,7 +9,7 @@ import type { ShellIo, ShellProgram } from "../shell-io";
 import { signalName, type Child } from "../signals";
 import { owner } from "./file-tools";
 import { accountOf } from "../accounts";
-import { misused, notSimulated, unsupported } from "./inputs";
+import { reportToolError, notSimulated, unsupported } from "./inputs";
 import { options } from "./options";
 import { ps } from "./ps";
 import { sysctl } from "./sysctl";
@@ -64,14 +64,15 @@ function* date(io: ShellIo): Task<number> {
   const text = wanted ?? given.value("d");
   const file = given.value("r");
   const stat = file === undefined ? undefined : io.files.stat(resolvePath(io.cwd, file));
-  if (file !== undefined && stat === undefined) return misused(io, `${file}: No such file or directory`);
+  if (file !== undefined && stat === undefined)
+    return reportToolError(io, `${file}: No such file or directory`);
   const time = stat ? timeOfFile(io, stat) : text === undefined ? now : readDate(text, now);
-  if (time === undefined) return misused(io, `invalid date '${text}'`);
+  if (time === undefined) return reportToolError(io, `invalid date '${text}'`);
   const format = given.rest[bare === undefined ? 0 : 1];
-  if (format !== undefined && !format.startsWith("+")) return misused(io, `invalid date '${format}'`);
+  if (format !== undefined && !format.startsWith("+")) return reportToolError(io, `invalid date '${format}'`);
   const other = iso !== undefined ? (ISO[iso] ?? "%F") : given.has("R") ? "%a, %d %b %Y %T %z" : undefined;
   const refusal = wanted === undefined ? undefined : setClock(io, time);
-  if (refusal !== undefined) misused(io, `cannot set date: ${refusal}`);
+  if (refusal !== undefined) reportToolError(io, `cannot set date: ${refusal}`);
   io.out(`${dateText(time, format?.slice(1) ?? other)}\n`);
   return refusal === undefined ? 0 : 1;
 }
@@ -86,11 +87,11 @@ function seconds(text: string): number | undefined {
 }
 
 function* sleep(io: ShellIo): Task<number> {
-  if (io.args.length === 0) return misused(io, "missing operand");
+  if (io.args.length === 0) return reportToolError(io, "missing operand");
   let total = 0;
   for (const arg of io.args) {
     const time = seconds(arg);
-    if (time === undefined) return misused(io, `invalid time interval '${arg}'`);
+    if (time === undefined) return reportToolError(io, `invalid time interval '${arg}'`);
     total += time;
   }
   yield Math.round(Math.min(total, 86_400 * 365) * SECOND);
@@ -115,7 +116,7 @@ function* env(io: ShellIo): Task<number> {
   const [name = ""] = command;
   if (command.length > 0 && !name.includes("/") && io.known(name) === undefined) {
     io.reportGap("program", name);
-    return misused(io, `'${name}': No such file or directory`, 127);
+    return reportToolError(io, `'${name}': No such file or directory`, 127);
   }
   if (command.length > 0) return yield* io.run(command, { env: variables, bare: true });
   for (const [name, value] of variables) io.out(`${name}=${value}\n`);
@@ -165,7 +166,7 @@ function* hostname(io: ShellIo): Task<number> {
 function* whoami(io: ShellIo): Task<number> {
   const { user } = io.place.system;
   if (user.name === "")
-    return misused(io, `cannot find name for user ID ${user.uid}: No such file or directory`);
+    return reportToolError(io, `cannot find name for user ID ${user.uid}: No such file or directory`);
   io.out(`${user.name}\n`);
   return 0;
 }
@@ -173,7 +174,7 @@ function* whoami(io: ShellIo): Task<number> {
 function* id(io: ShellIo): Task<number> {
   const asked = io.args.find((arg) => !arg.startsWith("-"));
   const user = asked === undefined ? io.place.system.user : accountOf(io.files, asked);
-  if (user === undefined) return misused(io, `‘${asked}’: no such user`);
+  if (user === undefined) return reportToolError(io, `‘${asked}’: no such user`);
   const { name, uid, gid, groups } = user;
   const flags = io.args.filter((arg) => arg !== asked).join("");
   const group = (n: number): string => {
@@ -252,7 +253,8 @@ const BOOT = [
 function* dmesg(io: ShellIo): Task<number> {
   const lines = io.place.system.guestKernel?.log ?? BOOT;
   // kernel.dmesg_restrict
-  if (lines === BOOT && !isCapableOf(io, "SYSLOG")) return misused(io, "klogctl: Operation not permitted");
+  if (lines === BOOT && !isCapableOf(io, "SYSLOG"))
+    return reportToolError(io, "klogctl: Operation not permitted");
   if (io.args.some((arg) => /^(?:-[HTkxt]*[cCDn]|--(?:read-)?clear|--console-(?:off|level))/.test(arg)))
     return notSimulated(io, "clearing or configuring the kernel's log");
   const say = (seconds: number, line: string): void =>
@@ -273,7 +275,7 @@ function* mount(io: ShellIo): Task<number> {
   if (isMissing || io.args.some((arg) => !arg.startsWith("-")))
     return isCapableOf(io, "SYS_ADMIN")
       ? notSimulated(io, "mounting")
-      : misused(io, "permission denied (are you root?)");
+      : reportToolError(io, "permission denied (are you root?)");
   for (const row of mountsAll ? [] : mounts.split("\n")) {
     const [device, path, type, rights] = row.split(" ");
     if (rights !== undefined) io.out(`${device} on ${path} type ${type} (${rights})\n`);
@@ -291,8 +293,8 @@ function* watch(io: ShellIo): Task<number> {
   });
   if (given.problem !== undefined) return unsupported(io, given.problem);
   const interval = seconds(given.value("n") ?? "2");
-  if (interval === undefined) return misused(io, `failed to parse argument: '${given.value("n")}'`);
-  if (given.rest.length === 0) return misused(io, "a command is missing");
+  if (interval === undefined) return reportToolError(io, `failed to parse argument: '${given.value("n")}'`);
+  if (given.rest.length === 0) return reportToolError(io, "a command is missing");
   const line = given.rest.join(" ");
   const wait = Math.max(0.1, interval);
   for (;;) {
@@ -333,7 +335,10 @@ function* xargs(io: ShellIo): Task<number> {
   const [marker, lines] = [given.has("i") ? given.value("i") || "{}" : given.value("I"), given.value("L")];
   const most = Number(lines ?? given.value("n") ?? "5000");
   if (!(most >= 1))
-    return misused(io, `invalid number '${lines ?? given.value("n")}' for -${lines ? "L" : "n"} option`);
+    return reportToolError(
+      io,
+      `invalid number '${lines ?? given.value("n")}' for -${lines ? "L" : "n"} option`,
+    );
   const separator = given.has("0") ? "\0" : given.value("d")?.replace("\\n", "\n");
   const byLine = text.split("\n").filter((line) => line.trim() !== "");
   const items =
@@ -372,15 +377,15 @@ function* yes(io: ShellIo): Task<number> {
 }
 
 /** Exit code of what had no more time. */
-const TOO_LATE = 124;
+const EXIT_TIMEOUT = 124;
 
 /** `timeout 5 COMMAND` */
 function* timeout(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "fpv", values: "sk", strict: true, long: { signal: "s" } });
   const [limit, ...command] = given.rest;
   const time = seconds(limit ?? "");
-  if (time === undefined) return misused(io, `invalid time interval '${limit ?? ""}'`);
-  if (command.length === 0) return misused(io, "missing operand");
+  if (time === undefined) return reportToolError(io, `invalid time interval '${limit ?? ""}'`);
+  if (command.length === 0) return reportToolError(io, "missing operand");
   const own: Child[] = [];
   const running = io.process.spawn(
     "command",
@@ -390,11 +395,11 @@ function* timeout(io: ShellIo): Task<number> {
   if (ended !== TIMED_OUT) return ended;
   for (const child of own) child.signal(signalName(given.value("s") ?? "") ?? "TERM");
   yield* running.done;
-  return TOO_LATE;
+  return EXIT_TIMEOUT;
 }
 
 function* nohup(io: ShellIo): Task<number> {
-  return io.args.length === 0 ? misused(io, "missing operand", 125) : yield* io.run(io.args);
+  return io.args.length === 0 ? reportToolError(io, "missing operand", 125) : yield* io.run(io.args);
 }
 
 function* nproc(io: ShellIo): Task<number> {

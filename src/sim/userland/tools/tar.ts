@@ -7,7 +7,7 @@ import { SECOND } from "../../kernel/time";
 import { FileError } from "../files";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { modeText, owner } from "./file-tools";
-import { missingFile, misused, unsupported } from "./inputs";
+import { missingFile, reportToolError, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 
 const NONE = "No such file or directory";
@@ -44,10 +44,14 @@ function* pack(io: ShellIo): Task<number> {
   const what = ["c", "x", "t"].filter((flag) => given.has(flag));
   if (what.length !== 1) {
     const none = "You must specify one of the '-Acdtrux', '--delete' or '--test-label' options";
-    return misused(io, what.length === 0 ? none : "You may not specify more than one '-Acdtrux' option", 2);
+    return reportToolError(
+      io,
+      what.length === 0 ? none : "You may not specify more than one '-Acdtrux' option",
+      2,
+    );
   }
   const folder = resolvePath(io.cwd, given.value("C") ?? ".");
-  if (!io.files.isFolder(folder)) return trouble(io, given.value("C") ?? "", "Cannot open", NONE);
+  if (!io.files.isFolder(folder)) return reportFileError(io, given.value("C") ?? "", "Cannot open", NONE);
   return given.has("c") ? create(io, given, folder) : yield* read(io, given, folder);
 }
 
@@ -60,17 +64,17 @@ function unbundled(letters: string, rest: readonly string[]): readonly string[] 
   return [...taken.flat(), ...words];
 }
 
-function trouble(io: ShellIo, name: string, gnu: string, why: string): number {
+function reportFileError(io: ShellIo, name: string, gnu: string, why: string): number {
   if (io.place.system.dialect.busybox)
-    return misused(io, `can't ${gnu.replace("Cannot ", "")} '${name}': ${why}`);
-  return misused(io, `${name}: ${gnu}: ${why}`, 2);
+    return reportToolError(io, `can't ${gnu.replace("Cannot ", "")} '${name}': ${why}`);
+  return reportToolError(io, `${name}: ${gnu}: ${why}`, 2);
 }
 
 function create(io: ShellIo, given: Options, folder: string): number {
   const { busybox } = io.place.system.dialect;
   if (given.rest.length === 0) {
     const empty = busybox ? "empty archive" : "Cowardly refusing to create an empty archive";
-    return misused(io, empty, busybox ? 1 : 2);
+    return reportToolError(io, empty, busybox ? 1 : 2);
   }
   const entries: TarEntry[] = [];
   let code = 0;
@@ -94,7 +98,7 @@ function create(io: ShellIo, given: Options, folder: string): number {
     const kept = name.replace(/(.)\/+$/, "$1").replace(/^\/+(?=.)/, "");
     if (name.startsWith("/") && !stripped) {
       stripped = true;
-      misused(
+      reportToolError(
         io,
         busybox ? "removing leading '/' from member names" : "Removing leading `/' from member names",
       );
@@ -108,7 +112,7 @@ function create(io: ShellIo, given: Options, folder: string): number {
   if (file === "-") io.out(archive);
   else io.files.write(resolvePath(io.cwd, file), archive);
   if (code === 0) return 0;
-  return misused(
+  return reportToolError(
     io,
     busybox
       ? "error exit delayed from previous errors"
@@ -123,8 +127,10 @@ function* read(io: ShellIo, given: Options, folder: string): Task<number> {
   if (file !== "-" && text?.startsWith(GZIP) === true) text = yield* io.output(`gunzip -c "${file}"`);
   if (text === undefined) {
     io.reportGap("file", file);
-    const code = trouble(io, file, "Cannot open", NONE);
-    return io.place.system.dialect.busybox ? code : misused(io, "Error is not recoverable: exiting now", 2);
+    const code = reportFileError(io, file, "Cannot open", NONE);
+    return io.place.system.dialect.busybox
+      ? code
+      : reportToolError(io, "Error is not recoverable: exiting now", 2);
   }
   const entries = readTar(text);
   if (entries === undefined) return notAnArchive(io, text);
@@ -141,13 +147,14 @@ function* read(io: ShellIo, given: Options, folder: string): Task<number> {
   const missing = wanted.find(
     (one) => !chosen.some(({ name }) => name === one || name.startsWith(`${one}/`)),
   );
-  return missing === undefined ? 0 : misused(io, `${missing}: Not found in archive`, 2);
+  return missing === undefined ? 0 : reportToolError(io, `${missing}: Not found in archive`, 2);
 }
 
 function notAnArchive(io: ShellIo, text: string): number {
-  if (io.place.system.dialect.busybox) return misused(io, text === "" ? "short read" : "invalid tar magic");
-  misused(io, "This does not look like a tar archive");
-  return misused(io, "Exiting with failure status due to previous errors", 2);
+  if (io.place.system.dialect.busybox)
+    return reportToolError(io, text === "" ? "short read" : "invalid tar magic");
+  reportToolError(io, "This does not look like a tar archive");
+  return reportToolError(io, "Exiting with failure status due to previous errors", 2);
 }
 
 function extract(
@@ -186,7 +193,7 @@ const careful = (program: ShellProgram): ShellProgram =>
       return yield* program(io);
     } catch (e) {
       if (!(e instanceof FileError)) throw e;
-      return trouble(io, e.path, "Cannot open", e.message);
+      return reportFileError(io, e.path, "Cannot open", e.message);
     }
   };
 

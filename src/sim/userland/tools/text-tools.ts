@@ -3,11 +3,11 @@ import { textOfBytes } from "../../../shared/bytes-text";
 import { decodeBytes, encodeBase64, utf8 } from "../../api/notation/base64";
 import { unescaped } from "../../shell/escapes";
 import type { Task } from "../../kernel/task";
-import { TooMuch } from "../effort";
+import { LimitExceededError } from "../effort";
 import type { Pipe } from "../pipe";
-import { LONGEST_FILE } from "../streams";
+import { MAX_FILE_CHARS } from "../streams";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { emit, Lines, misused, opened, unsupported } from "./inputs";
+import { emit, Lines, reportToolError, opened, unsupported } from "./inputs";
 import { options } from "./options";
 import { letterSet } from "./letter-set";
 
@@ -78,14 +78,15 @@ function* cut(io: ShellIo): Task<number> {
   if (given.problem !== undefined) return unsupported(io, given.problem);
   const fields = given.value("f");
   const list = fields ?? given.value("c") ?? given.value("b");
-  if (list === undefined) return misused(io, "you must specify a list of bytes, characters, or fields");
+  if (list === undefined)
+    return reportToolError(io, "you must specify a list of bytes, characters, or fields");
   if (!RANGES.test(list))
-    return misused(
+    return reportToolError(
       io,
       `invalid ${fields === undefined ? "byte/character position" : "field value"} '${list}'`,
     );
   const delimiter = given.value("d") ?? "\t";
-  if (delimiter.length !== 1) return misused(io, "the delimiter must be a single character");
+  if (delimiter.length !== 1) return reportToolError(io, "the delimiter must be a single character");
   const isIn = inList(list);
   const by = fields === undefined ? "" : delimiter;
   const lines = new Lines(io, given.rest);
@@ -106,18 +107,18 @@ function* tr(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "dscCt", strict: true, long: TR });
   if (given.problem !== undefined) return unsupported(io, given.problem);
   const [first, second] = given.rest;
-  if (first === undefined) return misused(io, "missing operand");
+  if (first === undefined) return reportToolError(io, "missing operand");
   const deletes = given.has("d");
   const squeezes = given.has("s");
   if (second === undefined && !deletes && !squeezes) {
     const why = "\nTwo strings must be given when translating.";
-    return misused(io, `missing operand after '${first}'${why}`);
+    return reportToolError(io, `missing operand after '${first}'${why}`);
   }
   const other = given.has("c") || given.has("C");
   const from = letterSet(first);
   const to = letterSet(second ?? "");
   if (from === undefined || to === undefined)
-    return misused(io, "range-endpoints are in reverse collating sequence order");
+    return reportToolError(io, "range-endpoints are in reverse collating sequence order");
   const places = new Map([...from].toReversed().map((c, i) => [c, from.length - 1 - i]));
   const [targets, last] = [new Set(to), to.at(-1)];
   const isIn = (c: string): boolean => places.has(c) !== other;
@@ -160,7 +161,7 @@ function* base64(io: ShellIo): Task<number> {
       return decodeBytes(whole.padEnd(Math.ceil(whole.length / 4) * 4, "=")) ?? [];
     });
     io.out(textOfBytes(Uint8Array.from(bytes)));
-    return begun === digits && digits.length % 4 === 0 ? 0 : misused(io, "invalid input");
+    return begun === digits && digits.length % 4 === 0 ? 0 : reportToolError(io, "invalid input");
   }
   const wrap = Number(given.value("w") ?? "76");
   const encoded = encodeBase64(text);
@@ -230,7 +231,7 @@ function* fold(io: ShellIo): Task<number> {
   });
   if (given.problem !== undefined) return unsupported(io, given.problem);
   const width = Number(given.value("w") ?? 80);
-  if (!(width >= 1)) return misused(io, `invalid number of columns: '${given.value("w")}'`);
+  if (!(width >= 1)) return reportToolError(io, `invalid number of columns: '${given.value("w")}'`);
   let code = 0;
   for (const name of given.rest.length === 0 ? ["-"] : given.rest) {
     const input = opened(io, name);
@@ -253,7 +254,7 @@ function* folded(io: ShellIo, input: Pipe, width: number, atBlanks: boolean): Ta
       }
       if (i < lines.length - 1) io.row(rest, piece.ref);
     }
-    if (rest.length > LONGEST_FILE) throw new TooMuch("memory exhausted");
+    if (rest.length > MAX_FILE_CHARS) throw new LimitExceededError("memory exhausted");
   }
   io.out(rest);
 }
@@ -263,7 +264,7 @@ function* column(io: ShellIo): Task<number> {
   const long = { table: "t", separator: "s", "output-separator": "o", "table-columns": "N" };
   const given = options(io.args, { flags: "tenLx", values: "socNR", long });
   if (given.problem !== undefined) return unsupported(io, given.problem);
-  if (!given.has("t")) return misused(io, "here it makes tables alone (-t)");
+  if (!given.has("t")) return reportToolError(io, "here it makes tables alone (-t)");
   const by = given.value("s");
   const lines = new Lines(io, given.rest);
   const rows = (yield* lines.all())

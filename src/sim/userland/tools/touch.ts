@@ -3,7 +3,7 @@ import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
 import { readDate, timeOfFile, unixTime } from "../dates";
 import type { ShellIo } from "../shell-io";
-import { misused, unsupported } from "./inputs";
+import { reportToolError, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 
 /** The requested timestamp in Unix seconds, or undefined if invalid. */
@@ -24,9 +24,9 @@ export function* touch(io: ShellIo): Task<number> {
   const long = { "no-create": "c", date: "d", reference: "r" };
   const given = options(io.args, { flags: "acfhm", values: "drt", long });
   if (given.problem !== undefined) return unsupported(io, given.problem);
-  if (given.rest.length === 0) return misused(io, "missing file operand");
+  if (given.rest.length === 0) return reportToolError(io, "missing file operand");
   const time = timeIn(io, given);
-  if (time === undefined) return misused(io, "invalid date format");
+  if (time === undefined) return reportToolError(io, "invalid date format");
   const { files } = io;
   for (const path of given.rest.map((name) => resolvePath(io.cwd, name))) {
     if (files.stat(path) === undefined && !given.has("c")) files.write(path, "");

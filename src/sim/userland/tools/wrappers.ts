@@ -3,7 +3,7 @@ import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import { MS, SECOND } from "../../kernel/time";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { misused, unsupported } from "./inputs";
+import { reportToolError, unsupported } from "./inputs";
 import { options, type OptionRules } from "./options";
 
 /** Nothing here has priorities, sessions or buffers: the command runs as ever. */
@@ -12,7 +12,7 @@ const passing = (rules: OptionRules): ShellProgram =>
     const given = options(io.args, { ...rules, strict: true });
     if (given.problem !== undefined) return unsupported(io, given.problem, 125);
     if (given.rest.length > 0) return yield* io.run(given.rest);
-    return io.name === "nice" ? (io.out("0\n"), 0) : misused(io, "missing operand", 125);
+    return io.name === "nice" ? (io.out("0\n"), 0) : reportToolError(io, "missing operand", 125);
   };
 
 /** Who holds the lock of a file, by the files of a system. Who has ended holds none. */

@@ -10,7 +10,7 @@ import { pausePid } from "../../../node/runtime/cri/pause";
 import type { ImageRecord } from "../../../node/runtime/cri/types";
 import { inColumns } from "../../../userland/columns";
 import type { ShellIo } from "../../../userland/shell-io";
-import { misused } from "../../../userland/tools/inputs";
+import { reportToolError } from "../../../userland/tools/inputs";
 import { gzipped } from "../../files";
 import { RUNTIME } from "./records";
 
@@ -22,16 +22,16 @@ type Load = (host: Host, archive: string) => readonly ImageRecord[];
 
 /** @param path of what `docker save` wrote, packed by gzip or not; `-`: the input */
 function* importImages(io: ShellIo, path: string, load: Load): Task<number> {
-  if (path === "") return misused(io, "please provide a file to import");
+  if (path === "") return reportToolError(io, "please provide a file to import");
   const { process } = io;
   const start = process.now;
   const there = yield* new CriClient(process).call("ListImages", {});
-  if (!there.ok) return misused(io, criErrorText(there.error));
+  if (!there.ok) return reportToolError(io, criErrorText(there.error));
   const text = path === "-" ? yield* io.input.rest(false) : io.files.read(resolvePath(io.cwd, path));
-  if (text === undefined) return misused(io, `open ${path}: no such file or directory`);
+  if (text === undefined) return reportToolError(io, `open ${path}: no such file or directory`);
   const archive = gzipped.get().unpack(bytesOfText(text));
   const images = typeof archive === "string" ? [] : load(process.host, textOfBytes(archive));
-  if (images.length === 0) return misused(io, "unrecognized image format");
+  if (images.length === 0) return reportToolError(io, "unrecognized image format");
   for (const image of images) {
     io.out(`${image.reference.padEnd(40)}\tsaved\n`);
     io.out(`application/vnd.oci.image.manifest.v1+json ${image.id.replace(/^.*@/, "")}\n`);
@@ -54,13 +54,13 @@ export function* ctr(io: ShellIo, pause: string, load: Load): Task<number> {
   if (isImages && verb === "import" && isOurs && given.problem === undefined)
     return yield* importImages(io, name, load);
   if (given.problem !== undefined || !/^(?:ls|list)$/.test(verb))
-    return misused(io, given.problem ?? `this one knows ${KNOWN}`);
+    return reportToolError(io, given.problem ?? `this one knows ${KNOWN}`);
   const cri = new CriClient(io.process);
   const [containers, images] = [yield* cri.call("ContainerDetails", {}), yield* cri.call("ListImages", {})];
-  if (!containers.ok) return misused(io, criErrorText(containers.error));
-  if (!images.ok) return misused(io, criErrorText(images.error));
+  if (!containers.ok) return reportToolError(io, criErrorText(containers.error));
+  if (!images.ok) return reportToolError(io, criErrorText(images.error));
   const pods = yield* cri.call("ListPodSandbox", { podUids: undefined });
-  if (!pods.ok) return misused(io, criErrorText(pods.error));
+  if (!pods.ok) return reportToolError(io, criErrorText(pods.error));
   // To containerd a sandbox is a container like others.
   const all = [
     ...pods.value
@@ -90,7 +90,7 @@ export function* ctr(io: ShellIo, pause: string, load: Load): Task<number> {
     const rows = all.map(({ id, image }) => [id, image, RUNTIME]);
     return print("CONTAINER IMAGE RUNTIME", rows);
   }
-  if (!/^(?:t|tasks?)$/.test(noun)) return misused(io, `this one knows ${KNOWN}`);
+  if (!/^(?:t|tasks?)$/.test(noun)) return reportToolError(io, `this one knows ${KNOWN}`);
   const rows = all.flatMap(({ id, pid }) => (pid === 0 ? [] : [[id, String(pid), "RUNNING"]]));
   return print("TASK PID STATUS", rows);
 }

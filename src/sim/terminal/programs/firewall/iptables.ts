@@ -5,7 +5,7 @@ import type { Task } from "../../../kernel/task";
 import { isCapableOf } from "../../../userland/capabilities";
 import { dateText, unixTime } from "../../../userland/dates";
 import type { ShellIo } from "../../../userland/shell-io";
-import { misused, notSimulated } from "../../../userland/tools/inputs";
+import { reportToolError, notSimulated } from "../../../userland/tools/inputs";
 import { options } from "../../../userland/tools/options";
 import { tablesOn, type ChainRule } from "../../../node/kube-proxy/chains";
 import { resolve } from "../../../userland/resolver";
@@ -72,14 +72,14 @@ function refusalOf(io: ShellIo): number | undefined {
       `${io.name} ${VERSION}: Could not fetch rule set generation id: Permission denied (you must be root)`,
       4,
     );
-  return io.place.system.address === io.process.host.ip ? undefined : misused(io, NO_RULES, 0);
+  return io.place.system.address === io.process.host.ip ? undefined : reportToolError(io, NO_RULES, 0);
 }
 
 export function* iptablesSave(io: ShellIo): Task<number> {
   const refused = refusalOf(io);
   if (refused !== undefined) return refused;
   const given = options(io.args, { flags: "c", values: "t", long: { table: "t" } });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return reportToolError(io, given.problem);
   const wanted = given.value("t");
   const at = dateText(unixTime(io.process.wallTime), "%a %b %e %H:%M:%S %Y");
   for (const name of ["filter", "nat"] as const) {
@@ -141,10 +141,10 @@ export function* iptables(io: ShellIo): Task<number> {
   if (/^(?:mangle|raw|security)$/.test(name)) {
     // These tables are always empty, so clearing them succeeds.
     if (/^[FXZ]$/.test(letterOf(io.args.at(-1) ?? ""))) return 0;
-    return misused(io, `this one knows the tables filter and nat, not: ${name}`, 3);
+    return reportToolError(io, `this one knows the tables filter and nat, not: ${name}`, 3);
   }
   if (table === undefined)
-    return misused(io, `can't initialize iptables table \`${name}': Table does not exist`, 3);
+    return reportToolError(io, `can't initialize iptables table \`${name}': Table does not exist`, 3);
   const words = io.args
     .filter((word, i) => !isTable(word) && !isTable(io.args[i - 1]) && !isIdle(io.args, i))
     .flatMap((word) => (word === "--syn" ? ["--ctstate", "NEW"] : word));
@@ -157,7 +157,7 @@ export function* iptables(io: ShellIo): Task<number> {
   const chains = chainsOn(host);
   const rest = yield* withAddresses(io, [...words.slice(at + 2), ...words.slice(0, at)]);
   const refusal = CHANGES[letter]?.({ host, chains, name: chain, words: rest });
-  if (refusal !== undefined) return misused(io, ...refusal);
+  if (refusal !== undefined) return reportToolError(io, ...refusal);
   enforce(host, chains);
   if (letter === "F" && hasProxyRules(io, table, chain))
     io.err(`${io.name}: only your own rules were flushed: ${PROXY_RULES[0]}\n`);
@@ -173,12 +173,12 @@ function changeNat(io: ShellIo, letter: string, chain: string): number {
   if (!"FXZ".includes(letter)) return notSimulated(io, "editing the table nat", 2);
   const { host } = io.process;
   const { chains } = listedIn(io, "nat");
-  if (chain !== "" && !chains.has(chain)) return misused(io, ...NO_CHAIN);
+  if (chain !== "" && !chains.has(chain)) return reportToolError(io, ...NO_CHAIN);
   if (letter === "X" && chains.size > BUILT_IN.nat.length)
     return notSimulated(io, "deleting chains of the table nat");
   if (letter !== "F") return 0;
   if (hasProxyRules(io, "nat", chain)) {
-    if (chain !== "" || host.processes.has("kube-proxy")) return misused(io, ...PROXY_RULES);
+    if (chain !== "" || host.processes.has("kube-proxy")) return reportToolError(io, ...PROXY_RULES);
     host.packetRules = undefined;
   }
   if (["", "POSTROUTING", "IP-MASQ-AGENT"].includes(chain)) host.masquerade = undefined;
@@ -199,16 +199,16 @@ function* withAddresses(io: ShellIo, words: readonly string[]): Task<readonly st
 
 function* list(io: ShellIo, table: Table): Task<number> {
   const given = options(io.args, LISTING);
-  if (given.problem !== undefined) return misused(io, given.problem, 2);
+  if (given.problem !== undefined) return reportToolError(io, given.problem, 2);
   if (given.has("V")) {
     io.out(`iptables ${VERSION}\n`);
     return 0;
   }
-  if (!given.has("L") && !given.has("S")) return misused(io, "no command specified", 2);
+  if (!given.has("L") && !given.has("S")) return reportToolError(io, "no command specified", 2);
   const { chains: all, rules } = listedIn(io, table);
   const [wanted] = given.rest;
   const chains = new Map(Array.from(all).filter(([chain]) => wanted === undefined || chain === wanted));
-  if (chains.size === 0) return misused(io, ...NO_CHAIN);
+  if (chains.size === 0) return reportToolError(io, ...NO_CHAIN);
   yield* io.work(rules.length);
   if (given.has("S")) {
     for (const [chain, policy] of chains)

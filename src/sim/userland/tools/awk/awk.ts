@@ -1,7 +1,7 @@
 import type { Task } from "../../../kernel/task";
 import { unescaped } from "../../../shell/escapes";
 import type { ShellIo } from "../../shell-io";
-import { misused, readNamed, unsupported } from "../inputs";
+import { reportToolError, readNamed, unsupported } from "../inputs";
 import { options } from "../options";
 import { AwkError } from "./memory";
 import { AwkSyntaxError, Parser } from "./parse";
@@ -20,7 +20,7 @@ export function* awk(io: ShellIo): Task<number> {
   const [first, ...others] = given.rest;
   const text = files.length > 0 ? files.join("\n") : first;
   if (text === undefined)
-    return misused(io, "usage: awk [-F fs][-v var=value][prog | -f progfile][file ...]", 2);
+    return reportToolError(io, "usage: awk [-F fs][-v var=value][prog | -f progfile][file ...]", 2);
   const variables = given.all("v").map((pair): [string, string] => {
     const at = pair.indexOf("=");
     return [pair.slice(0, at), unescaped(pair.slice(at + 1))];
@@ -31,7 +31,7 @@ export function* awk(io: ShellIo): Task<number> {
     const program = new Parser(text).program();
     return yield* new Awk(io, program, files.length > 0 ? given.rest : others, variables).run();
   } catch (e) {
-    if (e instanceof AwkSyntaxError || e instanceof AwkError) return misused(io, e.message, 2);
+    if (e instanceof AwkSyntaxError || e instanceof AwkError) return reportToolError(io, e.message, 2);
     throw e;
   }
 }

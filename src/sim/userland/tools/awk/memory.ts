@@ -1,9 +1,9 @@
-import { TooMuch } from "../../effort";
+import { LimitExceededError } from "../../effort";
 import { readPattern, type Search } from "../../pattern";
 import { Cell, numberOf, Read, textOf, type List, type Value } from "./values";
 
-export const LONGEST = 10_000_000;
-const MOST_FIELDS = 10_000;
+export const MAX_STRING_LENGTH = 10_000_000;
+const MAX_FIELDS = 10_000;
 
 /** Something cannot be done: awk ends with it. */
 export class AwkError extends Error {}
@@ -89,7 +89,7 @@ export class Memory {
   }
 
   setField(number: number, text: string): void {
-    if (number < 0 || number > MOST_FIELDS)
+    if (number < 0 || number > MAX_FIELDS)
       throw new AwkError(`trying to access out of range field ${number}`);
     if (number === 0) {
       this.line = text;
@@ -101,7 +101,7 @@ export class Memory {
   }
 
   #resize(count: number): void {
-    const most = Math.max(0, Math.min(count, MOST_FIELDS));
+    const most = Math.max(0, Math.min(count, MAX_FIELDS));
     this.#fields = Array.from({ length: most }, (_, i) => this.#fields[i] ?? "");
     this.#isStale = true;
   }
@@ -109,7 +109,7 @@ export class Memory {
 
 /** Returns `text`, or throws if it is too long. */
 export function bounded(text: string): string {
-  if (text.length > LONGEST) throw new TooMuch("a text is too long");
+  if (text.length > MAX_STRING_LENGTH) throw new LimitExceededError("a text is too long");
   return text;
 }
 

@@ -67,7 +67,7 @@ export class Awk {
     const isRead = rules.some(({ when }) => when !== "BEGIN");
     while (isRead && !this.#hasEnded && (yield* this.#next()))
       for (const rule of rules) {
-        if (rule.when === "BEGIN" || rule.when === "END" || !(yield* this.#isMeant(rule))) continue;
+        if (rule.when === "BEGIN" || rule.when === "END" || !(yield* this.#ruleMatches(rule))) continue;
         if ((yield* this.#do(rule)) === "next" || this.#hasEnded) break;
       }
     const exited = this.#hasEnded;
@@ -100,7 +100,7 @@ export class Awk {
     return undefined;
   }
 
-  *#isMeant(rule: Rule): Task<boolean> {
+  *#ruleMatches(rule: Rule): Task<boolean> {
     const { when } = rule;
     if (when === undefined || typeof when === "string") return true;
     if ("t" in when) return isTrue(yield* this.#value(when));

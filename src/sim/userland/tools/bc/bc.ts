@@ -2,7 +2,7 @@
 import { own } from "../../../../shared/own";
 import type { Task } from "../../../kernel/task";
 import type { ShellIo } from "../../shell-io";
-import { Lines, misused, unsupported } from "../inputs";
+import { Lines, reportToolError, unsupported } from "../inputs";
 import { options } from "../options";
 import {
   atScale,
@@ -11,7 +11,7 @@ import {
   fromLibrary,
   isOfLibrary,
   lengthOf,
-  MOST_DIGITS,
+  MAX_DIGITS,
   negated,
   plus,
   raised,
@@ -19,7 +19,7 @@ import {
   remainder,
   root,
   times,
-  Unreckonable,
+  DecimalError,
   whole,
   type Decimal,
 } from "./decimal";
@@ -52,8 +52,8 @@ const OPERATORS: Readonly<Record<string, Operator>> = {
 
 const TOKEN = /\d+\.?\d*|\.\d+|[a-z]\w*|[=!<>]=|&&|\|\||\S/g;
 const BEYOND = /\b(?:define|for|if|while|print|[io]base)\b|[-+*/%^]=|\+\+|--|!(?!=)|\/\*/;
-const MOST_SCALE = 20_000;
-const TOO_LONG = `Numbers have ${MOST_DIGITS} digits at most here`;
+const MAX_SCALE = 20_000;
+const TOO_LONG = `Numbers have ${MAX_DIGITS} digits at most here`;
 const DEEPEST = 200;
 /** Characters of a line of a long number. */
 const WIDTH = 68;
@@ -81,8 +81,8 @@ class Calculator {
     if (this.#tokens.length > 0) throw new Malformed();
     if (name === undefined) return value;
     const kept = name === "scale" ? atScale(value, 0) : value;
-    if (name === "scale" && (kept.digits < 0 || kept.digits > MOST_SCALE))
-      throw new Unreckonable(`scale is from 0 to ${MOST_SCALE} here`);
+    if (name === "scale" && (kept.digits < 0 || kept.digits > MAX_SCALE))
+      throw new DecimalError(`scale is from 0 to ${MAX_SCALE} here`);
     this.#variables.set(name, kept);
     return undefined;
   }
@@ -99,7 +99,7 @@ class Calculator {
       const isPower = this.#tokens.pop() === "^";
       left = apply(left, yield* this.#expression(isPower ? binds : binds + 1, depth + 1), this.#scale);
       const length = lengthOf(left);
-      if (length > MOST_DIGITS) throw new Unreckonable(TOO_LONG);
+      if (length > MAX_DIGITS) throw new DecimalError(TOO_LONG);
       yield* this.#io.work(10 * length);
     }
   }
@@ -108,7 +108,7 @@ class Calculator {
     const token = this.#tokens.pop() ?? "";
     if (depth > DEEPEST) throw new Malformed();
     if (token === "-") return negated(yield* this.#operand(depth + 1));
-    if (token.length > MOST_DIGITS) throw new Unreckonable(TOO_LONG);
+    if (token.length > MAX_DIGITS) throw new DecimalError(TOO_LONG);
     if (/^\.?\d/.test(token)) return readDecimal(token);
     if (token === "(") {
       const inner = yield* this.#expression(1, depth);
@@ -121,7 +121,7 @@ class Calculator {
     yield* this.#io.work(100 * (lengthOf(x) + this.#scale));
     if (token === "sqrt") return root(x, this.#scale);
     if (token === "length") return whole(lengthOf(x));
-    if (!this.#hasLibrary || !isOfLibrary(token)) throw new Unreckonable(`Function ${token} not defined.`);
+    if (!this.#hasLibrary || !isOfLibrary(token)) throw new DecimalError(`Function ${token} not defined.`);
     return yield* fromLibrary(token, x, this.#scale, (steps) => this.#io.work(steps));
   }
 }
@@ -135,7 +135,8 @@ export function* bc(io: ShellIo): Task<number> {
   for (let row = yield* lines.next(); row !== undefined; row = yield* lines.next()) {
     const text = row.text.replace(/#.*/, "");
     const word = BEYOND.exec(text)?.[0];
-    if (word !== undefined) return misused(io, `this one knows expressions and variables, not: ${word}`);
+    if (word !== undefined)
+      return reportToolError(io, `this one knows expressions and variables, not: ${word}`);
     try {
       for (const statement of text.split(";").filter((one) => one.trim() !== "")) {
         if (statement.trim() === "quit") return 0;
@@ -144,7 +145,7 @@ export function* bc(io: ShellIo): Task<number> {
       }
     } catch (error) {
       if (error instanceof Malformed) io.err(`(standard_in) ${lines.number + 1}: syntax error\n`);
-      else if (error instanceof Unreckonable) io.err(`Runtime error (func=(main)): ${error.message}\n`);
+      else if (error instanceof DecimalError) io.err(`Runtime error (func=(main)): ${error.message}\n`);
       else throw error;
     }
   }

@@ -8,9 +8,9 @@ export interface Decimal {
 }
 
 /** What cannot be reckoned, in bc's words. */
-export class Unreckonable extends Error {}
+export class DecimalError extends Error {}
 
-export const MOST_DIGITS = 100_000;
+export const MAX_DIGITS = 100_000;
 /** Extra decimal places for intermediate results. */
 const GUARD = 12;
 
@@ -52,7 +52,7 @@ export const times = (a: Decimal, b: Decimal, scale: number): Decimal =>
   atScale(product(a, b), Math.min(a.scale + b.scale, Math.max(scale, a.scale, b.scale)));
 
 export function divided(a: Decimal, b: Decimal, scale: number): Decimal {
-  if (b.digits === 0n) throw new Unreckonable("Divide by zero");
+  if (b.digits === 0n) throw new DecimalError("Divide by zero");
   return { digits: (a.digits * ten(scale + b.scale)) / (b.digits * ten(a.scale)), scale };
 }
 
@@ -61,8 +61,8 @@ export const remainder = (a: Decimal, b: Decimal, scale: number): Decimal =>
 
 export function raised(a: Decimal, b: Decimal, scale: number): Decimal {
   const n = Number(atScale(b, 0).digits);
-  if (Math.abs(n) * Math.max(lengthOf(a), a.scale) > MOST_DIGITS)
-    throw new Unreckonable("exponent too large in raise");
+  if (Math.abs(n) * Math.max(lengthOf(a), a.scale) > MAX_DIGITS)
+    throw new DecimalError("exponent too large in raise");
   let [all, square] = [whole(1), a];
   for (let rest = Math.abs(n); rest > 0; rest >>= 1) {
     if (rest % 2 === 1) all = product(all, square);
@@ -81,7 +81,7 @@ function wholeRoot(n: bigint): bigint {
 }
 
 export function root(a: Decimal, least: number): Decimal {
-  if (a.digits < 0n) throw new Unreckonable("Square root of a negative number");
+  if (a.digits < 0n) throw new DecimalError("Square root of a negative number");
   const scale = Math.max(least, a.scale);
   return { digits: wholeRoot(atScale(a, 2 * scale).digits), scale };
 }
@@ -127,7 +127,7 @@ function* arctangent(x: bigint, fixed: Fixed): Task<bigint> {
 }
 
 function* logarithm(x: bigint, fixed: Fixed): Task<bigint> {
-  if (x <= 0n) throw new Unreckonable("Logarithm of a number that is not positive");
+  if (x <= 0n) throw new DecimalError("Logarithm of a number that is not positive");
   const { one } = fixed;
   let roots = 1n;
   for (; abs(x - one) > one / 10n; roots++) {
@@ -158,7 +158,7 @@ export function* fromLibrary(
   work: (steps: number) => Task,
 ): Task<Decimal> {
   const size = "al".includes(name) ? 0n : abs(atScale(x, 0).digits);
-  if (size > LARGEST) throw new Unreckonable(`Argument too large in ${name}`);
+  if (size > LARGEST) throw new DecimalError(`Argument too large in ${name}`);
   const places = Math.max(scale, x.scale) + GUARD + Number(size);
   const fixed = { one: ten(places), work: () => work(places + (places * places) / 1000) };
   return atScale({ digits: yield* LIBRARY[name](atScale(x, places).digits, fixed), scale: places }, scale);

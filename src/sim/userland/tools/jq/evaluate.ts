@@ -30,7 +30,7 @@ interface Scope {
 }
 
 /** So much work is done for one program: nothing here may stop the clock of the world. */
-const MOST_STEPS = 3_000_000;
+const MAX_STEPS = 3_000_000;
 
 /** Functions call each other so deep: the stacks of engines differ. */
 const DEEPEST = 200;
@@ -60,7 +60,7 @@ export class Machine {
 
   /** @throws JqError when it has gone on for too long */
   tick(): void {
-    if (++this.steps > MOST_STEPS) throw tooLong();
+    if (++this.steps > MAX_STEPS) throw tooLong();
   }
 
   /** Values are copied when they change: a long one costs more, and fields more than items. */

@@ -15,7 +15,7 @@ import { isTrue, JqError, toJson, tooLong } from "./values";
 /** So many steps of a filter take a millisecond. */
 const STEPS = 2000;
 /** For each input, with all that is printed of it. */
-const MOST_WORK = 60_000_000;
+const MAX_WORK = 60_000_000;
 
 interface Settings {
   readonly flags: ReadonlySet<string>;
@@ -185,7 +185,7 @@ export function* jq(io: ShellIo): Task<number> {
   let last: unknown;
   for (const input of inputs) {
     let seen = 0;
-    const budget = new WorkBudget(MOST_WORK, tooLong);
+    const budget = new WorkBudget(MAX_WORK, tooLong);
     const values = machine.values({ filter, scope }, input);
     try {
       for (;;) {

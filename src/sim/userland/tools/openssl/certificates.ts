@@ -14,7 +14,7 @@ import type { Task } from "../../../kernel/task";
 import type { ShellIo } from "../../shell-io";
 import { extensionsOf, readConfig, subjectOf, type Config, type Extensions } from "./config";
 import { dateError } from "./dates";
-import { Desk, Refusal } from "./desk";
+import { OpensslInvocation, Refusal } from "./desk";
 import { certificateText, extensionsText, namesText, requestText, timeText } from "./print";
 import { certificatesIn, TRUSTED } from "./trust";
 
@@ -25,7 +25,7 @@ const REQ_VALUES =
   "key keyout newkey subj out in config days addext extensions reqexts passout passin pkeyopt set_serial";
 
 /** Used when no subject is specified. */
-const QUESTIONS: readonly (readonly [string, string, string])[] = [
+const SUBJECT_PROMPTS: readonly (readonly [string, string, string])[] = [
   ["C", "Country Name (2 letter code)", "AU"],
   ["ST", "State or Province Name (full name)", "Some-State"],
   ["L", "Locality Name (eg, city)", ""],
@@ -35,57 +35,66 @@ const QUESTIONS: readonly (readonly [string, string, string])[] = [
   ["emailAddress", "Email Address", ""],
 ];
 
-function* asked(io: ShellIo): Task<Subject> {
+function* promptSubject(io: ShellIo): Task<Subject> {
   io.err(
     "You are about to be asked to enter information that will be incorporated\ninto your certificate request.\n-----\n",
   );
   const subject: [string, string][] = [];
-  for (const [type, question, usual] of QUESTIONS) {
-    io.err(`${question} [${usual}]:`);
+  for (const [type, question, defaults] of SUBJECT_PROMPTS) {
+    io.err(`${question} [${defaults}]:`);
     const answer = (yield* io.input.line())?.trim() ?? "";
-    const value = answer === "" ? usual : answer;
+    const value = answer === "" ? defaults : answer;
     if (value !== "" && value !== ".") subject.push([type, value]);
   }
   return subject;
 }
 
 export function* req(io: ShellIo): Task<number> {
-  const desk = new Desk(io, REQ_FLAGS, REQ_VALUES);
-  if (!desk.has("new") && !desk.has("newkey") && !desk.has("x509")) return yield* showRequest(desk);
-  const config = readConfig(desk.has("config") ? desk.read(desk.value("config") ?? "", "configuration") : "");
-  const key = keyFor(desk);
-  const subject = yield* subjectFor(desk, config);
-  const extensions = wantedExtensions(desk, config);
-  if (!desk.has("x509")) {
-    desk.write(writeRequest({ subject, names: extensions.names }, key));
+  const invocation = new OpensslInvocation(io, REQ_FLAGS, REQ_VALUES);
+  if (!invocation.has("new") && !invocation.has("newkey") && !invocation.has("x509"))
+    return yield* showRequest(invocation);
+  const config = readConfig(
+    invocation.has("config") ? invocation.read(invocation.value("config") ?? "", "configuration") : "",
+  );
+  const key = keyFor(invocation);
+  const subject = yield* subjectFor(invocation, config);
+  const extensions = wantedExtensions(invocation, config);
+  if (!invocation.has("x509")) {
+    invocation.write(writeRequest({ subject, names: extensions.names }, key));
     return 0;
   }
   // Matches the `v3_ca` section of the system configuration.
-  const usual = { isAuthority: true, critical: [...extensions.critical, EXTENSIONS.constraints] };
-  desk.write(
-    made(desk, { subject, publicKey: key.publicKey, names: extensions.names }, subject, key.publicKey, {
-      ...extensions,
-      ...(extensions.isAuthority === undefined && usual),
-    }),
+  const defaults = { isAuthority: true, critical: [...extensions.critical, EXTENSIONS.constraints] };
+  invocation.write(
+    signCertificate(
+      invocation,
+      { subject, publicKey: key.publicKey, names: extensions.names },
+      subject,
+      key.publicKey,
+      {
+        ...extensions,
+        ...(extensions.isAuthority === undefined && defaults),
+      },
+    ),
   );
   return 0;
 }
 
-function keyFor(desk: Desk): PrivateKey {
-  const file = desk.value("key");
-  if (file !== undefined) return desk.key(desk.read(file, "private key"), file);
-  const [, size = "2048"] = /^rsa:(\d+)$/.exec(desk.value("newkey") ?? "") ?? [];
+function keyFor(invocation: OpensslInvocation): PrivateKey {
+  const file = invocation.value("key");
+  if (file !== undefined) return invocation.key(invocation.read(file, "private key"), file);
+  const [, size = "2048"] = /^rsa:(\d+)$/.exec(invocation.value("newkey") ?? "") ?? [];
   const kind: KeyKind =
-    desk.value("newkey")?.startsWith("ec") === true ? "ec:prime256v1" : `rsa:${Number(size)}`;
-  const key = desk.newKey(kind);
-  desk.io.err("-----\n");
-  if (desk.has("keyout")) desk.write(keyText(key), "keyout");
-  else desk.io.files.write(`${desk.io.cwd}/privkey.pem`, keyText(key));
+    invocation.value("newkey")?.startsWith("ec") === true ? "ec:prime256v1" : `rsa:${Number(size)}`;
+  const key = invocation.newKey(kind);
+  invocation.io.err("-----\n");
+  if (invocation.has("keyout")) invocation.write(keyText(key), "keyout");
+  else invocation.io.files.write(`${invocation.io.cwd}/privkey.pem`, keyText(key));
   return key;
 }
 
-function* subjectFor(desk: Desk, config: Config): Task<Subject> {
-  const given = desk.value("subj");
+function* subjectFor(invocation: OpensslInvocation, config: Config): Task<Subject> {
+  const given = invocation.value("subj");
   if (given !== undefined) {
     const subject = parseSubject(given);
     if (subject !== undefined) return subject;
@@ -95,34 +104,35 @@ function* subjectFor(desk: Desk, config: Config): Task<Subject> {
     );
   }
   const written = subjectOf(config);
-  return written.length > 0 ? written : yield* asked(desk.io);
+  return written.length > 0 ? written : yield* promptSubject(invocation.io);
 }
 
 /** Of the configuration, and of `-addext`, which counts for more. */
-function wantedExtensions(desk: Desk, config: Config): Extensions {
+function wantedExtensions(invocation: OpensslInvocation, config: Config): Extensions {
   const request = config.get("req");
   const section =
-    desk.value("extensions") ??
-    desk.value("reqexts") ??
+    invocation.value("extensions") ??
+    invocation.value("reqexts") ??
     request?.get("req_extensions") ??
     request?.get("x509_extensions");
-  const added = desk.all("addext").map((text): [string, string] => {
+  const added = invocation.all("addext").map((text): [string, string] => {
     const at = text.indexOf("=");
     return [text.slice(0, at).trim(), text.slice(at + 1).trim()];
   });
   return extensionsOf(new Map([...(config.get(section ?? "") ?? []), ...added]), config);
 }
 
-function* showRequest(desk: Desk): Task<number> {
-  const text = yield* desk.input("certificate request");
+function* showRequest(invocation: OpensslInvocation): Task<number> {
+  const text = yield* invocation.input("certificate request");
   const request = readRequest(text);
   if (request === undefined) throw new Refusal("Unable to load X509 request");
-  const { io } = desk;
-  if (desk.has("verify")) io.err("Certificate request self-signature verify OK\n");
-  if (desk.has("text")) io.out(requestText(request.subject, request.publicKey, request.names));
-  if (desk.has("subject")) io.out(`subject=${subjectText(request.subject)}\n`);
-  if (desk.has("pubkey")) io.out(pemText("PUBLIC KEY", request.publicKey));
-  if (!desk.has("noout")) desk.write(blockOf(text, "CERTIFICATE REQUEST", "NEW CERTIFICATE REQUEST"));
+  const { io } = invocation;
+  if (invocation.has("verify")) io.err("Certificate request self-signature verify OK\n");
+  if (invocation.has("text")) io.out(requestText(request.subject, request.publicKey, request.names));
+  if (invocation.has("subject")) io.out(`subject=${subjectText(request.subject)}\n`);
+  if (invocation.has("pubkey")) io.out(pemText("PUBLIC KEY", request.publicKey));
+  if (!invocation.has("noout"))
+    invocation.write(blockOf(text, "CERTIFICATE REQUEST", "NEW CERTIFICATE REQUEST"));
   return 0;
 }
 
@@ -132,21 +142,21 @@ function blockOf(text: string, ...labels: readonly string[]): string {
 }
 
 /** Issues a certificate for a request. `signer` is the issuer's public key. */
-export function made(
-  desk: Desk,
+export function signCertificate(
+  invocation: OpensslInvocation,
   { subject, publicKey }: CertificateRequest,
   issuer: Subject,
   signer: Bytes,
   { names, usages, isAuthority, critical }: Extensions,
 ): string {
-  const days = Number(desk.value("days") ?? 30);
+  const days = Number(invocation.value("days") ?? 30);
   if (!Number.isInteger(days) || days < -1 || days > 1_000_000)
-    throw new Refusal(`${desk.command}: Can't parse "${desk.value("days")}" as a number`);
-  const given = desk.value("set_serial");
+    throw new Refusal(`${invocation.command}: Can't parse "${invocation.value("days")}" as a number`);
+  const given = invocation.value("set_serial");
   const serial =
     given === undefined
       ? Array.from({ length: 20 }, (_, i) =>
-          (i === 0 ? 1 + desk.chance(127) : desk.chance(256)).toString(16).padStart(2, "0"),
+          (i === 0 ? 1 + invocation.chance(127) : invocation.chance(256)).toString(16).padStart(2, "0"),
         ).join("")
       : evenHex(given);
   return writeCertificate(
@@ -154,8 +164,8 @@ export function made(
       serial,
       issuer,
       subject,
-      notBefore: desk.now,
-      notAfter: desk.now + days * DAY,
+      notBefore: invocation.now,
+      notAfter: invocation.now + days * DAY,
       publicKey,
       isAuthority: isAuthority ?? false,
       usages: [...usages],
@@ -179,26 +189,26 @@ const X509_VALUES =
   "outform nameopt certopt copy_extensions";
 
 export function* x509(io: ShellIo): Task<number> {
-  const desk = new Desk(io, X509_FLAGS, X509_VALUES);
-  if (desk.has("req")) return yield* sign(desk);
-  const text = yield* desk.input("certificate");
+  const invocation = new OpensslInvocation(io, X509_FLAGS, X509_VALUES);
+  if (invocation.has("req")) return yield* sign(invocation);
+  const text = yield* invocation.input("certificate");
   const certificate = readCertificate(text);
   const found = findBlock(text, "CERTIFICATE");
   if (certificate === undefined || found === undefined)
-    throw new Refusal(`Could not read certificate from ${desk.value("in") ?? "<stdin>"}`);
-  show(desk, certificate, found.bytes);
-  const limit = desk.value("checkend");
+    throw new Refusal(`Could not read certificate from ${invocation.value("in") ?? "<stdin>"}`);
+  show(invocation, certificate, found.bytes);
+  const limit = invocation.value("checkend");
   if (limit !== undefined) {
-    const ends = certificate.notAfter < desk.now + Number(limit);
+    const ends = certificate.notAfter < invocation.now + Number(limit);
     io.out(ends ? "Certificate will expire\n" : "Certificate will not expire\n");
     return ends ? 1 : 0;
   }
-  if (!desk.has("noout")) desk.write(blockOf(text, "CERTIFICATE"));
+  if (!invocation.has("noout")) invocation.write(blockOf(text, "CERTIFICATE"));
   return 0;
 }
 
-function show(desk: Desk, certificate: Certificate, whole: Bytes): void {
-  const { io } = desk;
+function show(invocation: OpensslInvocation, certificate: Certificate, whole: Bytes): void {
+  const { io } = invocation;
   const { subject, issuer, notBefore, notAfter, serial, publicKey, names } = certificate;
   const says: readonly (readonly [string, () => string])[] = [
     ["text", () => certificateText(certificate, whole).trimEnd()],
@@ -214,56 +224,61 @@ function show(desk: Desk, certificate: Certificate, whole: Bytes): void {
     [
       "ext",
       () =>
-        desk.value("ext") === "subjectAltName"
+        invocation.value("ext") === "subjectAltName"
           ? `X509v3 Subject Alternative Name: \n    ${namesText(names)}`
           : extensionsText(certificate, "").trimEnd(),
     ],
   ];
-  for (const [option, text] of says) if (desk.has(option)) io.out(`${text()}\n`);
+  for (const [option, text] of says) if (invocation.has(option)) io.out(`${text()}\n`);
 }
 
 /** `x509 -req`: signs a request with an authority's key, or with its own. */
-function* sign(desk: Desk): Task<number> {
-  const request = readRequest(yield* desk.input("certificate request input"));
+function* sign(invocation: OpensslInvocation): Task<number> {
+  const request = readRequest(yield* invocation.input("certificate request input"));
   if (request === undefined) throw new Refusal("Unable to load certificate request input");
-  const own = desk.value("signkey") ?? desk.value("key");
-  const [authority, file] = [desk.value("CA"), desk.value("CAkey") ?? desk.value("CA")];
+  const own = invocation.value("signkey") ?? invocation.value("key");
+  const [authority, file] = [invocation.value("CA"), invocation.value("CAkey") ?? invocation.value("CA")];
   if (own === undefined && (authority === undefined || file === undefined))
     throw new Refusal("x509: We need a private key to sign with, use -key or -CAkey or -CA with private key");
-  const config = readConfig(desk.has("extfile") ? desk.read(desk.value("extfile") ?? "", "extensions") : "");
+  const config = readConfig(
+    invocation.has("extfile") ? invocation.read(invocation.value("extfile") ?? "", "extensions") : "",
+  );
   const section =
-    config.get(desk.value("extensions") ?? config.get("")?.get("extensions") ?? "") ??
+    config.get(invocation.value("extensions") ?? config.get("")?.get("extensions") ?? "") ??
     new Map<string, string>();
   const written = extensionsOf(section, config);
-  const copied = desk.value("copy_extensions")?.startsWith("copy") === true && written.names === NO_NAMES;
+  const copied =
+    invocation.value("copy_extensions")?.startsWith("copy") === true && written.names === NO_NAMES;
   const extensions = copied ? { ...written, names: request.names } : written;
-  const key = desk.key(desk.read(own ?? file ?? "", "private key"), own ?? file ?? "");
+  const key = invocation.key(invocation.read(own ?? file ?? "", "private key"), own ?? file ?? "");
   let issuer = request.subject;
   if (own === undefined && authority !== undefined) {
-    const certificate = readCertificate(desk.read(authority, "CA certificate"));
+    const certificate = readCertificate(invocation.read(authority, "CA certificate"));
     if (certificate === undefined) throw new Refusal(`Could not read CA certificate from ${authority}`);
     if (certificate.publicKey.join() !== key.publicKey.join())
       throw new Refusal("x509: CA certificate and CA private key do not match");
     issuer = certificate.subject;
   }
-  desk.io.err(`Certificate request self-signature ok\nsubject=${subjectText(request.subject)}\n`);
-  desk.write(made(desk, request, issuer, key.publicKey, extensions));
+  invocation.io.err(`Certificate request self-signature ok\nsubject=${subjectText(request.subject)}\n`);
+  invocation.write(signCertificate(invocation, request, issuer, key.publicKey, extensions));
   return 0;
 }
 
 export function* verify(io: ShellIo): Task<number> {
-  const desk = new Desk(io, "verbose", "CAfile");
-  const named = desk.has("CAfile") ? desk.read(desk.value("CAfile") ?? "", "certificates") : "";
+  const invocation = new OpensslInvocation(io, "verbose", "CAfile");
+  const named = invocation.has("CAfile")
+    ? invocation.read(invocation.value("CAfile") ?? "", "certificates")
+    : "";
   const authorities = certificatesIn(named + (io.files.read(TRUSTED) ?? "")).flatMap(
     (one) => readCertificate(one) ?? [],
   );
   let code = 0;
-  for (const name of desk.rest) {
-    const text = desk.read(name, "certificate file");
+  for (const name of invocation.rest) {
+    const text = invocation.read(name, "certificate file");
     const certificate = readCertificate(text);
     if (certificate === undefined) throw new Refusal(`Could not read certificate file from ${name}`);
     const isKnown = authorities.some(({ publicKey }) => isSignedBy(text, publicKey));
-    const outOfDate = dateError(certificate, desk.now);
+    const outOfDate = dateError(certificate, invocation.now);
     const problem = !isKnown
       ? "error 20 at 0 depth lookup: unable to get local issuer certificate"
       : outOfDate && `error ${outOfDate[0]} at 0 depth lookup: ${outOfDate[1]}`;

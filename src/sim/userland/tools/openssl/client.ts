@@ -7,11 +7,19 @@ import { CONNECT_TIMEOUT } from "../../dial";
 import { resolve } from "../../resolver";
 import type { ShellIo } from "../../shell-io";
 import { dateError } from "./dates";
-import { Desk, Refusal } from "./desk";
+import { OpensslInvocation, Refusal } from "./desk";
 
 export function* client(io: ShellIo): Task<number> {
-  const desk = new Desk(io, "showcerts tls1_2 tls1_3 quiet brief", "connect servername CAfile cipher");
-  const [name = "", port = "443"] = (desk.value("connect") ?? desk.rest[0] ?? "localhost:4433").split(":");
+  const invocation = new OpensslInvocation(
+    io,
+    "showcerts tls1_2 tls1_3 quiet brief",
+    "connect servername CAfile cipher",
+  );
+  const [name = "", port = "443"] = (
+    invocation.value("connect") ??
+    invocation.rest[0] ??
+    "localhost:4433"
+  ).split(":");
   const found = yield* resolve(io.process, name, io.place.system.names);
   if (!found.ok) throw new Refusal("error:10080002:BIO routines:BIO_lookup_ex:system lib\nconnect:errno=0");
   const connection = io.process.connect(found.value.address, Number(port) || 0, {
@@ -23,8 +31,8 @@ export function* client(io: ShellIo): Task<number> {
   if (problem !== undefined) throw new Refusal(`connect:errno=${problem === "refused" ? 111 : 110}`);
   io.out("CONNECTED(00000003)\n");
   if (certificate === undefined) throw new Refusal("error:0A00010B:SSL routines::wrong version number");
-  const shown = certificateFor(certificate, desk.value("servername") ?? name);
-  if (desk.has("tls1_2") && shown.refusesOldTls === true)
+  const shown = certificateFor(certificate, invocation.value("servername") ?? name);
+  if (invocation.has("tls1_2") && shown.refusesOldTls === true)
     throw new Refusal("error:0A00042E:SSL routines::tlsv1 alert protocol version");
   const text = shown.text?.() ?? "";
   const read = readCertificate(text);
@@ -32,8 +40,8 @@ export function* client(io: ShellIo): Task<number> {
     io.out(
       `---\nServer certificate\n${text}subject=${subjectText(read.subject)}\nissuer=${subjectText(read.issuer)}\n`,
     );
-  io.out(`---\nProtocol: TLSv1.${desk.has("tls1_2") ? 2 : 3}\n`);
-  const outOfDate = read && dateError(read, desk.now);
+  io.out(`---\nProtocol: TLSv1.${invocation.has("tls1_2") ? 2 : 3}\n`);
+  const outOfDate = read && dateError(read, invocation.now);
   if (outOfDate !== undefined) {
     const [code, why] = outOfDate;
     io.err(`verify error:num=${code}:${why}\n`);

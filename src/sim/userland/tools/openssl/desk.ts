@@ -10,11 +10,11 @@ import type { ShellIo } from "../../shell-io";
 /** Ends a command: what it writes to standard error. */
 export class Refusal extends Error {}
 
-export class Desk {
+export class OpensslInvocation {
   readonly io: ShellIo;
   readonly command: string;
   readonly rest: string[] = [];
-  readonly #given = new Map<string, string[]>();
+  readonly #optionValues = new Map<string, string[]>();
 
   /** `values`: options that take one; all others are flags. */
   constructor(io: ShellIo, flags: string, values: string) {
@@ -30,8 +30,8 @@ export class Desk {
         const value = args[++i];
         if (value === undefined)
           throw new Refusal(`${command}: Option -${name} needs a value\n${this.#usage}`);
-        this.#given.set(name, [...(this.#given.get(name) ?? []), value]);
-      } else if (known.includes(name)) this.#given.set(name, [""]);
+        this.#optionValues.set(name, [...(this.#optionValues.get(name) ?? []), value]);
+      } else if (known.includes(name)) this.#optionValues.set(name, [""]);
       else throw new Refusal(`${command}: Unknown option or cipher: ${name}\n${this.#usage}`);
     }
   }
@@ -41,15 +41,15 @@ export class Desk {
   }
 
   has(name: string): boolean {
-    return this.#given.has(name);
+    return this.#optionValues.has(name);
   }
 
   value(name: string): string | undefined {
-    return this.#given.get(name)?.at(-1);
+    return this.#optionValues.get(name)?.at(-1);
   }
 
   all(name: string): readonly string[] {
-    return this.#given.get(name) ?? [];
+    return this.#optionValues.get(name) ?? [];
   }
 
   /** Seconds since 1970. */

@@ -8,9 +8,9 @@ import { requestText } from "../../../api/pki/request";
 import type { Task } from "../../../kernel/task";
 import type { ShellIo } from "../../shell-io";
 import { options, type Options } from "../options";
-import { made } from "./certificates";
+import { signCertificate } from "./certificates";
 import { extensionsOf, type Extensions } from "./config";
-import { Desk, Refusal } from "./desk";
+import { OpensslInvocation, Refusal } from "./desk";
 
 const LONG = { batch: "b", "req-cn": "c", "subject-alt-name": "s", days: "d", "pki-dir": "p" };
 
@@ -18,7 +18,7 @@ interface Wish {
   readonly io: ShellIo;
   readonly given: Options;
   readonly pki: string;
-  readonly desk: Desk;
+  readonly desk: OpensslInvocation;
 }
 
 const extensions = (said: Readonly<Record<string, string>>): Extensions =>
@@ -62,7 +62,7 @@ function* buildCa(wish: Wish): Task {
   const key = desk.newKey("rsa:2048");
   const may = extensions({ basicConstraints: "CA:true", keyUsage: "cRLSign, keyCertSign" });
   const request = { subject, publicKey: key.publicKey, names: may.names };
-  io.files.write(`${pki}/ca.crt`, made(desk, request, subject, key.publicKey, may));
+  io.files.write(`${pki}/ca.crt`, signCertificate(desk, request, subject, key.publicKey, may));
   io.files.write(`${pki}/private/ca.key`, keyText(key));
   io.files.mkdir(`${pki}/issued`);
   notice(
@@ -96,7 +96,7 @@ const buildFull = (extendedKeyUsage: string, keyUsage: string) =>
     const key = desk.newKey("rsa:2048");
     const subject: Subject = [["CN", name]];
     const request = { subject, publicKey: key.publicKey, names: may.names };
-    io.files.write(paths[2], made(desk, request, authority.subject, signer.publicKey, may));
+    io.files.write(paths[2], signCertificate(desk, request, authority.subject, signer.publicKey, may));
     io.files.write(paths[0], requestText(request, key));
     io.files.write(paths[1], keyText(key));
     io.err(`writing new private key to '${paths[1]}'\n-----\nSignature ok\n`);
@@ -115,7 +115,11 @@ export function* easyrsa(io: ShellIo): Task<number> {
   try {
     if (given.problem !== undefined) throw new Refusal(given.problem);
     if (command === undefined) throw new Refusal(`Here: ${Object.keys(COMMANDS).join(", ")}`);
-    const desk = new Desk({ ...io, args: ["easyrsa", "-days", given.value("d") ?? "3650"] }, "", "days");
+    const desk = new OpensslInvocation(
+      { ...io, args: ["easyrsa", "-days", given.value("d") ?? "3650"] },
+      "",
+      "days",
+    );
     yield* command({ io, given, pki: resolvePath(io.cwd, given.value("p") ?? "pki"), desk });
     return 0;
   } catch (e) {

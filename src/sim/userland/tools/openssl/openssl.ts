@@ -8,10 +8,10 @@ import type { Task } from "../../../kernel/task";
 import type { ShellIo, ShellProgram } from "../../shell-io";
 import { req, verify, x509 } from "./certificates";
 import { client } from "./client";
-import { Desk, Refusal } from "./desk";
+import { OpensslInvocation, Refusal } from "./desk";
 import { publicKeyText } from "./print";
 
-const MOST_BITS = 16_384;
+const MAX_BITS = 16_384;
 const CURVES: Readonly<Record<string, KeyKind>> = {
   prime256v1: "ec:prime256v1",
   "P-256": "ec:prime256v1",
@@ -23,7 +23,7 @@ const CURVES: Readonly<Record<string, KeyKind>> = {
 
 function rsaKind(text: string, command: string): KeyKind {
   const size = Number(text);
-  if (!Number.isInteger(size) || size < 512 || size > MOST_BITS)
+  if (!Number.isInteger(size) || size < 512 || size > MAX_BITS)
     throw new Refusal(`${command}: Can't parse "${text}" as a number of bits`);
   return `rsa:${size}`;
 }
@@ -35,19 +35,19 @@ function curve(name: string): KeyKind {
 }
 
 function* genrsa(io: ShellIo): Task<number> {
-  const desk = new Desk(io, "traditional verbose aes256 des3 F4", "out passout");
-  desk.write(keyText(desk.newKey(rsaKind(desk.rest[0] ?? "2048", "genrsa"))));
+  const invocation = new OpensslInvocation(io, "traditional verbose aes256 des3 F4", "out passout");
+  invocation.write(keyText(invocation.newKey(rsaKind(invocation.rest[0] ?? "2048", "genrsa"))));
   return 0;
 }
 
 function* genpkey(io: ShellIo): Task<number> {
-  const desk = new Desk(io, "quiet text", "algorithm out pkeyopt outform pass");
+  const invocation = new OpensslInvocation(io, "quiet text", "algorithm out pkeyopt outform pass");
   const option = (name: string): string | undefined =>
-    desk
+    invocation
       .all("pkeyopt")
       .find((one) => one.startsWith(`${name}:`))
       ?.slice(name.length + 1);
-  const algorithm = (desk.value("algorithm") ?? "").toUpperCase();
+  const algorithm = (invocation.value("algorithm") ?? "").toUpperCase();
   if (algorithm !== "RSA" && algorithm !== "EC")
     throw new Refusal(
       algorithm === ""
@@ -58,94 +58,102 @@ function* genpkey(io: ShellIo): Task<number> {
     algorithm === "RSA"
       ? rsaKind(option("rsa_keygen_bits") ?? "2048", "genpkey")
       : curve(option("ec_paramgen_curve") ?? "P-256");
-  desk.write(keyText(desk.newKey(kind)));
+  invocation.write(keyText(invocation.newKey(kind)));
   return 0;
 }
 
 function* ecparam(io: ShellIo): Task<number> {
-  const desk = new Desk(io, "genkey noout list_curves", "name out");
-  if (desk.has("list_curves"))
+  const invocation = new OpensslInvocation(io, "genkey noout list_curves", "name out");
+  if (invocation.has("list_curves"))
     io.out(
       "  secp384r1 : NIST/SECG curve over a 384 bit prime field\n" +
         "  secp521r1 : NIST/SECG curve over a 521 bit prime field\n" +
         "  prime256v1: X9.62/SECG curve over a 256 bit prime field\n",
     );
-  else desk.write(keyText(desk.newKey(curve(desk.value("name") ?? ""))));
+  else invocation.write(keyText(invocation.newKey(curve(invocation.value("name") ?? ""))));
   return 0;
 }
 
 /** `rsa`, `ec` and `pkey`: shows a key, or its public half. */
 function* key(io: ShellIo): Task<number> {
-  const desk = new Desk(io, "check pubout noout text pubin modulus", "in out passin passout outform");
-  const text = yield* desk.input("private key");
-  if (desk.has("pubin")) return publicKey(desk, text);
-  const found = desk.key(text, desk.value("in") ?? "<stdin>");
-  if (desk.has("check")) io.out(desk.command === "rsa" ? "RSA key ok\n" : "Key is valid\n");
-  if (desk.has("text"))
+  const invocation = new OpensslInvocation(
+    io,
+    "check pubout noout text pubin modulus",
+    "in out passin passout outform",
+  );
+  const text = yield* invocation.input("private key");
+  if (invocation.has("pubin")) return publicKey(invocation, text);
+  const found = invocation.key(text, invocation.value("in") ?? "<stdin>");
+  if (invocation.has("check")) io.out(invocation.command === "rsa" ? "RSA key ok\n" : "Key is valid\n");
+  if (invocation.has("text"))
     io.out(publicKeyText(found.publicKey, "").replace(/^.*\n {4}Public-Key/, "Private-Key"));
-  if (desk.has("noout")) return 0;
-  if (desk.command !== "pkey") io.err(`writing ${desk.command.toUpperCase()} key\n`);
-  if (desk.has("pubout")) writePublic(desk, found.publicKey);
-  else desk.write(keyText(found));
+  if (invocation.has("noout")) return 0;
+  if (invocation.command !== "pkey") io.err(`writing ${invocation.command.toUpperCase()} key\n`);
+  if (invocation.has("pubout")) writePublic(invocation, found.publicKey);
+  else invocation.write(keyText(found));
   return 0;
 }
 
 /** What is no text goes through pipes as one character for each byte. */
-const writePublic = (desk: Desk, key: Bytes): void =>
-  desk.write(
-    desk.value("outform")?.toLowerCase() === "der" ? String.fromCharCode(...key) : pemText("PUBLIC KEY", key),
+const writePublic = (invocation: OpensslInvocation, key: Bytes): void =>
+  invocation.write(
+    invocation.value("outform")?.toLowerCase() === "der"
+      ? String.fromCharCode(...key)
+      : pemText("PUBLIC KEY", key),
   );
 
-function publicKey(desk: Desk, text: string): number {
+function publicKey(invocation: OpensslInvocation, text: string): number {
   const [, body = ""] = /-BEGIN PUBLIC KEY-+\n([^-]+)-/.exec(text) ?? [];
   const found = decodeBytes(body.replaceAll("\n", ""));
   if (found === undefined || found.length === 0)
-    throw new Refusal(`Could not read public key from ${desk.value("in") ?? "<stdin>"}`);
-  if (desk.has("text")) desk.io.out(publicKeyText([...found], ""));
-  if (desk.has("noout")) return 0;
-  if (desk.command !== "pkey") desk.io.err(`writing ${desk.command.toUpperCase()} key\n`);
-  writePublic(desk, [...found]);
+    throw new Refusal(`Could not read public key from ${invocation.value("in") ?? "<stdin>"}`);
+  if (invocation.has("text")) invocation.io.out(publicKeyText([...found], ""));
+  if (invocation.has("noout")) return 0;
+  if (invocation.command !== "pkey") invocation.io.err(`writing ${invocation.command.toUpperCase()} key\n`);
+  writePublic(invocation, [...found]);
   return 0;
 }
 
 function* base64(io: ShellIo): Task<number> {
-  const desk = new Desk(io, "d e A base64 a", "in out");
-  const text = yield* desk.input("input");
-  if (desk.has("d")) {
+  const invocation = new OpensslInvocation(io, "d e A base64 a", "in out");
+  const text = yield* invocation.input("input");
+  if (invocation.has("d")) {
     const bytes = decodeBytes(text.replaceAll(/\s/g, ""));
     if (bytes === undefined) throw new Refusal("error reading input file");
-    desk.write(fromUtf8(bytes) ?? String.fromCharCode(...bytes));
+    invocation.write(fromUtf8(bytes) ?? String.fromCharCode(...bytes));
     return 0;
   }
   const plain = encodeBytes(utf8(text));
-  desk.write(desk.has("A") ? plain : `${plain.replace(/.{64}(?=.)/g, "$&\n")}\n`);
+  invocation.write(invocation.has("A") ? plain : `${plain.replace(/.{64}(?=.)/g, "$&\n")}\n`);
   return 0;
 }
 
-const MOST_BYTES = 1_000_000;
+const MAX_BYTES = 1_000_000;
 
 function* rand(io: ShellIo): Task<number> {
-  const desk = new Desk(io, "hex base64", "out");
-  const count = Number(desk.rest[0]);
-  if (!Number.isInteger(count) || count < 1 || count > MOST_BYTES)
+  const invocation = new OpensslInvocation(io, "hex base64", "out");
+  const count = Number(invocation.rest[0]);
+  if (!Number.isInteger(count) || count < 1 || count > MAX_BYTES)
     throw new Refusal("rand: Use -help for summary.");
-  const bytes = Array.from({ length: count }, () => desk.chance(256));
-  if (desk.has("hex")) desk.write(`${bytes.map((byte) => byte.toString(16).padStart(2, "0")).join("")}\n`);
-  else if (desk.has("base64")) desk.write(`${encodeBytes(bytes).replace(/.{64}(?=.)/g, "$&\n")}\n`);
-  else desk.write(String.fromCharCode(...bytes));
+  const bytes = Array.from({ length: count }, () => invocation.chance(256));
+  if (invocation.has("hex"))
+    invocation.write(`${bytes.map((byte) => byte.toString(16).padStart(2, "0")).join("")}\n`);
+  else if (invocation.has("base64"))
+    invocation.write(`${encodeBytes(bytes).replace(/.{64}(?=.)/g, "$&\n")}\n`);
+  else invocation.write(String.fromCharCode(...bytes));
   return 0;
 }
 
 function* dgst(io: ShellIo): Task<number> {
-  const desk = new Desk(io, "md5 sha1 sha256 sha512 r hex", "out");
-  const [file] = desk.rest;
-  const text = file === undefined ? yield* io.input.rest() : desk.read(file, "input");
+  const invocation = new OpensslInvocation(io, "md5 sha1 sha256 sha512 r hex", "out");
+  const [file] = invocation.rest;
+  const text = file === undefined ? yield* io.input.rest() : invocation.read(file, "input");
   // DER begins with a long sequence.
   const bytes = /^0[\u0081\u0082]/.test(text) ? Array.from(text, (one) => one.charCodeAt(0)) : utf8(text);
   const name = /(?:^| -)(md5|sha\d+)\b/.exec(io.args.join(" "))?.[1] ?? "sha256";
   const sum = SUMS[name.replace(/\D+/, "")]?.(Uint8Array.from(bytes)) ?? "";
   const title = name.toUpperCase().replace(/(?=256|512)/, "2-");
-  desk.write(
+  invocation.write(
     io.args.includes("-r") ? `${sum} *${file ?? "stdin"}\n` : `${title}(${file ?? "stdin"})= ${sum}\n`,
   );
   return 0;

@@ -137,7 +137,7 @@ function addMain(
       return signal === "TERM";
     },
   });
-  term.addWaiter({ settled: () => main.hear("TERM") });
+  term.addWaiter({ settled: () => main.receiveSignal("TERM") });
   processes.all.set(pid, { child: main, of: process });
   startWorker();
   return main;

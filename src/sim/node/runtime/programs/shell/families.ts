@@ -1,5 +1,5 @@
 /** Image families, with their tools and tool dialects. */
-import { BUSYBOX_WORDS, GNU, OLD_BUSYBOX_WORDS, type Dialect } from "../../../../userland/dialect";
+import { BUSYBOX_DIALECT, GNU, OLD_BUSYBOX_DIALECT, type Dialect } from "../../../../userland/dialect";
 import type { ContainerContext } from "../../container-context";
 import { imageOf, type Tools } from "../../image-catalog";
 
@@ -51,5 +51,5 @@ export const toolsOf = ({ container }: Contained): ReadonlySet<string> =>
 export function dialectOf({ container }: Contained): Dialect {
   const { tools = "none" } = imageOf(container) ?? {};
   if (tools.startsWith("debian") || tools === "etcd") return GNU;
-  return tools.startsWith("old") ? OLD_BUSYBOX_WORDS : BUSYBOX_WORDS;
+  return tools.startsWith("old") ? OLD_BUSYBOX_DIALECT : BUSYBOX_DIALECT;
 }

@@ -5,7 +5,7 @@ import { programs } from "../../../../userland/programs";
 import type { Pipe } from "../../../../userland/pipe";
 import { newState } from "../../../../userland/shell-state";
 import { Group, INTERRUPTED } from "../../../../userland/signals";
-import { TooMuch } from "../../../../userland/effort";
+import { LimitExceededError } from "../../../../userland/effort";
 import { FileError } from "../../../../userland/files";
 import type { ContainerContext } from "../../container-context";
 import type { Call, Executable } from "../call";
@@ -90,7 +90,7 @@ function* runProgram(program: Executable, call: Call): Task<number> {
     return yield* program(call);
   } catch (e) {
     // Few programs look whether they may write where they want to.
-    if (!(e instanceof FileError || e instanceof TooMuch)) throw e;
+    if (!(e instanceof FileError || e instanceof LimitExceededError)) throw e;
     call.err(`${call.words[0] ?? ""}: ${e instanceof FileError ? `${e.path}: ` : ""}${e.message}\n`);
     return 1;
   }
