@@ -13,4 +13,4 @@ export interface DeviceCall {
 }
 
 /** For each device, in their order: the variables of containers that have it. */
-export type DeviceAnswer = readonly Readonly<Record<string, string>>[];
+export type DeviceResponse = readonly Readonly<Record<string, string>>[];

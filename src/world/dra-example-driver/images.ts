@@ -4,7 +4,7 @@ import type { RestClient } from "../kit/client";
 import { controllerImage } from "../kit/controller-image";
 import type { Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
-import { DRIVER_PORT, registrationOf, type Call, type DeviceAnswer } from "../kit/runtime";
+import { DRIVER_PORT, registrationOf, type Call, type DeviceResponse } from "../kit/runtime";
 import { at, longHash, recordsIn, textIn } from "../kit/shared";
 import { FileError } from "../kit/shell";
 
@@ -12,7 +12,7 @@ const DRIVER = "gpu.example.com";
 /** As many as one slice can hold. */
 const MOST = 128;
 
-function answer(request: unknown, log: (line: string) => void): DeviceAnswer {
+function answer(request: unknown, log: (line: string) => void): DeviceResponse {
   const [method, claim] = [textIn(request, "method"), textIn(request, "claim")];
   const isNew = method === "NodePrepareResources";
   log(`${isNew ? "Prepare" : "Unprepare"}ResourceClaims is called: number of claims: 1`);

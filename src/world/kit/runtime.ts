@@ -52,6 +52,6 @@ export {
   standInRecord,
 } from "../../sim/node/runtime/stand-in";
 export type { Traits } from "../../sim/world";
-export { DRIVER_PORT, registrationOf, type DeviceAnswer } from "../../sim/wire/device-plugin";
+export { DRIVER_PORT, registrationOf, type DeviceResponse } from "../../sim/wire/device-plugin";
 export { recordsOf, type DnsType } from "../../sim/wire/dns";
 export { EXPOSITION, family, type Row } from "../../sim/wire/exposition";
