@@ -3,14 +3,14 @@ import { configOfTwin } from "../server/twin/config";
 import { DEFAULT_CLUSTER } from "../sim/cluster/default-cluster";
 import { registerTwin } from "../sim/cluster/twin/twins";
 import { twinConfig } from "../sim/cluster/twin/twin-config";
-import { madeUpCluster, type Size } from "../twin/made-up";
+import { syntheticClusterDump, type SyntheticClusterSize } from "../twin/made-up";
 import { readTwin } from "../twin/read-twin";
 import { MINUTE } from "../sim/kernel/time";
 import type { ClusterConfig } from "../sim/cluster/commands";
 import { type Measurement, cpuTimeMs } from "./measure";
 
-async function syntheticConfig(size: Size): Promise<ClusterConfig> {
-  const text = JSON.stringify({ apiVersion: "v1", kind: "List", items: madeUpCluster(size) });
+async function syntheticConfig(size: SyntheticClusterSize): Promise<ClusterConfig> {
+  const text = JSON.stringify({ apiVersion: "v1", kind: "List", items: syntheticClusterDump(size) });
   const bytes = new TextEncoder().encode(text);
   const twin = await readTwin([{ path: "cluster.json", bytes: () => bytes }], "made up");
   const hash = registerTwin(twin);
@@ -34,7 +34,7 @@ async function measureTwin(name: string, read: () => Promise<ClusterConfig>): Pr
   ];
 }
 
-export const twinCase = (name: string, size: Size) => ({
+export const twinCase = (name: string, size: SyntheticClusterSize) => ({
   name,
   run: () => measureTwin(name, () => syntheticConfig(size)),
 });

@@ -2,10 +2,10 @@
 import { isRecord } from "../shared/record";
 import type { DumpObject } from "./reading/objects";
 
-export type Verdict = "cluster" | "manifests" | "in doubt";
+export type InputKind = "cluster" | "manifests" | "in doubt";
 
 /** A dump has Nodes and pods bound to them. Input with only one of the two is ambiguous, and the user must choose. */
-export function judged(objects: readonly DumpObject[]): Verdict {
+export function classifyInput(objects: readonly DumpObject[]): InputKind {
   const nodes = new Set(objects.flatMap(({ def, name }) => (def.kind === "Node" ? [name] : [])));
   const placed = objects.filter(({ def, object: { spec } }) => {
     return def.kind === "Pod" && isRecord(spec) && typeof spec["nodeName"] === "string";

@@ -2,7 +2,7 @@
 
 type Fields = Record<string, unknown>;
 
-export interface Size {
+export interface SyntheticClusterSize {
   readonly masters: number;
   readonly workers: number;
   /** Deployment pods, four per Deployment. Each worker also has two DaemonSet pods, and one StatefulSet has three. */
@@ -38,7 +38,7 @@ function template(app: string, image: string): Template {
   return { metadata: { labels: { app } }, spec: { containers: [container] } };
 }
 
-class Maker {
+class DumpBuilder {
   readonly items: Fields[] = [];
   readonly #workers: string[] = [];
   #count = 0;
@@ -133,14 +133,14 @@ class Maker {
 }
 
 /** The objects of a healthy cluster. */
-export function madeUpCluster({ masters, workers, pods }: Size): Fields[] {
-  const make = new Maker();
+export function syntheticClusterDump({ masters, workers, pods }: SyntheticClusterSize): Fields[] {
+  const builder = new DumpBuilder();
   for (const name of ["default", "kube-system", "shop"])
-    make.add("v1", "Namespace", { name }, { status: {} });
-  for (let i = 0; i < masters; i++) make.node(`control-${i}`, true, `zone-${i % 3}`);
-  for (let i = 0; i < workers; i++) make.node(`node-${i}`, false, `zone-${i % 3}`);
-  for (let i = 0; i < pods / 4; i++) make.deployment(`app-${i}`, `5b${(i + 4096).toString(16)}`);
-  for (const name of ["logs", "metrics"]) make.daemonSet(name);
-  make.statefulSet("db");
-  return make.items;
+    builder.add("v1", "Namespace", { name }, { status: {} });
+  for (let i = 0; i < masters; i++) builder.node(`control-${i}`, true, `zone-${i % 3}`);
+  for (let i = 0; i < workers; i++) builder.node(`node-${i}`, false, `zone-${i % 3}`);
+  for (let i = 0; i < pods / 4; i++) builder.deployment(`app-${i}`, `5b${(i + 4096).toString(16)}`);
+  for (const name of ["logs", "metrics"]) builder.daemonSet(name);
+  builder.statefulSet("db");
+  return builder.items;
 }

@@ -155,16 +155,16 @@ it("classifies every string field of the imported kinds", () => {
   /** Other kinds of volumes are replaced. */
   const FOREIGN =
     /^(?!Empty|Config|Secret|Proj|Down|Image|Host|Persistent|Ephemeral|NFS|Local|CSIPersistent).*VolumeSource$/;
-  const look = (shape: Shape | undefined, field: string): void => {
+  const visit = (shape: Shape | undefined, field: string): void => {
     if (shape === "string") found.add(field);
     if (typeof shape !== "object") return;
-    if (!("struct" in shape)) look("list" in shape ? shape.list : shape.map, field);
+    if (!("struct" in shape)) visit("list" in shape ? shape.list : shape.map, field);
     else if (!seen.has(shape) && !FOREIGN.test(shape.struct)) {
       seen.add(shape);
-      for (const [name, inner] of Object.entries(shape.fields)) look(inner, name);
+      for (const [name, inner] of Object.entries(shape.fields)) visit(inner, name);
     }
   };
-  for (const { apiVersion, kind } of resources.filter(isTaken)) look(shapeOf(apiVersion, kind), "");
+  for (const { apiVersion, kind } of resources.filter(isTaken)) visit(shapeOf(apiVersion, kind), "");
   const others =
     "annotations args bootID command data description error externalID fieldsType gmsaCredentialSpec manager message " +
     "mountOptions operation parameters reason selfLink subresource targetContainerName " +
@@ -173,7 +173,7 @@ it("classifies every string field of the imported kinds", () => {
 });
 
 describe("modelled programs", async () => {
-  const asked = { readinessProbe: { httpGet: { port: 8080, path: "/healthz?token=zqx" } } };
+  const withProbe = { readinessProbe: { httpGet: { port: 8080, path: "/healthz?token=zqx" } } };
   const curl = { name: "report", image: "curlimages/curl:8.8.0", args: ["https://example.org/zqx"] };
   const twin = await read([
     pod("pg", "postgres:16", {
@@ -196,14 +196,14 @@ describe("modelled programs", async () => {
       "nginx:1.27",
       "/etc/nginx/conf.d",
       { "a.conf": "# zqx\nserver {\n  listen 8080;\n  return 200;\n}\n" },
-      asked,
+      withProbe,
     ),
     ...mounting(
       "own",
       "nginx:1.27",
       "/etc/nginx/conf.d",
       { "a.conf": "server { listen 8080; return 200 zqx; }" },
-      asked,
+      withProbe,
     ),
     pod(
       "proxy",

@@ -3,57 +3,67 @@ import { UserError } from "../shared/user-error";
 import { GUESS_KEYS, type Guess, type Twin } from "../shared/twin";
 import { formatTime } from "../sim/api/notation/time";
 import { readDump, type Dump, type DumpFile, type Progress } from "./reading/read-dump";
-import { told } from "./reading/problem";
+import { formatReadProblem } from "./reading/problem";
 import { grantAccess } from "./repair/access";
-import { Cluster, type Repair } from "./repair/cluster";
+import { TwinDraft, type Repair } from "./repair/cluster";
 import { unblockControlPlane } from "./repair/control-plane";
 import { behavioursOf } from "./repair/container-behaviour";
-import { withStandIns } from "./repair/stand-ins";
-import { makeNamed } from "./repair/named";
-import { makeNodes } from "./repair/made-nodes";
+import { withFallbackStubs } from "./repair/stand-ins";
+import { createMissingReferences } from "./repair/named";
+import { createMissingNodes } from "./repair/made-nodes";
 import { cleanNodes, machinesOf } from "./repair/nodes";
 import {
-  forgetOwners,
+  dropDanglingOwners,
   rebuildDeployments,
   rebuildOwners,
-  tellOfStrangers,
-  trackPods,
-  waitForNextTime,
+  reportUnknownOwners,
+  addJobFinalizers,
+  deferCronJobs,
 } from "./repair/owners";
-import { forgetContainers, forgetDevices, forgetProfiles, renewTokens } from "./repair/pods";
-import { leaveOutValues } from "./repair/privacy";
+import { dropContainerStatuses, dropResourceClaims, replaceLocalProfiles, renewTokens } from "./repair/pods";
+import { redactValues } from "./repair/privacy";
 import { renameRedactedImages } from "./repair/redacted-images";
 import { restoreRevisions } from "./repair/revisions";
-import { served } from "./repair/served";
-import { freeTakenNames } from "./repair/taken-names";
+import { normalizeDumpObject } from "./repair/served";
+import { renameReservedNodes } from "./repair/taken-names";
 import { moveTimes, newestTime } from "./repair/times";
 import { rebindClaims, rebindVolumes, replaceUnattachableDisks } from "./repair/used-volumes";
-import { emptyVolumes, makeClaims, renewClasses, rentDisks } from "./repair/volumes";
+import {
+  replaceUnsupportedVolumes,
+  createMissingClaims,
+  convertStorageClasses,
+  convertToCloudDisks,
+} from "./repair/volumes";
 
 /** Repairs run in order. Container behaviour is derived between the two lists. */
-const BEFORE: readonly Repair[] = [makeNodes, renewTokens, renameRedactedImages, unblockControlPlane];
-const AFTER: readonly Repair[] = [
+const REPAIRS_BEFORE_STUBS: readonly Repair[] = [
+  createMissingNodes,
+  renewTokens,
+  renameRedactedImages,
+  unblockControlPlane,
+];
+const REPAIRS_AFTER_STUBS: readonly Repair[] = [
   rebuildOwners,
   rebuildDeployments,
-  forgetOwners,
-  tellOfStrangers,
-  trackPods,
-  emptyVolumes,
-  forgetDevices,
-  forgetProfiles,
+  dropDanglingOwners,
+  reportUnknownOwners,
+  addJobFinalizers,
+  replaceUnsupportedVolumes,
+  dropResourceClaims,
+  replaceLocalProfiles,
   rebindClaims,
-  makeClaims,
+  createMissingClaims,
   rebindVolumes,
-  rentDisks,
+  convertToCloudDisks,
   replaceUnattachableDisks,
-  renewClasses,
-  makeNamed,
-  forgetContainers,
+  convertStorageClasses,
+  createMissingReferences,
+  dropContainerStatuses,
   grantAccess,
   restoreRevisions,
   cleanNodes,
-  leaveOutValues,
-  waitForNextTime(formatTime(0)),
+  redactValues,
+  deferCronJobs(formatTime(0)),
 ];
 
 class Guesses {
@@ -79,35 +89,37 @@ export async function readTwin(files: readonly DumpFile[], name: string, progres
 /** Builds a twin from a parsed dump. */
 export function twinOf(dump: Dump, name: string): Twin {
   const { problems, leftOut } = dump;
-  const { objects, renamed } = freeTakenNames(dump.objects);
+  const { objects, renamed } = renameReservedNodes(dump.objects);
   const guesses = new Guesses();
-  const usable = objects.flatMap((one) => {
-    const object = served(one);
-    if (object === undefined) guesses.add("unreadable", [`${one.def.kind} ${one.name}`]);
+  const usable = objects.flatMap((dumped) => {
+    const object = normalizeDumpObject(dumped);
+    if (object === undefined) guesses.add("unreadable", [`${dumped.def.kind} ${dumped.name}`]);
     return object ?? [];
   });
   if (usable.length === 0)
-    throw new UserError(problems.map(told).join("\n") || "there are no objects of a cluster in it");
-  guesses.add("filesSkipped", problems.map(told));
+    throw new UserError(
+      problems.map(formatReadProblem).join("\n") || "there are no objects of a cluster in it",
+    );
+  guesses.add("filesSkipped", problems.map(formatReadProblem));
   guesses.add("kindsLeftOut", [...leftOut.keys()]);
   guesses.add("nodesRenamed", renamed);
-  const cluster = new Cluster(usable);
-  const mend = (repair: Repair): void => {
+  const cluster = new TwinDraft(usable);
+  const applyRepair = (repair: Repair): void => {
     const repaired = repair(cluster);
     for (const key of GUESS_KEYS) guesses.add(key, repaired.guesses?.[key] ?? []);
-    cluster.after(repaired);
+    cluster.apply(repaired);
   };
   const newest = newestTime(cluster);
-  if (newest !== undefined) mend(moveTimes(newest));
-  for (const repair of BEFORE) mend(repair);
-  const deeds = withStandIns(cluster, behavioursOf(cluster));
-  for (const repair of AFTER) mend(repair);
+  if (newest !== undefined) applyRepair(moveTimes(newest));
+  for (const repair of REPAIRS_BEFORE_STUBS) applyRepair(repair);
+  const stubs = withFallbackStubs(cluster, behavioursOf(cluster));
+  for (const repair of REPAIRS_AFTER_STUBS) applyRepair(repair);
   return {
     name,
     ...(newest === undefined ? {} : { takenAt: formatTime(newest) }),
     machines: machinesOf(cluster),
     objects: cluster.all.map((object) => ({ ...object })),
-    deeds,
+    deeds: stubs,
     guesses: guesses.all,
   };
 }

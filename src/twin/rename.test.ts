@@ -1,17 +1,20 @@
 import { strToU8 } from "fflate";
 import { describe, expect, it } from "vitest";
-import { madeUpCluster } from "./made-up";
+import { syntheticClusterDump } from "./made-up";
 import { readTwin } from "./read-twin";
-import { rename } from "./rename";
+import { anonymizeTwin } from "./rename";
 
 /** An API annotation whose value happens to share words with other names. */
-const OF_API = '"annotations":{"seccomp.security.alpha.kubernetes.io/pod":"5b1000/default"}';
-const text = JSON.stringify({ kind: "List", items: madeUpCluster({ masters: 1, workers: 2, pods: 8 }) })
-  .replace('"name":"db-0"', `"name":"db-0",${OF_API}`)
+const API_ANNOTATION = '"annotations":{"seccomp.security.alpha.kubernetes.io/pod":"5b1000/default"}';
+const text = JSON.stringify({
+  kind: "List",
+  items: syntheticClusterDump({ masters: 1, workers: 2, pods: 8 }),
+})
+  .replace('"name":"db-0"', `"name":"db-0",${API_ANNOTATION}`)
   .replaceAll("app-", "payroll-")
   .replaceAll("node-0", "ip-172-31-5-9.ec2.internal");
 const twin = await readTwin([{ path: "a.json", bytes: () => strToU8(text) }], "acme");
-const renamed = rename(twin);
+const renamed = anonymizeTwin(twin);
 
 it("removes identifying names, addresses and uids", () => {
   const made = JSON.stringify(renamed);
@@ -42,7 +45,7 @@ it("keeps system namespaces and modelled images", () => {
   );
   expect(namespaces).toEqual(["default", "kube-system", expect.stringMatching(/^[a-z]{4}$/)]);
   expect(JSON.stringify(renamed)).toContain('"image":"postgres:17"');
-  expect(JSON.stringify(renamed).includes(OF_API)).toBe(true);
+  expect(JSON.stringify(renamed).includes(API_ANNOTATION)).toBe(true);
 });
 
 describe("private data is removed", () => {
@@ -87,7 +90,7 @@ describe("private data is removed", () => {
     spec: { type: "ExternalName", externalName: "db.acme.example", externalIPs: ["81.2.69.142"] },
   };
   const made = async (): Promise<typeof twin> => {
-    const items = [...madeUpCluster({ masters: 1, workers: 2, pods: 8 }), pod, service].map((item) =>
+    const items = [...syntheticClusterDump({ masters: 1, workers: 2, pods: 8 }), pod, service].map((item) =>
       item["kind"] === "Node"
         ? {
             ...item,
@@ -96,12 +99,12 @@ describe("private data is removed", () => {
         : item,
     );
     const json = JSON.stringify({ kind: "List", items });
-    return rename(await readTwin([{ path: "a.json", bytes: () => strToU8(json) }], "acme"));
+    return anonymizeTwin(await readTwin([{ path: "a.json", bytes: () => strToU8(json) }], "acme"));
   };
 
   it("from every user-written field", async () => {
-    const told = JSON.stringify(await made()).match(/.{0,40}(?:acme|payteam|81\.2\.69|0a0a0a0a).{0,20}/gi);
-    expect(told).toBeNull();
+    const leaks = JSON.stringify(await made()).match(/.{0,40}(?:acme|payteam|81\.2\.69|0a0a0a0a).{0,20}/gi);
+    expect(leaks).toBeNull();
   });
 
   it("while API values keep their meaning", async () => {

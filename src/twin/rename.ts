@@ -8,7 +8,7 @@ import { resources } from "../sim/api/registry";
 import { imageOf } from "../sim/node/runtime/image-catalog";
 
 /** Generic words, and words that programs depend on. */
-const COMMON =
+const PUBLIC_WORDS =
   "admin amd64 apiserver arm64 beta cloud cluster com control controller coredns corefile critical crt csi " +
   "default dev " +
   "disk dns docker edit ends etc ext4 false http https image instance internal kubarium kube kubelet kubernetes " +
@@ -18,7 +18,7 @@ const COMMON =
   // Provider names, which identify machines as cloud instances.
   "aws gce azure digitalocean linode openstack vsphere hcloud";
 /** Digests, uids, IPs, IP-based host names and words. */
-const PARTS = new RegExp(
+const TOKEN = new RegExp(
   [
     /\b[\da-f]{64}\b/,
     /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/,
@@ -32,15 +32,15 @@ const PARTS = new RegExp(
 );
 const DIGEST = /^[\da-f]{64}$/;
 const ADDRESS = /^\d+\.[\d.]+$/;
-const NOWHERE = /^(?:0|127)\./;
+const LOOPBACK_OR_ANY = /^(?:0|127)\./;
 /** Keys and values of the API itself. */
-const OF_API = /(?:^|\.)(?:kubernetes|k8s)\.io\//;
+const API_KEY = /(?:^|\.)(?:kubernetes|k8s)\.io\//;
 /** Fields that name files, which modelled programs depend on. */
-const PLACES: ReadonlySet<string> = new Set(["mountPath", "subPath", "workingDir", "path", "key"]);
-const FILES: ReadonlySet<string> = new Set(["data", "binaryData"]);
+const PATH_FIELDS: ReadonlySet<string> = new Set(["mountPath", "subPath", "workingDir", "path", "key"]);
+const DATA_FIELDS: ReadonlySet<string> = new Set(["data", "binaryData"]);
 
 /** Fields that hold names chosen by users or their programs. */
-const NAMED: ReadonlySet<string> = new Set([
+const NAME_FIELDS: ReadonlySet<string> = new Set([
   "apiVersion",
   "name",
   "namespace",
@@ -48,7 +48,7 @@ const NAMED: ReadonlySet<string> = new Set([
   "host",
   "hostname",
   "hosts",
-  ...PLACES,
+  ...PATH_FIELDS,
   "values",
   "topologyKey",
   "image",
@@ -57,7 +57,7 @@ const NAMED: ReadonlySet<string> = new Set([
   "server",
 ]);
 /** Cluster-internal addresses, which are meaningless outside the cluster. */
-const INSIDE: ReadonlySet<string> = new Set([
+const CLUSTER_ADDRESS_FIELDS: ReadonlySet<string> = new Set([
   "clusterIP",
   "clusterIPs",
   "podCIDR",
@@ -66,12 +66,12 @@ const INSIDE: ReadonlySet<string> = new Set([
   "except",
 ]);
 /** Free-text messages and unique machine ids. */
-const DROPPED: ReadonlySet<string> = new Set(["message", "machineID", "systemUUID"]);
+const DROPPED_FIELDS: ReadonlySet<string> = new Set(["message", "machineID", "systemUUID"]);
 /** Annotation values with hosts, paths or objects are identifying, unlike timestamps, `true`, `3` or `round_robin`. */
 const TIME = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/;
-const isTelling = (note: string): boolean => TELLING.test(note) && !TIME.test(note);
-const TELLING = /^\/|[.:{]/;
-const OWN_KEYS: ReadonlySet<string> = new Set([
+const isIdentifying = (note: string): boolean => IDENTIFYING.test(note) && !TIME.test(note);
+const IDENTIFYING = /^\/|[.:{]/;
+const USER_KEYED_MAPS: ReadonlySet<string> = new Set([
   "labels",
   "annotations",
   "matchLabels",
@@ -79,7 +79,7 @@ const OWN_KEYS: ReadonlySet<string> = new Set([
   "nodeSelector",
 ]);
 /** Kubernetes labels without a domain prefix. */
-const LABELS: ReadonlySet<string> = new Set([
+const BUILT_IN_LABELS: ReadonlySet<string> = new Set([
   "controller-revision-hash",
   "controller-uid",
   "job-name",
@@ -89,24 +89,24 @@ const LABELS: ReadonlySet<string> = new Set([
 
 const KINDS: ReadonlySet<string> = new Set(resources.map(({ kind }) => kind));
 
-const wordsIn = (text: string): readonly string[] => text.toLowerCase().match(PARTS) ?? [];
+const wordsIn = (text: string): readonly string[] => text.toLowerCase().match(TOKEN) ?? [];
 
-export function rename(twin: Twin): Twin {
-  const names = new MadeUpNames(twin);
+export function anonymizeTwin(twin: Twin): Twin {
+  const names = new Anonymizer(twin);
   return {
     ...twin,
     name: "renamed",
-    machines: twin.machines.map((machine) => names.copy(machine)),
-    objects: twin.objects.map((object) => names.copy(object)),
-    deeds: twin.deeds.map((deed) => names.copy(deed)),
-    guesses: twin.guesses.map(({ key, subjects }) => ({ key, subjects: names.copy(subjects) })),
+    machines: twin.machines.map((machine) => names.anonymize(machine)),
+    objects: twin.objects.map((object) => names.anonymize(object)),
+    deeds: twin.deeds.map((stub) => names.anonymize(stub)),
+    guesses: twin.guesses.map(({ key, subjects }) => ({ key, subjects: names.anonymize(subjects) })),
   };
 }
 
 const CONSONANTS = "bdfgklmnprstvz";
 const VOWELS = "aeiou";
 
-interface Found {
+interface WordSets {
   /** Words to keep, from cluster-internal addresses and common images. */
   readonly common: Set<string>;
   /** Words in the file paths of modelled programs. */
@@ -115,48 +115,49 @@ interface Found {
 }
 
 /** Groups a twin's words by their use. */
-function wordsOf({ objects, machines }: Twin): Found {
-  const found: Found = { common: new Set(), places: new Set(), named: new Set() };
+function wordsOf({ objects, machines }: Twin): WordSets {
+  const found: WordSets = { common: new Set(), places: new Set(), named: new Set() };
   const note = (words: Set<string>, text: string): void => {
     for (const word of wordsIn(text)) words.add(word);
   };
-  const look = (value: unknown, key: string, isRun: boolean): void => {
+  const visit = (value: unknown, key: string, isRun: boolean): void => {
     if (typeof value === "string") {
-      if (INSIDE.has(key) || (key === "image" && isCommon(value))) note(found.common, value);
-      else if (isRun && PLACES.has(key)) note(found.places, value);
-      else if (key === "kind" ? !KINDS.has(value) : NAMED.has(key) && !OF_API.test(value))
+      if (CLUSTER_ADDRESS_FIELDS.has(key) || (key === "image" && isCommonImage(value)))
+        note(found.common, value);
+      else if (isRun && PATH_FIELDS.has(key)) note(found.places, value);
+      else if (key === "kind" ? !KINDS.has(value) : NAME_FIELDS.has(key) && !API_KEY.test(value))
         note(found.named, value);
-    } else if (Array.isArray(value)) for (const item of value) look(item, key, isRun);
+    } else if (Array.isArray(value)) for (const item of value) visit(item, key, isRun);
     else if (isRecord(value)) {
-      const runs = isRun || hasCommon(value["containers"]);
-      const isRead = FILES.has(key) && Object.values(value).some((text) => text !== "");
+      const runs = isRun || hasCommonImage(value["containers"]);
+      const isRead = DATA_FIELDS.has(key) && Object.values(value).some((text) => text !== "");
       for (const [own, member] of Object.entries(value)) {
-        if (FILES.has(key)) note(isRead ? found.places : found.named, own);
-        if (!OWN_KEYS.has(key)) look(member, own, runs);
-        else if (typeof member === "string" && OF_API.test(own)) {
-          if (key !== "annotations") look(member, "name", runs);
-          else if (isTelling(member)) note(found.named, member);
+        if (DATA_FIELDS.has(key)) note(isRead ? found.places : found.named, own);
+        if (!USER_KEYED_MAPS.has(key)) visit(member, own, runs);
+        else if (typeof member === "string" && API_KEY.test(own)) {
+          if (key !== "annotations") visit(member, "name", runs);
+          else if (isIdentifying(member)) note(found.named, member);
         } else {
-          if (typeof member === "string" && !LABELS.has(own)) note(found.named, own);
-          look(member, "name", runs);
+          if (typeof member === "string" && !BUILT_IN_LABELS.has(own)) note(found.named, own);
+          visit(member, "name", runs);
         }
       }
     }
   };
-  look(objects, "", false);
-  look(machines, "", false);
+  visit(objects, "", false);
+  visit(machines, "", false);
   return found;
 }
 
-const hasCommon = (containers: unknown): boolean =>
+const hasCommonImage = (containers: unknown): boolean =>
   Array.isArray(containers) &&
-  containers.some((one) => isRecord(one) && typeof one["image"] === "string" && isCommon(one["image"]));
+  containers.some((one) => isRecord(one) && typeof one["image"] === "string" && isCommonImage(one["image"]));
 
-class MadeUpNames {
+class Anonymizer {
   /** Words to keep: API terms and names of modelled programs. */
-  readonly #public = new Set(COMMON.split(" "));
+  readonly #public = new Set(PUBLIC_WORDS.split(" "));
   /** The replacement for each token. */
-  readonly #made = new Map<string, string>();
+  readonly #replacements = new Map<string, string>();
   readonly #used = new Set<string>();
   readonly #texts = new Map<string, string>();
   readonly #objects: ReadonlySet<string>;
@@ -169,17 +170,17 @@ class MadeUpNames {
     const ofObjects = new Set([...this.#objects].flatMap(wordsIn));
     for (const word of found.common) this.#public.add(word);
     for (const word of found.places) if (!ofObjects.has(word)) this.#public.add(word);
-    for (const word of found.named) this.#name(word);
+    for (const word of found.named) this.#assignReplacement(word);
   }
 
-  #name(word: string): void {
+  #assignReplacement(word: string): void {
     const isWord = /^[a-z\d]+$/.test(word) && !DIGEST.test(word) && !/^v\d/.test(word);
-    if (!isWord || word.length < 3 || this.#made.has(word) || this.#public.has(word)) return;
-    this.#made.set(word, this.#another(word.length));
+    if (!isWord || word.length < 3 || this.#replacements.has(word) || this.#public.has(word)) return;
+    this.#replacements.set(word, this.#generateWord(word.length));
   }
 
   /** Generates an unused word of the given length. */
-  #another(length: number): string {
+  #generateWord(length: number): string {
     for (let number = this.#used.size; ; number++) {
       let word = "";
       for (let i = 0, left = number * 7 + 3; i < length; i++) {
@@ -194,29 +195,31 @@ class MadeUpNames {
   }
 
   /** Returns a deep copy with the names replaced. */
-  copy<T>(value: T): T;
-  copy(value: unknown): unknown {
-    return this.#copy(value, "");
+  anonymize<T>(value: T): T;
+  anonymize(value: unknown): unknown {
+    return this.#anonymize(value, "");
   }
 
-  #copy(value: unknown, key: string): unknown {
+  #anonymize(value: unknown, key: string): unknown {
     if (typeof value === "string") {
-      if (key === "image" && isCommon(value)) return value;
+      if (key === "image" && isCommonImage(value)) return value;
       if (key === "kind") return KINDS.has(value) ? value : this.#text(value, "named");
-      return this.#text(value, NAMED.has(key) ? "named" : undefined);
+      return this.#text(value, NAME_FIELDS.has(key) ? "named" : undefined);
     }
-    if (Array.isArray(value)) return value.map((item: unknown) => this.#copy(item, key));
+    if (Array.isArray(value)) return value.map((item: unknown) => this.#anonymize(item, key));
     if (!isRecord(value)) return value;
-    const isOwn = OWN_KEYS.has(key) || FILES.has(key);
-    const isRun = typeof value["image"] === "string" && isCommon(value["image"]);
-    const members = Object.entries(value).filter(([own, member]) => !DROPPED.has(own) || isRecord(member));
+    const isOwn = USER_KEYED_MAPS.has(key) || DATA_FIELDS.has(key);
+    const isRun = typeof value["image"] === "string" && isCommonImage(value["image"]);
+    const members = Object.entries(value).filter(
+      ([own, member]) => !DROPPED_FIELDS.has(own) || isRecord(member),
+    );
     return Object.fromEntries(
       members.map(([own, member]) => {
-        if (isRun && (own === "command" || own === "args")) return [own, this.#told(member)];
+        if (isRun && (own === "command" || own === "args")) return [own, this.#replaceObjectNames(member)];
         if (isRun && own === "env") return [own, this.#variables(member)];
-        if (key === "annotations" && OF_API.test(own)) return [own, this.#noted(member)];
-        if (!isOwn || typeof member !== "string") return [own, this.#copy(member, own)];
-        return [LABELS.has(own) ? own : this.#text(own, "named"), this.#copy(member, "name")];
+        if (key === "annotations" && API_KEY.test(own)) return [own, this.#annotation(member)];
+        if (!isOwn || typeof member !== "string") return [own, this.#anonymize(member, own)];
+        return [BUILT_IN_LABELS.has(own) ? own : this.#text(own, "named"), this.#anonymize(member, "name")];
       }),
     );
   }
@@ -224,16 +227,18 @@ class MadeUpNames {
   /** Keeps variable names, which modelled programs depend on. */
   #variables(env: unknown): unknown {
     if (!Array.isArray(env)) return env;
-    return env.map((one: unknown) => (isRecord(one) ? { ...this.copy(one), name: one["name"] } : one));
+    return env.map((one: unknown) => (isRecord(one) ? { ...this.anonymize(one), name: one["name"] } : one));
   }
 
-  #noted(value: unknown): unknown {
-    return typeof value === "string" && isTelling(value) ? this.#text(value, "whole") : this.#told(value);
+  #annotation(value: unknown): unknown {
+    return typeof value === "string" && isIdentifying(value)
+      ? this.#text(value, "whole")
+      : this.#replaceObjectNames(value);
   }
 
   /** Replaces only whole object names, for the arguments of modelled programs. */
-  #told(value: unknown): unknown {
-    if (Array.isArray(value)) return value.map((item: unknown) => this.#told(item));
+  #replaceObjectNames(value: unknown): unknown {
+    if (Array.isArray(value)) return value.map((item: unknown) => this.#replaceObjectNames(item));
     if (typeof value !== "string") return value;
     return value.replace(/[a-z\d]+(?:[.-][a-z\d]+)*/g, (name) =>
       this.#objects.has(name) ? this.#text(name) : name,
@@ -242,55 +247,60 @@ class MadeUpNames {
 
   /** Capitalized words are API values, except in user-named fields. */
   #text(text: string, what?: "named" | "whole"): string {
-    if (what !== "whole" && OF_API.test(text)) return text;
+    if (what !== "whole" && API_KEY.test(text)) return text;
     const key = `${what} ${text}`;
-    let made = this.#texts.get(key);
-    if (made === undefined)
+    let replacement = this.#texts.get(key);
+    if (replacement === undefined)
       this.#texts.set(
         key,
-        (made = text.replace(PARTS, (part) => {
+        (replacement = text.replace(TOKEN, (part) => {
           if (what !== undefined && /[A-Z]/.test(part)) return this.#capital(part);
-          return this.#part(part);
+          return this.#token(part);
         })),
       );
-    return made;
+    return replacement;
   }
 
   #capital(part: string): string {
     const plain = part.toLowerCase();
-    const made = this.#made.get(plain);
-    if (made === undefined) return part;
-    return part === part.toUpperCase() ? made.toUpperCase() : made.charAt(0).toUpperCase() + made.slice(1);
+    const replacement = this.#replacements.get(plain);
+    if (replacement === undefined) return part;
+    return part === part.toUpperCase()
+      ? replacement.toUpperCase()
+      : replacement.charAt(0).toUpperCase() + replacement.slice(1);
   }
 
-  #part(part: string): string {
-    const known = this.#made.get(part);
+  #token(part: string): string {
+    const known = this.#replacements.get(part);
     const isAddress = ADDRESS.test(part);
     if (known !== undefined || !(part.includes("-") || isAddress || DIGEST.test(part))) return known ?? part;
-    if (isAddress && (this.#public.has(part) || NOWHERE.test(part))) return part;
-    const number = this.#made.size;
+    if (isAddress && (this.#public.has(part) || LOOPBACK_OR_ANY.test(part))) return part;
+    const number = this.#replacements.size;
     const bytes = [number >> 16, (number >> 8) & 255, number & 255];
     const hex = number.toString(16);
-    const made = isAddress
+    const replacement = isAddress
       ? `198.${18 + (bytes[0] ?? 0)}.${bytes[1]}.${bytes[2]}`
       : part.startsWith("ip-")
         ? `ip-10-${bytes.join("-")}`
         : part.includes("-")
           ? `7e000000-0000-4000-8000-${hex.padStart(12, "0")}`
           : hex.padStart(64, "7e");
-    this.#made.set(part, made);
-    return made;
+    this.#replacements.set(part, replacement);
+    return replacement;
   }
 }
 
-const told = new Map<string, boolean>();
+const commonImageCache = new Map<string, boolean>();
 
 /** True for images that do not identify their user: Docker's official images, and modelled ones. */
-function isCommon(image: string): boolean {
-  let known = told.get(image);
+function isCommonImage(image: string): boolean {
+  let known = commonImageCache.get(image);
   if (known === undefined) {
     const found = imageOf({ image });
-    told.set(image, (known = found !== undefined && (!image.includes("/") || found.anything === undefined)));
+    commonImageCache.set(
+      image,
+      (known = found !== undefined && (!image.includes("/") || found.anything === undefined)),
+    );
   }
   return known;
 }

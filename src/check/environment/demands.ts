@@ -6,7 +6,7 @@ import { runtimeClasses } from "../../sim/api/kinds/runtime-class";
 import { resolveIntOrPercent } from "../../sim/api/objects/meta";
 import { specRequests, type Resources } from "../../sim/api/objects/pod-requests";
 import type { Container, Labels, PodSpec, StoredObject } from "../../sim/api/types";
-import type { Cluster } from "../../twin/repair/cluster";
+import type { TwinDraft } from "../../twin/repair/cluster";
 import { containersOf, templateOf } from "../../twin/repair/templates";
 import { idOf } from "../input/manifests";
 
@@ -41,7 +41,7 @@ export const requestsOf = (spec: PodSpec): Amounts =>
 export const sumOf = <T>(items: readonly T[], amount: (item: T) => number): number =>
   items.reduce((sum, item) => sum + amount(item), 0);
 
-export const demandsIn = (manifests: Cluster): readonly Demand[] =>
+export const demandsIn = (manifests: TwinDraft): readonly Demand[] =>
   manifests.all.flatMap((object) => {
     const template = templateOf(object);
     const replicas = replicasOf(object, manifests);
@@ -63,7 +63,7 @@ export const demandsIn = (manifests: Cluster): readonly Demand[] =>
     };
   });
 
-function replicasOf(object: StoredObject, manifests: Cluster): number {
+function replicasOf(object: StoredObject, manifests: TwinDraft): number {
   const { kind, metadata } = object;
   const declared = Number(
     at(object, "spec.replicas") ??
@@ -79,7 +79,7 @@ function replicasOf(object: StoredObject, manifests: Cluster): number {
 }
 
 /** Applies the RuntimeClass, and defaults each missing request to its limit or else from a LimitRange. */
-function admitted(spec: PodSpec, namespace: string, manifests: Cluster): PodSpec {
+function admitted(spec: PodSpec, namespace: string, manifests: TwinDraft): PodSpec {
   const defaults = manifests
     .of(limitRanges)
     .flatMap((range) => (range.metadata.namespace === namespace ? (range.spec?.limits ?? []) : []))

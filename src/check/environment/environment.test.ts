@@ -4,7 +4,7 @@ import path from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import type { Labels } from "../../sim/api/types";
 import type { Fields } from "../../twin/reading/objects";
-import { Cluster } from "../../twin/repair/cluster";
+import { TwinDraft } from "../../twin/repair/cluster";
 import { listOf } from "../input/manifests";
 import { parseTryOptions, type TryOptions } from "../input/options";
 import { runCheck } from "../program";
@@ -114,7 +114,7 @@ describe("the generated cluster", () => {
     ["a spread over zones", 6, 3, 4, [workload("web", 3, spread(ZONE))]],
     ["minDomains", 4, 4, 4, [workload("web", 2, spread(ZONE, { minDomains: 4 }))]],
   ])("has, for %s, %i workers in %i zones with %i CPUs", (_, count, zones, cpus, objects) => {
-    const demands = demandsIn(new Cluster(storedOf(objects)));
+    const demands = demandsIn(new TwinDraft(storedOf(objects)));
     const workers = addWorkers(defaults, demands, size.free);
     expect(workers).toHaveLength(count);
     expect(new Set(workers.map(({ labels }) => labels[ZONE])).size).toBe(zones);

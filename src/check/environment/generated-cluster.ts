@@ -10,7 +10,7 @@ import type { Node, PodSpec } from "../../sim/api/types";
 import type { ClusterConfig } from "../../sim/cluster/commands";
 import { configError } from "../../sim/cluster/config";
 import type { Fields } from "../../twin/reading/objects";
-import { Cluster } from "../../twin/repair/cluster";
+import { TwinDraft } from "../../twin/repair/cluster";
 import type { Assumption } from "../assumptions";
 import type { TryOptions } from "../input/options";
 import { emptyCluster } from "./cluster-config";
@@ -50,7 +50,7 @@ export async function clusterFor(
 ): Promise<GeneratedCluster> {
   const base = await emptyCluster(config, managed);
   if (config.machines !== undefined) return unchangedCluster(base);
-  const objects = new Cluster(storedOf(manifests));
+  const objects = new TwinDraft(storedOf(manifests));
   const demands = demandsIn(objects);
   const pools = planPools(base, demands, volumeAffinities(objects), mayGrow);
   const [{ machines: workers }] = pools;
@@ -87,7 +87,7 @@ function planPools(
   volumes: readonly PodSpec[],
   mayGrow: boolean,
 ): readonly [workers: Pool, masters: Pool] {
-  const system = new Cluster(storedOf(base.objects));
+  const system = new TwinDraft(storedOf(base.objects));
   const machinesOf = (role: Pool["role"]): readonly Worker[] =>
     base.machines
       .flatMap((machine) =>
@@ -116,7 +116,7 @@ function planPools(
   return [plan("worker", labelled, onWorkers), plan("master", masters, onMasters)];
 }
 
-function sizeOf({ metadata, status }: Node, system: Cluster, demands: readonly Demand[]): MachineSize {
+function sizeOf({ metadata, status }: Node, system: TwinDraft, demands: readonly Demand[]): MachineSize {
   const free = new Map(amountsOf(toResources(status.allocatable)));
   const reserve = (requests: Amounts, count: number): void => {
     for (const [name, amount] of requests) free.set(name, (free.get(name) ?? 0) - count * amount);
@@ -130,7 +130,7 @@ function sizeOf({ metadata, status }: Node, system: Cluster, demands: readonly D
 }
 
 /** The node affinity of each PersistentVolume, in the form of a pod's. */
-const volumeAffinities = (objects: Cluster): readonly PodSpec[] =>
+const volumeAffinities = (objects: TwinDraft): readonly PodSpec[] =>
   objects
     .of(persistentVolumes)
     .flatMap(({ spec }) => spec.nodeAffinity?.required ?? [])
@@ -149,7 +149,7 @@ function quantitiesOf(amounts: Iterable<readonly [string, number]>): Readonly<Re
 function applyPool(twin: Twin, { role, machines, grown }: Pool): Twin {
   const sizes = quantitiesOf(grown);
   const { cpu, memory } = sizes;
-  const stored = new Cluster(storedOf(twin.objects.filter(({ kind }) => kind === "Node")));
+  const stored = new TwinDraft(storedOf(twin.objects.filter(({ kind }) => kind === "Node")));
   const objects = twin.objects.map((object) => {
     const machine = machines.find((candidate) => nameOf(candidate) === object.metadata.name);
     const status = stored.find(nodes, undefined, object.metadata.name)?.status;

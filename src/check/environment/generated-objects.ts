@@ -3,10 +3,10 @@ import { at, isRecord, textIn } from "../../shared/record";
 import type { Twin } from "../../shared/twin";
 import { formatTime } from "../../sim/api/notation/time";
 import type { StoredObject } from "../../sim/api/types";
-import { ObjectsFound, type Fields } from "../../twin/reading/objects";
-import { Cluster } from "../../twin/repair/cluster";
-import { makeNamed } from "../../twin/repair/named";
-import { served } from "../../twin/repair/served";
+import { ObjectCollector, type Fields } from "../../twin/reading/objects";
+import { TwinDraft } from "../../twin/repair/cluster";
+import { createMissingReferences } from "../../twin/repair/named";
+import { normalizeDumpObject } from "../../twin/repair/served";
 import { awaitedBudgets } from "../evaluation/idle-workloads";
 import { definitionsFor } from "./generated-crds";
 import { storageFor } from "./generated-volumes";
@@ -40,11 +40,11 @@ export function generateMissing(
 ): Generated {
   const existing = new Set([...manifests, ...twin.objects].map(idOf));
   const own = storedOf(manifests);
-  const cluster = new Cluster([...storedOf(twin.objects), ...own]);
+  const cluster = new TwinDraft([...storedOf(twin.objects), ...own]);
   const storage = storageFor(cluster);
   const referenced = [...referencedBy(cluster), ...namespacesOf(manifests), ...storage.referenced];
   const references = own.flatMap((workload) =>
-    referencedBy(new Cluster([workload]))
+    referencedBy(new TwinDraft([workload]))
       .filter(({ kind }) => kind !== "Namespace")
       .map((target) => ({ from: idOf({ ...workload }), to: idOf(target) })),
   );
@@ -78,7 +78,8 @@ export function generateMissing(
   };
 }
 
-const referencedBy = (cluster: Cluster): readonly Fields[] => (makeNamed(cluster).put ?? []).map(asManifest);
+const referencedBy = (cluster: TwinDraft): readonly Fields[] =>
+  (createMissingReferences(cluster).put ?? []).map(asManifest);
 
 const volumeAssumption = (volume: Fields): Assumption => ({
   kind: "generated-object",
@@ -88,9 +89,9 @@ const volumeAssumption = (volume: Fields): Assumption => ({
 
 /** Decodes and defaults the objects of kinds that a twin supports. */
 export function storedOf(objects: readonly Fields[]): readonly StoredObject[] {
-  const found = new ObjectsFound();
+  const found = new ObjectCollector();
   found.add(objects, "", undefined);
-  return found.all.flatMap((object) => served(object) ?? []);
+  return found.all.flatMap((object) => normalizeDumpObject(object) ?? []);
 }
 
 /** Adds generated CSI volumes to the twin, because the cloud creates disks for a twin's initial volumes. */

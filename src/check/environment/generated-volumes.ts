@@ -7,13 +7,13 @@ import { DEFAULT_STORAGE_CLASS, DISK_DRIVER, storageClasses } from "../../sim/ap
 import { NO_PROVISIONER } from "../../sim/api/objects/volume-binding";
 import type { PersistentVolumeClaim } from "../../sim/api/types";
 import type { Fields } from "../../twin/reading/objects";
-import type { Cluster } from "../../twin/repair/cluster";
+import type { TwinDraft } from "../../twin/repair/cluster";
 import { templateOf } from "../../twin/repair/templates";
 
 type ClaimSpec = Partial<PersistentVolumeClaim["spec"]>;
 
 /** Declared claims, and those that StatefulSets and ephemeral volumes will create. */
-function claimsIn(cluster: Cluster): readonly ClaimSpec[] {
+function claimsIn(cluster: TwinDraft): readonly ClaimSpec[] {
   const ofSets = cluster
     .of(statefulSets)
     .flatMap(({ spec: { replicas = 1, volumeClaimTemplates = [] } }) =>
@@ -26,7 +26,7 @@ function claimsIn(cluster: Cluster): readonly ClaimSpec[] {
 }
 
 /** Missing classes use the cloud's disks. Claims that the cloud cannot provision get a hostPath volume. */
-export function storageFor(cluster: Cluster): Record<"referenced" | "provisioned", readonly Fields[]> {
+export function storageFor(cluster: TwinDraft): Record<"referenced" | "provisioned", readonly Fields[]> {
   const classes = new Map<string, Fields>();
   const volumes: Fields[] = [];
   const own = new Set(cluster.of(persistentVolumes).map(({ spec }) => spec.storageClassName));
@@ -64,7 +64,7 @@ export function storageFor(cluster: Cluster): Record<"referenced" | "provisioned
 }
 
 /** Volumes that claims refer to by name. */
-function namedVolumes(cluster: Cluster): readonly Fields[] {
+function namedVolumes(cluster: TwinDraft): readonly Fields[] {
   const defaultClass = cluster
     .of(storageClasses)
     .findLast(({ metadata }) => metadata.annotations?.[DEFAULT_STORAGE_CLASS] === "true");

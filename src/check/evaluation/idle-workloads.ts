@@ -4,7 +4,7 @@ import { workloadOf } from "../../scene/workload-views";
 import { podDisruptionBudgets } from "../../sim/api/kinds/pod-disruption-budget";
 import type { StoredObject } from "../../sim/api/types";
 import type { Fields } from "../../twin/reading/objects";
-import type { Cluster } from "../../twin/repair/cluster";
+import type { TwinDraft } from "../../twin/repair/cluster";
 import { templateOf } from "../../twin/repair/templates";
 import { compileLabelSelector } from "../../sim/api/requests/selector";
 import type { Recorded } from "../../sim/cluster/recorded";
@@ -30,7 +30,7 @@ export function idleOf(
 }
 
 /** Budgets whose pods may be absent: a template matches them, or an operator may create them. */
-export function awaitedBudgets(manifests: readonly Fields[], cluster: Cluster): ReadonlySet<string> {
+export function awaitedBudgets(manifests: readonly Fields[], cluster: TwinDraft): ReadonlySet<string> {
   const operated = new Set(manifests.flatMap(customResourceOf).map(({ namespace }) => namespace));
   const awaited = cluster.of(podDisruptionBudgets).filter(({ metadata: { namespace }, spec }) => {
     const isSelected = (one: StoredObject): boolean => {

@@ -7,7 +7,7 @@ import { services } from "../../sim/api/kinds/service";
 import { compileLabelMap } from "../../sim/api/requests/selector";
 import type { Ingress } from "../../sim/api/types";
 import type { Fields } from "../../twin/reading/objects";
-import type { Cluster } from "../../twin/repair/cluster";
+import type { TwinDraft } from "../../twin/repair/cluster";
 import { templateOf } from "../../twin/repair/templates";
 import { idOf } from "../input/manifests";
 import { findPodCreator } from "./pod-creators";
@@ -57,7 +57,7 @@ export const backendsOf = ({ spec }: Ingress): readonly string[] =>
     .filter((name) => name !== undefined);
 
 /** @returns the ids of those objects, each with the title of the custom resource or workload responsible */
-export function operated(manifests: readonly Fields[], cluster: Cluster): ReadonlyMap<string, string> {
+export function operated(manifests: readonly Fields[], cluster: TwinDraft): ReadonlyMap<string, string> {
   const resources = manifests.flatMap(customResourceOf);
   const found = new Map(resources.flatMap(({ id, title, labels }) => (labels ? [[id, title] as const] : [])));
   const workloads = cluster.all.filter((one) => templateOf(one) !== undefined);

@@ -3,7 +3,7 @@ import process from "node:process";
 import { parseArgs } from "node:util";
 import { err, ok, type Result } from "../../shared/result";
 import { DUMP_COMMAND, type Twin } from "../../shared/twin";
-import { rename } from "../../twin/rename";
+import { anonymizeTwin } from "../../twin/rename";
 import { printable, printableLines } from "../printable";
 import { selfCheck } from "../../check/program";
 import { fromContext, fromFiles } from "./sources";
@@ -53,7 +53,7 @@ export async function twinProgram(args: readonly string[], command: string, show
     return;
   }
   console.log(`${printable(twin.name)}: ${twin.machines.length} machines, ${twin.objects.length} objects`);
-  const shown = isRenamed ? rename(twin) : twin;
+  const shown = isRenamed ? anonymizeTwin(twin) : twin;
   await show(flags, JSON.stringify(shown));
   if (process.exitCode === undefined) for (const line of await selfCheck(shown)) console.log(printable(line));
 }

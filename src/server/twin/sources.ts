@@ -3,8 +3,8 @@ import path from "node:path";
 import { UserError } from "../../shared/user-error";
 import { nameOfTwin, type Guess, type Twin } from "../../shared/twin";
 import "../../late/whole";
-import { judged } from "../../twin/judge";
-import { told } from "../../twin/reading/problem";
+import { classifyInput } from "../../twin/judge";
+import { formatReadProblem } from "../../twin/reading/problem";
 import { readDump, type DumpFile } from "../../twin/reading/read-dump";
 import { twinOf } from "../../twin/read-twin";
 import { filesAt } from "./files";
@@ -29,9 +29,9 @@ export async function fromContext(context: string): Promise<Twin> {
 
 async function read(files: readonly DumpFile[], name: string, guesses: readonly Guess[]): Promise<Twin> {
   const dump = await readDump(files);
-  if (judged(dump.objects) === "manifests" && dump.problems.length > 0)
-    throw new UserError(dump.problems.map(told).join("\n"));
-  if (judged(dump.objects) === "manifests")
+  if (classifyInput(dump.objects) === "manifests" && dump.problems.length > 0)
+    throw new UserError(dump.problems.map(formatReadProblem).join("\n"));
+  if (classifyInput(dump.objects) === "manifests")
     throw new UserError(
       `${name}: this is no cluster, as no machines are in it. Manifests can be dropped on the page.`,
     );

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { DEFAULT_CONFIG } from "../../sim/cluster/config";
-import { madeUpCluster } from "../../twin/made-up";
+import { syntheticClusterDump } from "../../twin/made-up";
 import { readDump } from "../../twin/reading/read-dump";
 import { OneTime } from "../bridge/one-time";
 import { configOfTwin } from "./config";
@@ -17,7 +17,7 @@ const inDir = (...parts: string[]): string => path.join(dir, ...parts);
 
 beforeAll(() => {
   dir = mkdtempSync(path.join(tmpdir(), "kubarium-twin-"));
-  const items = madeUpCluster({ masters: 1, workers: 2, pods: 4 });
+  const items = syntheticClusterDump({ masters: 1, workers: 2, pods: 4 });
   mkdirSync(inDir("dump/pods"), { recursive: true });
   const write = (file: string, kind: string): void =>
     writeFileSync(inDir("dump", file), JSON.stringify(items.filter((item) => item["kind"] === kind)));

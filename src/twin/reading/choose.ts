@@ -2,17 +2,23 @@
 import { isTaken } from "../../sim/api/renewal/kinds";
 import { kindNamed } from "../kinds";
 
-const FOLDERS =
+const SKIPPED_FOLDERS =
   /(?:^|\/)(?:(?:pod|host|container|service|audit)?[-_]?(?:service[-_]?)?logs?|secrets?|\.git|__MACOSX)\//i;
-const LOGS = /(?:^|[-_.])logs?(?:$|[-_.])/i;
-const NAMES = /^[^.]*$|\.(?:json|ya?ml|txt|tar|tgz|gz|zip|xz|txz|bz2|zst|7z)$/i;
+const LOG_NAME = /(?:^|[-_.])logs?(?:$|[-_.])/i;
+const SUPPORTED_NAME = /^[^.]*$|\.(?:json|ya?ml|txt|tar|tgz|gz|zip|xz|txz|bz2|zst|7z)$/i;
 
 /** True if the file may hold objects that a twin imports. `path` is relative to the selected folder. */
 export function isUseful(path: string): boolean {
   const plain = path.replaceAll("\\", "/");
   const parts = plain.split("/");
   const name = parts.pop() ?? "";
-  if (FOLDERS.test(plain) || name.startsWith("._") || LOGS.test(name) || !NAMES.test(name)) return false;
+  if (
+    SKIPPED_FOLDERS.test(plain) ||
+    name.startsWith("._") ||
+    LOG_NAME.test(name) ||
+    !SUPPORTED_NAME.test(name)
+  )
+    return false;
   const def = kindNamed(name) ?? kindNamed(parts.pop() ?? "");
   return def === undefined || isTaken(def);
 }

@@ -3,36 +3,36 @@ import { MAX_DEPTH } from "../../shared/max-depth";
 import { endOfString, readJson } from "../../shared/read-json";
 import { inspectJson } from "../../sim/api/text/json";
 import { readYaml } from "../../sim/api/text/yaml";
-import { readPlainYaml, Unusual } from "./plain-yaml";
-import { Unreadable } from "./problem";
+import { readPlainYaml, UnsupportedYaml } from "./plain-yaml";
+import { UnreadableError } from "./problem";
 
 /** `managedFields` make up half of a dump, and a twin does not need them. */
-const SKIPPED: ReadonlySet<string> = new Set(["managedFields"]);
+const SKIPPED_KEYS: ReadonlySet<string> = new Set(["managedFields"]);
 /** The unquoted redaction markers that some tools write. */
 const HIDDEN_IN_JSON = /([:[,]\s*)(\*{3}[^*"\n]*\*{3})(?=\s*[,\]}])/g;
 const HIDDEN_IN_YAML = /^([^"'\n]*?[:-] +)(\*{3}[^"\n]*)$/gm;
 /** Warnings and errors of kubectl and its plugins that were saved with the output. */
-const SAID = /^(?:(?:Warning|Unable to connect|Error from server|[WEI]\d{4} )\S*[: ]|```).*$/gm;
+const KUBECTL_NOISE = /^(?:(?:Warning|Unable to connect|Error from server|[WEI]\d{4} )\S*[: ]|```).*$/gm;
 
 /** Receives each parse error. Parsing continues with the rest. */
-type Lost = (error: Unreadable) => void;
+type OnParseError = (error: UnreadableError) => void;
 
 /** Yields the documents in a text. `isWanted` filters by declared kind before parsing. */
 export function* documentsOf(
-  given: string,
+  input: string,
   isWanted: (kind: string) => boolean,
-  lost: Lost,
+  onError: OnParseError,
 ): Generator<unknown> {
-  let text = given.includes("\r") ? given.replaceAll(/\r\n?/g, "\n") : given;
+  let text = input.includes("\r") ? input.replaceAll(/\r\n?/g, "\n") : input;
   text = withoutLogs(text);
   let first = /\S/.exec(text)?.index;
   if (first !== undefined && /[WEIU`]/.test(text[first] ?? "")) {
-    text = text.replace(SAID, "");
+    text = text.replace(KUBECTL_NOISE, "");
     first = /\S/.exec(text)?.index;
   }
   if (first === undefined) return;
-  if (text[first] === "{" || text[first] === "[") yield* jsonIn(text, first, lost);
-  else yield* yamlIn(text.includes("***") ? text.replace(HIDDEN_IN_YAML, '$1"$2"') : text, isWanted, lost);
+  if (text[first] === "{" || text[first] === "[") yield* jsonIn(text, first, onError);
+  else yield* yamlIn(text.includes("***") ? text.replace(HIDDEN_IN_YAML, '$1"$2"') : text, isWanted, onError);
 }
 
 /** Removes pod logs, which may look like anything. `cluster-info dump` marks their start and end. */
@@ -47,21 +47,21 @@ function withoutLogs(text: string): string {
     const line = end < 0 ? -1 : text.indexOf("\n", end);
     if (line < 0) return parts.join("");
     // Keep blank lines so that errors have the right line numbers.
-    parts.push("\n".repeat(count(text, from, line)));
+    parts.push("\n".repeat(countNewlines(text, from, line)));
     kept = line;
   }
   return kept === 0 ? text : parts.join("") + text.slice(kept);
 }
 
-function count(text: string, from: number, to: number): number {
+function countNewlines(text: string, from: number, to: number): number {
   let lines = 0;
   for (let at = text.indexOf("\n", from); at >= 0 && at < to; at = text.indexOf("\n", at + 1)) lines++;
   return lines;
 }
 
-const lineAt = (text: string, at: number): number => count(text, 0, at) + 1;
+const lineAt = (text: string, at: number): number => countNewlines(text, 0, at) + 1;
 
-function* jsonIn(text: string, first: number, lost: Lost): Generator<unknown> {
+function* jsonIn(text: string, first: number, onError: OnParseError): Generator<unknown> {
   const next = /^[ \t]*[{[]/gm;
   for (let from = first; ;) {
     const end = endOfValue(text, from);
@@ -69,7 +69,7 @@ function* jsonIn(text: string, first: number, lost: Lost): Generator<unknown> {
     const read = readJson(value) ?? readJson(value.replace(HIDDEN_IN_JSON, '$1"$2"'));
     if (read === undefined) {
       const { problem = "invalid", offset = 0 } = inspectJson(value);
-      lost(new Unreadable(`this is no JSON: ${problem}`, lineAt(text, from + offset)));
+      onError(new UnreadableError(`this is no JSON: ${problem}`, lineAt(text, from + offset)));
       yield readJson(upToLastItem(value));
     } else yield read;
     next.lastIndex = end;
@@ -120,7 +120,11 @@ function upToLastItem(text: string): string {
 }
 
 /** A document starts at `---`, or where a top-level key repeats, as in concatenated lists. */
-function* yamlIn(text: string, isWanted: (kind: string) => boolean, lost: Lost): Generator<unknown> {
+function* yamlIn(
+  text: string,
+  isWanted: (kind: string) => boolean,
+  onError: OnParseError,
+): Generator<unknown> {
   const marks = /^(?:---(?=\s|$).*|([A-Za-z]\w*):.*)/gm;
   let keys = new Set<string>();
   let begin = 0;
@@ -130,7 +134,7 @@ function* yamlIn(text: string, isWanted: (kind: string) => boolean, lost: Lost):
     if (mark === null || key === undefined || keys.has(key)) {
       const end = mark?.index ?? text.length;
       const from = begin;
-      if (isWanted(kind)) yield yamlParts(text.slice(from, end), () => lineAt(text, from) - 1, lost);
+      if (isWanted(kind)) yield yamlParts(text.slice(from, end), () => lineAt(text, from) - 1, onError);
       if (mark === null) return;
       begin = key === undefined ? marks.lastIndex : end;
       keys = new Set();
@@ -143,17 +147,17 @@ function* yamlIn(text: string, isWanted: (kind: string) => boolean, lost: Lost):
 }
 
 /** Broken items to skip per document. With more, it is not a list of objects. */
-const MOST_BROKEN = 8;
+const MAX_BROKEN_ITEMS = 8;
 
-function yamlParts(text: string, linesBefore: () => number, lost: Lost): unknown {
+function yamlParts(text: string, linesBefore: () => number, onError: OnParseError): unknown {
   let left = text;
   for (let broken = 0; ; broken++) {
     try {
       return yamlDocument(left, linesBefore);
     } catch (e) {
-      if (!(e instanceof Unreadable)) throw e;
-      lost(e);
-      const rest = broken < MOST_BROKEN ? withoutItem(left, (e.line ?? 1) - linesBefore()) : undefined;
+      if (!(e instanceof UnreadableError)) throw e;
+      onError(e);
+      const rest = broken < MAX_BROKEN_ITEMS ? withoutItem(left, (e.line ?? 1) - linesBefore()) : undefined;
       if (rest === undefined) return undefined;
       left = rest;
     }
@@ -176,20 +180,20 @@ function withoutItem(text: string, line: number): string | undefined {
 function yamlDocument(text: string, linesBefore: () => number): unknown {
   const lines = text.split("\n");
   if (lines.at(-1) === "") lines.pop();
-  const judged = (from: number, to: number): unknown => {
+  const parseItem = (from: number, to: number): unknown => {
     const item = lines.slice(from, to);
     item[0] = (item[0] ?? "").replace("-", " ");
-    return judgedYaml(item.join("\n"), () => linesBefore() + from);
+    return parseFullYaml(item.join("\n"), () => linesBefore() + from);
   };
   try {
-    return readPlainYaml(lines, SKIPPED, judged);
+    return readPlainYaml(lines, SKIPPED_KEYS, parseItem);
   } catch (e) {
-    if (e instanceof Unusual || e instanceof Unreadable) return judgedYaml(text, linesBefore);
+    if (e instanceof UnsupportedYaml || e instanceof UnreadableError) return parseFullYaml(text, linesBefore);
     throw e;
   }
 }
 
-function judgedYaml(text: string, linesBefore: () => number): unknown {
+function parseFullYaml(text: string, linesBefore: () => number): unknown {
   const read = readYaml(text);
   if (read.ok) return read.value;
   const line = Number(/\bline (\d+):/.exec(read.error)?.[1] ?? 1);
@@ -197,5 +201,5 @@ function judgedYaml(text: string, linesBefore: () => number): unknown {
   const what = read.error
     .replace(/^yaml: (?:line \d+: )?/, "")
     .replace(/^(invalid map key|unknown anchor).*/s, "$1");
-  throw new Unreadable(`this is no YAML: ${what}`, linesBefore() + line);
+  throw new UnreadableError(`this is no YAML: ${what}`, linesBefore() + line);
 }

@@ -17,40 +17,42 @@ export interface DumpObject {
 }
 
 /** Deeper than any tool nests lists. */
-const DEEPEST = 8;
+const MAX_LIST_DEPTH = 8;
 
-export class ObjectsFound {
+export class ObjectCollector {
   readonly #byKey = new Map<string, DumpObject>();
   /** The newest list resourceVersion, per object and per kind and namespace. */
-  readonly #seen = new Map<string, number>();
+  readonly #listVersions = new Map<string, number>();
   /** Counts of skipped objects, by kind. */
   readonly leftOut = new Map<string, number>();
 
   get all(): readonly DumpObject[] {
     // An object that is missing from a newer list of the same cluster was deleted.
     const isGone = ([key, { def, namespace }]: [string, DumpObject]): boolean =>
-      (this.#seen.get(key) ?? 0) < (this.#seen.get(`${def.kind}/${namespace ?? ""}`) ?? 0);
+      (this.#listVersions.get(key) ?? 0) < (this.#listVersions.get(`${def.kind}/${namespace ?? ""}`) ?? 0);
     return [...this.#byKey].filter((entry) => !isGone(entry)).map(([, found]) => found);
   }
 
   /** Adds an object, a list of objects, or an export with one list per kind. */
-  add(value: unknown, path: string, hint: string | undefined, depth = 0, madeAt = 0): void {
-    if (depth > DEEPEST) return;
+  add(value: unknown, path: string, hint: string | undefined, depth = 0, listVersion = 0): void {
+    if (depth > MAX_LIST_DEPTH) return;
     if (Array.isArray(value)) {
-      for (const item of value) this.add(item, path, hint, depth + 1, madeAt);
+      for (const item of value) this.add(item, path, hint, depth + 1, listVersion);
       return;
     }
     if (!isRecord(value)) return;
-    const fields = "Items" in value || "ObjectMeta" in value ? withUsualNames(value) : value;
+    const fields = "Items" in value || "ObjectMeta" in value ? withJsonNames(value) : value;
     const { kind, items, metadata } = fields;
-    const told = typeof kind === "string" && kind !== "" ? kind : undefined;
+    const declared = typeof kind === "string" && kind !== "" ? kind : undefined;
     if (Array.isArray(items)) {
       const ofItems =
-        told === undefined || told === "List" ? (linkedKind(fields) ?? hint) : told.replace(/List$/, "");
+        declared === undefined || declared === "List"
+          ? (linkedKind(fields) ?? hint)
+          : declared.replace(/List$/, "");
       this.add(items, path, ofItems, depth + 1, isRecord(metadata) ? versionOf(metadata) : 0);
     } else if (isRecord(metadata) && typeof metadata["name"] === "string") {
-      this.#take(fields, metadata, metadata["name"], told ?? hint, path, madeAt);
-    } else if (told === undefined) {
+      this.#take(fields, metadata, metadata["name"], declared ?? hint, path, listVersion);
+    } else if (declared === undefined) {
       for (const [key, member] of Object.entries(fields))
         if (typeof member === "object") this.add(member, path, kindNamed(key)?.kind ?? hint, depth + 1);
     }
@@ -62,7 +64,7 @@ export class ObjectsFound {
     name: string,
     kind: string | undefined,
     path: string,
-    madeAt: number,
+    listVersion: number,
   ): void {
     const def = kind === undefined ? undefined : findMigratableKind(object["apiVersion"], kind);
     if (def === undefined) {
@@ -70,16 +72,16 @@ export class ObjectsFound {
       this.leftOut.set(left, (this.leftOut.get(left) ?? 0) + 1);
       return;
     }
-    const told = metadata["namespace"];
+    const declared = metadata["namespace"];
     const namespace = def.namespaced
-      ? typeof told === "string" && told !== ""
-        ? told
+      ? typeof declared === "string" && declared !== ""
+        ? declared
         : "default"
       : undefined;
     const place = `${def.kind}/${namespace ?? ""}`;
     const key = `${place}/${name}`;
-    for (const seen of madeAt === 0 ? [] : [place, key])
-      this.#seen.set(seen, Math.max(madeAt, this.#seen.get(seen) ?? 0));
+    for (const seen of listVersion === 0 ? [] : [place, key])
+      this.#listVersions.set(seen, Math.max(listVersion, this.#listVersions.get(seen) ?? 0));
     const known = this.#byKey.get(key)?.object["metadata"];
     if (!isRecord(known) || versionOf(metadata) >= versionOf(known))
       this.#byKey.set(key, { def, namespace, name, object, path });
@@ -95,7 +97,7 @@ function linkedKind({ selfLink, metadata }: Fields): string | undefined {
 }
 
 /** Maps whose keys are user data, not Go field names. */
-const OWN_KEYS: ReadonlySet<string> = new Set([
+const USER_KEYED_MAPS: ReadonlySet<string> = new Set([
   "labels",
   "annotations",
   "matchLabels",
@@ -111,25 +113,25 @@ const OWN_KEYS: ReadonlySet<string> = new Set([
 ]);
 
 /** Old versions of `kubectl cluster-info dump` wrote Go field names (`Spec`, `NodeName`) and inlined the metadata. */
-function withUsualNames(value: Fields, depth = 0): Fields {
-  const made: Record<string, unknown> = {};
+function withJsonNames(value: Fields, depth = 0): Fields {
+  const result: Record<string, unknown> = {};
   for (const [key, member] of Object.entries(value))
-    made[usualName(key)] = OWN_KEYS.has(key) ? member : renamed(member, depth);
-  const { objectMeta, ...rest } = made;
+    result[jsonName(key)] = USER_KEYED_MAPS.has(key) ? member : renamed(member, depth);
+  const { objectMeta, ...rest } = result;
   if (isRecord(objectMeta)) return { ...rest, metadata: objectMeta };
   // Pod and Job templates have inline metadata too, but no name.
-  const hasInlineMetadata = "spec" in made || ("name" in made && "status" in made);
-  if ("metadata" in made || !hasInlineMetadata) return made;
-  const { spec, status, ...metadata } = made;
+  const hasInlineMetadata = "spec" in result || ("name" in result && "status" in result);
+  if ("metadata" in result || !hasInlineMetadata) return result;
+  const { spec, status, ...metadata } = result;
   return { metadata, ...(spec === undefined ? {} : { spec }), ...(status === undefined ? {} : { status }) };
 }
 
 function renamed(value: unknown, depth: number): unknown {
   if (depth > 100) return undefined;
   if (Array.isArray(value)) return value.map((item: unknown) => renamed(item, depth + 1));
-  return isRecord(value) ? withUsualNames(value, depth + 1) : value;
+  return isRecord(value) ? withJsonNames(value, depth + 1) : value;
 }
 
 /** `NodeName` → `nodeName`, `ClusterIP` → `clusterIP`, `UID` → `uid`. */
-const usualName = (key: string): string =>
+const jsonName = (key: string): string =>
   key.replace(/^[A-Z]+(?![a-z])|^[A-Z]/, (start) => start.toLowerCase());

@@ -6,21 +6,25 @@ import { MAX_DEPTH } from "../../shared/max-depth";
 import { resolvePlain } from "../../sim/api/text/yaml-scalar";
 
 /** The input needs the full parser. */
-export class Unusual extends Error {}
+export class UnsupportedYaml extends Error {}
 
 /** Parses one unsupported entry of the top-level `items`, in lines [from, to). */
-export type Judge = (from: number, to: number) => unknown;
+export type FallbackParser = (from: number, to: number) => unknown;
 
 /** Parses one document, omitting the keys in `skips`. */
-export function readPlainYaml(lines: readonly string[], skips: ReadonlySet<string>, judge: Judge): unknown {
-  return new PlainReader(lines, skips, judge).document();
+export function readPlainYaml(
+  lines: readonly string[],
+  skips: ReadonlySet<string>,
+  fallback: FallbackParser,
+): unknown {
+  return new PlainReader(lines, skips, fallback).document();
 }
 
 const SPACE = 32;
 const HASH = 35;
 const DASH = 45;
 /** One column can hold both a map and a list. Deeper input goes to the full parser, which checks the depth. */
-const LAST_COLUMN = MAX_DEPTH / 2 - 2;
+const MAX_COLUMN = MAX_DEPTH / 2 - 2;
 
 /** Indicators that cannot start a plain scalar. */
 const INDICATORS = /^(?:[&*!%@`#{}[\],|>"'\t]|[-?:](?:[ \t]|$))/;
@@ -29,21 +33,21 @@ const LITERAL = /^\|(?:([1-9])?([+-])?|([+-])([1-9]))$/;
 class PlainReader {
   readonly #lines: readonly string[];
   readonly #skips: ReadonlySet<string>;
-  readonly #judge: Judge;
+  readonly #fallback: FallbackParser;
   readonly #keys = new Map<string, string>();
   #at = 0;
 
-  constructor(lines: readonly string[], skips: ReadonlySet<string>, judge: Judge) {
+  constructor(lines: readonly string[], skips: ReadonlySet<string>, fallback: FallbackParser) {
     this.#lines = lines;
     this.#skips = skips;
-    this.#judge = judge;
+    this.#fallback = fallback;
   }
 
   document(): unknown {
     const column = this.#next();
     if (column < 0) return null;
     const value = this.#isItem(column) ? this.#list(column, false) : this.#record(column, true);
-    if (this.#next() >= 0) throw new Unusual();
+    if (this.#next() >= 0) throw new UnsupportedYaml();
     return value;
   }
 
@@ -66,28 +70,29 @@ class PlainReader {
   }
 
   #record(column: number, isRoot = false): Record<string, unknown> {
-    if (column > LAST_COLUMN) throw new Unusual();
-    const made: Record<string, unknown> = {};
+    if (column > MAX_COLUMN) throw new UnsupportedYaml();
+    const result: Record<string, unknown> = {};
     for (;;) {
       const line = this.#lines[this.#at] ?? "";
       const end = keyEnd(line, column);
-      if (end < 0) throw new Unusual();
+      if (end < 0) throw new UnsupportedYaml();
       const key = this.#key(line.slice(column, end));
       const rest = line.slice(end + 1).trim();
       if (this.#skips.has(key)) this.#skip(column);
       else
-        made[key] = rest === "" ? this.#below(column, isRoot && key === "items") : this.#value(rest, column);
+        result[key] =
+          rest === "" ? this.#below(column, isRoot && key === "items") : this.#value(rest, column);
       const next = this.#next();
-      if (next < column) return made;
-      if (next > column || this.#isItem(column)) throw new Unusual();
+      if (next < column) return result;
+      if (next > column || this.#isItem(column)) throw new UnsupportedYaml();
     }
   }
 
   /** The value of a key that ends its line. */
-  #below(column: number, isJudged: boolean): unknown {
+  #below(column: number, allowsFallback: boolean): unknown {
     this.#at++;
     const inner = this.#next();
-    if (inner >= column && this.#isItem(inner)) return this.#list(inner, isJudged);
+    if (inner >= column && this.#isItem(inner)) return this.#list(inner, allowsFallback);
     return inner > column ? this.#record(inner) : null;
   }
 
@@ -96,9 +101,9 @@ class PlainReader {
     if (key !== undefined) return key;
     if (text.startsWith('"')) key = unescaped(text.slice(1, -1));
     else if (text.startsWith("'")) key = text.slice(1, -1).replaceAll("''", "'");
-    else if (INDICATORS.test(text) || text.includes(" #") || text === "<<") throw new Unusual();
+    else if (INDICATORS.test(text) || text.includes(" #") || text === "<<") throw new UnsupportedYaml();
     else key = String(resolvePlain(text.trimEnd()));
-    if (key === "__proto__") throw new Unusual();
+    if (key === "__proto__") throw new UnsupportedYaml();
     this.#keys.set(text, key);
     return key;
   }
@@ -109,23 +114,23 @@ class PlainReader {
     while (this.#next() > column || this.#isItem(column));
   }
 
-  #list(column: number, isJudged: boolean): unknown[] {
-    if (column > LAST_COLUMN) throw new Unusual();
-    const made: unknown[] = [];
+  #list(column: number, allowsFallback: boolean): unknown[] {
+    if (column > MAX_COLUMN) throw new UnsupportedYaml();
+    const result: unknown[] = [];
     do {
       const from = this.#at;
       try {
-        made.push(this.#item(column));
-        if (this.#next() > column) throw new Unusual();
+        result.push(this.#item(column));
+        if (this.#next() > column) throw new UnsupportedYaml();
       } catch (e) {
-        if (!(e instanceof Unusual) || !isJudged) throw e;
+        if (!(e instanceof UnsupportedYaml) || !allowsFallback) throw e;
         this.#at = from;
         do this.#at++;
         while (this.#next() > column);
-        made.push(this.#judge(from, this.#at));
+        result.push(this.#fallback(from, this.#at));
       }
     } while (this.#next() === column && this.#isItem(column));
-    return made;
+    return result;
   }
 
   #item(column: number): unknown {
@@ -152,20 +157,22 @@ class PlainReader {
   }
 
   #plain(first: string, column: number): unknown {
-    if (INDICATORS.test(first)) throw new Unusual();
+    if (INDICATORS.test(first)) throw new UnsupportedYaml();
     let text = "";
     for (let part = first, breaks = 0; ;) {
-      if (part.includes(": ") || part.endsWith(":") || part.includes(" #")) throw new Unusual();
+      if (part.includes(": ") || part.endsWith(":") || part.includes(" #")) throw new UnsupportedYaml();
       text += folded(breaks) + part;
       const here = this.#at++;
       if (this.#next() <= column) break;
       breaks = this.#at - here;
       // A comment line ends the scalar.
-      if (this.#lines.slice(here + 1, this.#at).some((line) => line.includes("#"))) throw new Unusual();
+      if (this.#lines.slice(here + 1, this.#at).some((line) => line.includes("#")))
+        throw new UnsupportedYaml();
       part = (this.#lines[this.#at] ?? "").trim();
     }
     const value = resolvePlain(text);
-    if (typeof value === "number" && !(Math.abs(value) <= Number.MAX_SAFE_INTEGER)) throw new Unusual();
+    if (typeof value === "number" && !(Math.abs(value) <= Number.MAX_SAFE_INTEGER))
+      throw new UnsupportedYaml();
     return value;
   }
 
@@ -175,13 +182,13 @@ class PlainReader {
     let text = first;
     let end = quoteEnd(text, 1);
     for (let breaks = 1; end < 0; breaks++) {
-      if (++this.#at >= this.#lines.length) throw new Unusual();
+      if (++this.#at >= this.#lines.length) throw new UnsupportedYaml();
       const part = (this.#lines[this.#at] ?? "").trim();
       if (part === "") continue;
       const scanned = text.length;
       if (isDouble && text.endsWith("\\")) {
         // Either the break itself is escaped, or the space that was trimmed.
-        if (breaks > 1 || !(this.#lines[this.#at - 1] ?? "").endsWith("\\")) throw new Unusual();
+        if (breaks > 1 || !(this.#lines[this.#at - 1] ?? "").endsWith("\\")) throw new UnsupportedYaml();
         text = text.slice(0, -1) + part;
         end = quoteEnd(text, scanned - 1);
       } else {
@@ -190,17 +197,17 @@ class PlainReader {
       }
       breaks = 0;
     }
-    if (end !== text.length - 1) throw new Unusual();
+    if (end !== text.length - 1) throw new UnsupportedYaml();
     this.#at++;
     return isDouble ? unescaped(text.slice(1, -1)) : text.slice(1, -1).replaceAll("''", "'");
   }
 
   #literal(header: string, column: number): string {
     const parts = LITERAL.exec(header);
-    if (parts === null) throw new Unusual();
-    const told = parts[1] ?? parts[4];
+    if (parts === null) throw new UnsupportedYaml();
+    const explicitIndent = parts[1] ?? parts[4];
     const chomp = parts[2] ?? parts[3];
-    let indent = told === undefined ? -1 : Math.max(column, 0) + Number(told);
+    let indent = explicitIndent === undefined ? -1 : Math.max(column, 0) + Number(explicitIndent);
     const text: string[] = [];
     for (this.#at++; this.#at < this.#lines.length; this.#at++) {
       const line = this.#lines[this.#at] ?? "";
@@ -283,9 +290,9 @@ function unescaped(text: string): string {
       const code = x ?? u ?? long;
       if (code !== undefined && Number.parseInt(code, 16) <= 0x10ffff)
         return String.fromCodePoint(Number.parseInt(code, 16));
-      const meant = ESCAPES[String(one)];
-      if (meant === undefined) throw new Unusual();
-      return meant;
+      const char = ESCAPES[String(one)];
+      if (char === undefined) throw new UnsupportedYaml();
+      return char;
     },
   );
 }

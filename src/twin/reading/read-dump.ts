@@ -1,10 +1,10 @@
 /** Reads a cluster dump in any supported format. */
 import { isUseful, kindOfPath } from "./choose";
 import { documentsOf } from "./documents";
-import { ObjectsFound, type DumpObject } from "./objects";
-import { problemOf, type Problem } from "./problem";
+import { ObjectCollector, type DumpObject } from "./objects";
+import { problemOf, type ReadProblem } from "./problem";
 import { textOf } from "./text";
-import { unpacked, type Unpacked } from "./unpack";
+import { unpackFile, type UnpackedFile } from "./unpack";
 import { findMigratableKind } from "../../sim/api/renewal/kinds";
 
 /** A file that the user selected. Its bytes are read only if its name suggests that it holds objects. */
@@ -18,7 +18,7 @@ export interface Dump {
   readonly objects: readonly DumpObject[];
   /** Counts of skipped objects, by kind. */
   readonly leftOut: ReadonlyMap<string, number>;
-  readonly problems: readonly Problem[];
+  readonly problems: readonly ReadProblem[];
 }
 
 /** Called after each file. May be async so that the page can render. */
@@ -26,8 +26,8 @@ export type Progress = (done: number, of: number, path: string) => void | Promis
 
 export async function readDump(files: readonly DumpFile[], progress?: Progress): Promise<Dump> {
   const chosen = files.length === 1 ? files : files.filter(({ path }) => isUseful(path));
-  const found = new ObjectsFound();
-  const problems: Problem[] = [];
+  const found = new ObjectCollector();
+  const problems: ReadProblem[] = [];
   for (const [i, { path, bytes }] of chosen.entries()) {
     try {
       takeFile({ path, bytes: await bytes() }, found, problems);
@@ -39,14 +39,15 @@ export async function readDump(files: readonly DumpFile[], progress?: Progress):
   return { objects: found.all, leftOut: found.leftOut, problems };
 }
 
-function takeFile(file: Unpacked, found: ObjectsFound, problems: Problem[]): void {
-  const contents = unpacked(file, isUseful);
+function takeFile(file: UnpackedFile, found: ObjectCollector, problems: ReadProblem[]): void {
+  const contents = unpackFile(file, isUseful);
   for (const problem of contents.problems) problems.push(problem);
   for (const { path, bytes } of contents.files) {
     try {
       const hint = kindOfPath(path);
-      const lost = (error: unknown): void => void problems.push(problemOf(path, error));
-      for (const value of documentsOf(dumped(bytes), isWanted, lost)) found.add(value, path, hint);
+      const onError = (error: unknown): void => void problems.push(problemOf(path, error));
+      for (const value of documentsOf(decodeLeniently(bytes), isWanted, onError))
+        found.add(value, path, hint);
     } catch (e) {
       problems.push(problemOf(path, e));
     }
@@ -54,7 +55,7 @@ function takeFile(file: Unpacked, found: ObjectsFound, problems: Problem[]): voi
 }
 
 /** Logs in a dump may contain invalid bytes. */
-const dumped = (bytes: Uint8Array): string => textOf(bytes) ?? new TextDecoder().decode(bytes);
+const decodeLeniently = (bytes: Uint8Array): string => textOf(bytes) ?? new TextDecoder().decode(bytes);
 
 const isWanted = (kind: string): boolean =>
   kind === "" || kind === "List" || findMigratableKind(undefined, kind.replace(/List$/, "")) !== undefined;

@@ -4,15 +4,15 @@ import { bytesOfText } from "../../shared/bytes-text";
 import { writeTar } from "../../shared/tar";
 import { readYaml } from "../../sim/api/text/yaml";
 import { toYaml as yaml } from "../../sim/kubectl/print/yaml";
-import { judged } from "../judge";
-import { madeUpCluster } from "../made-up";
+import { classifyInput } from "../judge";
+import { syntheticClusterDump } from "../made-up";
 import { isUseful } from "./choose";
-import { readPlainYaml, Unusual } from "./plain-yaml";
-import { told } from "./problem";
-import { unpacked } from "./unpack";
+import { readPlainYaml, UnsupportedYaml } from "./plain-yaml";
+import { formatReadProblem } from "./problem";
+import { unpackFile } from "./unpack";
 import { readDump, type Dump, type DumpFile } from "./read-dump";
 
-const CLUSTER = madeUpCluster({ masters: 1, workers: 2, pods: 8 });
+const CLUSTER = syntheticClusterDump({ masters: 1, workers: 2, pods: 8 });
 const file = (path: string, content: string | Uint8Array): DumpFile => ({
   path,
   bytes: () => (typeof content === "string" ? strToU8(content) : content),
@@ -101,9 +101,9 @@ describe("a dump", () => {
     ],
   ])("is read: %s", async (_form, files) => {
     const dump = await readDump(files);
-    expect(dump.problems.map(told)).toEqual([]);
+    expect(dump.problems.map(formatReadProblem)).toEqual([]);
     expect(names(dump)).toEqual(ALL);
-    expect(judged(dump.objects)).toBe("cluster");
+    expect(classifyInput(dump.objects)).toBe("cluster");
   });
 
   it("from before 1.10 has its Go field names converted", async () => {
@@ -229,7 +229,7 @@ describe("unreadable input is reported", () => {
     ],
   ])("%s", async (path, content, sentence) => {
     const { problems } = await readDump([file(path, content)]);
-    expect(problems.map(told).join("\n")).toMatch(sentence);
+    expect(problems.map(formatReadProblem).join("\n")).toMatch(sentence);
   });
 
   it("and the other files are still read", async () => {
@@ -268,14 +268,16 @@ describe("unreadable input is reported", () => {
       bytes: (): Promise<Uint8Array> => Promise.reject(new Error("permission denied")),
     };
     const dump = await readDump([locked, file("b.json", whole)]);
-    expect(dump.problems.map(told)).toEqual(["locked.json: this file cannot be read: permission denied"]);
+    expect(dump.problems.map(formatReadProblem)).toEqual([
+      "locked.json: this file cannot be read: permission denied",
+    ]);
     expect(names(dump)).toEqual(ALL);
   });
 });
 
 it("classifies input as manifests, a cluster, or in doubt with only Nodes or only pods", async () => {
   const verdict = async (...kinds: string[]): Promise<string> =>
-    judged((await readDump([file("a.json", list(kinds.flatMap(ofKind)))])).objects);
+    classifyInput((await readDump([file("a.json", list(kinds.flatMap(ofKind)))])).objects);
   expect(await verdict("Deployment")).toBe("manifests");
   expect(await verdict("Node")).toBe("in doubt");
   expect(await verdict("Pod")).toBe("in doubt");
@@ -285,7 +287,7 @@ it("classifies input as manifests, a cluster, or in doubt with only Nodes or onl
 describe("the fast YAML parser", () => {
   const quick = (text: string): unknown =>
     readPlainYaml(text.replace(/\n$/, "").split("\n"), new Set(), () => {
-      throw new Unusual();
+      throw new UnsupportedYaml();
     });
 
   it.each([
@@ -315,7 +317,7 @@ describe("the fast YAML parser", () => {
     "a: !!str 1\n",
     "a: b: c\n",
   ])("leaves %j to the full parser", (text) => {
-    expect(() => quick(text)).toThrow(Unusual);
+    expect(() => quick(text)).toThrow(UnsupportedYaml);
   });
 
   it("falls back for a single unsupported list item", async () => {
@@ -333,7 +335,7 @@ describe("an archive", () => {
     const blank = new Uint8Array(40_000).fill(32);
     for (const inner of [gzipSync(blank), zipSync({ "pods.json": blank })]) {
       const open = (entries: Record<string, Uint8Array>): number =>
-        unpacked({ path: "a.zip", bytes: zipSync(entries) }, isUseful, 100_000).files.length;
+        unpackFile({ path: "a.zip", bytes: zipSync(entries) }, isUseful, 100_000).files.length;
       expect(open({ a: inner, b: inner })).toBe(2);
       expect(() => open({ a: inner, b: inner, c: inner })).toThrow("when it is unpacked");
     }
@@ -341,14 +343,14 @@ describe("an archive", () => {
 
   it.each([0, 6] as const)("loses only the entry that is damaged (level %i)", async (level) => {
     const dump = await readDump([file("a.zip", zipSync(parts, { level }).fill(255, 60, 70))]);
-    expect(dump.problems.map(told)).toEqual(["nodes.json: this file is damaged in a.zip"]);
+    expect(dump.problems.map(formatReadProblem)).toEqual(["nodes.json: this file is damaged in a.zip"]);
     expect(names(dump)).toEqual(PODS);
   });
 
   it("loses only a truncated nested archive", async () => {
     const bytes = zipSync({ "b.zip": zipSync(parts).subarray(0, 99), "pods.json": parts["pods.json"] });
     const dump = await readDump([file("a.zip", bytes)]);
-    expect(dump.problems.map(told)).toEqual(["b.zip: the end of this archive is missing"]);
+    expect(dump.problems.map(formatReadProblem)).toEqual(["b.zip: the end of this archive is missing"]);
     expect(names(dump)).toEqual(PODS);
   });
 
@@ -357,7 +359,7 @@ describe("an archive", () => {
     const ENTRY = "PK\u0001\u0002";
     for (const at of [bytes.indexOf(ENTRY), bytes.lastIndexOf(ENTRY)]) bytes[at + 8] = 1;
     const { problems } = await readDump([file("a.zip", bytes)]);
-    expect(problems.map(told)).toEqual([
+    expect(problems.map(formatReadProblem)).toEqual([
       "a.zip: this archive is encrypted: unpack it first, then take the folder",
     ]);
   });
@@ -369,5 +371,5 @@ it.each([
   ["plain YAML", Array.from({ length: 201 }, (_, i) => `${" ".repeat(i)}a:\n`).join("")],
 ])("rejects excessive nesting: %s", async (_form, text) => {
   const { problems } = await readDump([file("a", text)]);
-  expect(problems.map(told)).toEqual([expect.stringContaining("exceeded max depth")]);
+  expect(problems.map(formatReadProblem)).toEqual([expect.stringContaining("exceeded max depth")]);
 });

@@ -1,7 +1,7 @@
 /** Detects a file's format and text encoding. */
 import { trimEnd } from "../../shared/trim";
 
-export type Form =
+export type FileFormat =
   | "gzip"
   | "zip"
   | "tar"
@@ -13,7 +13,7 @@ export type Form =
   | "picture"
   | undefined;
 
-const BEGINNINGS: readonly (readonly [string, Form])[] = [
+const MAGIC_NUMBERS: readonly (readonly [string, FileFormat])[] = [
   ["1f8b", "gzip"],
   ["504b0304", "zip"],
   ["504b0506", "zip"],
@@ -26,26 +26,29 @@ const BEGINNINGS: readonly (readonly [string, Form])[] = [
     (start) => [start, "picture"] as const,
   ),
 ];
-const TAR = 257;
+const TAR_MAGIC_OFFSET = 257;
 
 const hex = (bytes: Uint8Array): string =>
   [...bytes].map((byte) => byte.toString(16).padStart(2, "0")).join("");
 
 /** Returns undefined if the file may be text. */
-export function formOf(bytes: Uint8Array): Form {
+export function detectFileFormat(bytes: Uint8Array): FileFormat {
   const start = hex(bytes.subarray(0, 4));
-  const found = BEGINNINGS.find(([mark]) => start.startsWith(mark));
-  return found?.[1] ?? (hex(bytes.subarray(TAR, TAR + 5)) === "7573746172" ? "tar" : undefined);
+  const found = MAGIC_NUMBERS.find(([mark]) => start.startsWith(mark));
+  return (
+    found?.[1] ??
+    (hex(bytes.subarray(TAR_MAGIC_OFFSET, TAR_MAGIC_OFFSET + 5)) === "7573746172" ? "tar" : undefined)
+  );
 }
 
 /** Bytes that Windows-1252 does not assign. */
-const NO_LETTERS: ReadonlySet<number> = new Set([0x81, 0x8d, 0x8f, 0x90, 0x9d]);
-const isLetter = (byte: number): boolean =>
-  !NO_LETTERS.has(byte) && (byte >= 32 || (byte >= 9 && byte <= 13));
+const UNASSIGNED_BYTES: ReadonlySet<number> = new Set([0x81, 0x8d, 0x8f, 0x90, 0x9d]);
+const isTextByte = (byte: number): boolean =>
+  !UNASSIGNED_BYTES.has(byte) && (byte >= 32 || (byte >= 9 && byte <= 13));
 
 /** Older Windows programs write this single-byte encoding. */
-const decodeOld = (bytes: Uint8Array): string | undefined =>
-  formOf(bytes) === undefined && bytes.every(isLetter)
+const decodeWindows1252 = (bytes: Uint8Array): string | undefined =>
+  detectFileFormat(bytes) === undefined && bytes.every(isTextByte)
     ? new TextDecoder("windows-1252").decode(bytes)
     : undefined;
 
@@ -65,5 +68,5 @@ export function textOf(bytes: Uint8Array): string | undefined {
   } catch {
     // May still be Windows-1252.
   }
-  return encoding === "utf-8" ? decodeOld(bytes) : undefined;
+  return encoding === "utf-8" ? decodeWindows1252(bytes) : undefined;
 }

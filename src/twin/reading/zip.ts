@@ -11,9 +11,9 @@ export interface ZipEntry {
 
 const SIGNATURES = { file: 0x04034b50, entry: 0x02014b50, end: 0x06054b50, zip64: 0x07064b50 } as const;
 const END_SIZE = 22;
-const LONGEST_COMMENT = 0xffff;
+const MAX_COMMENT_LENGTH = 0xffff;
 /** The real value is in the Zip64 extra field. */
-const ELSEWHERE = 0xffffffff;
+const ZIP64_MARKER = 0xffffffff;
 
 /** Little-endian; zero beyond the ends. */
 function numberAt(bytes: Uint8Array, at: number, size: number): number {
@@ -23,11 +23,11 @@ function numberAt(bytes: Uint8Array, at: number, size: number): number {
 }
 
 /** Calls `onEntry` for each entry. @returns false if the directory is truncated */
-export function readZip(bytes: Uint8Array, take: (entry: ZipEntry) => void): boolean {
+export function readZip(bytes: Uint8Array, onEntry: (entry: ZipEntry) => void): boolean {
   const read = (at: number, size: number): number => numberAt(bytes, at, size);
   let end = bytes.length - END_SIZE;
   for (; read(end, 4) !== SIGNATURES.end; end--)
-    if (end < Math.max(0, bytes.length - END_SIZE - LONGEST_COMMENT)) return false;
+    if (end < Math.max(0, bytes.length - END_SIZE - MAX_COMMENT_LENGTH)) return false;
   const end64 = read(end - 20, 4) === SIGNATURES.zip64 ? read(end - 12, 8) : undefined;
   let left = end64 === undefined ? read(end + 10, 2) : read(end64 + 32, 8);
   let at = end64 === undefined ? read(end + 16, 4) : read(end64 + 48, 8);
@@ -36,10 +36,10 @@ export function readZip(bytes: Uint8Array, take: (entry: ZipEntry) => void): boo
     const extra = at + 46 + read(at + 28, 2);
     const comment = extra + read(at + 30, 2);
     const short = [read(at + 24, 4), read(at + 20, 4), read(at + 42, 4)];
-    const [, size = 0, head = 0] = widened(short, bytes.subarray(extra, comment));
+    const [, size = 0, head = 0] = resolveZip64(short, bytes.subarray(extra, comment));
     const start = head + 30 + read(head + 26, 2) + read(head + 28, 2);
     const method = read(at + 10, 2);
-    take({
+    onEntry({
       name: decoder.decode(bytes.subarray(at + 46, extra)),
       isEncrypted: (read(at + 8, 2) & 1) === 1,
       method: method === 0 ? "stored" : method === 8 ? "deflate" : undefined,
@@ -52,11 +52,11 @@ export function readZip(bytes: Uint8Array, take: (entry: ZipEntry) => void): boo
 }
 
 /** Resolves an entry's two sizes and offset from the Zip64 extra field (id 1). */
-function widened(numbers: readonly number[], extra: Uint8Array): readonly number[] {
+function resolveZip64(numbers: readonly number[], extra: Uint8Array): readonly number[] {
   let at = 0;
   while (at < extra.length && numberAt(extra, at, 2) !== 1) at += 4 + numberAt(extra, at + 2, 2);
   let taken = 0;
-  return numbers.map((one) => (one === ELSEWHERE ? numberAt(extra, at + 4 + 8 * taken++, 8) : one));
+  return numbers.map((value) => (value === ZIP64_MARKER ? numberAt(extra, at + 4 + 8 * taken++, 8) : value));
 }
 
 const CRC_TABLE = Int32Array.from({ length: 256 }, (_, byte) => {

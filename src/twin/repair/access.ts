@@ -4,9 +4,9 @@ import { pods } from "../../sim/api/kinds/pod";
 import { roleBindings } from "../../sim/api/kinds/role-binding";
 import { titleOf, type Repair } from "./cluster";
 import { isModelled } from "./models";
-import { stored } from "./served";
+import { normalizeSynthetic } from "./served";
 
-const NAME = "accounts-of-the-dump";
+const BINDING_NAME = "accounts-of-the-dump";
 
 /** Modelled programs call the API like the real ones. They worked in the real cluster, so they get cluster-admin. */
 export const grantAccess: Repair = (cluster) => {
@@ -22,6 +22,6 @@ export const grantAccess: Repair = (cluster) => {
   const { apiVersion, kind, group: apiGroup } = clusterRoleBindings;
   const roleRef = { apiGroup, kind: "ClusterRole", name: "cluster-admin" };
   const body = { apiVersion, kind, metadata: {}, roleRef, subjects: [...accounts.values()] };
-  const made = stored(clusterRoleBindings, body, undefined, NAME);
-  return { put: [made], guesses: { made: [titleOf(made)] } };
+  const binding = normalizeSynthetic(clusterRoleBindings, body, undefined, BINDING_NAME);
+  return { put: [binding], guesses: { made: [titleOf(binding)] } };
 };

@@ -27,7 +27,7 @@ export const KEPT_FIELDS = setOf(`
   volumeAttributesClassName volumeBindingMode volumeHandle volumeMode volumeName volumesInUse whenDeleted whenScaled
   whenUnsatisfiable workingDir`);
 
-export const NGINX = "nginx.ingress.kubernetes.io/";
+export const NGINX_ANNOTATION_PREFIX = "nginx.ingress.kubernetes.io/";
 
 const under = (prefix: string, names: string): string[] => [...setOf(names)].map((name) => prefix + name);
 
@@ -43,7 +43,7 @@ const ANNOTATIONS: readonly (readonly [form: RegExp, keys: readonly string[]])[]
       ),
       ...under("pv.kubernetes.io/", "bind-completed bound-by-controller"),
       ...under(
-        NGINX,
+        NGINX_ANNOTATION_PREFIX,
         `canary canary-weight canary-weight-total enable-cors cors-allow-credentials cors-max-age force-ssl-redirect
         ssl-redirect use-regex limit-rps limit-rpm limit-burst-multiplier proxy-body-size proxy-read-timeout
         session-cookie-max-age permanent-redirect-code temporal-redirect-code`,
@@ -67,7 +67,7 @@ const ANNOTATIONS: readonly (readonly [form: RegExp, keys: readonly string[]])[]
       ...under("volume.kubernetes.io/", "selected-node storage-provisioner"),
       ...under("volume.beta.kubernetes.io/", "storage-class storage-provisioner"),
       ...under(
-        NGINX,
+        NGINX_ANNOTATION_PREFIX,
         "affinity backend-protocol session-cookie-name upstream-vhost canary-by-header canary-by-cookie",
       ),
       "container.apparmor.security.beta.kubernetes.io/",
@@ -81,12 +81,15 @@ const ANNOTATIONS: readonly (readonly [form: RegExp, keys: readonly string[]])[]
   [
     /^(?=.*[.:])[\da-f.:/, ]+$/i,
     [
-      ...under(NGINX, "whitelist-source-range allowlist-source-range denylist-source-range"),
+      ...under(
+        NGINX_ANNOTATION_PREFIX,
+        "whitelist-source-range allowlist-source-range denylist-source-range",
+      ),
       "alpha.kubernetes.io/provided-node-ip",
       "service.beta.kubernetes.io/load-balancer-source-ranges",
     ],
   ],
-  [/^[/$][\w./$-]*$/, under(NGINX, "rewrite-target app-root")],
+  [/^[/$][\w./$-]*$/, under(NGINX_ANNOTATION_PREFIX, "rewrite-target app-root")],
   [/^[\w./-]+=[\w./=, -]*$/, ["scheduler.alpha.kubernetes.io/node-selector"]],
 ];
 

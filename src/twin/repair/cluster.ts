@@ -5,25 +5,25 @@ import type { ResourceDefinition } from "../../sim/api/resource";
 import type { ApiObject, StoredObject } from "../../sim/api/types";
 
 /** Fields besides metadata that objects of any kind may have. */
-interface Parts {
+interface ObjectParts {
   readonly spec?: unknown;
   readonly status?: unknown;
   readonly data?: unknown;
 }
-export type Whole = StoredObject & Parts;
+export type DraftObject = StoredObject & ObjectParts;
 /** A synthetic object. Its kind supplies the defaults. */
-export type Body = ApiObject & Parts & { readonly [part: string]: unknown };
+export type SyntheticBody = ApiObject & ObjectParts & { readonly [part: string]: unknown };
 
 /** The objects that a repair adds, changes or drops, and the guesses that it made. */
-export interface Repaired {
-  readonly put?: readonly Whole[];
+export interface RepairResult {
+  readonly put?: readonly DraftObject[];
   readonly drop?: readonly StoredObject[];
   /** The subjects of each guess, by message key. */
   readonly guesses?: Readonly<Partial<Record<Guess["key"], readonly string[]>>>;
 }
 
 /** Each repair sees the results of the earlier ones. */
-export type Repair = (cluster: Cluster) => Repaired;
+export type Repair = (cluster: TwinDraft) => RepairResult;
 
 const keyOf = (kind: string, namespace: string | undefined, name: string | undefined): string =>
   `${kind}/${namespace ?? ""}/${name ?? ""}`;
@@ -32,7 +32,7 @@ const keyOf = (kind: string, namespace: string | undefined, name: string | undef
 export const titleOf = ({ kind, metadata: { namespace, name = "" } }: ApiObject): string =>
   `${kind} ${namespace === undefined ? name : `${namespace}/${name}`}`;
 
-export class Cluster {
+export class TwinDraft {
   readonly #byKind = new Map<string, Map<string, StoredObject>>();
 
   constructor(objects: Iterable<StoredObject>) {
@@ -40,14 +40,14 @@ export class Cluster {
   }
 
   get all(): readonly StoredObject[] {
-    return [...this.#byKind.values()].flatMap((some) => [...some.values()]);
+    return [...this.#byKind.values()].flatMap((objects) => [...objects.values()]);
   }
 
   /** All objects of a kind. */
   of<T extends StoredObject>({ kind }: ResourceDefinition<T>): readonly T[] {
     // Each object was decoded by its kind's schema.
-    const isOne = (object: StoredObject): object is T => object.kind === kind;
-    return [...(this.#byKind.get(kind)?.values() ?? [])].filter(isOne);
+    const isOfKind = (object: StoredObject): object is T => object.kind === kind;
+    return [...(this.#byKind.get(kind)?.values() ?? [])].filter(isOfKind);
   }
 
   find<T extends StoredObject>(
@@ -56,24 +56,24 @@ export class Cluster {
     name: string,
   ): T | undefined {
     const found = this.#byKind.get(def.kind)?.get(keyOf(def.kind, namespace, name));
-    const isOne = (object: StoredObject): object is T => object.kind === def.kind;
-    return found !== undefined && isOne(found) ? found : undefined;
+    const isOfKind = (object: StoredObject): object is T => object.kind === def.kind;
+    return found !== undefined && isOfKind(found) ? found : undefined;
   }
 
   has({ kind }: { readonly kind: string }, namespace: string | undefined, name: string): boolean {
     return this.#byKind.get(kind)?.has(keyOf(kind, namespace, name)) === true;
   }
 
-  after({ put = [], drop = [] }: Repaired): this {
+  apply({ put = [], drop = [] }: RepairResult): this {
     for (const object of drop) this.#byKind.get(object.kind)?.delete(keyOfObject(object));
     for (const object of put) this.#put(object);
     return this;
   }
 
   #put(object: StoredObject): void {
-    let some = this.#byKind.get(object.kind);
-    if (some === undefined) this.#byKind.set(object.kind, (some = new Map()));
-    some.set(keyOfObject(object), object);
+    let objects = this.#byKind.get(object.kind);
+    if (objects === undefined) this.#byKind.set(object.kind, (objects = new Map()));
+    objects.set(keyOfObject(object), object);
   }
 }
 
@@ -81,7 +81,7 @@ const keyOfObject = ({ kind, metadata }: StoredObject): string =>
   keyOf(kind, metadata.namespace, metadata.name);
 
 /** A deterministic uid for an object that had none. */
-export function madeUid(kind: string, namespace: string | undefined, name: string): string {
+export function syntheticUid(kind: string, namespace: string | undefined, name: string): string {
   const hash = longHash(keyOf(kind, namespace, name), 4);
   return [
     hash.slice(0, 8),

@@ -5,93 +5,96 @@ import { pods } from "../../sim/api/kinds/pod";
 import { milliValue, value } from "../../sim/api/notation/quantity";
 import { controllerOf, isPodReady } from "../../sim/api/objects/meta";
 import type { Container, ContainerStatus, Pod } from "../../sim/api/types";
-import type { Cluster } from "./cluster";
+import type { TwinDraft } from "./cluster";
 import { isModelled } from "./models";
-import { readsUnknown } from "./named";
+import { readsMissingConfig } from "./named";
 import { imageOf } from "../../sim/node/runtime/image-catalog";
 
-const NO_IMAGE = new Set(["ImagePullBackOff", "ErrImagePull", "ErrImageNeverPull", "InvalidImageName"]);
+const IMAGE_ERRORS = new Set(["ImagePullBackOff", "ErrImagePull", "ErrImageNeverPull", "InvalidImageName"]);
 
 /** The assumed share of requested resources in use, when the dump has no figure. */
-const HALF = 0.5;
+const DEFAULT_UTILIZATION = 0.5;
 
-type Deed = Pick<StubBehavior, "does" | "exitCode">;
+type Behaviour = Pick<StubBehavior, "does" | "exitCode">;
 
 /**
  * Stubs for all pods that should run. Each group of like containers gets one default stub, which also covers later
  * pods.
  */
-export function behavioursOf(cluster: Cluster): readonly StubBehavior[] {
-  const shares = sharesOfProcessor(cluster);
-  const alike = new Map<string, Done[]>();
+export function behavioursOf(cluster: TwinDraft): readonly StubBehavior[] {
+  const shares = cpuUtilizations(cluster);
+  const groups = new Map<string, Observation[]>();
   for (const pod of cluster.of(pods)) {
     const { phase } = pod.status;
     if (!pod.spec.nodeName || phase === "Succeeded" || phase === "Failed") continue;
-    const note = (container: Container, deed: Deed): void => {
+    const note = (container: Container, behaviour: Behaviour): void => {
       const key = `${pod.metadata.namespace} ${container.name} ${container.image}`;
-      const group = alike.get(key);
-      if (group === undefined) alike.set(key, [{ pod, container, deed }]);
-      else group.push({ pod, container, deed });
+      const group = groups.get(key);
+      if (group === undefined) groups.set(key, [{ pod, container, deed: behaviour }]);
+      else group.push({ pod, container, deed: behaviour });
     };
-    for (const container of pod.spec.initContainers ?? []) note(container, firstDeed(pod, container));
-    for (const container of pod.spec.containers) note(container, mainDeed(pod, container));
+    for (const container of pod.spec.initContainers ?? []) note(container, initBehaviour(pod, container));
+    for (const container of pod.spec.containers) note(container, mainBehaviour(pod, container));
   }
-  return [...alike.values()].flatMap((group) => behavioursOfGroup(cluster, group, shares));
+  return [...groups.values()].flatMap((group) => behavioursOfGroup(cluster, group, shares));
 }
 
-interface Done {
+interface Observation {
   readonly pod: Pod;
   readonly container: Container;
-  readonly deed: Deed;
+  readonly deed: Behaviour;
 }
 
 function behavioursOfGroup(
-  cluster: Cluster,
-  group: readonly Done[],
+  cluster: TwinDraft,
+  group: readonly Observation[],
   shares: ReadonlyMap<string, number>,
 ): readonly StubBehavior[] {
-  const well = group.find(({ deed }) => deed.does === "runs" || deed.exitCode === 0);
-  const usual = well ?? group[0];
-  if (usual === undefined) return [];
-  const isAsUsual = ({ deed }: Done): boolean =>
-    deed.does === usual.deed.does && deed.exitCode === usual.deed.exitCode;
+  const healthy = group.find(({ deed: behaviour }) => behaviour.does === "runs" || behaviour.exitCode === 0);
+  const typical = healthy ?? group[0];
+  if (typical === undefined) return [];
+  const isTypical = ({ deed: behaviour }: Observation): boolean =>
+    behaviour.does === typical.deed.does && behaviour.exitCode === typical.deed.exitCode;
   const needsNone =
-    usual.deed.does === "runs" && group.every((one) => !isAsUsual(one) || canRun(cluster, one));
-  const others = group.filter((one) => !isAsUsual(one));
+    typical.deed.does === "runs" && group.every((one) => !isTypical(one) || canRun(cluster, one));
+  const others = group.filter((one) => !isTypical(one));
   return [
-    ...(needsNone ? [] : [deedOf(usual, shares)]),
-    ...others.map((one) => ({ ...deedOf(one, shares), pod: one.pod.metadata.name })),
+    ...(needsNone ? [] : [stubOf(typical, shares)]),
+    ...others.map((one) => ({ ...stubOf(one, shares), pod: one.pod.metadata.name })),
   ];
 }
 
 /** Marks the proxy pods of Gateways, which a twin does not import. */
-const OF_GATEWAY = /^gateway\..*gateway-name$/;
+const GATEWAY_LABEL = /^gateway\..*gateway-name$/;
 
 /**
  * True if the program is modelled and has all its configuration and data. Without them it might fail where the real
  * one did not.
  */
-function canRun(cluster: Cluster, { pod, container }: Done): boolean {
+function canRun(cluster: TwinDraft, { pod, container }: Observation): boolean {
   const hasData = pod.spec.volumes?.some(
     ({ name, persistentVolumeClaim: claim }) =>
       claim !== undefined && container.volumeMounts?.some((mount) => mount.name === name),
   );
   const { gatewayLabel } = imageOf({ image: container.image ?? "" }) ?? {};
   const labels = Object.keys(pod.metadata.labels ?? {});
-  if (hasData === true || labels.some((key) => key === gatewayLabel || OF_GATEWAY.test(key))) return false;
-  return isModelled(container, pod.spec) && !readsUnknown(cluster, pod, container);
+  if (hasData === true || labels.some((key) => key === gatewayLabel || GATEWAY_LABEL.test(key))) return false;
+  return isModelled(container, pod.spec) && !readsMissingConfig(cluster, pod, container);
 }
 
-function deedOf({ pod, container, deed }: Done, shares: ReadonlyMap<string, number>): StubBehavior {
+function stubOf(
+  { pod, container, deed: behaviour }: Observation,
+  shares: ReadonlyMap<string, number>,
+): StubBehavior {
   const { cpu, memory } = container.resources?.requests ?? {};
-  const share = shares.get(workloadOf(pod)) ?? HALF;
+  const share = shares.get(workloadOf(pod)) ?? DEFAULT_UTILIZATION;
   return {
     namespace: pod.metadata.namespace,
     container: container.name,
     image: container.image ?? "",
-    ...deed,
+    ...behaviour,
     ...(cpu === undefined ? {} : { cpuMilli: Math.round(share * milliValue(cpu)) }),
-    ...(memory === undefined ? {} : { memoryBytes: Math.round(HALF * value(memory)) }),
+    ...(memory === undefined ? {} : { memoryBytes: Math.round(DEFAULT_UTILIZATION * value(memory)) }),
   };
 }
 
@@ -100,10 +103,10 @@ const statusOf = (
   { name }: Container,
 ): ContainerStatus | undefined => list?.find((one) => one.name === name);
 
-function mainDeed(pod: Pod, container: Container): Deed {
+function mainBehaviour(pod: Pod, container: Container): Behaviour {
   const status = statusOf(pod.status.containerStatuses, container);
   const { waiting, terminated, running } = status?.state ?? {};
-  if (waiting !== undefined && NO_IMAGE.has(waiting.reason ?? "")) return { does: "no-image" };
+  if (waiting !== undefined && IMAGE_ERRORS.has(waiting.reason ?? "")) return { does: "no-image" };
   const ended =
     terminated ??
     (waiting?.reason === "CrashLoopBackOff" ? (status?.lastState?.terminated ?? { exitCode: 1 }) : undefined);
@@ -113,11 +116,11 @@ function mainDeed(pod: Pod, container: Container): Deed {
 }
 
 /** Init containers succeed, except the one that the pod was stuck at. */
-function firstDeed(pod: Pod, container: Container): Deed {
+function initBehaviour(pod: Pod, container: Container): Behaviour {
   const status = statusOf(pod.status.initContainerStatuses, container);
   const { waiting, running } = status?.state ?? {};
   if (running !== undefined) return { does: "runs" };
-  if (waiting !== undefined && NO_IMAGE.has(waiting.reason ?? "")) return { does: "no-image" };
+  if (waiting !== undefined && IMAGE_ERRORS.has(waiting.reason ?? "")) return { does: "no-image" };
   const failed = status?.state?.terminated ?? status?.lastState?.terminated;
   return { does: "ends", exitCode: failed?.exitCode ?? 0 };
 }
@@ -132,7 +135,7 @@ function workloadOf({ metadata }: Pod): string {
 }
 
 /** CPU usage as a share of requests, for workloads whose autoscaler reports it. */
-function sharesOfProcessor(cluster: Cluster): ReadonlyMap<string, number> {
+function cpuUtilizations(cluster: TwinDraft): ReadonlyMap<string, number> {
   const shares = new Map<string, number>();
   for (const { metadata, spec, status } of cluster.of(horizontalPodAutoscalers)) {
     const used = status.currentMetrics?.find(({ resource }) => resource?.name === "cpu")?.resource?.current

@@ -5,10 +5,10 @@ import { namespaces } from "../../sim/api/kinds/namespace";
 import { resourceQuotas } from "../../sim/api/kinds/resource-quota";
 import type { ResourceDefinition } from "../../sim/api/resource";
 import type { StoredObject } from "../../sim/api/types";
-import { titleOf, type Cluster, type Repair, type Whole } from "./cluster";
+import { titleOf, type TwinDraft, type Repair, type DraftObject } from "./cluster";
 
 /** The built-in roles and bindings that components need. */
-const OF_COMPONENTS =
+const COMPONENT_RBAC =
   /^system:(?:kube-scheduler|(?:kube|cloud)-controller-manager|node-proxier|controller:.+)$/;
 const SYSTEM_NAMESPACE = /^(?:default|kube-(?:system|public|node-lease))$/;
 const LEASES = "count/leases.coordination.k8s.io";
@@ -20,20 +20,23 @@ export const unblockControlPlane: Repair = (cluster) => {
 };
 
 /** RBAC objects that the API server could not reconcile. It recreates them once they are dropped. */
-function unreconcilable<T extends StoredObject>(cluster: Cluster, def: ResourceDefinition<T>): readonly T[] {
-  return cluster.of(def).filter((one) => {
-    const { name, annotations, finalizers = [] } = one.metadata;
-    if (!OF_COMPONENTS.test(name)) return false;
+function unreconcilable<T extends StoredObject>(
+  cluster: TwinDraft,
+  def: ResourceDefinition<T>,
+): readonly T[] {
+  return cluster.of(def).filter((object) => {
+    const { name, annotations, finalizers = [] } = object.metadata;
+    if (!COMPONENT_RBAC.test(name)) return false;
     return (
       annotations?.[RBAC_AUTO_UPDATE] === "false" ||
       finalizers.length > 0 ||
-      def.validateCreate(one).length > 0
+      def.validateCreate(object).length > 0
     );
   });
 }
 
 /** Nothing can be created in a terminating namespace. */
-const activeNamespaces = (cluster: Cluster): readonly Whole[] =>
+const activeNamespaces = (cluster: TwinDraft): readonly DraftObject[] =>
   cluster.of(namespaces).flatMap(({ metadata: { deletionTimestamp, ...metadata }, ...namespace }) => {
     const isEnding = deletionTimestamp !== undefined || namespace.status.phase === "Terminating";
     return isEnding && SYSTEM_NAMESPACE.test(metadata.name)
@@ -45,7 +48,7 @@ const activeNamespaces = (cluster: Cluster): readonly Whole[] =>
  * These quotas count the dump's Leases, which a twin lacks. The controller that would recount them needs a Lease
  * first.
  */
-const quotasWithoutLeases = (cluster: Cluster): readonly Whole[] =>
+const quotasWithoutLeases = (cluster: TwinDraft): readonly DraftObject[] =>
   cluster.of(resourceQuotas).flatMap((quota) => {
     const { metadata, spec, status } = quota;
     if (spec?.hard?.[LEASES] === undefined || !SYSTEM_NAMESPACE.test(metadata.namespace)) return [];

@@ -6,36 +6,36 @@ import { pods } from "../../sim/api/kinds/pod";
 import { claimNameOf } from "../../sim/api/objects/pod-claims";
 import { toleratesAny } from "../../sim/api/objects/taints";
 import type { Labels, NodeSelectorTerm, Pod } from "../../sim/api/types";
-import { titleOf, type Cluster, type Repair } from "./cluster";
-import { stored } from "./served";
+import { titleOf, type TwinDraft, type Repair } from "./cluster";
+import { normalizeSynthetic } from "./served";
 
 const CONTROL_PLANE = "node-role.kubernetes.io/control-plane";
 
 /** A node that runs an API server is a master, regardless of its labels. */
-export const isMasters = ({ metadata, spec }: Pod): boolean =>
+export const isApiServerPod = ({ metadata, spec }: Pod): boolean =>
   spec.containers.some(({ name }) => name === "kube-apiserver") &&
   metadata.ownerReferences?.every(({ kind }) => kind === "Node") !== false;
 
 /** Each Node is sized and labelled so that its pods could have been scheduled on it. */
-export const makeNodes: Repair = (cluster) => {
-  const there = new Map<string, Pod[]>();
+export const createMissingNodes: Repair = (cluster) => {
+  const podsByNode = new Map<string, Pod[]>();
   for (const pod of cluster.of(pods)) {
     const { nodeName = "" } = pod.spec;
     if (nodeName === "" || cluster.has(nodes, undefined, nodeName)) continue;
-    const known = there.get(nodeName);
-    if (known === undefined) there.set(nodeName, [pod]);
+    const known = podsByNode.get(nodeName);
+    if (known === undefined) podsByNode.set(nodeName, [pod]);
     else known.push(pod);
   }
-  const made = [...there].map(([name, own]) => {
-    const isMaster = own.some(isMasters);
+  const created = [...podsByNode].map(([name, nodePods]) => {
+    const isMaster = nodePods.some(isApiServerPod);
     const { apiVersion, kind } = nodes;
-    const capacity = { cpu: "16", memory: "64Gi", pods: String(Math.max(110, own.length)) };
+    const capacity = { cpu: "16", memory: "64Gi", pods: String(Math.max(110, nodePods.length)) };
     const taint = { key: CONTROL_PLANE, effect: "NoSchedule" };
-    const isTainted = isMaster && own.every(({ spec }) => toleratesAny(spec.tolerations, taint));
+    const isTainted = isMaster && nodePods.every(({ spec }) => toleratesAny(spec.tolerations, taint));
     const labels = {
-      ...Object.assign({}, ...own.map((pod) => labelsWanted(cluster, pod))),
+      ...Object.assign({}, ...nodePods.map((pod) => requiredLabels(cluster, pod))),
       "kubernetes.io/hostname": name,
-      "kubernetes.io/os": osOf(own),
+      "kubernetes.io/os": osOf(nodePods),
       ...(isMaster ? { [CONTROL_PLANE]: "" } : {}),
     };
     const body = {
@@ -45,16 +45,16 @@ export const makeNodes: Repair = (cluster) => {
       spec: isTainted ? { taints: [taint] } : {},
       status: { capacity, allocatable: capacity, conditions: [{ type: "Ready", status: "True" }] },
     };
-    return stored(nodes, body, undefined, name);
+    return normalizeSynthetic(nodes, body, undefined, name);
   });
-  return { put: made, guesses: { nodesMade: made.map(titleOf) } };
+  return { put: created, guesses: { nodesMade: created.map(titleOf) } };
 };
 
-const osOf = (own: readonly Pod[]): string =>
-  own.some(({ spec }) => spec.nodeSelector?.["kubernetes.io/os"] === "windows") ? "windows" : "linux";
+const osOf = (nodePods: readonly Pod[]): string =>
+  nodePods.some(({ spec }) => spec.nodeSelector?.["kubernetes.io/os"] === "windows") ? "windows" : "linux";
 
 /** The labels that a node must have had to host the pod and its volumes. */
-function labelsWanted(cluster: Cluster, pod: Pod): Labels {
+function requiredLabels(cluster: TwinDraft, pod: Pod): Labels {
   const { affinity, nodeSelector, volumes = [] } = pod.spec;
   const placed = volumes.flatMap((volume) => {
     const name = claimNameOf(pod, volume);

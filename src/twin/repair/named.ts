@@ -10,8 +10,8 @@ import { encodeBase64 } from "../../sim/api/notation/base64";
 import { isPodReady } from "../../sim/api/objects/meta";
 import type { ResourceDefinition } from "../../sim/api/resource";
 import type { Container, Pod, PodSpec, Volume } from "../../sim/api/types";
-import { titleOf, type Cluster, type Repair, type Whole } from "./cluster";
-import { stored } from "./served";
+import { titleOf, type TwinDraft, type Repair, type DraftObject } from "./cluster";
+import { normalizeSynthetic } from "./served";
 import { containersOf, templateOf } from "./templates";
 
 /** Placeholder for unknown values. */
@@ -20,7 +20,7 @@ export const UNKNOWN = "unknown";
 const ROOT_CA = "kube-root-ca.crt";
 
 /** A referenced object, and the keys that it must have. */
-interface Wanted {
+interface Reference {
   readonly def: ResourceDefinition;
   readonly namespace: string | undefined;
   readonly name: string;
@@ -28,8 +28,8 @@ interface Wanted {
   readonly value?: number;
 }
 
-export const makeNamed: Repair = (cluster) => {
-  const wanted = new Map<string, Wanted>();
+export const createMissingReferences: Repair = (cluster) => {
+  const wanted = new Map<string, Reference>();
   const want = (
     def: ResourceDefinition,
     namespace: string | undefined,
@@ -45,7 +45,7 @@ export const makeNamed: Repair = (cluster) => {
       );
     return one?.keys ?? new Set();
   };
-  const missed = missedIn(cluster);
+  const missed = reportedMissing(cluster);
   for (const object of cluster.all) {
     const { namespace } = object.metadata;
     if (namespace === undefined) continue;
@@ -56,24 +56,24 @@ export const makeNamed: Repair = (cluster) => {
     want(runtimeClasses, undefined, spec.runtimeClassName);
     if (spec.priorityClassName?.startsWith("system-") !== true)
       want(priorityClasses, undefined, spec.priorityClassName, spec.priority ?? 0);
-    wantContents(spec, (def, name, keys) => {
-      if (name === ROOT_CA || missed.has(complaintOf(def, namespace, name))) return;
+    visitConfigReferences(spec, (def, name, keys) => {
+      if (name === ROOT_CA || missed.has(notFoundMessage(def, namespace, name))) return;
       const known = want(def, namespace, name);
-      for (const key of keys) if (!missed.has(complaintOf(def, namespace, name, key))) known.add(key);
+      for (const key of keys) if (!missed.has(notFoundMessage(def, namespace, name, key))) known.add(key);
     });
   }
-  const made = [...wanted.values()].flatMap((one) => madeOf(cluster, one));
-  return { put: made, guesses: { made: made.map(titleOf) } };
+  const created = [...wanted.values()].flatMap((one) => objectsFor(cluster, one));
+  return { put: created, guesses: { made: created.map(titleOf) } };
 };
 
 /** The kubelet's message for a missing ConfigMap, Secret or key, prefixed with the pod's namespace. */
-const complaintOf = ({ kind }: ResourceDefinition, namespace: string, name = "", key?: string): string =>
+const notFoundMessage = ({ kind }: ResourceDefinition, namespace: string, name = "", key?: string): string =>
   key === undefined
     ? `${namespace}: ${kind.toLowerCase()} "${name}" not found`
     : `${namespace}: couldn't find key ${key} in ${kind} ${namespace}/${name}`;
 
 /** Messages for references that were missing in the real cluster too, except those that ready pods have read. */
-function missedIn(cluster: Cluster): ReadonlySet<string> {
+function reportedMissing(cluster: TwinDraft): ReadonlySet<string> {
   const all = cluster.of(pods);
   const missed = new Set(
     all.flatMap(({ metadata, status: { initContainerStatuses = [], containerStatuses = [] } }) =>
@@ -83,26 +83,31 @@ function missedIn(cluster: Cluster): ReadonlySet<string> {
     ),
   );
   for (const { metadata, spec } of all.filter(isPodReady))
-    wantContents(spec, (def, name, keys) => {
-      for (const key of [undefined, ...keys]) missed.delete(complaintOf(def, metadata.namespace, name, key));
+    visitConfigReferences(spec, (def, name, keys) => {
+      for (const key of [undefined, ...keys])
+        missed.delete(notFoundMessage(def, metadata.namespace, name, key));
     });
   return missed;
 }
 
 /** True if the container reads a ConfigMap or Secret that is not in the dump. */
-export function readsUnknown(cluster: Cluster, { metadata, spec }: Pod, container: Container): boolean {
+export function readsMissingConfig(
+  cluster: TwinDraft,
+  { metadata, spec }: Pod,
+  container: Container,
+): boolean {
   const volumes = (spec.volumes ?? []).filter((one) =>
     container.volumeMounts?.some(({ name }) => name === one.name),
   );
   let isUnknown = false;
-  wantContents({ containers: [container], volumes }, (def, name = "") => {
+  visitConfigReferences({ containers: [container], volumes }, (def, name = "") => {
     isUnknown ||= name !== ROOT_CA && !cluster.has(def, metadata.namespace, name);
   });
   return isUnknown;
 }
 
 /** Visits each ConfigMap and Secret that a pod requires, with the required keys. */
-function wantContents(
+function visitConfigReferences(
   spec: PodSpec,
   want: (def: ResourceDefinition, name: string | undefined, keys: readonly string[]) => void,
 ): void {
@@ -151,7 +156,10 @@ function sourcesOf({
 const keysOf = ({ items }: Source, parts: readonly string[]): readonly string[] =>
   items?.map(({ key }) => key) ?? parts;
 
-function madeOf(cluster: Cluster, { def, namespace, name, keys, value }: Wanted): readonly Whole[] {
+function objectsFor(
+  cluster: TwinDraft,
+  { def, namespace, name, keys, value }: Reference,
+): readonly DraftObject[] {
   const data = Object.fromEntries([...keys].map((key) => [key, UNKNOWN]));
   if (def === configMaps) {
     const known = cluster.find(configMaps, namespace, name);
@@ -162,7 +170,7 @@ function madeOf(cluster: Cluster, { def, namespace, name, keys, value }: Wanted)
   if (cluster.has(def, namespace, name)) return [];
   const { apiVersion, kind } = def;
   const body = { apiVersion, kind, metadata: {}, ...bodyOf(def, data, value) };
-  return [stored(def, body, namespace, name)];
+  return [normalizeSynthetic(def, body, namespace, name)];
 }
 
 function bodyOf(def: ResourceDefinition, data: Readonly<Record<string, string>>, value = 0): object {

@@ -4,20 +4,20 @@ import { nodes } from "../../sim/api/kinds/node";
 import { pods } from "../../sim/api/kinds/pod";
 import { value } from "../../sim/api/notation/quantity";
 import type { Labels, Node } from "../../sim/api/types";
-import type { Cluster, Repair } from "./cluster";
-import { isMasters } from "./made-nodes";
+import type { TwinDraft, Repair } from "./cluster";
+import { isApiServerPod } from "./made-nodes";
 
 /** The configuration's limit. Cluster simulators report a million. */
-const MOST_PODS = 1000;
+const MAX_PODS = 1000;
 
 /** The simulation's limit. Further masters become workers. */
-const MOST_MASTERS = 7;
+const MAX_MASTERS = 7;
 
-const ZONES = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
-const MASTER = /^node-role\.kubernetes\.io\/(?:control-plane|master|controlplane|etcd)$/;
-const OWN_LABELS =
+const ZONE_LABELS = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
+const MASTER_LABEL = /^node-role\.kubernetes\.io\/(?:control-plane|master|controlplane|etcd)$/;
+const SELF_REPORTED_LABELS =
   /^(?:beta\.)?kubernetes\.io\/(?:hostname|os|arch)$|^(?:topology|failure-domain\.beta)\.kubernetes\.io\//;
-const PLAIN: ReadonlySet<string> = new Set(["cpu", "memory", "pods", "ephemeral-storage"]);
+const STANDARD_RESOURCES: ReadonlySet<string> = new Set(["cpu", "memory", "pods", "ephemeral-storage"]);
 
 /** Reduces each Node to its state before power-on: capacity, conditions and pod CIDR. */
 export const cleanNodes: Repair = (cluster) => {
@@ -42,7 +42,10 @@ export const cleanNodes: Repair = (cluster) => {
       // A different boot ID would look like a reboot.
       ...(nodeInfo === undefined ? {} : { nodeInfo: { ...nodeInfo, bootID: "" } }),
     };
-    const labels = { ...node.metadata.labels, ...(zone === undefined ? {} : { [ZONES[0] ?? ""]: zone }) };
+    const labels = {
+      ...node.metadata.labels,
+      ...(zone === undefined ? {} : { [ZONE_LABELS[0] ?? ""]: zone }),
+    };
     return {
       ...node,
       metadata: { ...node.metadata, labels },
@@ -54,15 +57,17 @@ export const cleanNodes: Repair = (cluster) => {
 };
 
 export const zoneOf = ({ metadata: { labels } }: Node): string | undefined =>
-  ZONES.map((key) => labels?.[key]).find((zone) => zone !== undefined && zone !== "");
+  ZONE_LABELS.map((key) => labels?.[key]).find((zone) => zone !== undefined && zone !== "");
 
 /** Masters are recognized by their labels or their pods. Managed clouds hide theirs. */
-export function machinesOf(cluster: Cluster): readonly TwinMachine[] {
-  const serving = new Set(cluster.of(pods).flatMap((pod) => (isMasters(pod) ? [pod.spec.nodeName] : [])));
+export function machinesOf(cluster: TwinDraft): readonly TwinMachine[] {
+  const serving = new Set(
+    cluster.of(pods).flatMap((pod) => (isApiServerPod(pod) ? [pod.spec.nodeName] : [])),
+  );
   let masters = 0;
   const all = cluster.of(nodes).map((node) => {
-    const isOne = serving.has(node.metadata.name) || isLabelled(node);
-    return machineOf(node, isOne && ++masters <= MOST_MASTERS ? "master" : "worker");
+    const isMaster = serving.has(node.metadata.name) || isLabelled(node);
+    return machineOf(node, isMaster && ++masters <= MAX_MASTERS ? "master" : "worker");
   });
   const own = all.filter(({ role }) => role === "master");
   // The API responded when the dump was taken, so etcd had a quorum.
@@ -76,33 +81,33 @@ export function machinesOf(cluster: Cluster): readonly TwinMachine[] {
 }
 
 const isLabelled = ({ metadata: { labels = {} } }: Node): boolean =>
-  Object.keys(labels).some((key) => MASTER.test(key));
+  Object.keys(labels).some((key) => MASTER_LABEL.test(key));
 
 function machineOf(node: Node, role: TwinMachine["role"]): TwinMachine {
   const { name, labels = {} }: { readonly name: string; readonly labels?: Labels } = node.metadata;
-  const { cpu, memory, pods: room, ...more } = node.status.capacity ?? {};
+  const { cpu, memory, pods: podCapacity, ...more } = node.status.capacity ?? {};
   const zone = zoneOf(node);
-  const own = Object.entries(labels).filter(([key]) => !OWN_LABELS.test(key));
+  const own = Object.entries(labels).filter(([key]) => !SELF_REPORTED_LABELS.test(key));
   const taints = (node.spec.taints ?? []).filter(({ key }) => !key.startsWith("node.kubernetes.io/"));
   const extended = Object.entries(more).filter(
-    ([key, amount]) => !PLAIN.has(key) && key.includes("/") && amount !== "0",
+    ([key, amount]) => !STANDARD_RESOURCES.has(key) && key.includes("/") && amount !== "0",
   );
   return {
     name,
     role,
     ...(cpu === undefined ? {} : { cpu }),
     ...(memory === undefined ? {} : { memory }),
-    ...(room === undefined ? {} : { pods: Math.min(MOST_PODS, Math.max(1, value(room))) }),
+    ...(podCapacity === undefined ? {} : { pods: Math.min(MAX_PODS, Math.max(1, value(podCapacity))) }),
     ...(zone === undefined ? {} : { zone }),
     ...(own.length === 0 ? {} : { labels: Object.fromEntries(own) }),
     ...(taints.length === 0
       ? {}
       : { taints: taints.map(({ key, value, effect }) => ({ key, effect, ...(value ? { value } : {}) })) }),
     ...(extended.length === 0 ? {} : { resources: Object.fromEntries(extended) }),
-    ...(isLost(node) ? { off: true } : {}),
+    ...(isNotReady(node) ? { off: true } : {}),
   };
 }
 
 /** A Node without a Ready condition counts as up. */
-const isLost = ({ status: { conditions } }: Node): boolean =>
+const isNotReady = ({ status: { conditions } }: Node): boolean =>
   conditions?.some(({ type, status }) => type === "Ready" && status !== "True") === true;

@@ -18,7 +18,7 @@ interface Draft {
 }
 
 /** Labels that controllers put on each pod. */
-const OF_PODS = new Set([
+const PER_POD_LABELS = new Set([
   "controller-revision-hash",
   "pod-template-generation",
   "statefulset.kubernetes.io/pod-name",
@@ -26,7 +26,7 @@ const OF_PODS = new Set([
 ]);
 
 /** Returns undefined if this kind of owner cannot be inferred. */
-export function draftOf(
+export function inferOwner(
   { kind, name }: Pick<OwnerReference, "kind" | "name">,
   pods: readonly Pod[],
 ): Draft | undefined {
@@ -34,7 +34,7 @@ export function draftOf(
   if (first === undefined) return undefined;
   const labels = commonLabels(pods);
   const selector = { matchLabels: labels };
-  const template = { metadata: { labels }, spec: withoutPlace(first.spec) };
+  const template = { metadata: { labels }, spec: templateSpecOf(first.spec) };
   const replicas = pods.filter(isPodActive).length;
   switch (kind) {
     case "ReplicaSet":
@@ -44,10 +44,10 @@ export function draftOf(
     case "DaemonSet":
       return {
         metadata: { labels },
-        spec: { selector, template: { ...template, spec: anywhere(template.spec) } },
+        spec: { selector, template: { ...template, spec: withoutDaemonPlacement(template.spec) } },
       };
     case "StatefulSet":
-      return { metadata: { labels }, spec: { selector, ...ofNumbered(name, pods, template) } };
+      return { metadata: { labels }, spec: { selector, ...statefulSetSpec(name, pods, template) } };
     case "Job":
       return { metadata: { labels }, ...jobOf(pods, selector, template) };
     default:
@@ -60,12 +60,14 @@ function commonLabels(pods: readonly Pod[]): Labels {
   const all = pods.map(({ metadata }) => metadata.labels ?? {});
   const entries = Object.entries(all[0] ?? {});
   return Object.fromEntries(
-    entries.filter(([key, value]) => !OF_PODS.has(key) && all.every((labels) => labels[key] === value)),
+    entries.filter(
+      ([key, value]) => !PER_POD_LABELS.has(key) && all.every((labels) => labels[key] === value),
+    ),
   );
 }
 
 /** Strips the fields that admission and scheduling added to a pod's spec. */
-function withoutPlace({
+function templateSpecOf({
   nodeName: _node,
   priority: _priority,
   preemptionPolicy: _policy,
@@ -93,14 +95,14 @@ function withoutPlace({
 }
 
 /** Strips the node affinity and tolerations that the DaemonSet controller adds. */
-function anywhere({ affinity: _affinity, ...spec }: PodSpec): PodSpec {
+function withoutDaemonPlacement({ affinity: _affinity, ...spec }: PodSpec): PodSpec {
   const tolerations = (spec.tolerations ?? []).filter(
     ({ key }) => key?.startsWith("node.kubernetes.io/") !== true,
   );
   return { ...spec, tolerations };
 }
 
-function ofNumbered(name: string, pods: readonly Pod[], template: PodTemplateSpec): Draft["spec"] {
+function statefulSetSpec(name: string, pods: readonly Pod[], template: PodTemplateSpec): Draft["spec"] {
   const numbers = pods.map(({ metadata }) => Number(metadata.name.slice(name.length + 1)) || 0);
   const { hostname: _host, subdomain, volumes = [], ...spec } = template.spec ?? { containers: [] };
   const [first] = pods;

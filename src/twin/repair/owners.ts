@@ -12,9 +12,9 @@ import { findKind } from "../../sim/api/registry";
 import { POD_TEMPLATE_HASH, withoutHash } from "../../sim/api/objects/pod-template";
 import type { Labels, OwnerReference, Pod, ReplicaSet, StoredObject } from "../../sim/api/types";
 import { findMigratableKind } from "../../sim/api/renewal/kinds";
-import { madeUid, titleOf, type Repair } from "./cluster";
-import { draftOf } from "./owner-drafts";
-import { stored } from "./served";
+import { syntheticUid, titleOf, type Repair } from "./cluster";
+import { inferOwner } from "./owner-drafts";
+import { normalizeSynthetic } from "./served";
 
 /** Rebuilds the direct owners of pods: ReplicaSets, StatefulSets, DaemonSets and Jobs. */
 export const rebuildOwners: Repair = (cluster) => {
@@ -32,12 +32,17 @@ export const rebuildOwners: Repair = (cluster) => {
     const def = findMigratableKind(ref.apiVersion, ref.kind);
     const [first] = own;
     if (def === undefined || first === undefined) return [];
-    const body = draftOf(ref, own);
+    const body = inferOwner(ref, own);
     if (body === undefined) return [];
     const { namespace, creationTimestamp } = first.metadata;
     const metadata = { ...body.metadata, uid: ref.uid, creationTimestamp };
     return [
-      stored(def, { ...body, apiVersion: def.apiVersion, kind: def.kind, metadata }, namespace, ref.name),
+      normalizeSynthetic(
+        def,
+        { ...body, apiVersion: def.apiVersion, kind: def.kind, metadata },
+        namespace,
+        ref.name,
+      ),
     ];
   });
   return { put, guesses: { ownersMade: put.map(titleOf) } };
@@ -46,7 +51,7 @@ export const rebuildOwners: Repair = (cluster) => {
 /** Rebuilds Deployments from their ReplicaSets, which are named `<deployment>-<hash>`. */
 export const rebuildDeployments: Repair = (cluster) => {
   const known = new Set(cluster.of(deployments).map(({ metadata }) => metadata.uid));
-  const bare = new Map<string, ReplicaSet[]>();
+  const orphans = new Map<string, ReplicaSet[]>();
   for (const set of cluster.of(replicaSets)) {
     const { namespace, name, labels } = set.metadata;
     const hash = labels?.[POD_TEMPLATE_HASH];
@@ -55,18 +60,18 @@ export const rebuildDeployments: Repair = (cluster) => {
       continue;
     if (ref !== undefined && known.has(ref.uid)) continue;
     const key = `${namespace}/${name.slice(0, -hash.length - 1)}`;
-    bare.set(key, [...(bare.get(key) ?? []), set]);
+    orphans.set(key, [...(orphans.get(key) ?? []), set]);
   }
-  const made: StoredObject[] = [];
+  const created: StoredObject[] = [];
   const put: StoredObject[] = [];
-  for (const [key, sets] of bare) {
+  for (const [key, sets] of orphans) {
     const [namespace = "", name = ""] = key.split("/");
     // The newest ReplicaSet with pods has the current template. During a rollout, several have pods.
     const active = sets.filter(({ spec }) => (spec.replicas ?? 0) > 0);
     const newest = youngest(active) ?? youngest(sets);
     if (newest === undefined) continue;
     const { [POD_TEMPLATE_HASH]: _hash, ...labels }: Labels = newest.spec.selector.matchLabels ?? {};
-    const uid = controllerOf(newest)?.uid ?? madeUid("Deployment", namespace, name);
+    const uid = controllerOf(newest)?.uid ?? syntheticUid("Deployment", namespace, name);
     const { creationTimestamp, annotations } = newest.metadata;
     const spec = {
       replicas: Math.max(...sets.map((set) => set.spec.replicas ?? 0)),
@@ -80,16 +85,16 @@ export const rebuildDeployments: Repair = (cluster) => {
       ...(annotations === undefined ? {} : { annotations }),
     };
     const { apiVersion, kind } = deployments;
-    const deployment = stored(deployments, { apiVersion, kind, metadata, spec }, namespace, name);
-    made.push(deployment);
+    const deployment = normalizeSynthetic(deployments, { apiVersion, kind, metadata, spec }, namespace, name);
+    created.push(deployment);
     for (const set of sets)
       put.push({ ...set, metadata: { ...set.metadata, ownerReferences: [controllerRef(deployment)] } });
   }
-  return { put: [...put, ...made], guesses: { ownersMade: made.map(titleOf) } };
+  return { put: [...put, ...created], guesses: { ownersMade: created.map(titleOf) } };
 };
 
 /** Drops references to missing owners that cannot be rebuilt, such as a CronJob, whose schedule is unknown. */
-export const forgetOwners: Repair = (cluster) => {
+export const dropDanglingOwners: Repair = (cluster) => {
   const known = new Set(cluster.all.map(({ metadata }) => metadata.uid));
   const put = cluster.all.flatMap((object) => {
     const { ownerReferences = [] } = object.metadata;
@@ -104,18 +109,18 @@ export const forgetOwners: Repair = (cluster) => {
 };
 
 /** Reports pods whose owner has no simulated controller, and so will not be replaced. */
-export const tellOfStrangers: Repair = (cluster) => {
-  const strangers = cluster.of(pods).filter((pod) => {
+export const reportUnknownOwners: Repair = (cluster) => {
+  const unmanaged = cluster.of(pods).filter((pod) => {
     const ref = controllerOf(pod);
     return (
       ref !== undefined && isPodActive(pod) && findMigratableKind(ref.apiVersion, ref.kind) === undefined
     );
   });
-  return { guesses: { noSuccessors: strangers.map(titleOf) } };
+  return { guesses: { noSuccessors: unmanaged.map(titleOf) } };
 };
 
 /** A Job counts only pods that have its finalizer: those of old clusters have none, and would be run again. */
-export const trackPods: Repair = (cluster) => ({
+export const addJobFinalizers: Repair = (cluster) => ({
   put: cluster
     .of(pods)
     .filter((pod) => controllerOf(pod)?.kind === "Job" && isPodActive(pod) && !isTracked(pod))
@@ -126,7 +131,7 @@ export const trackPods: Repair = (cluster) => ({
 });
 
 /** Daily CronJobs would run at once: a twin begins at midnight. */
-export const waitForNextTime =
+export const deferCronJobs =
   (now: string): Repair =>
   (cluster) => ({
     put: cluster.of(cronJobs).map((job) => ({ ...job, status: { ...job.status, lastScheduleTime: now } })),

@@ -12,7 +12,7 @@ import type { Repair } from "./cluster";
  * No container exists at power-on, so pods that may not restart would count as failed. The phase is kept, because
  * running pods are not checked for fit again.
  */
-export const forgetContainers: Repair = (cluster) => ({
+export const dropContainerStatuses: Repair = (cluster) => ({
   put: cluster
     .of(pods)
     .flatMap((pod) => (isPodTerminal(pod) ? [] : [{ ...pod, status: beforePowerOn(pod) }])),
@@ -21,8 +21,8 @@ export const forgetContainers: Repair = (cluster) => ({
 function beforePowerOn({ spec, status }: Pod): Pod["status"] {
   const { phase, startTime, conditions, reason, message } = status;
   // The API server rejects status updates for a pod whose QoS class does not match its spec.
-  const told = { phase, qosClass: qosClass(spec), startTime, conditions, reason, message };
-  return Object.fromEntries(Object.entries(told).filter(([, value]) => value !== undefined));
+  const kept = { phase, qosClass: qosClass(spec), startTime, conditions, reason, message };
+  return Object.fromEntries(Object.entries(kept).filter(([, value]) => value !== undefined));
 }
 
 /** Tokens come from the twin's own API server. Old clusters had them in Secrets. */
@@ -47,7 +47,7 @@ export const renewTokens: Repair = (cluster) => ({
 });
 
 /** A twin has no device drivers, so pods with resource claims would wait forever. */
-export const forgetDevices: Repair = (cluster) => ({
+export const dropResourceClaims: Repair = (cluster) => ({
   put: cluster.all.flatMap((object) => {
     const template = templateOf(object);
     if (template?.spec?.resourceClaims === undefined) return [];
@@ -66,7 +66,7 @@ export const forgetDevices: Repair = (cluster) => ({
 });
 
 /** The machines lack their local seccomp and AppArmor profiles, so use the runtime's defaults. */
-export const forgetProfiles: Repair = (cluster) => ({
+export const replaceLocalProfiles: Repair = (cluster) => ({
   put: cluster.all.flatMap((object) => {
     const template = templateOf(object);
     if (template?.spec === undefined) return [];
@@ -81,11 +81,11 @@ export const forgetProfiles: Repair = (cluster) => ({
       containers: containers.map(withoutProfile),
       ...(initContainers && { initContainers: initContainers.map(withoutProfile) }),
     };
-    const made = withTemplate(object, { ...template, ...(noted.length > 0 && { metadata }), spec });
+    const updated = withTemplate(object, { ...template, ...(noted.length > 0 && { metadata }), spec });
     return [
       object.kind === "Pod" && noted.length > 0
-        ? { ...made, metadata: { ...made.metadata, ...metadata } }
-        : made,
+        ? { ...updated, metadata: { ...updated.metadata, ...metadata } }
+        : updated,
     ];
   }),
 });
@@ -102,6 +102,6 @@ const profilesOf = ({ securityContext }: PodSpec | Container): readonly string[]
 const hasProfile = (one: PodSpec | Container): boolean => profilesOf(one).length > 0;
 
 function withoutProfile<T extends PodSpec | Container>(one: T): T {
-  const usual = Object.fromEntries(profilesOf(one).map((field) => [field, { type: "RuntimeDefault" }]));
-  return hasProfile(one) ? { ...one, securityContext: { ...one.securityContext, ...usual } } : one;
+  const defaults = Object.fromEntries(profilesOf(one).map((field) => [field, { type: "RuntimeDefault" }]));
+  return hasProfile(one) ? { ...one, securityContext: { ...one.securityContext, ...defaults } } : one;
 }

@@ -10,12 +10,19 @@ import { dataOf, templateOf as templateIn } from "../../sim/api/objects/revision
 import type { Shape, StructShape } from "../../sim/api/schema/shape";
 import { shapeOf } from "../../sim/api/schema/shapes";
 import type { ConfigMap, Container, ControllerRevision, StoredObject } from "../../sim/api/types";
-import { isKeptAnnotation, KEPT_FIELDS, NGINX } from "./allowlist";
-import { titleOf, type Cluster, type Repair, type Whole } from "./cluster";
+import { isKeptAnnotation, KEPT_FIELDS, NGINX_ANNOTATION_PREFIX } from "./allowlist";
+import { titleOf, type TwinDraft, type Repair, type DraftObject } from "./cluster";
 import { isModelled } from "./models";
-import { readingsOf, redactContainer, redactorOf, redactReading, RENEWED, TOLD } from "./redact-container";
+import {
+  configKeyUsesOf,
+  redactContainer,
+  redactorOf,
+  redactConfigKey,
+  REGENERATED_CONFIG_MAPS,
+  CONTAINER_INPUT_FIELDS,
+} from "./redact-container";
 import type { Redactor } from "./redactor";
-import { reread } from "./served";
+import { renormalize } from "./served";
 import { containersOf, templateOf, withTemplate } from "./templates";
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -23,7 +30,7 @@ type Fields = Readonly<Record<string, unknown>>;
 /** This annotation repeats the whole object. */
 const LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 /** `kubectl debug` containers have ended. The data of ConfigMaps and revisions is added back later. */
-const DROPPED: ReadonlySet<string> = new Set([
+const DROPPED_FIELDS: ReadonlySet<string> = new Set([
   "ephemeralContainers",
   "managedFields",
   "mountOptions",
@@ -31,33 +38,35 @@ const DROPPED: ReadonlySet<string> = new Set([
   "binaryData",
 ]);
 /** Kinds that are handled separately. A dump's Secrets are never read: a twin's are synthetic. */
-const APART: ReadonlySet<string> = new Set(["ConfigMap", "ControllerRevision", "Secret"]);
+const SPECIAL_KINDS: ReadonlySet<string> = new Set(["ConfigMap", "ControllerRevision", "Secret"]);
 /** The API's format for a `reason`. */
-const ONE_WORD = /^(?:[A-Z][a-z\d]*)+$/;
+const CAMEL_CASE = /^(?:[A-Z][a-z\d]*)+$/;
 
-export const leaveOutValues: Repair = (cluster) => {
+export const redactValues: Repair = (cluster) => {
   const redactor = redactorOf(cluster);
-  const others = cluster.all.filter(({ kind }) => !APART.has(kind)).map((one) => redact(one, redactor));
+  const others = cluster.all
+    .filter(({ kind }) => !SPECIAL_KINDS.has(kind))
+    .map((one) => redact(one, redactor));
   const revisions = cluster.of(controllerRevisions).map((one) => redactRevision(one, redactor));
-  const read = textsRead(cluster, redactor);
+  const read = keptConfigValues(cluster, redactor);
   const changed: ConfigMap[] = [];
   const configs = cluster.of(configMaps).flatMap((one) => {
-    if (RENEWED.has(one.metadata.name)) return [];
+    if (REGENERATED_CONFIG_MAPS.has(one.metadata.name)) return [];
     const keys = Object.keys({ ...one.data, ...one.binaryData });
     const data = Object.fromEntries(keys.map((key) => [key, read.get(one)?.get(key) ?? ""]));
     if (keys.some((key) => data[key] !== one.data?.[key])) changed.push(one);
     return { ...redact(one, redactor), ...(keys.length > 0 && { data }) };
   });
   return {
-    drop: cluster.of(configMaps).filter(({ metadata }) => RENEWED.has(metadata.name)),
+    drop: cluster.of(configMaps).filter(({ metadata }) => REGENERATED_CONFIG_MAPS.has(metadata.name)),
     put: [...others, ...revisions, ...configs],
     guesses: { valuesLeftOut: changed.map(titleOf) },
   };
 };
 
 /** The redacted values of the ConfigMap keys that modelled programs read. */
-function textsRead(
-  cluster: Cluster,
+function keptConfigValues(
+  cluster: TwinDraft,
   redactor: Redactor,
 ): ReadonlyMap<ConfigMap, ReadonlyMap<string, string>> {
   const read = new Map<ConfigMap, Map<string, string>>();
@@ -65,12 +74,12 @@ function textsRead(
     const spec = templateOf(object)?.spec;
     for (const container of containersOf(spec)) {
       if (spec === undefined || !isModelled(container, spec)) continue;
-      for (const reading of readingsOf(cluster, object.metadata.namespace, spec, container)) {
+      for (const reading of configKeyUsesOf(cluster, object.metadata.namespace, spec, container)) {
         const { config, key } = reading;
         const texts = read.get(config) ?? new Map<string, string>();
         // A value that is a password for one reader is redacted for all.
         if (!texts.has(key) || texts.get(key) === config.data?.[key])
-          read.set(config, texts.set(key, redactReading(reading, redactor).kept));
+          read.set(config, texts.set(key, redactConfigKey(reading, redactor).kept));
       }
     }
   }
@@ -78,9 +87,9 @@ function textsRead(
 }
 
 /** A revision's data has no schema, so it is decoded as a DaemonSet's template. */
-function redactRevision(revision: ControllerRevision, redactor: Redactor): Whole {
+function redactRevision(revision: ControllerRevision, redactor: Redactor): DraftObject {
   const { apiVersion, kind } = daemonSets;
-  const set = reread(daemonSets, {
+  const set = renormalize(daemonSets, {
     apiVersion,
     kind,
     metadata: revision.metadata,
@@ -117,7 +126,7 @@ function redactValue(value: unknown, shape: Shape | undefined, field: string, re
   if (shape === undefined || shape === "object" || shape === "any" || shape === "bytes") return undefined;
   if (typeof shape === "string") {
     if (shape !== "string" || typeof value !== "string" || KEPT_FIELDS.has(field)) return value;
-    return field === "reason" && ONE_WORD.test(value) ? value : redactor.hide(value);
+    return field === "reason" && CAMEL_CASE.test(value) ? value : redactor.hide(value);
   }
   if ("list" in shape)
     return Array.isArray(value) ? value.map((item) => redactValue(item, shape.list, field, redactor)) : value;
@@ -132,22 +141,28 @@ function redactValue(value: unknown, shape: Shape | undefined, field: string, re
 }
 
 function redactStruct(value: Fields, { struct, fields, omitted }: StructShape, redactor: Redactor): Fields {
-  const told: Fields | undefined = struct === "Container" ? redactContainer(value, redactor).kept : undefined;
-  const made: Record<string, unknown> = {};
+  const inputs: Fields | undefined =
+    struct === "Container" ? redactContainer(value, redactor).kept : undefined;
+  const result: Record<string, unknown> = {};
   for (const [field, member] of Object.entries(value)) {
-    if (DROPPED.has(field)) continue;
+    if (DROPPED_FIELDS.has(field)) continue;
     let kept: unknown;
     if (field === "message") kept = omitted?.has(field) === true ? undefined : "";
-    else if (told !== undefined && TOLD.has(field)) kept = told[field];
+    else if (inputs !== undefined && CONTAINER_INPUT_FIELDS.has(field)) kept = inputs[field];
     else
-      kept = redactValue(field === "conditions" ? lasting(member) : member, fields[field], field, redactor);
-    if (kept !== undefined) made[field] = kept;
+      kept = redactValue(
+        field === "conditions" ? withoutReplicaFailure(member) : member,
+        fields[field],
+        field,
+        redactor,
+      );
+    if (kept !== undefined) result[field] = kept;
   }
-  return made;
+  return result;
 }
 
 /** Controllers write the message of a ReplicaFailure condition only when it is new. */
-function lasting(conditions: unknown): unknown {
+function withoutReplicaFailure(conditions: unknown): unknown {
   if (!Array.isArray(conditions)) return conditions;
   const kept = conditions.filter((one) => !isRecord(one) || one["type"] !== "ReplicaFailure");
   return kept.length === 0 && conditions.length > 0 ? undefined : kept;
@@ -157,7 +172,7 @@ function redactAnnotations(annotations: Fields, redactor: Redactor): Fields | un
   const kept = Object.entries(annotations).flatMap(([key, value]) => {
     if (isKeptAnnotation(key, String(value))) return [[key, value]];
     // ingress-nginx would act on a placeholder. A header value only needs to compare equal.
-    const isObeyed = key.startsWith(NGINX) && !key.endsWith("-header-value");
+    const isObeyed = key.startsWith(NGINX_ANNOTATION_PREFIX) && !key.endsWith("-header-value");
     return key === LAST_APPLIED || isObeyed ? [] : [[key, redactor.hide(String(value))]];
   });
   // The API server drops empty maps, and templates must compare equal.

@@ -3,18 +3,18 @@ import { configMaps } from "../../sim/api/kinds/config-map";
 import { ingressClasses } from "../../sim/api/kinds/ingress-class";
 import { services } from "../../sim/api/kinds/service";
 import type { ConfigMap, Container, PodSpec, Probe } from "../../sim/api/types";
-import type { Cluster } from "./cluster";
+import type { TwinDraft } from "./cluster";
 import { isSetting, Redactor, wordsIn, type Redacted } from "./redactor";
 import { containersOf, templateOf } from "./templates";
 
 /** System ConfigMaps that the twin recreates. */
-export const RENEWED: ReadonlySet<string> = new Set([
+export const REGENERATED_CONFIG_MAPS: ReadonlySet<string> = new Set([
   "kube-root-ca.crt",
   "extension-apiserver-authentication",
 ]);
 
 /** Kinds whose names are passed to programs. */
-const NAMED: ReadonlySet<string> = new Set([
+const REFERENCED_KINDS: ReadonlySet<string> = new Set([
   "Namespace",
   "Node",
   "Pod",
@@ -24,11 +24,11 @@ const NAMED: ReadonlySet<string> = new Set([
 ]);
 
 /** Creates a redactor that allows the names that the twin keeps anyway. */
-export function redactorOf(cluster: Cluster): Redactor {
+export function redactorOf(cluster: TwinDraft): Redactor {
   const { all } = cluster;
   const keys = cluster.of(configMaps).flatMap(({ data }) => Object.keys(data ?? {}));
   const texts = new Set([
-    ...all.flatMap(({ kind, metadata }) => (NAMED.has(kind) ? metadata.name : [])),
+    ...all.flatMap(({ kind, metadata }) => (REFERENCED_KINDS.has(kind) ? metadata.name : [])),
     ...keys.flatMap((key) => [key, `$${key}`]),
     ...cluster.of(ingressClasses).map(({ spec }) => spec.controller ?? ""),
     ...cluster
@@ -48,14 +48,23 @@ export function redactorOf(cluster: Cluster): Redactor {
 const PROBES = ["livenessProbe", "readinessProbe", "startupProbe"] as const;
 const HOOKS = ["postStart", "preStop"] as const;
 
-export type Told = Pick<Container, "command" | "args" | "env" | "lifecycle" | (typeof PROBES)[number]>;
-export const TOLD: ReadonlySet<string> = new Set(["command", "args", "env", "lifecycle", ...PROBES]);
+export type ContainerInputs = Pick<
+  Container,
+  "command" | "args" | "env" | "lifecycle" | (typeof PROBES)[number]
+>;
+export const CONTAINER_INPUT_FIELDS: ReadonlySet<string> = new Set([
+  "command",
+  "args",
+  "env",
+  "lifecycle",
+  ...PROBES,
+]);
 
-export function redactContainer(container: Told, redactor: Redactor): Redacted<Told> {
+export function redactContainer(container: ContainerInputs, redactor: Redactor): Redacted<ContainerInputs> {
   const { command, args, env, lifecycle } = container;
   const line = redactor.command([...(command ?? []), ...(args ?? [])]);
   let { isLost } = line;
-  const kept: Told = {};
+  const kept: ContainerInputs = {};
   if (command !== undefined) kept.command = line.kept.slice(0, command.length);
   if (args !== undefined) kept.args = line.kept.slice(command?.length ?? 0);
   if (env !== undefined)
@@ -101,21 +110,21 @@ function redactHandler<T extends Pick<Probe, "exec" | "httpGet">>(
 }
 
 /** A key of a ConfigMap that a container reads. */
-export interface Reading {
+export interface ConfigKeyUse {
   readonly config: ConfigMap;
   readonly key: string;
   /** The environment variable; undefined if the key is mounted as a file. */
   readonly variable?: string;
 }
 
-export function readingsOf(
-  cluster: Cluster,
+export function configKeyUsesOf(
+  cluster: TwinDraft,
   namespace: string | undefined,
   spec: PodSpec,
   container: Container,
-): readonly Reading[] {
-  const keysOf = (name = ""): readonly Reading[] => {
-    const config = RENEWED.has(name) ? undefined : cluster.find(configMaps, namespace, name);
+): readonly ConfigKeyUse[] {
+  const keysOf = (name = ""): readonly ConfigKeyUse[] => {
+    const config = REGENERATED_CONFIG_MAPS.has(name) ? undefined : cluster.find(configMaps, namespace, name);
     return config
       ? Object.keys({ ...config.data, ...config.binaryData }).map((key) => ({ config, key }))
       : [];
@@ -138,7 +147,7 @@ export function readingsOf(
   ];
 }
 
-export function redactReading({ config, key, variable }: Reading, redactor: Redactor): Redacted {
+export function redactConfigKey({ config, key, variable }: ConfigKeyUse, redactor: Redactor): Redacted {
   const text = config.data?.[key];
   if (text === undefined) return { kept: "", isLost: variable === undefined };
   if (variable === undefined) return redactor.file(key, text);

@@ -46,7 +46,7 @@ const lastWord = (name: string): string =>
     ?.toLowerCase() ?? "";
 export const isSetting = (name: string): boolean => SETTING_NAMES.has(lastWord(name));
 const isListed = (name: string): boolean => isSetting(name) || ADDRESS_NAMES.has(lastWord(name));
-const whole = <T>(kept: T): Redacted<T> => ({ kept, isLost: false });
+const intact = <T>(kept: T): Redacted<T> => ({ kept, isLost: false });
 
 /** Splits a text at the separators of addresses, paths and lists. */
 export const wordsIn = (text: string): readonly string[] =>
@@ -94,29 +94,29 @@ export class Redactor {
   /** Redacts a command line. */
   command(words: readonly string[]): Redacted<string[]> {
     const isClient = words.slice(0, 2).some((word) => CLIENT.test(word));
-    const made = words.map((word, i) => {
+    const redacted = words.map((word, i) => {
       if (i > 0 && words[0] === "echo") return { kept: this.hide(word), isLost: /[<>|;&]/.test(word) };
       return this.#argument(word, words[i - 1] ?? "", isClient);
     });
-    return { kept: made.map(({ kept }) => kept), isLost: made.some(({ isLost }) => isLost) };
+    return { kept: redacted.map(({ kept }) => kept), isLost: redacted.some(({ isLost }) => isLost) };
   }
 
   /** Redacts a ConfigMap entry. A file is kept, minus comments and passwords, if all its other words are allowed. */
   file(name: string, text: string): Redacted {
-    if (isSecret(name) || /\.html?$/.test(name)) return whole(this.value(name, text));
-    if (!/\s/.test(text)) return this.#needed(text, this.value(name, text));
+    if (isSecret(name) || /\.html?$/.test(name)) return intact(this.value(name, text));
+    if (!/\s/.test(text)) return this.#lostIfChanged(text, this.value(name, text));
     const lines = text.split("\n").map((line) => this.#line(line));
-    return lines.includes(undefined) ? this.#lost(text) : whole(lines.join("\n"));
+    return lines.includes(undefined) ? this.#hideAsLost(text) : intact(lines.join("\n"));
   }
 
   #line(line: string): string | undefined {
     const [name = "", ...rest] = line.trim().split(/\s+/);
     if (COMMON_WORDS.has(name) && isSecret(name))
       return `${name} ${this.hide(rest.join(" ").replace(/^"(.*)"$/, "$1")) || '""'}`;
-    const said = line.replace(/(?:^|\s)#.*/s, "");
-    const words = wordsIn(said);
-    const isSaid = !words.some(isSecret) && (words.length > 1 || /^\s|^$|[{};]/.test(said));
-    return isSaid && this.#isPlain(said.replaceAll(/[{}]|""/g, " "), true) ? said : undefined;
+    const code = line.replace(/(?:^|\s)#.*/s, "");
+    const words = wordsIn(code);
+    const isDirective = !words.some(isSecret) && (words.length > 1 || /^\s|^$|[{};]/.test(code));
+    return isDirective && this.#isPlain(code.replaceAll(/[{}]|""/g, " "), true) ? code : undefined;
   }
 
   #argument(word: string, before: string, isClient: boolean): Redacted {
@@ -129,7 +129,9 @@ export class Redactor {
     }
     if (word.startsWith("-")) return this.#flag(word, isClient);
     if (RISKY_FLAG.test(name))
-      return NUMBER.test(word) && this.#names.has(word) ? whole(word) : this.#needed(word, this.hide(word));
+      return NUMBER.test(word) && this.#names.has(word)
+        ? intact(word)
+        : this.#lostIfChanged(word, this.hide(word));
     return name === "-c" && word.includes(" ") ? this.#script(word) : this.#operand(name, word);
   }
 
@@ -138,30 +140,32 @@ export class Redactor {
     const name = single?.[1] ?? "";
     const isKnown = name.length <= 1 || COMMON_WORDS.has(name);
     const flag = LONG_FLAG.exec(word)?.[0] ?? (isKnown ? single?.[0] : undefined);
-    if (flag === word) return whole(word);
+    if (flag === word) return intact(word);
     if (flag === undefined) {
       const short = word.slice(0, 2);
-      const meant = isClient ? CLIENT_FLAGS[short] : undefined;
-      return meant === undefined ? this.#lost(word) : whole(short + this.value(meant, word.slice(2)));
+      const flagName = isClient ? CLIENT_FLAGS[short] : undefined;
+      return flagName === undefined
+        ? this.#hideAsLost(word)
+        : intact(short + this.value(flagName, word.slice(2)));
     }
     const text = word.slice(flag.length + 1);
-    const { kept, isLost } = RISKY_FLAG.test(flag) ? this.#lost(text) : this.#operand(flag, text);
+    const { kept, isLost } = RISKY_FLAG.test(flag) ? this.#hideAsLost(text) : this.#operand(flag, text);
     return { kept: `${flag}=${kept}`, isLost };
   }
 
   #operand(name: string, text: string): Redacted {
     if (namesSecret(name) || /(?:user|username|database|dbname)$/.test(name))
-      return whole(this.value(name, text));
+      return intact(this.value(name, text));
     const isPlain = this.#isPlain(text, isListed(name)) && !wordsIn(text).some(isSecret);
-    return this.#needed(text, isPlain ? text : this.value(name, text));
+    return this.#lostIfChanged(text, isPlain ? text : this.value(name, text));
   }
 
   /** Keeps a script only if it is one simple command, as is typical of probes. */
   #script(text: string): Redacted {
     const bare = text.trim().replaceAll(/"([\w${}.-]+)"/g, "$1");
-    if (/["'`\\\n;&|<>]/.test(bare)) return this.#lost(text);
+    if (/["'`\\\n;&|<>]/.test(bare)) return this.#hideAsLost(text);
     const { kept, isLost } = this.command(bare.split(/\s+/));
-    return isLost ? this.#lost(text) : whole(kept.join(" "));
+    return isLost ? this.#hideAsLost(text) : intact(kept.join(" "));
   }
 
   /** Keeps an in-cluster URL usable, with a placeholder for its password. */
@@ -188,11 +192,11 @@ export class Redactor {
     return name !== undefined && this.#names.has(`$${name}`);
   }
 
-  #lost(text: string): Redacted {
-    return this.#needed(text, this.hide(text));
+  #hideAsLost(text: string): Redacted {
+    return this.#lostIfChanged(text, this.hide(text));
   }
 
-  #needed(text: string, kept: string): Redacted {
+  #lostIfChanged(text: string, kept: string): Redacted {
     return { kept, isLost: kept !== text };
   }
 }

@@ -4,12 +4,12 @@ import type { Twin, TwinObject } from "../../shared/twin";
 import { isRecord } from "../../shared/record";
 import { readSession } from "../../sim/cluster/read-session";
 import { decodeObject } from "../../sim/api/schema/decode";
-import { madeUpCluster } from "../made-up";
+import { syntheticClusterDump } from "../made-up";
 import { readTwin } from "../read-twin";
 
 type Fields = Record<string, unknown>;
 const SIZE = { masters: 1, workers: 3, pods: 8 };
-const CLUSTER = madeUpCluster(SIZE);
+const CLUSTER = syntheticClusterDump(SIZE);
 
 const twinOf = (items: unknown[]): Promise<Twin> =>
   readTwin([{ path: "a.json", bytes: () => strToU8(JSON.stringify({ kind: "List", items })) }], "test");
@@ -44,9 +44,9 @@ describe("a twin of a complete dump", () => {
 
   it("keeps each pod's uid and node, with its status as before power-on", () => {
     const pods = whole.objects.filter(({ kind }) => kind === "Pod");
-    const given = CLUSTER.filter(({ kind }) => kind === "Pod");
+    const input = CLUSTER.filter(({ kind }) => kind === "Pod");
     expect(pods.map((pod) => [pod.metadata.uid, at(pod, "spec.nodeName")])).toEqual(
-      given.map((pod) => [at(pod, "metadata.uid"), at(pod, "spec.nodeName")]),
+      input.map((pod) => [at(pod, "metadata.uid"), at(pod, "spec.nodeName")]),
     );
     const [status] = new Set(pods.map((pod) => Object.keys(pod["status"] as Fields).join()));
     expect(status).toBe("phase,qosClass,startTime,conditions");
@@ -83,10 +83,10 @@ describe("missing objects are created", () => {
         objects.flatMap((one) => (one.kind === kind ? [one.metadata.uid] : []));
       expect(uids(twin)).toEqual(uids(whole));
     }
-    const made = find(twin, "Deployment", "app-0");
-    expect(at(made, "spec.replicas")).toBe(4);
+    const created = find(twin, "Deployment", "app-0");
+    expect(at(created, "spec.replicas")).toBe(4);
     const template = { ...(at(find(whole, "Deployment", "app-0"), "spec.template.spec") as Fields) };
-    expect(at(made, "spec.template.spec")).toMatchObject(template);
+    expect(at(created, "spec.template.spec")).toMatchObject(template);
     expect(at(find(twin, "StatefulSet", "db"), "spec.replicas")).toBe(3);
     expect(guessed(twin, "ownersMade")).toHaveLength(7);
   });
@@ -96,8 +96,8 @@ describe("missing objects are created", () => {
     async (kinds) => {
       const { objects } = await twinOf(without(...kinds));
       for (const { apiVersion, kind, metadata, ...rest } of objects) {
-        const given = { apiVersion, kind, metadata: { ...metadata, resourceVersion: "1" }, ...rest };
-        expect(decodeObject(apiVersion, kind, given).object).toEqual(given);
+        const input = { apiVersion, kind, metadata: { ...metadata, resourceVersion: "1" }, ...rest };
+        expect(decodeObject(apiVersion, kind, input).object).toEqual(input);
       }
     },
   );
@@ -356,8 +356,8 @@ describe("irregular dumps", () => {
 });
 
 it("grants API access to modelled programs when the dump has no roles", async () => {
-  const made = find(whole, "ClusterRoleBinding", "accounts-of-the-dump");
-  expect(made?.["subjects"]).toContainEqual(expect.objectContaining({ kind: "ServiceAccount" }));
+  const created = find(whole, "ClusterRoleBinding", "accounts-of-the-dump");
+  expect(created?.["subjects"]).toContainEqual(expect.objectContaining({ kind: "ServiceAccount" }));
 });
 
 it("drops the resource claims of pods", async () => {
@@ -368,21 +368,21 @@ it("drops the resource claims of pods", async () => {
     resourceClaims: [{ name: "gpu", resourceClaimName: "gpu" }],
   };
   const pod = { apiVersion: "v1", kind: "Pod", metadata: { name: "train", namespace: "default" }, spec };
-  const made = find(await twinOf([...CLUSTER, pod]), "Pod", "train");
-  expect(at(made, "spec.containers.0.name")).toBe("train");
-  expect(JSON.stringify(made)).not.toContain("gpu");
+  const created = find(await twinOf([...CLUSTER, pod]), "Pod", "train");
+  expect(at(created, "spec.containers.0.name")).toBe("train");
+  expect(JSON.stringify(created)).not.toContain("gpu");
 });
 
 it("replaces a localhost AppArmor annotation with the runtime default", async () => {
   const key = "container.apparmor.security.beta.kubernetes.io/app";
   const metadata = { name: "old", namespace: "default", annotations: { [key]: "localhost/deny-write" } };
   const spec = { nodeName: "node-0", containers: [{ name: "app", image: "acme/app" }] };
-  const made = find(
+  const created = find(
     await twinOf([...CLUSTER, { apiVersion: "v1", kind: "Pod", metadata, spec }]),
     "Pod",
     "old",
   );
-  expect(at(made, "metadata.annotations")).toEqual({ [key]: "runtime/default" });
+  expect(at(created, "metadata.annotations")).toEqual({ [key]: "runtime/default" });
 });
 
 it("stubs an Istio gateway, since no istiod configures it", async () => {

@@ -12,14 +12,14 @@ import { dataOf, templateOf } from "../../sim/api/objects/revision-data";
 import type { ResourceDefinition } from "../../sim/api/resource";
 import type { ControllerRevision, DaemonSet, Pod, PodTemplateSpec, StatefulSet } from "../../sim/api/types";
 import { titleOf, type Repair } from "./cluster";
-import { draftOf } from "./owner-drafts";
-import { reread, stored } from "./served";
+import { inferOwner } from "./owner-drafts";
+import { renormalize, normalizeSynthetic } from "./served";
 
 /** The label of pods, and of the revisions of DaemonSets. */
 const REVISION = "controller-revision-hash";
 const HASH = "controller.kubernetes.io/hash";
 
-type Revised = DaemonSet | StatefulSet;
+type RevisionOwner = DaemonSet | StatefulSet;
 
 export const restoreRevisions: Repair = (cluster) => {
   const known = new Map<string, ControllerRevision[]>();
@@ -35,36 +35,36 @@ export const restoreRevisions: Repair = (cluster) => {
     if (group === undefined) podsOf.set(owner, [pod]);
     else group.push(pod);
   }
-  const made: ControllerRevision[] = [];
+  const created: ControllerRevision[] = [];
   const put: ControllerRevision[] = [];
-  const restore = <T extends Revised>(def: ResourceDefinition<T>): void => {
+  const restore = <T extends RevisionOwner>(def: ResourceDefinition<T>): void => {
     for (const set of cluster.of(def)) {
       const asRead = (template: PodTemplateSpec): PodTemplateSpec =>
-        reread(def, { ...set, spec: { ...set.spec, template } })?.spec.template ?? template;
+        renormalize(def, { ...set, spec: { ...set.spec, template } })?.spec.template ?? template;
       const history = (known.get(set.metadata.uid) ?? []).sort((a, b) => a.revision - b.revision);
       const names = new Set(history.map(({ metadata }) => metadata.name));
       const missing = missingOf(set, podsOf.get(set.metadata.uid) ?? [], names);
-      const today = currentOf(set) ?? missing.at(-1)?.name ?? history.at(-1)?.metadata.name;
+      const current = currentOf(set) ?? missing.at(-1)?.name ?? history.at(-1)?.metadata.name;
       for (const revision of history) {
-        const isToday = revision.metadata.name === today;
-        put.push({ ...revision, data: dataOf(isToday ? set.spec.template : asRead(templateOf(revision))) });
+        const isCurrent = revision.metadata.name === current;
+        put.push({ ...revision, data: dataOf(isCurrent ? set.spec.template : asRead(templateOf(revision))) });
       }
       const last = history.at(-1)?.revision ?? 0;
       for (const [i, { name, pod }] of missing.entries()) {
-        const isToday = name === today;
-        const own = draftOf({ kind: set.kind, name: set.metadata.name }, [pod])?.spec.template;
-        const template = isToday || own === undefined ? set.spec.template : asRead(own);
-        made.push(madeRevision(set, name, template, last + i + 1));
+        const isCurrent = name === current;
+        const own = inferOwner({ kind: set.kind, name: set.metadata.name }, [pod])?.spec.template;
+        const template = isCurrent || own === undefined ? set.spec.template : asRead(own);
+        created.push(syntheticRevision(set, name, template, last + i + 1));
       }
     }
   };
   restore(daemonSets);
   restore(statefulSets);
-  return { put: [...put, ...made], guesses: { revisionsMade: made.map(titleOf) } };
+  return { put: [...put, ...created], guesses: { revisionsMade: created.map(titleOf) } };
 };
 
-function madeRevision(
-  set: Revised,
+function syntheticRevision(
+  set: RevisionOwner,
   name: string,
   template: PodTemplateSpec,
   revision: number,
@@ -75,7 +75,7 @@ function madeRevision(
   const metadata = { labels, creationTimestamp, ownerReferences: [controllerRef(set)] };
   const { apiVersion, kind } = controllerRevisions;
   const body = { apiVersion, kind, metadata, data: dataOf(template), revision };
-  return stored(controllerRevisions, body, namespace, name);
+  return normalizeSynthetic(controllerRevisions, body, namespace, name);
 }
 
 interface Missing {
@@ -85,7 +85,7 @@ interface Missing {
 }
 
 /** Revisions that pods reference but the dump lacks. The one with the newest pods comes last. */
-function missingOf(set: Revised, own: readonly Pod[], names: ReadonlySet<string>): readonly Missing[] {
+function missingOf(set: RevisionOwner, own: readonly Pod[], names: ReadonlySet<string>): readonly Missing[] {
   const found = new Map<string, Pod>();
   const byAge = [...own].sort((a, b) =>
     compareText(a.metadata.creationTimestamp, b.metadata.creationTimestamp),
@@ -97,12 +97,12 @@ function missingOf(set: Revised, own: readonly Pod[], names: ReadonlySet<string>
     found.delete(name);
     found.set(name, pod);
   }
-  const today = currentOf(set);
+  const current = currentOf(set);
   const missing = [...found].map(([name, pod]) => ({ name, pod }));
-  return missing.sort((a, b) => Number(a.name === today) - Number(b.name === today));
+  return missing.sort((a, b) => Number(a.name === current) - Number(b.name === current));
 }
 
 /** Only StatefulSets record the revision of their current template. */
-function currentOf({ status }: Revised): string | undefined {
+function currentOf({ status }: RevisionOwner): string | undefined {
   return "updateRevision" in status ? status.updateRevision : undefined;
 }

@@ -11,14 +11,14 @@ import { shapeOf } from "../../sim/api/schema/shapes";
 import type { ApiObject, StoredObject } from "../../sim/api/types";
 import type { DumpObject, Fields } from "../reading/objects";
 import { templateOf } from "./templates";
-import { madeUid, type Body, type Whole } from "./cluster";
+import { syntheticUid, type SyntheticBody, type DraftObject } from "./cluster";
 
 /** Returns undefined if the object cannot be decoded. */
-export function served({ def, namespace, name, object }: DumpObject): StoredObject | undefined {
+export function normalizeDumpObject({ def, namespace, name, object }: DumpObject): StoredObject | undefined {
   const body: Fields = { ...object, ...renewed(def, object), metadata: metadataOf(object) };
-  const made = decoded(def, body);
-  if (made === undefined) return undefined;
-  const whole = complete(def, made, namespace, name);
+  const result = decoded(def, body);
+  if (result === undefined) return undefined;
+  const whole = complete(def, result, namespace, name);
   const spec = templateOf(whole)?.spec;
   return spec === undefined || Array.isArray(spec.containers) ? whole : undefined;
 }
@@ -35,8 +35,8 @@ function decoded(def: ResourceDefinition, body: Fields): ApiObject | undefined {
 }
 
 /** Redacted or hand-edited fields may not match the schema. They are dropped, and the rest is decoded. */
-function read(apiVersion: string, kind: string, given: Fields): ApiObject | undefined {
-  const body = { ...given, apiVersion, kind, metadata: given["metadata"] ?? {} };
+function read(apiVersion: string, kind: string, input: Fields): ApiObject | undefined {
+  const body = { ...input, apiVersion, kind, metadata: input["metadata"] ?? {} };
   const { object, problem } = decodeObject(apiVersion, kind, body);
   if (problem === undefined) return object;
   const shape = shapeOf(apiVersion, kind);
@@ -52,27 +52,30 @@ function read(apiVersion: string, kind: string, given: Fields): ApiObject | unde
 }
 
 /** Decodes and defaults a modified object, as the API server would. */
-export function reread<T extends StoredObject>(def: ResourceDefinition<T>, changed: Whole): T | undefined {
-  const made = decoded(def, { ...changed });
-  return made === undefined
+export function renormalize<T extends StoredObject>(
+  def: ResourceDefinition<T>,
+  changed: DraftObject,
+): T | undefined {
+  const result = decoded(def, { ...changed });
+  return result === undefined
     ? undefined
-    : complete(def, made, changed.metadata.namespace, changed.metadata.name);
+    : complete(def, result, changed.metadata.namespace, changed.metadata.name);
 }
 
 const isOf = <T extends ApiObject>({ kind }: ResourceDefinition<T>, object: ApiObject): object is T =>
   object.kind === kind;
 
 /** Completes a synthetic object as the API server would store it. */
-export function stored<T extends ApiObject>(
+export function normalizeSynthetic<T extends ApiObject>(
   def: ResourceDefinition<T>,
-  body: Body,
+  body: SyntheticBody,
   namespace: string | undefined,
   name: string,
 ): T & StoredObject {
   // An object of unknown age is new.
   const metadata = { ...body.metadata, creationTimestamp: body.metadata.creationTimestamp || formatTime(0) };
-  const given = { ...body, metadata };
-  return complete(def, decoded(def, given) ?? given, namespace, name);
+  const input = { ...body, metadata };
+  return complete(def, decoded(def, input) ?? input, namespace, name);
 }
 
 /** Adds defaults, the initial status and server-set metadata. */
@@ -82,31 +85,38 @@ function complete<T extends ApiObject>(
   namespace: string | undefined,
   name: string,
 ): T & StoredObject {
-  const { uid = "", creationTimestamp = "", ...given } = object.metadata;
+  const { uid = "", creationTimestamp = "", ...input } = object.metadata;
   const metadata = {
-    ...given,
+    ...input,
     name,
     ...(namespace === undefined ? {} : { namespace }),
-    uid: uid === "" ? madeUid(def.kind, namespace, name) : uid,
+    uid: uid === "" ? syntheticUid(def.kind, namespace, name) : uid,
     resourceVersion: "",
     creationTimestamp,
   };
   const { applyDefaults, prepareForCreate, hasStatus }: ResourceDefinition = def;
-  const made = applyDefaults({ ...object, metadata });
-  const status = hasStatus ? { status: { ...statusOf(prepareForCreate(made)), ...statusOf(made) } } : {};
-  const whole = { ...made, ...status, metadata };
+  const result = applyDefaults({ ...object, metadata });
+  const status = hasStatus ? { status: { ...statusOf(prepareForCreate(result)), ...statusOf(result) } } : {};
+  const whole = { ...result, ...status, metadata };
   assert(isOf(def, whole), "a definition makes objects of its own kind");
   return whole;
 }
 
-const statusOf = (object: Whole | ApiObject): object =>
+const statusOf = (object: DraftObject | ApiObject): object =>
   "status" in object && isRecord(object.status) ? object.status : {};
 
 /** Field ownership, and metadata that the server regenerates. */
-const DROPPED: ReadonlySet<string> = new Set(["managedFields", "resourceVersion", "selfLink", "clusterName"]);
+const DROPPED_METADATA: ReadonlySet<string> = new Set([
+  "managedFields",
+  "resourceVersion",
+  "selfLink",
+  "clusterName",
+]);
 
 function metadataOf({ metadata }: Fields): Fields {
-  const kept = Object.entries(isRecord(metadata) ? metadata : {}).filter(([key]) => !DROPPED.has(key));
+  const kept = Object.entries(isRecord(metadata) ? metadata : {}).filter(
+    ([key]) => !DROPPED_METADATA.has(key),
+  );
   return Object.fromEntries(
     kept.map(([key, value]) => [key, key === "ownerReferences" ? recordsIn(value).map(renewedRef) : value]),
   );

@@ -1,6 +1,6 @@
 /** Accessors for pod templates, so that pod repairs also apply to workloads. */
 import type { Container, PodSpec, PodTemplateSpec, StoredObject } from "../../sim/api/types";
-import type { Whole } from "./cluster";
+import type { DraftObject } from "./cluster";
 
 interface Templated {
   readonly template?: PodTemplateSpec;
@@ -16,7 +16,7 @@ export function templateOf(object: StoredObject): PodTemplateSpec | undefined {
 }
 
 /** Replaces an object's pod template. A pod keeps its own metadata. */
-export function withTemplate(object: StoredObject, template: PodTemplateSpec): Whole {
+export function withTemplate(object: StoredObject, template: PodTemplateSpec): DraftObject {
   const { kind, spec }: Described = object;
   if (kind === "Pod") return { ...object, spec: template.spec };
   const { jobTemplate } = spec ?? {};

@@ -4,14 +4,14 @@ import { nodes } from "../../sim/api/kinds/node";
 import { pods } from "../../sim/api/kinds/pod";
 import { formatMicroTime, formatTime, parseTime } from "../../sim/api/notation/time";
 import type { StoredObject } from "../../sim/api/types";
-import type { Cluster, Repair } from "./cluster";
+import type { TwinDraft, Repair } from "./cluster";
 
 const TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)$/;
 
 /** The fields under which the server and controllers write timestamps. */
-const PLACES: ReadonlySet<string> = new Set(["metadata", "status", "spec"]);
+const TIMESTAMP_ROOTS: ReadonlySet<string> = new Set(["metadata", "status", "spec"]);
 /** User-written fields, in which timestamps are left alone. */
-const OWN: ReadonlySet<string> = new Set([
+const USER_FIELDS: ReadonlySet<string> = new Set([
   "labels",
   "annotations",
   "template",
@@ -22,32 +22,36 @@ const OWN: ReadonlySet<string> = new Set([
 
 type Change = (text: string) => string;
 
-function changed(value: unknown, change: Change): unknown {
+function mapTimestamps(value: unknown, change: Change): unknown {
   if (typeof value === "string") return TIME.test(value) ? change(value) : value;
-  if (Array.isArray(value)) return value.map((item: unknown) => changed(item, change));
+  if (Array.isArray(value)) return value.map((item: unknown) => mapTimestamps(item, change));
   if (!isRecord(value)) return value;
-  const made: Record<string, unknown> = {};
-  for (const key in value) made[key] = OWN.has(key) ? value[key] : changed(value[key], change);
-  return made;
+  const result: Record<string, unknown> = {};
+  for (const key in value)
+    result[key] = USER_FIELDS.has(key) ? value[key] : mapTimestamps(value[key], change);
+  return result;
 }
 
 function withTimes<T extends StoredObject>(object: T, change: Change): T {
-  const parts = Object.entries(object).filter(([place]) => PLACES.has(place));
-  return { ...object, ...Object.fromEntries(parts.map(([place, value]) => [place, changed(value, change)])) };
+  const parts = Object.entries(object).filter(([place]) => TIMESTAMP_ROOTS.has(place));
+  return {
+    ...object,
+    ...Object.fromEntries(parts.map(([place, value]) => [place, mapTimestamps(value, change)])),
+  };
 }
 
 /**
  * The time of the dump in virtual µs: the newest timestamp on a Node or pod, since other objects may come from
  * elsewhere. Undefined if there are no timestamps.
  */
-export function newestTime(cluster: Cluster): number | undefined {
+export function newestTime(cluster: TwinDraft): number | undefined {
   let newest = -Infinity;
-  const look = (text: string): string => {
+  const visit = (text: string): string => {
     newest = Math.max(newest, parseTime(text) || -Infinity);
     return text;
   };
-  for (const object of [...cluster.of(nodes), ...cluster.of(pods)]) withTimes(object, look);
-  if (newest === -Infinity) for (const object of cluster.all) withTimes(object, look);
+  for (const object of [...cluster.of(nodes), ...cluster.of(pods)]) withTimes(object, visit);
+  if (newest === -Infinity) for (const object of cluster.all) withTimes(object, visit);
   return newest === -Infinity ? undefined : newest;
 }
 

@@ -7,7 +7,7 @@ import { DISK_DRIVER, DISKS_PER_MACHINE } from "../../sim/api/kinds/storage-clas
 import { isDeleting, isPodTerminal } from "../../sim/api/objects/meta";
 import { claimNameOf } from "../../sim/api/objects/pod-claims";
 import type { PersistentVolume, PersistentVolumeClaim } from "../../sim/api/types";
-import { madeUid, type Cluster, type Repair, type Whole } from "./cluster";
+import { syntheticUid, type TwinDraft, type Repair, type DraftObject } from "./cluster";
 import { zoneOf } from "./nodes";
 import { diskOf, folderOf, zonesOf } from "./volumes";
 
@@ -18,7 +18,7 @@ interface VolumeUse {
 }
 
 /** The bound volumes of scheduled pods, each once. A running pod takes precedence over a pending one. */
-function volumeUses(cluster: Cluster): readonly VolumeUse[] {
+function volumeUses(cluster: TwinDraft): readonly VolumeUse[] {
   const uses = new Map<PersistentVolume, VolumeUse>();
   for (const pod of cluster.of(pods)) {
     const { nodeName, volumes = [] } = pod.spec;
@@ -42,7 +42,7 @@ export const rebindClaims: Repair = (cluster) => {
         cluster.find(persistentVolumeClaims, pod.metadata.namespace, claimNameOf(pod, volume) ?? "") ?? [],
     ),
   );
-  const put = claims.flatMap((claim): readonly Whole[] => {
+  const put = claims.flatMap((claim): readonly DraftObject[] => {
     const { metadata, spec, status } = claim;
     const validName = /^[a-z\d.-]+$/.exec(spec.volumeName ?? "")?.[0];
     if (validName !== undefined && status.phase === "Bound") return [];
@@ -53,7 +53,9 @@ export const rebindClaims: Repair = (cluster) => {
           claimRef?.name === metadata.name && claimRef.namespace === metadata.namespace,
       );
     const volumeName =
-      validName ?? volume?.metadata.name ?? `pvc-${madeUid(claim.kind, metadata.namespace, metadata.name)}`;
+      validName ??
+      volume?.metadata.name ??
+      `pvc-${syntheticUid(claim.kind, metadata.namespace, metadata.name)}`;
     return [{ ...claim, spec: { ...spec, volumeName }, status: { ...status, phase: "Bound" } }];
   });
   return { put };
@@ -72,7 +74,7 @@ export const rebindVolumes: Repair = (cluster) => ({
 /** Replaces a disk that the cloud's driver would refuse with a folder, or moves it to the zone of its node. */
 export const replaceUnattachableDisks: Repair = (cluster) => {
   const attached = new Map<string, number>();
-  const put = volumeUses(cluster).flatMap(({ volume, nodeName }): readonly Whole[] => {
+  const put = volumeUses(cluster).flatMap(({ volume, nodeName }): readonly DraftObject[] => {
     const { csi, nodeAffinity: _affinity, ...spec } = volume.spec;
     if (csi?.driver !== DISK_DRIVER) return [];
     const { name } = volume.metadata;

@@ -7,23 +7,23 @@ import { controllerRef } from "../../sim/api/objects/meta";
 import { claimNameOf } from "../../sim/api/objects/pod-claims";
 import { NO_PROVISIONER } from "../../sim/api/objects/volume-binding";
 import type { PersistentVolume, PersistentVolumeClaim, StoredObject, Volume } from "../../sim/api/types";
-import { madeUid, titleOf, type Repair } from "./cluster";
-import { stored } from "./served";
+import { syntheticUid, titleOf, type Repair } from "./cluster";
+import { normalizeSynthetic } from "./served";
 import { containersOf, templateOf, withTemplate } from "./templates";
 
 const ZONE = "topology.kubernetes.io/zone";
 
 /** Volume sources that the simulation mounts unchanged, in pods and in PersistentVolumes. */
-const OWN =
+const SUPPORTED_POD_VOLUMES =
   "emptyDir configMap secret projected downwardAPI image hostPath persistentVolumeClaim ephemeral nfs".split(
     " ",
   );
-const LASTING = ["hostPath", "local", "nfs"];
+const SUPPORTED_PV_SOURCES = ["hostPath", "local", "nfs"];
 const KEPT_CLASSES: ReadonlySet<string> = new Set([NO_PROVISIONER, DISK_DRIVER]);
 
-export const rentDisks: Repair = (cluster) => {
+export const convertToCloudDisks: Repair = (cluster) => {
   const put = cluster.of(persistentVolumes).flatMap((volume) => {
-    if (LASTING.some((kind) => kind in volume.spec)) return [];
+    if (SUPPORTED_PV_SOURCES.some((kind) => kind in volume.spec)) return [];
     const { name, labels } = volume.metadata;
     const { capacity, accessModes, claimRef, storageClassName, persistentVolumeReclaimPolicy, volumeMode } =
       volume.spec;
@@ -71,7 +71,7 @@ export function diskOf(name: string, zones: readonly string[] | undefined): Pers
 }
 
 /** Points StorageClasses at the simulated driver, except those that had stopped provisioning. */
-export const renewClasses: Repair = (cluster) => {
+export const convertStorageClasses: Repair = (cluster) => {
   const stuck = new Set(
     cluster
       .of(persistentVolumeClaims)
@@ -87,8 +87,8 @@ export const renewClasses: Repair = (cluster) => {
 };
 
 /** Creates the claims and volumes of scheduled pods where the dump lacks them. */
-export const makeClaims: Repair = (cluster) => {
-  const made: StoredObject[] = [];
+export const createMissingClaims: Repair = (cluster) => {
+  const created: StoredObject[] = [];
   const make = (claim: PersistentVolumeClaim): void => {
     const { namespace, name, uid, creationTimestamp } = claim.metadata;
     const volumeName = claim.spec.volumeName ?? `pvc-${uid}`;
@@ -103,7 +103,7 @@ export const makeClaims: Repair = (cluster) => {
       claimRef: { apiVersion: "v1", kind: "PersistentVolumeClaim", namespace, name, uid },
     };
     const body = { apiVersion, kind, metadata: { creationTimestamp }, spec, status: { phase: "Bound" } };
-    made.push(stored(persistentVolumes, body, undefined, volumeName));
+    created.push(normalizeSynthetic(persistentVolumes, body, undefined, volumeName));
   };
   const seen = new Set<string>();
   for (const pod of cluster.of(pods)) {
@@ -115,7 +115,7 @@ export const makeClaims: Repair = (cluster) => {
       seen.add(`${namespace}/${name}`);
       let claim = cluster.find(persistentVolumeClaims, namespace, name);
       if (claim === undefined) {
-        const uid = madeUid("PersistentVolumeClaim", namespace, name);
+        const uid = syntheticUid("PersistentVolumeClaim", namespace, name);
         const { apiVersion, kind } = persistentVolumeClaims;
         const isDevice = containersOf(pod.spec).some(({ volumeDevices }) =>
           volumeDevices?.some((device) => device.name === volume.name),
@@ -131,24 +131,24 @@ export const makeClaims: Repair = (cluster) => {
         const status = { phase: "Bound", accessModes: spec.accessModes, capacity: requests };
         const owner = volume.ephemeral === undefined ? {} : { ownerReferences: [controllerRef(pod)] };
         const body = { apiVersion, kind, metadata: { uid, creationTimestamp, ...owner }, spec, status };
-        claim = stored(persistentVolumeClaims, body, namespace, name);
-        made.push(claim);
+        claim = normalizeSynthetic(persistentVolumeClaims, body, namespace, name);
+        created.push(claim);
       }
       if (claim.status.phase === "Bound") make(claim);
     }
   }
-  return { put: made, guesses: { made: made.map(titleOf) } };
+  return { put: created, guesses: { made: created.map(titleOf) } };
 };
 
 /** Replaces volumes of unsupported types with emptyDirs. */
-export const emptyVolumes: Repair = (cluster) => {
-  const isStrange = (volume: Volume): boolean => !OWN.some((kind) => kind in volume);
+export const replaceUnsupportedVolumes: Repair = (cluster) => {
+  const isUnsupported = (volume: Volume): boolean => !SUPPORTED_POD_VOLUMES.some((kind) => kind in volume);
   const put = cluster.all.flatMap((object) => {
     const template = templateOf(object);
     const { spec } = template ?? {};
-    if (template === undefined || spec?.volumes?.some(isStrange) !== true) return [];
+    if (template === undefined || spec?.volumes?.some(isUnsupported) !== true) return [];
     const volumes = spec.volumes.map((volume) =>
-      isStrange(volume) ? { name: volume.name, emptyDir: {} } : volume,
+      isUnsupported(volume) ? { name: volume.name, emptyDir: {} } : volume,
     );
     return [withTemplate(object, { ...template, spec: { ...spec, volumes } })];
   });

@@ -1,9 +1,9 @@
 /** Reads a dump in a separate worker, so the stage and its cluster keep running. */
 import "../../late/parts/images";
 import "../../late/parts/kinds";
-import { judged } from "../../twin/judge";
+import { classifyInput } from "../../twin/judge";
 import { twinOf } from "../../twin/read-twin";
-import { told } from "../../twin/reading/problem";
+import { formatReadProblem } from "../../twin/reading/problem";
 import { readDump, type DumpFile } from "../../twin/reading/read-dump";
 import type { FromReader, ToReader } from "../protocol/reading";
 
@@ -17,8 +17,8 @@ async function read({ name, files }: ToReader): Promise<FromReader> {
   const dump = await readDump(given, (done, of) => post({ t: "progress", done, of }));
   // A single file may still be valid in another format.
   if (files.length > 1 && dump.objects.length === 0 && dump.problems.length > 0)
-    throw new Error(dump.problems.map(told).join("\n"));
-  const verdict = judged(dump.objects);
+    throw new Error(dump.problems.map(formatReadProblem).join("\n"));
+  const verdict = classifyInput(dump.objects);
   return verdict === "manifests"
     ? { t: "read", verdict }
     : { t: "read", verdict, session: JSON.stringify(twinOf(dump, name)) };
