@@ -2,10 +2,10 @@ import { lazy, startTransition, StrictMode } from "react";
 import type { ReactNode } from "react";
 import { createRoot } from "react-dom/client";
 import { assertDefined } from "./shared/assert";
-import { beginLanguage, useLanguage } from "./ui/actions/language";
+import { initLanguage, useLanguage } from "./ui/actions/language";
 import { App } from "./ui/app/app";
-import { automation, begun } from "./ui/app/automation";
-import { keepForOffline } from "./ui/app/offline";
+import { automation, stageReady } from "./ui/app/automation";
+import { registerServiceWorker } from "./ui/app/offline";
 import { joinBridge } from "./ui/store/bridge";
 import { awaitConsole, followsClass } from "./ui/store/classes";
 import { DEFAULT_CONFIG } from "./ui/store/cluster-store";
@@ -50,9 +50,9 @@ function beginStage(): void {
   window.addEventListener("hashchange", () => void joinBridge());
   window.addEventListener("storage", () => void joinBridge());
   awaitConsole();
-  void begun.then(() => import("./ui/keep/begin")).then(({ beginKeeping }) => beginKeeping());
+  void stageReady.then(() => import("./ui/keep/begin")).then(({ initPersistence }) => initPersistence());
   // Cache for offline use after the stage has opened. The page also works if storage is denied.
-  void begun.then(keepForOffline).catch(() => undefined);
+  void stageReady.then(registerServiceWorker).catch(() => undefined);
 }
 if (!follows) beginStage();
 
@@ -64,7 +64,7 @@ function Page(): ReactNode {
 
 const root = createRoot(assertDefined(document.getElementById("root"), "index.html has no #root"));
 // Render in a transition, so that the large first render does not block slow phones.
-void beginLanguage().then(() =>
+void initLanguage().then(() =>
   startTransition(() =>
     root.render(
       <StrictMode>

@@ -9,7 +9,7 @@ import type {
 import { isReplacementBlocked } from "../../futures/living/verdict";
 import { byHarm } from "../../futures/rank";
 import { groupBy } from "../../shared/group-by";
-import { findingText, groundText } from "../../ui/i18n/futures";
+import { findingText, scenarioReasonText } from "../../ui/i18n/futures";
 import type { StartupFailure } from "./readiness";
 import type { Minimum } from "../input/min-replicas";
 import { statusIn } from "../input/baseline";
@@ -122,7 +122,7 @@ export function evaluateScenarios(
     const [result, what] = [results[i], scenarioTitle(variation.what)];
     if (result === undefined) skipped.push({ what, reason: "The simulation returned no result." });
     else if (result.finding.key === "not-run")
-      skipped.push({ what, reason: result.grounds.map(groundText).map(asSentence).join(" ") });
+      skipped.push({ what, reason: result.grounds.map(scenarioReasonText).map(asSentence).join(" ") });
     else evaluated.push(evaluateScenario(variation, result, copies, policy));
   }
   return { evaluated, skipped };
@@ -175,7 +175,9 @@ function evaluateScenario(
 
 /** Omits kube-system workloads, which are not under test. */
 const sentencesOf = (finding: Finding, grounds: readonly FindingReason[]): readonly string[] =>
-  [findingText(finding), ...grounds.filter(({ key }) => key !== "helpers").map(groundText)].map(asSentence);
+  [findingText(finding), ...grounds.filter(({ key }) => key !== "helpers").map(scenarioReasonText)].map(
+    asSentence,
+  );
 
 export function scenarioTitle(what: ScenarioDescription): string {
   switch (what.key) {

@@ -4,7 +4,7 @@ import { Cluster } from "../../late/whole";
 import { twinFaultsOf } from "../../scene/twin-check";
 import type { TwinFault } from "../../scene/twin-faults";
 import type { Twin } from "../../shared/twin";
-import { twinWords } from "../../ui/i18n/twin";
+import { twinMessages } from "../../ui/i18n/twin";
 import { faultText } from "../../ui/i18n/twin-faults";
 import { reportFault } from "../../worker/report-fault";
 import { configOf } from "../environment/cluster-config";
@@ -14,10 +14,10 @@ export async function selfCheck(twin: Twin): Promise<readonly string[]> {
   const cluster = new Cluster(configOf(twin, [], 1), { onFault: reportFault });
   for (const _ of cluster.bootInSteps()) await setImmediate();
   const faults = twinFaultsOf(cluster);
-  return faults.length === 0 ? [twinWords().works] : faultLines(faults);
+  return faults.length === 0 ? [twinMessages().works] : faultLines(faults);
 }
 
 export const faultLines = (faults: readonly TwinFault[]): readonly string[] => [
-  `${twinWords().faultTitle}:`,
+  `${twinMessages().faultTitle}:`,
   ...faults.map((fault) => `  ${faultText(fault)}`),
 ];

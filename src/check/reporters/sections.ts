@@ -1,7 +1,7 @@
 /** Parts of the report that several output formats share. */
 import { groupBy } from "../../shared/group-by";
 import { plural } from "../../ui/i18n/en/plural";
-import { twinWords } from "../../ui/i18n/twin";
+import { twinMessages } from "../../ui/i18n/twin";
 import { fails, type WorkloadFinding } from "../evaluation/findings";
 import { SETTINGS_FILE } from "../input/settings";
 import type { Report } from "./report";
@@ -17,7 +17,7 @@ export function setupLines(report: Report): readonly string[] {
   const lines: string[] = [];
   if (report.isEmpty) lines.push("Nothing can be tried: nothing in these files has a pod here.", "");
   if (twinFaults.length > 0)
-    lines.push(`${twinWords().faultTitle}:`, ...twinFaults.map((text) => `  ${text}`), "");
+    lines.push(`${twinMessages().faultTitle}:`, ...twinFaults.map((text) => `  ${text}`), "");
   const remarks = report.remarks.filter((remark) => !assumptions.some(({ message }) => message === remark));
   if (remarks.length > 0) lines.push(...remarks, "");
   for (const id of unlabelled)

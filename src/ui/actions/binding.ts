@@ -3,17 +3,17 @@ import type { PodView } from "../../worker/protocol/protocol";
 import { text } from "../i18n/text";
 import { currentLists } from "../store/cluster-store";
 import { prompt } from "./prompt";
-import { ask } from "./requests";
+import { requestOrToast } from "./requests";
 import type { Action, ActionContext } from "./types";
 
 /** Drag data type for a pod's uid. */
 export const POD_DRAG_TYPE = "application/x-kubarium-pod";
 /** Further node names must be typed. */
-const MOST_CHOICES = 8;
+const MAX_CHOICES = 8;
 
 /** Sends the same request as the scheduler. Only the kubelet checks whether the pod fits. */
 export function bindPod({ namespace, name }: PodView, node: string): void {
-  void ask(text.menu.bind, {
+  void requestOrToast(text.menu.bind, {
     method: "POST",
     path: `/api/v1/namespaces/${namespace}/pods/${name}/binding`,
     body: { apiVersion: "v1", kind: "Binding", metadata: { name }, target: { kind: "Node", name: node } },
@@ -35,7 +35,7 @@ export const bindAction: Action = {
     const pod = waitingPod(context);
     if (!pod) return;
     const { workers, masters } = currentLists();
-    const choices = [...workers, ...masters].slice(0, MOST_CHOICES).map((value) => ({ value, note: "" }));
+    const choices = [...workers, ...masters].slice(0, MAX_CHOICES).map((value) => ({ value, note: "" }));
     void prompt({ title: text.ask.bind(pod.shortName), value: "", type: "text", choices }).then((answer) => {
       if (answer?.trim()) bindPod(pod, answer.trim());
     });

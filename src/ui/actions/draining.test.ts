@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { complaintOf } from "./draining";
+import { drainErrorText } from "./draining";
 
 describe("error messages of kubectl drain", () => {
   it.each([
@@ -10,5 +10,5 @@ describe("error messages of kubectl drain", () => {
       "It would violate its budget. It is tried again every 5s.",
     ],
     ["error: unable to drain node", "unable to drain node"],
-  ])("%#", (line, told) => expect(complaintOf(line)).toBe(told));
+  ])("%#", (line, expected) => expect(drainErrorText(line)).toBe(expected));
 });

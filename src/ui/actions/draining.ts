@@ -4,7 +4,7 @@ import { parseDrainError, drainCommandLine } from "../../shared/kubectl-drain";
 import { text } from "../i18n/text";
 import { noteKubectl } from "../store/kubectl-log";
 import { send } from "../store/session";
-import { onTerminalNews } from "../store/terminal-news";
+import { onTerminalEvent } from "../store/terminal-news";
 import { toast } from "../store/ui-store";
 import { attempt } from "./requests";
 import { without } from "./without";
@@ -15,24 +15,24 @@ export const useDrains = create<Readonly<Record<string, string>>>()(() => ({}));
 const WIDTH = 200;
 
 /** The message for a line of kubectl's stderr; undefined for warnings. */
-export function complaintOf(line: string): string | undefined {
-  const complaint = parseDrainError(line);
-  if (complaint?.retry === undefined) return complaint?.text;
-  return text.drain.retried(complaint.text, complaint.retry);
+export function drainErrorText(line: string): string | undefined {
+  const error = parseDrainError(line);
+  if (error?.retry === undefined) return error?.text;
+  return text.drain.retried(error.text, error.retry);
 }
 
 /** Shows each distinct error once, across pods and retries. */
-function listen(node: string, session: string): () => void {
-  const told = new Set<string>();
-  return onTerminalNews((news) => {
+function toastErrors(node: string, session: string): () => void {
+  const shown = new Set<string>();
+  return onTerminalEvent((news) => {
     if (news.session !== session) return;
     if (news.t === "started") useDrains.setState({ [node]: news.id });
     if (news.t !== "output" || news.stream !== "err") return;
     for (const line of news.text.split("\n")) {
-      const complaint = complaintOf(line);
-      if (complaint === undefined || told.has(complaint)) continue;
-      told.add(complaint);
-      toast("bad", text.drain.title(node), complaint);
+      const error = drainErrorText(line);
+      if (error === undefined || shown.has(error)) continue;
+      shown.add(error);
+      toast("bad", text.drain.title(node), error);
     }
   });
 }
@@ -40,7 +40,7 @@ function listen(node: string, session: string): () => void {
 export function drain(node: string): void {
   const line = drainCommandLine(node);
   const session = `drain-${node}`;
-  const stop = listen(node, session);
+  const stop = toastErrors(node, session);
   useDrains.setState({ [node]: "" });
   noteKubectl(line);
   const done = send({ t: "shell", session, line, width: WIDTH }).finally(() => {

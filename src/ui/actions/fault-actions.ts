@@ -10,16 +10,16 @@ import {
 } from "../../shared/faults";
 import { afterFirst, firstPart } from "../../shared/path";
 import type { Command, HostView } from "../../worker/protocol/protocol";
-import type { FaultWords } from "../i18n/en/faults";
-import { faultWords } from "../i18n/faults";
-import { viewWords } from "../i18n/views";
-import type { LiveScene } from "../store/fold";
+import type { FaultMessages } from "../i18n/en/faults";
+import { faultMessages } from "../i18n/faults";
+import { viewMessages } from "../i18n/views";
+import type { MutableScene } from "../store/fold";
 import { run } from "../store/session";
 import { attempt } from "./requests";
 import type { Action, ActionContext } from "./types";
 
 interface Row {
-  readonly name: keyof FaultWords;
+  readonly name: keyof FaultMessages;
   readonly target: string;
   /** True to inject the fault, false to clear it. */
   readonly on: boolean;
@@ -48,8 +48,8 @@ function commandOf({ name, target, on }: Row): Command {
 
 function actionOf(row: Row): Action {
   const { name, target, on, isPossible = true } = row;
-  const { make, means, mend, sign } = faultWords()[name];
-  const what = name === "process-frozen" ? viewWords().on(afterFirst(target), firstPart(target)) : target;
+  const { make, means, mend, sign } = faultMessages()[name];
+  const what = name === "process-frozen" ? viewMessages().on(afterFirst(target), firstPart(target)) : target;
   const label = (on ? make : mend).replace("%", what);
   return {
     id: on ? name : name.endsWith("slow-disk") ? "fast-disk" : `mend-${name}`,
@@ -62,14 +62,14 @@ function actionOf(row: Row): Action {
   };
 }
 
-const rowOf = ({ health }: LiveScene, name: FaultName, target: string, isPossible = true): Row => ({
+const rowOf = ({ health }: MutableScene, name: FaultName, target: string, isPossible = true): Row => ({
   name,
   target,
   on: !health.faults?.some((one) => one.fault === name && one.target === target),
   isPossible,
 });
 
-const processRows = (scene: LiveScene, { processes }: HostView): readonly Row[] =>
+const processRows = (scene: MutableScene, { processes }: HostView): readonly Row[] =>
   processes.map(({ id, alive, frozen }) => rowOf(scene, "process-frozen", id, alive && !frozen));
 
 /** Slow disks are offered only on masters: workers have no etcd, so nothing waits for their disks. */
@@ -84,7 +84,7 @@ function slowRows({ id: target, kind, diskSlowdown = 1, faults = [] }: HostView)
   ];
 }
 
-function machineRows(scene: LiveScene, host: HostView): readonly Row[] {
+function machineRows(scene: MutableScene, host: HostView): readonly Row[] {
   const { id, kind, zone, powered } = host;
   const rowsFor = (scope: (typeof FAULT_TARGETS)[FaultName], target: string, enabled = true): Row[] =>
     FAULT_NAMES.flatMap((name) => (FAULT_TARGETS[name] === scope ? rowOf(scene, name, target, enabled) : []));
@@ -112,7 +112,7 @@ export function faultActions({ scene, entity }: ActionContext): readonly Action[
 }
 
 /** Recovery actions for all active faults. Those of `fault` commands are ordered newest first. */
-export const mendActions = (scene: LiveScene): readonly Action[] =>
+export const recoveryActions = (scene: MutableScene): readonly Action[] =>
   [
     ...(scene.health.faults ?? []).map(({ fault, target }) => rowOf(scene, fault, target)).toReversed(),
     ...Object.values(scene.hosts).flatMap((host) =>
@@ -123,7 +123,7 @@ export const mendActions = (scene: LiveScene): readonly Action[] =>
     .map(actionOf);
 
 /** Further machines are offered only when selected. */
-const MOST_MACHINES = 12;
+const MAX_MACHINES = 12;
 
 /** All fault actions by label, for the command palette. */
 export function allFaultActions(context: ActionContext): ReadonlyMap<string, Action> {
@@ -131,8 +131,8 @@ export function allFaultActions(context: ActionContext): ReadonlyMap<string, Act
   if (!scene) return new Map();
   const rows = Object.values(scene.hosts)
     .filter(({ kind }) => kind === "master" || kind === "worker")
-    .filter(({ id }, at) => at < MOST_MACHINES || id === firstPart(entity?.id ?? ""))
+    .filter(({ id }, at) => at < MAX_MACHINES || id === firstPart(entity?.id ?? ""))
     .flatMap((host) => [...machineRows(scene, host), ...processRows(scene, host)])
     .filter(({ isPossible = true }) => isPossible);
-  return new Map([...mendActions(scene), ...rows.map(actionOf)].map((one) => [one.label(context), one]));
+  return new Map([...recoveryActions(scene), ...rows.map(actionOf)].map((one) => [one.label(context), one]));
 }

@@ -1,25 +1,25 @@
 /** Playback and view actions, which do not depend on the selection. */
 import type { Pace, StepKind } from "../../worker/protocol/protocol";
 import { spanText, text } from "../i18n/text";
-import { deedText } from "../i18n/views";
+import { userActionText } from "../i18n/views";
 import { followsClass, useClasses } from "../store/classes";
-import { flowOf, useCluster } from "../store/cluster-store";
+import { playbackOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
 import { leaveInside } from "../store/inside";
 import { send } from "../store/session";
-import { goBack, lookAhead, toggleFilm } from "../store/time-travel";
+import { goBack, lookAtNextCaption, toggleRecordingPlayback } from "../store/time-travel";
 import { browse, recentre, setSingleKeys, setTheme, toast, useUi } from "../store/ui-store";
 import type { DockTab } from "../store/ui-store";
 import { followItAction } from "./inside-actions";
 import { attempt } from "./requests";
 import type { Action } from "./types";
 import { viewActions } from "./view-actions";
-import { endWondering, whatIfAction } from "./what-if";
+import { closeWhatIf, whatIfAction } from "./what-if";
 
 export function togglePlay(): void {
   const { clock, looking } = useCluster.getState();
   if (looking) {
-    toggleFilm();
+    toggleRecordingPlayback();
     return;
   }
   const { playing } = clock;
@@ -28,13 +28,13 @@ export function togglePlay(): void {
 
 export const setPace = (pace: Pace): void => attempt(text.transport.pace, send({ t: "pace", pace }));
 
-function sayQuiet(waited: number | undefined): void {
+function notifyIdle(waited: number | undefined): void {
   if (waited) toast("info", text.transport.quiet(spanText(waited)), text.transport.quietHint);
 }
 
 function step(kind: StepKind): void {
-  if (useCluster.getState().looking) lookAhead();
-  else attempt(text.transport.step, send({ t: "step", kind }).then(sayQuiet));
+  if (useCluster.getState().looking) lookAtNextCaption();
+  else attempt(text.transport.step, send({ t: "step", kind }).then(notifyIdle));
 }
 
 const toggle = (
@@ -55,7 +55,7 @@ function openConsole(): void {
 export function undoLabel({ clock }: ClusterState): string {
   const action = clock.marks.at(-1);
   return action
-    ? text.transport.undoOf(deedText(action.deed), spanText(clock.time - action.at))
+    ? text.transport.undoOf(userActionText(action.deed), spanText(clock.time - action.at))
     : text.transport.undo;
 }
 
@@ -83,7 +83,7 @@ export const playAction: Action = {
   id: "play",
   group: "time",
   keys: ["Space"],
-  label: () => (flowOf(useCluster.getState()).playing ? text.transport.pause : text.transport.play),
+  label: () => (playbackOf(useCluster.getState()).playing ? text.transport.pause : text.transport.play),
   perform: togglePlay,
 };
 
@@ -139,7 +139,7 @@ export const closeAction: Action = view(
   () => text.inspector.close,
   () => {
     const { wondering, inspecting, legend, help } = useUi.getState();
-    if (wondering) endWondering();
+    if (wondering) closeWhatIf();
     else if (!inspecting && !legend && !help) leaveInside();
     useUi.setState({
       inspecting: false,

@@ -8,11 +8,11 @@ import { run } from "../store/session";
 import { noteKubectl } from "../store/kubectl-log";
 import { inspect, useUi, type MenuRequest } from "../store/ui-store";
 import { drain, stopDraining, useDrains } from "./draining";
-import { ask, attempt, cordonRequest } from "./requests";
+import { requestOrToast, attempt, cordonRequest } from "./requests";
 import type { Action, ActionContext } from "./types";
 
 /** With more hosts, the inspector's checklist is used instead. */
-const MOST_IN_MENU = 12;
+const MAX_HOSTS_IN_MENU = 12;
 
 export function hostOf({ scene, entity }: ActionContext): HostView | undefined {
   return entity?.kind === "host" ? scene?.hosts[entity.id] : undefined;
@@ -44,7 +44,7 @@ function cutChoices(context: ActionContext): readonly Action[] {
     (other) => other.id !== host.id && (isMachine(other) || other.kind === "load-balancer"),
   );
   const choices = [cut("cut-all", text.menu.cutAll, "*", "both")];
-  if (others.length <= MOST_IN_MENU) {
+  if (others.length <= MAX_HOSTS_IN_MENU) {
     for (const { id } of others) choices.push(cut(`cut-${id}`, text.menu.cutFrom(id), id, "both"));
   }
   choices.push({
@@ -147,7 +147,10 @@ const cordonAction: Action = {
     if (!host?.node) return;
     const { schedulable } = host.node;
     noteKubectl(`kubectl ${schedulable ? "cordon" : "uncordon"} ${host.id}`);
-    void ask(schedulable ? text.menu.cordon : text.menu.uncordon, cordonRequest(host.id, schedulable));
+    void requestOrToast(
+      schedulable ? text.menu.cordon : text.menu.uncordon,
+      cordonRequest(host.id, schedulable),
+    );
   },
 };
 

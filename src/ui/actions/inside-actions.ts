@@ -5,7 +5,7 @@ import { text } from "../i18n/text";
 import { currentScene, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 import { followAction, lookInside } from "../store/inside";
-import { comeBack } from "../store/time-travel";
+import { returnToPresent } from "../store/time-travel";
 import { useUi } from "../store/ui-store";
 import type { Action } from "./types";
 
@@ -14,7 +14,7 @@ export const placeOfEntity = (entity: Entity | null): InsidePlace | null =>
   entity?.kind === "process" ? placeOfPath(entity.id) : null;
 
 /** Closes everything that would cover or replace the view. */
-const makeWay = (): void =>
+const closeOverlays = (): void =>
   useUi.setState({
     selected: null,
     inspecting: false,
@@ -28,12 +28,12 @@ export function openInside(place: InsidePlace): void {
   const card = document.querySelector(
     `[data-entity="${CSS.escape(`process:${place.host}/${place.component}`)}"]`,
   );
-  makeWay();
+  closeOverlays();
   lookInside(place, card?.getBoundingClientRect());
 }
 
 /** Guesses which component's round caused a caption. The worker corrects this if it still has the round. */
-export function placeBehind({ id, key, at, until, path = [], about }: CaptionView): InsidePlace {
+export function placeOfCaption({ id, key, at, until, path = [], about }: CaptionView): InsidePlace {
   const { hosts = {} } = currentScene() ?? {};
   const machines = about.filter((one) => hosts[one]?.node).map((host) => `${host}/kubelet`);
   const rules = key.startsWith("users-") ? ["kube-proxy"] : [];
@@ -74,8 +74,8 @@ export const followItAction: Action = {
   label: () => text.menu.followIt,
   enabled: () => useCluster.getState().clock.done > 0,
   perform: () => {
-    if (useCluster.getState().looking) comeBack();
-    makeWay();
+    if (useCluster.getState().looking) returnToPresent();
+    closeOverlays();
     followAction();
   },
 };

@@ -3,7 +3,7 @@ import type { Scene } from "../../worker/protocol/protocol";
 import { text } from "../i18n/text";
 import { noteKubectl } from "../store/kubectl-log";
 import { send } from "../store/session";
-import { onTerminalNews } from "../store/terminal-news";
+import { onTerminalEvent } from "../store/terminal-news";
 import { toast } from "../store/ui-store";
 import { attempt } from "./requests";
 import type { Action, ActionContext } from "./types";
@@ -13,25 +13,24 @@ const WIDTH = 200;
 const CONTROLLER = "Deployment/ingress-nginx/ingress-nginx-controller";
 const MANIFESTS = "https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider";
 
-const words = (scene: Pick<Scene, "cloud"> | null): string =>
+const installCommand = (scene: Pick<Scene, "cloud"> | null): string =>
   `kubectl apply -f ${MANIFESTS}/${scene?.cloud.present === false ? "baremetal" : "cloud"}/deploy.yaml`;
 
 const isMissing = ({ scene }: ActionContext): boolean => scene?.workloads[CONTROLLER] === undefined;
 
 /** True if an Ingress is selected and no ingress controller is installed. */
-function isWaiting(context: ActionContext): boolean {
+function isUnservedIngress(context: ActionContext): boolean {
   const { scene, entity } = context;
-  const way = entity?.kind === "service" ? scene?.services[entity.id] : undefined;
-  return way?.type === "Ingress" && isMissing(context);
+  const service = entity?.kind === "service" ? scene?.services[entity.id] : undefined;
+  return service?.type === "Ingress" && isMissing(context);
 }
 
 function install(line: string): void {
   noteKubectl(line);
-  const stop = onTerminalNews((news) => {
+  const stop = onTerminalEvent((news) => {
     if (news.session !== SESSION || news.t !== "output" || news.stream !== "err") return;
-    const complaint = news.text.trim();
-    if (complaint !== "" && !complaint.startsWith("Warning:"))
-      toast("bad", text.menu.installIngress, complaint);
+    const error = news.text.trim();
+    if (error !== "" && !error.startsWith("Warning:")) toast("bad", text.menu.installIngress, error);
   });
   attempt(text.menu.installIngress, send({ t: "shell", session: SESSION, line, width: WIDTH }).finally(stop));
 }
@@ -41,8 +40,8 @@ export const installIngressAction: Action = {
   group: "cluster",
   label: () => text.menu.installIngress,
   main: () => text.menu.installShort,
-  kubectl: ({ scene }) => words(scene),
-  shown: isWaiting,
+  kubectl: ({ scene }) => installCommand(scene),
+  shown: isUnservedIngress,
   enabled: isMissing,
-  perform: ({ scene }) => install(words(scene)),
+  perform: ({ scene }) => install(installCommand(scene)),
 };

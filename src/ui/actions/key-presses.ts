@@ -11,7 +11,7 @@ export const press = (key: string, more: Partial<KeyPress> = {}): KeyPress => ({
 });
 
 /** Maps key names in the help to `KeyboardEvent.key`. */
-const PRESSED: Readonly<Record<string, string>> = {
+const EVENT_KEYS: Readonly<Record<string, string>> = {
   Space: " ",
   "←": "ArrowLeft",
   "→": "ArrowRight",
@@ -21,5 +21,5 @@ const PRESSED: Readonly<Record<string, string>> = {
 /** Parses a shortcut as the help shows it: "K", "Shift+→". */
 export function pressOf(shown: string): KeyPress {
   const [key = "", modifier] = shown === "+" ? ["+"] : shown.split("+").toReversed();
-  return press(PRESSED[key] ?? key, { ctrlKey: modifier === "Ctrl", shiftKey: modifier === "Shift" });
+  return press(EVENT_KEYS[key] ?? key, { ctrlKey: modifier === "Ctrl", shiftKey: modifier === "Shift" });
 }

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import { useUi } from "../store/ui-store";
-import type { LiveScene } from "../store/fold";
-import { generalKeys, keyOf, meaningOf, presentingKeys, pressKey, rowOf } from "./keys";
+import type { MutableScene } from "../store/fold";
+import { generalKeys, keyOf, actionForKey, presentingKeys, pressKey, menuActionForKey } from "./keys";
 import { press, pressOf } from "./key-presses";
 import { actionsFor, allActions, isEnabled } from "./registry";
 
@@ -55,7 +55,7 @@ describe("an open menu", () => {
   const scene = {
     ...{ hosts: { [host.id]: host }, pods: { [pod.id]: pod }, workloads: { [workload.id]: workload } },
     ...{ links: {}, services: {}, cloud: { up: true } },
-  } as unknown as LiveScene;
+  } as unknown as MutableScene;
 
   it.each([
     ["host", host.id],
@@ -66,19 +66,21 @@ describe("an open menu", () => {
     const rows = actionsFor(context);
     const shown = rows.filter((row) => keyOf(row) !== "" && isEnabled(row, context));
     expect(shown.length).toBeGreaterThan(1);
-    for (const row of shown) expect(rowOf(pressOf(keyOf(row)), rows, context)?.id).toBe(row.id);
-    expect(rowOf(press("k", { ctrlKey: true }), rows, context)).toBeUndefined();
+    for (const row of shown) expect(menuActionForKey(pressOf(keyOf(row)), rows, context)?.id).toBe(row.id);
+    expect(menuActionForKey(press("k", { ctrlKey: true }), rows, context)).toBeUndefined();
   });
 });
 
 describe("help", () => {
   /** Shortcuts that need a selection resolve to nothing here. */
-  const meant = (rows: ReturnType<typeof generalKeys>): (readonly [string, string, string | undefined])[] =>
-    rows.flatMap(({ id, keys }) => keys.map((key) => [id, key, meaningOf(pressOf(key))?.id] as const));
+  const resolved = (
+    rows: ReturnType<typeof generalKeys>,
+  ): (readonly [string, string, string | undefined])[] =>
+    rows.flatMap(({ id, keys }) => keys.map((key) => [id, key, actionForKey(pressOf(key))?.id] as const));
 
   it.each([false, true])("lists each key with what it does, presenting: %s", (present) => {
     useUi.setState({ present });
-    const rows = meant([...(present ? presentingKeys() : []), ...generalKeys(present)]);
+    const rows = resolved([...(present ? presentingKeys() : []), ...generalKeys(present)]);
     for (const [id, key, does] of rows) if (does !== undefined) expect(`${key} ${does}`).toBe(`${key} ${id}`);
     const silent = new Set(rows.flatMap(([, key, does]) => (does === undefined ? [key] : [])));
     expect([...silent].toSorted()).toEqual(["1–9", "I", "K", "W", "X"]);

@@ -24,7 +24,7 @@ export interface KeyPress {
 }
 
 /** Maps `KeyboardEvent.key` to the names that actions use. + is usually typed without Shift. */
-const NAMES: Readonly<Record<string, string | undefined>> = {
+const KEY_ALIASES: Readonly<Record<string, string | undefined>> = {
   " ": "Space",
   "=": "+",
   ArrowLeft: "←",
@@ -32,7 +32,7 @@ const NAMES: Readonly<Record<string, string | undefined>> = {
   Escape: "Esc",
 };
 
-const nameOf = (key: string): string => NAMES[key] ?? (key.length === 1 ? key.toUpperCase() : key);
+const nameOf = (key: string): string => KEY_ALIASES[key] ?? (key.length === 1 ? key.toUpperCase() : key);
 
 /** + and − also work without a selection. */
 const anywhere: readonly Action[] = [...globalActions, scaleUpAction, scaleDownAction];
@@ -41,12 +41,13 @@ const withKey = (actions: readonly Action[], key: string): Action | undefined =>
   actions.find(({ keys }) => keys?.includes(key));
 
 /** Single-character shortcuts. They can be disabled, for dictation or to avoid accidental presses. */
-const SINGLE = /^(?:Shift\+)?[^←→]$|^1–9$/;
+const SINGLE_CHARACTER = /^(?:Shift\+)?[^←→]$|^1–9$/;
 
-export const isOff = (key: string): boolean => !useUi.getState().singleKeys && SINGLE.test(key);
+export const isShortcutDisabled = (key: string): boolean =>
+  !useUi.getState().singleKeys && SINGLE_CHARACTER.test(key);
 
 /** Characters and line-editing keys. Input methods start with `Dead` or `Process`. */
-const TYPED = /^(?:.|Enter|Backspace|Delete|Home|End|Arrow\w+|Dead|Process)$/su;
+const TYPING_KEY = /^(?:.|Enter|Backspace|Delete|Home|End|Arrow\w+|Dead|Process)$/su;
 
 /** True if the press goes to the open terminal although something else has focus. */
 export function isForTerminal({ key, ctrlKey, metaKey, altKey }: KeyPress): boolean {
@@ -55,22 +56,26 @@ export function isForTerminal({ key, ctrlKey, metaKey, altKey }: KeyPress): bool
   if (demonstrating && (key === " " || (present && withKey(presentActions, nameOf(key))))) return false;
   // AltGr sets both Ctrl and Alt, and types characters. Ctrl+C and Ctrl+V also go to the terminal.
   const command = metaKey || ctrlKey !== altKey;
-  return command ? /^[cv]$/i.test(key) && !altKey : TYPED.test(key);
+  return command ? /^[cv]$/i.test(key) && !altKey : TYPING_KEY.test(key);
 }
 
 /** The enabled item of an open menu that has this shortcut. */
-export function rowOf(press: KeyPress, rows: readonly Action[], context: ActionContext): Action | undefined {
+export function menuActionForKey(
+  press: KeyPress,
+  rows: readonly Action[],
+  context: ActionContext,
+): Action | undefined {
   const key = nameOf(press.key);
-  if (press.altKey || press.ctrlKey || press.metaKey || isOff(key)) return undefined;
+  if (press.altKey || press.ctrlKey || press.metaKey || isShortcutDisabled(key)) return undefined;
   const row = withKey(rows, key);
   return row && isEnabled(row, context) ? row : undefined;
 }
 
 /** The action that a key press triggers in the current state. */
-export function meaningOf(press: KeyPress): Action | undefined {
+export function actionForKey(press: KeyPress): Action | undefined {
   const key = nameOf(press.key);
   if (press.ctrlKey || press.metaKey) return withKey(globalActions, `Ctrl+${key}`);
-  if (press.altKey || isOff(key)) return undefined;
+  if (press.altKey || isShortcutDisabled(key)) return undefined;
   const first = press.shiftKey
     ? withKey(globalActions, `Shift+${key}`)
     : (hasSteps() && withKey(useInside.getState().place ? insideKeyActions : stepKeyActions, key)) ||
@@ -93,11 +98,11 @@ export function pressKey(press: KeyPress): boolean {
   // Swallow text typed for the palette while it loads.
   if (useUi.getState().palette && key.length === 1 && !ctrlKey && !metaKey) return true;
   if (isForTerminal(press)) return false;
-  if (/^[1-9]$/.test(key) && !ctrlKey && !metaKey && !altKey && !isOff(key)) {
+  if (/^[1-9]$/.test(key) && !ctrlKey && !metaKey && !altKey && !isShortcutDisabled(key)) {
     selectNode(Number(key) - 1);
     return true;
   }
-  const action = meaningOf(press);
+  const action = actionForKey(press);
   if (action) performByKey(action, contextOf());
   return action !== undefined;
 }
@@ -114,12 +119,12 @@ const rowsOf = (
   keysOf: (key: string) => readonly string[] = (key) => [key],
 ): readonly KeyRow[] =>
   actions.flatMap(({ id, keys = [], label }) => {
-    const shown = keys.flatMap(keysOf).filter((key) => !isOff(key));
+    const shown = keys.flatMap(keysOf).filter((key) => !isShortcutDisabled(key));
     return shown.length === 0 ? [] : [{ id, keys: shown, label: label(contextOf(null)) }];
   });
 
 /** A letter or arrow that presenter mode overrides stays available with Shift, unless that is taken. */
-function besidesPresenting(key: string): readonly string[] {
+function keysWhilePresenting(key: string): readonly string[] {
   if (!withKey(presentActions, key)) return [key];
   const shifted = `Shift+${key}`;
   return /^[A-Z←→]$/.test(key) && !withKey(globalActions, shifted) ? [shifted] : [];
@@ -129,12 +134,13 @@ export const presentingKeys = (): readonly KeyRow[] => rowsOf(presentActions);
 
 /** Help rows for the general shortcuts. While presenting, overridden keys are shifted or omitted. */
 export const generalKeys = (presenting: boolean): readonly KeyRow[] => [
-  ...rowsOf(allActions, presenting ? besidesPresenting : undefined),
-  ...(isOff("1–9") ? [] : [{ id: "select-node", keys: ["1–9"], label: text.help.selectNode }]),
+  ...rowsOf(allActions, presenting ? keysWhilePresenting : undefined),
+  ...(isShortcutDisabled("1–9") ? [] : [{ id: "select-node", keys: ["1–9"], label: text.help.selectNode }]),
 ];
 
 /** The display text of an action's shortcut; "" for none. */
-export const keyOf = ({ keys = [] }: Action): string => keyText(keys.find((key) => !isOff(key)) ?? "");
+export const keyOf = ({ keys = [] }: Action): string =>
+  keyText(keys.find((key) => !isShortcutDisabled(key)) ?? "");
 
 /** Appends an action's shortcut to a button label. */
 export function labelWithKey(label: string, id: string): string {

@@ -4,7 +4,7 @@ export const namespaceFlag = (namespace: string): string =>
   namespace === "default" ? "" : ` -n ${namespace}`;
 
 /** From `resource/namespace/name` or `resource/name`. */
-export function objectWords(subject: string): string {
+export function objectArgs(subject: string): string {
   const [resource, first = "", name] = subject.split("/");
   return `${resource} ${name === undefined ? first : name + namespaceFlag(first)}`;
 }

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { text } from "../i18n/text";
-import { beginLanguage, chooseLanguage, useLanguage } from "./language";
+import { initLanguage, chooseLanguage, useLanguage } from "./language";
 
 vi.mock("../store/session", () => ({}));
 
@@ -26,7 +26,7 @@ describe("the language of the page", () => {
   beforeEach(async () => {
     vi.stubGlobal("document", { documentElement: page });
     open("/?lang=en");
-    await beginLanguage();
+    await initLanguage();
   });
 
   it.each([
@@ -38,7 +38,7 @@ describe("the language of the page", () => {
     ["/?lang=toString", "constructor", "en"],
   ])("for URL %s with stored choice %s is %s", async (address, stored, language) => {
     open(address, stored);
-    await beginLanguage();
+    await initLanguage();
     expect([useLanguage.getState().language, page.lang]).toEqual([language, language]);
   });
 
@@ -55,7 +55,7 @@ describe("the language of the page", () => {
       throw new Error("forbidden");
     };
     vi.stubGlobal("localStorage", { getItem: forbidden, setItem: forbidden });
-    await beginLanguage();
+    await initLanguage();
     chooseLanguage("de");
     await expect.poll(() => text.help.title).toBe("Hilfe");
   });

@@ -1,9 +1,9 @@
 /** Selects the page's language: from the URL, else the stored choice, else English. */
 import { create } from "zustand";
-import { speak, text } from "../i18n/text";
+import { activateLanguage, text } from "../i18n/text";
 import type { Language } from "../i18n/text";
 import { setAddress } from "../store/address";
-import { recall, remember } from "../store/remembered";
+import { loadPreference, savePreference } from "../store/remembered";
 import { attempt } from "./requests";
 
 /** Native language names. */
@@ -16,16 +16,16 @@ const isLanguage = (word: string | null): word is Language => word !== null && O
 
 /** @returns false when another was chosen meanwhile */
 async function show(language: Language): Promise<boolean> {
-  if (!(await speak(language))) return false;
+  if (!(await activateLanguage(language))) return false;
   document.documentElement.lang = language;
   useLanguage.setState({ language });
   return true;
 }
 
 /** Call before the first render. Falls back to English if the translations fail to load. */
-export async function beginLanguage(): Promise<void> {
-  const asked = new URLSearchParams(location.search).get("lang");
-  const language = [asked, recall("language")].find(isLanguage);
+export async function initLanguage(): Promise<void> {
+  const fromUrl = new URLSearchParams(location.search).get("lang");
+  const language = [fromUrl, loadPreference("language")].find(isLanguage);
   if (language !== undefined) await show(language).catch(() => false);
 }
 
@@ -36,7 +36,7 @@ export function chooseLanguage(language: Language): void {
     const address = new URL(location.href);
     address.searchParams.delete("lang");
     setAddress(address);
-    remember("language", language);
+    savePreference("language", language);
   });
   attempt(text.help.language, chosen);
 }

@@ -7,10 +7,10 @@ import { useUi } from "../store/ui-store";
 import { bindAction } from "./binding";
 import { imageChoices } from "./images";
 import { lookInsideAction } from "./inside-actions";
-import { namespaceFlag, objectWords } from "./kubectl-words";
+import { namespaceFlag, objectArgs } from "./kubectl-words";
 import { prompt } from "./prompt";
-import { ask, attempt, deletePodRequest, isScalable, setImage } from "./requests";
-import { isOffered, scaleBy, scaleTo, scaleWords, wantedOf } from "./scaling";
+import { requestOrToast, attempt, deletePodRequest, isScalable, setImage } from "./requests";
+import { canScaleTo, scaleBy, scaleTo, scaleCommand, targetReplicasOf } from "./scaling";
 import type { Action, ActionContext } from "./types";
 
 const podOf = ({ scene, entity }: ActionContext): PodView | undefined =>
@@ -25,7 +25,7 @@ const scalable = (context: ActionContext): WorkloadView | undefined => {
 };
 
 /** The workload that + and − scale: the selected one, the selected pod's, or the first non-system one. */
-export function meantWorkload(context: ActionContext): WorkloadView | undefined {
+export function targetWorkload(context: ActionContext): WorkloadView | undefined {
   const chosen = scalable(context);
   if (chosen || !context.scene) return chosen;
   const pod = podOf(context);
@@ -39,17 +39,17 @@ const scaleStep = (id: string, key: string, by: 1 | -1, label: () => string): Ac
   keys: [key],
   label,
   kubectl: (context) => {
-    const workload = meantWorkload(context);
-    return workload ? scaleWords(workload, Math.max(0, wantedOf(workload) + by)) : "";
+    const workload = targetWorkload(context);
+    return workload ? scaleCommand(workload, Math.max(0, targetReplicasOf(workload) + by)) : "";
   },
   shown: (context) => scalable(context) !== undefined,
   enabled: (context) => {
-    const workload = meantWorkload(context);
-    return workload !== undefined && isOffered(workload, wantedOf(workload) + by);
+    const workload = targetWorkload(context);
+    return workload !== undefined && canScaleTo(workload, targetReplicasOf(workload) + by);
   },
-  harms: (context) => (by < 0 ? meantWorkload(context)?.name : undefined),
+  harms: (context) => (by < 0 ? targetWorkload(context)?.name : undefined),
   perform: (context) => {
-    const workload = meantWorkload(context);
+    const workload = targetWorkload(context);
     if (workload) scaleBy(workload, by);
   },
 });
@@ -65,13 +65,13 @@ const scaleToAction: Action = {
   label: () => text.menu.scaleTo,
   kubectl: (context) => {
     const workload = scalable(context);
-    return workload ? scaleWords(workload, "N") : "";
+    return workload ? scaleCommand(workload, "N") : "";
   },
   shown: (context) => scalable(context) !== undefined,
   perform: (context) => {
     const workload = scalable(context);
     if (!workload) return;
-    const value = String(wantedOf(workload));
+    const value = String(targetReplicasOf(workload));
     void prompt({ title: text.ask.scale(workload.name), value, type: "number" }).then((answer) => {
       if (answer !== null && /^\d+$/.test(answer)) scaleTo(workload, Number(answer));
     });
@@ -145,7 +145,7 @@ const deletePodAction: Action = {
     const pod = podOf(context);
     if (!pod) return;
     noteKubectl(`kubectl delete pod ${pod.name}${namespaceFlag(pod.namespace)}`);
-    void ask(text.menu.deletePod, deletePodRequest(pod.namespace, pod.name));
+    void requestOrToast(text.menu.deletePod, deletePodRequest(pod.namespace, pod.name));
   },
 };
 
@@ -154,7 +154,7 @@ const inspectAction: Action = {
   group: "selected",
   keys: ["I"],
   label: () => text.menu.inspect,
-  kubectl: ({ scene, entity }) => describeWords(scene, entity),
+  kubectl: ({ scene, entity }) => describeCommand(scene, entity),
   shown: ({ entity }) => entity !== null && entity.kind !== "link",
   perform: ({ entity }) => useUi.setState({ selected: entity, inspecting: true, tab: "summary" }),
 };
@@ -172,12 +172,13 @@ const yamlAction: Action = {
   id: "yaml",
   group: "selected",
   label: () => text.menu.yaml,
-  kubectl: ({ scene, entity }) => describeWords(scene, entity).replace("describe", "get").concat(" -o yaml"),
-  shown: ({ scene, entity }) => describeWords(scene, entity) !== "",
+  kubectl: ({ scene, entity }) =>
+    describeCommand(scene, entity).replace("describe", "get").concat(" -o yaml"),
+  shown: ({ scene, entity }) => describeCommand(scene, entity) !== "",
   perform: ({ entity }) => useUi.setState({ selected: entity, inspecting: true, tab: "yaml" }),
 };
 
-function describeWords(scene: ActionContext["scene"], entity: ActionContext["entity"]): string {
+function describeCommand(scene: ActionContext["scene"], entity: ActionContext["entity"]): string {
   if (!scene || !entity) return "";
   if (entity.kind === "pod") {
     const pod = scene.pods[entity.id];
@@ -189,7 +190,7 @@ function describeWords(scene: ActionContext["scene"], entity: ActionContext["ent
     const { kind, name, namespace } = workload;
     return `kubectl describe ${kind.toLowerCase()} ${name}${namespaceFlag(namespace)}`;
   }
-  if (entity.kind === "object") return `kubectl describe ${objectWords(entity.id)}`;
+  if (entity.kind === "object") return `kubectl describe ${objectArgs(entity.id)}`;
   const policy = entity.kind === "policy" ? scene.policies[entity.id] : undefined;
   if (policy) return `kubectl describe networkpolicy ${policy.name}${namespaceFlag(policy.namespace)}`;
   if (entity.kind === "volume") {

@@ -1,6 +1,6 @@
 /** Shortcuts of presenter mode, including the keys of presentation clickers. */
 import { text } from "../i18n/text";
-import { doInLesson } from "../store/board";
+import { runLessonAction } from "../store/board";
 import { stepInside, useInside } from "../store/inside";
 import { nextBeat, previousBeat } from "../store/time-travel";
 import { useUi } from "../store/ui-store";
@@ -27,7 +27,7 @@ const nextAction = presenting(
   () => text.help.nextBeat,
   // A clicker also advances a lesson: answers, task, captions, explanation and next step.
   () => {
-    if (!stepInside(1) && !(useUi.getState().present && doInLesson("click"))) nextBeat();
+    if (!stepInside(1) && !(useUi.getState().present && runLessonAction("click"))) nextBeat();
   },
 );
 

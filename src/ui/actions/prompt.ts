@@ -1,4 +1,4 @@
-/** Prompts the user for one value. `QuestionField` renders this store. */
+/** Prompts the user for one value. `PromptField` renders this store. */
 import { create } from "zustand";
 
 /** A suggested value, with a note on its effect. */
@@ -7,27 +7,27 @@ export interface Choice {
   readonly note: string;
 }
 
-interface Asked {
+interface PromptOptions {
   readonly title: string;
   readonly value: string;
   readonly type: "text" | "number";
   readonly choices?: readonly Choice[];
 }
 
-export interface Question extends Asked {
+export interface ActivePrompt extends PromptOptions {
   readonly answer: (value: string | null) => void;
 }
 
-export const useQuestion = create<{ readonly question: Question | null }>()(() => ({ question: null }));
+export const usePrompt = create<{ readonly question: ActivePrompt | null }>()(() => ({ question: null }));
 
 /** Resolves to the typed or chosen value, or null if cancelled. */
-export function prompt(asked: Asked): Promise<string | null> {
-  useQuestion.getState().question?.answer(null);
+export function prompt(options: PromptOptions): Promise<string | null> {
+  usePrompt.getState().question?.answer(null);
   return new Promise((resolve) => {
     const answer = (typed: string | null): void => {
-      useQuestion.setState({ question: null });
+      usePrompt.setState({ question: null });
       resolve(typed);
     };
-    useQuestion.setState({ question: { ...asked, answer } });
+    usePrompt.setState({ question: { ...options, answer } });
   });
 }

@@ -20,7 +20,7 @@ const entityActions: readonly Action[] = [
   installIngressAction,
 ];
 /** Actions that the palette offers regardless of the selection. */
-const always: readonly Action[] = [addWorkerAction, installIngressAction, whatIfRestartAction];
+const alwaysOffered: readonly Action[] = [addWorkerAction, installIngressAction, whatIfRestartAction];
 
 export const allActions: readonly Action[] = [...globalActions, ...entityActions];
 
@@ -38,7 +38,7 @@ export const actionsFor = (context: ActionContext): readonly Action[] =>
   [terminalAction, ...entityActions, ...lazyActions].filter((action) => action.shown?.(context) ?? false);
 
 /** An action bound to its target. */
-export interface Offer {
+export interface PaletteEntry {
   readonly id: string;
   readonly label: string;
   readonly action: Action;
@@ -46,18 +46,18 @@ export interface Offer {
 }
 
 /** Further machines must be found by name first. */
-const MOST_MACHINES = 100;
+const MAX_MACHINES = 100;
 
-function everyone(): readonly Entity[] {
+function namedEntities(): readonly Entity[] {
   const { masters, workers, workloads } = currentLists();
-  const machines = [...masters, ...workers].slice(0, MOST_MACHINES);
+  const machines = [...masters, ...workers].slice(0, MAX_MACHINES);
   return [
     ...machines.map((id) => ({ kind: "host", id }) as const),
     ...workloads.map((id) => ({ kind: "workload", id }) as const),
   ];
 }
 
-const offer = (action: Action, context: ActionContext, label = action.label(context)): Offer => ({
+const offer = (action: Action, context: ActionContext, label = action.label(context)): PaletteEntry => ({
   id: `${action.id} ${context.entity?.id ?? ""}`,
   label,
   action,
@@ -65,8 +65,8 @@ const offer = (action: Action, context: ActionContext, label = action.label(cont
 });
 
 /** The actions of all machines and workloads, labelled with the target's name. */
-const byName = (): readonly Offer[] =>
-  everyone().flatMap((entity) => {
+const byName = (): readonly PaletteEntry[] =>
+  namedEntities().flatMap((entity) => {
     const context = contextOf(entity);
     return actionsFor(context).flatMap((action) =>
       action.of ? [offer(action, context, action.of(action.label(context), nameOf(entity)))] : [],
@@ -74,26 +74,26 @@ const byName = (): readonly Offer[] =>
   });
 
 /** All entries that the palette currently offers. */
-export function paletteOffers(context: ActionContext): readonly Offer[] {
+export function paletteEntries(context: ActionContext): readonly PaletteEntry[] {
   const own = actionsFor(context).filter(
-    (action) => ![...always, terminalAction].includes(action) && !action.children && !action.of,
+    (action) => ![...alwaysOffered, terminalAction].includes(action) && !action.children && !action.of,
   );
   return [
     ...globalActions.filter(({ id }) => id !== "palette").map((action) => offer(action, context)),
-    ...always.map((action) => offer(action, context)),
+    ...alwaysOffered.map((action) => offer(action, context)),
     ...own.map((action) => offer(action, context)),
     ...byName(),
   ];
 }
 
 /** An entity without main actions shows this many of its menu items instead. */
-const FIRST_ROWS = 2;
+const FALLBACK_ACTION_COUNT = 2;
 
 /** The actions shown next to the selection. */
 export function mainActions(context: ActionContext): readonly Action[] {
   const all = actionsFor(context);
   const main = all.filter((action) => action.main);
-  return main.length > 0 ? main : all.slice(0, FIRST_ROWS);
+  return main.length > 0 ? main : all.slice(0, FALLBACK_ACTION_COUNT);
 }
 
 export const isEnabled = (action: Action, context: ActionContext): boolean =>

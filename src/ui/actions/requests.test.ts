@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { ApiAnswer } from "../../worker/protocol/protocol";
 import { cordonRequest, deletePodRequest, failureOf, isScalable, scaleRequest } from "./requests";
 
-const answer = (status: number, body: unknown = null, error = ""): ApiAnswer => ({
+const response = (status: number, body: unknown = null, error = ""): ApiAnswer => ({
   status,
   headers: {},
   body,
@@ -31,10 +31,10 @@ describe("requests", () => {
 
 describe("failureOf", () => {
   it.each([
-    [answer(200), undefined],
-    [answer(201), undefined],
-    [answer(0, null, "connection refused"), "connection refused"],
-    [answer(403, { message: "forbidden: no" }), "forbidden: no (403)"],
-    [answer(500, "boom"), "error (500)"],
-  ])("%#", (given, told) => expect(failureOf(given)).toBe(told));
+    [response(200), undefined],
+    [response(201), undefined],
+    [response(0, null, "connection refused"), "connection refused"],
+    [response(403, { message: "forbidden: no" }), "forbidden: no (403)"],
+    [response(500, "boom"), "error (500)"],
+  ])("%#", (input, expected) => expect(failureOf(input)).toBe(expected));
 });

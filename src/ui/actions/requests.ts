@@ -52,37 +52,40 @@ interface StatusBody {
 }
 
 /** The API's error message; undefined on success. */
-export function failureOf(answer: ApiAnswer): string | undefined {
-  if (answer.status >= 200 && answer.status < 300) return undefined;
-  if (answer.status === 0) return answer.error || text.toast.noAnswer;
-  const { message, reason } = (answer.body ?? {}) as StatusBody;
-  return `${message ?? reason ?? "error"} (${answer.status})`;
+export function failureOf(response: ApiAnswer): string | undefined {
+  if (response.status >= 200 && response.status < 300) return undefined;
+  if (response.status === 0) return response.error || text.toast.noAnswer;
+  const { message, reason } = (response.body ?? {}) as StatusBody;
+  return `${message ?? reason ?? "error"} (${response.status})`;
 }
 
 const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** Requests cancelled by a rewind are expected to fail, and get no toast. */
-function tellFailure(what: string, error: unknown): void {
-  if (!(error instanceof Rewound)) toast("bad", text.toast.failed(what), reasonOf(error));
+function toastFailure(label: string, error: unknown): void {
+  if (!(error instanceof Rewound)) toast("bad", text.toast.failed(label), reasonOf(error));
 }
 
 /** Sends a request and shows a toast on failure. Resolves to the response, or undefined if there was none. */
-export async function ask(what: string, request: HttpRequestSpec): Promise<ApiAnswer | undefined> {
+export async function requestOrToast(
+  label: string,
+  request: HttpRequestSpec,
+): Promise<ApiAnswer | undefined> {
   try {
-    const answer = await requestApi(request);
-    const failure = failureOf(answer);
-    if (failure === undefined) return answer;
-    toast("bad", text.toast.failed(what), failure);
-    return answer;
+    const response = await requestApi(request);
+    const failure = failureOf(response);
+    if (failure === undefined) return response;
+    toast("bad", text.toast.failed(label), failure);
+    return response;
   } catch (error) {
-    tellFailure(what, error);
+    toastFailure(label, error);
     return undefined;
   }
 }
 
 /** Shows a toast if the promise rejects. */
-export function attempt(what: string, work: Promise<unknown>): void {
-  work.catch((error: unknown) => tellFailure(what, error));
+export function attempt(label: string, work: Promise<unknown>): void {
+  work.catch((error: unknown) => toastFailure(label, error));
 }
 
 interface PodTemplateOwner {
@@ -93,13 +96,13 @@ interface PodTemplateOwner {
 
 /** As `kubectl set image NAME *=IMAGE`: reads the containers' names, then patches them all. */
 export async function setImage(object: NamedObject, image: string): Promise<void> {
-  const what = text.menu.setImage;
+  const label = text.menu.setImage;
   const path = pathOf(object);
-  const read = await ask(what, { method: "GET", path });
+  const read = await requestOrToast(label, { method: "GET", path });
   if (!read || read.status !== 200) return;
   const containers = (read.body as PodTemplateOwner).spec?.template?.spec?.containers ?? [];
   const body = {
     spec: { template: { spec: { containers: containers.map(({ name }) => ({ name, image })) } } },
   };
-  await ask(what, { method: "PATCH", path, headers: STRATEGIC, body });
+  await requestOrToast(label, { method: "PATCH", path, headers: STRATEGIC, body });
 }

@@ -1,13 +1,13 @@
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import type { HttpRequestSpec, WorkloadView } from "../../worker/protocol/protocol";
 import { useUi } from "../store/ui-store";
-import { MOST_REPLICAS, scaleBy, scaleTo, useWishes, wantedOf } from "./scaling";
+import { MAX_STAGE_REPLICAS, scaleBy, scaleTo, usePendingReplicas, targetReplicasOf } from "./scaling";
 
-const asked: number[] = [];
+const requested: number[] = [];
 const answers: ((status: number) => void)[] = [];
 vi.mock("../store/session", () => ({
   requestApi: ({ body }: HttpRequestSpec) => {
-    asked.push((body as { spec: { replicas: number } }).spec.replicas);
+    requested.push((body as { spec: { replicas: number } }).spec.replicas);
     return new Promise((resolve) => {
       answers.push((status) => resolve({ status, headers: {}, body: {}, error: "" }));
     });
@@ -23,14 +23,14 @@ const web = (want: number): WorkloadView =>
     want,
   }) as WorkloadView;
 
-async function answer(status = 200): Promise<void> {
+async function respond(status = 200): Promise<void> {
   answers.shift()?.(status);
   await new Promise((resolve) => setTimeout(resolve));
 }
 
 beforeEach(async () => {
-  while (answers.length > 0) await answer();
-  asked.length = 0;
+  while (answers.length > 0) await respond();
+  requested.length = 0;
   useUi.setState({ toasts: [] });
 });
 
@@ -39,30 +39,30 @@ describe("scaling from the stage", () => {
     [120, -1, 119],
     [120, 1, 121],
     [3, 1, 4],
-    [MOST_REPLICAS + 500, -1, MOST_REPLICAS + 499],
+    [MAX_STAGE_REPLICAS + 500, -1, MAX_STAGE_REPLICAS + 499],
   ])("scaling %i replicas by %i requests %i", (want, by, replicas) => {
     scaleBy(web(want), by);
-    expect(asked).toEqual([replicas]);
+    expect(requested).toEqual([replicas]);
   });
 
   it.each([
     [0, -1],
-    [MOST_REPLICAS, 1],
-    [MOST_REPLICAS + 500, 1],
+    [MAX_STAGE_REPLICAS, 1],
+    [MAX_STAGE_REPLICAS + 500, 1],
   ])("scaling %i replicas by %i sends no request", (want, by) => {
     scaleBy(web(want), by);
-    expect(asked).toEqual([]);
+    expect(requested).toEqual([]);
   });
 
-  it.each([0, 99, 120, MOST_REPLICAS])("accepts a typed value of %i", (typed) => {
+  it.each([0, 99, 120, MAX_STAGE_REPLICAS])("accepts a typed value of %i", (typed) => {
     scaleTo(web(3), typed);
-    expect(asked).toEqual([typed]);
+    expect(requested).toEqual([typed]);
   });
 
   it("shows one toast and sends nothing above the limit", () => {
-    scaleTo(web(3), MOST_REPLICAS + 1);
-    scaleTo(web(3), MOST_REPLICAS + 1);
-    expect(asked).toEqual([]);
+    scaleTo(web(3), MAX_STAGE_REPLICAS + 1);
+    scaleTo(web(3), MAX_STAGE_REPLICAS + 1);
+    expect(requested).toEqual([]);
     expect(useUi.getState().toasts).toMatchObject([
       { tone: "info", title: "1001 is too many for the stage" },
     ]);
@@ -70,19 +70,19 @@ describe("scaling from the stage", () => {
 
   it("adds up quick clicks, shows the target at once, and sends one request at a time", async () => {
     for (let click = 0; click < 3; click++) scaleBy(web(3), 1);
-    expect(wantedOf(web(3))).toBe(6);
-    expect(asked).toEqual([4]);
-    await answer();
-    expect(asked).toEqual([4, 6]);
-    await answer();
-    expect(useWishes.getState()).toEqual({});
+    expect(targetReplicasOf(web(3))).toBe(6);
+    expect(requested).toEqual([4]);
+    await respond();
+    expect(requested).toEqual([4, 6]);
+    await respond();
+    expect(usePendingReplicas.getState()).toEqual({});
   });
 
   it("drops the pending target when the API rejects it", async () => {
     scaleBy(web(3), 1);
     scaleBy(web(3), 1);
-    await answer(403);
-    expect(asked).toEqual([4]);
-    expect(wantedOf(web(3))).toBe(3);
+    await respond(403);
+    expect(requested).toEqual([4]);
+    expect(targetReplicasOf(web(3))).toBe(3);
   });
 });

@@ -3,7 +3,7 @@ import type { Command, HttpRequestSpec, Scene } from "../../worker/protocol/prot
 import { text } from "../i18n/text";
 import { currentScene, useCluster } from "../store/cluster-store";
 import { run, startSession } from "../store/session";
-import { ask, attempt, setImage } from "./requests";
+import { requestOrToast, attempt, setImage } from "./requests";
 
 const WEB = { kind: "Deployment", namespace: "default", name: "web" } as const;
 
@@ -21,7 +21,7 @@ const mastersOf = ({ hosts }: Scene): string[] =>
     .map(({ id }) => id);
 
 const request = (id: SituationId, spec: HttpRequestSpec): Promise<unknown> =>
-  ask(text.situations[id].label, spec);
+  requestOrToast(text.situations[id].label, spec);
 
 /** Applied as user actions, so that they can be undone. */
 const SITUATIONS: Readonly<Record<SituationId, Step>> = {

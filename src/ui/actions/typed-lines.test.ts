@@ -5,7 +5,7 @@ import { useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 import { fromSnapshot } from "../store/fold";
 import { useUi } from "../store/ui-store";
-import { answerAsked, useAsked } from "./ask-first";
+import { resolveConfirmation, useConfirmation } from "./ask-first";
 import { terminalAction } from "./global-actions";
 import { pressKey } from "./keys";
 import { pressOf } from "./key-presses";
@@ -92,7 +92,7 @@ const KEYS = [...new Set([...allActions, ...presentActions].flatMap(({ keys = []
 
 beforeEach(() => {
   done.length = 0;
-  useAsked.setState({ asked: null });
+  useConfirmation.setState({ asked: null });
   useCluster.setState({ status: "running", folded: fromSnapshot(SCENE) });
   useUi.setState({ dock: null, present: false, selected: null, palette: false, singleKeys: true });
   vi.stubGlobal("window", { open: () => null });
@@ -121,15 +121,15 @@ describe.each(ENTITIES.map((entity) => [entity?.id ?? "nothing", entity] as cons
 it.each([
   ["K", "worker-1", "power-off"],
   ["X", "worker-1", "cut"],
-])("%s acts on %s only after confirmation", (key, id, deed) => {
+])("%s acts on %s only after confirmation", (key, id, command) => {
   useUi.setState({ selected: { kind: "host", id } });
   pressKey(pressOf(key));
-  expect(useAsked.getState().asked?.name).toBe(id);
-  answerAsked(false);
+  expect(useConfirmation.getState().asked?.name).toBe(id);
+  resolveConfirmation(false);
   expect(done).toEqual([]);
   pressKey(pressOf(key));
-  answerAsked(true);
-  expect(done).toEqual([deed]);
+  resolveConfirmation(true);
+  expect(done).toEqual([command]);
 });
 
 it("does nothing if the change happened before it was confirmed", () => {
@@ -137,7 +137,7 @@ it("does nothing if the change happened before it was confirmed", () => {
   pressKey(pressOf("K"));
   const hosts = { ...SCENE.hosts, "worker-1": SCENE.hosts["worker-2"] } as Scene["hosts"];
   useCluster.setState({ folded: fromSnapshot({ ...SCENE, hosts }) });
-  answerAsked(true);
+  resolveConfirmation(true);
   expect(done).toEqual([]);
 });
 
@@ -150,15 +150,15 @@ describe.each([false, true])("while the terminal is open, presenting: %s", (pres
     const before = useUi.getState();
     expect(pressKey(pressOf(key))).toBe(false);
     expect(useUi.getState()).toBe(before);
-    expect([done, useAsked.getState().asked]).toEqual([[], null]);
+    expect([done, useConfirmation.getState().asked]).toEqual([[], null]);
   });
 });
 
 it("disabling single-character shortcuts keeps the others", () => {
   useUi.setState({ singleKeys: false, selected: { kind: "host", id: "worker-1" } });
-  const meant = KEYS.filter((key) => {
+  const handled = KEYS.filter((key) => {
     useUi.setState({ palette: false });
     return pressKey(pressOf(key));
   });
-  expect(meant.toSorted()).toEqual(["Ctrl+K", "Esc", "Home", "Shift+→", "Space", "←", "→"]);
+  expect(handled.toSorted()).toEqual(["Ctrl+K", "Esc", "Home", "Shift+→", "Space", "←", "→"]);
 });

@@ -1,10 +1,10 @@
 /** An action: one row of the registry from which menus, toolbar, palette, keys and help are made. */
 import type { Entity } from "../store/entity-mark";
-import type { LiveScene } from "../store/fold";
+import type { MutableScene } from "../store/fold";
 
 /** The state available to an action. */
 export interface ActionContext {
-  readonly scene: LiveScene | null;
+  readonly scene: MutableScene | null;
   /** The target: the entity whose menu is open, or else the selection. */
   readonly entity: Entity | null;
 }

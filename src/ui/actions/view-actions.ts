@@ -5,13 +5,13 @@ import { leaveInside } from "../store/inside";
 import { useUi } from "../store/ui-store";
 import { setView } from "../store/view";
 import type { Action } from "./types";
-import { endWondering } from "./what-if";
+import { closeWhatIf } from "./what-if";
 
 const KEYS: Readonly<Record<ViewName, string>> = { machines: "M", objects: "O", sequence: "E" };
 
 /** Also closes anything that is shown in place of the stage. */
 export function showView(view: ViewName): void {
-  if (useUi.getState().wondering) endWondering();
+  if (useUi.getState().wondering) closeWhatIf();
   leaveInside();
   useUi.setState({ list: false, comparing: null, cutting: false });
   setView({ view, row: null });

@@ -4,7 +4,7 @@ import type { Question } from "../../futures/questions";
 import { ROLLOUT_KINDS } from "../../shared/kubectl-rollout";
 import { text } from "../i18n/text";
 import { followsClass } from "../store/classes";
-import type { Breaking } from "../store/futures";
+import type { BreakQuestion } from "../store/futures";
 import { useUi } from "../store/ui-store";
 import { hostOf } from "./host-actions";
 import { attempt } from "./requests";
@@ -12,30 +12,30 @@ import type { Action, ActionContext } from "./types";
 
 const load = () => import("../store/futures");
 
-export const askWhatIf = (subject: Question | Knob, workload?: string): void =>
+export const openWhatIf = (subject: Question | Knob, workload?: string): void =>
   attempt(
     text.top.whatIf,
-    load().then(({ wonder }) => wonder(subject, workload)),
+    load().then(({ openWhatIf }) => openWhatIf(subject, workload)),
   );
 
 /**
  * Shows the result of each answer to a question about what to break.
  * @param isWanted checked after loading, in case the user has moved on
  */
-export const askToBreak = (
-  breaking: Breaking,
-  variations: readonly Scenario[],
+export const runBreakScenarios = (
+  breaking: BreakQuestion,
+  scenarios: readonly Scenario[],
   isWanted: () => boolean,
 ): void =>
   attempt(
     text.top.whatIf,
-    load().then(({ breakEach }) => (isWanted() ? breakEach(breaking, variations) : undefined)),
+    load().then(({ openBreakQuestion }) => (isWanted() ? openBreakQuestion(breaking, scenarios) : undefined)),
   );
 
-export const endWondering = (): void =>
+export const closeWhatIf = (): void =>
   attempt(
     text.top.whatIf,
-    load().then((futures) => futures.endWondering()),
+    load().then((scenarioStore) => scenarioStore.closeWhatIf()),
   );
 
 export const whatIfAction: Action = {
@@ -44,20 +44,22 @@ export const whatIfAction: Action = {
   keys: ["Q"],
   label: () => text.top.whatIf,
   enabled: () => !followsClass(),
-  perform: () => (useUi.getState().wondering ? endWondering() : askWhatIf("lose worker")),
+  perform: () => (useUi.getState().wondering ? closeWhatIf() : openWhatIf("lose worker")),
 };
 
 /** Kinds that have replica count scenarios. */
-const COUNTED = new Set(["Deployment", "StatefulSet"]);
+const SCALABLE_KINDS = new Set(["Deployment", "StatefulSet"]);
 
 /** Returns a function that opens the entity's scenarios; undefined if it has none. */
-function askOf(context: ActionContext): (() => void) | undefined {
+function openerFor(context: ActionContext): (() => void) | undefined {
   const host = hostOf(context);
   if (host?.node !== undefined)
-    return () => askWhatIf(host.kind === "master" ? "lose master" : "lose worker");
+    return () => openWhatIf(host.kind === "master" ? "lose master" : "lose worker");
   const { entity, scene } = context;
   const workload = entity?.kind === "workload" ? scene?.workloads[entity.id] : undefined;
-  return workload && COUNTED.has(workload.kind) ? () => askWhatIf("replicas", workload.id) : undefined;
+  return workload && SCALABLE_KINDS.has(workload.kind)
+    ? () => openWhatIf("replicas", workload.id)
+    : undefined;
 }
 
 /** "What if" in an entity's context menu. */
@@ -65,9 +67,9 @@ export const whatIfOfAction: Action = {
   id: "what-if-of",
   group: "selected",
   label: () => text.top.whatIf,
-  shown: (context) => askOf(context) !== undefined,
+  shown: (context) => openerFor(context) !== undefined,
   enabled: () => !followsClass(),
-  perform: (context) => askOf(context)?.(),
+  perform: (context) => openerFor(context)?.(),
 };
 
 const kindOf = ({ entity, scene }: ActionContext): string =>
@@ -80,5 +82,5 @@ export const whatIfRestartAction: Action = {
   label: () => text.top.whatIfRestart,
   shown: (context) => ROLLOUT_KINDS.has(kindOf(context)),
   enabled: () => !followsClass(),
-  perform: () => askWhatIf("restart workload"),
+  perform: () => openWhatIf("restart workload"),
 };

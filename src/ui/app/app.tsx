@@ -1,8 +1,8 @@
 /** The page layout: top and bottom bars, the stage, and overlays. */
 import { lazy, useEffect } from "react";
 import type { ReactNode } from "react";
-import { InTurn } from "../components/in-turn";
-import { Part } from "../components/part";
+import { Staggered } from "../components/in-turn";
+import { LazyBoundary } from "../components/part";
 import { useMedia } from "../hooks/use-media";
 import { useStateAbove } from "../stage/use-state-above";
 import { clockText, text } from "../i18n/text";
@@ -12,24 +12,24 @@ import type { ClusterState } from "../store/cluster-store";
 import { leaveInside, useInside } from "../store/inside";
 import { embedded, toast, useUi } from "../store/ui-store";
 import { useViewState } from "../store/view";
-import { Doings } from "../stage/doings";
-import { Pocket } from "../stage/pocket";
+import { FloatingActions } from "../stage/doings";
+import { PhoneStage } from "../stage/pocket";
 import { SideBelow } from "../stage/side";
 import { Caption } from "../story/caption";
 import { Offers } from "../story/offers";
 import { PastNote } from "../timeline/past-note";
 import { TransportBar } from "../timeline/transport-bar";
-import { backCloses } from "./back-closes";
+import { installBackNavigation } from "./back-closes";
 import { ConnectMark, ConnectNote } from "./connect-menu";
 import { ContextMenu } from "./context-menu";
 import { CrashScreen } from "./crash-screen";
 import { Dock } from "./dock";
-import { HarmQuestion } from "./harm-question";
+import { ConfirmShortcut } from "./harm-question";
 import { Health } from "./health";
 import { PresentLayer } from "./present-layer";
-import { partMissing } from "./part-missing";
-import { QuestionField } from "./question";
-import { SilenceNote } from "./silence-note";
+import { onPartError } from "./part-missing";
+import { PromptField } from "./question";
+import { UnresponsiveNote } from "./silence-note";
 import { Starting } from "./starting";
 import { Toasts } from "./toasts";
 import { TopBar } from "./top-bar";
@@ -63,9 +63,11 @@ const ClassButtons = lazy(async () => {
   beginLeading();
   return { default: ClassButtons };
 });
-const KeepDialog = lazy(() => import("../keep/keep-dialog").then((m) => ({ default: m.KeepDialog })));
-const ReadingNote = lazy(() => import("../keep/reading-note").then((m) => ({ default: m.ReadingNote })));
-const KeptOffer = lazy(() => import("../keep/kept-offer").then((m) => ({ default: m.KeptOffer })));
+const KeepDialog = lazy(() => import("../keep/keep-dialog").then((m) => ({ default: m.ShareDialog })));
+const ReadingNote = lazy(() =>
+  import("../keep/reading-note").then((m) => ({ default: m.DumpImportProgress })),
+);
+const KeptOffer = lazy(() => import("../keep/kept-offer").then((m) => ({ default: m.RestorePrompt })));
 const LessonSearch = lazy(() =>
   import("../lessons/lesson-search").then((m) => ({ default: m.LessonSearch })),
 );
@@ -74,7 +76,7 @@ const CommandPalette = lazy(() =>
 );
 
 /** Warns when a session saved by another build replays differently. */
-function useDifference(): void {
+function useDivergenceToast(): void {
   const time = useCluster(({ differsFrom, folded }) =>
     differsFrom === null ? null : Math.max(0, differsFrom - (folded?.scene.openedAt ?? 0)),
   );
@@ -91,7 +93,7 @@ function useDifference(): void {
 }
 
 /** One error boundary per child, so that a failed load does not affect the others. */
-const part = (child: ReactNode): ReactNode => <Part failed={partMissing}>{child}</Part>;
+const part = (child: ReactNode): ReactNode => <LazyBoundary failed={onPartError}>{child}</LazyBoundary>;
 
 function Floating(): ReactNode {
   // "What if" takes up the whole stage area.
@@ -129,13 +131,13 @@ const FRAMED = "(width < 1000px)";
 /** An ordinary window at 400% zoom. No phone is this small. */
 const ENLARGED = "(width < 340px) and (height < 400px)";
 
-interface ClusterProps {
+interface ClusterAreaProps {
   readonly small: boolean;
   /** True if a lesson is shown beside the stage. */
   readonly taught: boolean;
 }
 
-function Cluster({ small, taught }: ClusterProps): ReactNode {
+function ClusterArea({ small, taught }: ClusterAreaProps): ReactNode {
   const docked = useUi((state) => state.dock !== null);
   const present = useUi((state) => state.present);
   const stated = useStateAbove();
@@ -150,16 +152,16 @@ function Cluster({ small, taught }: ClusterProps): ReactNode {
   );
   if (running && comparing !== null && known) {
     return (
-      <Part failed={partMissing}>
+      <LazyBoundary failed={onPartError}>
         <Compare branch={comparing} />
-      </Part>
+      </LazyBoundary>
     );
   }
   if (running && wondering)
     return (
-      <Part failed={partMissing}>
+      <LazyBoundary failed={onPartError}>
         <WhatIf />
-      </Part>
+      </LazyBoundary>
     );
   if (running && inside) return part(<Inside place={inside} tools={<ExportMenu />} />);
   if (running && view !== "machines") return part(<Diagram small={small} />);
@@ -176,7 +178,7 @@ function Cluster({ small, taught }: ClusterProps): ReactNode {
       </Stage>
     );
   }
-  const told = (
+  const captions = (
     <>
       {/* Reserve the caption's space to avoid a layout shift. */}
       {running ? <Caption /> : <div className="caption" />}
@@ -184,14 +186,17 @@ function Cluster({ small, taught }: ClusterProps): ReactNode {
     </>
   );
   return (
-    <Pocket told={told} first={isTwin && !embedded && part(<TwinRow />)}>
+    <PhoneStage told={captions} first={isTwin && !embedded && part(<TwinRow />)}>
       {running && <Offers />}
-    </Pocket>
+    </PhoneStage>
   );
 }
 
 /** Renders its children in one cluster status. A status change does not re-render the rest of the page. */
-function While(props: { readonly status: ClusterState["status"]; readonly children: ReactNode }): ReactNode {
+function WhenStatus(props: {
+  readonly status: ClusterState["status"];
+  readonly children: ReactNode;
+}): ReactNode {
   const isSo = useCluster((state) => state.status === props.status);
   return isSo && props.children;
 }
@@ -205,8 +210,8 @@ interface AppProps {
 
 export function App({ top, beside, aside }: AppProps): ReactNode {
   useKeys();
-  useEffect(backCloses, []);
-  useDifference();
+  useEffect(installBackNavigation, []);
+  useDivergenceToast();
   const small = useMedia(embedded ? FRAMED : SMALL);
   const enlarged = useMedia(ENLARGED);
   const wondering = useUi((state) => state.wondering);
@@ -246,31 +251,31 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
           <main className="relative min-h-0 flex-1">
             {list && !stageHidden && (
               <div className="listed">
-                <While status="running">
+                <WhenStatus status="running">
                   <Caption />
                   <Offers />
-                </While>
-                <Part failed={partMissing}>
+                </WhenStatus>
+                <LazyBoundary failed={onPartError}>
                   <Outline />
-                </Part>
+                </LazyBoundary>
               </div>
             )}
             {hasStage && (
-              <Part failed={partMissing}>
-                <Cluster small={small} taught={taught} />
-              </Part>
+              <LazyBoundary failed={onPartError}>
+                <ClusterArea small={small} taught={taught} />
+              </LazyBoundary>
             )}
             {!stageHidden && <Floating />}
             <Starting />
-            <While status="broken">
+            <WhenStatus status="broken">
               <CrashScreen />
-            </While>
+            </WhenStatus>
             <PastNote />
             {(present || small) && !embedded && <ConnectNote />}
-            <While status="running">
-              <InTurn>{part(<KeptOffer />)}</InTurn>
-            </While>
-            <SilenceNote />
+            <WhenStatus status="running">
+              <Staggered>{part(<KeptOffer />)}</Staggered>
+            </WhenStatus>
+            <UnresponsiveNote />
             {browsing && isTight && part(<BrowserPanel />)}
           </main>
           <Dock captioned={hasStage && !small && !present && !isInside} />
@@ -286,7 +291,7 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
             {!small && hasStage && <SideBelow />}
           </div>
         )}
-        {!small && hasStage && !isInside && <Doings />}
+        {!small && hasStage && !isInside && <FloatingActions />}
       </div>
       {!taught && <Toasts />}
       <TransportBar>
@@ -294,8 +299,8 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
         {aside ?? (watched && !embedded && part(<ClassButtons />))}
       </TransportBar>
       <ContextMenu />
-      <QuestionField />
-      <HarmQuestion />
+      <PromptField />
+      <ConfirmShortcut />
       <Overlays />
       <PresentLayer />
     </div>

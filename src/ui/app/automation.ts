@@ -10,13 +10,13 @@ import type {
   Pace,
   StepKind,
 } from "../../worker/protocol/protocol";
-import { allCame } from "../components/in-turn";
+import { whenAllMounted } from "../components/in-turn";
 import { hasSession } from "../store/address";
 import { currentScene, useCluster } from "../store/cluster-store";
 import { requestApi, run, send } from "../store/session";
 import { goBack, lookAtTime } from "../store/time-travel";
-import { speakBranches, speakScene } from "./spoken";
-import type { SpokenBranches, SpokenScene } from "./spoken";
+import { toPublicBranches, toPublicScene } from "./spoken";
+import type { PublicBranches, PublicScene } from "./spoken";
 
 export interface RunUntilOptions {
   /** Timeout in virtual microseconds; default one hour. */
@@ -27,7 +27,7 @@ export interface Kubarium {
   /** Resolves once a cluster is on the stage: the linked session's, if the URL has one. */
   readonly ready: Promise<void>;
   /** The scene as the page shows it now; a copy whose views must not be changed. */
-  scene(): SpokenScene;
+  scene(): PublicScene;
   /** Applies a command to the cluster, as the menus do. */
   run(command: Command): Promise<unknown>;
   /**
@@ -35,9 +35,9 @@ export interface Kubarium {
    * not hold within the limit.
    */
   runUntil(
-    until: number | ((scene: SpokenScene) => boolean),
+    until: number | ((scene: PublicScene) => boolean),
     options?: RunUntilOptions,
-  ): Promise<SpokenScene>;
+  ): Promise<PublicScene>;
   pause(): Promise<unknown>;
   resume(): Promise<unknown>;
   setPace(pace: Pace): Promise<unknown>;
@@ -67,9 +67,9 @@ export interface Kubarium {
    * Shows an earlier instant without changing the run. A command issued there starts a new branch. The current time,
    * or a later one, shows the present.
    */
-  goTo(time: number): Promise<SpokenScene>;
+  goTo(time: number): Promise<PublicScene>;
   /** The session's branches. `current` is the active one. */
-  branches(): Promise<SpokenBranches>;
+  branches(): Promise<PublicBranches>;
 }
 
 declare global {
@@ -79,18 +79,18 @@ declare global {
 }
 
 const FIRST_CHUNK = 100_000;
-const LARGEST_CHUNK = 5_000_000;
+const MAX_CHUNK = 5_000_000;
 const DEFAULT_LIMIT = 3_600_000_000;
-const FRAME_PATIENCE_MS = 3000;
+const FRAME_TIMEOUT_MS = 3000;
 
-function scene(): SpokenScene {
+function scene(): PublicScene {
   const live = currentScene();
   if (!live) throw new Error("no cluster is on the stage yet: await kubarium.ready");
-  return speakScene(live);
+  return toPublicScene(live);
 }
 
 /** Waits until the store, which updates per frame, has reached this time. */
-function shown(time: number): Promise<void> {
+function waitForFrame(time: number): Promise<void> {
   const there = (): boolean => (currentScene()?.time ?? -1) >= time;
   if (there()) return Promise.resolve();
   return new Promise((resolve) => {
@@ -100,20 +100,20 @@ function shown(time: number): Promise<void> {
       resolve();
     };
     const stop = useCluster.subscribe(() => there() && end());
-    const timer = setTimeout(end, FRAME_PATIENCE_MS);
+    const timer = setTimeout(end, FRAME_TIMEOUT_MS);
   });
 }
 
-async function runTo(time: number): Promise<SpokenScene> {
+async function runTo(time: number): Promise<PublicScene> {
   await send({ t: "run-until", time });
-  await shown(time);
+  await waitForFrame(time);
   return scene();
 }
 
 async function runUntil(
-  until: number | ((scene: SpokenScene) => boolean),
+  until: number | ((scene: PublicScene) => boolean),
   { limit = DEFAULT_LIMIT }: RunUntilOptions = {},
-): Promise<SpokenScene> {
+): Promise<PublicScene> {
   if (typeof until === "number") return runTo(until);
   await send({ t: "pause" });
   let now = scene();
@@ -123,12 +123,12 @@ async function runUntil(
     const passed = now.time - start;
     if (passed >= limit) throw new Error(`not so within ${limit / 1e6} virtual seconds`);
     now = await runTo(now.time + Math.min(chunk, limit - passed));
-    if (passed > 20 * chunk) chunk = Math.min(LARGEST_CHUNK, chunk * 2);
+    if (passed > 20 * chunk) chunk = Math.min(MAX_CHUNK, chunk * 2);
   }
   return now;
 }
 
-function goTo(time: number): Promise<SpokenScene> {
+function goTo(time: number): Promise<PublicScene> {
   if (!Number.isFinite(time))
     return Promise.reject(new Error(`a time is a number of microseconds, not ${time}`));
   lookAtTime(time);
@@ -151,13 +151,13 @@ const running = new Promise<void>((resolve) => {
 });
 
 /** Resolves once a cluster is on the stage and fully rendered. */
-export const begun = running.then(allCame);
+export const stageReady = running.then(whenAllMounted);
 
 async function linkOpened(): Promise<void> {
-  await begun;
+  await stageReady;
   if (!hasSession(location.hash)) return;
   // The page reports a bad link itself, and keeps the initial cluster.
-  await import("../keep/begin").then(({ openFirstAddress }) => openFirstAddress()).catch(() => undefined);
+  await import("../keep/begin").then(({ openInitialUrl }) => openInitialUrl()).catch(() => undefined);
 }
 
 const ready = linkOpened();
@@ -178,7 +178,7 @@ export const automation: Kubarium = {
   history: () => send({ t: "history" }),
   save: () => send({ t: "save" }),
   open: (text) => share().then(({ openAny }) => openAny(text)),
-  link: () => share().then(({ linkNow }) => linkNow()),
+  link: () => share().then(({ currentSessionLink }) => currentSessionLink()),
   goTo,
-  branches: () => Promise.resolve(speakBranches(useCluster.getState().branches)),
+  branches: () => Promise.resolve(toPublicBranches(useCluster.getState().branches)),
 };

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { setAddress } from "../store/address";
 import { useUi } from "../store/ui-store";
-import { backCloses } from "./back-closes";
+import { installBackNavigation } from "./back-closes";
 
 vi.mock("../store/session", () => ({}));
 
@@ -15,7 +15,7 @@ class Browser {
   entries: Entry[] = [{ state: null, href: "http://here/" }];
   at = 0;
   hash = "";
-  readonly #heard = new Map<string, () => void>();
+  readonly #listeners = new Map<string, () => void>();
   readonly userActivation = { hasBeenActive: true };
 
   get now(): Entry {
@@ -46,8 +46,8 @@ class Browser {
       go: (by: number) => this.go(by),
     };
     const window = {
-      addEventListener: (name: string, hear: () => void) => this.#heard.set(name, hear),
-      removeEventListener: (name: string) => this.#heard.delete(name),
+      addEventListener: (name: string, hear: () => void) => this.#listeners.set(name, hear),
+      removeEventListener: (name: string) => this.#listeners.delete(name),
       parent: {},
     };
     if (!framed) window.parent = window;
@@ -57,12 +57,12 @@ class Browser {
 
   go(by: number): void {
     this.at += by;
-    this.#heard.get("popstate")?.();
+    this.#listeners.get("popstate")?.();
   }
 
   touch(): void {
     this.userActivation.hasBeenActive = true;
-    this.#heard.get("click")?.();
+    this.#listeners.get("click")?.();
   }
 }
 
@@ -77,7 +77,7 @@ beforeEach(() => {
   useUi.setState(useUi.getInitialState());
   browser = new Browser();
   browser.open();
-  end = backCloses();
+  end = installBackNavigation();
 });
 afterEach(() => {
   end();
@@ -132,7 +132,7 @@ it("keeps working after a session hash appeared in the URL", () => {
 it("leaves an embedding page's history alone", () => {
   end();
   browser.open(true);
-  end = backCloses();
+  end = installBackNavigation();
   useUi.setState({ help: true });
   expect(browser.entries).toHaveLength(1);
 });

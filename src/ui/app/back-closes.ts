@@ -2,11 +2,11 @@
  * Makes the Back button or gesture close open layers before it leaves the page. Each open layer has one history
  * entry, which is removed if the layer closes another way.
  */
-import { answerAsked, useAsked } from "../actions/ask-first";
-import { useQuestion } from "../actions/prompt";
-import { endWondering } from "../actions/what-if";
-import { keepAddress } from "../store/address";
-import { doInLesson } from "../store/board";
+import { resolveConfirmation, useConfirmation } from "../actions/ask-first";
+import { usePrompt } from "../actions/prompt";
+import { closeWhatIf } from "../actions/what-if";
+import { restoreAddress } from "../store/address";
+import { runLessonAction } from "../store/board";
 import { leaveInside, useInside } from "../store/inside";
 import { embedded, useUi, type UiState } from "../store/ui-store";
 
@@ -20,10 +20,10 @@ interface Layer {
 
 /** Topmost first. */
 const LAYERS: readonly Layer[] = [
-  { isOpen: () => useAsked.getState().asked !== null, close: () => answerAsked(false) },
+  { isOpen: () => useConfirmation.getState().asked !== null, close: () => resolveConfirmation(false) },
   {
-    isOpen: () => useQuestion.getState().question !== null,
-    close: () => useQuestion.getState().question?.answer(null),
+    isOpen: () => usePrompt.getState().question !== null,
+    close: () => usePrompt.getState().question?.answer(null),
   },
   { isOpen: ({ menu }) => menu !== null, close: () => set({ menu: null }) },
   { isOpen: ({ palette }) => palette, close: () => set({ palette: false }) },
@@ -35,7 +35,7 @@ const LAYERS: readonly Layer[] = [
     isOpen: ({ inspecting, selected }) => inspecting && selected !== null,
     close: () => set({ inspecting: false }),
   },
-  { isOpen: ({ wondering }) => wondering, close: endWondering },
+  { isOpen: ({ wondering }) => wondering, close: closeWhatIf },
   { isOpen: ({ comparing }) => comparing !== null, close: () => set({ comparing: null }) },
   { isOpen: ({ browser }) => browser !== null, close: () => set({ browser: null }) },
   { isOpen: () => useInside.getState().place !== null, close: leaveInside },
@@ -43,66 +43,66 @@ const LAYERS: readonly Layer[] = [
   {
     isOpen: ({ learning }) => learning,
     // Until the lessons have loaded, there is only their placeholder to close.
-    close: () => void (doInLesson("close") || set({ learning: false })),
+    close: () => void (runLessonAction("close") || set({ learning: false })),
   },
 ];
 
-const open = (): readonly Layer[] => LAYERS.filter(({ isOpen }) => isOpen(get()));
+const openLayers = (): readonly Layer[] => LAYERS.filter(({ isOpen }) => isOpen(get()));
 
 /** The `history.state` key for an entry's number of open layers. */
-const DEPTH = "kubariumOpen";
+const DEPTH_KEY = "kubariumOpen";
 
 function depth(): number {
   const state: Readonly<Record<string, unknown>> | null = history.state;
-  return Number(state?.[DEPTH] ?? 0);
+  return Number(state?.[DEPTH_KEY] ?? 0);
 }
 
 /** True while this module itself navigates back. */
-let leaves = false;
+let isNavigating = false;
 
 /** Keeps exactly one extra history entry per open layer. */
-function settle(): void {
-  const count = open().length;
+function syncHistory(): void {
+  const count = openLayers().length;
   const more = count - depth();
-  if (leaves || more === 0) return;
+  if (isNavigating || more === 0) return;
   if (more < 0) {
-    leaves = true;
+    isNavigating = true;
     history.go(more);
     return;
   }
   // Browsers skip entries added before user activation, and the URL hash must be consumed only once.
   if (!(navigator.userActivation?.hasBeenActive ?? true) || location.hash !== "") return;
-  for (let at = depth() + 1; at <= count; at++) history.pushState({ [DEPTH]: at }, "");
+  for (let at = depth() + 1; at <= count; at++) history.pushState({ [DEPTH_KEY]: at }, "");
 }
 
 /** Handles navigation by the user or by this module. */
-function arrive(): void {
-  const isOurs = leaves;
-  leaves = false;
+function onPopState(): void {
+  const isOurs = isNavigating;
+  isNavigating = false;
   if (location.hash !== "") return;
-  keepAddress();
-  const closing = isOurs ? [] : open().slice(0, Math.max(0, open().length - depth()));
+  restoreAddress();
+  const closing = isOurs ? [] : openLayers().slice(0, Math.max(0, openLayers().length - depth()));
   // Close all layers before syncing the history.
-  leaves = true;
+  isNavigating = true;
   for (const { close } of closing) close();
-  leaves = false;
-  settle();
+  isNavigating = false;
+  syncHistory();
 }
 
 /** A frame shares the history of its embedding page. */
 const isFramed = (): boolean => embedded || window.parent !== window;
 
 /** @returns a cleanup function */
-export function backCloses(): () => void {
+export function installBackNavigation(): () => void {
   if (isFramed()) return () => undefined;
-  const stops = [useUi, useAsked, useQuestion, useInside].map((store) => store.subscribe(settle));
+  const stops = [useUi, useConfirmation, usePrompt, useInside].map((store) => store.subscribe(syncHistory));
   const touched = ["click", "keyup"] as const;
-  for (const event of touched) window.addEventListener(event, settle);
-  window.addEventListener("popstate", arrive);
-  settle();
+  for (const event of touched) window.addEventListener(event, syncHistory);
+  window.addEventListener("popstate", onPopState);
+  syncHistory();
   return () => {
     for (const stop of stops) stop();
-    for (const event of touched) window.removeEventListener(event, settle);
-    window.removeEventListener("popstate", arrive);
+    for (const event of touched) window.removeEventListener(event, syncHistory);
+    window.removeEventListener("popstate", onPopState);
   };
 }

@@ -71,13 +71,13 @@ function Connection({ bridge }: { readonly bridge: BridgeState }): ReactNode {
 }
 
 /** True if the server has a bridge but the page lacks its key, so clients cannot reach this tab. */
-const useShutOut = (): boolean => useCluster(({ bridge }) => bridge.status === "locked");
+const useBridgeLocked = (): boolean => useCluster(({ bridge }) => bridge.status === "locked");
 
 function PlugButton(props: ComponentProps<typeof Button>): ReactNode {
-  const shutOut = useShutOut();
-  const label = shutOut ? text.connect.shutOut : text.connect.title;
+  const locked = useBridgeLocked();
+  const label = locked ? text.connect.shutOut : text.connect.title;
   return (
-    <Button icon label={label} data-marked={shutOut} {...props}>
+    <Button icon label={label} data-marked={locked} {...props}>
       <Plug size={15} />
     </Button>
   );
@@ -85,7 +85,7 @@ function PlugButton(props: ComponentProps<typeof Button>): ReactNode {
 
 /** For the bottom bar when there is no top bar. Shown only if the bridge is locked. */
 export function ConnectMark(): ReactNode {
-  return useShutOut() && <PlugButton onClick={() => useUi.setState({ connect: true })} />;
+  return useBridgeLocked() && <PlugButton onClick={() => useUi.setState({ connect: true })} />;
 }
 
 /** Shows the menu's content over the stage until dismissed, in layouts without the menu. */

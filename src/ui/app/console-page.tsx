@@ -1,12 +1,12 @@
 /** The teacher's console page. Its cluster mirrors the stage's. */
 import type { ReactNode } from "react";
 import { Console } from "../console/console";
-import { sitDown } from "../console/desk";
+import { connectConsole } from "../console/desk";
 import { Stage } from "../stage/stage";
 import { Caption } from "../story/caption";
 import { Toasts } from "./toasts";
 
-export const beginFollowing = (): void => void sitDown();
+export const beginFollowing = (): void => void connectConsole();
 
 export function Page(): ReactNode {
   return (

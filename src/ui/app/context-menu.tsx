@@ -4,7 +4,7 @@ import { Fragment } from "react";
 import type { KeyboardEvent, ReactNode } from "react";
 import { performByKey } from "../actions/ask-first";
 import { menuRows } from "../actions/host-actions";
-import { keyOf, rowOf } from "../actions/keys";
+import { keyOf, menuActionForKey } from "../actions/keys";
 import { nameOf } from "../actions/names";
 import { actionsFor, contextOf, isEnabled, perform } from "../actions/registry";
 import type { Action, ActionContext } from "../actions/types";
@@ -14,8 +14,8 @@ import { focusEntity } from "../store/entity-mark";
 
 function KubectlLine({ action, context }: RowProps): ReactNode {
   if (action.note) return <small className="none">{action.note}</small>;
-  const words = action.kubectl?.(context);
-  return words ? <small lang="en">{words}</small> : null;
+  const command = action.kubectl?.(context);
+  return command ? <small lang="en">{command}</small> : null;
 }
 
 interface RowProps {
@@ -26,11 +26,11 @@ interface RowProps {
 function Row({ action, context }: RowProps): ReactNode {
   const children = action.children?.(context);
   // Exclude destructive items from typeahead, which stray typing would trigger.
-  const found = action.harms?.(context) === undefined ? {} : { textValue: "" };
+  const typeahead = action.harms?.(context) === undefined ? {} : { textValue: "" };
   if (children && children.length > 0) {
     return (
       <DropdownMenu.Sub>
-        <DropdownMenu.SubTrigger className="menu-item" {...found}>
+        <DropdownMenu.SubTrigger className="menu-item" {...typeahead}>
           {action.label(context)}
           <span aria-hidden>›</span>
           <KubectlLine action={action} context={context} />
@@ -51,7 +51,7 @@ function Row({ action, context }: RowProps): ReactNode {
       disabled={!isEnabled(action, context)}
       onSelect={() => perform(action, context)}
       data-action={action.id}
-      {...found}
+      {...typeahead}
     >
       {action.label(context)}
       <kbd>{keyOf(action)}</kbd>
@@ -69,7 +69,7 @@ function Opened({ menu }: { readonly menu: MenuRequest }): ReactNode {
   const actions = own ?? actionsFor(context);
   if (actions.length === 0) return null;
   const onKeyDown = (event: KeyboardEvent): void => {
-    const row = rowOf(event, actions, context);
+    const row = menuActionForKey(event, actions, context);
     if (!row) return;
     event.preventDefault();
     close();

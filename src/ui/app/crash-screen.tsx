@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { text } from "../i18n/text";
 import { useCluster } from "../store/cluster-store";
-import { WaysBack } from "./ways-back";
+import { RecoveryButtons } from "./ways-back";
 
 export function CrashScreen(): ReactNode {
   const fatal = useCluster((state) => state.fatal);
@@ -12,7 +12,7 @@ export function CrashScreen(): ReactNode {
       <div className="panel grid max-w-[560px] gap-3 p-6">
         <h2 className="text-[20px] font-[560]">{text.crash.title}</h2>
         <p className="text-mut">{text.crash.text}</p>
-        <WaysBack words={text.crash} />
+        <RecoveryButtons words={text.crash} />
         <details>
           <summary className="min-h-6 cursor-pointer text-mut">{text.crash.details}</summary>
           <pre className="yaml max-h-[240px] overflow-auto pt-2" tabIndex={0}>

@@ -2,30 +2,30 @@
 import { lazy, useEffect } from "react";
 import type { ReactNode } from "react";
 import { pathOfView } from "../../shared/views";
-import { Part } from "../components/part";
+import { LazyBoundary } from "../components/part";
 import { text } from "../i18n/text";
 import { entityHandlers } from "../stage/entity";
-import { usePointed } from "../stage/use-pointed";
-import { setQueryPart } from "../store/address";
+import { useHoverHighlight } from "../stage/use-pointed";
+import { setQueryParam } from "../store/address";
 import { useUi } from "../store/ui-store";
 import { useViewState } from "../store/view";
 import { Caption } from "../story/caption";
 import { Offers } from "../story/offers";
-import { partMissing } from "./part-missing";
+import { onPartError } from "./part-missing";
 import "./diagram.css";
 
 const Objects = lazy(() => import("../stage/objects/objects").then((m) => ({ default: m.Objects })));
 const Sequence = lazy(() => import("../sequence/sequence").then((m) => ({ default: m.Sequence })));
 
 export function Diagram({ small }: { readonly small: boolean }): ReactNode {
-  usePointed();
+  useHoverHighlight();
   const view = useViewState((state) => state.view);
   const inspecting = useUi((state) => state.inspecting);
   const captioned = useUi(({ present, dock }) => !small && (present || dock === null));
   // A sequence's root is specific to one run, so only shared links include it.
   const path = useViewState((state) => pathOfView({ ...state, root: null }));
-  useEffect(() => setQueryPart("view", path), [path]);
-  useEffect(() => () => setQueryPart("view", null), []);
+  useEffect(() => setQueryParam("view", path), [path]);
+  useEffect(() => () => setQueryParam("view", null), []);
   return (
     <section
       id="stage"
@@ -42,7 +42,7 @@ export function Diagram({ small }: { readonly small: boolean }): ReactNode {
         </div>
       )}
       <div className="diagram-body">
-        <Part failed={partMissing}>{view === "objects" ? <Objects /> : <Sequence />}</Part>
+        <LazyBoundary failed={onPartError}>{view === "objects" ? <Objects /> : <Sequence />}</LazyBoundary>
       </div>
       {captioned && <Caption />}
       {(captioned || small) && <Offers />}

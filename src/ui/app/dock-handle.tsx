@@ -5,24 +5,24 @@ import { text } from "../i18n/text";
 import { useUi } from "../store/ui-store";
 
 /** The dock's header and a few lines, in pixels. */
-const LEAST = 120;
+const MIN_HEIGHT = 120;
 /** Height reserved for the stage and both bars, in pixels. */
-export const KEPT = 260;
+export const RESERVED_STAGE_HEIGHT = 260;
 /** Pixels per arrow key press: about one line of text. */
 const STEP = 20;
 
-const mostHeight = (): number => Math.max(LEAST, window.innerHeight - KEPT);
+const maxHeight = (): number => Math.max(MIN_HEIGHT, window.innerHeight - RESERVED_STAGE_HEIGHT);
 
 /** `null` restores the default height for the window. */
 export function setDockHeight(height: number | null): void {
   useUi.setState({
-    dockHeight: height === null ? null : Math.round(Math.max(LEAST, Math.min(height, mostHeight()))),
+    dockHeight: height === null ? null : Math.round(Math.max(MIN_HEIGHT, Math.min(height, maxHeight()))),
   });
 }
 
 /** The dock's rendered height. */
 function useDrawnHeight(dock: RefObject<HTMLElement | null>): number {
-  const [drawn, setDrawn] = useState(LEAST);
+  const [drawn, setDrawn] = useState(MIN_HEIGHT);
   useEffect(() => {
     const { current } = dock;
     if (current === null) return undefined;
@@ -44,8 +44,8 @@ export function DockHandle({ dock }: { readonly dock: RefObject<HTMLElement | nu
     const heights: Readonly<Record<string, number | null>> = {
       ArrowUp: drawn + STEP,
       ArrowDown: drawn - STEP,
-      Home: LEAST,
-      End: mostHeight(),
+      Home: MIN_HEIGHT,
+      End: maxHeight(),
       Enter: null,
     };
     const height = heights[event.key];
@@ -62,8 +62,8 @@ export function DockHandle({ dock }: { readonly dock: RefObject<HTMLElement | nu
       className="dock-handle"
       aria-orientation="horizontal"
       aria-label={text.dock.height}
-      aria-valuemin={LEAST}
-      aria-valuemax={mostHeight()}
+      aria-valuemin={MIN_HEIGHT}
+      aria-valuemax={maxHeight()}
       aria-valuenow={drawn}
       aria-valuetext={text.dock.pixels(drawn)}
       tabIndex={0}

@@ -3,15 +3,15 @@ import { lazy, useLayoutEffect, useRef, useState } from "react";
 import type { CSSProperties, KeyboardEvent, ReactNode } from "react";
 import { ChevronsDown, ChevronsUp, Ear, Globe, X } from "lucide-react";
 import { Button } from "../components/button";
-import { Part } from "../components/part";
+import { LazyBoundary } from "../components/part";
 import { text } from "../i18n/text";
 import { useCluster } from "../store/cluster-store";
-import { keepTyped } from "../store/typing";
+import { bufferTyped } from "../store/typing";
 import { browse, useUi } from "../store/ui-store";
 import type { DockTab } from "../store/ui-store";
 import { Caption } from "../story/caption";
-import { DockHandle, KEPT, setDockHeight } from "./dock-handle";
-import { partMissing } from "./part-missing";
+import { DockHandle, RESERVED_STAGE_HEIGHT, setDockHeight } from "./dock-handle";
+import { onPartError } from "./part-missing";
 
 const StoryList = lazy(() => import("../story/story-list").then((m) => ({ default: m.StoryList })));
 const Gap = lazy(() => import("../gap/gap").then((m) => ({ default: m.Gap })));
@@ -22,7 +22,7 @@ const TerminalPanel = lazy(() =>
 const TABS = ["story", "kubectl", "gap"] as const satisfies readonly DockTab[];
 
 /** The expanded dock's share of the window height. It fits long output and leaves a strip of stage. */
-const TALL = 0.58;
+const TALL_FRACTION = 0.58;
 
 const show = (dock: DockTab): void => useUi.setState({ dock });
 
@@ -88,7 +88,7 @@ function EarlyTyping(): ReactNode {
         className="sr-only"
         aria-label={text.terminal.label}
         onInput={(event) => {
-          keepTyped(event.currentTarget.value);
+          bufferTyped(event.currentTarget.value);
           event.currentTarget.value = "";
         }}
       />
@@ -103,16 +103,16 @@ function DockCaption(): ReactNode {
 }
 
 /** Header and margins, in pixels. */
-const AROUND = 44;
+const CHROME_HEIGHT = 44;
 
 /** The user's chosen height; else, when presenting, the height of the terminal's output; else the default. */
 function useHeight(): CSSProperties | undefined {
   const height = useUi(({ dockHeight, answerHeight, present, dock, editing }) => {
     if (dockHeight !== null) return dockHeight;
     const fits = present && dock === "kubectl" && !editing && answerHeight !== null;
-    return fits ? answerHeight + AROUND : null;
+    return fits ? answerHeight + CHROME_HEIGHT : null;
   });
-  return height === null ? undefined : { height: `min(${height}px, 100vh - ${KEPT}px)` };
+  return height === null ? undefined : { height: `min(${height}px, 100vh - ${RESERVED_STAGE_HEIGHT}px)` };
 }
 
 function SizeButtons(): ReactNode {
@@ -123,7 +123,7 @@ function SizeButtons(): ReactNode {
         tone="plain"
         icon
         label={height === null ? text.dock.taller : text.dock.shorter}
-        onClick={() => setDockHeight(height === null ? window.innerHeight * TALL : null)}
+        onClick={() => setDockHeight(height === null ? window.innerHeight * TALL_FRACTION : null)}
       >
         {height !== null ? <ChevronsDown size={15} /> : <ChevronsUp size={15} />}
       </Button>
@@ -185,7 +185,7 @@ export function Dock({ captioned }: { readonly captioned: boolean }): ReactNode 
           aria-labelledby={`dock-tab-${dock}`}
           className="dock-body"
         >
-          <Part failed={partMissing}>{dock === "gap" ? <Gap /> : <StoryList />}</Part>
+          <LazyBoundary failed={onPartError}>{dock === "gap" ? <Gap /> : <StoryList />}</LazyBoundary>
         </div>
       )}
       {opened && (
@@ -196,9 +196,9 @@ export function Dock({ captioned }: { readonly captioned: boolean }): ReactNode 
           className="dock-body"
           hidden={dock !== "kubectl"}
         >
-          <Part failed={partMissing} fallback={<EarlyTyping />}>
+          <LazyBoundary failed={onPartError} fallback={<EarlyTyping />}>
             <TerminalPanel shown={dock === "kubectl"} reader={reader} />
-          </Part>
+          </LazyBoundary>
         </div>
       )}
     </section>

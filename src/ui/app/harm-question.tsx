@@ -4,9 +4,9 @@
  */
 import { useEffect, useRef } from "react";
 import type { ReactNode } from "react";
-import { answerAsked, useAsked } from "../actions/ask-first";
+import { resolveConfirmation, useConfirmation } from "../actions/ask-first";
 import { Button } from "../components/button";
-import { useFocusBack } from "../hooks/focus";
+import { useRestoreFocus } from "../hooks/focus";
 import { text } from "../i18n/text";
 import { keyText } from "../i18n/views";
 
@@ -22,28 +22,28 @@ function keyHandler(panel: HTMLElement | null): (event: KeyboardEvent) => void {
     // Let the browser handle its own shortcuts, and activate a focused button.
     if (command ? key !== "Enter" : at >= 0 && (key === "Enter" || key === " ")) return;
     event.preventDefault();
-    if (key === "Escape") answerAsked(false);
-    if (key === "Enter" && command) answerAsked(true);
+    if (key === "Escape") resolveConfirmation(false);
+    if (key === "Enter" && command) resolveConfirmation(true);
     if (key.length === 1 && !event.repeat) isTyping = true;
     if (isTyping) panel?.focus();
     else if (key === "Tab") buttons.at(shiftKey ? Math.max(at, 0) - 1 : (at + 1) % buttons.length)?.focus();
   };
 }
 
-function Asking({ label, name }: { readonly label: string; readonly name: string }): ReactNode {
+function ConfirmDialog({ label, name }: { readonly label: string; readonly name: string }): ReactNode {
   const panel = useRef<HTMLDivElement>(null);
-  useFocusBack();
+  useRestoreFocus();
   useEffect(() => {
     panel.current?.focus();
     const onKey = keyHandler(panel.current);
-    const elsewhere = ({ target }: Event): void => {
-      if (target instanceof Node && !panel.current?.contains(target)) answerAsked(false);
+    const onOutsidePress = ({ target }: Event): void => {
+      if (target instanceof Node && !panel.current?.contains(target)) resolveConfirmation(false);
     };
     window.addEventListener("keydown", onKey, { capture: true });
-    window.addEventListener("pointerdown", elsewhere, { capture: true });
+    window.addEventListener("pointerdown", onOutsidePress, { capture: true });
     return () => {
       window.removeEventListener("keydown", onKey, { capture: true });
-      window.removeEventListener("pointerdown", elsewhere, { capture: true });
+      window.removeEventListener("pointerdown", onOutsidePress, { capture: true });
     };
   }, []);
   return (
@@ -62,10 +62,10 @@ function Asking({ label, name }: { readonly label: string; readonly name: string
         {text.ask.typed}
       </p>
       <div className="flex justify-end gap-2">
-        <Button onClick={() => answerAsked(false)}>
+        <Button onClick={() => resolveConfirmation(false)}>
           {text.ask.cancel} <kbd>{keyText("Esc")}</kbd>
         </Button>
-        <Button tone="primary" onClick={() => answerAsked(true)}>
+        <Button tone="primary" onClick={() => resolveConfirmation(true)}>
           {label} <kbd>{keyText("Ctrl+Enter")}</kbd>
         </Button>
       </div>
@@ -73,7 +73,7 @@ function Asking({ label, name }: { readonly label: string; readonly name: string
   );
 }
 
-export function HarmQuestion(): ReactNode {
-  const asked = useAsked((state) => state.asked);
-  return asked && <Asking label={asked.action.label(asked.context)} name={asked.name} />;
+export function ConfirmShortcut(): ReactNode {
+  const pending = useConfirmation((state) => state.asked);
+  return pending && <ConfirmDialog label={pending.action.label(pending.context)} name={pending.name} />;
 }

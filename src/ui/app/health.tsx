@@ -1,8 +1,8 @@
 /** The cluster health summary. It is always current, and screen readers read it first. */
 import type { ReactNode } from "react";
 import { text as english } from "../i18n/en/text";
-import { foreign, text } from "../i18n/text";
-import { atAGlance, healthFacts, healthSentence } from "../i18n/health";
+import { activeTranslations, text } from "../i18n/text";
+import { summarizeHealthFacts, healthFacts, healthSentence } from "../i18n/health";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { useStateAbove } from "../stage/use-state-above";
 import { useUi } from "../store/ui-store";
@@ -12,26 +12,26 @@ export function Health(): ReactNode {
   const traffic = useCluster((state) => sceneOf(state)?.traffic);
   const truth = useUi((state) => state.truth);
   if (!health || !traffic) return <div className="flex-1" role="status" />;
-  const standing = { health, traffic };
+  const clusterHealth = { health, traffic };
   return (
     <div className="flex min-w-0 flex-1 justify-center" aria-label={text.health.label} role="group">
-      {foreign && (
+      {activeTranslations && (
         <p className="sr-only" role="status">
-          {healthSentence(standing, truth)}
+          {healthSentence(clusterHealth, truth)}
         </p>
       )}
       {/* Scripts read the English text, whatever the page's language. */}
       <p
         className="sr-only"
-        role={foreign ? undefined : "status"}
-        hidden={foreign !== null}
+        role={activeTranslations ? undefined : "status"}
+        hidden={activeTranslations !== null}
         data-health
         lang="en"
       >
-        {healthSentence(standing, truth, english)}
+        {healthSentence(clusterHealth, truth, english)}
       </p>
       <p className="health" aria-hidden>
-        {atAGlance(healthFacts(standing, truth)).map(({ tone, words }) => (
+        {summarizeHealthFacts(healthFacts(clusterHealth, truth)).map(({ tone, words }) => (
           <span key={words} className="health-fact" data-tone={tone}>
             <i className={`dot ${tone}`} />
             {words}

@@ -14,8 +14,8 @@ import { startSession } from "../store/session";
 import { recentre, select } from "../store/ui-store";
 
 const MASTERS = [1, 3, 5, 7];
-const MOST_WORKERS = 5000;
-const MOST_SEED = 2 ** 32 - 1;
+const MAX_WORKERS = 5000;
+const MAX_SEED = 2 ** 32 - 1;
 
 function Segments(props: {
   readonly legend: string;
@@ -72,15 +72,15 @@ const linesOf = ({ machines = [] }: ClusterConfig): string =>
   machines.map((machine) => `- ${JSON.stringify(machine)}`).join("\n");
 
 /** Rejects if the machine list is invalid. Listed machines replace all others of their role. */
-async function withMachines(usual: ClusterConfig, lines: string): Promise<ClusterConfig> {
-  if (lines.trim() === "") return usual;
+async function withMachines(base: ClusterConfig, lines: string): Promise<ClusterConfig> {
+  if (lines.trim() === "") return base;
   const { readConfigText } = await import("../../sim/cluster/config-text");
   const read = readConfigText(`machines:\n${lines}`);
   if (!read.ok) throw new Error(read.error);
   const { machines = [], masters, workers } = read.value;
   const isNamed = (role: string): boolean => machines.some((one) => one.role === role);
   return {
-    ...usual,
+    ...base,
     machines,
     ...(isNamed("master") && { masters }),
     ...(isNamed("worker") && { workers }),
@@ -94,11 +94,11 @@ export function NewClusterForm({ close }: { readonly close: () => void }): React
   const [seed, setSeed] = useState(String(config.seed));
   const [cloud, setCloud] = useState(config.cloud);
   const [machines, setMachines] = useState(linesOf(config));
-  const [wrong, setWrong] = useState("");
+  const [errorText, setErrorText] = useState("");
   const build = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
     const { machines: _, twin: _twin, ...others } = config;
-    const usual = {
+    const base = {
       ...others,
       masters: Number(masters),
       workers: Number(workers),
@@ -106,13 +106,13 @@ export function NewClusterForm({ close }: { readonly close: () => void }): React
       cloud,
     };
     try {
-      const next = await withMachines(usual, machines);
+      const next = await withMachines(base, machines);
       close();
       select(null);
       recentre();
       attempt(text.scenario.create, startSession(next));
     } catch (error) {
-      setWrong(error instanceof Error ? error.message : String(error));
+      setErrorText(error instanceof Error ? error.message : String(error));
     }
   };
   return (
@@ -134,8 +134,8 @@ export function NewClusterForm({ close }: { readonly close: () => void }): React
         onChange={(value) => setCloud(value === "cloud")}
       />
       <div className="flex gap-2">
-        <NumberField label={text.scenario.workers} max={MOST_WORKERS} value={workers} onChange={setWorkers} />
-        <NumberField label={text.scenario.seed} max={MOST_SEED} value={seed} onChange={setSeed} />
+        <NumberField label={text.scenario.workers} max={MAX_WORKERS} value={workers} onChange={setWorkers} />
+        <NumberField label={text.scenario.seed} max={MAX_SEED} value={seed} onChange={setSeed} />
       </div>
       <details open={machines !== ""}>
         <summary className="text-[11px] font-semibold text-dim">{text.scenario.machines}</summary>
@@ -149,9 +149,9 @@ export function NewClusterForm({ close }: { readonly close: () => void }): React
           onChange={(event) => setMachines(event.target.value)}
         />
       </details>
-      {wrong !== "" && (
+      {errorText !== "" && (
         <p className="text-[11.5px] whitespace-pre-line text-mut" role="alert">
-          {wrong}
+          {errorText}
         </p>
       )}
       <Button tone="primary" type="submit">

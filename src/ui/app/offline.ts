@@ -1,7 +1,7 @@
 import { offersBridge } from "../store/bridge";
 
 /** Registers the service worker that caches the build for offline use. */
-export async function keepForOffline(): Promise<void> {
+export async function registerServiceWorker(): Promise<void> {
   // Undefined where service workers are not allowed, such as over plain HTTP.
   const workers = navigator.serviceWorker as ServiceWorkerContainer | undefined;
   if (!import.meta.env.PROD || workers === undefined) return;

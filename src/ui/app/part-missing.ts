@@ -2,7 +2,7 @@ import { text } from "../i18n/text";
 import { toast, useUi } from "../store/ui-store";
 
 /** Closes the open panels and shows a toast when a lazy component fails to load or render. */
-export function partMissing(error: unknown): void {
+export function onPartError(error: unknown): void {
   useUi.setState({
     help: false,
     palette: false,

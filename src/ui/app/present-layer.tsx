@@ -1,7 +1,7 @@
 /** Presenter overlays: blackout, and a spotlight at the pointer. */
 import { useEffect, useRef, useState } from "react";
 import type { PointerEvent as Move, ReactNode } from "react";
-import { useFocusBack } from "../hooks/focus";
+import { useRestoreFocus } from "../hooks/focus";
 import { text } from "../i18n/text";
 import { useUi } from "../store/ui-store";
 
@@ -28,41 +28,41 @@ function Spotlight(): ReactNode {
   return <div ref={shade} className="spotlight" aria-hidden />;
 }
 
-const lighten = (): void => useUi.setState({ blackout: false });
+const endBlackout = (): void => useUi.setState({ blackout: false });
 
 /** Modifier and volume keys do not end a blackout. */
-const IDLE_KEY = /^(?:Shift|Control|Alt|AltGraph|Meta|Fn|CapsLock|Audio\w+|Unidentified)$/;
+const IGNORED_KEY = /^(?:Shift|Control|Alt|AltGraph|Meta|Fn|CapsLock|Audio\w+|Unidentified)$/;
 
 /** How long the exit hint is shown after the mouse moves. */
-const SOUGHT_MS = 2500;
+const HINT_MS = 2500;
 
-function onKeyInTheDark(event: KeyboardEvent): void {
+function onBlackoutKey(event: KeyboardEvent): void {
   const { key, ctrlKey, metaKey, altKey, repeat } = event;
-  if (ctrlKey || metaKey || altKey || IDLE_KEY.test(key)) return;
+  if (ctrlKey || metaKey || altKey || IGNORED_KEY.test(key)) return;
   event.preventDefault();
   event.stopPropagation();
   // The key that started the blackout may still be held.
-  if (!repeat) lighten();
+  if (!repeat) endBlackout();
 }
 
 /** Any click or key ends the blackout, and has no other effect. */
-function Darkness(): ReactNode {
+function Blackout(): ReactNode {
   const screen = useRef<HTMLButtonElement>(null);
-  const [sought, setSought] = useState(0);
-  useFocusBack();
+  const [movedAt, setMovedAt] = useState(0);
+  useRestoreFocus();
   useEffect(() => {
     screen.current?.focus();
     // Capture keys regardless of focus, so that they do not act on the hidden page.
-    window.addEventListener("keydown", onKeyInTheDark, { capture: true });
-    return () => window.removeEventListener("keydown", onKeyInTheDark, { capture: true });
+    window.addEventListener("keydown", onBlackoutKey, { capture: true });
+    return () => window.removeEventListener("keydown", onBlackoutKey, { capture: true });
   }, []);
   useEffect(() => {
-    if (sought === 0) return;
-    const timer = setTimeout(() => setSought(0), SOUGHT_MS);
+    if (movedAt === 0) return;
+    const timer = setTimeout(() => setMovedAt(0), HINT_MS);
     return () => clearTimeout(timer);
-  }, [sought]);
+  }, [movedAt]);
   const onPointerMove = ({ movementX, movementY, timeStamp }: Move): void => {
-    if (movementX !== 0 || movementY !== 0) setSought(timeStamp);
+    if (movementX !== 0 || movementY !== 0) setMovedAt(timeStamp);
   };
   return (
     <button
@@ -71,8 +71,8 @@ function Darkness(): ReactNode {
       // An open dialog would block the click, and close on it.
       className="blackout pointer-events-auto"
       onPointerDown={(event) => event.stopPropagation()}
-      data-sought={sought > 0}
-      onClick={lighten}
+      data-sought={movedAt > 0}
+      onClick={endBlackout}
       onPointerMove={onPointerMove}
     >
       <span>{text.top.lighten}</span>
@@ -83,6 +83,6 @@ function Darkness(): ReactNode {
 export function PresentLayer(): ReactNode {
   const { present, blackout, spotlight } = useUi();
   if (!present) return null;
-  if (blackout) return <Darkness />;
+  if (blackout) return <Blackout />;
   return spotlight ? <Spotlight /> : null;
 }

@@ -3,10 +3,10 @@ import { Presentation } from "lucide-react";
 import { DropdownMenu } from "radix-ui";
 import type { KeyboardEvent, ReactNode } from "react";
 import { globalActions } from "../actions/global-actions";
-import { keyOf, rowOf } from "../actions/keys";
+import { keyOf, menuActionForKey } from "../actions/keys";
 import { contextOf, perform } from "../actions/registry";
 import { Button } from "../components/button";
-import { Drop } from "../components/menu";
+import { MenuButton } from "../components/menu";
 import { text } from "../i18n/text";
 
 export function PresentMenu(): ReactNode {
@@ -21,12 +21,12 @@ export function PresentMenu(): ReactNode {
   };
   const rows = globalActions.filter(({ id }) => hints[id] !== undefined);
   const onKey = (event: KeyboardEvent): boolean => {
-    const row = rowOf(event, rows, contextOf());
+    const row = menuActionForKey(event, rows, contextOf());
     if (row) perform(row);
     return row !== undefined;
   };
   return (
-    <Drop trigger={trigger} align="end" onKey={onKey}>
+    <MenuButton trigger={trigger} align="end" onKey={onKey}>
       {rows.map((action) => (
         <DropdownMenu.Item key={action.id} className="menu-item" onSelect={() => perform(action)}>
           {action.label({ scene: null, entity: null })}
@@ -34,6 +34,6 @@ export function PresentMenu(): ReactNode {
           <small className="none">{hints[action.id]}</small>
         </DropdownMenu.Item>
       ))}
-    </Drop>
+    </MenuButton>
   );
 }

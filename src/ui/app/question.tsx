@@ -1,12 +1,12 @@
 /** A single-value prompt below the top bar. The cluster keeps running. */
 import { useEffect, useRef } from "react";
 import type { FormEvent, ReactNode } from "react";
-import { useQuestion } from "../actions/prompt";
+import { usePrompt } from "../actions/prompt";
 import { Button } from "../components/button";
 import { text } from "../i18n/text";
 
-export function QuestionField(): ReactNode {
-  const question = useQuestion((state) => state.question);
+export function PromptField(): ReactNode {
+  const question = usePrompt((state) => state.question);
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
     if (question) field.current?.select();

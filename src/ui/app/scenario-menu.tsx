@@ -5,11 +5,11 @@ import { lazy, useState } from "react";
 import type { ReactNode } from "react";
 import { SITUATION_IDS, beginSituation } from "../actions/situations";
 import { Button } from "../components/button";
-import { Part } from "../components/part";
+import { LazyBoundary } from "../components/part";
 import { text } from "../i18n/text";
 import { listsOf, useCluster } from "../store/cluster-store";
 import { recentre, select } from "../store/ui-store";
-import { partMissing } from "./part-missing";
+import { onPartError } from "./part-missing";
 
 const NewClusterForm = lazy(() => import("./new-cluster-form").then((m) => ({ default: m.NewClusterForm })));
 
@@ -66,9 +66,9 @@ export function ScenarioMenu(): ReactNode {
           collisionPadding={8}
         >
           <Situations close={() => setOpen(false)} />
-          <Part failed={partMissing}>
+          <LazyBoundary failed={onPartError}>
             <NewClusterForm close={() => setOpen(false)} />
-          </Part>
+          </LazyBoundary>
         </Popover.Content>
       </Popover.Portal>
     </Popover.Root>

@@ -12,11 +12,11 @@ declare const BUILD: {
 const { scope } = worker.registration;
 /** Other deployments on the same origin have their own caches. */
 const PREFIX = `kubarium ${scope} `;
-const OWN = PREFIX + BUILD.id;
+const CACHE_NAME = PREFIX + BUILD.id;
 /** These files have content hashes in their names, so any build's cache can serve them. */
 const HASHED = "assets/";
 /** After this long, the cached page is shown. */
-const PATIENCE_MS = 4000;
+const NETWORK_TIMEOUT_MS = 4000;
 
 async function fetchFile(file: string): Promise<Response> {
   const response = await fetch(new URL(file, scope), {
@@ -30,14 +30,14 @@ async function fetchFile(file: string): Promise<Response> {
 }
 
 /** Caches all files or none, since a partial build would not open. */
-async function keepBuild(): Promise<void> {
-  const cache = await caches.open(OWN);
+async function cacheBuild(): Promise<void> {
+  const cache = await caches.open(CACHE_NAME);
   try {
     await Promise.all(
       BUILD.files.map(async (file) => cache.put(new URL(file, scope), await fetchFile(file))),
     );
   } catch (error) {
-    await caches.delete(OWN);
+    await caches.delete(CACHE_NAME);
     throw error;
   }
   await worker.skipWaiting();
@@ -45,28 +45,28 @@ async function keepBuild(): Promise<void> {
 
 /** Keeps the previous build for open tabs that have not loaded all of it. */
 async function dropOldBuilds(): Promise<void> {
-  const others = (await caches.keys()).filter((name) => name.startsWith(PREFIX) && name !== OWN);
+  const others = (await caches.keys()).filter((name) => name.startsWith(PREFIX) && name !== CACHE_NAME);
   await Promise.all(others.slice(0, -1).map((name) => caches.delete(name)));
   await worker.clients.claim();
 }
 
-async function kept(file: string): Promise<Response | undefined> {
-  return (await caches.open(OWN)).match(new URL(file, scope));
+async function cached(file: string): Promise<Response | undefined> {
+  return (await caches.open(CACHE_NAME)).match(new URL(file, scope));
 }
 
 /** Network first, so that a new build appears at once. Falls back to the cache. */
 async function page(request: Request): Promise<Response> {
-  const late = new Promise<undefined>((resolve) => setTimeout(resolve, PATIENCE_MS));
-  const coming = fetch(request);
-  const first = await Promise.race([coming, late]).catch(() => undefined);
-  return first !== undefined && first.status < 500 ? first : ((await kept("")) ?? coming);
+  const timeout = new Promise<undefined>((resolve) => setTimeout(resolve, NETWORK_TIMEOUT_MS));
+  const fetching = fetch(request);
+  const first = await Promise.race([fetching, timeout]).catch(() => undefined);
+  return first !== undefined && first.status < 500 ? first : ((await cached("")) ?? fetching);
 }
 
 async function asset(request: Request): Promise<Response> {
   return (await caches.match(request, { ignoreVary: true })) ?? fetch(request);
 }
 
-worker.addEventListener("install", (event) => event.waitUntil(keepBuild()));
+worker.addEventListener("install", (event) => event.waitUntil(cacheBuild()));
 worker.addEventListener("activate", (event) => event.waitUntil(dropOldBuilds()));
 worker.addEventListener("fetch", (event) => {
   const { request } = event;
@@ -76,6 +76,6 @@ worker.addEventListener("fetch", (event) => {
   if (file === "" || file === "index.html") event.respondWith(page(request));
   else if (file.startsWith(HASHED)) event.respondWith(asset(request));
   else if (BUILD.files.includes(file)) {
-    event.respondWith(fetch(request).catch(async () => (await kept(file)) ?? Response.error()));
+    event.respondWith(fetch(request).catch(async () => (await cached(file)) ?? Response.error()));
   }
 });

@@ -2,9 +2,9 @@
 import type { ReactNode } from "react";
 import { text } from "../i18n/text";
 import { useCluster } from "../store/cluster-store";
-import { WaysBack } from "./ways-back";
+import { RecoveryButtons } from "./ways-back";
 
-export function SilenceNote(): ReactNode {
+export function UnresponsiveNote(): ReactNode {
   const silent = useCluster((state) => state.silent);
   if (!silent) return null;
   return (
@@ -15,7 +15,7 @@ export function SilenceNote(): ReactNode {
     >
       <h2 className="text-[20px] font-[560]">{text.silence.title}</h2>
       <p className="text-mut">{text.silence.text}</p>
-      <WaysBack words={text.silence} />
+      <RecoveryButtons words={text.silence} />
     </div>
   );
 }

@@ -3,8 +3,8 @@ import { text } from "../i18n/en/text";
 import { story } from "../i18n/en/story";
 import { views } from "../i18n/en/views";
 import { healthSentence } from "../i18n/health";
-import { tell, tellText } from "../i18n/tell";
-import { deedText, detailText, heldText, troubleText } from "../i18n/views";
+import { formatCaption, captionToString } from "../i18n/tell";
+import { userActionText, detailText, rolloutBlockerText, podProblemText } from "../i18n/views";
 import type {
   BranchesView,
   BranchView,
@@ -16,77 +16,79 @@ import type {
   WorkloadView,
 } from "../../worker/protocol/protocol";
 
-type SpokenPod = Omit<PodView, "word"> & { readonly word: string };
-type SpokenProcess = Omit<ProcessView, "detail"> & { readonly detail: string };
-type SpokenHost = Omit<HostView, "processes"> & { readonly processes: readonly SpokenProcess[] };
-type SpokenWorkload = Omit<WorkloadView, "blockedBy"> & { readonly blockedBy: string };
-type SpokenCaption = CaptionView & { readonly subject: string; readonly text: string };
+type PublicPod = Omit<PodView, "word"> & { readonly word: string };
+type PublicProcess = Omit<ProcessView, "detail"> & { readonly detail: string };
+type PublicHost = Omit<HostView, "processes"> & { readonly processes: readonly PublicProcess[] };
+type PublicWorkload = Omit<WorkloadView, "blockedBy"> & { readonly blockedBy: string };
+type PublicCaption = CaptionView & { readonly subject: string; readonly text: string };
 
-export interface SpokenScene extends Omit<Scene, "health" | "captions" | "pods" | "hosts" | "workloads"> {
+export interface PublicScene extends Omit<Scene, "health" | "captions" | "pods" | "hosts" | "workloads"> {
   readonly health: Scene["health"] & { readonly sentence: string };
-  readonly captions: readonly SpokenCaption[];
-  readonly pods: Readonly<Record<string, SpokenPod>>;
-  readonly hosts: Readonly<Record<string, SpokenHost>>;
-  readonly workloads: Readonly<Record<string, SpokenWorkload>>;
+  readonly captions: readonly PublicCaption[];
+  readonly pods: Readonly<Record<string, PublicPod>>;
+  readonly hosts: Readonly<Record<string, PublicHost>>;
+  readonly workloads: Readonly<Record<string, PublicWorkload>>;
 }
 
-export interface SpokenBranches extends Pick<BranchesView, "current"> {
+export interface PublicBranches extends Pick<BranchesView, "current"> {
   /** `label`: the first action after the branch point; "" if there is none. */
   readonly branches: readonly (BranchView & { readonly label: string })[];
 }
 
 /** Views are immutable, so each is converted once. */
-function once<View extends object, Spoken>(speak: (view: View) => Spoken): (view: View) => Spoken {
-  const known = new WeakMap<View, Spoken>();
+function memoize<View extends object, Converted>(
+  convert: (view: View) => Converted,
+): (view: View) => Converted {
+  const known = new WeakMap<View, Converted>();
   return (view) => {
-    let spoken = known.get(view);
-    if (spoken === undefined) known.set(view, (spoken = speak(view)));
-    return spoken;
+    let converted = known.get(view);
+    if (converted === undefined) known.set(view, (converted = convert(view)));
+    return converted;
   };
 }
 
-const speakPod = once((pod: PodView): SpokenPod => ({
+const toPublicPod = memoize((pod: PodView): PublicPod => ({
   ...pod,
   word: pod.unresponsive && pod.word === "ready" ? text.pod.unresponsive : text.pod.words[pod.word],
-  why: troubleText(pod, text),
+  why: podProblemText(pod, text),
 }));
-const speakHost = once((host: HostView): SpokenHost => ({
+const toPublicHost = memoize((host: HostView): PublicHost => ({
   ...host,
   processes: host.processes.map((process) => ({ ...process, detail: detailText(process, views) })),
 }));
-const speakWorkload = once((workload: WorkloadView): SpokenWorkload => ({
+const toPublicWorkload = memoize((workload: WorkloadView): PublicWorkload => ({
   ...workload,
-  blockedBy: heldText(workload, views),
+  blockedBy: rolloutBlockerText(workload, views),
 }));
-const speakCaption = once((caption: CaptionView): SpokenCaption => ({
+const toPublicCaption = memoize((caption: CaptionView): PublicCaption => ({
   ...caption,
-  subject: tell(caption, story).subject,
-  text: tellText(caption, story),
+  subject: formatCaption(caption, story).subject,
+  text: captionToString(caption, story),
 }));
 
-function each<View, Spoken>(
+function mapViews<View, Converted>(
   views: Readonly<Record<string, View>>,
-  speak: (view: View) => Spoken,
-): Record<string, Spoken> {
-  const spoken: Record<string, Spoken> = {};
-  for (const [id, view] of Object.entries(views)) spoken[id] = speak(view);
-  return spoken;
+  convert: (view: View) => Converted,
+): Record<string, Converted> {
+  const converted: Record<string, Converted> = {};
+  for (const [id, view] of Object.entries(views)) converted[id] = convert(view);
+  return converted;
 }
 
-export const speakScene = (scene: Scene): SpokenScene => ({
+export const toPublicScene = (scene: Scene): PublicScene => ({
   ...scene,
   health: { ...scene.health, sentence: healthSentence(scene, true, text) },
-  captions: scene.captions.map(speakCaption),
-  hosts: each(scene.hosts, speakHost),
-  pods: each(scene.pods, speakPod),
-  workloads: each(scene.workloads, speakWorkload),
+  captions: scene.captions.map(toPublicCaption),
+  hosts: mapViews(scene.hosts, toPublicHost),
+  pods: mapViews(scene.pods, toPublicPod),
+  workloads: mapViews(scene.workloads, toPublicWorkload),
   services: { ...scene.services },
   policies: { ...scene.policies },
   links: { ...scene.links },
   volumes: { ...scene.volumes },
 });
 
-export const speakBranches = ({ current, branches }: BranchesView): SpokenBranches => ({
+export const toPublicBranches = ({ current, branches }: BranchesView): PublicBranches => ({
   current,
-  branches: branches.map((one) => ({ ...one, label: one.deed ? deedText(one.deed, views) : "" })),
+  branches: branches.map((one) => ({ ...one, label: one.deed ? userActionText(one.deed, views) : "" })),
 });

@@ -9,16 +9,16 @@ import { perform } from "../actions/registry";
 import { whatIfAction } from "../actions/what-if";
 import { Button } from "../components/button";
 import { Logo } from "../components/glyphs";
-import { Choice, Drop } from "../components/menu";
+import { Choice, MenuButton } from "../components/menu";
 import { text } from "../i18n/text";
 import { keyText } from "../i18n/views";
-import { Part } from "../components/part";
+import { LazyBoundary } from "../components/part";
 import { useCluster } from "../store/cluster-store";
 import { useUi } from "../store/ui-store";
 import type { Density } from "../store/ui-store";
 import { ConnectMenu } from "./connect-menu";
 import { HealthInBar } from "./health";
-import { partMissing } from "./part-missing";
+import { onPartError } from "./part-missing";
 import { PresentMenu } from "./present-menu";
 import { ScenarioMenu } from "./scenario-menu";
 import { ThemeAndHelp } from "./theme-and-help";
@@ -37,13 +37,13 @@ function DensityMenu(): ReactNode {
     </Button>
   );
   return (
-    <Drop trigger={trigger} align="end">
+    <MenuButton trigger={trigger} align="end">
       <Choice<Density>
         value={density}
         options={DENSITIES.map((value) => ({ value, label: text.top.densities[value] }))}
         onChoose={(chosen) => useUi.setState({ density: chosen })}
       />
-    </Drop>
+    </MenuButton>
   );
 }
 
@@ -119,9 +119,9 @@ export function TopBar({ forcedList, small }: TopBarProps): ReactNode {
       <div className="h-5 w-px bg-line max-sm:hidden" />
       <ScenarioMenu />
       {isTwin && !small && (
-        <Part failed={partMissing}>
+        <LazyBoundary failed={onPartError}>
           <TwinMark />
-        </Part>
+        </LazyBoundary>
       )}
       <Button
         aria-pressed={learning}

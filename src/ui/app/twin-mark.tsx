@@ -5,27 +5,27 @@ import type { ReactNode } from "react";
 import { perform } from "../actions/registry";
 import { whatIfAction } from "../actions/what-if";
 import { Button } from "../components/button";
-import { InTurn } from "../components/in-turn";
+import { Staggered } from "../components/in-turn";
 import { TwinFaultList } from "../components/twin-fault-list";
 import { text } from "../i18n/text";
-import { twinWords } from "../i18n/twin";
+import { twinMessages } from "../i18n/twin";
 import { faultSummary, faultText } from "../i18n/twin-faults";
 import { momentText } from "../i18n/units";
 import { useCluster } from "../store/cluster-store";
 import type { TwinView } from "../../worker/protocol/protocol";
 
 /** Further subjects are only counted. */
-const SHOWN = 12;
+const MAX_LISTED = 12;
 
 function Mark({ twin }: { readonly twin: TwinView }): ReactNode {
   const { name, takenAt, guesses, faults } = twin;
-  const words = twinWords();
+  const messages = twinMessages();
   const isWhole = faults.length === 0;
   const count = guesses.reduce((sum, { subjects }) => sum + subjects.length, 0);
   return (
     <Popover.Root>
       <Popover.Trigger asChild>
-        <Button data-twin title={isWhole ? words.stays : faultSummary(faults)}>
+        <Button data-twin title={isWhole ? messages.stays : faultSummary(faults)}>
           <b className={isWhole ? "max-w-[12em] truncate max-[1500px]:max-w-[6em]" : "max-w-[4em] truncate"}>
             {name}
           </b>
@@ -39,34 +39,34 @@ function Mark({ twin }: { readonly twin: TwinView }): ReactNode {
             <span className="max-[1700px]:hidden">{momentText(takenAt)}</span>
           )}
           {isWhole && count > 0 && (
-            <span className="text-gold max-[1500px]:hidden">{words.guessCount(count)}</span>
+            <span className="text-gold max-[1500px]:hidden">{messages.guessCount(count)}</span>
           )}
           <ChevronDown size={13} aria-hidden />
         </Button>
       </Popover.Trigger>
       <Popover.Portal>
         <Popover.Content
-          aria-label={words.guessTitle}
+          aria-label={messages.guessTitle}
           className="panel z-50 grid max-h-[70vh] w-[420px] max-w-[94vw] gap-3 overflow-auto p-4"
           sideOffset={6}
           collisionPadding={8}
         >
           {takenAt !== undefined && <b>{momentText(takenAt)}</b>}
-          {isWhole && <p className="m-0">{words.works}</p>}
+          {isWhole && <p className="m-0">{messages.works}</p>}
           <TwinFaultList faults={faults.map(faultText)} />
-          {count > 0 && <h2 className="m-0 text-[15px]">{words.guessTitle}</h2>}
+          {count > 0 && <h2 className="m-0 text-[15px]">{messages.guessTitle}</h2>}
           {guesses.map(({ key, subjects }) => (
             <section key={key}>
-              <p className="m-0">{words.guesses[key]}</p>
+              <p className="m-0">{messages.guesses[key]}</p>
               <ul className="mono m-0 list-none p-0 text-[12px] text-mut">
-                {subjects.slice(0, SHOWN).map((subject, at) => (
+                {subjects.slice(0, MAX_LISTED).map((subject, at) => (
                   <li key={at}>{subject}</li>
                 ))}
-                {subjects.length > SHOWN && <li>{words.more(subjects.length - SHOWN)}</li>}
+                {subjects.length > MAX_LISTED && <li>{messages.more(subjects.length - MAX_LISTED)}</li>}
               </ul>
             </section>
           ))}
-          <p className="m-0 font-semibold">{words.stays}</p>
+          <p className="m-0 font-semibold">{messages.stays}</p>
         </Popover.Content>
       </Popover.Portal>
     </Popover.Root>
@@ -78,9 +78,9 @@ export function TwinMark(): ReactNode {
   // The first date formatting is slow, so keep it out of the task that renders the machines.
   return (
     twin && (
-      <InTurn>
+      <Staggered>
         <Mark twin={twin} />
-      </InTurn>
+      </Staggered>
     )
   );
 }

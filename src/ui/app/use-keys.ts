@@ -2,7 +2,7 @@
 import { useEffect } from "react";
 import { isForTerminal, pressKey } from "../actions/keys";
 import { isTyping } from "../hooks/focus";
-import { onEntity } from "../stage/entity";
+import { isEntityFocused } from "../stage/entity";
 import { useCluster } from "../store/cluster-store";
 
 /** A focused button handles Space and Enter, unless it represents an entity on the stage. */
@@ -13,7 +13,7 @@ function ownsKey(target: EventTarget | null, key: string): boolean {
   const arrows = key.startsWith("Arrow") && target.closest("[role=tablist], [type=radio]") !== null;
   const button =
     (key === " " || key === "Enter") && target.closest("button, a, summary, label, input") !== null;
-  return arrows || (button && !onEntity());
+  return arrows || (button && !isEntityFocused());
 }
 
 /** The terminal's input element, or the editor while a file is open. */

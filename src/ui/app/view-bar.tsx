@@ -6,12 +6,12 @@ import { VIEWS } from "../../shared/views";
 import { labelWithKey } from "../actions/keys";
 import { showView } from "../actions/view-actions";
 import { Button } from "../components/button";
-import { Drop } from "../components/menu";
-import { Part } from "../components/part";
+import { MenuButton } from "../components/menu";
+import { LazyBoundary } from "../components/part";
 import { text } from "../i18n/text";
 import { useUi } from "../store/ui-store";
 import { useViewState } from "../store/view";
-import { partMissing } from "./part-missing";
+import { onPartError } from "./part-missing";
 
 const ExportItems = lazy(() => import("../keep/export-items").then((m) => ({ default: m.ExportItems })));
 
@@ -22,11 +22,11 @@ export function ExportMenu(): ReactNode {
     </Button>
   );
   return (
-    <Drop trigger={trigger} align="end">
-      <Part failed={partMissing}>
+    <MenuButton trigger={trigger} align="end">
+      <LazyBoundary failed={onPartError}>
         <ExportItems />
-      </Part>
-    </Drop>
+      </LazyBoundary>
+    </MenuButton>
   );
 }
 

@@ -5,7 +5,7 @@ import { Button } from "../components/button";
 import { DEFAULT_CONFIG } from "../store/cluster-store";
 import { hasHistory, recoverSession, startSession } from "../store/session";
 
-export function WaysBack(props: {
+export function RecoveryButtons(props: {
   readonly words: {
     readonly title: string;
     readonly before: string;

@@ -4,17 +4,17 @@ import type { KeyboardEvent, ReactNode, SyntheticEvent } from "react";
 import { ArrowLeft, RotateCw, X } from "lucide-react";
 import "./browser.css";
 import { Button } from "../components/button";
-import { useFocusBack } from "../hooks/focus";
-import { browserWords as words } from "../i18n/browser";
+import { useRestoreFocus } from "../hooks/focus";
+import { browserMessages as words } from "../i18n/browser";
 import { useClasses } from "../store/classes";
 import { useUi } from "../store/ui-store";
-import { go, goBack, retryWith, useBrowsing } from "./browsing";
-import { Sheet } from "./sheet";
+import { navigateTo, goBack, retryWith, useBrowsing } from "./browsing";
+import { SanitizedPage } from "./sheet";
 import { hostsLine, StartPage } from "./start-page";
-import { asksForPassword, typedAddress, type Page, type Visit } from "./visit";
+import { promptsForPassword, typedAddress, type Page, type Visit } from "./visit";
 
 const close = (): void => useUi.setState({ browser: null });
-const visit = (to: Visit): void => void go(to);
+const visit = (to: Visit): void => void navigateTo(to);
 
 function open(typed: string): void {
   const url = typedAddress(typed);
@@ -34,7 +34,7 @@ function onKey(event: KeyboardEvent): void {
 }
 
 /** Returns a getter for a submitted form's fields. */
-function sent(event: SyntheticEvent<HTMLFormElement>): (name: string) => string {
+function readForm(event: SyntheticEvent<HTMLFormElement>): (name: string) => string {
   event.preventDefault();
   const fields = new FormData(event.currentTarget);
   return (name) => {
@@ -45,7 +45,7 @@ function sent(event: SyntheticEvent<HTMLFormElement>): (name: string) => string 
 
 function Login({ url }: { readonly url: string }): ReactNode {
   const logIn = (event: SyntheticEvent<HTMLFormElement>): void => {
-    const field = sent(event);
+    const field = readForm(event);
     retryWith(url, { login: `${field("user")}:${field("password")}` });
   };
   const { user, password } = words();
@@ -75,11 +75,11 @@ function PasswordWarning(): ReactNode {
   );
 }
 
-function Shown({ page }: { readonly page: Page }): ReactNode {
+function PageContent({ page }: { readonly page: Page }): ReactNode {
   const unknown = "why" in page ? /^Could not resolve host: ([\w.-]+)/.exec(page.why)?.[1] : undefined;
   switch (page.kind) {
     case "html":
-      return <Sheet page={page} onVisit={visit} />;
+      return <SanitizedPage page={page} onVisit={visit} />;
     case "text":
       return <pre className="browser-own">{page.body}</pre>;
     case "failed":
@@ -102,14 +102,14 @@ function Shown({ page }: { readonly page: Page }): ReactNode {
   }
 }
 
-function Bar({ url }: { readonly url: string }): ReactNode {
+function AddressBar({ url }: { readonly url: string }): ReactNode {
   const field = useRef<HTMLInputElement>(null);
   const [typed, setTyped] = useState<{ readonly at: string; readonly text: string } | null>(null);
   useEffect(() => {
     if (useUi.getState().browser?.url === "") field.current?.focus();
   }, []);
   const enter = (event: SyntheticEvent<HTMLFormElement>): void => {
-    const address = sent(event)("address");
+    const address = readForm(event)("address");
     setTyped(null);
     if (address.trim() !== "") open(address);
   };
@@ -141,17 +141,17 @@ function Bar({ url }: { readonly url: string }): ReactNode {
 }
 
 /** Keeps a remounted panel from repeating the last request. */
-let followed: unknown;
+let lastRequest: unknown;
 
 export function BrowserPanel(): ReactNode {
-  useFocusBack();
-  const asked = useUi((state) => state.browser);
+  useRestoreFocus();
+  const request = useUi((state) => state.browser);
   const page = useBrowsing((state) => state.page);
   const loading = useBrowsing((state) => state.loading);
   useEffect(() => {
-    if (asked !== null && asked !== followed && asked.url !== "") open(asked.url);
-    followed = asked;
-  }, [asked]);
+    if (request !== null && request !== lastRequest && request.url !== "") open(request.url);
+    lastRequest = request;
+  }, [request]);
   const view = useRef<HTMLDivElement>(null);
   // Navigation removes the focused element. Refocus so that the next key does not go to the stage.
   useEffect(() => {
@@ -163,11 +163,11 @@ export function BrowserPanel(): ReactNode {
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- it only keeps keys from the stage
     <section className="browser" aria-label={words().label} onKeyDown={onKey}>
-      <Bar url={loading?.url ?? page?.url ?? ""} />
-      {page !== null && asksForPassword(page) && <PasswordWarning />}
+      <AddressBar url={loading?.url ?? page?.url ?? ""} />
+      {page !== null && promptsForPassword(page) && <PasswordWarning />}
       {status === 401 && page !== null && <Login url={page.url} />}
       <div ref={view} className="browser-view" role="region" aria-label={words().page} tabIndex={0}>
-        {page === null ? <StartPage /> : <Shown page={page} />}
+        {page === null ? <StartPage /> : <PageContent page={page} />}
       </div>
       <p
         className="browser-status"

@@ -2,8 +2,8 @@
 import { create } from "zustand";
 import { useCluster } from "../store/cluster-store";
 import { send } from "../store/session";
-import { onTerminalNews } from "../store/terminal-news";
-import { lineOf, pageOf, type Page, type Site, type Visit } from "./visit";
+import { onTerminalEvent } from "../store/terminal-news";
+import { curlCommandOf, pageOf, type Page, type SiteSettings, type Visit } from "./visit";
 
 /** The browser uses its own hidden terminal session. */
 const SESSION = "browser";
@@ -16,7 +16,7 @@ interface Browsing {
   /** Previous URLs, oldest first. */
   readonly before: readonly string[];
   /** By origin. */
-  readonly sites: ReadonlyMap<string, Site>;
+  readonly sites: ReadonlyMap<string, SiteSettings>;
 }
 
 const BLANK: Browsing = { page: null, loading: null, before: [], sites: new Map() };
@@ -29,23 +29,23 @@ useCluster.subscribe((state, was) => {
   if (state.session !== was.session) set(BLANK);
 });
 
-function leaving(): readonly string[] {
+function historyWithCurrent(): readonly string[] {
   const { page, before } = get();
   return page === null ? before : [...before, page.url];
 }
 
-async function fetched(visit: Visit): Promise<Page> {
-  const said = { id: "", out: "", err: "" };
-  const stop = onTerminalNews((news) => {
+async function fetchPage(visit: Visit): Promise<Page> {
+  const data = { id: "", out: "", err: "" };
+  const stop = onTerminalEvent((news) => {
     if (news.session !== SESSION) return;
     // Ignore remaining output of an earlier visit.
-    if (news.t === "started") Object.assign(said, { id: news.id, out: "", err: "" });
-    if (news.t === "output" && news.id === said.id) said[news.stream] += news.text;
+    if (news.t === "started") Object.assign(data, { id: news.id, out: "", err: "" });
+    if (news.t === "output" && news.id === data.id) data[news.stream] += news.text;
   });
   try {
-    const line = lineOf(visit, get().sites.get(new URL(visit.url).origin) ?? {});
+    const line = curlCommandOf(visit, get().sites.get(new URL(visit.url).origin) ?? {});
     const { code } = await send({ t: "shell", session: SESSION, line, width: 80 });
-    return pageOf(visit, code, said.out, said.err);
+    return pageOf(visit, code, data.out, data.err);
   } catch (error) {
     return { kind: "failed", url: visit.url, why: error instanceof Error ? error.message : String(error) };
   } finally {
@@ -53,9 +53,12 @@ async function fetched(visit: Visit): Promise<Page> {
   }
 }
 
-export async function go(visit: Visit, before: readonly string[] = leaving()): Promise<void> {
+export async function navigateTo(
+  visit: Visit,
+  before: readonly string[] = historyWithCurrent(),
+): Promise<void> {
   set({ loading: visit });
-  const page = await fetched(visit);
+  const page = await fetchPage(visit);
   if (get().loading !== visit) return;
   set({ page, loading: null, before: before.at(-1) === page.url ? before.slice(0, -1) : before });
 }
@@ -64,13 +67,13 @@ export function goBack(): void {
   const { before } = get();
   const url = before.at(-1);
   if (url === undefined) set({ page: null, loading: null });
-  else void go({ url }, before.slice(0, -1));
+  else void navigateTo({ url }, before.slice(0, -1));
 }
 
 /** Stores settings for the page's origin, and reloads the page. */
-export function retryWith(url: string, said: Site): void {
+export function retryWith(url: string, data: SiteSettings): void {
   const { sites } = get();
   const { origin } = new URL(url);
-  set({ sites: new Map(sites).set(origin, { ...sites.get(origin), ...said }) });
-  void go({ url });
+  set({ sites: new Map(sites).set(origin, { ...sites.get(origin), ...data }) });
+  void navigateTo({ url });
 }

@@ -7,7 +7,7 @@ import { useLayoutEffect, useRef } from "react";
 import type { ReactNode } from "react";
 import { addressOf, visitOfForm, type Visit } from "./visit";
 
-const RULES = {
+const PURIFY_CONFIG = {
   WHOLE_DOCUMENT: true,
   USE_PROFILES: { html: true },
   ALLOW_DATA_ATTR: false,
@@ -18,24 +18,24 @@ const RULES = {
 };
 
 /** Browser default styles, independent of the theme. */
-const PLAIN =
+const BASE_CSS =
   // A custom select picker would open above the whole app. Nothing overrides `!important` in the first layer.
   "@layer{select,::picker(select){appearance:auto!important}}" +
   "html{all:initial;display:block;min-height:100%;background:#fff;color:#000;font:16px/1.35 sans-serif}" +
   "body{display:flow-root;margin:0;padding:8px;box-sizing:border-box;min-height:inherit}html{color-scheme:light}";
 
 /** Removes resource references from CSS. Backslashes go first, so that escapes cannot hide a keyword. */
-const tamed = (css: string): string =>
+const sanitizeCss = (css: string): string =>
   css
     .replaceAll("\\", "")
     .replaceAll(/@import/gi, "@x ")
     .replaceAll(/(?:url|src|image|image-set)\(/gi, " x(")
     .replaceAll(":root", "html");
 
-function tame(page: Element): void {
-  for (const style of page.querySelectorAll("style")) style.textContent = tamed(style.textContent);
-  for (const one of [page, ...page.querySelectorAll("[style]")])
-    Element.prototype.setAttribute.call(one, "style", tamed(attributeOf(one, "style")));
+function stripResources(page: Element): void {
+  for (const style of page.querySelectorAll("style")) style.textContent = sanitizeCss(style.textContent);
+  for (const element of [page, ...page.querySelectorAll("[style]")])
+    Element.prototype.setAttribute.call(element, "style", sanitizeCss(attributeOf(element, "style")));
   for (const picture of page.querySelectorAll("img")) picture.replaceWith(picture.alt);
 }
 
@@ -49,11 +49,11 @@ function fieldsOf(form: HTMLFormElement, pressed: HTMLElement | null): URLSearch
 }
 
 function draw(root: ShadowRoot, html: string, url: string, onVisit: (visit: Visit) => void): void {
-  const page = DOMPurify.sanitize(html, { ...RULES, RETURN_DOM: true });
+  const page = DOMPurify.sanitize(html, { ...PURIFY_CONFIG, RETURN_DOM: true });
   const style = document.createElement("style");
-  style.textContent = PLAIN;
+  style.textContent = BASE_CSS;
   if (!(page instanceof Element)) return root.replaceChildren();
-  tame(page);
+  stripResources(page);
   const drawn = document.importNode(page, true);
   const typedIn = root.activeElement?.getAttribute("name");
   root.replaceChildren(style, drawn);
@@ -89,12 +89,12 @@ function draw(root: ShadowRoot, html: string, url: string, onVisit: (visit: Visi
   });
 }
 
-interface SheetProps {
+interface SanitizedPageProps {
   readonly page: { readonly url: string; readonly body: string };
   readonly onVisit: (visit: Visit) => void;
 }
 
-export function Sheet({ page, onVisit }: SheetProps): ReactNode {
+export function SanitizedPage({ page, onVisit }: SanitizedPageProps): ReactNode {
   const place = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const host = place.current;

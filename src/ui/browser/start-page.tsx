@@ -1,9 +1,9 @@
 /** The browser's start page: all URLs that are reachable from outside the cluster. */
 import type { ReactNode } from "react";
 import type { ServiceView } from "../../scene/types";
-import { browserWords as words } from "../i18n/browser";
+import { browserMessages as words } from "../i18n/browser";
 import { currentScene, listsOf, sceneOf, useCluster, type ClusterState } from "../store/cluster-store";
-import { go } from "./browsing";
+import { navigateTo } from "./browsing";
 import { addressOf } from "./visit";
 
 /** `node`: the IP of a running machine. */
@@ -12,10 +12,10 @@ export function addressesOf(
   node: string | undefined,
 ): string[] {
   const outside = external.find((address) => address !== "pending");
-  const isUsual = (one: string): number => Number(/^(?:80|443)\b/.test(one));
+  const isDefaultPort = (one: string): number => Number(/^(?:80|443)\b/.test(one));
   return ports
     .split(",")
-    .toSorted((a, b) => isUsual(b) - isUsual(a))
+    .toSorted((a, b) => isDefaultPort(b) - isDefaultPort(a))
     .flatMap((one) => {
       const [, port, nodePort] = /^(\d+)(?::(\d+))?(?:\/TCP)?$/.exec(one) ?? [];
       const scheme = port?.endsWith("443") === true ? "https" : "http";
@@ -29,31 +29,33 @@ export function addressesOf(
     });
 }
 
-const MOST = 40;
+const MAX_ENTRIES = 40;
 
 /** One line per URL, joined so that the page re-renders only when the text changes. */
-function waysIn(state: ClusterState): string {
+function externalUrls(state: ClusterState): string {
   const { hosts = {}, services = {} } = sceneOf(state) ?? {};
   const lists = listsOf(state);
-  const node = [...lists.workers.slice(0, MOST), ...lists.masters].find((id) => hosts[id]?.powered === true);
+  const node = [...lists.workers.slice(0, MAX_ENTRIES), ...lists.masters].find(
+    (id) => hosts[id]?.powered === true,
+  );
   const ip = node === undefined ? undefined : hosts[node]?.ip;
   const rows = lists.services.flatMap((id) => {
     const service = services[id];
     return service === undefined ? [] : addressesOf(service, ip).map((url) => `${id} ${url}`);
   });
-  return rows.slice(0, MOST).join("\n");
+  return rows.slice(0, MAX_ENTRIES).join("\n");
 }
 
 /** The command that adds a name to /etc/hosts, with the address of the Ingress or Gateway that serves it. */
 export function hostsLine(name: string): string {
-  const way = Object.values(currentScene()?.services ?? {}).find(({ selector }) =>
+  const route = Object.values(currentScene()?.services ?? {}).find(({ selector }) =>
     selector.split(",").includes(name),
   );
-  return `echo "${way?.external[0] ?? "ADDRESS"} ${name}" >> /etc/hosts`;
+  return `echo "${route?.external[0] ?? "ADDRESS"} ${name}" >> /etc/hosts`;
 }
 
 export function StartPage(): ReactNode {
-  const ways = useCluster(waysIn);
+  const ways = useCluster(externalUrls);
   const rows = ways === "" ? [] : ways.split("\n").map((row) => row.split(" "));
   return (
     <div className="browser-own">
@@ -62,7 +64,7 @@ export function StartPage(): ReactNode {
       <ul>
         {rows.map(([id = "", url = ""]) => (
           <li key={`${id} ${url}`}>
-            <button type="button" className="btn" onClick={() => void go({ url })}>
+            <button type="button" className="btn" onClick={() => void navigateTo({ url })}>
               {id} <span className="mono text-mut">{url}</span>
             </button>
           </li>

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { shellWord } from "../../shared/shell-word";
 import { addressesOf } from "./start-page";
-import { addressOf, lineOf, pageOf, typedAddress, visitOfForm } from "./visit";
+import { addressOf, curlCommandOf, pageOf, typedAddress, visitOfForm } from "./visit";
 
 it.each([
   ["localhost:8080", "http://localhost:8080/"],
@@ -17,7 +17,7 @@ it("resolves relative links, and rejects non-HTTP schemes", () => {
 
 it("shell-quotes page and user input", () => {
   const visit = visitOfForm("http://a/$(reboot)'", "POST", new URLSearchParams({ "@x": "; b" }));
-  const line = lineOf(visit, { login: "u:`p`" });
+  const line = curlCommandOf(visit, { login: "u:`p`" });
   expect(line).toContain(`curl ${shellWord("http://a/$(reboot)'")} `);
   expect(line).toMatch(/ -d %40x=%3B\+b .* -u 'u:`p`'$/);
 });

@@ -11,7 +11,7 @@ export interface Visit {
 }
 
 /** The user's settings for one origin. */
-export interface Site {
+export interface SiteSettings {
   /** Accept the certificate regardless of its issuer. */
   readonly isTrusted?: boolean;
   /** `USER:PASSWORD` */
@@ -30,8 +30,8 @@ export type Page =
   | { readonly kind: "untrusted" | "failed"; readonly url: string; readonly why: string };
 
 /** Longer pages are truncated, because rendering them would block the stage. */
-const LONGEST = 50_000;
-const MOST: Readonly<Record<"html" | "text", readonly (readonly [what: RegExp, count: number])[]>> = {
+const MAX_BODY_LENGTH = 50_000;
+const MAX_MATCHES: Readonly<Record<"html" | "text", readonly (readonly [what: RegExp, count: number])[]>> = {
   html: [
     [/<[a-z]/gi, 1200],
     [/<(?:input|select|textarea|button)\b/gi, 60],
@@ -41,15 +41,17 @@ const MOST: Readonly<Record<"html" | "text", readonly (readonly [what: RegExp, c
 };
 
 function shortened(body: string, kind: "html" | "text"): string {
-  const start = body.slice(0, LONGEST);
-  const ends = MOST[kind].map(([what, count]) => [...start.matchAll(what)][count]?.index ?? LONGEST);
+  const start = body.slice(0, MAX_BODY_LENGTH);
+  const ends = MAX_MATCHES[kind].map(
+    ([what, count]) => [...start.matchAll(what)][count]?.index ?? MAX_BODY_LENGTH,
+  );
   return start.slice(0, Math.min(...ends));
 }
 
 const COOKIES = "/tmp/browser-cookies";
 const AGENT = "Mozilla/5.0 (X11; Linux x86_64)";
 /** curl's exit code for an untrusted certificate. */
-const UNTRUSTED = 60;
+const CURL_UNTRUSTED_CERT = 60;
 
 /** Resolves a link against the page `from`; undefined unless it is HTTP or HTTPS. */
 export function addressOf(link: string, from?: string): string | undefined {
@@ -67,7 +69,7 @@ export const typedAddress = (typed: string): string | undefined =>
   addressOf(/^\s*\w+:\/\//.test(typed) ? typed : `http://${typed.trim()}`);
 
 /** True for a 401 response, or a page with a password field. */
-export const asksForPassword = (page: Page): boolean =>
+export const promptsForPassword = (page: Page): boolean =>
   "status" in page &&
   (page.status === 401 || (page.kind === "html" && /\btype\s*=\s*["']?password/i.test(page.body)));
 
@@ -77,15 +79,18 @@ export function visitOfForm(url: string, method: string, fields: URLSearchParams
   return { url: `${url.replace(/\?.*/, "")}?${fields.toString()}` };
 }
 
-export function lineOf({ url, sends, hasPassword }: Visit, { isTrusted, login }: Site): string {
-  const words = [
+export function curlCommandOf(
+  { url, sends, hasPassword }: Visit,
+  { isTrusted, login }: SiteSettings,
+): string {
+  const args = [
     ["curl", url, ...(sends === undefined ? [] : ["-d", sends])],
     ["-gsSL", "-m", "30", "-A", AGENT, "-H", "Accept: text/html,*/*"],
     ["-b", COOKIES, "-c", COOKIES, "-w", "\\n%{http_code} %{url_effective} %{content_type}"],
     isTrusted === true ? ["-k"] : [],
     login === undefined ? [] : ["-u", login],
   ];
-  return shellLine(words.flat()) + (hasPassword === true ? ` ${PASSWORD_MARK}` : "");
+  return shellLine(args.flat()) + (hasPassword === true ? ` ${PASSWORD_MARK}` : "");
 }
 
 /** Parses curl's output into a page. */
@@ -95,7 +100,7 @@ export function pageOf(visit: Visit, code: number, out: string, err: string): Pa
   const url = addressOf(effective) ?? visit.url;
   if (code !== 0)
     return {
-      kind: code === UNTRUSTED ? "untrusted" : "failed",
+      kind: code === CURL_UNTRUSTED_CERT ? "untrusted" : "failed",
       url,
       why: err.replace(/^curl: \(\d+\) |\n.*/gs, ""),
     };

@@ -4,32 +4,32 @@ import { Button } from "../components/button";
 import { Logo } from "../components/glyphs";
 import { useCluster } from "../store/cluster-store";
 import { useLockstep } from "../store/lockstep";
-import { comeBack, useJoining } from "./joining";
-import { words } from "./words";
+import { rejoinClass, useStudent } from "./joining";
+import { classroomMessages } from "./words";
 
 /** Shows the most severe current problem, if any. */
-export function Trouble(): ReactNode {
-  const { connected, quiet, alone, plays } = useJoining();
+export function ClassWarning(): ReactNode {
+  const { connected, quiet, alone, plays } = useStudent();
   const held = useCluster(({ clock, status }) => status === "running" && !clock.playing);
   const differs = useCluster(({ clock }) => clock.led?.differs === true);
   const failed = useLockstep(({ error }) => error !== null);
-  const said = words();
+  const labels = classroomMessages();
   const hasLost = !alone && (differs || failed);
-  const trouble = !connected
-    ? said.lost
+  const warning = !connected
+    ? labels.lost
     : hasLost
-      ? said.differs
+      ? labels.differs
       : quiet
-        ? said.quiet
+        ? labels.quiet
         : held && plays && !alone
-          ? said.held
+          ? labels.held
           : "";
   return (
     <div className="class-trouble" role="status">
-      {trouble !== "" && (
+      {warning !== "" && (
         <p>
-          {trouble}
-          {connected && hasLost && <Button onClick={comeBack}>{said.again}</Button>}
+          {warning}
+          {connected && hasLost && <Button onClick={rejoinClass}>{labels.again}</Button>}
         </p>
       )}
     </div>
@@ -43,18 +43,18 @@ interface ClassBarProps {
 }
 
 export function ClassBar({ health, buttons }: ClassBarProps): ReactNode {
-  const alone = useJoining((state) => state.alone);
-  const said = words();
+  const alone = useStudent((state) => state.alone);
+  const labels = classroomMessages();
   return (
     <header className="class-bar">
       <Logo />
       <h1 data-alone={alone}>
-        <span role="status">{alone ? said.alone : said.following}</span>
+        <span role="status">{alone ? labels.alone : labels.following}</span>
       </h1>
       {health}
       {alone && (
-        <Button className="class-way" onClick={comeBack}>
-          {said.back}
+        <Button className="class-way" onClick={rejoinClass}>
+          {labels.back}
         </Button>
       )}
       {buttons}

@@ -5,11 +5,11 @@ import type { ReactNode } from "react";
 import type { Board, BoardQuestion } from "../../class/board";
 import { Button } from "../components/button";
 import { Markdown } from "../components/markdown";
-import { plainWords } from "../components/plain-words";
+import { markdownToText } from "../components/plain-words";
 import { Votes } from "../components/votes";
-import { comeIntoView, keepInView } from "../hooks/into-view";
-import { choose, useJoining } from "./joining";
-import { words } from "./words";
+import { revealAndKeepInView, keepInView } from "../hooks/into-view";
+import { chooseAnswer, useStudent } from "./joining";
+import { classroomMessages } from "./words";
 import "../theme/lesson.css";
 import "../theme/votes.css";
 
@@ -20,10 +20,10 @@ function Answers({
   readonly question: BoardQuestion;
   readonly open: boolean;
 }): ReactNode {
-  const chosen = useJoining(({ answer }) => (answer?.question === question.id ? answer.choice : null));
-  const counts = useJoining(({ tally }) => (tally?.question === question.id ? tally.counts : null));
+  const chosen = useStudent(({ answer }) => (answer?.question === question.id ? answer.choice : null));
+  const counts = useStudent(({ tally }) => (tally?.question === question.id ? tally.counts : null));
   const mayChoose = open && counts === null;
-  const { choose: hint, change, chosen: yours, closed, right } = words();
+  const { choose: hint, change, chosen: yours, closed, right } = classroomMessages();
   return (
     <fieldset className="lesson-question" disabled={!mayChoose} data-question={question.id}>
       <legend>
@@ -35,7 +35,7 @@ function Answers({
             type="radio"
             name={question.id}
             checked={chosen === i}
-            onChange={() => choose(question.id, i)}
+            onChange={() => chooseAnswer(question.id, i)}
           />
           <span>
             <Markdown text={answer} />
@@ -54,9 +54,9 @@ function Answers({
 }
 
 /** Announces changes to screen readers. */
-function News({ board }: { readonly board: Board }): ReactNode {
-  const shown = useJoining(({ tally }) => tally !== null && tally.question === board.question?.id);
-  const { asked, answeredNews, task, why } = words();
+function Announcement({ board }: { readonly board: Board }): ReactNode {
+  const shown = useStudent(({ tally }) => tally !== null && tally.question === board.question?.id);
+  const { asked, answeredNews, task, why } = classroomMessages();
   const { phase, question } = board;
   const news =
     phase === "why"
@@ -70,14 +70,14 @@ function News({ board }: { readonly board: Board }): ReactNode {
             : "";
   return (
     <p className="sr-only" role="status">
-      {plainWords(news)}
+      {markdownToText(news)}
     </p>
   );
 }
 
 function Steps({ board: { step, steps } }: { readonly board: Board }): ReactNode {
   return (
-    <div className="class-steps" role="img" aria-label={words().place(step + 1, steps)}>
+    <div className="class-steps" role="img" aria-label={classroomMessages().place(step + 1, steps)}>
       {Array.from({ length: steps }, (_, i) => (
         <i key={i} data-state={i < step ? "done" : i === step ? "now" : "later"} />
       ))}
@@ -93,9 +93,9 @@ interface BoardProps {
   readonly alone?: boolean;
 }
 
-function Said({ board, goals }: BoardProps): ReactNode {
-  const { prepare, about, task, taskHint, why } = words();
-  const follows = useJoining((state) => !state.alone);
+function BoardContent({ board, goals }: BoardProps): ReactNode {
+  const { prepare, about, task, taskHint, why } = classroomMessages();
+  const follows = useStudent((state) => !state.alone);
   const { phase, question } = board;
   if (phase === "prepare") return <p>{prepare}</p>;
   return (
@@ -107,7 +107,7 @@ function Said({ board, goals }: BoardProps): ReactNode {
       </div>
       {question && <Answers question={question} open={phase === "predict"} />}
       {board.task !== "" && (
-        <div ref={question ? comeIntoView : keepInView}>
+        <div ref={question ? revealAndKeepInView : keepInView}>
           <h3>{task}</h3>
           {follows && phase === "work" && <small className="mb-2 block">{taskHint}</small>}
           <Markdown text={board.task} />
@@ -115,7 +115,7 @@ function Said({ board, goals }: BoardProps): ReactNode {
         </div>
       )}
       {board.why !== "" && (
-        <div className="lesson-why" ref={comeIntoView}>
+        <div className="lesson-why" ref={revealAndKeepInView}>
           <h3>{why}</h3>
           <Markdown text={board.why} />
         </div>
@@ -126,10 +126,10 @@ function Said({ board, goals }: BoardProps): ReactNode {
 
 export function ClassBoard({ board, goals, alone = false }: BoardProps): ReactNode {
   const moment = `${board.question?.id} ${board.phase}`;
-  const [put, putAway] = useState({ moment: "", hidden: false });
+  const [override, setOverride] = useState({ moment: "", hidden: false });
   // On small screens the board collapses during the work phase, to show the stage.
-  const hidden = put.moment === moment ? put.hidden : board.phase === "work" && !alone;
-  const { lesson, hide, unhide } = words();
+  const hidden = override.moment === moment ? override.hidden : board.phase === "work" && !alone;
+  const { lesson, hide, unhide } = classroomMessages();
   return (
     <aside className="lesson class-board" aria-label={lesson} data-phase={board.phase} data-hidden={hidden}>
       <header>
@@ -139,14 +139,14 @@ export function ClassBoard({ board, goals, alone = false }: BoardProps): ReactNo
           tone="plain"
           label={hidden ? unhide : hide}
           aria-expanded={!hidden}
-          onClick={() => putAway({ moment, hidden: !hidden })}
+          onClick={() => setOverride({ moment, hidden: !hidden })}
         >
           <ChevronDown size={17} />
         </Button>
       </header>
       {board.steps > 1 && <Steps board={board} />}
-      <News board={board} />
-      <Said board={board} goals={goals} />
+      <Announcement board={board} />
+      <BoardContent board={board} goals={goals} />
     </aside>
   );
 }

@@ -7,15 +7,15 @@ import { useClasses } from "../store/classes";
 import { useCluster } from "../store/cluster-store";
 import { Invitation } from "./invitation";
 import { invite, showAnswers, useTeaching } from "./teaching";
-import { goOn, leadFromHere, useWays } from "./ways";
-import { words } from "./words";
+import { retryPublishing, leadFromHere, useChannelStatus } from "./ways";
+import { classroomMessages } from "./words";
 import "./classroom.css";
 
 export { beginLeading } from "./ways";
 
 /** Offers to take over when another stage leads. */
-function Elsewhere({ taking }: { readonly taking: boolean }): ReactNode {
-  const { elsewhere, lead, leading } = words();
+function TakeOverNote({ taking }: { readonly taking: boolean }): ReactNode {
+  const { elsewhere, lead, leading } = classroomMessages();
   return (
     <span className="class-elsewhere" role="status">
       <small>{elsewhere}</small>
@@ -27,31 +27,39 @@ function Elsewhere({ taking }: { readonly taking: boolean }): ReactNode {
 }
 
 /** Shows the teacher why publishing to the class has stopped. */
-function Stuck({ why }: { readonly why: string }): ReactNode {
-  const { stuck, stuckHint, goOn: again } = words();
+function StuckNote({ why }: { readonly why: string }): ReactNode {
+  const { stuck, stuckHint, goOn: again } = classroomMessages();
   return (
     <span className="class-elsewhere" role="alert" title={why}>
       <small>
         {stuck(why)} {stuckHint}
       </small>
-      <Button onClick={goOn}>{again}</Button>
+      <Button onClick={retryPublishing}>{again}</Button>
     </span>
   );
 }
 
 export function ClassButtons(): ReactNode {
   const offer = useClasses((state) => state.offer);
-  const { elsewhere, taking, connected, stuck } = useWays();
+  const { elsewhere, taking, connected, stuck } = useChannelStatus();
   const { follow, answered, inviting } = useTeaching();
   const isOwn = useCluster(({ config }) => config.twin !== undefined);
   const mayShow = useBoard(({ board, tally }) => Boolean(board?.question) && tally === null);
-  if (elsewhere || taking) return <Elsewhere taking={taking} />;
-  const trouble = stuck !== "" && <Stuck why={stuck} />;
-  if (offer === null) return trouble;
-  const { follow: following, invite: how, show, away, unconnected, unconnectedHint, unseen } = words();
+  if (elsewhere || taking) return <TakeOverNote taking={taking} />;
+  const warning = stuck !== "" && <StuckNote why={stuck} />;
+  if (offer === null) return warning;
+  const {
+    follow: following,
+    invite: how,
+    show,
+    away,
+    unconnected,
+    unconnectedHint,
+    unseen,
+  } = classroomMessages();
   return (
     <>
-      {trouble}
+      {warning}
       {isOwn && (
         <span className="class-elsewhere" role="status">
           <small>{unseen}</small>

@@ -3,23 +3,23 @@ import type { ConsoleAction } from "../../class/entry";
 import { togglePlay, undoAction } from "../actions/global-actions";
 import { stepBack } from "../actions/present";
 import { perform } from "../actions/registry";
-import { doInLesson } from "../store/board";
-import { flowOf, useCluster } from "../store/cluster-store";
+import { runLessonAction } from "../store/board";
+import { playbackOf, useCluster } from "../store/cluster-store";
 import { stepInside } from "../store/inside";
 import { nextBeat } from "../store/time-travel";
 import { useUi } from "../store/ui-store";
 import { bringBack, invite, showAnswers, useTeaching } from "./teaching";
 
 /** Idempotent, unlike the toggle. */
-function letPlay(playing: boolean): void {
-  if (flowOf(useCluster.getState()).playing !== playing) togglePlay();
+function setPlaying(playing: boolean): void {
+  if (playbackOf(useCluster.getState()).playing !== playing) togglePlay();
 }
 
-type StageDeed = Exclude<ConsoleAction, "hand-over">;
+type StageAction = Exclude<ConsoleAction, "hand-over">;
 
-const DEEDS: Readonly<Record<StageDeed, () => void>> = {
-  play: () => letPlay(true),
-  pause: () => letPlay(false),
+const HANDLERS: Readonly<Record<StageAction, () => void>> = {
+  play: () => setPlaying(true),
+  pause: () => setPlaying(false),
   "next-beat": () => stepInside(1) || nextBeat(),
   "previous-beat": stepBack,
   undo: () => perform(undoAction),
@@ -29,11 +29,11 @@ const DEEDS: Readonly<Record<StageDeed, () => void>> = {
   invite: () => invite(!useTeaching.getState().inviting),
   "show-answers": showAnswers,
   "bring-back": bringBack,
-  "next-step": () => doInLesson("next-step"),
-  "show-me": () => doInLesson("show-me"),
+  "next-step": () => runLessonAction("next-step"),
+  "show-me": () => runLessonAction("show-me"),
 };
 
 /** Ignores unknown actions, which another version of the console may send. */
-export const carryOut = (deed: StageDeed): void => {
-  if (Object.hasOwn(DEEDS, deed)) DEEDS[deed]();
+export const performConsoleAction = (action: StageAction): void => {
+  if (Object.hasOwn(HANDLERS, action)) HANDLERS[action]();
 };

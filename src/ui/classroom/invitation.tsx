@@ -7,7 +7,7 @@ import { encode } from "uqr";
 import { Button } from "../components/button";
 import { Cross } from "../components/glyphs";
 import { bringBack, invite, useTeaching } from "./teaching";
-import { words } from "./words";
+import { classroomMessages } from "./words";
 
 /** Dark on white with a margin in every theme, as scanners need. */
 function QrCode({ text }: { readonly text: string }): ReactNode {
@@ -25,12 +25,12 @@ function QrCode({ text }: { readonly text: string }): ReactNode {
 }
 
 /** Omits the parts of a URL that browsers add themselves. */
-const spoken = (address: string): string => address.replace(/^http:\/\//, "").replace(/\/$/, "");
+const shortAddress = (address: string): string => address.replace(/^http:\/\//, "").replace(/\/$/, "");
 
 export function Invitation({ address }: { readonly address: string }): ReactNode {
   const { follow, alone } = useTeaching();
-  const { join, browser, close, there, bringBack: back } = words();
-  const typed = spoken(address);
+  const { join, browser, close, there, bringBack: back } = classroomMessages();
+  const typed = shortAddress(address);
   return (
     <Dialog.Root open onOpenChange={invite}>
       <Dialog.Portal>

@@ -4,7 +4,7 @@ import { DEFAULT_VIEW, type ViewState } from "../../shared/views";
 import { useCluster } from "../store/cluster-store";
 import { leaveInside, useInside } from "../store/inside";
 import { setView, useViewState } from "../store/view";
-import { join, useJoining } from "./joining";
+import { joinClass, useStudent } from "./joining";
 
 const view: ViewState = { ...DEFAULT_VIEW, view: "sequence", namespace: "shop", root: 4, row: 2 };
 const place = { component: "kube-apiserver" } as const;
@@ -14,7 +14,7 @@ const LOG: ClassEntry[] = [
 ];
 
 vi.mock("../store/session", () => ({}));
-vi.mock("./seat", () => ({ keepSeat: (_: unknown, enter: () => void) => enter() }));
+vi.mock("./seat", () => ({ stayConnected: (_: unknown, enter: () => void) => enter() }));
 vi.mock("../../class/open-logs", () => ({
   fetchClassOffer: undefined,
   openLogs: () => ({
@@ -34,10 +34,10 @@ function anotherSession(): void {
 
 it("restores the teacher's view when the cluster starts after the view was received", async () => {
   vi.useFakeTimers().stubGlobal("document", new EventTarget());
-  await join();
+  await joinClass();
   anotherSession();
   expect([useViewState.getState(), useInside.getState().place]).toEqual([view, place]);
-  useJoining.setState({ alone: true });
+  useStudent.setState({ alone: true });
   anotherSession();
   expect([useViewState.getState().root, useInside.getState().place]).toEqual([null, null]);
 });

@@ -9,14 +9,14 @@ import { fetchClassOffer, openLogs } from "../../class/open-logs";
 import { DEFAULT_VIEW } from "../../shared/views";
 import { useCluster } from "../store/cluster-store";
 import { leaveInside, moveInside } from "../store/inside";
-import { follow, stopFollowing, useLockstep } from "../store/lockstep";
+import { followEntry, stopFollowing, useLockstep } from "../store/lockstep";
 import { startSession } from "../store/session";
 import { dismiss, select, toast } from "../store/ui-store";
 import { setView, showGap } from "../store/view";
-import { keep, kept } from "./memory";
-import { Newest } from "./newest";
-import { keepSeat } from "./seat";
-import { words } from "./words";
+import { saveStudentValue, loadStudentValue } from "./memory";
+import { CoalescingWriter } from "./newest";
+import { stayConnected } from "./seat";
+import { classroomMessages } from "./words";
 
 /** The teacher's page counts devices that reported within the last 25 s. */
 const REPORT_MS = 10_000;
@@ -26,7 +26,7 @@ const REPORT_MS = 10_000;
 const SECOND_MS = 1000;
 const QUIET_SECONDS = 5;
 
-export interface Joining {
+export interface StudentState {
   readonly connected: boolean;
   /** There is a cluster to follow. */
   readonly begun: boolean;
@@ -43,7 +43,7 @@ export interface Joining {
   readonly met: NonNullable<StudentEntry["met"]> | null;
 }
 
-export const useJoining = create<Joining>()(() => ({
+export const useStudent = create<StudentState>()(() => ({
   connected: false,
   begun: false,
   alone: false,
@@ -55,16 +55,16 @@ export const useJoining = create<Joining>()(() => ({
   met: null,
 }));
 
-const set = useJoining.setState;
+const set = useStudent.setState;
 
 /** The teacher's last reported time (µs). A separate store, because it changes every second and has few readers. */
 export const useClassTime = create<{ readonly time: number }>()(() => ({ time: 0 }));
 
 /** A local copy of the class log, for rejoining. */
-const told = new MemoryLog<ClassEntry>(COMPACTION_KEYS.class);
+const received = new MemoryLog<ClassEntry>(COMPACTION_KEYS.class);
 let silentSeconds = 0;
 /** Ids of the `come-back` entries already handled. */
-const calls = new Set<string>();
+const seenRecalls = new Set<string>();
 
 const isOfCluster = (entry: ClassEntry): entry is ClusterEntry =>
   entry.t === "begin" || entry.t === "history" || entry.t === "stand";
@@ -76,31 +76,31 @@ function followStage(entry: ClassEntry): void {
     showGap(entry.t === "view" && entry.gap);
   }
   if (entry.t === "inside") moveInside(entry.inside);
-  else if (isOfCluster(entry)) follow(entry);
+  else if (isOfCluster(entry)) followEntry(entry);
 }
 
 /** Starting a cluster resets the view, so reapply the view entries that arrived earlier. */
 function reopenAfterStart(): void {
   useCluster.subscribe(({ session }, before) => {
-    if (session === before.session || useJoining.getState().alone) return;
-    told.read(0, (entry) => isOfCluster(entry) || followStage(entry))();
+    if (session === before.session || useStudent.getState().alone) return;
+    received.read(0, (entry) => isOfCluster(entry) || followStage(entry))();
   });
 }
 
-let noteOfLeaving = 0;
+let leftToastId = 0;
 
 /** Rejoins at the teacher's current state. Clears the selection, which may not exist there. */
-export function comeBack(): void {
+export function rejoinClass(): void {
   select(null);
-  dismiss(noteOfLeaving);
+  dismiss(leftToastId);
   set({ alone: false });
-  told.read(0, followStage)();
+  received.read(0, followStage)();
 }
 
-function hear(entry: ClassEntry): void {
-  void told.append(entry);
+function onEntry(entry: ClassEntry): void {
+  void received.append(entry);
   silentSeconds = 0;
-  const { alone, quiet } = useJoining.getState();
+  const { alone, quiet } = useStudent.getState();
   if (quiet) set({ quiet: false });
   if (!alone) followStage(entry);
   if (isOfCluster(entry)) {
@@ -111,11 +111,11 @@ function hear(entry: ClassEntry): void {
     }
   } else if (entry.t === "board") set({ board: entry.board });
   else if (entry.t === "tally") set({ tally: entry });
-  else if (entry.t === "come-back" && !calls.has(entry.id)) {
-    calls.add(entry.id);
+  else if (entry.t === "come-back" && !seenRecalls.has(entry.id)) {
+    seenRecalls.add(entry.id);
     if (!alone) return;
-    comeBack();
-    toast("info", words().broughtBack, words().broughtBackHint);
+    rejoinClass();
+    toast("info", classroomMessages().broughtBack, classroomMessages().broughtBackHint);
   }
 }
 
@@ -128,8 +128,13 @@ export function goAlone(): void {
 /** Reloads once on a build mismatch, since this device may have missed an update. */
 function noticeOtherBuild(): void {
   useLockstep.subscribe(({ otherEngine }, before) => {
-    if (otherEngine === null || otherEngine === before.otherEngine || kept("build") === otherEngine) return;
-    if (keep("build", otherEngine)) location.reload();
+    if (
+      otherEngine === null ||
+      otherEngine === before.otherEngine ||
+      loadStudentValue("build") === otherEngine
+    )
+      return;
+    if (saveStudentValue("build", otherEngine)) location.reload();
   });
 }
 
@@ -139,13 +144,13 @@ export function beginAlone(): void {
   void startSession(useCluster.getState().config).catch(() => undefined);
 }
 
-function keptAnswer(): Joining["answer"] {
-  const [question, choice] = kept("answer")?.split(" ") ?? [];
+function storedAnswer(): StudentState["answer"] {
+  const [question, choice] = loadStudentValue("answer")?.split(" ") ?? [];
   return question === undefined || choice === undefined ? null : { question, choice: Number(choice) };
 }
 
-export function choose(question: string, choice: number): void {
-  keep("answer", `${question} ${choice}`);
+export function chooseAnswer(question: string, choice: number): void {
+  saveStudentValue("answer", `${question} ${choice}`);
   set({ answer: { question, choice } });
 }
 
@@ -154,39 +159,39 @@ function noticeLeaving(): void {
   useCluster.subscribe((now, before) => {
     const followed = before.clock.led !== undefined && before.session === now.session;
     if (!followed || now.clock.led !== undefined || now.status !== "running") return;
-    if (useJoining.getState().alone) return;
+    if (useStudent.getState().alone) return;
     set({ alone: true });
-    noteOfLeaving = toast("info", words().left, words().leftHint);
+    leftToastId = toast("info", classroomMessages().left, classroomMessages().leftHint);
   });
 }
 
 /** A random id: students are anonymous. */
-const newName = (): string =>
+const newDeviceId = (): string =>
   Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(36)).join("");
 
-let who = "";
+let deviceId = "";
 /** Publishes this device's status. */
-let students: Newest<StudentEntry> | undefined;
+let students: CoalescingWriter<StudentEntry> | undefined;
 
-function say(): void {
-  const { alone, answer, met } = useJoining.getState();
-  void students?.say({ who, alone, ...(answer && { answer }), ...(alone && met && { met }) });
+function report(): void {
+  const { alone, answer, met } = useStudent.getState();
+  void students?.write({ who: deviceId, alone, ...(answer && { answer }), ...(alone && met && { met }) });
 }
 
 function beginReporting(): void {
-  who = kept("who") ?? newName();
-  keep("who", who);
-  setInterval(say, REPORT_MS);
-  document.addEventListener("visibilitychange", () => document.hidden || say());
-  useJoining.subscribe((now, before) => {
-    if (now.alone !== before.alone || now.answer !== before.answer || now.met !== before.met) say();
+  deviceId = loadStudentValue("who") ?? newDeviceId();
+  saveStudentValue("who", deviceId);
+  setInterval(report, REPORT_MS);
+  document.addEventListener("visibilitychange", () => document.hidden || report());
+  useStudent.subscribe((now, before) => {
+    if (now.alone !== before.alone || now.answer !== before.answer || now.met !== before.met) report();
   });
 }
 
 function listenForSilence(): void {
   setInterval(() => {
     silentSeconds += 1;
-    const { quiet, connected, plays } = useJoining.getState();
+    const { quiet, connected, plays } = useStudent.getState();
     if (!quiet && connected && plays && silentSeconds > QUIET_SECONDS) set({ quiet: true });
   }, SECOND_MS);
 }
@@ -194,19 +199,19 @@ function listenForSilence(): void {
 function enter(offer: ClassOffer): ClassLogs {
   const logs = openLogs(offer);
   logs.onConnected((connected) => set({ connected }));
-  logs.class.read(0, hear);
-  students = new Newest(logs.students);
-  say();
+  logs.class.read(0, onEntry);
+  students = new CoalescingWriter(logs.students);
+  report();
   return logs;
 }
 
 /** Joins the class on the page's server as soon as there is one. */
-export async function join(): Promise<void> {
-  set({ answer: keptAnswer() });
+export async function joinClass(): Promise<void> {
+  set({ answer: storedAnswer() });
   noticeLeaving();
   reopenAfterStart();
   noticeOtherBuild();
   beginReporting();
   listenForSilence();
-  await keepSeat(fetchClassOffer, enter);
+  await stayConnected(fetchClassOffer, enter);
 }

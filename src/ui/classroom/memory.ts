@@ -2,21 +2,21 @@
  * State that survives when a phone discards and reloads the page. A student's identity is shared between tabs. The
  * reload for another build is recorded per tab.
  */
-const storeOf = (what: "who" | "answer" | "build"): Storage =>
-  what === "build" ? sessionStorage : localStorage;
+const storeOf = (key: "who" | "answer" | "build"): Storage =>
+  key === "build" ? sessionStorage : localStorage;
 
-export function kept(what: "who" | "answer" | "build"): string | null {
+export function loadStudentValue(key: "who" | "answer" | "build"): string | null {
   try {
-    return storeOf(what).getItem(`kubarium.class.${what}`);
+    return storeOf(key).getItem(`kubarium.class.${key}`);
   } catch {
     return null;
   }
 }
 
 /** @returns whether the value was stored */
-export function keep(what: Parameters<typeof kept>[0], value: string): boolean {
+export function saveStudentValue(key: Parameters<typeof loadStudentValue>[0], value: string): boolean {
   try {
-    storeOf(what).setItem(`kubarium.class.${what}`, value);
+    storeOf(key).setItem(`kubarium.class.${key}`, value);
     return true;
   } catch {
     return false;

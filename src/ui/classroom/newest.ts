@@ -1,7 +1,7 @@
 /** Appends status entries to a log. While an append is in flight, only the newest pending entry is kept. */
 import type { Log } from "../../class/log";
 
-export class Newest<Entry> {
+export class CoalescingWriter<Entry> {
   readonly #log: Log<Entry>;
   #waiting: Entry | undefined;
   #busy = false;
@@ -10,7 +10,7 @@ export class Newest<Entry> {
     this.#log = log;
   }
 
-  async say(entry: Entry): Promise<void> {
+  async write(entry: Entry): Promise<void> {
     this.#waiting = entry;
     if (this.#busy) return;
     this.#busy = true;

@@ -2,41 +2,41 @@ import { expect, it } from "vitest";
 import { MemoryLog } from "../../class/kept-log";
 import type { ClassLogs } from "../../class/log";
 import type { ClassOffer } from "../../class/offer";
-import { keepSeat } from "./seat";
+import { stayConnected } from "./seat";
 
 it("opens new logs if the server has another class after a reconnect", async () => {
-  const said: string[] = [];
+  const events: string[] = [];
   let room = "one";
-  let tell = (_connected: boolean): void => {};
-  const ask = async (): Promise<ClassOffer> => ({
+  let notify = (_connected: boolean): void => {};
+  const fetchOffer = async (): Promise<ClassOffer> => ({
     role: "student",
     address: "http://127.0.0.1",
     nats: { room, user: "student", password: "" },
   });
   const enter = ({ nats }: ClassOffer): ClassLogs => {
-    said.push(`opens ${nats?.room}`);
+    events.push(`opens ${nats?.room}`);
     return {
       class: new MemoryLog(),
       students: new MemoryLog(),
       desk: new MemoryLog(),
-      onConnected(heard) {
-        tell = heard;
-        heard(true);
+      onConnected(listener) {
+        notify = listener;
+        listener(true);
         return () => {};
       },
-      close: () => void said.push(`closes ${nats?.room}`),
+      close: () => void events.push(`closes ${nats?.room}`),
     };
   };
   const reconnect = async (): Promise<void> => {
-    tell(false);
-    tell(true);
+    notify(false);
+    notify(true);
     await new Promise((resolve) => setTimeout(resolve));
   };
-  void keepSeat(ask, enter);
-  await expect.poll(() => said).toEqual(["opens one"]);
+  void stayConnected(fetchOffer, enter);
+  await expect.poll(() => events).toEqual(["opens one"]);
   await reconnect();
-  expect(said).toEqual(["opens one"]);
+  expect(events).toEqual(["opens one"]);
   room = "two";
   await reconnect();
-  expect(said).toEqual(["opens one", "closes one", "opens two"]);
+  expect(events).toEqual(["opens one", "closes one", "opens two"]);
 });

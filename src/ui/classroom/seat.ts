@@ -2,20 +2,20 @@
 import type { ClassLogs } from "../../class/log";
 import type { ClassOffer } from "../../class/offer";
 
-const AGAIN_MS = 3000;
+const RETRY_MS = 3000;
 
-async function answer(ask: () => Promise<ClassOffer>): Promise<ClassOffer> {
+async function fetchWithRetry(fetchOffer: () => Promise<ClassOffer>): Promise<ClassOffer> {
   for (;;) {
     try {
-      return await ask();
+      return await fetchOffer();
     } catch {
-      await new Promise((resolve) => setTimeout(resolve, AGAIN_MS));
+      await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
     }
   }
 }
 
 /** Resolves when the connection is restored after a loss. */
-async function connectedAnew(logs: ClassLogs): Promise<void> {
+async function waitForReconnect(logs: ClassLogs): Promise<void> {
   let stop = (): void => {};
   await new Promise<void>((resolve) => {
     let lost = false;
@@ -28,14 +28,14 @@ async function connectedAnew(logs: ClassLogs): Promise<void> {
 }
 
 /** `enter` opens the logs of an offer. The previous offer's logs are closed first. */
-export async function keepSeat(
-  ask: () => Promise<ClassOffer>,
+export async function stayConnected(
+  fetchOffer: () => Promise<ClassOffer>,
   enter: (offer: ClassOffer) => ClassLogs,
 ): Promise<never> {
-  let offer = await answer(ask);
+  let offer = await fetchWithRetry(fetchOffer);
   for (let logs = enter(offer); ;) {
-    await connectedAnew(logs);
-    const now = await answer(ask);
+    await waitForReconnect(logs);
+    const now = await fetchWithRetry(fetchOffer);
     if (JSON.stringify(now) === JSON.stringify(offer)) continue;
     logs.close();
     offer = now;

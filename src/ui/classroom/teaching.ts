@@ -4,12 +4,12 @@ import type { TeacherConsoleState } from "../../class/entry";
 import { useBoard } from "../store/board";
 import { useClasses } from "../store/classes";
 import { useUi } from "../store/ui-store";
-import { Roll, type Count } from "./roll";
-import { callBack } from "./telling";
+import { Attendance, type AttendanceCount } from "./roll";
+import { recallStudents } from "./telling";
 
-const COUNT_MS = 500;
+const COUNT_INTERVAL_MS = 500;
 
-export interface Teaching extends Count {
+export interface Teaching extends AttendanceCount {
   /** The invitation is shown on the stage. */
   readonly inviting: boolean;
 }
@@ -24,13 +24,13 @@ export const useTeaching = create<Teaching>()(() => ({
   inviting: false,
 }));
 
-export const roll = new Roll();
+export const attendance = new Attendance();
 const began = performance.now();
 
 const isAlike = (a: readonly number[], b: readonly number[]): boolean =>
   a.length === b.length && a.every((count, i) => count === b[i]);
 
-const isSame = (a: Count, b: Count): boolean =>
+const isSame = (a: AttendanceCount, b: AttendanceCount): boolean =>
   a.follow === b.follow &&
   a.alone === b.alone &&
   a.answered === b.answered &&
@@ -39,7 +39,7 @@ const isSame = (a: Count, b: Count): boolean =>
   isAlike(a.met, b.met);
 
 function count(): void {
-  const now = roll.count(performance.now());
+  const now = attendance.count(performance.now());
   if (isSame(now, useTeaching.getState())) return;
   useTeaching.setState(now);
   useBoard.setState({ devices: now.follow + now.alone });
@@ -47,24 +47,25 @@ function count(): void {
   if (useBoard.getState().tally !== null) useBoard.setState({ tally: now.counts });
 }
 
-function ask(): void {
+function syncQuestion(): void {
   const question = useBoard.getState().board?.question;
-  roll.ask(question?.id ?? "", question?.answers.length ?? 0);
+  attendance.setQuestion(question?.id ?? "", question?.answers.length ?? 0);
   count();
 }
 
 export function beginCounting(): void {
-  ask();
+  syncQuestion();
   useBoard.subscribe(({ board }, before) => {
     const goals = board?.goals;
-    if (goals?.at !== before.board?.goals?.at) roll.seek(goals?.at ?? "", goals?.checks.length ?? 0);
+    if (goals?.at !== before.board?.goals?.at)
+      attendance.setGoals(goals?.at ?? "", goals?.checks.length ?? 0);
     if (board?.question?.id !== before.board?.question?.id) {
       useBoard.setState({ tally: null });
-      ask();
+      syncQuestion();
       // The next phase shows what the students chose to break.
     } else if (board?.question?.breaks && board.phase !== before.board?.phase) showAnswers();
   });
-  setInterval(count, COUNT_MS);
+  setInterval(count, COUNT_INTERVAL_MS);
 }
 
 /** Shows the vote counts on the stage and on all devices. */
@@ -72,13 +73,13 @@ export function showAnswers(): void {
   if (useBoard.getState().board?.question) useBoard.setState({ tally: useTeaching.getState().counts });
 }
 
-export const bringBack = callBack;
+export const bringBack = recallStudents;
 
 export const invite = (inviting: boolean): void =>
   useTeaching.setState({ inviting: inviting && useClasses.getState().offer !== null });
 
 /** The state that the teacher's console shows. */
-export function deskNow(): TeacherConsoleState {
+export function currentConsoleState(): TeacherConsoleState {
   const { follow, alone, answered, counts, met, solved, inviting } = useTeaching.getState();
   const { say, right, tally } = useBoard.getState();
   const { present, blackout } = useUi.getState();

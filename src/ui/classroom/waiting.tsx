@@ -3,8 +3,8 @@ import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { Logo } from "../components/glyphs";
 import { useCluster } from "../store/cluster-store";
-import { beginAlone, useClassTime, useJoining } from "./joining";
-import { words } from "./words";
+import { beginAlone, useClassTime, useStudent } from "./joining";
+import { classroomMessages } from "./words";
 
 interface SheetProps {
   readonly title: string;
@@ -24,8 +24,8 @@ const Sheet = ({ title, hint, children }: SheetProps): ReactNode => (
 );
 
 export function Waiting(): ReactNode {
-  const connected = useJoining((state) => state.connected);
-  const { waiting, waitingHint, seeking, seekingHint } = words();
+  const connected = useStudent((state) => state.connected);
+  const { waiting, waitingHint, seeking, seekingHint } = classroomMessages();
   return connected ? (
     <Sheet title={waiting} hint={waitingHint} />
   ) : (
@@ -34,7 +34,7 @@ export function Waiting(): ReactNode {
 }
 
 /** The percentage of the class's time that this device has replayed. */
-function useShare(): number {
+function useReplayPercent(): number {
   const reached = useCluster((state) => state.reached);
   const time = useClassTime((state) => state.time);
   return time === 0 ? 0 : Math.min(100, Math.round((reached / time) * 100));
@@ -42,8 +42,8 @@ function useShare(): number {
 
 /** Shown while a late joiner replays the history. Screen readers can query the progress. */
 export function CatchingUp(): ReactNode {
-  const share = useShare();
-  const { catchingUp, catchingUpHint } = words();
+  const share = useReplayPercent();
+  const { catchingUp, catchingUpHint } = classroomMessages();
   return (
     <Sheet title={catchingUp} hint={catchingUpHint}>
       <div
@@ -61,14 +61,14 @@ export function CatchingUp(): ReactNode {
 }
 
 /** Shown when the teacher opens a private cluster, which is not shared. */
-export function KeptBack(): ReactNode {
-  const { keptBack, keptBackHint } = words();
+export function PrivateClusterNote(): ReactNode {
+  const { keptBack, keptBackHint } = classroomMessages();
   return <Sheet title={keptBack} hint={keptBackHint} />;
 }
 
 /** Shown when this build cannot replay the class's cluster. */
 export function OtherBuild(): ReactNode {
-  const { otherBuild, otherBuildHint, goAlone } = words();
+  const { otherBuild, otherBuildHint, goAlone } = classroomMessages();
   return (
     <Sheet title={otherBuild} hint={otherBuildHint}>
       <Button tone="primary" onClick={beginAlone}>

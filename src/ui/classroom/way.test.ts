@@ -8,13 +8,13 @@ import {
 } from "../../class/entry";
 import { MemoryLog, AppendRefusedError } from "../../class/kept-log";
 import type { ClassLogs } from "../../class/log";
-import { Way } from "./way";
+import { ClassChannel } from "./way";
 
 /** A class server. The first page to send `begin` leads until it disconnects. */
-class Room {
+class FakeClassServer {
   log = new MemoryLog<ClassEntry>(COMPACTION_KEYS.class);
   readonly students = new MemoryLog<StudentEntry>(COMPACTION_KEYS.students);
-  readonly desk = new MemoryLog<ConsoleEntry>(COMPACTION_KEYS.desk);
+  readonly consoleLog = new MemoryLog<ConsoleEntry>(COMPACTION_KEYS.desk);
   #leader: ClassLogs | undefined;
 
   open(): ClassLogs {
@@ -28,7 +28,7 @@ class Room {
     const logs: ClassLogs = {
       class: { append, read: (from, heard) => this.log.read(from, heard) },
       students: this.students,
-      desk: this.desk,
+      desk: this.consoleLog,
       onConnected(tell) {
         tell(true);
         return () => {};
@@ -45,7 +45,7 @@ class Room {
     this.log = new MemoryLog<ClassEntry>(COMPACTION_KEYS.class);
   }
 
-  get said(): string[] {
+  get entries(): string[] {
     const said: string[] = [];
     this.log.read(0, (entry) => said.push(entry.t === "history" ? `history ${entry.kept}` : entry.t))();
     return said;
@@ -56,11 +56,11 @@ const begin = { t: "begin", format: 1, engine: "e", config: {} } as ClassEntry;
 const history = (kept: number): ClassEntry => ({ t: "history", kept, entries: [] });
 const board: ClassEntry = { t: "board", board: null };
 
-function stage(room: Room, ...entries: readonly ClassEntry[]) {
+function stage(server: FakeClassServer, ...entries: readonly ClassEntry[]) {
   const told = new MemoryLog<ClassEntry>(COMPACTION_KEYS.class);
   for (const entry of entries) void told.append(entry);
   const heard: string[] = [];
-  const way = new Way(() => room.open(), {
+  const way = new ClassChannel(() => server.open(), {
     told,
     desk: () => ({ say: "" }) as TeacherConsoleState,
     hearStudent: (entry) => heard.push((entry as StudentEntry).who),
@@ -77,25 +77,25 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 it("publishes all entries in order, also after a server restart", async () => {
-  const room = new Room();
-  const { told, way } = stage(room, begin, history(0), board);
+  const server = new FakeClassServer();
+  const { told, way } = stage(server, begin, history(0), board);
   way.lead(false);
   void told.append(history(1));
   await pass(0);
-  expect(room.said).toEqual(["begin", "history 0", "board", "history 1"]);
-  room.restart();
+  expect(server.entries).toEqual(["begin", "history 0", "board", "history 1"]);
+  server.restart();
   void told.append(board);
   await pass(1000);
-  expect(room.said).toEqual(["begin", "history 0", "history 1", "board"]);
+  expect(server.entries).toEqual(["begin", "history 0", "history 1", "board"]);
   way.leave();
   void told.append(history(2));
   await pass(1000);
-  expect(room.said).toHaveLength(4);
+  expect(server.entries).toHaveLength(4);
 });
 
 it("waits for a stage that is about to leave", async () => {
-  const room = new Room();
-  const [old, next] = [stage(room, begin), stage(room, begin)];
+  const server = new FakeClassServer();
+  const [old, next] = [stage(server, begin), stage(server, begin)];
   old.way.lead(false);
   next.way.lead(false);
   await pass(1500);
@@ -106,10 +106,10 @@ it("waits for a stage that is about to leave", async () => {
 });
 
 it("leads after a takeover request, whether or not another stage was first", async () => {
-  const alone = stage(new Room(), begin);
+  const alone = stage(new FakeClassServer(), begin);
   alone.way.lead(true);
-  const room = new Room();
-  const [first, second] = [stage(room, begin), stage(room, begin)];
+  const server = new FakeClassServer();
+  const [first, second] = [stage(server, begin), stage(server, begin)];
   first.way.lead(false);
   second.way.lead(true);
   await pass(2000);
@@ -117,8 +117,8 @@ it("leads after a takeover request, whether or not another stage was first", asy
 });
 
 it("honours a takeover request made while it is still retrying", async () => {
-  const room = new Room();
-  const [first, second] = [stage(room, begin), stage(room, begin)];
+  const server = new FakeClassServer();
+  const [first, second] = [stage(server, begin), stage(server, begin)];
   first.way.lead(false);
   second.way.lead(false);
   await pass(500);
@@ -131,11 +131,11 @@ it.each([
   ["takes the class back from a stage that began in the same moment", 0, ["leads", "elsewhere"]],
   ["leaves the class to a stage that began while it was away", 60_000, ["elsewhere", "leads"]],
 ])("%s", async (_what, away, states) => {
-  const room = new Room();
-  const [wanted, other] = [stage(room, begin), stage(room, begin)];
+  const server = new FakeClassServer();
+  const [wanted, other] = [stage(server, begin), stage(server, begin)];
   wanted.way.lead(true);
   await pass(away);
-  room.restart();
+  server.restart();
   other.way.lead(false);
   await pass(0);
   void wanted.told.append(board);
@@ -144,20 +144,20 @@ it.each([
 });
 
 it("replaces another leader only on request, and then receives the class's entries", async () => {
-  const room = new Room();
-  const [first, second] = [stage(room, begin), stage(room, begin, history(7))];
+  const server = new FakeClassServer();
+  const [first, second] = [stage(server, begin), stage(server, begin, history(7))];
   first.way.lead(false);
   await pass(0);
   second.way.lead(false);
   await pass(10_000);
   expect([first.way.state, second.way.state]).toEqual(["leads", "elsewhere"]);
-  await room.desk.append({ t: "do", deed: "play" });
+  await server.consoleLog.append({ t: "do", deed: "play" });
   second.way.lead(true);
   await pass(2000);
   expect([first.way.state, second.way.state]).toEqual(["elsewhere", "leads"]);
-  expect(room.said).toEqual(["begin", "history 7"]);
-  await room.students.append({ who: "somebody", alone: false });
-  await room.desk.append({ t: "do", deed: "undo" });
+  expect(server.entries).toEqual(["begin", "history 7"]);
+  await server.students.append({ who: "somebody", alone: false });
+  await server.consoleLog.append({ t: "do", deed: "undo" });
   expect(first.heard[0]).toBe("play");
   expect(second.heard).toEqual(["somebody", "undo"]);
 });

@@ -2,17 +2,17 @@
 import type { ClassEntry, TeacherConsoleState, ConsoleAction, ConsoleEntry } from "../../class/entry";
 import type { MemoryLog } from "../../class/kept-log";
 import type { ClassLogs } from "../../class/log";
-import { Line } from "./line";
-import { Newest } from "./newest";
+import { LogPublisher } from "./line";
+import { CoalescingWriter } from "./newest";
 
 /**
  * A takeover is retried for this long, which covers two stages starting at once. A stage that reconnects later does
  * not displace the leader.
  */
-const WANTED_MS = 30_000;
+const TAKEOVER_WINDOW_MS = 30_000;
 
 /** The stage's interface to its channels. */
-export interface Teller {
+export interface ChannelHost {
   /** The outgoing log, with all that a late joiner needs. */
   readonly told: MemoryLog<ClassEntry>;
   readonly desk: () => TeacherConsoleState;
@@ -23,25 +23,25 @@ export interface Teller {
   readonly changed: () => void;
 }
 
-export class Way {
+export class ClassChannel {
   readonly #open: () => ClassLogs;
-  readonly #teller: Teller;
+  readonly #host: ChannelHost;
   #logs: ClassLogs | undefined;
-  #line: Line | undefined;
-  #desk: Newest<ConsoleEntry> | undefined;
+  #publisher: LogPublisher | undefined;
+  #consoleWriter: CoalescingWriter<ConsoleEntry> | undefined;
   #stuck = "";
   /** End of the takeover window, in wall time, which advances while a device sleeps. */
-  #insteadUntil = 0;
+  #takeOverUntil = 0;
   /** Another stage leads, so console actions are not for this one. */
   #refused = false;
 
-  constructor(open: () => ClassLogs, teller: Teller) {
+  constructor(open: () => ClassLogs, host: ChannelHost) {
     this.#open = open;
-    this.#teller = teller;
+    this.#host = host;
   }
 
   get state(): "leads" | "tries" | "elsewhere" {
-    return this.#logs === undefined ? "elsewhere" : this.#desk === undefined ? "tries" : "leads";
+    return this.#logs === undefined ? "elsewhere" : this.#consoleWriter === undefined ? "tries" : "leads";
   }
 
   /** The reason the class log rejects the next entry; "" if it does not. */
@@ -50,60 +50,60 @@ export class Way {
   }
 
   /** Retries the rejected entry. */
-  goOn(): void {
-    this.#line?.goOn();
+  retry(): void {
+    this.#publisher?.retry();
   }
 
   /** `takeOver`: replace the current leader. */
-  lead(instead: boolean): void {
-    if (instead) this.#insteadUntil = Date.now() + WANTED_MS;
+  lead(takeOver: boolean): void {
+    if (takeOver) this.#takeOverUntil = Date.now() + TAKEOVER_WINDOW_MS;
     if (this.#logs !== undefined) return;
     const logs = this.#open();
     this.#logs = logs;
-    logs.onConnected(this.#teller.connected);
-    this.#line = new Line(this.#teller.told, logs.class, (standing) => {
-      this.#refused = standing.t === "refused";
+    logs.onConnected(this.#host.connected);
+    this.#publisher = new LogPublisher(this.#host.told, logs.class, (status) => {
+      this.#refused = status.t === "refused";
       if (this.#refused) {
-        if (Date.now() < this.#insteadUntil)
+        if (Date.now() < this.#takeOverUntil)
           void logs.desk.append({ t: "do", deed: "hand-over" }).catch(() => undefined);
         return;
       }
-      if (standing.t === "elsewhere") {
+      if (status.t === "elsewhere") {
         this.leave();
         return;
       }
-      this.#stuck = standing.t === "stuck" ? standing.why : "";
-      this.#sitDown(logs);
-      this.#teller.changed();
+      this.#stuck = status.t === "stuck" ? status.why : "";
+      this.#subscribe(logs);
+      this.#host.changed();
     });
   }
 
   /** Subscribes to student reports and console actions once this stage leads. */
-  #sitDown(logs: ClassLogs): void {
-    if (this.#desk !== undefined) return;
-    const { hearStudent, carryOut } = this.#teller;
-    this.#desk = new Newest(logs.desk);
+  #subscribe(logs: ClassLogs): void {
+    if (this.#consoleWriter !== undefined) return;
+    const { hearStudent, carryOut } = this.#host;
+    this.#consoleWriter = new CoalescingWriter(logs.desk);
     logs.students.read(0, hearStudent);
     logs.desk.read(0, (entry) => {
       if (entry.t !== "do" || this.#refused) return;
       if (entry.deed === "hand-over") this.leave();
       else carryOut(entry.deed);
     });
-    this.tellDesk();
+    this.updateConsole();
   }
 
   /** Sends the current state to the teacher's console. */
-  tellDesk(): void {
-    void this.#desk?.say({ t: "desk", desk: this.#teller.desk() });
+  updateConsole(): void {
+    void this.#consoleWriter?.write({ t: "desk", desk: this.#host.desk() });
   }
 
   /** Gives up the lead and closes the channel. */
   leave(): void {
-    this.#line?.close();
+    this.#publisher?.close();
     this.#logs?.close();
     this.#logs = undefined;
-    this.#desk = undefined;
+    this.#consoleWriter = undefined;
     this.#stuck = "";
-    this.#teller.changed();
+    this.#host.changed();
   }
 }

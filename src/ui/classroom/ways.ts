@@ -9,18 +9,18 @@ import { openLogs } from "../../class/open-logs";
 import { useBoard } from "../store/board";
 import { useClasses } from "../store/classes";
 import { toast, useUi } from "../store/ui-store";
-import { carryOut } from "./deeds";
-import { beginCounting, deskNow, roll, useTeaching } from "./teaching";
-import { beginTelling, told } from "./telling";
-import { Way, type Teller } from "./way";
-import { words } from "./words";
+import { performConsoleAction } from "./deeds";
+import { beginCounting, currentConsoleState, attendance, useTeaching } from "./teaching";
+import { startBroadcasting, broadcastLog } from "./telling";
+import { ClassChannel, type ChannelHost } from "./way";
+import { classroomMessages } from "./words";
 
 /** The longest interval between console updates. */
-const DESK_MS = 10_000;
+const CONSOLE_UPDATE_MS = 10_000;
 /** Connecting takes a moment, so only longer outages are reported. */
-const PATIENCE_MS = 4000;
+const DISCONNECT_GRACE_MS = 4000;
 
-interface Ways {
+interface ChannelStatus {
   /** Another stage leads. This one may request a handover. */
   readonly elsewhere: boolean;
   /** A handover is in progress. */
@@ -31,39 +31,39 @@ interface Ways {
   readonly stuck: string;
 }
 
-export const useWays = create<Ways>()(() => ({
+export const useChannelStatus = create<ChannelStatus>()(() => ({
   elsewhere: false,
   taking: false,
   connected: true,
   stuck: "",
 }));
 
-let losing: ReturnType<typeof setTimeout> | undefined;
+let disconnectTimer: ReturnType<typeof setTimeout> | undefined;
 
 function noticeConnection(connected: boolean): void {
-  clearTimeout(losing);
-  if (connected) useWays.setState({ connected });
-  else if (useWays.getState().connected)
-    losing = setTimeout(() => {
-      useWays.setState({ connected });
-      find();
-      toast("bad", words().unconnected, words().unconnectedHint);
-    }, PATIENCE_MS);
+  clearTimeout(disconnectTimer);
+  if (connected) useChannelStatus.setState({ connected });
+  else if (useChannelStatus.getState().connected)
+    disconnectTimer = setTimeout(() => {
+      useChannelStatus.setState({ connected });
+      syncChannels();
+      toast("bad", classroomMessages().unconnected, classroomMessages().unconnectedHint);
+    }, DISCONNECT_GRACE_MS);
 }
 
-const ways = new Map<"class" | "console", Way>();
+const channels = new Map<"class" | "console", ClassChannel>();
 
 /** The console must control the stage that leads the class, if a class is reachable. */
-function mayAnswerConsole(): boolean {
-  const state = ways.get("class")?.state ?? "leads";
-  return state === "leads" || (state === "tries" && !useWays.getState().connected);
+function mayServeConsole(): boolean {
+  const state = channels.get("class")?.state ?? "leads";
+  return state === "leads" || (state === "tries" && !useChannelStatus.getState().connected);
 }
 
 let stopTurningAway: (() => void) | undefined;
 
 /** While another stage leads, a console in this browser would wait for this one forever. */
-function answerWhoWaits(): void {
-  const inVain = useClasses.getState().console && ways.get("class")?.state === "elsewhere";
+function rejectWaitingConsoles(): void {
+  const inVain = useClasses.getState().console && channels.get("class")?.state === "elsewhere";
   if (inVain) stopTurningAway ??= announceOtherLeader();
   else {
     stopTurningAway?.();
@@ -71,14 +71,14 @@ function answerWhoWaits(): void {
   }
 }
 
-function lookAround(): void {
-  const desk = ways.get("console");
-  if (desk && ways.get("class")?.state === "elsewhere") {
-    ways.delete("console");
-    desk.leave();
+function refreshStatus(): void {
+  const consoleChannel = channels.get("console");
+  if (consoleChannel && channels.get("class")?.state === "elsewhere") {
+    channels.delete("console");
+    consoleChannel.leave();
   }
-  const all = [...ways.values()];
-  useWays.setState(({ taking }) => ({
+  const all = [...channels.values()];
+  useChannelStatus.setState(({ taking }) => ({
     elsewhere: all.some(({ state }) => state === "elsewhere"),
     taking: taking && all.some(({ state }) => state === "tries"),
     stuck: all.find(({ stuck }) => stuck !== "")?.stuck ?? "",
@@ -86,71 +86,74 @@ function lookAround(): void {
 }
 
 /** Retries the entries that were rejected. */
-export function goOn(): void {
-  for (const way of ways.values()) if (way.stuck !== "") way.goOn();
+export function retryPublishing(): void {
+  for (const channel of channels.values()) if (channel.stuck !== "") channel.retry();
 }
 
 /** Takes over the class from the current leader. */
 export function leadFromHere(): void {
-  useWays.setState({ taking: true });
-  for (const way of ways.values()) way.lead(true);
-  lookAround();
+  useChannelStatus.setState({ taking: true });
+  for (const channel of channels.values()) channel.lead(true);
+  refreshStatus();
 }
 
-const tellDesks = (): void => {
-  for (const way of ways.values()) way.tellDesk();
+const updateConsoles = (): void => {
+  for (const channel of channels.values()) channel.updateConsole();
 };
 
-const teller: Teller = {
-  told,
-  desk: deskNow,
-  hearStudent: (entry) => roll.hear(entry, performance.now()),
-  carryOut,
+const channelHost: ChannelHost = {
+  told: broadcastLog,
+  desk: currentConsoleState,
+  hearStudent: (entry) => attendance.record(entry, performance.now()),
+  carryOut: performConsoleAction,
   connected: noticeConnection,
   changed: () => {
-    lookAround();
-    find();
+    refreshStatus();
+    syncChannels();
   },
 };
 
-function take(name: "class" | "console", open: () => ClassLogs, instead = false): void {
+function openChannel(name: "class" | "console", open: () => ClassLogs, instead = false): void {
   // The windows of one browser need no server.
-  const way = new Way(open, name === "class" ? teller : { ...teller, connected: () => undefined });
-  ways.set(name, way);
-  way.lead(instead);
-  lookAround();
+  const channel = new ClassChannel(
+    open,
+    name === "class" ? channelHost : { ...channelHost, connected: () => undefined },
+  );
+  channels.set(name, channel);
+  channel.lead(instead);
+  refreshStatus();
 }
 
 let joined = "";
 
 /** Opens channels for a new class offer or console. A restarted server makes a new offer. */
-function find(): void {
+function syncChannels(): void {
   const { offer, console, ours } = useClasses.getState();
   const now = offer === null ? "" : JSON.stringify(offer);
   if (offer !== null && now !== joined) {
     joined = now;
-    ways.get("class")?.leave();
-    take("class", () => openLogs(offer));
+    channels.get("class")?.leave();
+    openChannel("class", () => openLogs(offer));
   }
   if (ours) useClasses.setState({ ours: false });
-  answerWhoWaits();
-  if (!console || !mayAnswerConsole()) return;
-  const desk = ways.get("console");
-  if (desk === undefined) take("console", () => openLogs(), ours);
-  else if (ours) desk.lead(true);
+  rejectWaitingConsoles();
+  if (!console || !mayServeConsole()) return;
+  const consoleChannel = channels.get("console");
+  if (consoleChannel === undefined) openChannel("console", () => openLogs(), ours);
+  else if (ours) consoleChannel.lead(true);
 }
 
 /** Starts broadcasting this page to remote viewers. */
 export function beginLeading(): void {
-  beginTelling();
+  startBroadcasting();
   beginCounting();
-  find();
-  useClasses.subscribe(find);
-  for (const store of [useTeaching, useBoard]) store.subscribe(tellDesks);
+  syncChannels();
+  useClasses.subscribe(syncChannels);
+  for (const store of [useTeaching, useBoard]) store.subscribe(updateConsoles);
   useUi.subscribe((now, before) => {
-    if (now.blackout !== before.blackout || now.present !== before.present) tellDesks();
+    if (now.blackout !== before.blackout || now.present !== before.present) updateConsoles();
   });
-  setInterval(tellDesks, DESK_MS);
+  setInterval(updateConsoles, CONSOLE_UPDATE_MS);
   window.addEventListener("beforeunload", (event) => {
     const { follow, alone } = useTeaching.getState();
     // Confirm first: an accidental unload would restart the lesson for all students.

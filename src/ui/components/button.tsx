@@ -22,7 +22,7 @@ export function Button({ tone = "normal", icon, label, className, ...rest }: But
 }
 
 /** For buttons whose action changes after a click: ignores the second click of a double click. */
-export const once =
+export const ignoreDoubleClick =
   (work: () => void) =>
   ({ detail }: MouseEvent): void => {
     if (detail < 2) work();

@@ -9,12 +9,12 @@ export async function copyText(text: string): Promise<void> {
     await clipboard.writeText(text);
     return;
   }
-  const give = (event: ClipboardEvent): void => {
+  const onCopy = (event: ClipboardEvent): void => {
     event.clipboardData?.setData("text/plain", text);
     event.preventDefault();
   };
-  document.addEventListener("copy", give);
+  document.addEventListener("copy", onCopy);
   const copied = document.execCommand("copy");
-  document.removeEventListener("copy", give);
+  document.removeEventListener("copy", onCopy);
   if (!copied) throw new Error("this browser does not let pages copy");
 }

@@ -12,7 +12,7 @@ import {
   WifiOff,
 } from "lucide-react";
 import type { ReactNode } from "react";
-import { faultWords } from "../i18n/faults";
+import { faultMessages } from "../i18n/faults";
 
 /** A registry outage belongs to no machine, and appears in the health summary instead. */
 export const FAULT_SIGNS = [
@@ -34,13 +34,13 @@ export interface FaultSignsProps {
   readonly said?: boolean;
 }
 
-export function FaultSigns({ faults, said = false }: FaultSignsProps): ReactNode {
+export function FaultSigns({ faults, said: showLabels = false }: FaultSignsProps): ReactNode {
   return FAULT_SIGNS.filter(([fault]) => faults.includes(fault)).map(([fault, Sign]) => {
-    const { sign } = faultWords()[fault];
+    const { sign } = faultMessages()[fault];
     return (
       <span key={fault} className="fault-sign" title={sign} data-fault={fault}>
         <Sign size={18} aria-hidden />
-        <span className={said ? undefined : "sr-only"}>{sign}</span>
+        <span className={showLabels ? undefined : "sr-only"}>{sign}</span>
       </span>
     );
   });

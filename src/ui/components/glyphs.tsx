@@ -1,6 +1,6 @@
 /** Small SVG icons, which look the same everywhere and need no fonts. */
 import type { ReactNode } from "react";
-import type { Words } from "../i18n/text";
+import type { Translations } from "../i18n/text";
 
 interface SignProps {
   readonly size?: number;
@@ -94,9 +94,12 @@ export function Logo(): ReactNode {
 }
 
 /** Pod states that have their own icon. The excluded ones only refine another state. */
-export type LookName = Exclude<keyof Words["text"]["pod"]["words"], "orphan" | "no-image" | "failed">;
+export type PodIconName = Exclude<
+  keyof Translations["text"]["pod"]["words"],
+  "orphan" | "no-image" | "failed"
+>;
 
-const LOOKS: Readonly<Record<LookName, ReactNode>> = {
+const POD_ICONS: Readonly<Record<PodIconName, ReactNode>> = {
   ready: <circle cx="8" cy="8" r="5" fill="currentColor" stroke="none" />,
   "not-ready": (
     <>
@@ -114,6 +117,6 @@ const LOOKS: Readonly<Record<LookName, ReactNode>> = {
 };
 
 /** The icon of a pod's state. Shape carries the meaning, and colour supports it. */
-export function LookSign({ look, size = 10 }: SignProps & { readonly look: LookName }): ReactNode {
-  return sign(size, LOOKS[look]);
+export function PodStateIcon({ look, size = 10 }: SignProps & { readonly look: PodIconName }): ReactNode {
+  return sign(size, POD_ICONS[look]);
 }

@@ -7,53 +7,53 @@ import { create } from "zustand";
 /** Pending mounts, in document order. */
 const waiting = new Set<() => void>();
 /** Pending mounts that run after all others. */
-const patient = new Set<() => void>();
+const lowPriority = new Set<() => void>();
 let timer: ReturnType<typeof setTimeout> | undefined;
 
 /** True when no mount is pending. Code that looks for an element should retry then. */
-export const useAllThere = create(() => true);
+export const useAllMounted = create(() => true);
 
 function next(): void {
   timer = undefined;
-  const queue = waiting.size > 0 ? waiting : patient;
-  const [come, ...others] = queue;
-  if (come) {
+  const queue = waiting.size > 0 ? waiting : lowPriority;
+  const [mount, ...others] = queue;
+  if (mount) {
     queue.clear();
-    flushSync(come);
+    flushSync(mount);
     // Nested mounts that were just queued go before later siblings.
     for (const other of others) queue.add(other);
   }
-  goOn();
+  scheduleNext();
 }
 
-const isAnyLeft = (): boolean => waiting.size + patient.size > 0;
+const isAnyLeft = (): boolean => waiting.size + lowPriority.size > 0;
 
-function goOn(): void {
-  useAllThere.setState(!isAnyLeft(), true);
+function scheduleNext(): void {
+  useAllMounted.setState(!isAnyLeft(), true);
   if (isAnyLeft()) timer ??= setTimeout(next);
 }
 
 /** Resolves when no mount is pending. */
-export async function allCame(): Promise<void> {
+export async function whenAllMounted(): Promise<void> {
   do await new Promise((resolve) => setTimeout(resolve));
   while (isAnyLeft());
 }
 
-interface InTurnProps {
+interface StaggeredProps {
   readonly children: ReactNode;
   /** Mount after all others, regardless of position. */
   readonly last?: boolean;
 }
 
 /** Mounts its children after those that come earlier in the page. */
-export function InTurn({ children, last = false }: InTurnProps): ReactNode {
-  const [isThere, setThere] = useState(false);
+export function Staggered({ children, last = false }: StaggeredProps): ReactNode {
+  const [isMounted, setMounted] = useState(false);
   useEffect(() => {
-    const come = (): void => setThere(true);
-    const queue = last ? patient : waiting;
-    queue.add(come);
-    goOn();
-    return () => void queue.delete(come);
+    const mount = (): void => setMounted(true);
+    const queue = last ? lowPriority : waiting;
+    queue.add(mount);
+    scheduleNext();
+    return () => void queue.delete(mount);
   }, [last]);
-  return isThere ? children : null;
+  return isMounted ? children : null;
 }

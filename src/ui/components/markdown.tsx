@@ -6,48 +6,54 @@ import { lexer, type Token, type Tokens } from "marked";
 import { Fragment, memo, type ReactNode } from "react";
 
 /** Renders runs of plain text in document order. Not called for code or links. */
-export interface Pen {
+export interface TextRenderer {
   (text: string): ReactNode;
   /** Renders extra content below a code block. */
   readonly below?: (code: string) => ReactNode;
 }
 
 /** Code wraps only between words, so that readers can retype it. */
-const whole = (code: string): ReactNode =>
+const unbreakableWords = (code: string): ReactNode =>
   code.split(/(\s+)/).map((word, i) => (i % 2 === 0 ? <span key={i}>{word}</span> : word));
 
-const plainly: Pen = (text) => text;
+const plainText: TextRenderer = (text) => text;
 
 /** Texts refer to the scale buttons by their symbols. A button that is mentioned must be available. */
-const SCALES = /^[+−]$/;
+const SCALE_BUTTON = /^[+−]$/;
 
-const within = ({ tokens = [], text = "" }: { tokens?: Token[]; text?: string }, pen: Pen): ReactNode =>
-  tokens.length > 0 ? drawn(tokens, pen) : pen(text);
+const renderChildren = (
+  { tokens = [], text = "" }: { tokens?: Token[]; text?: string },
+  renderText: TextRenderer,
+): ReactNode => (tokens.length > 0 ? renderTokens(tokens, renderText) : renderText(text));
 
 /** Allows only HTTP and HTTPS links. */
 const isSafe = (address: string): boolean => /^https?:\/\//i.test(address);
 
-function part(token: Token, pen: Pen): ReactNode {
+function renderToken(token: Token, renderText: TextRenderer): ReactNode {
   switch (token.type) {
     case "paragraph":
-      return <p>{within(token as Tokens.Paragraph, pen)}</p>;
+      return <p>{renderChildren(token as Tokens.Paragraph, renderText)}</p>;
     case "heading":
-      return <h4>{within(token as Tokens.Heading, pen)}</h4>;
+      return <h4>{renderChildren(token as Tokens.Heading, renderText)}</h4>;
     case "strong": {
       const strong = token as Tokens.Strong;
-      return <strong data-sign={SCALES.test(strong.text) || undefined}>{within(strong, pen)}</strong>;
+      return (
+        <strong data-sign={SCALE_BUTTON.test(strong.text) || undefined}>
+          {renderChildren(strong, renderText)}
+        </strong>
+      );
     }
     case "em":
-      return <em>{within(token as Tokens.Em, pen)}</em>;
+      return <em>{renderChildren(token as Tokens.Em, renderText)}</em>;
     case "codespan":
       return <code>{(token as Tokens.Codespan).text}</code>;
     case "code": {
       const { text } = token as Tokens.Code;
-      const code = <pre tabIndex={0}>{whole(text)}</pre>;
-      return pen.below ? (
+      const code = <pre tabIndex={0}>{unbreakableWords(text)}</pre>;
+      return renderText.below ? (
         <div className="typed">
           {code}
-          {pen.below(text)}
+          {renderText.below(text)}
         </div>
       ) : (
         code
@@ -56,17 +62,17 @@ function part(token: Token, pen: Pen): ReactNode {
     case "br":
       return <br />;
     case "blockquote":
-      return <blockquote>{within(token as Tokens.Blockquote, pen)}</blockquote>;
+      return <blockquote>{renderChildren(token as Tokens.Blockquote, renderText)}</blockquote>;
     case "list": {
       const { ordered, items } = token as Tokens.List;
-      const rows = items.map((item, i) => <li key={i}>{within(item, pen)}</li>);
+      const rows = items.map((item, i) => <li key={i}>{renderChildren(item, renderText)}</li>);
       return ordered ? <ol>{rows}</ol> : <ul>{rows}</ul>;
     }
     case "table":
-      return table(token as Tokens.Table, pen);
+      return table(token as Tokens.Table, renderText);
     case "link": {
       const { href } = token as Tokens.Link;
-      const inside = within(token as Tokens.Link, plainly);
+      const inside = renderChildren(token as Tokens.Link, plainText);
       return isSafe(href) ? (
         <a href={href} target="_blank" rel="noreferrer">
           {inside}
@@ -84,17 +90,17 @@ function part(token: Token, pen: Pen): ReactNode {
     case "escape":
       return (token as Tokens.Escape).text;
     default:
-      return within(token as Tokens.Text, pen);
+      return renderChildren(token as Tokens.Text, renderText);
   }
 }
 
-function table({ header, rows }: Tokens.Table, pen: Pen): ReactNode {
+function table({ header, rows }: Tokens.Table, renderText: TextRenderer): ReactNode {
   return (
     <table>
       <thead>
         <tr>
           {header.map((cell, i) => (
-            <th key={i}>{within(cell, pen)}</th>
+            <th key={i}>{renderChildren(cell, renderText)}</th>
           ))}
         </tr>
       </thead>
@@ -102,7 +108,7 @@ function table({ header, rows }: Tokens.Table, pen: Pen): ReactNode {
         {rows.map((row, i) => (
           <tr key={i}>
             {row.map((cell, j) => (
-              <td key={j}>{within(cell, pen)}</td>
+              <td key={j}>{renderChildren(cell, renderText)}</td>
             ))}
           </tr>
         ))}
@@ -111,13 +117,13 @@ function table({ header, rows }: Tokens.Table, pen: Pen): ReactNode {
   );
 }
 
-const drawn = (tokens: readonly Token[], pen: Pen): ReactNode =>
-  tokens.map((token, i) => <Fragment key={i}>{part(token, pen)}</Fragment>);
+const renderTokens = (tokens: readonly Token[], renderText: TextRenderer): ReactNode =>
+  tokens.map((token, i) => <Fragment key={i}>{renderToken(token, renderText)}</Fragment>);
 
 /** Falls back to the raw text if parsing fails. */
-function parsed(text: string, pen: Pen): ReactNode {
+function renderMarkdown(text: string, renderText: TextRenderer): ReactNode {
   try {
-    return drawn(lexer(text), pen);
+    return renderTokens(lexer(text), renderText);
   } catch {
     return text;
   }
@@ -126,13 +132,13 @@ function parsed(text: string, pen: Pen): ReactNode {
 interface Props {
   readonly text: string;
   /** Creates the text renderer. */
-  readonly pens?: (() => Pen) | undefined;
+  readonly pens?: (() => TextRenderer) | undefined;
   /** Preceding text, which is passed through the same renderer first. */
   readonly above?: string | undefined;
 }
 
 export const Markdown = memo(function Markdown({ text, pens, above = "" }: Props): ReactNode {
-  const pen = pens?.() ?? plainly;
-  void parsed(above, pen);
-  return parsed(text, pen);
+  const renderText = pens?.() ?? plainText;
+  void renderMarkdown(above, renderText);
+  return renderMarkdown(text, renderText);
 });

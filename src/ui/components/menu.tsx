@@ -3,7 +3,7 @@ import { DropdownMenu } from "radix-ui";
 import { useRef, useState } from "react";
 import type { KeyboardEvent, ReactNode } from "react";
 
-interface DropProps {
+interface MenuButtonProps {
   readonly trigger: ReactNode;
   readonly children: ReactNode;
   readonly side?: "top" | "bottom";
@@ -13,7 +13,7 @@ interface DropProps {
 }
 
 /** A button that opens a menu. */
-export function Drop(props: DropProps): ReactNode {
+export function MenuButton(props: MenuButtonProps): ReactNode {
   const { trigger, children, side = "bottom", align = "start", onKey } = props;
   const [isOpen, setOpen] = useState(false);
   // After a mouse selection the button is not refocused, so that Space toggles playback again.

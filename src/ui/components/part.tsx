@@ -9,7 +9,7 @@ interface Props {
   readonly failed: (error: unknown) => void;
 }
 
-export class Part extends Component<Props, { readonly broken: boolean }> {
+export class LazyBoundary extends Component<Props, { readonly broken: boolean }> {
   override state = { broken: false };
 
   static getDerivedStateFromError(): { readonly broken: boolean } {

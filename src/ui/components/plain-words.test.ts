@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { plainWords } from "./plain-words";
+import { markdownToText } from "./plain-words";
 
 test("strips Markdown syntax", () => {
-  expect(plainWords("Now: choose **Delete**, or type `kubectl delete`.\n\nThen *wait*.")).toBe(
+  expect(markdownToText("Now: choose **Delete**, or type `kubectl delete`.\n\nThen *wait*.")).toBe(
     "Now: choose Delete, or type kubectl delete. Then wait.",
   );
 });
 
 test("separates list items and table cells with spaces", () => {
-  expect(plainWords("- **one**\n- two\n\n| a | b |\n| - | - |\n| 1 | *2* |")).toBe("one two a b 1 2");
+  expect(markdownToText("- **one**\n- two\n\n| a | b |\n| - | - |\n| 1 | *2* |")).toBe("one two a b 1 2");
 });

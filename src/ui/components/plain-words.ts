@@ -2,25 +2,25 @@
 import { lexer } from "marked";
 
 /** The fields of a Markdown token that can contain text. */
-interface Spoken {
+interface TextToken {
   readonly type?: string;
   readonly text?: string;
-  readonly tokens?: readonly Spoken[];
-  readonly items?: readonly Spoken[];
-  readonly header?: readonly Spoken[];
-  readonly rows?: readonly (readonly Spoken[])[];
+  readonly tokens?: readonly TextToken[];
+  readonly items?: readonly TextToken[];
+  readonly header?: readonly TextToken[];
+  readonly rows?: readonly (readonly TextToken[])[];
 }
 
 /** Inline token types, which get no separating space. */
 const INLINE: ReadonlySet<string> = new Set(["text", "strong", "em", "del", "link", "codespan", "escape"]);
 
-function said({ type = "", text = "", tokens, items, header = [], rows = [] }: Spoken): string {
+function tokenText({ type = "", text = "", tokens, items, header = [], rows = [] }: TextToken): string {
   const parts = tokens ?? items ?? [...header, ...rows.flat()];
-  const words = parts.length > 0 ? parts.map(said).join("") : text;
-  return INLINE.has(type) ? words : `${words} `;
+  const content = parts.length > 0 ? parts.map(tokenText).join("") : text;
+  return INLINE.has(type) ? content : `${content} `;
 }
 
-export const plainWords = (markdown: string): string =>
-  said({ tokens: lexer(markdown) as readonly Spoken[] })
+export const markdownToText = (markdown: string): string =>
+  tokenText({ tokens: lexer(markdown) as readonly TextToken[] })
     .replaceAll(/\s+/g, " ")
     .trim();

@@ -1,9 +1,9 @@
 import type { ReactNode } from "react";
-import { twinWords } from "../i18n/twin";
+import { twinMessages } from "../i18n/twin";
 
 /** Lists the problems found by a twin's self-check. Renders nothing if there are none. */
 export function TwinFaultList({ faults }: { readonly faults: readonly string[] }): ReactNode {
-  const { faultTitle } = twinWords();
+  const { faultTitle } = twinMessages();
   if (faults.length === 0) return null;
   return (
     <div data-twin-faults className="mt-2 grid gap-2">

@@ -3,18 +3,18 @@ import { Check } from "lucide-react";
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { Markdown } from "../components/markdown";
-import { ask, useDesk } from "./desk";
-import { words } from "./words";
+import { sendStageCommand, useConsoleStore } from "./desk";
+import { consoleMessages } from "./words";
 
-export function Answers(): ReactNode {
-  const question = useDesk((state) => state.board?.question ?? null);
-  const desk = useDesk((state) => state.desk);
+export function QuizResults(): ReactNode {
+  const question = useConsoleStore((state) => state.board?.question ?? null);
+  const desk = useConsoleStore((state) => state.desk);
   if (question === null || desk === null) return null;
-  const { answered, right: isRight, question: title, show, shown, silent } = words();
+  const { answered, right: isRight, question: title, show, shown, silent } = consoleMessages();
   const all = desk.follow + desk.alone;
   const right = desk.right ?? question.right;
   const missing = all - desk.answered;
-  const most = Math.max(1, ...desk.counts);
+  const maxCount = Math.max(1, ...desk.counts);
   return (
     <section className="desk-card desk-answers" aria-labelledby="desk-question">
       <h2 id="desk-question">{all > 0 ? `${title} · ${answered(desk.answered, all)}` : title}</h2>
@@ -28,7 +28,7 @@ export function Answers(): ReactNode {
             </div>
             {all > 0 && (
               <>
-                <i style={{ width: `${(100 * (desk.counts[i] ?? 0)) / most}%` }} aria-hidden />
+                <i style={{ width: `${(100 * (desk.counts[i] ?? 0)) / maxCount}%` }} aria-hidden />
                 <b>{desk.counts[i] ?? 0}</b>
               </>
             )}
@@ -40,7 +40,7 @@ export function Answers(): ReactNode {
           <Button
             tone="primary"
             disabled={desk.shown || desk.answered === 0}
-            onClick={() => ask("show-answers")}
+            onClick={() => sendStageCommand("show-answers")}
           >
             {desk.shown ? shown : show}
           </Button>

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { TeacherConsoleState } from "../../class/entry";
-import { lastedText } from "./clocks";
-import { beganAt, hearDesk, useDesk } from "./desk";
-import { untilText } from "./story";
+import { formatElapsed } from "./clocks";
+import { estimateClassStart, onConsoleEntry, useConsoleStore } from "./desk";
+import { formatCountdown } from "./story";
 
 describe("console times", () => {
   it.each([
@@ -13,7 +13,7 @@ describe("console times", () => {
     [354_000_000, "+5:54"],
     [3_600_000_000, "+60:00"],
   ])("formats a countdown of %i µs as %s", (micros, words) => {
-    expect(untilText(micros)).toBe(words);
+    expect(formatCountdown(micros)).toBe(words);
   });
 
   it.each([
@@ -21,16 +21,16 @@ describe("console times", () => {
     [485_900, "8:05"],
     [4_085_000, "1:08:05"],
   ])("formats an elapsed time of %i ms as %s", (ms, words) => {
-    expect(lastedText(ms)).toBe(words);
+    expect(formatElapsed(ms)).toBe(words);
   });
 
   it("keeps the earliest start estimate until a new class begins", () => {
-    const first = beganAt(1000, 60_000, -Infinity);
+    const first = estimateClassStart(1000, 60_000, -Infinity);
     expect(first).toBe(-59_000);
     // This message was delayed by two seconds.
-    expect(beganAt(12_000, 69_000, first)).toBe(first);
-    expect(beganAt(12_000, 72_000, first)).toBe(-60_000);
-    expect(beganAt(100_000, 0, first)).toBe(100_000);
+    expect(estimateClassStart(12_000, 69_000, first)).toBe(first);
+    expect(estimateClassStart(12_000, 72_000, first)).toBe(-60_000);
+    expect(estimateClassStart(100_000, 0, first)).toBe(100_000);
   });
 });
 
@@ -44,12 +44,12 @@ describe("stage heartbeat", () => {
   };
 
   it("marks the stage silent after a timeout, until its next status message", () => {
-    hearDesk({ t: "desk", desk: DESK });
+    onConsoleEntry({ t: "desk", desk: DESK });
     vi.advanceTimersByTime(20_000);
-    expect(useDesk.getState().silent).toBe(false);
+    expect(useConsoleStore.getState().silent).toBe(false);
     vi.advanceTimersByTime(10_000);
-    expect(useDesk.getState().silent).toBe(true);
-    hearDesk({ t: "desk", desk: DESK });
-    expect(useDesk.getState().silent).toBe(false);
+    expect(useConsoleStore.getState().silent).toBe(true);
+    onConsoleEntry({ t: "desk", desk: DESK });
+    expect(useConsoleStore.getState().silent).toBe(false);
   });
 });

@@ -7,44 +7,44 @@ import { Markdown } from "../components/markdown";
 import { useMedia } from "../hooks/use-media";
 import { readKey } from "../store/bridge";
 import { useCluster } from "../store/cluster-store";
-import { foresee, useLockstep } from "../store/lockstep";
-import { Answers } from "./answers";
+import { enableLookahead, useLockstep } from "../store/lockstep";
+import { QuizResults } from "./answers";
 import { Clocks } from "./clocks";
 import { Controls } from "./controls";
-import { ask, useDesk } from "./desk";
-import { onDeskKey } from "./keys";
-import { Mirror } from "./mirror";
+import { sendStageCommand, useConsoleStore } from "./desk";
+import { onConsoleKey } from "./keys";
+import { StagePreview } from "./mirror";
 import { Progress } from "./progress";
-import { Before, Next } from "./story";
-import { words } from "./words";
+import { PastCaptions, UpcomingCaptions } from "./story";
+import { consoleMessages } from "./words";
 import "./console.css";
 
 function useKeys(): void {
   useEffect(() => {
-    window.addEventListener("keydown", onDeskKey);
-    return () => window.removeEventListener("keydown", onDeskKey);
+    window.addEventListener("keydown", onConsoleKey);
+    return () => window.removeEventListener("keydown", onConsoleKey);
   }, []);
 }
 
 /** Restarts the lookahead for each cluster that the stage loads. */
-function useForesight(): void {
+function useLookahead(): void {
   const running = useCluster((state) => state.status === "running");
   useEffect(() => {
-    if (running) void foresee(true).catch(() => undefined);
+    if (running) void enableLookahead(true).catch(() => undefined);
   }, [running]);
 }
 
 /** Student counts and the invite button. */
-function Room(): ReactNode {
-  const desk = useDesk((state) => state.desk);
+function Attendance(): ReactNode {
+  const desk = useConsoleStore((state) => state.desk);
   if (desk === null || (desk.follow + desk.alone === 0 && desk.address === "")) return null;
-  const { follow, alone, invite, bringBack } = words();
+  const { follow, alone, invite, bringBack } = consoleMessages();
   return (
     <div className="desk-room">
       <p>{[follow(desk.follow), ...(desk.alone > 0 ? [alone(desk.alone)] : [])].join(" · ")}</p>
-      {desk.alone > 0 && <Button onClick={() => ask("bring-back")}>{bringBack}</Button>}
+      {desk.alone > 0 && <Button onClick={() => sendStageCommand("bring-back")}>{bringBack}</Button>}
       {desk.address !== "" && (
-        <Button aria-pressed={desk.inviting} onClick={() => ask("invite")}>
+        <Button aria-pressed={desk.inviting} onClick={() => sendStageCommand("invite")}>
           <QrCode size="1.1em" aria-hidden />
           {invite}
         </Button>
@@ -54,23 +54,23 @@ function Room(): ReactNode {
 }
 
 function Header(): ReactNode {
-  const board = useDesk((state) => state.board);
-  const { title, place } = words();
+  const board = useConsoleStore((state) => state.board);
+  const { title, place } = consoleMessages();
   return (
     <header className="desk-head">
       <h1>{board ? board.lesson : title}</h1>
       {board && board.steps > 1 && <p>{place(board.step + 1, board.steps)}</p>}
-      <Room />
+      <Attendance />
       <Clocks />
     </header>
   );
 }
 
 /** Shows the lesson's speaker notes, falling back to the text that the class currently sees. */
-function Say(): ReactNode {
-  const board = useDesk((state) => state.board);
-  const say = useDesk((state) => state.desk?.say ?? "");
-  const { say: title, phases, untaught } = words();
+function SpeakerNotes(): ReactNode {
+  const board = useConsoleStore((state) => state.board);
+  const say = useConsoleStore((state) => state.desk?.say ?? "");
+  const { say: title, phases, untaught } = consoleMessages();
   if (board === null)
     return (
       <section className="desk-card" aria-labelledby="desk-say">
@@ -79,11 +79,11 @@ function Say(): ReactNode {
       </section>
     );
   // At the end of a step, the explanation takes precedence.
-  const said = board.why || say || board.task || board.see;
+  const notes = board.why || say || board.task || board.see;
   return (
     <section className="desk-card desk-say" aria-labelledby="desk-say">
       <h2 id="desk-say">{title}</h2>
-      {said !== "" && <Markdown text={said} />}
+      {notes !== "" && <Markdown text={notes} />}
       <p className="desk-phase">{phases[board.phase]}</p>
     </section>
   );
@@ -97,38 +97,38 @@ function useStopped(): boolean {
 }
 
 /** Explains why the console may be out of sync with the stage. */
-function Trouble(): ReactNode {
-  const connected = useDesk((state) => state.connected && !state.silent);
+function SyncWarning(): ReactNode {
+  const connected = useConsoleStore((state) => state.connected && !state.silent);
   const { otherEngine, keptBack } = useLockstep();
   const isStopped = useStopped();
-  const { lost, otherEngine: other, broken: stopped, keptBack: stays, reload } = words();
+  const { lost, otherEngine: other, broken: stopped, keptBack: stays, reload } = consoleMessages();
   if (connected && keptBack)
     return (
       <div className="desk-trouble" role="status">
         {stays}
       </div>
     );
-  const trouble = !connected ? lost : otherEngine !== null ? other : isStopped ? stopped : "";
+  const warning = !connected ? lost : otherEngine !== null ? other : isStopped ? stopped : "";
   return (
     <div className="desk-trouble" role="status">
-      {trouble}
-      {connected && trouble !== "" && <Button onClick={() => location.reload()}>{reload}</Button>}
+      {warning}
+      {connected && warning !== "" && <Button onClick={() => location.reload()}>{reload}</Button>}
     </div>
   );
 }
 
 /** An open stage responds within this time. */
-const SEEKING_MS = 4000;
+const DISCOVERY_TIMEOUT_MS = 4000;
 
 function Waiting(): ReactNode {
-  const refused = useDesk((state) => state.refused);
-  const elsewhere = useDesk((state) => state.elsewhere);
+  const refused = useConsoleStore((state) => state.refused);
+  const elsewhere = useConsoleStore((state) => state.elsewhere);
   const [seeking, setSeeking] = useState(true);
   useEffect(() => {
-    const timer = setTimeout(() => setSeeking(false), SEEKING_MS);
+    const timer = setTimeout(() => setSeeking(false), DISCOVERY_TIMEOUT_MS);
     return () => clearTimeout(timer);
   }, []);
-  const { title, seeking: seeks, waiting, waitingHint, waitingElsewhere, led, ledHint } = words();
+  const { title, seeking: seeks, waiting, waitingHint, waitingElsewhere, led, ledHint } = consoleMessages();
   const hint = elsewhere ? ledHint : readKey() === undefined ? waitingHint : waitingElsewhere;
   return (
     <main className="desk desk-waiting">
@@ -145,31 +145,31 @@ const WIDE = "(width >= 1000px)";
 /** `stage`: the cluster as the class sees it. */
 export function Console({ stage }: { readonly stage: ReactNode }): ReactNode {
   useKeys();
-  useForesight();
-  const met = useDesk(({ desk }) => desk !== null);
+  useLookahead();
+  const hasStatus = useConsoleStore(({ desk }) => desk !== null);
   const keptBack = useLockstep((state) => state.keptBack);
-  const stood = useCluster((state) => state.folded !== null) && !keptBack;
-  const taught = useDesk(({ board }) => board !== null);
+  const hasScene = useCluster((state) => state.folded !== null) && !keptBack;
+  const hasLesson = useConsoleStore(({ board }) => board !== null);
   const isOther = useLockstep((state) => state.otherEngine !== null);
   const stopped = useStopped() || isOther || keptBack;
   const wide = useMedia(WIDE);
-  if (!met && !stood) return <Waiting />;
+  if (!hasStatus && !hasScene) return <Waiting />;
   // Scroll containers must be focusable.
   const [whole, column] = wide ? [undefined, 0] : [0, undefined];
   return (
     <div className="desk">
       <Header />
-      <Trouble />
-      <main data-taught={taught} tabIndex={whole}>
+      <SyncWarning />
+      <main data-taught={hasLesson} tabIndex={whole}>
         <div tabIndex={column}>
-          {stood ? <Mirror>{stage}</Mirror> : !stopped && <Mirror />}
+          {hasScene ? <StagePreview>{stage}</StagePreview> : !stopped && <StagePreview />}
           <Progress />
-          <Answers />
-          <Before />
+          <QuizResults />
+          <PastCaptions />
         </div>
         <div tabIndex={column}>
-          <Say />
-          {(stood || !stopped) && <Next />}
+          <SpeakerNotes />
+          {(hasScene || !stopped) && <UpcomingCaptions />}
         </div>
       </main>
       <Controls />

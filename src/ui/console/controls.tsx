@@ -12,12 +12,12 @@ import {
 import type { LucideIcon } from "lucide-react";
 import type { ReactNode } from "react";
 import type { ConsoleAction } from "../../class/entry";
-import { isOff } from "../actions/keys";
+import { isShortcutDisabled } from "../actions/keys";
 import { text } from "../i18n/text";
 import { keyText } from "../i18n/views";
 import { useCluster } from "../store/cluster-store";
-import { ask, askPlay, useDesk } from "./desk";
-import { words } from "./words";
+import { sendStageCommand, toggleStagePlayback, useConsoleStore } from "./desk";
+import { consoleMessages } from "./words";
 
 interface ControlProps {
   readonly icon: LucideIcon;
@@ -34,7 +34,7 @@ function Control({ icon: Icon, label, keys, pressed, main, disabled, onClick }: 
   return (
     <button
       type="button"
-      title={keys === undefined || isOff(keys) ? label : `${label} (${keyText(keys)})`}
+      title={keys === undefined || isShortcutDisabled(keys) ? label : `${label} (${keyText(keys)})`}
       aria-pressed={pressed}
       data-main={main}
       disabled={disabled}
@@ -48,14 +48,14 @@ function Control({ icon: Icon, label, keys, pressed, main, disabled, onClick }: 
   );
 }
 
-const asks = (deed: ConsoleAction) => (): void => ask(deed);
+const commandHandler = (command: ConsoleAction) => (): void => sendStageCommand(command);
 
 export function Controls(): ReactNode {
-  const { connected, playing } = useDesk();
-  const dark = useDesk((state) => state.desk?.dark ?? false);
-  const phase = useDesk((state) => state.board?.phase);
+  const { connected, playing } = useConsoleStore();
+  const dark = useConsoleStore((state) => state.desk?.dark ?? false);
+  const phase = useConsoleStore((state) => state.board?.phase);
   const canUndo = useCluster((state) => state.clock.canUndo);
-  const w = words();
+  const w = consoleMessages();
   const off = { disabled: !connected };
   const main = { ...off, main: true };
   return (
@@ -65,18 +65,37 @@ export function Controls(): ReactNode {
         label={w.undo}
         keys="Z"
         disabled={!connected || !canUndo}
-        onClick={asks("undo")}
+        onClick={commandHandler("undo")}
       />
-      <Control icon={ChevronLeft} label={w.previousBeat} keys="←" {...main} onClick={asks("previous-beat")} />
+      <Control
+        icon={ChevronLeft}
+        label={w.previousBeat}
+        keys="←"
+        {...main}
+        onClick={commandHandler("previous-beat")}
+      />
       <Control
         icon={playing ? Pause : Play}
         label={playing ? text.transport.pause : text.transport.play}
         keys="Space"
         {...main}
-        onClick={askPlay}
+        onClick={toggleStagePlayback}
       />
-      <Control icon={ChevronRight} label={w.nextBeat} keys="→" {...main} onClick={asks("next-beat")} />
-      <Control icon={MonitorOff} label={w.dark} keys="B" pressed={dark} {...off} onClick={asks("blackout")} />
+      <Control
+        icon={ChevronRight}
+        label={w.nextBeat}
+        keys="→"
+        {...main}
+        onClick={commandHandler("next-beat")}
+      />
+      <Control
+        icon={MonitorOff}
+        label={w.dark}
+        keys="B"
+        pressed={dark}
+        {...off}
+        onClick={commandHandler("blackout")}
+      />
       {phase && (
         <>
           <Control
@@ -84,9 +103,9 @@ export function Controls(): ReactNode {
             label={w.showMe}
             // During a quiz this would reveal the answer.
             disabled={!connected || phase !== "work"}
-            onClick={asks("show-me")}
+            onClick={commandHandler("show-me")}
           />
-          <Control icon={ListEnd} label={w.nextStep} {...off} onClick={asks("next-step")} />
+          <Control icon={ListEnd} label={w.nextStep} {...off} onClick={commandHandler("next-step")} />
         </>
       )}
     </footer>

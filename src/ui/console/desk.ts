@@ -6,11 +6,11 @@ import type { Board } from "../../class/board";
 import type { ClassEntry, TeacherConsoleState, ConsoleAction, ConsoleEntry } from "../../class/entry";
 import type { ClassLogs } from "../../class/log";
 import { readKey } from "../store/bridge";
-import { follow } from "../store/lockstep";
+import { followEntry } from "../store/lockstep";
 import { toast } from "../store/ui-store";
-import { words } from "./words";
+import { consoleMessages } from "./words";
 
-export interface DeskState {
+export interface ConsoleStoreState {
   readonly connected: boolean;
   /** The stage's heartbeat has timed out, for example because the laptop is asleep. */
   readonly silent: boolean;
@@ -27,7 +27,7 @@ export interface DeskState {
   readonly began: number;
 }
 
-export const useDesk = create<DeskState>()(() => ({
+export const useConsoleStore = create<ConsoleStoreState>()(() => ({
   connected: false,
   silent: false,
   refused: "",
@@ -41,46 +41,46 @@ export const useDesk = create<DeskState>()(() => ({
 let logs: ClassLogs | undefined;
 
 /** Maximum age of a stored status entry when it is read. */
-const OLDEST = 15_000;
+const MAX_STATUS_AGE_MS = 15_000;
 
 /** Estimates when the class began. Prefers the earlier estimate, because latency only makes it later. */
-export function beganAt(now: number, elapsed: number, before: number): number {
+export function estimateClassStart(now: number, elapsed: number, before: number): number {
   const began = now - elapsed;
-  return began > before && began < before + OLDEST ? before : began;
+  return began > before && began < before + MAX_STATUS_AGE_MS ? before : began;
 }
 
-function hearClass(entry: ClassEntry): void {
-  if (entry.t === "board") useDesk.setState({ board: entry.board });
-  else if (entry.t === "begin" || entry.t === "history") follow(entry);
+function onClassEntry(entry: ClassEntry): void {
+  if (entry.t === "board") useConsoleStore.setState({ board: entry.board });
+  else if (entry.t === "begin" || entry.t === "history") followEntry(entry);
   else if (entry.t === "stand") {
-    useDesk.setState({ playing: entry.stand.playing });
-    follow(entry);
+    useConsoleStore.setState({ playing: entry.stand.playing });
+    followEntry(entry);
   }
 }
 
 /** The stage sends its status every ten seconds, or less often when its browser is busy with other windows. */
-const SILENT_MS = 25_000;
-let silence: ReturnType<typeof setTimeout> | undefined;
+const HEARTBEAT_TIMEOUT_MS = 25_000;
+let heartbeatTimer: ReturnType<typeof setTimeout> | undefined;
 
-export function hearDesk(entry: ConsoleEntry): void {
+export function onConsoleEntry(entry: ConsoleEntry): void {
   if (entry.t !== "desk") return;
   const { desk } = entry;
-  clearTimeout(silence);
-  silence = setTimeout(() => useDesk.setState({ silent: true }), SILENT_MS);
-  useDesk.setState(({ began }) => ({
+  clearTimeout(heartbeatTimer);
+  heartbeatTimer = setTimeout(() => useConsoleStore.setState({ silent: true }), HEARTBEAT_TIMEOUT_MS);
+  useConsoleStore.setState(({ began }) => ({
     desk,
     silent: false,
-    began: beganAt(performance.now(), desk.elapsed, began),
+    began: estimateClassStart(performance.now(), desk.elapsed, began),
   }));
 }
 
 /** Retry interval while the network is unavailable. */
-const AGAIN_MS = 3000;
+const RETRY_MS = 3000;
 
 /** On another device the URL carries a key. Without one, the stage is another window of this browser. */
 async function findLogs(key: string | undefined): Promise<ClassLogs> {
   if (key === undefined) {
-    announceConsole((elsewhere) => useDesk.setState({ elsewhere }));
+    announceConsole((elsewhere) => useConsoleStore.setState({ elsewhere }));
     return openLogs();
   }
   for (;;) {
@@ -89,35 +89,35 @@ async function findLogs(key: string | undefined): Promise<ClassLogs> {
     } catch (error) {
       // `fetch` reports network failures as `TypeError`.
       if (!(error instanceof TypeError)) throw error;
-      await new Promise((resolve) => setTimeout(resolve, AGAIN_MS));
+      await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
     }
   }
 }
 
-export async function sitDown(): Promise<void> {
+export async function connectConsole(): Promise<void> {
   try {
     logs = await findLogs(readKey());
   } catch (error) {
-    useDesk.setState({ refused: error instanceof Error ? error.message : String(error) });
+    useConsoleStore.setState({ refused: error instanceof Error ? error.message : String(error) });
     return;
   }
-  logs.onConnected((connected) => useDesk.setState({ connected }));
-  logs.class.read(0, hearClass);
-  logs.desk.read(0, hearDesk);
+  logs.onConnected((connected) => useConsoleStore.setState({ connected }));
+  logs.class.read(0, onClassEntry);
+  logs.desk.read(0, onConsoleEntry);
 }
 
 /** Sends a command that the stage executes as if it were local input. */
-export function ask(deed: ConsoleAction, failed: () => void = () => undefined): void {
-  const asked = logs?.desk.append({ t: "do", deed }) ?? Promise.reject(new Error("no stage"));
-  asked.catch(() => {
+export function sendStageCommand(command: ConsoleAction, failed: () => void = () => undefined): void {
+  const sent = logs?.desk.append({ t: "do", deed: command }) ?? Promise.reject(new Error("no stage"));
+  sent.catch(() => {
     failed();
-    toast("bad", words().missed, "");
+    toast("bad", consoleMessages().missed, "");
   });
 }
 
-export function askPlay(): void {
-  const { playing } = useDesk.getState();
+export function toggleStagePlayback(): void {
+  const { playing } = useConsoleStore.getState();
   // Update optimistically, so that a second press before the stage responds toggles back.
-  useDesk.setState({ playing: !playing });
-  ask(playing ? "pause" : "play", () => useDesk.setState({ playing }));
+  useConsoleStore.setState({ playing: !playing });
+  sendStageCommand(playing ? "pause" : "play", () => useConsoleStore.setState({ playing }));
 }

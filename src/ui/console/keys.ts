@@ -1,7 +1,7 @@
 /** Console shortcuts: the stage's presenter keys and those sent by a presentation clicker. */
 import type { ConsoleAction } from "../../class/entry";
-import { isOff } from "../actions/keys";
-import { ask, askPlay } from "./desk";
+import { isShortcutDisabled } from "../actions/keys";
+import { sendStageCommand, toggleStagePlayback } from "./desk";
 
 const KEYS: Readonly<Record<string, ConsoleAction | undefined>> = {
   PageDown: "next-beat",
@@ -13,17 +13,18 @@ const KEYS: Readonly<Record<string, ConsoleAction | undefined>> = {
 };
 
 /** True for Space on a focused control, which handles the key itself. */
-const isTheirs = ({ key, target }: KeyboardEvent): boolean =>
+const isHandledByTarget = ({ key, target }: KeyboardEvent): boolean =>
   key === " " && target instanceof Element && target.closest("button, a, summary") !== null;
 
-export function onDeskKey(event: KeyboardEvent): void {
+export function onConsoleKey(event: KeyboardEvent): void {
   const { ctrlKey, metaKey, altKey, defaultPrevented, repeat } = event;
-  if (ctrlKey || metaKey || altKey || defaultPrevented || isTheirs(event)) return;
+  if (ctrlKey || metaKey || altKey || defaultPrevented || isHandledByTarget(event)) return;
   const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
-  const deed = KEYS[key];
-  if ((deed === undefined && key !== "." && key !== " ") || (key !== " " && isOff(key))) return;
+  const command = KEYS[key];
+  if ((command === undefined && key !== "." && key !== " ") || (key !== " " && isShortcutDisabled(key)))
+    return;
   event.preventDefault();
   if (repeat) return;
-  if (deed === undefined) askPlay();
-  else ask(deed);
+  if (command === undefined) toggleStagePlayback();
+  else sendStageCommand(command);
 }

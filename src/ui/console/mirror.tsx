@@ -1,20 +1,20 @@
 /** Stage preview, rendered at full window size and scaled down so that it matches the projector. */
 import { useEffect, useRef, useState } from "react";
 import type { ReactNode } from "react";
-import { AnotherWindow, useWindowSize } from "../hooks/use-media";
-import { words } from "./words";
+import { WindowSizeOverride, useWindowSize } from "../hooks/use-media";
+import { consoleMessages } from "./words";
 
 /** Narrower windows use a different stage layout. */
-const NARROWEST = 1200;
-const TALLEST = 1.6;
+const MIN_WIDTH = 1200;
+const MIN_ASPECT_RATIO = 1.6;
 
 /** Shows a loading message if there are no children. */
-export function Mirror({ children }: { readonly children?: ReactNode }): ReactNode {
+export function StagePreview({ children }: { readonly children?: ReactNode }): ReactNode {
   const frame = useRef<HTMLElement>(null);
   const [shown, setShown] = useState({ width: 0, height: 0 });
   const [windowWidth = 0, windowHeight = 0] = useWindowSize();
-  const width = Math.max(NARROWEST, windowWidth);
-  const ratio = Math.max(TALLEST, windowWidth / windowHeight);
+  const width = Math.max(MIN_WIDTH, windowWidth);
+  const ratio = Math.max(MIN_ASPECT_RATIO, windowWidth / windowHeight);
   useEffect(() => {
     if (!frame.current) return;
     const observer = new ResizeObserver(([entry]) => entry && setShown(entry.contentRect));
@@ -24,14 +24,19 @@ export function Mirror({ children }: { readonly children?: ReactNode }): ReactNo
   const scale = shown.width / width;
   const height = shown.height / scale;
   return (
-    <figure ref={frame} className="desk-mirror" aria-label={words().picture} style={{ aspectRatio: ratio }}>
-      {children === undefined && <p role="status">{words().coming}</p>}
+    <figure
+      ref={frame}
+      className="desk-mirror"
+      aria-label={consoleMessages().picture}
+      style={{ aspectRatio: ratio }}
+    >
+      {children === undefined && <p role="status">{consoleMessages().coming}</p>}
       {children !== undefined && scale > 0 && (
-        <AnotherWindow value={[width, height]}>
+        <WindowSizeOverride value={[width, height]}>
           <div inert style={{ width, height, transform: `scale(${scale})` }}>
             {children}
           </div>
-        </AnotherWindow>
+        </WindowSizeOverride>
       )}
     </figure>
   );

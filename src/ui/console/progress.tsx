@@ -1,17 +1,17 @@
 /** Anonymous progress per goal of students working alone, to show where they are stuck. */
 import type { ReactNode } from "react";
 import { Markdown } from "../components/markdown";
-import { useDesk } from "./desk";
-import { words } from "./words";
+import { useConsoleStore } from "./desk";
+import { consoleMessages } from "./words";
 
 export function Progress(): ReactNode {
-  const goals = useDesk(({ board }) => board?.goals);
-  const desk = useDesk((state) => state.desk);
+  const goals = useConsoleStore(({ board }) => board?.goals);
+  const desk = useConsoleStore((state) => state.desk);
   if (goals === undefined || desk === null || desk.alone === 0) return null;
   const { met = [], solved = 0, alone } = desk;
   return (
     <section className="desk-card desk-answers" aria-labelledby="desk-progress">
-      <h2 id="desk-progress">{words().progress(solved, alone)}</h2>
+      <h2 id="desk-progress">{consoleMessages().progress(solved, alone)}</h2>
       <ol data-counted>
         {goals.checks.map(({ text }, i) => (
           <li key={text} data-right={met[i] === alone}>

@@ -1,21 +1,21 @@
 /** The current, upcoming and past captions of the stage. */
 import { useEffect, useRef } from "react";
 import type { ReactNode } from "react";
-import { tell } from "../i18n/tell";
+import { formatCaption } from "../i18n/tell";
 import { clockText, spanText } from "../i18n/text";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
-import { useForeseen } from "../store/foreseen";
+import { useLookahead } from "../store/foreseen";
 import { onSlowPaint } from "../store/ticker";
 import type { CaptionView } from "../../worker/protocol/protocol";
-import { useDesk } from "./desk";
-import { words } from "./words";
+import { useConsoleStore } from "./desk";
+import { consoleMessages } from "./words";
 
-const SHOWN = 5;
+const MAX_CAPTIONS = 5;
 const MINUTE = 60_000_000;
 
 /** Formats virtual time until an event: tenths of a second, or minutes and seconds. */
-export function untilText(micros: number): string {
+export function formatCountdown(micros: number): string {
   const tenths = Math.round(Math.max(0, micros) / 1e5);
   if (tenths < 600) return `+${(tenths / 10).toFixed(1)} s`;
   const seconds = Math.round(tenths / 10);
@@ -23,37 +23,38 @@ export function untilText(micros: number): string {
 }
 
 /** Counts down in the class's virtual time. */
-function Until({ at }: { readonly at: number }): ReactNode {
+function Countdown({ at }: { readonly at: number }): ReactNode {
   const shown = useRef<HTMLSpanElement>(null);
   useEffect(
     () =>
       onSlowPaint((time) => {
-        if (shown.current) shown.current.textContent = untilText(at - time);
+        if (shown.current) shown.current.textContent = formatCountdown(at - time);
       }),
     [at],
   );
   return <span ref={shown} />;
 }
 
-const isTold = ({ weight }: CaptionView): boolean => weight === 2;
+const isBeatCaption = ({ weight }: CaptionView): boolean => weight === 2;
 
 /** While the stage shows the past, the next captions come from the recorded story. */
-function useNext(): readonly CaptionView[] {
-  const foreseen = useForeseen((state) => state.beats);
+function useUpcomingCaptions(): readonly CaptionView[] {
+  const foreseen = useLookahead((state) => state.beats);
   const from = useCluster((state) => state.looking?.time);
   const story = useCluster((state) => state.story);
-  const known = from === undefined ? [] : story.filter((one) => isTold(one) && one.at > from);
-  return [...known, ...foreseen].slice(0, SHOWN);
+  const known =
+    from === undefined ? [] : story.filter((caption) => isBeatCaption(caption) && caption.at > from);
+  return [...known, ...foreseen].slice(0, MAX_CAPTIONS);
 }
 
-export function Next(): ReactNode {
+export function UpcomingCaptions(): ReactNode {
   const beat = useCluster((state) => sceneOf(state)?.beat ?? null);
   // Rounded to the minute to avoid re-rendering on every frame.
   const minute = useCluster((state) => Math.ceil((sceneOf(state)?.time ?? 0) / MINUTE));
-  const until = useForeseen((state) => state.until);
-  const next = useNext().filter(({ id }) => id !== beat?.id);
-  const told = beat && tell(beat);
-  const { next: title, now, nothing, soon } = words();
+  const until = useLookahead((state) => state.until);
+  const next = useUpcomingCaptions().filter(({ id }) => id !== beat?.id);
+  const told = beat && formatCaption(beat);
+  const { next: title, now, nothing, soon } = consoleMessages();
   const span = until - minute * MINUTE;
   const isEmpty = next.length === 0;
   const quiet = isEmpty && span > MINUTE;
@@ -70,10 +71,10 @@ export function Next(): ReactNode {
             <span>{now}</span>
           </li>
         )}
-        {next.map((one) => (
-          <li key={one.id} data-foretold={one.key}>
-            <p>{tell(one).sentence}</p>
-            <Until at={one.at} />
+        {next.map((caption) => (
+          <li key={caption.id} data-foretold={caption.key}>
+            <p>{formatCaption(caption).sentence}</p>
+            <Countdown at={caption.at} />
           </li>
         ))}
       </ol>
@@ -86,27 +87,28 @@ export function Next(): ReactNode {
 const openedAt = (state: ClusterState): number => sceneOf(state)?.openedAt ?? 0;
 
 /** Past captions, newest first. Hidden while a quiz question is shown. */
-export function Before(): ReactNode {
-  const asked = useDesk((state) => Boolean(state.board?.question));
+export function PastCaptions(): ReactNode {
+  const hasQuestion = useConsoleStore((state) => Boolean(state.board?.question));
   const opened = useCluster(openedAt);
   const story = useCluster((state) => state.story);
   const beat = useCluster((state) => sceneOf(state)?.beat ?? null);
   const until = beat?.at ?? Infinity;
   const told = story.filter(
-    (one) => isTold(one) && one.at >= opened && one.at <= until && one.id !== beat?.id,
+    (caption) =>
+      isBeatCaption(caption) && caption.at >= opened && caption.at <= until && caption.id !== beat?.id,
   );
-  if (asked || told.length === 0) return null;
+  if (hasQuestion || told.length === 0) return null;
   return (
     <section className="desk-card desk-before" aria-labelledby="desk-before">
-      <h2 id="desk-before">{words().before}</h2>
+      <h2 id="desk-before">{consoleMessages().before}</h2>
       <ol>
         {told
-          .slice(-SHOWN)
+          .slice(-MAX_CAPTIONS)
           .toReversed()
-          .map((one) => (
-            <li key={one.id}>
-              <p>{tell(one).sentence}</p>
-              <span>{clockText(one.at - opened)}</span>
+          .map((caption) => (
+            <li key={caption.id}>
+              <p>{formatCaption(caption).sentence}</p>
+              <span>{clockText(caption.at - opened)}</span>
             </li>
           ))}
       </ol>

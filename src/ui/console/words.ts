@@ -1,5 +1,5 @@
-import { desk as english, type DeskWords } from "../i18n/en/console";
-import { foreign } from "../i18n/text";
+import { teacherConsole as english, type TeacherConsoleMessages } from "../i18n/en/console";
+import { activeTranslations } from "../i18n/text";
 
 /** Console messages in the current language. */
-export const words = (): DeskWords => foreign?.desk ?? english;
+export const consoleMessages = (): TeacherConsoleMessages => activeTranslations?.desk ?? english;

@@ -4,7 +4,7 @@ import type { Question } from "../../futures/questions";
 import { attempt } from "../actions/requests";
 import { copyText } from "../components/copy-text";
 import { Button } from "../components/button";
-import { futureWords } from "../i18n/futures";
+import { scenarioMessages } from "../i18n/futures";
 import { toast } from "../store/ui-store";
 
 /** Undefined for questions that `try` does not support. */
@@ -27,7 +27,7 @@ const CI_COMMAND =
   `--baseline ${BASELINE} --sarif kubarium.sarif --markdown "$GITHUB_STEP_SUMMARY"`;
 
 export function CiLine({ flags }: { readonly flags: string }): ReactNode {
-  const words = futureWords();
+  const words = scenarioMessages();
   const args = `k8s/ ${flags} --write-baseline ${BASELINE}`;
   return (
     <>
@@ -39,7 +39,7 @@ export function CiLine({ flags }: { readonly flags: string }): ReactNode {
 }
 
 function Line({ hint, line }: { readonly hint: string; readonly line: string }): ReactNode {
-  const words = futureWords();
+  const words = scenarioMessages();
   const copy = async (): Promise<void> => {
     await copyText(line);
     toast("info", words.copied, line);

@@ -1,11 +1,11 @@
 /** Text alternative to the strips, for screen readers and for copying. */
 import type { ReactNode } from "react";
-import { findingText, futureWords, groundText, lostText } from "../i18n/futures";
+import { findingText, scenarioMessages, scenarioReasonText, scenarioLabel } from "../i18n/futures";
 import { nameOf } from "./asked";
-import type { FutureRow } from "./row-order";
+import type { ScenarioRow } from "./row-order";
 
-export function FutureTable({ rows }: { readonly rows: readonly FutureRow[] }): ReactNode {
-  const { columns, waiting } = futureWords();
+export function ScenarioTable({ rows }: { readonly rows: readonly ScenarioRow[] }): ReactNode {
+  const { columns, waiting } = scenarioMessages();
   return (
     <table className="future-table">
       <thead>
@@ -18,10 +18,10 @@ export function FutureTable({ rows }: { readonly rows: readonly FutureRow[] }): 
       <tbody>
         {rows.map(({ variation: { id, what }, future }) => (
           <tr key={id}>
-            <th scope="row">{lostText(what).filter(Boolean).join(" · ")}</th>
+            <th scope="row">{scenarioLabel(what).filter(Boolean).join(" · ")}</th>
             <td>
               {future
-                ? [`${findingText(future.finding)}.`, ...future.grounds.map(groundText)].join(" ")
+                ? [`${findingText(future.finding)}.`, ...future.grounds.map(scenarioReasonText)].join(" ")
                 : waiting}
             </td>
             <td>

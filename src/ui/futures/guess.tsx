@@ -9,40 +9,40 @@ import {
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { intoView } from "../hooks/into-view";
-import { futureWords } from "../i18n/futures";
+import { scenarioMessages } from "../i18n/futures";
 import { exactSpanText, text } from "../i18n/text";
-import { guessEnd, isKnob, useFutures, type Subject } from "../store/futures";
+import { submitRecoveryGuess, isKnob, useScenarios, type Subject } from "../store/futures";
 import { nameOf } from "./asked";
-import { Hours } from "./hours";
-import { momentOf, TimeLine } from "./time-line";
+import { TimeAxis } from "./hours";
+import { formatMinutesSeconds, TimeLine } from "./time-line";
 
-const isAboutAnswers = (subject: Subject): boolean => isKnob(subject) && REQUEST_FAILURE_KNOBS.has(subject);
+const isAboutResponses = (subject: Subject): boolean => isKnob(subject) && REQUEST_FAILURE_KNOBS.has(subject);
 
 /** Time at which the workload recovers (µs), or undefined if it never does. */
-function endOf(strip: readonly AvailabilitySpan[], subject: Subject): number | undefined {
-  const good = isAboutAnswers(subject)
+function recoveryTime(strip: readonly AvailabilitySpan[], subject: Subject): number | undefined {
+  const good = isAboutResponses(subject)
     ? AVAILABILITY_LEVELS.indexOf("fewer")
     : AVAILABILITY_LEVELS.indexOf("declared");
   const bad = strip.findLastIndex(({ fare }) => AVAILABILITY_LEVELS.indexOf(fare) > good);
   return bad < 0 ? 0 : strip[bad + 1]?.from;
 }
 
-export function Guess(): ReactNode {
-  const { subject, workload, past, variations } = useFutures();
+export function GuessPrompt(): ReactNode {
+  const { subject, workload, past, variations } = useScenarios();
   const length = variations[0]?.length ?? DEFAULT_SCENARIO_DURATION;
-  const words = futureWords();
-  const guess = (time: number | undefined): void => attempt(words.title, guessEnd(time));
+  const words = scenarioMessages();
+  const guess = (time: number | undefined): void => attempt(words.title, submitRecoveryGuess(time));
   if (past === null) return null;
-  const question = (isAboutAnswers(subject) ? words.guessAnswers : words.guess)(nameOf(workload));
+  const question = (isAboutResponses(subject) ? words.guessAnswers : words.guess)(nameOf(workload));
   return (
     <div className="ask-guess" ref={intoView}>
       <p>{question}</p>
-      <Hours length={length} />
+      <TimeAxis length={length} />
       <TimeLine
         length={length}
         label={question}
         usual={length / 2}
-        tell={(time) => words.guessHere(momentOf(time))}
+        tell={(time) => words.guessHere(formatMinutesSeconds(time))}
         choose={guess}
       >
         <i data-fare="none" className="grid place-items-center not-italic" style={{ flexGrow: 1 }}>
@@ -55,13 +55,13 @@ export function Guess(): ReactNode {
 }
 
 /** Compares the guess with the result once the batch has finished. */
-export function Guessed(): ReactNode {
-  const { subject, guess, futures, variations, batch } = useFutures();
-  const words = futureWords();
+export function GuessResult(): ReactNode {
+  const { subject, guess, futures, variations, batch } = useScenarios();
+  const words = scenarioMessages();
   const now = variations.find(({ isNow }) => isNow);
   const strip = futures.find(({ id }) => id === now?.id && !batch.has(id))?.strip;
   if (guess === null || guess === undefined || strip === undefined || strip.length === 0) return null;
-  const end = endOf(strip, subject);
+  const end = recoveryTime(strip, subject);
   const real =
     end === undefined
       ? words.never(exactSpanText(now?.length ?? DEFAULT_SCENARIO_DURATION))

@@ -2,12 +2,12 @@ import type { ReactNode } from "react";
 import { spanText } from "../i18n/text";
 
 /** Tick positions, as fractions of a strip's length. */
-const MARKS = [0, 0.2, 0.4, 0.6, 0.8, 1];
+const TICKS = [0, 0.2, 0.4, 0.6, 0.8, 1];
 
-export function Hours({ length }: { readonly length: number }): ReactNode {
+export function TimeAxis({ length }: { readonly length: number }): ReactNode {
   return (
     <span className="hours" aria-hidden>
-      {MARKS.map((part) => (
+      {TICKS.map((part) => (
         <i key={part}>{part === 0 ? "0" : spanText(part * length)}</i>
       ))}
     </span>

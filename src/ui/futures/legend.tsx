@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { AVAILABILITY_LEVELS } from "../../futures/experiment";
-import { futureWords } from "../i18n/futures";
+import { scenarioMessages } from "../i18n/futures";
 
 /** Legend for the strips' colours and patterns. */
 export const Legend = (): ReactNode => (
@@ -8,7 +8,7 @@ export const Legend = (): ReactNode => (
     {AVAILABILITY_LEVELS.map((fare) => (
       <li key={fare}>
         <i data-fare={fare} />
-        {futureWords().fares[fare]}
+        {scenarioMessages().fares[fare]}
       </li>
     ))}
   </ul>

@@ -1,17 +1,17 @@
 import type { ScenarioResult, Scenario } from "../../futures/experiment";
 import { byHarm } from "../../futures/rank";
-import { isKnob, type Wondering } from "../store/futures";
+import { isKnob, type WhatIfState } from "../store/futures";
 
-export interface FutureRow {
+export interface ScenarioRow {
   readonly variation: Scenario;
   /** Undefined until the scenario has run. */
   readonly future: ScenarioResult | undefined;
 }
 
-type Known = Pick<Wondering, "subject" | "variations" | "futures" | "batch">;
+type RowInputs = Pick<WhatIfState, "subject" | "variations" | "futures" | "batch">;
 
 /** Keeps a setting's values in order and sorts other scenarios worst first. Rows move only after their batch ends. */
-export function rowsOf({ subject, variations, futures, batch }: Known): readonly FutureRow[] {
+export function rowsOf({ subject, variations, futures, batch }: RowInputs): readonly ScenarioRow[] {
   const byId = new Map(futures.map((future) => [future.id, future]));
   const rows = variations.map((variation) => ({ variation, future: byId.get(variation.id) }));
   if (isKnob(subject)) return rows.filter(({ variation, future }) => future ?? batch.has(variation.id));

@@ -1,11 +1,11 @@
 import type { ReactNode } from "react";
-import { futureWords } from "../i18n/futures";
-import { useFutures } from "../store/futures";
+import { scenarioMessages } from "../i18n/futures";
+import { useScenarios } from "../store/futures";
 
 /** Shows progress while scenarios run, then the result. Intermediate counts are not announced to screen readers. */
 export function Status({ result }: { readonly result: string }): ReactNode {
-  const { busy, done, wanted } = useFutures();
-  const words = futureWords();
+  const { busy, done, wanted } = useScenarios();
+  const words = scenarioMessages();
   return (
     <>
       <span role="status" className={busy ? "sr-only" : undefined}>

@@ -2,11 +2,11 @@
 import { Flag } from "lucide-react";
 import type { ReactNode } from "react";
 import { DEFAULT_SCENARIO_DURATION, type ScenarioResult, type Scenario } from "../../futures/experiment";
-import { futureWords } from "../i18n/futures";
+import { scenarioMessages } from "../i18n/futures";
 import { useProgress } from "../store/futures";
-import { momentOf, TimeLine } from "./time-line";
+import { formatMinutesSeconds, TimeLine } from "./time-line";
 
-function Stretches({ strip, length }: Pick<ScenarioResult, "strip" | "length">): ReactNode {
+function Segments({ strip, length }: Pick<ScenarioResult, "strip" | "length">): ReactNode {
   if (strip.length === 0) return <i data-fare="none" style={{ flexGrow: 1 }} />;
   return strip.map(({ from, fare }, i) => (
     <i
@@ -25,7 +25,7 @@ export function GrowingStrip({ variation }: { readonly variation: Scenario }): R
   return (
     <div className="coming" data-fare="none" aria-hidden>
       <div style={{ clipPath: `inset(0 ${100 * left}% 0 0)` }}>
-        {progress && <Stretches strip={progress.strip} length={length} />}
+        {progress && <Segments strip={progress.strip} length={length} />}
       </div>
     </div>
   );
@@ -41,16 +41,16 @@ interface StripProps {
 
 export function Strip({ future, label, guess, enter }: StripProps): ReactNode {
   const { length, strip, worstAt } = future;
-  const words = futureWords();
+  const words = scenarioMessages();
   return (
     <TimeLine
       length={length}
       label={label}
       usual={worstAt}
-      tell={(time) => words.goThere(momentOf(time))}
+      tell={(time) => words.goThere(formatMinutesSeconds(time))}
       choose={enter}
     >
-      <Stretches strip={strip} length={length} />
+      <Segments strip={strip} length={length} />
       {guess !== undefined && (
         <span className="guess" style={{ left: `${(100 * guess) / length}%` }}>
           <Flag size={18} aria-hidden />

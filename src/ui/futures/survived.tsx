@@ -4,9 +4,9 @@ import type { ReactNode } from "react";
 import type { Scenario } from "../../futures/experiment";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
-import { findingText, futureWords, lostText } from "../i18n/futures";
+import { findingText, scenarioMessages, scenarioLabel } from "../i18n/futures";
 import { useBoard } from "../store/board";
-import { chosenOf, endWondering, enter, liveAll, useFutures } from "../store/futures";
+import { chosenScenarios, closeWhatIf, enterScenario, runAllScenarios, useScenarios } from "../store/futures";
 import { Legend } from "./legend";
 import { Status } from "./status";
 import { GrowingStrip, Strip } from "./strip";
@@ -20,11 +20,11 @@ interface RowProps {
 }
 
 function Row({ variation, count }: RowProps): ReactNode {
-  const { futures, breaking, busy } = useFutures();
-  const words = futureWords();
+  const { futures, breaking, busy } = useScenarios();
+  const words = scenarioMessages();
   const { id, what, steps } = variation;
   const future = futures.find((one) => one.id === id);
-  const [name] = lostText(what);
+  const [name] = scenarioLabel(what);
   const isOwn = count === undefined && breaking?.own === id;
   const begins = steps[0]?.after ?? 0;
   return (
@@ -43,7 +43,7 @@ function Row({ variation, count }: RowProps): ReactNode {
           future={future}
           label={name}
           // There is nothing to see before the fault is injected.
-          enter={(after) => attempt(words.open, enter(future, Math.max(after, begins)))}
+          enter={(after) => attempt(words.open, enterScenario(future, Math.max(after, begins)))}
         />
       ) : (
         <GrowingStrip variation={variation} />
@@ -52,14 +52,14 @@ function Row({ variation, count }: RowProps): ReactNode {
   );
 }
 
-export function Survived(): ReactNode {
-  const { variations, futures, busy, error } = useFutures();
+export function VoteResults(): ReactNode {
+  const { variations, futures, busy, error } = useScenarios();
   const { tally, devices } = useBoard();
-  const words = futureWords();
+  const words = scenarioMessages();
   const answered = tally?.reduce((sum, count) => sum + count, 0) ?? 0;
   const isClass = answered > 0;
   const countOf = (variation: Scenario): number => tally?.[variations.indexOf(variation)] ?? 0;
-  const chosen = chosenOf(variations);
+  const chosen = chosenScenarios(variations);
   const rows = variations
     .filter((one) => chosen.includes(one) || futures.some(({ id }) => id === one.id))
     .toSorted((a, b) => countOf(b) - countOf(a));
@@ -72,9 +72,9 @@ export function Survived(): ReactNode {
           <Status result={isClass ? words.chosen(answered, Math.max(answered, devices)) : ""} />
         </p>
         {rest > 0 && !busy && (
-          <Button onClick={() => attempt(words.title, liveAll())}>{words.rest(rest)}</Button>
+          <Button onClick={() => attempt(words.title, runAllScenarios())}>{words.rest(rest)}</Button>
         )}
-        <Button icon label={words.close} onClick={endWondering}>
+        <Button icon label={words.close} onClick={closeWhatIf}>
           <X size={18} />
         </Button>
       </header>

@@ -3,13 +3,13 @@ import { useState } from "react";
 import type { KeyboardEvent, MouseEvent, ReactNode } from "react";
 
 /** Formats as 3:42. */
-export function momentOf(micros: number): string {
+export function formatMinutesSeconds(micros: number): string {
   const seconds = Math.round(micros / 1e6);
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
 }
 
 /** Step per arrow key press, as a fraction of the length. */
-const STRIDE = 1 / 20;
+const ARROW_STEP = 1 / 20;
 
 interface TimeLineProps {
   readonly length: number;
@@ -22,35 +22,42 @@ interface TimeLineProps {
   readonly children?: ReactNode;
 }
 
-export function TimeLine({ length, label, usual, tell, choose, children }: TimeLineProps): ReactNode {
+export function TimeLine({
+  length,
+  label,
+  usual: defaultTime,
+  tell: labelAt,
+  choose,
+  children,
+}: TimeLineProps): ReactNode {
   const [pointed, setPointed] = useState<number | null>(null);
   const at = ({ clientX, currentTarget }: MouseEvent): number => {
     const { left, width } = currentTarget.getBoundingClientRect();
     return Math.min(1, Math.max(0, (clientX - left) / width)) * length;
   };
   const onKey = (event: KeyboardEvent): void => {
-    const way = event.key === "ArrowRight" ? 1 : event.key === "ArrowLeft" ? -1 : 0;
-    if (way === 0) return;
+    const direction = event.key === "ArrowRight" ? 1 : event.key === "ArrowLeft" ? -1 : 0;
+    if (direction === 0) return;
     // Keep the global arrow shortcuts from stepping through time.
     event.preventDefault();
     event.stopPropagation();
-    setPointed(Math.min(length, Math.max(0, (pointed ?? usual) + way * STRIDE * length)));
+    setPointed(Math.min(length, Math.max(0, (pointed ?? defaultTime) + direction * ARROW_STEP * length)));
   };
   return (
     <button
       type="button"
       className="future-strip"
-      aria-label={`${label}: ${tell(pointed ?? usual)}`}
+      aria-label={`${label}: ${labelAt(pointed ?? defaultTime)}`}
       onKeyDown={onKey}
       onBlur={() => setPointed(null)}
       onMouseMove={(event) => setPointed(at(event))}
       onMouseLeave={() => setPointed(null)}
-      onClick={(event) => choose(event.detail === 0 ? (pointed ?? usual) : at(event))}
+      onClick={(event) => choose(event.detail === 0 ? (pointed ?? defaultTime) : at(event))}
     >
       {children}
       {pointed !== null && (
         <span className="pointed" style={{ left: `${(100 * pointed) / length}%` }} aria-hidden>
-          <b>{tell(pointed)}</b>
+          <b>{labelAt(pointed)}</b>
         </span>
       )}
     </button>

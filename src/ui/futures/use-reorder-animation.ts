@@ -8,15 +8,15 @@ export function useReorderAnimation(batch: ReadonlySet<string>): RefObject<HTMLO
   const list = useRef<HTMLOListElement>(null);
   const tops = useRef(new WeakMap<Element, number>());
   useLayoutEffect(() => {
-    const glides = batch.size === 0 && !matchMedia(REDUCED_MOTION_QUERY).matches;
+    const shouldAnimate = batch.size === 0 && !matchMedia(REDUCED_MOTION_QUERY).matches;
     const items = Array.from(list.current?.querySelectorAll("li") ?? [], (item) => ({
       item,
       top: item.offsetTop,
     }));
     for (const { item, top } of items) {
-      const way = (tops.current.get(item) ?? top) - top;
+      const offset = (tops.current.get(item) ?? top) - top;
       tops.current.set(item, top);
-      if (glides && way !== 0) item.animate({ translate: [`0 ${way}px`, "0 0"] }, TIMING);
+      if (shouldAnimate && offset !== 0) item.animate({ translate: [`0 ${offset}px`, "0 0"] }, TIMING);
     }
   }, [batch]);
   return list;

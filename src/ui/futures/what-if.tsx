@@ -6,54 +6,68 @@ import { DEFAULT_SCENARIO_DURATION } from "../../futures/experiment";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { TwinFaultList } from "../components/twin-fault-list";
-import { useFocusBack } from "../hooks/focus";
-import { chanceText, findingText, futureWords, groundText, lostText } from "../i18n/futures";
+import { useRestoreFocus } from "../hooks/focus";
+import {
+  chanceText,
+  findingText,
+  scenarioMessages,
+  scenarioReasonText,
+  scenarioLabel,
+} from "../i18n/futures";
 import { clockText, exactSpanText, spanText } from "../i18n/text";
 import { faultText } from "../i18n/twin-faults";
 import { currentScene } from "../store/cluster-store";
-import { endWondering, enter, isKnob, liveAll, stopLiving, tryChance, useFutures } from "../store/futures";
-import { Asked, nameOf } from "./asked";
+import {
+  closeWhatIf,
+  enterScenario,
+  isKnob,
+  runAllScenarios,
+  stopScenarios,
+  runWithOtherSeeds,
+  useScenarios,
+} from "../store/futures";
+import { QuestionPicker, nameOf } from "./asked";
 import { CiLine, TRY_FLAGS } from "./ci-line";
-import { FutureTable } from "./future-table";
-import { Guess, Guessed } from "./guess";
-import { Hours } from "./hours";
+import { ScenarioTable } from "./future-table";
+import { GuessPrompt, GuessResult } from "./guess";
+import { TimeAxis } from "./hours";
 import { Legend } from "./legend";
-import { rowsOf, type FutureRow } from "./row-order";
+import { rowsOf, type ScenarioRow } from "./row-order";
 import { Status } from "./status";
 import { GrowingStrip, Strip } from "./strip";
-import { Survived } from "./survived";
+import { VoteResults } from "./survived";
 import { useReorderAnimation } from "./use-reorder-animation";
 import "./futures.css";
 
 /** Progress, with buttons to stop or to run more scenarios. */
 function Progress(): ReactNode {
-  const { busy, futures, others, variations, took, subject } = useFutures();
-  const words = futureWords();
+  const { busy, futures, others, variations, took, subject } = useScenarios();
+  const words = scenarioMessages();
   const left = variations.length - futures.length;
-  const lived = futures.length + others.length;
-  const each = lived > 0 ? took / lived : 0;
+  const runCount = futures.length + others.length;
+  const msPerRun = runCount > 0 ? took / runCount : 0;
   const isChancy = subject !== "lose-pod workload" && futures.length > 0;
   return (
     <p className="progress">
-      <Status result={words.lived(lived, (took / 1000).toFixed(1))} />
-      {busy && <Button onClick={stopLiving}>{words.stop}</Button>}
+      <Status result={words.lived(runCount, (took / 1000).toFixed(1))} />
+      {busy && <Button onClick={stopScenarios}>{words.stop}</Button>}
       {!busy && isChancy && others.length === 0 && (
-        <Button onClick={() => attempt(words.chance, tryChance())}>{words.chance}</Button>
+        <Button onClick={() => attempt(words.chance, runWithOtherSeeds())}>{words.chance}</Button>
       )}
       {!busy && left > 0 && (
-        <Button onClick={() => attempt(words.title, liveAll())}>
-          {words.all(variations.length, each > 0 ? exactSpanText(left * each * 1000) : "")}
+        <Button onClick={() => attempt(words.title, runAllScenarios())}>
+          {words.all(variations.length, msPerRun > 0 ? exactSpanText(left * msPerRun * 1000) : "")}
         </Button>
       )}
     </p>
   );
 }
 
-function Row({ variation, future }: FutureRow): ReactNode {
-  const { others, guess, batch } = useFutures();
-  const words = futureWords();
+function Row({ variation, future }: ScenarioRow): ReactNode {
+  const { others, guess, batch } = useScenarios();
+  const words = scenarioMessages();
   const isNow = variation.isNow === true;
-  const [name, about] = lostText(variation.what);
+  const [name, about] = scenarioLabel(variation.what);
   const more = isNow && name !== words.asNow ? words.asNow : about;
   return (
     <li
@@ -70,7 +84,7 @@ function Row({ variation, future }: FutureRow): ReactNode {
           future={future}
           label={name}
           guess={isNow ? (guess ?? undefined) : undefined}
-          enter={(after) => attempt(words.open, enter(future, after))}
+          enter={(after) => attempt(words.open, enterScenario(future, after))}
         />
       ) : (
         <GrowingStrip variation={variation} />
@@ -78,23 +92,25 @@ function Row({ variation, future }: FutureRow): ReactNode {
       <p className="follows">
         {future && <b>{findingText(future.finding)}</b>}
         <small>
-          {future ? [...future.grounds.map(groundText), chanceText(future, others)].join(" ") : words.waiting}
+          {future
+            ? [...future.grounds.map(scenarioReasonText), chanceText(future, others)].join(" ")
+            : words.waiting}
         </small>
       </p>
     </li>
   );
 }
 
-function Rows({ rows }: { readonly rows: readonly FutureRow[] }): ReactNode {
-  const { subject, variations, batch } = useFutures();
+function Rows({ rows }: { readonly rows: readonly ScenarioRow[] }): ReactNode {
+  const { subject, variations, batch } = useScenarios();
   const list = useReorderAnimation(batch);
   const length = variations[0]?.length ?? DEFAULT_SCENARIO_DURATION;
-  const words = futureWords();
+  const words = scenarioMessages();
   return (
     <>
       <div className="future-heads" aria-hidden>
         <span>{isKnob(subject) ? words.knobHeads[subject] : words.without[subject]}</span>
-        <Hours length={length} />
+        <TimeAxis length={length} />
         <span>{isKnob(subject) || batch.size > 0 ? words.byValue : words.worstFirst}</span>
       </div>
       <ol ref={list}>
@@ -108,23 +124,24 @@ function Rows({ rows }: { readonly rows: readonly FutureRow[] }): ReactNode {
 }
 
 export function WhatIf(): ReactNode {
-  const { breaking, subject, workload, guess, futures, variations, batch, past, busy, error } = useFutures();
+  const { breaking, subject, workload, guess, futures, variations, batch, past, busy, error } =
+    useScenarios();
   const [shown, setShown] = useState<"strips" | "table" | "ci">("strips");
   const section = useRef<HTMLElement>(null);
-  useFocusBack();
+  useRestoreFocus();
   // The panel replaces the stage, so take focus instead of letting it reset to the top of the page.
   useEffect(() => section.current?.focus({ preventScroll: true }), []);
-  const words = futureWords();
+  const words = scenarioMessages();
   const rows = rowsOf({ subject, variations, futures, batch });
   // Content above the rows waits for the batch to end, to avoid layout shift.
   const faults = futures.find(({ id }) => !batch.has(id))?.faults;
-  const isAsked = guess === null;
+  const awaitsGuess = guess === null;
   const what = variations[0]?.what;
   const flags = isKnob(subject) ? undefined : TRY_FLAGS[subject];
   const opened = currentScene()?.openedAt ?? 0;
   const time = past?.time ?? currentScene()?.time ?? 0;
   const show = (what: "table" | "ci"): void => setShown(shown === what ? "strips" : what);
-  if (breaking !== null) return <Survived />;
+  if (breaking !== null) return <VoteResults />;
   return (
     <section
       ref={section}
@@ -134,8 +151,8 @@ export function WhatIf(): ReactNode {
       data-busy={busy || undefined}
     >
       <header>
-        <Asked />
-        {!isAsked && <Progress />}
+        <QuestionPicker />
+        {!awaitsGuess && <Progress />}
         <span className="ways">
           <Button onClick={() => show("table")} aria-pressed={shown === "table"}>
             {shown === "table" ? words.asStrips : words.asTable}
@@ -145,7 +162,7 @@ export function WhatIf(): ReactNode {
               {words.forCi}
             </Button>
           )}
-          <Button icon label={words.close} onClick={endWondering}>
+          <Button icon label={words.close} onClick={closeWhatIf}>
             <X size={18} />
           </Button>
         </span>
@@ -153,14 +170,14 @@ export function WhatIf(): ReactNode {
           {what?.key === "set" && `${words.fates[what.fate](nameOf(workload))} `}
           {words.from(clockText(time - opened), spanText(variations[0]?.length ?? DEFAULT_SCENARIO_DURATION))}
         </p>
-        <Guessed />
+        <GuessResult />
       </header>
       <TwinFaultList faults={faults?.map(faultText) ?? []} />
-      {isAsked && <Guess />}
+      {awaitsGuess && <GuessPrompt />}
       {error !== "" && <p role="alert">{error}</p>}
       {variations.length === 0 && <p>{words.none}</p>}
       {shown === "ci" && flags !== undefined && <CiLine flags={flags} />}
-      {shown === "table" ? <FutureTable rows={rows} /> : rows.length > 0 && <Rows rows={rows} />}
+      {shown === "table" ? <ScenarioTable rows={rows} /> : rows.length > 0 && <Rows rows={rows} />}
     </section>
   );
 }

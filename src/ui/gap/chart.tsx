@@ -2,13 +2,13 @@
 import { useCallback, useState } from "react";
 import type { ReactNode } from "react";
 import type { GapView } from "../../scene/gap/types";
-import { gapWords } from "../i18n/gap";
-import { tell } from "../i18n/tell";
+import { gapMessages } from "../i18n/gap";
+import { formatCaption } from "../i18n/tell";
 import { exactSpanText } from "../i18n/units";
 import { marksOf, placeMarks, type PlacedMark } from "./marks";
 import { countTicks, placeOf, scaleOf, stepPath, timeTicks, type Scale, type Size } from "./scale";
 import { goToMark, Scrubber } from "./scrubber";
-import { stretchWords } from "./table";
+import { intervalLabels } from "./table";
 import { UsersRow } from "./users-row";
 
 /** Margin left of the plot, in em (see `.gap-chart`). */
@@ -54,19 +54,19 @@ function Lines({
 }
 
 /** Places each label inside the gap if a line of text fits, otherwise below it. */
-function Stretches({ view, scale, size }: LayerProps & { readonly size: Size }): ReactNode {
+function IntervalLabels({ view, scale, size }: LayerProps & { readonly size: Size }): ReactNode {
   const { x, y, widthOf } = scale;
   const line = 130 / size.height;
   return view.stretches.map((stretch, i) => {
     const { key, from, to, low, high } = stretch;
-    const words = stretchWords(stretch);
-    const said = [...words, ...(key === "unnoticed" ? [exactSpanText(to - from)] : [])].find(
+    const words = intervalLabels(stretch);
+    const label = [...words, ...(key === "unnoticed" ? [exactSpanText(to - from)] : [])].find(
       (one) => widthOf(one) <= x(to) - x(from),
     );
     const middle =
       y(low) - y(high) >= line ? (y(low) + y(high)) / 2 : Math.min(y(low) + 0.6 * line, 100 - line / 2);
     return (
-      said && (
+      label && (
         <span
           key={i}
           className="gap-stretch"
@@ -74,7 +74,7 @@ function Stretches({ view, scale, size }: LayerProps & { readonly size: Size }):
           style={{ ...placeOf(scale, stretch), top: `${middle}%` }}
           aria-hidden
         >
-          {said}
+          {label}
         </span>
       )
     );
@@ -82,7 +82,7 @@ function Stretches({ view, scale, size }: LayerProps & { readonly size: Size }):
 }
 
 function TimeAxis({ view, scale, size }: LayerProps & { readonly size: Size }): ReactNode {
-  const words = gapWords();
+  const words = gapMessages();
   const { origin, to, now, isCut, curve, other } = view;
   const folded = [curve, other].find((one) => one?.isFolded);
   const note = [
@@ -95,11 +95,11 @@ function TimeAxis({ view, scale, size }: LayerProps & { readonly size: Size }): 
   return (
     <div className="gap-axis">
       {timeTicks(to - origin, size).map((tick) => {
-        const [said, x] = [exactSpanText(tick), scale.x(origin + tick)];
+        const [label, x] = [exactSpanText(tick), scale.x(origin + tick)];
         return (
-          x + scale.widthOf(said) / 2 < 100 - scale.widthOf(note) && (
+          x + scale.widthOf(label) / 2 < 100 - scale.widthOf(note) && (
             <span key={tick} style={{ left: `${x}%` }} aria-hidden>
-              {said}
+              {label}
             </span>
           )
         );
@@ -110,7 +110,7 @@ function TimeAxis({ view, scale, size }: LayerProps & { readonly size: Size }): 
 }
 
 export function Chart({ view }: { readonly view: GapView }): ReactNode {
-  const words = gapWords();
+  const words = gapMessages();
   const [size, measure] = useSize();
   const scale = scaleOf(view, size);
   const marks = marksOf(view);
@@ -126,7 +126,7 @@ export function Chart({ view }: { readonly view: GapView }): ReactNode {
                 type="button"
                 data-gap-mark={mark.caption?.key ?? "action"}
                 style={{ left: `${label.left}%`, width: `${label.width}%` }}
-                title={mark.caption ? tell(mark.caption).sentence : mark.words}
+                title={mark.caption ? formatCaption(mark.caption).sentence : mark.words}
                 onClick={() => goToMark(mark)}
               >
                 {label.words}
@@ -142,7 +142,7 @@ export function Chart({ view }: { readonly view: GapView }): ReactNode {
         ))}
         <Lines view={view} scale={scale} marks={placed} />
         {view.time < view.now && <i className="gap-cursor" style={{ left: `${scale.x(view.time)}%` }} />}
-        <Stretches view={view} scale={scale} size={size} />
+        <IntervalLabels view={view} scale={scale} size={size} />
         <Scrubber view={view} marks={marks} />
       </div>
       <UsersRow name={words.users} curve={view.curve} scale={scale} />

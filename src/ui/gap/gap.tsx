@@ -4,12 +4,12 @@ import { memo, useDeferredValue, useState } from "react";
 import type { ReactNode } from "react";
 import type { GapView } from "../../scene/gap/types";
 import { branchName } from "../i18n/branch-name";
-import { gapWords } from "../i18n/gap";
+import { gapMessages } from "../i18n/gap";
 import { clockText } from "../i18n/text";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { useUi } from "../store/ui-store";
 import { Chart } from "./chart";
-import { NUMBERS } from "./scale";
+import { SERIES } from "./scale";
 import { GapTable } from "./table";
 import { useGap } from "./use-gap";
 import "./gap.css";
@@ -57,7 +57,7 @@ const Tables = memo(function Tables({ view, otherName }: ViewProps): ReactNode {
   return (
     <>
       <GapTable
-        name={gapWords().changes}
+        name={gapMessages().changes}
         curve={view.curve}
         origin={view.origin}
         stretches={view.stretches}
@@ -68,10 +68,10 @@ const Tables = memo(function Tables({ view, otherName }: ViewProps): ReactNode {
 });
 
 function Legend({ view, otherName }: ViewProps): ReactNode {
-  const words = gapWords();
+  const words = gapMessages();
   return (
     <ul className="gap-legend">
-      {NUMBERS.map((name) => (
+      {SERIES.map((name) => (
         <li key={name} data-series={name}>
           {words[name]} <b>{view.curve.current[name]}</b>
         </li>
@@ -91,7 +91,7 @@ function usePicked(onStage: unknown): readonly [string | undefined, (value: stri
 }
 
 export function Gap(): ReactNode {
-  const words = gapWords();
+  const words = gapMessages();
   const { current, branches } = useCluster((state) => state.branches);
   const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
   const comparing = useUi((state) => state.comparing);
@@ -102,7 +102,7 @@ export function Gap(): ReactNode {
   const other = others.find(({ id }) => String(id) === range);
   const view = useGap({ workload, from: range === WHOLE ? 0 : gapFrom, other: other?.id });
   // Render the tables in a separate task.
-  const tabled = useDeferredValue(view instanceof Error ? undefined : view);
+  const deferredView = useDeferredValue(view instanceof Error ? undefined : view);
   if (view === undefined) return null;
   if (view instanceof Error) return <p className="px-4 py-2 text-mut">{view.message}</p>;
   if (view.workload === "") return <p className="px-4 py-2 text-mut">{words.none}</p>;
@@ -132,7 +132,7 @@ export function Gap(): ReactNode {
         <Legend view={view} otherName={otherName} />
       </div>
       <Chart view={view} />
-      {tabled && <Tables view={tabled} otherName={otherName} />}
+      {deferredView && <Tables view={deferredView} otherName={otherName} />}
     </div>
   );
 }

@@ -3,8 +3,8 @@ import type { UserAction } from "../../scene/deeds";
 import type { GapView } from "../../scene/gap/types";
 import { firstPart } from "../../shared/path";
 import type { CaptionView } from "../../worker/protocol/protocol";
-import { gapWords } from "../i18n/gap";
-import { deedText } from "../i18n/views";
+import { gapMessages } from "../i18n/gap";
+import { userActionText } from "../i18n/views";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import type { Scale } from "./scale";
 
@@ -18,10 +18,10 @@ export interface Mark {
 }
 
 /** Caption keys that affect every workload. */
-const OF_CLUSTER = /^(?:quorum|api)-/;
-const LONGEST = 26;
+const CLUSTER_WIDE_CAPTION = /^(?:quorum|api)-/;
+const MAX_LABEL_LENGTH = 26;
 /** Marks closer than this are merged, in percent of the width. */
-const CLOSE = 1.2;
+const MERGE_DISTANCE = 1.2;
 
 /** The machines that an action breaks. */
 export function faultedHosts({ key, values }: UserAction): string[] {
@@ -39,18 +39,21 @@ export function marksOf(view: GapView): Mark[] {
   const about = new Set(view.about);
   const isShown = ({ at }: { readonly at: number }): boolean => at >= view.origin && at <= view.to;
   // Match only the caption's primary subject, so that other pods on the same machine get no mark.
-  const told = story.filter(
-    (one) => isShown(one) && one.weight > 0 && (about.has(one.about[0] ?? "") || OF_CLUSTER.test(one.key)),
+  const captions = story.filter(
+    (one) =>
+      isShown(one) && one.weight > 0 && (about.has(one.about[0] ?? "") || CLUSTER_WIDE_CAPTION.test(one.key)),
   );
   const actions = clock.marks.filter(isShown).map(({ at, deed }): Mark => {
     const hosts = faultedHosts(deed);
     const isUnrelated = hosts.length > 0 && !hosts.some((host) => view.disruptedHosts.includes(host));
-    return { at, words: deedText(deed), isUnrelated };
+    return { at, words: userActionText(deed), isUnrelated };
   });
   return [
     ...actions.sort((a, b) => Number(a.isUnrelated) - Number(b.isUnrelated)),
-    ...Object.entries(gapWords().marks).flatMap(([key, words]) =>
-      told.filter((caption) => caption.key === key).map((caption) => ({ at: caption.at, words, caption })),
+    ...Object.entries(gapMessages().marks).flatMap(([key, words]) =>
+      captions
+        .filter((caption) => caption.key === key)
+        .map((caption) => ({ at: caption.at, words, caption })),
     ),
   ];
 }
@@ -63,14 +66,14 @@ export interface PlacedMark {
 }
 
 const shorten = (words: string): string =>
-  words.length > LONGEST ? `${words.slice(0, LONGEST - 1)}…` : words;
+  words.length > MAX_LABEL_LENGTH ? `${words.slice(0, MAX_LABEL_LENGTH - 1)}…` : words;
 
 /** Lays out marks left to right without overlapping labels. No label starts left of `minLeft`. */
-export function placeMarks(marks: readonly Mark[], scale: Scale, least: number): PlacedMark[] {
+export function placeMarks(marks: readonly Mark[], scale: Scale, minLeft: number): PlacedMark[] {
   const placed: (PlacedMark & { also?: string })[] = [];
   for (const mark of marks) {
     const x = scale.x(mark.at);
-    const near = placed.find((one) => Math.abs(one.x - x) < CLOSE);
+    const near = placed.find((one) => Math.abs(one.x - x) < MERGE_DISTANCE);
     if (!near) placed.push({ mark, x });
     else if (!mark.caption && mark.isUnrelated === near.mark.isUnrelated && mark.words !== near.mark.words)
       near.also = near.also === undefined ? shorten(mark.words) : "…";
@@ -82,7 +85,7 @@ export function placeMarks(marks: readonly Mark[], scale: Scale, least: number):
     const taken = placed.flatMap(({ label }) => label ?? []);
     const best = x < 10 ? x - width * 0.9 : x - width / 2;
     const left = [best, ...taken.flatMap((one) => [one.left + one.width + 0.1, one.left - width - 0.1])]
-      .map((one) => Math.max(least, Math.min(100 - width, one)))
+      .map((one) => Math.max(minLeft, Math.min(100 - width, one)))
       .find(
         (one) =>
           one <= x &&

@@ -2,22 +2,22 @@
 import { useState } from "react";
 import type { KeyboardEvent, MouseEvent, ReactNode } from "react";
 import type { GapView } from "../../scene/gap/types";
-import { gapWords } from "../i18n/gap";
+import { gapMessages } from "../i18n/gap";
 import { exactSpanText } from "../i18n/units";
 import { useCluster } from "../store/cluster-store";
-import { recorded } from "../store/picture";
+import { currentRecording } from "../store/picture";
 import { lookAt, lookAtCaption, lookAtTime } from "../store/time-travel";
 import type { Mark } from "./marks";
-import { NUMBERS } from "./scale";
+import { SERIES } from "./scale";
 
 /** Seeks to the first frame that includes the marked event. */
 export function goToMark({ at, caption }: Mark): void {
-  const recording = recorded();
+  const recording = currentRecording();
   if (caption) lookAtCaption(caption);
   else if (recording) lookAt(recording.after(at + 1));
 }
 
-const lookedAt = (): number => useCluster.getState().looking?.time ?? Infinity;
+const viewedTime = (): number => useCluster.getState().looking?.time ?? Infinity;
 
 export function Scrubber({
   view,
@@ -26,7 +26,7 @@ export function Scrubber({
   readonly view: GapView;
   readonly marks: readonly Mark[];
 }): ReactNode {
-  const words = gapWords();
+  const words = gapMessages();
   const { from, to, origin, time, curve } = view;
   // Several stops can share a frame, so keyboard navigation continues from the last stop.
   const [last, setLast] = useState<{ readonly stop: Mark; readonly shown: number }>();
@@ -34,7 +34,7 @@ export function Scrubber({
     const stops = [...marks, ...curve.rows.slice(1).map(({ at }) => ({ at, words: "" }))].sort(
       (a, b) => a.at - b.at,
     );
-    const here = last?.shown === lookedAt() ? last.stop.at : lookedAt();
+    const here = last?.shown === viewedTime() ? last.stop.at : viewedTime();
     const first = { at: origin, words: "" };
     const end = { at: Infinity, words: "" };
     const next = stops.find(({ at }) => at > here) ?? end;
@@ -52,14 +52,14 @@ export function Scrubber({
     event.preventDefault();
     if (stop === end) lookAtTime(Infinity);
     else goToMark(stop);
-    setLast({ stop, shown: lookedAt() });
+    setLast({ stop, shown: viewedTime() });
   };
   const onClick = ({ currentTarget, clientX }: MouseEvent): void => {
     const { left, width } = currentTarget.getBoundingClientRect();
     lookAtTime(Math.round(from + ((to - from) * (clientX - left)) / width));
   };
   const passed = Math.max(0, Math.min(time, to) - origin);
-  const numbers = NUMBERS.map((name) => `${words[name]} ${curve.current[name]}`).join(", ");
+  const numbers = SERIES.map((name) => `${words[name]} ${curve.current[name]}`).join(", ");
   return (
     <div
       className="gap-scrubber"

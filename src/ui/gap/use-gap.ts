@@ -4,13 +4,13 @@ import type { GapView } from "../../scene/gap/types";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { useUi } from "../store/ui-store";
 import { useQuery } from "../store/use-query";
-import { tell } from "../store/wire";
+import { sendToWorker } from "../store/wire";
 import { faultedHosts } from "./marks";
 
 /** Only the first captions of a story determine the workload, so that the chart does not switch later. */
-const SENTENCES = 40;
+const MAX_CAPTIONS_SEARCHED = 40;
 
-export interface Choice {
+export interface GapOptions {
   readonly workload: string | undefined;
   /** null: since the last action. */
   readonly from: number | null;
@@ -27,7 +27,7 @@ function useSelectedId(): string | undefined {
   });
 }
 
-export function useGap({ workload, from: given, other }: Choice): GapView | Error | undefined {
+export function useGap({ workload, from: requestedFrom, other }: GapOptions): GapView | Error | undefined {
   const selected = useSelectedId();
   const shown = useRef<{ readonly view: GapView; readonly action: number }>(null);
   return useQuery(
@@ -41,31 +41,31 @@ export function useGap({ workload, from: given, other }: Choice): GapView | Erro
           at !== undefined && before && at >= before.view.from && at <= before.view.to
             ? before.action
             : (clock.marks.findLast((mark) => mark.at <= (at ?? Infinity))?.at ?? 0);
-        const parting = branches.branches.find(({ id }) => id === other)?.from;
-        const from = given ?? parting ?? action;
+        const forkTime = branches.branches.find(({ id }) => id === other)?.from;
+        const from = requestedFrom ?? forkTime ?? action;
         const beat = sceneOf(state)?.beat;
-        const told = [
+        const captions = [
           ...(beat && "wants" in beat.values ? [beat] : []),
-          ...story.filter((one) => one.at >= from).slice(0, SENTENCES),
+          ...story.filter((one) => one.at >= from).slice(0, MAX_CAPTIONS_SEARCHED),
         ];
         const query = {
           at,
           from,
           other,
-          fromRest: given === null && other !== undefined,
+          fromRest: requestedFrom === null && other !== undefined,
           faults:
-            given === null
+            requestedFrom === null
               ? clock.marks.flatMap((mark) => faultedHosts(mark.deed).map((host) => ({ at: mark.at, host })))
               : [],
           until: clock.marks.at(-1)?.at,
           chosen: [workload ?? [], selected ?? []].flat(),
-          told: told.flatMap(({ about }) => about[0] ?? []),
+          told: captions.flatMap(({ about }) => about[0] ?? []),
         };
-        const view = await tell({ t: "gap", query });
+        const view = await sendToWorker({ t: "gap", query });
         shown.current = view && { view, action };
         return view;
       },
-      [workload, selected, given, other],
+      [workload, selected, requestedFrom, other],
     ),
   );
 }

@@ -1,7 +1,7 @@
 /** Shows when users sent requests and when those failed. */
 import type { ReactNode } from "react";
 import type { Curve, Outage } from "../../scene/gap/types";
-import { gapWords } from "../i18n/gap";
+import { gapMessages } from "../i18n/gap";
 import { placeOf, type Scale } from "./scale";
 
 /** Failure percentage. 100 only if every request failed. */
@@ -15,7 +15,7 @@ interface UsersRowProps {
 }
 
 export function UsersRow({ name, curve: { asked, outages }, scale }: UsersRowProps): ReactNode {
-  const words = gapWords();
+  const words = gapMessages();
   const { x, widthOf } = scale;
   return (
     <div className="gap-users">
@@ -26,16 +26,16 @@ export function UsersRow({ name, curve: { asked, outages }, scale }: UsersRowPro
       {outages.length === 0 && <p>{asked.length > 0 ? words.noneFailed : words.nobody}</p>}
       {outages.map((outage, i) => {
         const count = words.failedOf(outage.failed, outage.total);
-        const said = outage.total < 10 ? count : words.failed(percentOf(outage));
-        const rooms = {
+        const label = outage.total < 10 ? count : words.failed(percentOf(outage));
+        const spaces = {
           inside: x(outage.to) - x(outage.from),
           after: x(outages[i + 1]?.from ?? Infinity) - x(outage.to),
           before: i === 0 ? x(outage.from) : 0,
         };
-        const side = Object.entries(rooms).find(([, room]) => room > widthOf(`${said}  `))?.[0];
+        const side = Object.entries(spaces).find(([, space]) => space > widthOf(`${label}  `))?.[0];
         return (
           <b key={i} style={placeOf(scale, outage)} title={count} data-outage={side ?? ""}>
-            {side && <span>{said}</span>}
+            {side && <span>{label}</span>}
           </b>
         );
       })}

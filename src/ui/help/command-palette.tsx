@@ -3,28 +3,28 @@ import { Command, useCommandState } from "cmdk";
 import type { ReactNode } from "react";
 import { allFaultActions } from "../actions/fault-actions";
 import { keyOf } from "../actions/keys";
-import { contextOf, isEnabled, paletteOffers, perform } from "../actions/registry";
+import { contextOf, isEnabled, paletteEntries, perform } from "../actions/registry";
 import { text } from "../i18n/text";
 import { currentScene, listsOf, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 import { inspect, useUi } from "../store/ui-store";
 import { useDictionary } from "../words/dictionary";
 import { usePresentScale } from "./present-scale";
-import { openWord } from "./sought";
+import { openGlossaryTerm } from "./sought";
 
-const MOST_THINGS = 300;
+const MAX_ENTITIES = 300;
 
-interface Thing {
+interface EntityItem {
   readonly entity: Entity;
   readonly name: string;
   readonly note: string;
 }
 
-function things(): readonly Thing[] {
+function entityItems(): readonly EntityItem[] {
   const scene = currentScene();
   if (!scene) return [];
   const { masters, workers, workloads } = listsOf(useCluster.getState());
-  const found: Thing[] = [];
+  const found: EntityItem[] = [];
   for (const id of workloads) {
     const { kind = "", name = "" } = scene.workloads[id] ?? {};
     found.push({ entity: { kind: "workload", id }, name, note: kind });
@@ -41,14 +41,14 @@ function things(): readonly Thing[] {
     found.push({ entity: { kind: "host", id }, name: id, note: scene.hosts[id]?.kind ?? "" });
   }
   for (const pod of Object.values(scene.pods)) {
-    if (found.length >= MOST_THINGS) break;
+    if (found.length >= MAX_ENTITIES) break;
     if (!pod.system) found.push({ entity: { kind: "pod", id: pod.uid }, name: pod.name, note: pod.node });
   }
   return found;
 }
 
 /** Scores a row. Every word of the query must occur, and prefix matches rank first. */
-export function matchOf(row: string, typed: string): number {
+export function matchScore(row: string, typed: string): number {
   const low = row.toLowerCase();
   const wanted = typed.toLowerCase().trim();
   if (!wanted.split(/\s+/).every((word) => low.includes(word))) return 0;
@@ -58,10 +58,10 @@ export function matchOf(row: string, typed: string): number {
 const close = (): void => useUi.setState({ palette: false });
 
 /** There are many faults, so they appear only with a query. "Break" matches all of them. */
-function Faults(): ReactNode {
-  const isSought = useCommandState(({ search }) => search !== "");
+function FaultItems(): ReactNode {
+  const hasQuery = useCommandState(({ search }) => search !== "");
   const context = contextOf();
-  return [...(isSought ? allFaultActions(context) : [])].map(([label, action]) => (
+  return [...(hasQuery ? allFaultActions(context) : [])].map(([label, action]) => (
     <Command.Item
       key={label}
       value={`${text.menu.break} ${label} ${action.id}`}
@@ -78,7 +78,7 @@ function Faults(): ReactNode {
 }
 
 /** Glossary terms, which open in Help. */
-function Words(): ReactNode {
+function GlossaryItems(): ReactNode {
   const dictionary = useDictionary();
   return Object.entries(dictionary?.glossary ?? {}).map(([word, { name, as = "" }]) => (
     <Command.Item
@@ -87,7 +87,7 @@ function Words(): ReactNode {
       className="menu-item"
       onSelect={() => {
         close();
-        openWord(name);
+        openGlossaryTerm(name);
       }}
     >
       {text.help.words}: {name}
@@ -106,14 +106,14 @@ export function CommandPalette({ children }: { readonly children?: ReactNode }):
       label={text.palette.label}
       className="w-[560px] max-w-full"
       style={{ zoom }}
-      filter={matchOf}
+      filter={matchScore}
       overlayClassName="fixed inset-0 z-50 bg-bg/60"
       contentClassName="panel fixed left-1/2 top-[12vh] z-50 w-max max-w-[94vw] -translate-x-1/2 overflow-hidden"
     >
       <Command.Input className="palette-input" placeholder={text.palette.placeholder} />
       <Command.List className="max-h-[50vh] scroll-py-2 overflow-auto p-1.5">
         <Command.Empty className="p-4 text-mut">{text.palette.empty}</Command.Empty>
-        {things().map(({ entity, name, note }) => (
+        {entityItems().map(({ entity, name, note }) => (
           <Command.Item
             key={`${entity.kind}:${entity.id}`}
             value={`${name} ${note} ${entity.id}`}
@@ -127,7 +127,7 @@ export function CommandPalette({ children }: { readonly children?: ReactNode }):
             <span className="text-[11px] text-dim">{note}</span>
           </Command.Item>
         ))}
-        {paletteOffers(context).map(({ id, label, action, context: on }) => (
+        {paletteEntries(context).map(({ id, label, action, context: on }) => (
           <Command.Item
             key={id}
             value={`${label} ${id}`}
@@ -143,8 +143,8 @@ export function CommandPalette({ children }: { readonly children?: ReactNode }):
           </Command.Item>
         ))}
         {children}
-        <Faults />
-        <Words />
+        <FaultItems />
+        <GlossaryItems />
       </Command.List>
     </Command.Dialog>
   );

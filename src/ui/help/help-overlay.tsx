@@ -5,17 +5,17 @@ import { generalKeys, presentingKeys, type KeyRow } from "../actions/keys";
 import { LANGUAGES, chooseLanguage, useLanguage } from "../actions/language";
 import { Button } from "../components/button";
 import { Cross } from "../components/glyphs";
-import { foreign, text } from "../i18n/text";
+import { activeTranslations, text } from "../i18n/text";
 import type { Language } from "../i18n/text";
 import { keyText } from "../i18n/views";
-import { useFocusBack } from "../hooks/focus";
+import { useRestoreFocus } from "../hooks/focus";
 import { simulated as inEnglish } from "../i18n/en/simulated";
 import { setSingleKeys, useUi } from "../store/ui-store";
 import { usePresentScale } from "./present-scale";
 import { Simulated } from "./simulated";
-import { forgetSought, useSought, type HelpTab } from "./sought";
-import { TryList, tryWords } from "./try-list";
-import { WordList } from "./word-list";
+import { resetHelpStore, useHelpStore, type HelpTab } from "./sought";
+import { TryList, tryMessages } from "./try-list";
+import { GlossaryList } from "./word-list";
 
 function KeyList({ rows }: { readonly rows: readonly KeyRow[] }): ReactNode {
   return (
@@ -71,14 +71,16 @@ function Keys(): ReactNode {
 }
 
 /** A language change remounts the dialog. This flag returns focus to the language button. */
-let chosen = false;
+let languageChanged = false;
 
-function keepPlace(event: Event): void {
+function restoreFocus(event: Event): void {
   event.preventDefault();
   document
-    .querySelector<HTMLElement>(`.help ${chosen ? "[data-language][aria-pressed=true]" : "[data-close]"}`)
+    .querySelector<HTMLElement>(
+      `.help ${languageChanged ? "[data-language][aria-pressed=true]" : "[data-close]"}`,
+    )
     ?.focus();
-  chosen = false;
+  languageChanged = false;
 }
 
 function LanguageChoice(): ReactNode {
@@ -92,7 +94,7 @@ function LanguageChoice(): ReactNode {
           data-language={language}
           aria-pressed={language === now}
           onClick={() => {
-            chosen = language !== now;
+            languageChanged = language !== now;
             chooseLanguage(language);
           }}
         >
@@ -105,12 +107,12 @@ function LanguageChoice(): ReactNode {
 
 function close(): void {
   useUi.setState({ help: false });
-  forgetSought();
+  resetHelpStore();
 }
 
 export function HelpOverlay(): ReactNode {
-  useFocusBack();
-  const chosenTab = useSought((state) => state.tab);
+  useRestoreFocus();
+  const chosenTab = useHelpStore((state) => state.tab);
   const present = useUi((state) => state.present);
   // A presenter most likely wants the shortcuts.
   const tab = chosenTab ?? (present ? "keys" : "tries");
@@ -123,7 +125,7 @@ export function HelpOverlay(): ReactNode {
           className="panel help"
           style={{ zoom }}
           aria-describedby={undefined}
-          onOpenAutoFocus={keepPlace}
+          onOpenAutoFocus={restoreFocus}
         >
           <div className="flex items-start justify-between">
             <Dialog.Title className="mr-auto text-[20px] font-[560]">{text.help.title}</Dialog.Title>
@@ -134,10 +136,10 @@ export function HelpOverlay(): ReactNode {
               </Button>
             </Dialog.Close>
           </div>
-          <Tabs.Root value={tab} onValueChange={(next) => useSought.setState({ tab: next as HelpTab })}>
+          <Tabs.Root value={tab} onValueChange={(next) => useHelpStore.setState({ tab: next as HelpTab })}>
             <Tabs.List className="tabs" aria-label={text.help.title}>
               <Tabs.Trigger value="tries" className="tab">
-                {tryWords().tab}
+                {tryMessages().tab}
               </Tabs.Trigger>
               <Tabs.Trigger value="keys" className="tab">
                 {text.help.keys}
@@ -146,7 +148,7 @@ export function HelpOverlay(): ReactNode {
                 {text.help.words}
               </Tabs.Trigger>
               <Tabs.Trigger value="simulated" className="tab">
-                {(foreign?.simulated ?? inEnglish).tab}
+                {(activeTranslations?.simulated ?? inEnglish).tab}
               </Tabs.Trigger>
             </Tabs.List>
             <Tabs.Content value="tries">
@@ -156,7 +158,7 @@ export function HelpOverlay(): ReactNode {
               <Keys />
             </Tabs.Content>
             <Tabs.Content value="words">
-              <WordList />
+              <GlossaryList />
             </Tabs.Content>
             <Tabs.Content value="simulated">
               <Simulated />

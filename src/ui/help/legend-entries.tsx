@@ -2,14 +2,14 @@
 import type { ReactNode } from "react";
 import { HardDrive, Scissors, Turtle } from "lucide-react";
 import { FAULT_SIGNS } from "../components/fault-signs";
-import { Cross, Crown, Disk, Lock, LookSign, PartSign, PowerSign, Unplugged } from "../components/glyphs";
-import type { LookName } from "../components/glyphs";
-import type { LegendWords } from "../i18n/en/legend";
-import { faultWords } from "../i18n/faults";
+import { Cross, Crown, Disk, Lock, PodStateIcon, PartSign, PowerSign, Unplugged } from "../components/glyphs";
+import type { PodIconName } from "../components/glyphs";
+import type { LegendMessages } from "../i18n/en/legend";
+import { faultMessages } from "../i18n/faults";
 import { text } from "../i18n/text";
 import { NO_ENTRY, SHAPE_SIGNS, sign } from "./shape-signs";
 
-const pod = (look: LookName, fill: string): ReactNode => (
+const pod = (look: PodIconName, fill: string): ReactNode => (
   <span
     className="pod size-6"
     data-level="square"
@@ -17,7 +17,7 @@ const pod = (look: LookName, fill: string): ReactNode => (
     data-look={look}
     data-fill={fill}
   >
-    <LookSign look={look} size={12} />
+    <PodStateIcon look={look} size={12} />
   </span>
 );
 
@@ -34,7 +34,7 @@ interface Group {
   readonly entries: readonly Entry[];
 }
 
-const pods = (signs: LegendWords["signs"]): Entry[] => [
+const pods = (signs: LegendMessages["signs"]): Entry[] => [
   [signs.ready, pod("ready", "full")],
   [signs["not-ready"], pod("not-ready", "half")],
   [signs.creating, pod("creating", "low")],
@@ -75,7 +75,7 @@ const pods = (signs: LegendWords["signs"]): Entry[] => [
   [signs.volume, <Disk key="volume" />],
 ];
 
-const machines = (signs: LegendWords["signs"]): Entry[] => [
+const machines = (signs: LegendMessages["signs"]): Entry[] => [
   [
     signs.crown,
     <span key="crown" className="lead">
@@ -107,7 +107,7 @@ const machines = (signs: LegendWords["signs"]): Entry[] => [
   ],
   [signs.power, <PowerSign key="power" />],
   ...FAULT_SIGNS.map(([fault, Sign]): Entry => [
-    faultWords()[fault].sign,
+    faultMessages()[fault].sign,
     <Sign key={fault} size={16} className="text-gold" />,
   ]),
   [signs.slowDisk, <HardDrive key="slowDisk" size={16} className="text-gold" />],
@@ -121,7 +121,7 @@ const machines = (signs: LegendWords["signs"]): Entry[] => [
   ],
 ];
 
-const lines = (signs: LegendWords["signs"]): Entry[] => [
+const lines = (signs: LegendMessages["signs"]): Entry[] => [
   [signs.wire, line("")],
   [signs.rail, line("rail")],
   [signs.endpoint, line("endpoint")],
@@ -137,7 +137,7 @@ const lines = (signs: LegendWords["signs"]): Entry[] => [
   [signs.bad, <Turtle key="bad" size={16} className="text-gold" />],
 ];
 
-export const legendGroups = ({ groups, signs, shapes, figures }: LegendWords): readonly Group[] => [
+export const legendGroups = ({ groups, signs, shapes, figures }: LegendMessages): readonly Group[] => [
   { title: groups.pods, entries: pods(signs) },
   { title: groups.machines, entries: machines(signs) },
   { title: groups.lines, entries: lines(signs) },

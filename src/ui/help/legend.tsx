@@ -4,14 +4,14 @@ import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { Cross } from "../components/glyphs";
 import { legend as english } from "../i18n/en/legend";
-import { foreign } from "../i18n/text";
+import { activeTranslations } from "../i18n/text";
 import { useUi } from "../store/ui-store";
 import { usePresentScale } from "./present-scale";
 import { legendGroups } from "./legend-entries";
 
 export function Legend(): ReactNode {
   const box = useRef<HTMLElement>(null);
-  const words = foreign?.legend ?? english;
+  const words = activeTranslations?.legend ?? english;
   const zoom = usePresentScale();
   useEffect(() => {
     box.current?.focus();

@@ -2,7 +2,7 @@
 import { useState, type ReactNode } from "react";
 import { useLanguage } from "../actions/language";
 import { simulated as inEnglish } from "../i18n/en/simulated";
-import { foreign } from "../i18n/text";
+import { activeTranslations } from "../i18n/text";
 import { matches, searchProducts } from "./search";
 import "../theme/words.css";
 
@@ -19,7 +19,7 @@ function Bullets({ items }: { readonly items: readonly string[] }): ReactNode {
 }
 
 export function Simulated(): ReactNode {
-  const words = foreign?.simulated ?? inEnglish;
+  const words = activeTranslations?.simulated ?? inEnglish;
   const language = useLanguage((state) => state.language);
   const [query, setQuery] = useState("");
   const searching = query.trim() !== "";

@@ -5,14 +5,14 @@ import { useUi } from "../store/ui-store";
 export type HelpTab = "tries" | "keys" | "words" | "simulated";
 
 /** `tab` is null until the user picks one. */
-export const useSought = create<{ readonly tab: HelpTab | null; readonly word: string }>()(() => ({
+export const useHelpStore = create<{ readonly tab: HelpTab | null; readonly word: string }>()(() => ({
   tab: null,
   word: "",
 }));
 
-export const forgetSought = (): void => useSought.setState({ tab: null, word: "" });
+export const resetHelpStore = (): void => useHelpStore.setState({ tab: null, word: "" });
 
-export function openWord(word: string): void {
-  useSought.setState({ tab: "words", word });
+export function openGlossaryTerm(word: string): void {
+  useHelpStore.setState({ tab: "words", word });
   useUi.setState({ help: true });
 }

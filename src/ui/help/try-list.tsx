@@ -6,23 +6,23 @@ import { isScalable } from "../actions/requests";
 import { scaleTo } from "../actions/scaling";
 import { Button } from "../components/button";
 import { tries as inEnglish, type TryId } from "../i18n/en/tries";
-import { foreign } from "../i18n/text";
+import { activeTranslations } from "../i18n/text";
 import { currentScene, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 import { select, useUi } from "../store/ui-store";
 
 /** Call at render time, because the language can change. */
-export const tryWords = (): typeof inEnglish => foreign?.tries ?? inEnglish;
+export const tryMessages = (): typeof inEnglish => activeTranslations?.tries ?? inEnglish;
 
-const MANY = 20;
+const SCALE_UP_REPLICAS = 20;
 
-interface Doing {
+interface TryButton {
   readonly label: string;
   readonly perform: () => void;
 }
 
 /** Builds a button that selects an entity and performs one of its menu actions. */
-function to(entity: Entity, action: string, label: string): Doing {
+function actionButton(entity: Entity, action: string, label: string): TryButton {
   return {
     label,
     perform: () => {
@@ -35,8 +35,8 @@ function to(entity: Entity, action: string, label: string): Doing {
 }
 
 /** The buttons that start each experiment. Empty where the cluster has no suitable target. */
-function doingsNow(): readonly (readonly [TryId, readonly Doing[]])[] {
-  const words = tryWords();
+function availableButtons(): readonly (readonly [TryId, readonly TryButton[]])[] {
+  const words = tryMessages();
   const { hosts = {}, workloads = {}, pods = {} } = currentScene() ?? {};
   const workload = Object.values(workloads).find(({ kind, system }) => !system && isScalable(kind));
   const pod = workload?.pods.map((uid) => pods[uid]).find((one) => one?.actual === "ready");
@@ -44,14 +44,14 @@ function doingsNow(): readonly (readonly [TryId, readonly Doing[]])[] {
   const leader = Object.values(hosts).find(({ powered, etcd }) => powered && etcd?.role === "leader");
   const host = (id: string): Entity => ({ kind: "host", id });
   return [
-    ["worker", worker ? [to(host(worker.id), "power", words.off(worker.id))] : []],
-    ["masters", leader ? [to(host(leader.id), "power", words.off(leader.id))] : []],
+    ["worker", worker ? [actionButton(host(worker.id), "power", words.off(worker.id))] : []],
+    ["masters", leader ? [actionButton(host(leader.id), "power", words.off(leader.id))] : []],
     [
       "pod",
       pod
         ? [
-            to({ kind: "pod", id: pod.uid }, "delete-pod", words.delete(pod.name)),
-            to({ kind: "pod", id: pod.uid }, "crash-container", words.crash(pod.name)),
+            actionButton({ kind: "pod", id: pod.uid }, "delete-pod", words.delete(pod.name)),
+            actionButton({ kind: "pod", id: pod.uid }, "crash-container", words.crash(pod.name)),
           ]
         : [],
     ],
@@ -59,15 +59,18 @@ function doingsNow(): readonly (readonly [TryId, readonly Doing[]])[] {
       "update",
       workload
         ? [
-            { label: words.scale(workload.name, MANY), perform: () => scaleTo(workload, MANY) },
-            to({ kind: "workload", id: workload.id }, "set-image", words.image(workload.name)),
+            {
+              label: words.scale(workload.name, SCALE_UP_REPLICAS),
+              perform: () => scaleTo(workload, SCALE_UP_REPLICAS),
+            },
+            actionButton({ kind: "workload", id: workload.id }, "set-image", words.image(workload.name)),
           ]
         : [],
     ],
     [
       "past",
       worker && !hasCuts(contextOf(host(worker.id)), worker.id)
-        ? [to(host(worker.id), "cut", words.cut(worker.id))]
+        ? [actionButton(host(worker.id), "cut", words.cut(worker.id))]
         : [],
     ],
     ["terminal", [{ label: words.terminal, perform: () => useUi.setState({ dock: "kubectl" }) }]],
@@ -76,23 +79,23 @@ function doingsNow(): readonly (readonly [TryId, readonly Doing[]])[] {
 }
 
 /** Renders text between backticks as code. */
-const withCode = (said: string): ReactNode =>
-  said.split("`").map((part, i) => (i % 2 === 1 ? <code key={i}>{part}</code> : part));
+const withCode = (message: string): ReactNode =>
+  message.split("`").map((part, i) => (i % 2 === 1 ? <code key={i}>{part}</code> : part));
 
 export function TryList({ close }: { readonly close: () => void }): ReactNode {
   // Re-render every virtual second, so that the buttons name pods that still exist.
   useCluster(({ clock }) => Math.floor(clock.time / 1_000_000));
-  const { intro, items, more, facts } = tryWords();
+  const { intro, items, more, facts } = tryMessages();
   return (
     <>
       <p className="mb-3 mt-3 text-mut">{intro}</p>
       <ol className="m-0 list-decimal space-y-4 pl-5 [overflow-wrap:anywhere]">
-        {doingsNow().map(([id, doings]) => (
+        {availableButtons().map(([id, buttons]) => (
           <li key={id} data-try={id}>
             <h3 className="font-[600]">{items[id].title}</h3>
             <p className="my-1">{withCode(items[id].says)}</p>
             <div className="flex flex-wrap gap-2">
-              {doings.map(({ label, perform: act }) => (
+              {buttons.map(({ label, perform: act }) => (
                 <Button
                   key={label}
                   onClick={() => {

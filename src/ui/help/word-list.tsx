@@ -3,15 +3,15 @@ import type { ReactNode } from "react";
 import { text } from "../i18n/text";
 import { useDictionary } from "../words/dictionary";
 import { LessonLink } from "../words/lesson-link";
-import { useSought } from "./sought";
+import { useHelpStore } from "./sought";
 import "../theme/words.css";
-import { wordsLike } from "./words-like";
+import { searchGlossary } from "./words-like";
 
-export function WordList(): ReactNode {
+export function GlossaryList(): ReactNode {
   const dictionary = useDictionary();
-  const sought = useSought((state) => state.word);
+  const query = useHelpStore((state) => state.word);
   if (dictionary === undefined) return null;
-  const found = wordsLike(dictionary.glossary, sought);
+  const found = searchGlossary(dictionary.glossary, query);
   return (
     <>
       <input
@@ -19,8 +19,8 @@ export function WordList(): ReactNode {
         className="field word-search"
         aria-label={text.help.findWord}
         placeholder={text.help.findWord}
-        value={sought}
-        onChange={({ target }) => useSought.setState({ word: target.value })}
+        value={query}
+        onChange={({ target }) => useHelpStore.setState({ word: target.value })}
       />
       <p role="status" className="text-mut">
         {found.length === 0 && text.help.noWord}

@@ -3,15 +3,15 @@ import type { Entry, Glossary, Word } from "../i18n/en/glossary";
 const low = (text: string): string => text.toLowerCase();
 
 /** Returns the entries that contain the query: name matches, then definition matches, each sorted alphabetically. */
-export function wordsLike(glossary: Glossary, typed: string): readonly (readonly [Word, Entry])[] {
-  const sought = low(typed.trim());
+export function searchGlossary(glossary: Glossary, typed: string): readonly (readonly [Word, Entry])[] {
+  const query = low(typed.trim());
   const entries = (Object.entries(glossary) as [Word, Entry][]).toSorted(([, a], [, b]) =>
     a.name.localeCompare(b.name),
   );
-  const isNamed = ([, { name, as = "" }]: readonly [Word, Entry]): boolean =>
-    low(`${name}|${as}`).includes(sought);
+  const matchesName = ([, { name, as = "" }]: readonly [Word, Entry]): boolean =>
+    low(`${name}|${as}`).includes(query);
   return [
-    ...entries.filter(isNamed),
-    ...entries.filter((entry) => !isNamed(entry) && low(entry[1].says).includes(sought)),
+    ...entries.filter(matchesName),
+    ...entries.filter((entry) => !matchesName(entry) && low(entry[1].says).includes(query)),
   ];
 }

@@ -2,7 +2,7 @@
 export const intoView = (element: HTMLElement | null): void => element?.scrollIntoView({ block: "nearest" });
 
 /** Scrolls the side column that contains the element to its top. */
-export function toTop(element: HTMLElement | null): void {
+export function scrollColumnToTop(element: HTMLElement | null): void {
   for (const scrolls of [".lesson", ".taught"]) element?.closest(scrolls)?.scrollTo({ top: 0 });
 }
 
@@ -21,7 +21,7 @@ export function keepInView(element: HTMLElement | null): () => void {
   return () => watch.disconnect();
 }
 
-export function comeIntoView(element: HTMLElement | null): () => void {
+export function revealAndKeepInView(element: HTMLElement | null): () => void {
   intoView(element);
   return keepInView(element);
 }

@@ -1,25 +1,25 @@
 /** Defers rendering the items of a long list until they scroll into view. */
 import { useEffect, useRef, useState, type RefObject } from "react";
 
-const watched = new WeakMap<Element, (isNear: boolean) => void>();
+const listeners = new WeakMap<Element, (isNear: boolean) => void>();
 let observer: IntersectionObserver | undefined;
 
 /** Shared, because hundreds of observers would cost more than they save. */
-const watching = (): IntersectionObserver =>
+const sharedObserver = (): IntersectionObserver =>
   (observer ??= new IntersectionObserver((entries) => {
-    for (const { target, isIntersecting } of entries) watched.get(target)?.(isIntersecting);
+    for (const { target, isIntersecting } of entries) listeners.get(target)?.(isIntersecting);
   }));
 
 /** @param isLong whether the list is long enough to defer rendering */
-export function useNear<E extends Element>(isLong: boolean): readonly [RefObject<E | null>, boolean] {
+export function useInViewport<E extends Element>(isLong: boolean): readonly [RefObject<E | null>, boolean] {
   const element = useRef<E>(null);
   const [isNear, setNear] = useState(false);
   useEffect(() => {
     const { current } = element;
     if (!isLong || current === null) return;
-    watched.set(current, setNear);
-    watching().observe(current);
-    return () => watching().unobserve(current);
+    listeners.set(current, setNear);
+    sharedObserver().observe(current);
+    return () => sharedObserver().unobserve(current);
   }, [isLong]);
   return [element, isNear || !isLong];
 }

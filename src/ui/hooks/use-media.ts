@@ -17,30 +17,30 @@ export const useReducedMotion = (): boolean => useMedia(REDUCED_MOTION_QUERY);
 
 let size = "";
 
-const takeSize = (): void => {
+const measureWindow = (): void => {
   size = `${window.innerWidth} ${window.innerHeight}`;
 };
 
 /** Cached, because reading the window size forces a layout. */
-function sizeNow(): string {
+function cachedSize(): string {
   if (size === "") {
-    takeSize();
+    measureWindow();
     // Registered first, so that subscribers see the new size.
-    window.addEventListener("resize", takeSize);
+    window.addEventListener("resize", measureWindow);
   }
   return size;
 }
 
 /** Overrides the window size for a subtree, such as a scaled-down preview. */
-export const AnotherWindow = createContext<readonly number[] | null>(null);
+export const WindowSizeOverride = createContext<readonly number[] | null>(null);
 
 /** Width and height of the window. */
 export function useWindowSize(): readonly number[] {
-  const another = useContext(AnotherWindow);
+  const another = useContext(WindowSizeOverride);
   const now = useSyncExternalStore((changed) => {
     window.addEventListener("resize", changed);
     return () => window.removeEventListener("resize", changed);
-  }, sizeNow);
+  }, cachedSize);
   return another ?? now.split(" ").map(Number);
 }
 

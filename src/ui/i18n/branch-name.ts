@@ -1,5 +1,5 @@
 import { text } from "./text";
-import { deedText } from "./views";
+import { userActionText } from "./views";
 import type { UserAction } from "../../scene/deeds";
 
 interface Branch {
@@ -9,4 +9,4 @@ interface Branch {
 
 /** A branch's user-assigned name, falling back to its first action. */
 export const branchName = ({ name, deed }: Branch): string =>
-  name || (deed ? deedText(deed) : text.branches.nothing);
+  name || (deed ? userActionText(deed) : text.branches.nothing);

@@ -1,5 +1,5 @@
 /** Messages for the workstation's browser. */
-import { browser as english, type BrowserWords } from "./en/browser";
-import { foreign } from "./text";
+import { browser as english, type BrowserMessages } from "./en/browser";
+import { activeTranslations } from "./text";
 
-export const browserWords = (): BrowserWords => foreign?.browser ?? english;
+export const browserMessages = (): BrowserMessages => activeTranslations?.browser ?? english;

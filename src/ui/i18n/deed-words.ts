@@ -2,5 +2,7 @@ import type { UserAction, UserActionKey, UserActionValues } from "../../scene/de
 import type { views } from "./en/views";
 
 /** Describes a user action using the given translations. */
-export const deedIn = ({ key, values }: UserAction, { deeds }: Pick<typeof views, "deeds">): string =>
-  (deeds[key] as (values: UserActionValues[UserActionKey]) => string)(values);
+export const formatUserAction = (
+  { key, values }: UserAction,
+  { deeds }: Pick<typeof views, "deeds">,
+): string => (deeds[key] as (values: UserActionValues[UserActionKey]) => string)(values);

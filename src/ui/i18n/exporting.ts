@@ -1,4 +1,4 @@
-import { exporting as english, type ExportWords } from "./en/exporting";
-import { foreign } from "./text";
+import { exporting as english, type ExportMessages } from "./en/exporting";
+import { activeTranslations } from "./text";
 
-export const exportWords = (): ExportWords => foreign?.exporting ?? english;
+export const exportMessages = (): ExportMessages => activeTranslations?.exporting ?? english;

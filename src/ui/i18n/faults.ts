@@ -1,4 +1,4 @@
-import { faults as english, type FaultWords } from "./en/faults";
-import { foreign } from "./text";
+import { faults as english, type FaultMessages } from "./en/faults";
+import { activeTranslations } from "./text";
 
-export const faultWords = (): FaultWords => foreign?.faults ?? english;
+export const faultMessages = (): FaultMessages => activeTranslations?.faults ?? english;

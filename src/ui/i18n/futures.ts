@@ -8,39 +8,39 @@ import type {
   ScenarioDescription,
 } from "../../futures/experiment";
 import { byHarm } from "../../futures/rank";
-import { futures as english } from "./en/futures";
-import type { FutureWords } from "./en/futures";
-import { foreign, text } from "./text";
+import { scenarios as english } from "./en/futures";
+import type { ScenarioMessages } from "./en/futures";
+import { activeTranslations, text } from "./text";
 import { reasonText } from "./why";
 
-export const futureWords = (): FutureWords => foreign?.futures ?? english;
+export const scenarioMessages = (): ScenarioMessages => activeTranslations?.futures ?? english;
 
 export function findingText({ key, values }: Finding): string {
   // The compiler cannot correlate a key with the type of its values.
-  const sentence = futureWords().findings[key] as (given: Findings[keyof Findings]) => string;
+  const sentence = scenarioMessages().findings[key] as (args: Findings[keyof Findings]) => string;
   return sentence(values);
 }
 
-export function groundText(ground: FindingReason): string {
-  if (ground.key === "why") return reasonText(ground.values.reason);
+export function scenarioReasonText(reason: FindingReason): string {
+  if (reason.key === "why") return reasonText(reason.values.reason);
   // As above.
-  const sentence = futureWords().grounds[ground.key] as (
-    given: FindingReasons[keyof FindingReasons],
+  const sentence = scenarioMessages().grounds[reason.key] as (
+    args: FindingReasons[keyof FindingReasons],
   ) => string;
-  return sentence(ground.values);
+  return sentence(reason.values);
 }
 
 /** Reports how many runs had this finding, and the worst differing one. Empty if there was only one run. */
-export function chanceText(future: ScenarioResult, others: readonly ScenarioResult[]): string {
-  const runs = others.filter(({ id }) => id === future.id);
+export function chanceText(result: ScenarioResult, others: readonly ScenarioResult[]): string {
+  const runs = others.filter(({ id }) => id === result.id);
   if (runs.length === 0) return "";
-  const another = runs.filter(({ finding }) => finding.key !== future.finding.key).sort(byHarm);
-  const worst = another[0] && findingText(another[0].finding);
-  return futureWords().chances(runs.length + 1 - another.length, runs.length + 1, worst ?? "");
+  const differing = runs.filter(({ finding }) => finding.key !== result.finding.key).sort(byHarm);
+  const worst = differing[0] && findingText(differing[0].finding);
+  return scenarioMessages().chances(runs.length + 1 - differing.length, runs.length + 1, worst ?? "");
 }
 
 /** Returns a scenario's name and its detail, which may be empty. */
-export function lostText(what: ScenarioDescription): readonly [name: string, more: string] {
+export function scenarioLabel(what: ScenarioDescription): readonly [name: string, more: string] {
   switch (what.key) {
     case "lose":
       return what.zone === undefined
@@ -58,7 +58,9 @@ export function lostText(what: ScenarioDescription): readonly [name: string, mor
     }
     case "set":
       return [
-        what.value === undefined ? futureWords().asNow : futureWords().values[what.knob](what.value),
+        what.value === undefined
+          ? scenarioMessages().asNow
+          : scenarioMessages().values[what.knob](what.value),
         "",
       ];
   }

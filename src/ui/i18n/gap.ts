@@ -1,4 +1,4 @@
-import { gap as english, type GapWords } from "./en/gap";
-import { foreign } from "./text";
+import { gap as english, type GapMessages } from "./en/gap";
+import { activeTranslations } from "./text";
 
-export const gapWords = (): GapWords => foreign?.gap ?? english;
+export const gapMessages = (): GapMessages => activeTranslations?.gap ?? english;

@@ -10,14 +10,14 @@ export interface HealthFact {
 
 const tone = (have: number, all: number): HealthFact["tone"] => (have >= all ? "good" : "warn");
 
-type Standing = Readonly<{ health: HealthView; traffic: TrafficView }>;
+type ClusterHealth = Readonly<{ health: HealthView; traffic: TrafficView }>;
 
 /** Ignores failure rates of up to 0.5%. */
-export const usersFail = ({ okShare }: TrafficView): boolean => okShare >= 0 && okShare < 0.995;
+export const isTrafficFailing = ({ okShare }: TrafficView): boolean => okShare >= 0 && okShare < 0.995;
 
 /** With `truth`, includes actual state that the cluster has not noticed. */
 export function healthFacts(
-  { health, traffic }: Standing,
+  { health, traffic }: ClusterHealth,
   truth: boolean,
   { health: words } = text,
 ): HealthFact[] {
@@ -38,18 +38,18 @@ export function healthFacts(
     ...Object.entries(words.faults)
       .filter(([name]) => truth && health.faults?.some(({ fault }) => fault === name))
       .map(([, words]) => ({ tone: "bad", words }) as const),
-    ...(usersFail(traffic) ? [{ tone: "bad", words: usersText(traffic, words) } as const] : []),
+    ...(isTrafficFailing(traffic) ? [{ tone: "bad", words: usersText(traffic, words) } as const] : []),
   ];
 }
 
 /** Short enough to read at a glance. */
-const GLANCE = 52;
+const MAX_SUMMARY_CHARS = 52;
 
 /** Keeps every problem, and as many healthy facts as fit, in their original order. */
-export function atAGlance(facts: readonly HealthFact[]): HealthFact[] {
+export function summarizeHealthFacts(facts: readonly HealthFact[]): HealthFact[] {
   const wrong = facts.filter((fact) => fact.tone !== "good");
   let letters = wrong.reduce((sum, { words }) => sum + words.length, 0);
-  return facts.filter((fact) => wrong.includes(fact) || (letters += fact.words.length) <= GLANCE);
+  return facts.filter((fact) => wrong.includes(fact) || (letters += fact.words.length) <= MAX_SUMMARY_CHARS);
 }
 
 function writesFact({ writes, writeTime = 0 }: HealthView, words: typeof text.health): HealthFact {
@@ -64,7 +64,7 @@ function usersText({ shutOutBy }: TrafficView, words: typeof text.health): strin
 }
 
 /** All facts as one string, for screen readers. */
-export const healthSentence = (standing: Standing, truth: boolean, words = text): string =>
-  healthFacts(standing, truth, words)
+export const healthSentence = (clusterHealth: ClusterHealth, truth: boolean, words = text): string =>
+  healthFacts(clusterHealth, truth, words)
     .map(({ words }) => words)
     .join(" · ");

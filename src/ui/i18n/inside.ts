@@ -1,6 +1,6 @@
 /** Messages for the inside views of components. */
 import { inside as english } from "./en/inside/words";
-import type { InsideWords } from "./en/inside/words";
-import { foreign } from "./text";
+import type { InsideMessages } from "./en/inside/words";
+import { activeTranslations } from "./text";
 
-export const insideWords = (): InsideWords => foreign?.inside ?? english;
+export const insideMessages = (): InsideMessages => activeTranslations?.inside ?? english;

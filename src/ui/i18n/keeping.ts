@@ -1,5 +1,5 @@
 /** Messages for saving, opening and sharing sessions. Not part of the initial bundle. */
-import { keeping as english, type KeepWords } from "./en/keeping";
-import { foreign } from "./text";
+import { persistence as english, type PersistenceMessages } from "./en/keeping";
+import { activeTranslations } from "./text";
 
-export const keepWords = (): KeepWords => foreign?.keeping ?? english;
+export const persistenceMessages = (): PersistenceMessages => activeTranslations?.keeping ?? english;

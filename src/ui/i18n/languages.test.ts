@@ -5,13 +5,13 @@ import type { Phrases } from "../../scene/phrases";
 import type { Reasons } from "../../scene/why/reasons";
 import { german } from "./de/words";
 import { classroom } from "./en/classroom";
-import { desk } from "./en/console";
+import { teacherConsole } from "./en/console";
 import { exporting } from "./en/exporting";
 import { faults } from "./en/faults";
-import { futures } from "./en/futures";
+import { scenarios } from "./en/futures";
 import { gap } from "./en/gap";
 import { inside } from "./en/inside/words";
-import { keeping } from "./en/keeping";
+import { persistence } from "./en/keeping";
 import { legend } from "./en/legend";
 import { lessons } from "./en/lessons";
 import { objects } from "./en/objects";
@@ -25,9 +25,9 @@ import { browser } from "./en/browser";
 import { twin } from "./en/twin";
 import { views } from "./en/views";
 import { why } from "./en/why";
-import { tell } from "./tell";
-import { speak, text } from "./text";
-import type { Words } from "./text";
+import { formatCaption } from "./tell";
+import { activateLanguage, text } from "./text";
+import type { Translations } from "./text";
 
 /** Intersection of the values of all entries in a table, so that a value without an example fails to compile. */
 type Values<Table> = { [K in keyof Table]: (values: Table[K]) => void }[keyof Table] extends (
@@ -36,7 +36,7 @@ type Values<Table> = { [K in keyof Table]: (values: Table[K]) => void }[keyof Ta
   ? All
   : never;
 
-const LANGUAGES: Readonly<Record<string, Words>> = {
+const LANGUAGES: Readonly<Record<string, Translations>> = {
   en: {
     text: english,
     views,
@@ -55,11 +55,11 @@ const LANGUAGES: Readonly<Record<string, Words>> = {
     faults,
     gap,
     exporting,
-    desk,
+    desk: teacherConsole,
     twin,
     browser,
-    keeping,
-    futures,
+    keeping: persistence,
+    futures: scenarios,
   },
   de: german,
 };
@@ -330,8 +330,8 @@ describe.each(Object.entries(LANGUAGES))("%s", (_, { text, views, phrases, story
 });
 
 describe("German", () => {
-  beforeAll(() => speak("de"));
-  afterEach(() => speak("en"));
+  beforeAll(() => activateLanguage("de"));
+  afterEach(() => activateLanguage("en"));
 
   it("lists as many simulation notes as English", () => {
     for (const part of ["overview", "topics"] as const)
@@ -342,19 +342,19 @@ describe("German", () => {
 
   it("stays active until another language is selected", async () => {
     const lost = { key: "power-lost", values: { host: "worker-2" } } as const;
-    await speak("de");
-    expect([text.menu.powerOff, tell(lost).sentence]).toEqual([
+    await activateLanguage("de");
+    expect([text.menu.powerOff, formatCaption(lost).sentence]).toEqual([
       "Ausschalten",
       "worker-2 hat keinen Strom mehr.",
     ]);
-    expect(tell(lost, story).sentence).toBe("worker-2 lost its power.");
-    await speak("en");
+    expect(formatCaption(lost, story).sentence).toBe("worker-2 lost its power.");
+    await activateLanguage("en");
     expect(text.menu.powerOff).toBe("Power off");
   });
 
   it("is not activated if English was selected while it loaded", async () => {
-    const late = speak("de");
-    await speak("en");
+    const late = activateLanguage("de");
+    await activateLanguage("en");
     expect([await late, text.menu.powerOff]).toEqual([false, "Power off"]);
   });
 });

@@ -2,14 +2,14 @@
 import type { PodSuggestion } from "../../shared/meant-pod";
 import { text } from "./text";
 
-export function sayMeant(meant: PodSuggestion): string {
-  const { short, keeper, namespace } = text.meant;
-  switch (meant.key) {
+export function formatNameHint(hint: PodSuggestion): string {
+  const { short, keeper: owner, namespace } = text.meant;
+  switch (hint.key) {
     case "short":
-      return short(meant.wanted);
+      return short(hint.wanted);
     case "keeper":
-      return keeper(meant.is, meant.wanted);
+      return owner(hint.is, hint.wanted);
     case "namespace":
-      return namespace(meant.name, meant.is, meant.wanted);
+      return namespace(hint.name, hint.is, hint.wanted);
   }
 }

@@ -1,4 +1,4 @@
-import { objects as english, type ObjectsWords } from "./en/objects";
-import { foreign } from "./text";
+import { objects as english, type ObjectsMessages } from "./en/objects";
+import { activeTranslations } from "./text";
 
-export const objectsWords = (): ObjectsWords => foreign?.objects ?? english;
+export const objectsMessages = (): ObjectsMessages => activeTranslations?.objects ?? english;

@@ -1,4 +1,4 @@
-import { sequence as english, type SequenceWords } from "./en/sequence";
-import { foreign } from "./text";
+import { sequence as english, type SequenceMessages } from "./en/sequence";
+import { activeTranslations } from "./text";
 
-export const sequenceWords = (): SequenceWords => foreign?.sequence ?? english;
+export const sequenceMessages = (): SequenceMessages => activeTranslations?.sequence ?? english;

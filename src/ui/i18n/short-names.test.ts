@@ -39,8 +39,8 @@ describe("short machine names", () => {
   it("replaces names in text, longest first", () => {
     const machine = (name: string): { name: string; role: "worker" } => ({ name, role: "worker" });
     const machines = [machine("node-1.site.example"), machine("node-10.site.example")];
-    const say = withShortNames({ machines });
-    expect(say("node-10.site.example lost its power, node-1.site.example did not.")).toBe(
+    const shorten = withShortNames({ machines });
+    expect(shorten("node-10.site.example lost its power, node-1.site.example did not.")).toBe(
       "node-10 lost its power, node-1 did not.",
     );
   });

@@ -2,8 +2,8 @@
 import type { MachineSpec } from "../../shared/machine-spec";
 
 /** Longer names are reduced to their distinguishing part. */
-const LONG = 16;
-const LEAST = 3;
+const MAX_LENGTH = 16;
+const MIN_LENGTH = 3;
 
 type Shorten = (name: string) => string;
 
@@ -16,23 +16,23 @@ function lastParts(count: number): Shorten {
     const parts = beforeDot(name).split("-");
     for (let n = count; n < parts.length; n++) {
       const last = parts.slice(-n).join("-");
-      if (last.length >= LEAST) return last;
+      if (last.length >= MIN_LENGTH) return last;
     }
     return parts.join("-");
   };
 }
 
-const WAYS: readonly Shorten[] = [beforeDot, lastParts(4), lastParts(3), lastParts(2), lastParts(1)];
+const STRATEGIES: readonly Shorten[] = [beforeDot, lastParts(4), lastParts(3), lastParts(2), lastParts(1)];
 
 /** Maps each full name to the longest form that is short enough and still unique. */
 export function shortNames(names: readonly string[]): ReadonlyMap<string, string> {
   const none = new Map<string, string>();
   let best = none;
-  for (const shorten of WAYS) {
+  for (const shorten of STRATEGIES) {
     const short = new Map(names.map((name) => [name, shorten(name)]));
     if (new Set(short.values()).size < short.size) return best;
     best = short;
-    if ([...short.values()].every(({ length }) => length <= LONG)) return best;
+    if ([...short.values()].every(({ length }) => length <= MAX_LENGTH)) return best;
   }
   return best;
 }
@@ -41,17 +41,17 @@ interface Named {
   readonly machines?: readonly MachineSpec[];
 }
 
-const known = new WeakMap<readonly MachineSpec[], (text: string) => string>();
+const cache = new WeakMap<readonly MachineSpec[], (text: string) => string>();
 
 /** Returns a function that replaces every full machine name in a text with its short name. */
 export function withShortNames({ machines }: Named): (text: string) => string {
   if (!machines) return (text) => text;
-  const before = known.get(machines);
-  if (before) return before;
+  const cached = cache.get(machines);
+  if (cached) return cached;
   // Longest first, because one name can be a prefix of another.
   const names = [...shortNames(machines.map(({ name }) => name))].sort(([a], [b]) => b.length - a.length);
-  const say = (text: string): string =>
-    names.reduce((said, [name, short]) => said.replaceAll(name, short), text);
-  known.set(machines, say);
-  return say;
+  const replaceNames = (text: string): string =>
+    names.reduce((result, [name, short]) => result.replaceAll(name, short), text);
+  cache.set(machines, replaceNames);
+  return replaceNames;
 }

@@ -1,19 +1,19 @@
 /** Formats story captions in the current language. */
 import type { CaptionKey, CaptionMessage } from "../../scene/tellings";
 import { story as english } from "./en/story";
-import type { Story, Wording, Words } from "./en/story";
-import { foreign } from "./text";
+import type { StoryMessages, CaptionFormatter, CaptionLines } from "./en/story";
+import { activeTranslations } from "./text";
 
-type Tellable = CaptionMessage & {
+type CaptionInput = CaptionMessage & {
   readonly insteadOf?: readonly (readonly [string, string])[];
   readonly compared?: { readonly by: string };
 };
 
 /** True if an autoscaler made a change that is normally made by the user. */
-export const isByAutoscaler = ({ compared }: Tellable): boolean =>
+export const isByAutoscaler = ({ compared }: CaptionInput): boolean =>
   compared?.by === "horizontal-pod-autoscaler-controller";
 
-export interface Spoken {
+export interface CaptionText {
   /** The subject as it appears in `sentence`, or "" if it has no name. */
   readonly subject: string;
   readonly sentence: string;
@@ -22,33 +22,49 @@ export interface Spoken {
 }
 
 /** Values that can name the subject, in order of precedence. */
-const NAMING = ["pods", "names", "processes", "host", "name", "pod", "process", "from", "target"] as const;
-type Named = Readonly<Partial<Record<(typeof NAMING)[number], string | readonly string[]>>>;
+const SUBJECT_KEYS = [
+  "pods",
+  "names",
+  "processes",
+  "host",
+  "name",
+  "pod",
+  "process",
+  "from",
+  "target",
+] as const;
+type SubjectValues = Readonly<Partial<Record<(typeof SUBJECT_KEYS)[number], string | readonly string[]>>>;
 
-const story = (): Story => foreign?.story ?? english;
+const story = (): StoryMessages => activeTranslations?.story ?? english;
 
-function subjectOf(values: object, sentence: string, who: RegExp): string {
-  for (const name of NAMING) {
-    const value = (values as Named)[name];
+function subjectOf(values: object, sentence: string, subjectPattern: RegExp): string {
+  for (const name of SUBJECT_KEYS) {
+    const value = (values as SubjectValues)[name];
     if (typeof value === "string") return value;
     if (value?.length === 1) return value[0] ?? "";
   }
-  return who.exec(sentence)?.[0] ?? "";
+  return subjectPattern.exec(sentence)?.[0] ?? "";
 }
 
-export function tell(told: Tellable, { tellings, who, standIn }: Story = story()): Spoken {
-  const { key, values, insteadOf = [] } = told;
-  const words = (tellings[key] as Wording<CaptionKey, Words>)(values, isByAutoscaler(told));
+export function formatCaption(
+  caption: CaptionInput,
+  { tellings, who: subjectPattern, standIn }: StoryMessages = story(),
+): CaptionText {
+  const { key, values, insteadOf = [] } = caption;
+  const words = (tellings[key] as CaptionFormatter<CaptionKey, CaptionLines>)(
+    values,
+    isByAutoscaler(caption),
+  );
   const [sentence, more] = typeof words === "string" ? [words, ""] : words;
   return {
-    subject: subjectOf(values, sentence, who),
+    subject: subjectOf(values, sentence, subjectPattern),
     sentence,
     more: [more, ...insteadOf.map(([old, now]) => standIn(old, now))].join(" ").trim(),
   };
 }
 
 /** Joins a caption's sentence and detail line. */
-export function tellText(told: Tellable, language: Story = story()): string {
-  const { sentence, more } = tell(told, language);
+export function captionToString(caption: CaptionInput, language: StoryMessages = story()): string {
+  const { sentence, more } = formatCaption(caption, language);
   return more === "" ? sentence : `${sentence} ${more}`;
 }

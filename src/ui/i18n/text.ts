@@ -3,27 +3,27 @@
  *
  * Names of components, kinds, reasons and kubectl are never translated.
  */
-import type { ExportWords } from "./en/exporting";
-import type { FaultWords } from "./en/faults";
-import type { GapWords } from "./en/gap";
-import type { ObjectsWords } from "./en/objects";
-import type { SequenceWords } from "./en/sequence";
+import type { ExportMessages } from "./en/exporting";
+import type { FaultMessages } from "./en/faults";
+import type { GapMessages } from "./en/gap";
+import type { ObjectsMessages } from "./en/objects";
+import type { SequenceMessages } from "./en/sequence";
 import { text as english } from "./en/text";
-import type { BrowserWords } from "./en/browser";
-import type { ClassroomWords } from "./en/classroom";
-import type { DeskWords } from "./en/console";
-import type { FutureWords } from "./en/futures";
-import type { InsideWords } from "./en/inside/words";
-import type { KeepWords } from "./en/keeping";
-import type { LegendWords } from "./en/legend";
-import type { LessonWords } from "./en/lessons";
-import type { PhraseWords } from "./en/phrases";
+import type { BrowserMessages } from "./en/browser";
+import type { ClassroomMessages } from "./en/classroom";
+import type { TeacherConsoleMessages } from "./en/console";
+import type { ScenarioMessages } from "./en/futures";
+import type { InsideMessages } from "./en/inside/words";
+import type { PersistenceMessages } from "./en/keeping";
+import type { LegendMessages } from "./en/legend";
+import type { LessonMessages } from "./en/lessons";
+import type { PhraseMessages } from "./en/phrases";
 import type { simulated } from "./en/simulated";
-import type { Story } from "./en/story";
+import type { StoryMessages } from "./en/story";
 import type { tries } from "./en/tries";
-import type { TwinWords } from "./en/twin";
+import type { TwinMessages } from "./en/twin";
 import type { views } from "./en/views";
-import type { WhyWords } from "./en/why";
+import type { WhyMessages } from "./en/why";
 
 export * from "./units";
 
@@ -32,33 +32,33 @@ export type Language = "en" | "de";
 type Text = typeof english;
 
 /** A complete translation. Typed after the English messages, so that none can be missing. */
-export interface Words {
+export interface Translations {
   readonly text: Text;
   readonly views: typeof views;
-  readonly phrases: PhraseWords;
-  readonly story: Story;
-  readonly why: WhyWords;
+  readonly phrases: PhraseMessages;
+  readonly story: StoryMessages;
+  readonly why: WhyMessages;
   readonly simulated: typeof simulated;
   readonly tries: typeof tries;
-  readonly legend: LegendWords;
-  readonly lessons: LessonWords;
+  readonly legend: LegendMessages;
+  readonly lessons: LessonMessages;
   /** Translated lesson sources, by file path. */
   readonly lessonFiles: Readonly<Record<string, string>>;
-  readonly classroom: ClassroomWords;
-  readonly inside: InsideWords;
-  readonly objects: ObjectsWords;
-  readonly sequence: SequenceWords;
-  readonly faults: FaultWords;
-  readonly gap: GapWords;
-  readonly exporting: ExportWords;
-  readonly desk: DeskWords;
-  readonly twin: TwinWords;
-  readonly browser: BrowserWords;
-  readonly keeping: KeepWords;
-  readonly futures: FutureWords;
+  readonly classroom: ClassroomMessages;
+  readonly inside: InsideMessages;
+  readonly objects: ObjectsMessages;
+  readonly sequence: SequenceMessages;
+  readonly faults: FaultMessages;
+  readonly gap: GapMessages;
+  readonly exporting: ExportMessages;
+  readonly desk: TeacherConsoleMessages;
+  readonly twin: TwinMessages;
+  readonly browser: BrowserMessages;
+  readonly keeping: PersistenceMessages;
+  readonly futures: ScenarioMessages;
 }
 
-const FOREIGN: Readonly<Record<Exclude<Language, "en">, () => Promise<Words>>> = {
+const TRANSLATION_LOADERS: Readonly<Record<Exclude<Language, "en">, () => Promise<Translations>>> = {
   de: () => import("./de/words").then(({ german }) => german),
 };
 
@@ -66,19 +66,19 @@ const FOREIGN: Readonly<Record<Exclude<Language, "en">, () => Promise<Words>>> =
 export let text: Text = english;
 
 /** Null for English, whose messages load on demand with each feature. */
-export let foreign: Words | null = null;
+export let activeTranslations: Translations | null = null;
 
-let asked: Language = "en";
+let requested: Language = "en";
 
 /**
  * Loads a language and makes it current.
  * @returns false if another language was requested meanwhile
  */
-export async function speak(language: Language): Promise<boolean> {
-  asked = language;
-  const words = language === "en" ? null : await FOREIGN[language]();
-  if (asked !== language) return false;
-  foreign = words;
-  text = words?.text ?? english;
+export async function activateLanguage(language: Language): Promise<boolean> {
+  requested = language;
+  const loaded = language === "en" ? null : await TRANSLATION_LOADERS[language]();
+  if (requested !== language) return false;
+  activeTranslations = loaded;
+  text = loaded?.text ?? english;
   return true;
 }

@@ -1,6 +1,6 @@
 /** Messages for twins of imported clusters. */
 import { twin as english } from "./en/twin";
-import type { TwinWords } from "./en/twin";
-import { foreign } from "./text";
+import type { TwinMessages } from "./en/twin";
+import { activeTranslations } from "./text";
 
-export const twinWords = (): TwinWords => foreign?.twin ?? english;
+export const twinMessages = (): TwinMessages => activeTranslations?.twin ?? english;

@@ -3,15 +3,15 @@ import type { UserAction } from "../../scene/deeds";
 import type { Inspection, Row } from "../../scene/inspect-types";
 import type { Phrase } from "../../scene/phrases";
 import type { Compared, PodView, ProcessView, WorkloadView } from "../../scene/types";
-import { deedIn } from "./deed-words";
+import { formatUserAction } from "./deed-words";
 import { phrases as englishPhrases } from "./en/phrases";
-import type { PhraseWords } from "./en/phrases";
+import type { PhraseMessages } from "./en/phrases";
 import { views as english } from "./en/views";
-import { foreign, text } from "./text";
+import { activeTranslations, text } from "./text";
 
 export function phraseText(
   phrase: Phrase,
-  { sayings, phrases }: PhraseWords = foreign?.phrases ?? englishPhrases,
+  { sayings, phrases }: PhraseMessages = activeTranslations?.phrases ?? englishPhrases,
 ): string {
   if (typeof phrase === "string") return sayings?.[phrase] ?? phrase;
   const [key, ...values] = phrase;
@@ -20,13 +20,13 @@ export function phraseText(
 
 /** Formats a controller's comparison and action: "want 3 pods · have 2 pods → create 1 pod". */
 export function comparedText({ want, have, action }: Pick<Compared, "want" | "have" | "action">): string {
-  const words = foreign?.phrases ?? englishPhrases;
+  const words = activeTranslations?.phrases ?? englishPhrases;
   return words.compared(phraseText(want, words), phraseText(have, words), phraseText(action, words));
 }
 
 /** Like `comparedText`, without the action. */
-export const wantedText = ({ want, have }: Pick<Compared, "want" | "have">): string => {
-  const words = foreign?.phrases ?? englishPhrases;
+export const wantHaveText = ({ want, have }: Pick<Compared, "want" | "have">): string => {
+  const words = activeTranslations?.phrases ?? englishPhrases;
   return words.wanted(phraseText(want, words), phraseText(have, words));
 };
 
@@ -36,13 +36,14 @@ export const keyText = (keys: string): string =>
 
 type Views = typeof english;
 
-export const viewWords = (): Views => foreign?.views ?? english;
+export const viewMessages = (): Views => activeTranslations?.views ?? english;
 
 /** Short description of a user action. */
-export const deedText = (deed: UserAction, words: Views = viewWords()): string => deedIn(deed, words);
+export const userActionText = (action: UserAction, words: Views = viewMessages()): string =>
+  formatUserAction(action, words);
 
 /** One short line about a component: "41 watches · rev 1841", "queue 3"; "" for none. */
-export function detailText({ detail }: ProcessView, { detail: words }: Views = viewWords()): string {
+export function detailText({ detail }: ProcessView, { detail: words }: Views = viewMessages()): string {
   switch (detail?.key) {
     case "api":
       return words.watches(detail.watches, detail.revision);
@@ -56,22 +57,22 @@ export function detailText({ detail }: ProcessView, { detail: words }: Views = v
 }
 
 /** Describes a pod's problem, or returns "" if it has none. */
-export const troubleText = ({ recorded, why }: PodView, { pod } = text): string =>
+export const podProblemText = ({ recorded, why }: PodView, { pod } = text): string =>
   recorded ? why : pod.orphaned;
 
 /** Describes the limit that blocks a rollout, or returns "". */
-export const heldText = (
+export const rolloutBlockerText = (
   { blockedBy, maxTotal, minAvailable }: WorkloadView,
-  { held }: Views = viewWords(),
+  { held }: Views = viewMessages(),
 ): string => (blockedBy === "" ? "" : held[blockedBy](maxTotal, minAvailable));
 
 /** The inspector's title: "kubelet on worker-1". */
 export const titleText = ({ title, host }: Inspection): string =>
-  host === undefined ? title : viewWords().on(title, host);
+  host === undefined ? title : viewMessages().on(title, host);
 
 /** A row of the inspector. */
 export function rowText([key, value, name]: Row): readonly [label: string, value: string] {
-  const { rows, noneYet, powered, runs } = viewWords();
+  const { rows, noneYet, powered, runs } = viewMessages();
   switch (key) {
     case "own":
       return [name ?? "", value];

@@ -3,17 +3,17 @@ import type { Activity } from "../../scene/inspect-types";
 import type { Reason, ReasonKey, Reasons, Verdict } from "../../scene/why/reasons";
 import type { CaptionKey, CaptionMessages } from "../../scene/tellings";
 import type { CaptionView } from "../../scene/types";
-import type { Wording } from "./en/story";
+import type { CaptionFormatter } from "./en/story";
 import { why as english } from "./en/why";
-import type { WhyWords } from "./en/why";
+import type { WhyMessages } from "./en/why";
 import { isByAutoscaler } from "./tell";
-import { foreign } from "./text";
+import { activeTranslations } from "./text";
 import { spanText } from "./units";
 
-export const whyWords = (): WhyWords => foreign?.why ?? english;
+export const whyMessages = (): WhyMessages => activeTranslations?.why ?? english;
 
 export function reasonText({ key, values, pod }: Reason): string {
-  const { reasons, ofPod } = whyWords();
+  const { reasons, ofPod } = whyMessages();
   const sentence = (reasons[key] as (values: Reasons[ReasonKey]) => string)(values);
   return pod === undefined ? sentence : ofPod(sentence, pod);
 }
@@ -22,10 +22,10 @@ export function reasonText({ key, values, pod }: Reason): string {
  * Formats a root cause: "Because you pulled the plug of worker-2, 6 min ago." Undefined if the caption is not a
  * cause.
  */
-export function beginningText(caption: CaptionView, ago: number): string | undefined {
+export function rootCauseText(caption: CaptionView, ago: number): string | undefined {
   const { key, values } = caption;
-  const { beginnings, because } = whyWords();
-  const words = (beginnings[key] as Wording<CaptionKey, string> | undefined)?.(
+  const { beginnings, because } = whyMessages();
+  const words = (beginnings[key] as CaptionFormatter<CaptionKey, string> | undefined)?.(
     values,
     isByAutoscaler(caption),
   );
@@ -38,11 +38,11 @@ const actors: { readonly [K in CaptionKey]?: (values: CaptionMessages[K]) => str
   "node-tainted": () => "node lifecycle controller",
   "node-untainted": () => "node lifecycle controller",
   "pods-evicted": () => "taint eviction controller",
-  "pods-created": ({ owner }) => (owner === "" ? whyWords().you : `${owner} controller`),
+  "pods-created": ({ owner }) => (owner === "" ? whyMessages().you : `${owner} controller`),
   "replicaset-made": () => "Deployment controller",
   "replicaset-scaled": () => "Deployment controller",
   "deployments-done": () => "Deployment controller",
-  "no-answer": () => whyWords().you,
+  "no-answer": () => whyMessages().you,
   refused: () => "API server",
 };
 
@@ -51,12 +51,12 @@ export function actorText({ key, values, path }: CaptionView): string {
   const known = (actors[key] as ((values: CaptionMessages[CaptionKey]) => string) | undefined)?.(values);
   if (known !== undefined) return known;
   const [host = "", process = ""] = path?.[0]?.split("/") ?? [];
-  if (host === "workstation") return whyWords().you;
-  return process === "kubelet" ? whyWords().on(process, host) : process.replace(/^kube-/, "");
+  if (host === "workstation") return whyMessages().you;
+  return process === "kubelet" ? whyMessages().on(process, host) : process.replace(/^kube-/, "");
 }
 
 /** Groups the nodes that cannot take a pod by rejection reason. */
-export function unfit(verdicts: readonly Verdict[]): ReadonlyMap<string, readonly string[]> {
+export function unfitNodesByReason(verdicts: readonly Verdict[]): ReadonlyMap<string, readonly string[]> {
   const found = new Map<string, string[]>();
   for (const { node, reason } of verdicts)
     if (reason !== "") found.set(reason, [...(found.get(reason) ?? []), node].sort());
@@ -69,13 +69,15 @@ export function verdictsText(verdicts: readonly Verdict[]): string {
   const lesser = verdicts.filter(({ chosen, reason }) => !chosen && reason === "");
   return [
     ...lesser.map(({ node, score }) => `${node}: ${score} ${score < best ? "<" : "="} ${best}`),
-    ...[...unfit(verdicts)].map(([reason, nodes]) => `${whyWords().nodes(nodes.length)}: ${reason}`),
+    ...[...unfitNodesByReason(verdicts)].map(
+      ([reason, nodes]) => `${whyMessages().nodes(nodes.length)}: ${reason}`,
+    ),
   ].join(" · ");
 }
 
 /** "Last, 4 s ago: It placed web-1 on worker-2." */
 export function lastActText({ act, ago }: NonNullable<Activity["last"]>): string {
   const [key, first = "", second = ""] = act;
-  const { last, acts } = whyWords();
+  const { last, acts } = whyMessages();
   return `${last(spanText(ago))} ${acts[key](first, second)}`;
 }

@@ -2,25 +2,25 @@
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { styleVars } from "../components/style-vars";
-import { insideWords } from "../i18n/inside";
+import { insideMessages } from "../i18n/inside";
 import { withShortNames } from "../i18n/short-names";
-import type { Spoken } from "../i18n/tell";
+import type { CaptionText } from "../i18n/tell";
 import { useCluster } from "../store/cluster-store";
 import { stepInside } from "../store/inside";
 
-interface BandProps {
-  readonly said: Spoken;
+interface InsideCaptionBarProps {
+  readonly said: CaptionText;
   readonly canGoBack: boolean;
   readonly canGoOn: boolean;
   /** Additional buttons. */
   readonly children: ReactNode;
 }
 
-export function Band({ said, canGoBack, canGoOn, children }: BandProps): ReactNode {
+export function InsideCaptionBar({ said, canGoBack, canGoOn, children }: InsideCaptionBarProps): ReactNode {
   const short = withShortNames(useCluster((state) => state.config));
   const [sentence, subject, more] = [short(said.sentence), short(said.subject), short(said.more)];
   const at = subject === "" ? -1 : sentence.indexOf(subject);
-  const { frame } = insideWords();
+  const { frame } = insideMessages();
   return (
     <div className="band">
       <div aria-live="polite" aria-atomic data-inside-caption>

@@ -1,6 +1,6 @@
 /** The render result of an inside view: stations with their captions, and a diagram. */
 import type { ReactNode } from "react";
-import type { Spoken } from "../i18n/tell";
+import type { CaptionText } from "../i18n/tell";
 
 export interface Station {
   /** Value of the `data-station` attribute. */
@@ -11,15 +11,15 @@ export interface Station {
   /** `waiting`: the round is at this station. `ahead`: not reached yet. `skipped`: never reached. */
   readonly state: "done" | "failed" | "waiting" | "ahead" | "skipped";
   /** The caption. Stepping visits only stations that have one; `ahead` and `skipped` stations do not. */
-  readonly said?: Spoken | undefined;
+  readonly said?: CaptionText | undefined;
 }
 
 export interface Drawing {
   /** In order. All are `ahead` if there is no round. */
   readonly stations: readonly Station[];
   /** Caption shown while there is no round. */
-  readonly idle: Spoken;
+  readonly idle: CaptionText;
   /** Caption for a current problem, shown after the round has been narrated. */
-  readonly warning?: Spoken | undefined;
+  readonly warning?: CaptionText | undefined;
   readonly picture: ReactNode;
 }

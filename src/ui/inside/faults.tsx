@@ -3,12 +3,12 @@ import type { ReactNode } from "react";
 import type { Backlog } from "../../scene/inside/fault-types";
 import type { InsideView } from "../../scene/inside/types";
 import { styleVars } from "../components/style-vars";
-import { insideWords } from "../i18n/inside";
+import { insideMessages } from "../i18n/inside";
 import "./faults.css";
 
 function Frozen({ view, backlog }: { readonly view: InsideView; readonly backlog: Backlog }): ReactNode {
   const { process, isMachine, since, unread, kinds, revisionsBehind } = backlog;
-  const words = insideWords().faults;
+  const words = insideMessages().faults;
   const age = (at: number): number => Math.round((view.time - at) / 1e6);
   const stale = view.isFrozen && process !== "containerd" && view.stale;
   return (
@@ -32,7 +32,7 @@ function Frozen({ view, backlog }: { readonly view: InsideView; readonly backlog
 }
 
 export function Faults({ view }: { readonly view: InsideView }): ReactNode {
-  const { felt } = insideWords().faults;
+  const { felt } = insideMessages().faults;
   return (
     <>
       {view.backlog && <Frozen view={view} backlog={view.backlog} />}

@@ -1,12 +1,12 @@
 /** Header of an inside view: breadcrumb, back button, and links to the same component on other machines. */
 import type { ReactNode } from "react";
 import type { InsideView } from "../../scene/inside/types";
-import { meantWorkload, scaleDownAction, scaleUpAction } from "../actions/pod-actions";
+import { targetWorkload, scaleDownAction, scaleUpAction } from "../actions/pod-actions";
 import { contextOf, isEnabled, perform } from "../actions/registry";
 import type { Action } from "../actions/types";
 import { Button } from "../components/button";
 import { healthFacts } from "../i18n/health";
-import { insideWords } from "../i18n/inside";
+import { insideMessages } from "../i18n/inside";
 import { withShortNames } from "../i18n/short-names";
 import { text } from "../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
@@ -14,7 +14,7 @@ import { leaveInside, lookInside } from "../store/inside";
 import { useViewState } from "../store/view";
 
 /** Longer rows show only the machines around the current one. */
-const MOST = 7;
+const MAX_MAP_CELLS = 7;
 
 function MapCell({
   id,
@@ -26,7 +26,7 @@ function MapCell({
   const isAlive = useCluster(
     (state) => sceneOf(state)?.hosts[id]?.processes.find(({ name }) => name === component)?.alive,
   );
-  const label = insideWords().frame.on(component, id);
+  const label = insideMessages().frame.on(component, id);
   return (
     <button
       type="button"
@@ -48,10 +48,10 @@ function MapRow({
   readonly view: InsideView;
 }): ReactNode {
   const all = useCluster((state) => listsOf(state)[kind]);
-  const from = Math.max(0, Math.min(all.length - MOST, all.indexOf(view.host) - 3));
+  const from = Math.max(0, Math.min(all.length - MAX_MAP_CELLS, all.indexOf(view.host) - 3));
   return (
     <div>
-      {all.slice(from, from + MOST).map((id) => (
+      {all.slice(from, from + MAX_MAP_CELLS).map((id) => (
         <MapCell key={id} id={id} view={view} />
       ))}
     </div>
@@ -59,7 +59,7 @@ function MapRow({
 }
 
 /** Shows the cluster's most severe health problem. */
-function Trouble(): ReactNode {
+function HealthWarning(): ReactNode {
   const health = useCluster((state) => sceneOf(state)?.health);
   const traffic = useCluster((state) => sceneOf(state)?.traffic);
   const facts = health && traffic ? healthFacts({ health, traffic }, true) : [];
@@ -77,8 +77,8 @@ function Trouble(): ReactNode {
 }
 
 /** Offered here because the ledger is hidden, and scaling a workload exercises every component. */
-function Scale(): ReactNode {
-  const workload = useCluster((state) => meantWorkload({ scene: sceneOf(state), entity: null }));
+function ScaleControl(): ReactNode {
+  const workload = useCluster((state) => targetWorkload({ scene: sceneOf(state), entity: null }));
   const context = contextOf(null);
   const button = (action: Action, sign: string): ReactNode => (
     <Button
@@ -103,7 +103,7 @@ function Scale(): ReactNode {
 
 export function Header({ view, tools }: { readonly view: InsideView; readonly tools: ReactNode }): ReactNode {
   const host = useCluster(({ config }) => withShortNames(config)(view.host));
-  const { frame } = insideWords();
+  const { frame } = insideMessages();
   const back = text.top.views[useViewState((state) => state.view)];
   return (
     <div className="where">
@@ -113,8 +113,8 @@ export function Header({ view, tools }: { readonly view: InsideView; readonly to
       <h2>
         <span>{host} ›</span> {view.component}
       </h2>
-      <Trouble />
-      <Scale />
+      <HealthWarning />
+      <ScaleControl />
       <nav className="map" aria-label={frame.map}>
         <MapRow kind="masters" view={view} />
         <MapRow kind="workers" view={view} />

@@ -4,21 +4,21 @@ import type { ReactNode } from "react";
 import type { InsideView } from "../../scene/inside/types";
 import type { InsidePlace } from "../../shared/components";
 import { Button } from "../components/button";
-import { insideWords } from "../i18n/inside";
-import type { Spoken } from "../i18n/tell";
+import { insideMessages } from "../i18n/inside";
+import type { CaptionText } from "../i18n/tell";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { followAction, leaveInside, lookInside, moveInside, useInside } from "../store/inside";
-import { lookAtTime, settleHere } from "../store/time-travel";
+import { lookAtTime, branchAtViewedInstant } from "../store/time-travel";
 import type { Station } from "./drawing";
 import "./inside.css";
-import { Band } from "./band";
+import { InsideCaptionBar } from "./band";
 import { draw } from "./draw";
 import { Faults } from "./faults";
 import { Header } from "./header";
 import { showRound } from "./lists";
 import { StationContext } from "./station";
-import { useAddress, useGrowing, useSilentStory } from "./use-opening";
-import { useView, type Answer } from "./use-view";
+import { usePlaceInUrl, useOpenAnimation, useMutedStory } from "./use-opening";
+import { useInsideView, type InsideResponse } from "./use-view";
 import { useWalk } from "./use-walk";
 
 type Condition = "works" | "standby" | "frozen" | "stopped" | "no-power" | "absent";
@@ -34,11 +34,11 @@ const useCondition = ({ host, component, isFrozen }: InsideView): Condition =>
   });
 
 /** Caption for a problem that affects the whole component. */
-function troubleOf(
+function conditionCaption(
   { component, host, leader, stale, time, isPast, backlog }: InsideView,
   condition: Condition,
-): Spoken | undefined {
-  const { frame, faults } = insideWords();
+): CaptionText | undefined {
+  const { frame, faults } = insideMessages();
   if (backlog)
     return backlog.process === component ? faults.frozen(component) : faults.partner(backlog.process);
   if (condition === "standby")
@@ -48,37 +48,43 @@ function troubleOf(
 }
 
 /** Caption shown after the last stop of an action's trail. */
-function endingOf({ trailState, trail }: InsideView): Spoken {
-  const { frame } = insideWords();
+function trailEndCaption({ trailState, trail }: InsideView): CaptionText {
+  const { frame } = insideMessages();
   if (trailState !== "over") return trailState === "cut" ? frame.trailIsCut : frame.trailWaits;
   return trail.length === 0 ? frame.noTrail : frame.trailEnds;
 }
 
 /** The caption that remains after a round. Its detail line notes when the story continues elsewhere. */
-function useLastSentence({ round }: InsideView, steps: readonly Station[]): Spoken | undefined {
+function useLastCaption({ round }: InsideView, steps: readonly Station[]): CaptionText | undefined {
   const goesOn = useCluster(
     ({ clock }) => clock.playing && clock.pace.mode === "director" && clock.speed !== 1,
   );
-  const { said, state } = steps.at(-1) ?? {};
+  const { said: caption, state } = steps.at(-1) ?? {};
   const isDone = state === "done" && (round?.id ?? 0) > 0;
-  return said && goesOn && isDone ? { ...said, more: insideWords().frame.meanwhile } : said;
+  return caption && goesOn && isDone ? { ...caption, more: insideMessages().frame.meanwhile } : caption;
 }
 
 /** Replays the history up to the place's time. Later events are kept as another branch. */
-function goThere({ behind }: InsidePlace): void {
+function replayToPlace({ behind }: InsidePlace): void {
   if (behind) lookAtTime(behind.at);
-  settleHere();
+  branchAtViewedInstant();
 }
 
-function Opened({ answer, tools }: { readonly answer: Answer; readonly tools: ReactNode }): ReactNode {
+function ComponentView({
+  answer,
+  tools,
+}: {
+  readonly answer: InsideResponse;
+  readonly tools: ReactNode;
+}): ReactNode {
   const { view, place } = answer;
   const { component, host, loop, leader, trail, isForgotten } = view;
-  const { frame } = insideWords();
+  const { frame } = insideMessages();
   const following = useInside((state) => state.following);
   const condition = useCondition(view);
   const { stations, idle, warning, picture } = useMemo(() => draw(view), [view]);
-  const trouble = troubleOf(view, condition);
-  const { current, steps, stop } = useWalk(answer, stations, trouble === undefined);
+  const problem = conditionCaption(view, condition);
+  const { current, steps, stop } = useWalk(answer, stations, problem === undefined);
   const shown = useMemo(() => ({ stations, current }), [stations, current]);
   const round = view.round?.id;
   useEffect(() => {
@@ -89,15 +95,15 @@ function Opened({ answer, tools }: { readonly answer: Answer; readonly tools: Re
   useEffect(() => {
     document.querySelector(`.opened [data-station="${current?.id}"]`)?.scrollIntoView({ block: "nearest" });
   }, [current?.id]);
-  const last = useLastSentence(view, steps);
+  const last = useLastCaption(view, steps);
   const isAtEnd = following && !current && stop === trail.length - 1;
-  const ending = isAtEnd ? endingOf(view) : undefined;
-  const said =
+  const ending = isAtEnd ? trailEndCaption(view) : undefined;
+  const caption =
     current?.said ??
     ending ??
     (isForgotten
       ? frame.forgotten
-      : (trouble ??
+      : (problem ??
         warning ??
         last ??
         (place.behind ? frame.noRound : place.since ? frame.awaits(component) : idle)));
@@ -122,8 +128,8 @@ function Opened({ answer, tools }: { readonly answer: Answer; readonly tools: Re
           </li>
         ))}
       </ol>
-      <Band
-        said={said}
+      <InsideCaptionBar
+        said={caption}
         canGoBack={stop > 0 || current !== steps[0]}
         canGoOn={following || current !== undefined}
       >
@@ -133,7 +139,7 @@ function Opened({ answer, tools }: { readonly answer: Answer; readonly tools: Re
           </small>
         )}
         {isForgotten && (view.isPast || place.behind) && (
-          <Button onClick={() => goThere(place)}>{frame.goThere}</Button>
+          <Button onClick={() => replayToPlace(place)}>{frame.goThere}</Button>
         )}
         {!following && (place.round !== undefined || place.behind) && (
           <Button onClick={() => showRound(view)}>{frame.release}</Button>
@@ -141,13 +147,13 @@ function Opened({ answer, tools }: { readonly answer: Answer; readonly tools: Re
         {!current && condition !== "works" && leader !== "" && leader !== host && (
           <Button onClick={() => lookInside({ component, host: leader, loop })}>{frame.toLeader}</Button>
         )}
-      </Band>
+      </InsideCaptionBar>
     </div>
   );
 }
 
 /** Switches to the latest activity after a user action or a branch change. */
-function useNewest(): void {
+function useFollowLatest(): void {
   useEffect(
     () =>
       useCluster.subscribe(({ epoch, clock }, before) => {
@@ -173,16 +179,16 @@ export function Inside({
   readonly place: InsidePlace;
   readonly tools: ReactNode;
 }): ReactNode {
-  const answer = useView(
+  const answer = useInsideView(
     place,
     useInside((state) => state.following),
   );
   const section = useRef<HTMLElement>(null);
-  const { frame } = insideWords();
-  useNewest();
-  useGrowing(section);
-  useAddress(place);
-  useSilentStory();
+  const { frame } = insideMessages();
+  useFollowLatest();
+  useOpenAnimation(section);
+  usePlaceInUrl(place);
+  useMutedStory();
   return (
     <section ref={section} id="stage" className="inside" aria-label={frame.label} tabIndex={-1}>
       {answer instanceof Error ? (
@@ -190,7 +196,7 @@ export function Inside({
           {answer.message} <Button onClick={leaveInside}>{frame.machines}</Button>
         </p>
       ) : (
-        answer && <Opened answer={answer} tools={tools} />
+        answer && <ComponentView answer={answer} tools={tools} />
       )}
     </section>
   );

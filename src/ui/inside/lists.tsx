@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import type { InsideView } from "../../scene/inside/types";
 import { Button } from "../components/button";
-import { insideWords } from "../i18n/inside";
+import { insideMessages } from "../i18n/inside";
 import { clockText } from "../i18n/text";
 import { currentScene } from "../store/cluster-store";
 import { lookInside, useInside } from "../store/inside";
@@ -10,7 +10,7 @@ import { lookInside, useInside } from "../store/inside";
 /** Formats a time like the clock below the stage. */
 export function timeText(at: number): string {
   const since = at - (currentScene()?.openedAt ?? 0);
-  return since < 0 ? insideWords().frame.atStart : clockText(since);
+  return since < 0 ? insideMessages().frame.atStart : clockText(since);
 }
 
 /** Shows a round of the open component, by default that of the last action. */
@@ -18,7 +18,7 @@ export const showRound = ({ component, host, loop }: InsideView, round?: number)
   lookInside({ component, host, loop, round, detail: useInside.getState().place?.detail });
 
 /** The first items of a list, and how many more there are. */
-export function Few({
+export function TruncatedList({
   most,
   total,
   children,
@@ -31,7 +31,7 @@ export function Few({
   return (
     <>
       {children.slice(0, most)}
-      {more > 0 && <small>{insideWords().frame.more(more)}</small>}
+      {more > 0 && <small>{insideMessages().frame.more(more)}</small>}
     </>
   );
 }
@@ -45,17 +45,17 @@ interface RoundChipsProps {
   readonly children?: ReactNode;
 }
 
-const CHIPS = 3;
+const MAX_CHIPS = 3;
 
 /** Round picker: chips for the current round and its neighbours, and a dropdown of all rounds. */
 export function RoundChips({ view, title, rounds, children }: RoundChipsProps): ReactNode {
   const shown = view.round?.id;
   const at = rounds.findIndex(({ id }) => id === shown);
-  const from = Math.max(0, Math.min(rounds.length - CHIPS, at < 0 ? Infinity : at - 1));
+  const from = Math.max(0, Math.min(rounds.length - MAX_CHIPS, at < 0 ? Infinity : at - 1));
   return (
     <div className="chips" role="group" aria-label={title}>
       <small>{title}</small>
-      {rounds.slice(from, from + CHIPS).map(({ id, at: time, label }) => (
+      {rounds.slice(from, from + MAX_CHIPS).map(({ id, at: time, label }) => (
         <Button
           key={id}
           aria-pressed={id === shown}
@@ -68,7 +68,7 @@ export function RoundChips({ view, title, rounds, children }: RoundChipsProps): 
           </span>
         </Button>
       ))}
-      {rounds.length > CHIPS && (
+      {rounds.length > MAX_CHIPS && (
         <select
           className="btn"
           aria-label={title}
@@ -76,7 +76,7 @@ export function RoundChips({ view, title, rounds, children }: RoundChipsProps): 
           onChange={({ target }) => showRound(view, Number(target.value))}
         >
           <option value="" hidden>
-            {insideWords().frame.more(rounds.length - CHIPS)}
+            {insideMessages().frame.more(rounds.length - MAX_CHIPS)}
           </option>
           {rounds.toReversed().map(({ id, at: time, label }) => (
             <option key={id} value={id}>

@@ -1,7 +1,7 @@
 /** Layout of a control loop: the API server on top, the watch down on the left, the write up on the right. */
 import type { ReactNode } from "react";
 import type { InsideView } from "../../scene/inside/types";
-import { insideWords } from "../i18n/inside";
+import { insideMessages } from "../i18n/inside";
 import { useStation } from "./station";
 
 interface Leg {
@@ -13,8 +13,8 @@ interface Leg {
 }
 
 /** Explains why the cache is stale. */
-export const stalledWatch = ({ isFrozen }: InsideView): string =>
-  isFrozen ? insideWords().faults.watchWaits : insideWords().controller.watchCut;
+export const stalledWatchLabel = ({ isFrozen }: InsideView): string =>
+  isFrozen ? insideMessages().faults.watchWaits : insideMessages().controller.watchCut;
 
 function LegArrow({ leg, way }: { readonly leg: Leg; readonly way: "down" | "up" }): ReactNode {
   const { state, marks } = useStation(leg.station);
@@ -45,7 +45,7 @@ export function Loop({ watch, write, other, children }: LoopProps): ReactNode {
       <div className="servers">
         <p className="box">
           <b>kube-apiserver</b>
-          {other === undefined && <small>{insideWords().frame.allFromHere}</small>}
+          {other === undefined && <small>{insideMessages().frame.allFromHere}</small>}
         </p>
         {other !== undefined && (
           <p className="box">

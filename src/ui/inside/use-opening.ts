@@ -1,11 +1,11 @@
 /** Effects of an open inside view: animate its card, put it in the URL, and mute the story. */
 import { useEffect, useLayoutEffect, type RefObject } from "react";
 import { pathOfPlace, type InsidePlace } from "../../shared/components";
-import { setQueryPart } from "../store/address";
+import { setQueryParam } from "../store/address";
 import { isHeld, sceneOf, useCluster } from "../store/cluster-store";
 import { focusEntity } from "../store/entity-mark";
 import { useInside } from "../store/inside";
-import { linger } from "../store/time-travel";
+import { holdBeat } from "../store/time-travel";
 
 const TIMING = { duration: 260, easing: "ease-out" };
 
@@ -30,7 +30,7 @@ function morph(from: DOMRect | undefined, to: DOMRect | undefined): void {
 /** True if the focused element was removed. Focus that is elsewhere must not be taken. */
 const isFocusLost = (): boolean => document.activeElement === document.body;
 
-export function useGrowing(section: RefObject<HTMLElement | null>): void {
+export function useOpenAnimation(section: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
     const { current } = section;
     const { origin, place } = useInside.getState();
@@ -46,19 +46,19 @@ export function useGrowing(section: RefObject<HTMLElement | null>): void {
   }, [section]);
 }
 
-export function useAddress(place: InsidePlace): void {
+export function usePlaceInUrl(place: InsidePlace): void {
   const path = pathOfPlace(place);
-  useEffect(() => setQueryPart("inside", path), [path]);
-  useEffect(() => () => setQueryPart("inside", null), []);
+  useEffect(() => setQueryParam("inside", path), [path]);
+  useEffect(() => () => setQueryParam("inside", null), []);
 }
 
 /** Long enough for the view to find the round of that instant and hold the clock for it. */
-const GLANCE_MS = 450;
+const BEAT_HOLD_MS = 450;
 
 /** Story captions are hidden, so playback does not wait for them to be read. */
-export function useSilentStory(): void {
+export function useMutedStory(): void {
   const beat = useCluster((state) => (isHeld(state) ? sceneOf(state)?.beat?.id : undefined));
   useEffect(() => {
-    if (beat !== undefined) linger(beat, GLANCE_MS);
+    if (beat !== undefined) holdBeat(beat, BEAT_HOLD_MS);
   }, [beat]);
 }

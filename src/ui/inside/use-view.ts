@@ -3,24 +3,24 @@ import { useCallback, useEffect } from "react";
 import type { InsideView } from "../../scene/inside/types";
 import type { InsidePlace } from "../../shared/components";
 import { useQuery } from "../store/use-query";
-import { tell } from "../store/wire";
+import { sendToWorker } from "../store/wire";
 
-export interface Answer {
+export interface InsideResponse {
   readonly view: InsideView;
   /** The place that was requested. A response stays visible until the next one arrives. */
   readonly place: InsidePlace;
 }
 
-export function useView(place: InsidePlace, withTrail: boolean): Answer | Error | undefined {
-  const answer = useQuery<Answer>(
+export function useInsideView(place: InsidePlace, withTrail: boolean): InsideResponse | Error | undefined {
+  const response = useQuery<InsideResponse>(
     useCallback(
       async (at) => {
-        const view = await tell({ t: "inside", query: { ...place, at, withTrail } });
+        const view = await sendToWorker({ t: "inside", query: { ...place, at, withTrail } });
         return view && { view, place };
       },
       [place, withTrail],
     ),
   );
-  useEffect(() => () => void tell({ t: "inside", query: null }).catch(() => undefined), []);
-  return answer;
+  useEffect(() => () => void sendToWorker({ t: "inside", query: null }).catch(() => undefined), []);
+  return response;
 }

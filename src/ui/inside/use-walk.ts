@@ -2,11 +2,11 @@
 import { useEffect } from "react";
 import { readingTime } from "../components/reading-time";
 import { useCluster } from "../store/cluster-store";
-import { leaveInside, moveInside, takeSteps, useInside } from "../store/inside";
+import { leaveInside, moveInside, registerStepper, useInside } from "../store/inside";
 import { nextBeat } from "../store/time-travel";
-import { tell } from "../store/wire";
+import { sendToWorker } from "../store/wire";
 import type { Station } from "./drawing";
-import type { Answer } from "./use-view";
+import type { InsideResponse } from "./use-view";
 
 export interface Walk {
   /** Undefined if narration has ended or there are no stations. */
@@ -18,36 +18,40 @@ export interface Walk {
 }
 
 /** A round that has waited this long may never finish, so the next key press leaves it (µs). */
-const PATIENCE = 60e6;
+const STUCK_TIMEOUT = 60e6;
 
-/** Holds the clock while `isHeld` is true. */
+/** Holds the clock while `isSessionLocked` is true. */
 function useHold(isHeld: boolean): void {
   useEffect(() => {
     if (!isHeld) return;
-    const hold = (on: boolean): void => void tell({ t: "hold", on }).catch(() => undefined);
+    const hold = (on: boolean): void => void sendToWorker({ t: "hold", on }).catch(() => undefined);
     hold(true);
     return () => hold(false);
   }, [isHeld]);
 }
 
 /** Unless `isHealthy` (for a stopped or standby component), old rounds are narrated only on request. */
-export function useWalk({ view, place: asked }: Answer, stations: readonly Station[], isLive: boolean): Walk {
+export function useWalk(
+  { view, place: requested }: InsideResponse,
+  stations: readonly Station[],
+  isHealthy: boolean,
+): Walk {
   const { place, following, told } = useInside();
   const isLed = useCluster(({ clock }) => clock.led !== undefined);
   const plays = useCluster(({ clock, looking }) => clock.playing && looking === null);
   const isDirected = useCluster(({ clock }) => clock.pace.mode === "director");
   const { trail, trailState } = view;
   const round = view.round?.id ?? 0;
-  const stop = trail.findIndex((one) => one.round === asked.round);
+  const stop = trail.findIndex((one) => one.round === requested.round);
   const steps = following && stop < 0 ? [] : stations.filter(({ said }) => said !== undefined);
   // Heartbeats are too frequent to narrate, as is everything when playing at a manual speed.
-  const isTold = asked.round !== undefined || (isLive && round > 0 && (isDirected || !plays));
-  const at = Math.min(steps.length, told?.round === round ? told.station : isTold ? 0 : Infinity);
+  const shouldNarrate = requested.round !== undefined || (isHealthy && round > 0 && (isDirected || !plays));
+  const at = Math.min(steps.length, told?.round === round ? told.station : shouldNarrate ? 0 : Infinity);
   const current = steps[at];
   // The next station has not been reached yet, so the clock must run.
   const waits = at === steps.length - 1 && current?.state === "waiting";
-  const isStuck = view.time - (view.round?.at ?? 0) > PATIENCE;
-  const isCurrent = place === asked && !isLed;
+  const isStuck = view.time - (view.round?.at ?? 0) > STUCK_TIMEOUT;
+  const isCurrent = place === requested && !isLed;
   const next = trail[stop + 1];
   useHold(!isLed && current !== undefined && !waits);
 
@@ -65,10 +69,10 @@ export function useWalk({ view, place: asked }: Answer, stations: readonly Stati
   }, [isCurrent, following, current, next]);
 
   useEffect(() =>
-    takeSteps((by) => {
+    registerStepper((by) => {
       const before = trail[stop - 1];
       const station = at + by;
-      if (place !== asked) return true;
+      if (place !== requested) return true;
       if (station < 0 && before) moveInside({ place: before });
       // Past the last caption, leave the key to other handlers.
       else if (station < 0 || (!following && station >= steps.length)) {

@@ -2,13 +2,13 @@
 import type { ReactNode } from "react";
 import { text } from "../i18n/text";
 import type { Entity } from "../store/entity-mark";
-import { AskedWord } from "../words/asked-word";
+import { GlossaryTermButton } from "../words/asked-word";
 import { useDictionary } from "../words/dictionary";
-import { useEntityWords } from "../words/entity-words";
+import { useEntityTerms } from "../words/entity-words";
 
-export function CardWords({ entity }: { readonly entity: Entity }): ReactNode {
+export function CardTerms({ entity }: { readonly entity: Entity }): ReactNode {
   const dictionary = useDictionary();
-  const words = useEntityWords(entity);
+  const words = useEntityTerms(entity);
   if (dictionary === undefined || words.length === 0) return null;
   const { glossary } = dictionary;
   return (
@@ -17,9 +17,9 @@ export function CardWords({ entity }: { readonly entity: Entity }): ReactNode {
       <ul>
         {words.map((word) => (
           <li key={word}>
-            <AskedWord glossary={glossary} word={word}>
+            <GlossaryTermButton glossary={glossary} word={word}>
               {glossary[word].name}
-            </AskedWord>
+            </GlossaryTermButton>
           </li>
         ))}
       </ul>

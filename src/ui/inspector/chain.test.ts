@@ -5,25 +5,25 @@ import type { InspectTarget } from "../../scene/inspect-types";
 import { SceneBuilder } from "../../scene/scene-builder";
 import { SECOND } from "../../sim/kernel/time";
 import { ClusterHarness } from "../../sim/testing/world";
-import { chainOf } from "./chain";
+import { causalChainOf } from "./chain";
 
 /** Creates a test cluster whose story is recorded, and a function that returns a target's causal chain. */
-function told(): {
+function setup(): {
   readonly world: ClusterHarness;
   readonly keys: (target: InspectTarget, truth?: boolean) => readonly string[];
 } {
   const world = new ClusterHarness();
   const builder = new SceneBuilder(world.cluster);
   const keys = (target: InspectTarget, truth = true): readonly string[] =>
-    chainOf(builder.snapshot().captions, inspect(world.cluster, target).why, truth).map(({ caption, deed }) =>
-      deed ? `${deed.key} ${caption.key}` : caption.key,
+    causalChainOf(builder.snapshot().captions, inspect(world.cluster, target).why, truth).map(
+      ({ caption, deed }) => (deed ? `${deed.key} ${caption.key}` : caption.key),
     );
   return { world, keys };
 }
 
 describe("causal chain", () => {
   it("traces a new pod back to the power-off, or only as far as the cluster knows", () => {
-    const { world, keys } = told();
+    const { world, keys } = setup();
     const pods = (): readonly string[] =>
       [...world.cluster.recorded.pods.values()]
         .filter(({ metadata }) => metadata.name.startsWith("web-"))
@@ -49,7 +49,7 @@ describe("causal chain", () => {
   });
 
   it("omits other effects of the same command line and other pods of the same kubelet", () => {
-    const { world, keys } = told();
+    const { world, keys } = setup();
     const line =
       "kubectl create deployment shop --image=nginx --replicas=6; kubectl run typo --image=ngnix; " +
       "kubectl run ends --image=busybox -- sh -c 'exit 1'; kubectl run good --image=nginx:1.28; " +
@@ -66,14 +66,14 @@ describe("causal chain", () => {
   });
 
   it("traces a rejection back to its request", () => {
-    const { world, keys } = told();
+    const { world, keys } = setup();
     const body = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "Not A Name" } };
     world.request({ method: "POST", path: "/api/v1/namespaces/default/configmaps", body });
     expect(keys({ kind: "host", host: "workstation" })).toEqual(["you-sent refused"]);
   });
 
   it("reports a lost quorum", () => {
-    const { world, keys } = told();
+    const { world, keys } = setup();
     for (const host of ["master-1", "master-2"]) world.do({ type: "power-off", host });
     world.run(5 * SECOND);
     const chain = keys({ kind: "process", host: "master-3", process: "etcd" });

@@ -12,7 +12,7 @@ export interface Hop {
 type Key = CaptionView["key"];
 
 /** Machine, process and network events that are not reported to the control plane. */
-const UNTOLD: ReadonlySet<Key> = new Set<Key>([
+const UNKNOWN_TO_CONTROL_PLANE: ReadonlySet<Key> = new Set<Key>([
   "you-cut-power",
   "you-gave-power",
   "you-killed-process",
@@ -36,10 +36,15 @@ const UNTOLD: ReadonlySet<Key> = new Set<Key>([
 ]);
 
 /** Events that can silence a node. Missing heartbeats carry no cause, so it has to be inferred. */
-const SILENCING: ReadonlySet<Key> = new Set<Key>(["power-lost", "cut-off", "processes-died", "link-cut"]);
+const SILENCE_CAUSES: ReadonlySet<Key> = new Set<Key>([
+  "power-lost",
+  "cut-off",
+  "processes-died",
+  "link-cut",
+]);
 
 /** Symptoms that a kubelet or controller detects by timer, and the faults that can explain them. */
-const FOUND_OUT: { readonly [K in Key]?: RegExp } = {
+const FAULTS_BY_SYMPTOM: { readonly [K in Key]?: RegExp } = {
   "node-silent": /^machine-frozen|\/kubelet$/,
   "node-unready": /^shutdown|\/containerd$/,
   "disk-pressure": /^disk-full/,
@@ -51,7 +56,7 @@ function faultBehind(
   { id, key, values }: CaptionView,
   story: readonly CaptionView[],
 ): CaptionView | undefined {
-  const pattern = FOUND_OUT[key];
+  const pattern = FAULTS_BY_SYMPTOM[key];
   if (!pattern || !("host" in values)) return undefined;
   const last = story.findLast(
     (one) =>
@@ -66,7 +71,7 @@ function faultBehind(
 const isAbout = ({ about }: CaptionView, id: string): boolean => about[0] === id;
 
 /** The latest significant caption about the first of `ids` that has one. */
-function newsOf(story: readonly CaptionView[], ids: readonly string[]): CaptionView | undefined {
+function latestCaptionAbout(story: readonly CaptionView[], ids: readonly string[]): CaptionView | undefined {
   for (const id of ids) {
     const found = story.findLast(
       (caption) => caption.weight > 0 && isAbout(caption, id) && !caption.key.startsWith("backend"),
@@ -76,7 +81,7 @@ function newsOf(story: readonly CaptionView[], ids: readonly string[]): CaptionV
   return undefined;
 }
 
-const isKubelets = ({ key, path = [] }: CaptionView): boolean =>
+const isKubeletPodCaption = ({ key, path = [] }: CaptionView): boolean =>
   key.startsWith("pods-") && path[0]?.endsWith("/kubelet") === true;
 
 function causeOf(
@@ -89,27 +94,29 @@ function causeOf(
   if (caption.key === "node-silent") {
     const { host } = caption.values;
     return story.findLast(
-      ({ id, key, about }) => id < caption.id && SILENCING.has(key) && about.includes(host),
+      ({ id, key, about }) => id < caption.id && SILENCE_CAUSES.has(key) && about.includes(host),
     );
   }
   const cause = byId.get(caption.cause);
   const [subject = ""] = caption.about;
   const isOther = cause?.key.startsWith("pods-") === true && !isAbout(cause, subject);
-  if (!isOther || !isKubelets(caption)) return cause;
+  if (!isOther || !isKubeletPodCaption(caption)) return cause;
   // A kubelet works sequentially. That it handled another pod first is not a cause.
   const before = story.filter((one) => one.id < caption.id && one.weight > 0 && isAbout(one, subject));
-  return before.findLast((one) => !isKubelets(one)) ?? cause;
+  return before.findLast((one) => !isKubeletPodCaption(one)) ?? cause;
 }
 
 /** Objects created together form a chain in the trace, but only the first one or the command explains them. */
-function isBeside(caption: CaptionView, after: CaptionView): boolean {
+function isSibling(caption: CaptionView, after: CaptionView): boolean {
   if (isAbout(caption, after.about[0] ?? "")) return false;
-  const [hand] = caption.path ?? [];
-  return after.key === caption.key || (hand?.startsWith("workstation/") === true && after.path?.[0] === hand);
+  const [actor] = caption.path ?? [];
+  return (
+    after.key === caption.key || (actor?.startsWith("workstation/") === true && after.path?.[0] === actor)
+  );
 }
 
 /** Returns the hops, oldest first. With `truth`, includes events that the control plane cannot know of. */
-export function chainOf(
+export function causalChainOf(
   all: readonly CaptionView[],
   { from, time, really, reasons }: Pick<Why, "from" | "time" | "really" | "reasons">,
   truth: boolean,
@@ -119,22 +126,23 @@ export function chainOf(
   const lost = reasons[0]?.key === "no-quorum" && story.findLast(({ key }) => key === "quorum-lost");
   const chain: CaptionView[] = [];
   const [known] = truth ? really : [];
-  let caption = lost || newsOf(story, known && "host" in known.values ? [known.values.host, ...from] : from);
+  let caption =
+    lost || latestCaptionAbout(story, known && "host" in known.values ? [known.values.host, ...from] : from);
   while (caption !== undefined && !chain.includes(caption)) {
     const [after] = chain;
-    if (after === undefined || !isBeside(caption, after)) chain.unshift(caption);
+    if (after === undefined || !isSibling(caption, after)) chain.unshift(caption);
     caption = causeOf(caption, story, byId);
   }
-  return hopsOf(truth ? chain : chain.filter(({ key }) => !UNTOLD.has(key)));
+  return hopsOf(truth ? chain : chain.filter(({ key }) => !UNKNOWN_TO_CONTROL_PLANE.has(key)));
 }
 
 /** True if no component was involved besides the user. */
-const isYours = ({ path = [] }: CaptionView): boolean =>
+const isDirectUserEffect = ({ path = [] }: CaptionView): boolean =>
   path.length === 0 || path[0]?.startsWith("workstation/") === true;
 
 function hopsOf(chain: readonly CaptionView[]): readonly Hop[] {
   const [first, second] = chain;
-  const deed = second && first?.key.startsWith("you-") && isYours(second) ? first : undefined;
+  const deed = second && first?.key.startsWith("you-") && isDirectUserEffect(second) ? first : undefined;
   const shown = deed ? chain.slice(1) : chain;
   return shown.map((caption, at) => ({
     caption,

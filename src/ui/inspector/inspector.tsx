@@ -5,18 +5,18 @@ import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { Cross } from "../components/glyphs";
 import { clockText, text } from "../i18n/text";
-import { reasonText, whyWords } from "../i18n/why";
+import { reasonText, whyMessages } from "../i18n/why";
 import { rowText, titleText } from "../i18n/views";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 import { openMenu, useUi } from "../store/ui-store";
 import type { InspectorTab } from "../store/ui-store";
 import type { Inspection } from "../../worker/protocol/protocol";
-import { Explained } from "../words/explained";
+import { GlossaryText } from "../words/explained";
 import type { Row } from "../../scene/inspect-types";
 import { About } from "../words/about";
-import { asksOf } from "./asks";
-import { CardWords } from "./card-words";
+import { whatIfHandlersOf } from "./asks";
+import { CardTerms } from "./card-words";
 import { ControlLoops } from "./loops";
 import { NetworkList } from "./network-list";
 import { useInspection } from "../store/use-inspection";
@@ -26,7 +26,7 @@ import { YamlView } from "./yaml-view";
 import "./inspector.css";
 
 /** Rows that mean little to a beginner and are collapsed by default. */
-const RAW = new Set<Row[0]>(["own", "pid", "revision", "qos-class", "boots", "processes"]);
+const RAW_ROWS = new Set<Row[0]>(["own", "pid", "revision", "qos-class", "boots", "processes"]);
 
 function Facts({ rows }: { readonly rows: readonly (readonly [string, string])[] }): ReactNode {
   return (
@@ -48,10 +48,10 @@ interface SummaryProps {
 
 function Summary({ entity, found }: SummaryProps): ReactNode {
   const { summary, loops = [], says = [], relations = [] } = found;
-  const words = whyWords();
+  const words = whyMessages();
   const related = relations.map(([key, value]) => [words.relations[key], value || words.none] as const);
-  const plain = [...related, ...summary.filter(([key]) => !RAW.has(key)).map(rowText)];
-  const raw = summary.filter(([key]) => RAW.has(key));
+  const plain = [...related, ...summary.filter(([key]) => !RAW_ROWS.has(key)).map(rowText)];
+  const raw = summary.filter(([key]) => RAW_ROWS.has(key));
   return (
     <>
       <About entity={entity} found={found} />
@@ -59,7 +59,7 @@ function Summary({ entity, found }: SummaryProps): ReactNode {
         <ul className="says">
           {says.map(reasonText).map((line) => (
             <li key={line}>
-              <Explained>{line}</Explained>
+              <GlossaryText>{line}</GlossaryText>
             </li>
           ))}
         </ul>
@@ -72,7 +72,7 @@ function Summary({ entity, found }: SummaryProps): ReactNode {
           <Facts rows={raw.map(rowText)} />
         </details>
       )}
-      <CardWords entity={entity} />
+      <CardTerms entity={entity} />
     </>
   );
 }
@@ -122,7 +122,7 @@ function panelOf(tab: InspectorTab, entity: Entity, found: Inspection, opened: n
         <YamlView
           object={found.object}
           label={`${text.inspector.tabs.yaml}: ${titleText(found)}`}
-          asks={asksOf(entity)}
+          asks={whatIfHandlersOf(entity)}
         />
       );
     case "events":

@@ -5,10 +5,10 @@ import { controllerName } from "../i18n/controllers";
 import { text } from "../i18n/text";
 import { spanText } from "../i18n/units";
 import { comparedText } from "../i18n/views";
-import { whyWords } from "../i18n/why";
+import { whyMessages } from "../i18n/why";
 
 /** Sorts by queue length, then by latest decision. Loops that never had work come last. */
-export function inOrder(loops: readonly LoopView[]): readonly LoopView[] {
+export function sortLoops(loops: readonly LoopView[]): readonly LoopView[] {
   return loops.toSorted((a, b) => b.queue - a.queue || (b.last?.at ?? 0) - (a.last?.at ?? 0));
 }
 
@@ -23,18 +23,18 @@ export function ControlLoops({
     <section aria-label={text.inspector.loops} className="mb-4">
       <h3 className="mb-2 text-[11px] font-semibold text-dim">{text.inspector.loops}</h3>
       <ul className="loops">
-        {inOrder(loops).map(({ name, queue, last }) => (
+        {sortLoops(loops).map(({ name, queue, last }) => (
           <li key={name} data-loop={name}>
             <div className="flex items-baseline gap-2">
               <b className="mr-auto font-semibold first-letter:uppercase">{controllerName(name)}</b>
               <span className={queue > 0 ? "text-gold" : "text-dim"}>
-                {queue > 0 ? text.inspector.queue(queue) : whyWords().idle}
+                {queue > 0 ? text.inspector.queue(queue) : whyMessages().idle}
               </span>
             </div>
             {last && (
               <details className="text-mut">
                 <summary>
-                  {whyWords().last(spanText(now - last.at))} <span className="mono">{last.key}</span>
+                  {whyMessages().last(spanText(now - last.at))} <span className="mono">{last.key}</span>
                 </summary>
                 {comparedText(last)}
               </details>

@@ -3,25 +3,36 @@ import { useEffect, useMemo, useState } from "react";
 import type { ReactNode } from "react";
 import { afterFirst } from "../../shared/path";
 import { clockText, spanText } from "../i18n/text";
-import { tell } from "../i18n/tell";
-import { actorText, beginningText, reasonText, unfit, verdictsText, whyWords } from "../i18n/why";
+import { formatCaption } from "../i18n/tell";
+import {
+  actorText,
+  rootCauseText,
+  reasonText,
+  unfitNodesByReason,
+  verdictsText,
+  whyMessages,
+} from "../i18n/why";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { lookAtCaption } from "../store/time-travel";
 import { inspect, useUi } from "../store/ui-store";
 import type { Inspection, Verdict, Why } from "../../worker/protocol/protocol";
-import { Explained } from "../words/explained";
-import { chainOf } from "./chain";
+import { GlossaryText } from "../words/explained";
+import { causalChainOf } from "./chain";
 import type { Hop } from "./chain";
 
 /** Prefers the root cause to the declared state if the chain includes the pod's creation. */
-function answerOf({ really, reasons, time }: Why, hops: readonly Hop[], truth: boolean): readonly string[] {
+function explanationOf(
+  { really, reasons, time }: Why,
+  hops: readonly Hop[],
+  truth: boolean,
+): readonly string[] {
   const all = truth ? [...really, ...reasons] : reasons;
-  if (all.length === 0) return [whyWords().nothing];
+  if (all.length === 0) return [whyMessages().nothing];
   const [first] = all;
   if (first?.key !== "kept") return all.map(reasonText);
-  const made = hops.some(({ caption }) => caption.key === "pods-created");
-  for (const { deed, caption } of made ? hops : []) {
-    const text = (deed && beginningText(deed, time - deed.at)) ?? beginningText(caption, time - caption.at);
+  const wasCreated = hops.some(({ caption }) => caption.key === "pods-created");
+  for (const { deed, caption } of wasCreated ? hops : []) {
+    const text = (deed && rootCauseText(deed, time - deed.at)) ?? rootCauseText(caption, time - caption.at);
     if (text !== undefined) return [text];
   }
   return all.map(reasonText);
@@ -35,7 +46,7 @@ function evidenceOf({ caption, deed, waited }: Hop, verdicts: readonly Verdict[]
     const { method, resource, revision } = caption.wrote;
     parts.push(`${method} ${resource}`, ...(revision > 0 ? [`rev ${revision}`] : []));
   }
-  if (waited >= 1e6) parts.unshift(whyWords().later(spanText(waited)));
+  if (waited >= 1e6) parts.unshift(whyMessages().later(spanText(waited)));
   return parts.join(" · ");
 }
 
@@ -56,11 +67,11 @@ function Chain({ hops, verdicts, onPoint }: ChainProps): ReactNode {
   const looks = useCluster((state) => state.looking !== null);
   const [followed, setFollowed] = useState(0);
   return (
-    <ol className="chain" aria-label={whyWords().chain}>
+    <ol className="chain" aria-label={whyMessages().chain}>
       {hops.map((hop, number) => {
         const { caption, deed } = hop;
         const evidence = evidenceOf(hop, verdicts);
-        const actor = deed ? whyWords().you : actorText(caption);
+        const actor = deed ? whyMessages().you : actorText(caption);
         return (
           <li key={caption.id}>
             <button
@@ -76,11 +87,11 @@ function Chain({ hops, verdicts, onPoint }: ChainProps): ReactNode {
               onBlur={() => onPoint(null)}
             >
               <i aria-hidden>{number + 1}</i>
-              <b>{tell(caption).sentence}</b>
+              <b>{formatCaption(caption).sentence}</b>
               <span>
                 {actor && `${actor} · `}
                 {caption.at < opened ? (
-                  whyWords().built
+                  whyMessages().built
                 ) : (
                   <span className="mono">{clockText(caption.at - opened)}</span>
                 )}
@@ -97,9 +108,9 @@ function Chain({ hops, verdicts, onPoint }: ChainProps): ReactNode {
 function Verdicts({ verdicts }: { readonly verdicts: readonly Verdict[] }): ReactNode {
   return (
     <>
-      <h3 className="why-part">{whyWords().verdicts}</h3>
+      <h3 className="why-part">{whyMessages().verdicts}</h3>
       <ul className="m-0 list-none p-0">
-        {[...unfit(verdicts)].map(([reason, nodes]) => (
+        {[...unfitNodesByReason(verdicts)].map(([reason, nodes]) => (
           <li key={reason}>
             {reason}: <span className="mono text-[11px] text-mut">{nodes.join(", ")}</span>
           </li>
@@ -109,7 +120,8 @@ function Verdicts({ verdicts }: { readonly verdicts: readonly Verdict[] }): Reac
   );
 }
 
-const hopsOf = (why: Why, truth: boolean): readonly Hop[] => chainOf(useCluster.getState().story, why, truth);
+const hopsOf = (why: Why, truth: boolean): readonly Hop[] =>
+  causalChainOf(useCluster.getState().story, why, truth);
 
 export function WhyPanel({ found }: { readonly found: Inspection }): ReactNode {
   const { why } = found;
@@ -118,22 +130,22 @@ export function WhyPanel({ found }: { readonly found: Inspection }): ReactNode {
   const hops = useMemo(() => hopsOf(why, truth), [why, truth]);
   const [pointed, setPointed] = useState<Hop | null>(null);
   const unplaced = why.verdicts.length > 0 && !why.verdicts.some(({ chosen }) => chosen);
-  useLight(hops, pointed, unplaced ? why.verdicts : NO_VERDICTS);
-  const [first = "", ...more] = answerOf(why, hops, truth);
+  useHighlight(hops, pointed, unplaced ? why.verdicts : NO_VERDICTS);
+  const [first = "", ...more] = explanationOf(why, hops, truth);
   return (
     <div className="why">
       <p className="answer">
-        <Explained>{first}</Explained>
+        <GlossaryText>{first}</GlossaryText>
       </p>
       {more.map((line) => (
         <p key={line} className="more">
-          <Explained>{line}</Explained>
+          <GlossaryText>{line}</GlossaryText>
         </p>
       ))}
       <Policies ids={why.policies ?? []} />
       {unplaced && <Verdicts verdicts={why.verdicts} />}
       {hops.length === 0 ? (
-        <p className="text-mut">{whyWords().noChain}</p>
+        <p className="text-mut">{whyMessages().noChain}</p>
       ) : (
         <Chain hops={hops} verdicts={why.verdicts} onPoint={setPointed} />
       )}
@@ -146,7 +158,7 @@ function Policies({ ids }: { readonly ids: readonly string[] }): ReactNode {
   if (ids.length === 0) return null;
   return (
     <p className="policies">
-      {whyWords().policies}{" "}
+      {whyMessages().policies}{" "}
       {ids.map((id) => (
         <button key={id} type="button" className="btn mono" onClick={() => inspect({ kind: "policy", id })}>
           {afterFirst(id)}
@@ -159,7 +171,7 @@ function Policies({ ids }: { readonly ids: readonly string[] }): ReactNode {
 const NO_VERDICTS: readonly Verdict[] = [];
 
 /** Highlights the chain's path on the stage, or only that of the hovered hop. */
-function useLight(hops: readonly Hop[], pointed: Hop | null, verdicts: readonly Verdict[]): void {
+function useHighlight(hops: readonly Hop[], pointed: Hop | null, verdicts: readonly Verdict[]): void {
   useEffect(() => {
     const captions = (pointed ? [pointed] : hops).map(({ caption }) => caption);
     const next = { captions, first: 1 + (pointed ? Math.max(0, hops.indexOf(pointed)) : 0), verdicts };

@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { stringify } from "yaml";
 import { own } from "../../shared/own";
 import { text } from "../i18n/text";
-import type { Asks } from "./asks";
+import type { WhatIfHandlers } from "./asks";
 
 const LINE = /^(\s*(?:- )?)([A-Za-z0-9_./"-]+:)?(.*)$/s;
 const SCALAR = /^\s*(?:-?\d[\d.]*%?|true|false|null)\s*$/;
@@ -39,7 +39,7 @@ const Line = memo(function Line({ line, ask }: LineProps): ReactNode {
 });
 
 /** Hides `managedFields`, as kubectl does. */
-function withoutManagers(object: unknown): unknown {
+function withoutManagedFields(object: unknown): unknown {
   if (typeof object !== "object" || object === null || !("metadata" in object)) return object;
   const { metadata } = object;
   if (typeof metadata !== "object" || metadata === null || !("managedFields" in metadata)) return object;
@@ -50,23 +50,23 @@ function withoutManagers(object: unknown): unknown {
 interface YamlViewProps {
   readonly object: unknown;
   readonly label: string;
-  readonly asks: Asks;
+  readonly asks: WhatIfHandlers;
 }
 
 export function YamlView({ object, label, asks }: YamlViewProps): ReactNode {
   const yaml = useMemo(
-    () => stringify(withoutManagers(object), { lineWidth: 0, aliasDuplicateObjects: false }),
+    () => stringify(withoutManagedFields(object), { lineWidth: 0, aliasDuplicateObjects: false }),
     [object],
   );
   const lines = yaml.split("\n");
   // Status fields are not settings, so they get no "What if" button.
   const status = lines.indexOf("status:");
-  const askOf = (line: string, number: number): (() => void) | undefined =>
+  const handlerOf = (line: string, number: number): (() => void) | undefined =>
     status >= 0 && number > status ? undefined : own(asks, LINE.exec(line)?.[2]?.slice(0, -1) ?? "");
   return (
     <pre className="yaml" aria-label={label} data-yaml>
       {lines.map((line, number) => (
-        <Line key={number} line={line} ask={askOf(line, number)} />
+        <Line key={number} line={line} ask={handlerOf(line, number)} />
       ))}
     </pre>
   );

@@ -1,16 +1,16 @@
 /** Runs once the first cluster is on the stage: opens the page's link and starts autosave. */
-import { keepWords } from "../i18n/keeping";
+import { persistenceMessages } from "../i18n/keeping";
 import { hasSession, setAddress } from "../store/address";
 import { takeTwin } from "../store/bridge";
 import { openSession } from "../store/session";
 import { hasLesson, toast, useUi } from "../store/ui-store";
-import { takeDrops } from "./files";
+import { listenForDrops } from "./files";
 import { openWithConsent } from "./inside";
-import { startKeeping } from "./keeper";
+import { startAutosave } from "./keeper";
 import { openLink } from "./share";
 
 /** Opens the session in the URL, if any, then clears the fragment. */
-async function openAddress(): Promise<boolean> {
+async function openFromUrl(): Promise<boolean> {
   const { hash } = location;
   if (hasLesson(hash)) useUi.setState({ learning: true });
   try {
@@ -20,14 +20,14 @@ async function openAddress(): Promise<boolean> {
       return true;
     }
   } catch (error) {
-    toast("bad", keepWords().badLink, error instanceof Error ? error.message : String(error));
+    toast("bad", persistenceMessages().badLink, error instanceof Error ? error.message : String(error));
   }
   if (!hasSession(hash)) return false;
   try {
     await openLink(hash, openWithConsent);
     return true;
   } catch (error) {
-    toast("bad", keepWords().badLink, error instanceof Error ? error.message : String(error));
+    toast("bad", persistenceMessages().badLink, error instanceof Error ? error.message : String(error));
     return false;
   } finally {
     // A later reload must not revert to the link's version of the session.
@@ -41,11 +41,11 @@ let first: Promise<boolean> | undefined;
  * Opens the URL that the page was loaded with, once.
  * @returns whether it opened a session
  */
-export const openFirstAddress = (): Promise<boolean> => (first ??= openAddress());
+export const openInitialUrl = (): Promise<boolean> => (first ??= openFromUrl());
 
-export async function beginKeeping(): Promise<void> {
-  takeDrops();
-  window.addEventListener("hashchange", () => void openAddress());
-  const opened = await openFirstAddress();
-  await startKeeping(!opened);
+export async function initPersistence(): Promise<void> {
+  listenForDrops();
+  window.addEventListener("hashchange", () => void openFromUrl());
+  const opened = await openInitialUrl();
+  await startAutosave(!opened);
 }

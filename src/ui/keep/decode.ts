@@ -1,11 +1,11 @@
 /** Decodes a file as text, or throws a user-facing error that names its actual type. */
 import { detectFileFormat, textOf } from "../../twin/reading/text";
-import { keepWords } from "../i18n/keeping";
+import { persistenceMessages } from "../i18n/keeping";
 
 export function decode(bytes: Uint8Array): string {
   const found = textOf(bytes);
   if (found !== undefined) return found;
   const form = detectFileFormat(bytes);
-  if (form === undefined) throw new Error(keepWords().notText);
-  throw new Error(form === "picture" ? keepWords().isPicture : keepWords().isArchive);
+  if (form === undefined) throw new Error(persistenceMessages().notText);
+  throw new Error(form === "picture" ? persistenceMessages().isPicture : persistenceMessages().isArchive);
 }

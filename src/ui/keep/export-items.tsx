@@ -4,45 +4,45 @@ import type { ReactNode } from "react";
 import { attempt } from "../actions/requests";
 import { copyText } from "../components/copy-text";
 import { download, fileName } from "../components/download";
-import { exportWords } from "../i18n/exporting";
+import { exportMessages } from "../i18n/exporting";
 import { useCluster } from "../store/cluster-store";
 import { useInside } from "../store/inside";
 import { toast } from "../store/ui-store";
 import { useMermaid, useViewState } from "../store/view";
 import { makeHandout } from "./handout";
-import { pictureOfView } from "./picture";
+import { screenshotOfView } from "./picture";
 
-const nameOf = (ending: string): string =>
-  fileName(`kubarium ${useInside.getState().place?.component ?? useViewState.getState().view}`, ending);
+const nameOf = (extension: string): string =>
+  fileName(`kubarium ${useInside.getState().place?.component ?? useViewState.getState().view}`, extension);
 
-const sayCopied = (): void => void toast("info", exportWords().copied, "");
+const notifyCopied = (): void => void toast("info", exportMessages().copied, "");
 
 /** Safari requires the clipboard call during the click, so the image is passed as a promise. */
 const copyPicture = (): Promise<void> =>
   // oxlint-disable-next-line no-restricted-properties -- offered only where there is a ClipboardItem
-  navigator.clipboard.write([new ClipboardItem({ "image/png": pictureOfView(true) })]).then(sayCopied);
+  navigator.clipboard.write([new ClipboardItem({ "image/png": screenshotOfView(true) })]).then(notifyCopied);
 
-const item = (label: string, perform: () => Promise<void>, whyNot?: string): ReactNode => (
+const item = (label: string, perform: () => Promise<void>, disabledReason?: string): ReactNode => (
   <DropdownMenu.Item
     className="menu-item"
-    disabled={whyNot !== undefined}
+    disabled={disabledReason !== undefined}
     onSelect={() => attempt(label, perform())}
   >
     {label}
-    {whyNot !== undefined && <small className="none">{whyNot}</small>}
+    {disabledReason !== undefined && <small className="none">{disabledReason}</small>}
   </DropdownMenu.Item>
 );
 
 export function ExportItems(): ReactNode {
-  const words = exportWords();
+  const words = exportMessages();
   const toMermaid = useMermaid((state) => state.toMermaid);
   const hasActed = useCluster((state) => state.clock.marks.length > 0);
   return (
     <>
-      {item(words.savePicture, async () => download(nameOf("png"), await pictureOfView(true)))}
+      {item(words.savePicture, async () => download(nameOf("png"), await screenshotOfView(true)))}
       {typeof ClipboardItem === "function" && item(words.copyPicture, copyPicture)}
       {toMermaid && item(words.saveMermaid, async () => download(nameOf("mmd"), toMermaid()))}
-      {toMermaid && item(words.copyMermaid, () => copyText(toMermaid()).then(sayCopied))}
+      {toMermaid && item(words.copyMermaid, () => copyText(toMermaid()).then(notifyCopied))}
       {item(words.handout, makeHandout, hasActed ? undefined : words.actFirst)}
     </>
   );

@@ -1,22 +1,23 @@
 /** Entry point for dropped or picked files. Detects each file's type from its content. */
-import { keepWords } from "../i18n/keeping";
+import { persistenceMessages } from "../i18n/keeping";
 import { toast, useUi } from "../store/ui-store";
 import { decode } from "./decode";
 import { openWithConsent } from "./inside";
-import { bringFiles, bringFolders, isManifest, type TextFile } from "./manifests";
+import { uploadFiles, uploadFolders, isManifest, type TextFile } from "./manifests";
 
-const LARGEST = 50 * 1024 * 1024;
+const MAX_FILE_BYTES = 50 * 1024 * 1024;
 /** Larger files are treated as possible dumps and read off the main thread. */
-const LONGEST_BY_HAND = 1024 * 1024;
+const DUMP_THRESHOLD_BYTES = 1024 * 1024;
 
 /** A file and its path within the picked folder. */
-export interface GivenFile {
+export interface PickedFile {
   readonly path: string;
   readonly file: File;
 }
 
 async function read(file: File): Promise<TextFile> {
-  if (file.size > LARGEST) throw new Error(keepWords().tooLarge(LARGEST / 1024 / 1024));
+  if (file.size > MAX_FILE_BYTES)
+    throw new Error(persistenceMessages().tooLarge(MAX_FILE_BYTES / 1024 / 1024));
   return { name: file.name, content: decode(new Uint8Array(await file.arrayBuffer())) };
 }
 
@@ -32,15 +33,15 @@ const isLesson = ({ content }: TextFile): boolean => {
 };
 
 /** True for possible cluster dumps: folders, archives, Node lists, or files too large to be handwritten. */
-async function mayBeDump({ path, file }: GivenFile): Promise<boolean> {
+async function mayBeDump({ path, file }: PickedFile): Promise<boolean> {
   if (path.includes("/") || /\.(?:tar|tgz|gz|zip|xz)$/i.test(path)) return true;
   if (/^\s*\{\s*"format"/.test(await file.slice(0, 200).text())) return false;
-  if (file.size > LONGEST_BY_HAND) return true;
+  if (file.size > DUMP_THRESHOLD_BYTES) return true;
   return /\bkind["']?\s*:\s*["']?Node(?:List)?\b/.test((await read(file)).content);
 }
 
 /** A session or dump replaces the cluster. Other text files, except lessons, go to the workstation. */
-async function open(chosen: readonly GivenFile[]): Promise<void> {
+async function open(chosen: readonly PickedFile[]): Promise<void> {
   for (const one of chosen) {
     // An unreadable file must not block the others.
     if (!(await mayBeDump(one).catch(() => chosen.length > 1))) continue;
@@ -51,8 +52,8 @@ async function open(chosen: readonly GivenFile[]): Promise<void> {
   const { isRepository, pack } = await import("./repository");
   if (isRepository(chosen)) {
     const packed = await pack(chosen);
-    if (packed.entries.length === 0) throw new Error(keepWords().notText);
-    return bringFolders(packed);
+    if (packed.entries.length === 0) throw new Error(persistenceMessages().notText);
+    return uploadFolders(packed);
   }
   const texts: TextFile[] = [];
   for (const { file } of chosen) texts.push(await read(file));
@@ -62,34 +63,38 @@ async function open(chosen: readonly GivenFile[]): Promise<void> {
     return;
   }
   const session = texts.find(isSession);
-  await (session === undefined ? bringFiles(texts) : openWithConsent(session.content));
+  await (session === undefined ? uploadFiles(texts) : openWithConsent(session.content));
 }
 
-export function openFiles(given: Iterable<File>): void {
-  openChosen(Array.from(given, (file) => ({ path: file.webkitRelativePath || file.name, file })));
+export function openFiles(files: Iterable<File>): void {
+  openChosen(Array.from(files, (file) => ({ path: file.webkitRelativePath || file.name, file })));
 }
 
 const cannotOpen =
   (names: string) =>
   (error: unknown): void => {
-    toast("bad", keepWords().notOpened(names), error instanceof Error ? error.message : String(error));
+    toast(
+      "bad",
+      persistenceMessages().notOpened(names),
+      error instanceof Error ? error.message : String(error),
+    );
   };
 
 /** Limits the file names listed in an error toast. */
-const MOST_NAMES = 3;
+const MAX_NAMES = 3;
 
-function openChosen(files: readonly GivenFile[]): void {
+function openChosen(files: readonly PickedFile[]): void {
   if (files.length === 0) return;
-  const more = files.length > MOST_NAMES ? " …" : "";
+  const more = files.length > MAX_NAMES ? " …" : "";
   const names = `${files
-    .slice(0, MOST_NAMES)
+    .slice(0, MAX_NAMES)
     .map(({ path }) => path)
     .join(", ")}${more}`;
   open(files).catch(cannotOpen(names));
 }
 
 /** Accepts files dropped anywhere on the page. */
-export function takeDrops(): void {
+export function listenForDrops(): void {
   const hasFiles = ({ dataTransfer }: DragEvent): boolean => dataTransfer?.types.includes("Files") ?? false;
   window.addEventListener("dragover", (event) => {
     if (hasFiles(event)) event.preventDefault();

@@ -1,5 +1,5 @@
 /** Recursively lists the files of dropped folders. */
-import type { GivenFile } from "./files";
+import type { PickedFile } from "./files";
 
 const isFolder = (entry: FileSystemEntry): entry is FileSystemDirectoryEntry => entry.isDirectory;
 const isFile = (entry: FileSystemEntry): entry is FileSystemFileEntry => entry.isFile;
@@ -9,28 +9,29 @@ async function entriesIn(folder: FileSystemDirectoryEntry): Promise<readonly Fil
   const reader = folder.createReader();
   const all: FileSystemEntry[] = [];
   for (;;) {
-    const some = await new Promise<FileSystemEntry[]>((resolve, reject) =>
+    const batch = await new Promise<FileSystemEntry[]>((resolve, reject) =>
       reader.readEntries(resolve, reject),
     );
-    if (some.length === 0) return all;
-    all.push(...some);
+    if (batch.length === 0) return all;
+    all.push(...batch);
   }
 }
 
 /** @param onError handles each unreadable file or folder; the others are still returned */
 export async function filesIn(
   entries: readonly (FileSystemEntry | null)[],
-  lost: (path: string) => (error: unknown) => void,
-): Promise<readonly GivenFile[]> {
-  const found: GivenFile[] = [];
-  const left = entries.filter((entry) => entry !== null);
+  onError: (path: string) => (error: unknown) => void,
+): Promise<readonly PickedFile[]> {
+  const found: PickedFile[] = [];
+  const pending = entries.filter((entry) => entry !== null);
   const open = async (entry: FileSystemEntry): Promise<void> => {
-    if (isFolder(entry)) left.push(...(await entriesIn(entry)));
+    if (isFolder(entry)) pending.push(...(await entriesIn(entry)));
     else if (isFile(entry)) {
       const file = await new Promise<File>((resolve, reject) => entry.file(resolve, reject));
       found.push({ path: entry.fullPath.replace(/^\//, ""), file });
     }
   };
-  for (let entry = left.pop(); entry; entry = left.pop()) await open(entry).catch(lost(entry.fullPath));
+  for (let entry = pending.pop(); entry; entry = pending.pop())
+    await open(entry).catch(onError(entry.fullPath));
   return found;
 }

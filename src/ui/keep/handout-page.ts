@@ -31,9 +31,9 @@ function element<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,
   ...children: readonly (Node | string)[]
 ): HTMLElementTagNameMap[Tag] {
-  const made = page.createElement(tag);
-  made.append(...children);
-  return made;
+  const created = page.createElement(tag);
+  created.append(...children);
+  return created;
 }
 
 export function handoutPage({ title, steps, notes, link }: Handout): string {

@@ -1,23 +1,23 @@
 /** Builds a printable handout of the story since the last action, with an image of the stage at each beat. */
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { download } from "../components/download";
-import { exportWords } from "../i18n/exporting";
-import { keepWords } from "../i18n/keeping";
-import { tell as sentenceOf } from "../i18n/tell";
+import { exportMessages } from "../i18n/exporting";
+import { persistenceMessages } from "../i18n/keeping";
+import { formatCaption as sentenceOf } from "../i18n/tell";
 import { text } from "../i18n/text";
 import { clockText } from "../i18n/units";
-import { deedText } from "../i18n/views";
-import { opensOnlyHere } from "../store/address";
+import { userActionText } from "../i18n/views";
+import { isLoopbackUrl } from "../store/address";
 import { useCluster } from "../store/cluster-store";
-import { recorded } from "../store/picture";
-import { comeBack, lookAt, lookAtBeat } from "../store/time-travel";
+import { currentRecording } from "../store/picture";
+import { returnToPresent, lookAt, lookAtBeat } from "../store/time-travel";
 import { dismiss, toast, useUi, type Theme } from "../store/ui-store";
-import { tell } from "../store/wire";
+import { sendToWorker } from "../store/wire";
 import { handoutPage, type HandoutStep } from "./handout-page";
-import { insideOf } from "./inside";
-import { LONGEST_LINK } from "./link";
-import { dataUrl, pictureOfView } from "./picture";
-import { linkNow } from "./share";
+import { findSensitiveContent } from "./inside";
+import { MAX_LINK_LENGTH } from "./link";
+import { dataUrl, screenshotOfView } from "./picture";
+import { currentSessionLink } from "./share";
 
 /** Eight pages. A longer story keeps its first beats and its last. */
 const MAX_BEATS = 24;
@@ -37,8 +37,8 @@ async function stepOf(beat: CaptionView, since: number): Promise<HandoutStep> {
   const { looking } = useCluster.getState();
   await new Promise((resolve) => setTimeout(resolve, SETTLE_MS));
   if (looking === null || useCluster.getState().looking !== looking)
-    throw new Error(exportWords().interrupted);
-  const picture = await dataUrl(await pictureOfView(false));
+    throw new Error(exportMessages().interrupted);
+  const picture = await dataUrl(await screenshotOfView(false));
   return { ...sentenceOf(beat), time: clockText(beat.at - since), picture };
 }
 
@@ -50,28 +50,30 @@ async function stepsOf(beats: readonly CaptionView[], since: number): Promise<re
   applyTheme("light");
   try {
     for (const beat of beats) {
-      const note = toast("info", exportWords().progress(steps.length + 1, beats.length), "");
+      const note = toast("info", exportMessages().progress(steps.length + 1, beats.length), "");
       steps.push(await stepOf(beat, since).finally(() => dismiss(note)));
     }
   } finally {
     applyTheme(theme);
   }
   if (looking) lookAt(looking);
-  else comeBack();
+  else returnToPresent();
   return steps;
 }
 
 /** A link contains all typed input, so ask for confirmation if that may be sensitive. */
 async function linkToPrint(): Promise<string | undefined> {
-  const link = await linkNow();
-  if (link.length > LONGEST_LINK) return undefined;
-  const warnings = insideOf(await tell({ t: "save" })).map((what) => keepWords().inside[what]);
-  const question = [...warnings, keepWords().readable, exportWords().withLink].join(" ");
+  const link = await currentSessionLink();
+  if (link.length > MAX_LINK_LENGTH) return undefined;
+  const warnings = findSensitiveContent(await sendToWorker({ t: "save" })).map(
+    (what) => persistenceMessages().inside[what],
+  );
+  const question = [...warnings, persistenceMessages().readable, exportMessages().withLink].join(" ");
   return warnings.length === 0 || window.confirm(question) ? link : undefined;
 }
 
 export async function makeHandout(): Promise<void> {
-  const words = exportWords();
+  const words = exportMessages();
   const { clock, looking } = useCluster.getState();
   const index = Math.max(
     0,
@@ -79,7 +81,7 @@ export async function makeHandout(): Promise<void> {
   );
   const [action, next] = clock.marks.slice(index);
   if (isBusy || action === undefined) return;
-  const all = recorded()?.beatsBetween(action.at, next?.at ?? Infinity) ?? [];
+  const all = currentRecording()?.beatsBetween(action.at, next?.at ?? Infinity) ?? [];
   if (all.length === 0) throw new Error(words.noStory);
   const beats = all.filter((_, i) => i < MAX_BEATS - 1 || i === all.length - 1);
   const href = await linkToPrint();
@@ -88,9 +90,9 @@ export async function makeHandout(): Promise<void> {
   const notes = [words.simulated];
   if (beats.length < all.length) notes.unshift(words.leftOut(all.length - beats.length));
   if (href === undefined) notes.push(words.noLink);
-  else if (opensOnlyHere(href)) notes.push(text.keep.onlyHere);
+  else if (isLoopbackUrl(href)) notes.push(text.keep.onlyHere);
   const link = href === undefined ? undefined : { href, label: words.open };
-  const page = handoutPage({ title: deedText(action.deed), steps, notes, link });
+  const page = handoutPage({ title: userActionText(action.deed), steps, notes, link });
   download("kubarium-handout.html", new Blob([page], { type: "text/html" }));
   toast("info", words.saved, "");
 }

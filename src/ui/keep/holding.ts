@@ -1,6 +1,6 @@
 /** Web Locks on saved sessions. A tab holds its lock until it closes, crashes or switches sessions. */
 
-const nameOf = (id: string): string => `kubarium ${id}`;
+const lockName = (id: string): string => `kubarium ${id}`;
 
 /** Release callbacks for this tab's locks, by session id. */
 const held = new Map<string, () => void>();
@@ -12,24 +12,24 @@ const locksOf = (): LockManager | undefined => (navigator as { readonly locks?: 
  * Locks a session for this tab.
  * @returns false if another tab holds the lock, or locks are unavailable
  */
-export function hold(id: string): Promise<boolean> {
+export function lockSession(id: string): Promise<boolean> {
   if (held.has(id)) return Promise.resolve(true);
   const locks = locksOf();
   if (!locks) return Promise.resolve(false);
   return new Promise((resolve) => {
-    void locks.request(nameOf(id), { ifAvailable: true }, (lock) => {
+    void locks.request(lockName(id), { ifAvailable: true }, (lock) => {
       resolve(lock !== null);
-      return lock === null ? undefined : new Promise<void>((release) => held.set(id, release));
+      return lock === null ? undefined : new Promise<void>((unlockSession) => held.set(id, unlockSession));
     });
   });
 }
 
-export function release(id: string): void {
+export function unlockSession(id: string): void {
   held.get(id)?.();
   held.delete(id);
 }
 
-export async function isHeld(id: string): Promise<boolean> {
+export async function isSessionLocked(id: string): Promise<boolean> {
   const { held: taken = [] } = (await locksOf()?.query()) ?? {};
-  return taken.some(({ name }) => name === nameOf(id));
+  return taken.some(({ name }) => name === lockName(id));
 }

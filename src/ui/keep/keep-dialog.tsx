@@ -9,30 +9,37 @@ import { Button } from "../components/button";
 import { download, fileName } from "../components/download";
 import { copyText } from "../components/copy-text";
 import { Cross } from "../components/glyphs";
-import { keepWords } from "../i18n/keeping";
+import { persistenceMessages } from "../i18n/keeping";
 import { text } from "../i18n/text";
-import { twinWords } from "../i18n/twin";
-import { opensOnlyHere } from "../store/address";
+import { twinMessages } from "../i18n/twin";
+import { isLoopbackUrl } from "../store/address";
 import { followsClass } from "../store/classes";
-import { flowOf, useCluster } from "../store/cluster-store";
-import { toggleFilm } from "../store/time-travel";
+import { playbackOf, useCluster } from "../store/cluster-store";
+import { toggleRecordingPlayback } from "../store/time-travel";
 import { useUi } from "../store/ui-store";
-import { tell } from "../store/wire";
+import { sendToWorker } from "../store/wire";
 import { openFiles } from "./files";
-import { insideOf, type Inside } from "./inside";
-import { keepNow, lineOf, openKept, rename, throwAway, useKeeping } from "./keeper";
-import { LONGEST_LINK } from "./link";
-import { pictureOfStage } from "./picture";
-import { linkNow, transcript } from "./share";
-import type { Kept } from "./storage";
+import { findSensitiveContent, type SensitiveContent } from "./inside";
+import {
+  autosaveNow,
+  savedSessionSummary,
+  openSavedSession,
+  rename,
+  discardSavedSession,
+  useAutosave,
+} from "./keeper";
+import { MAX_LINK_LENGTH } from "./link";
+import { screenshotOfStage } from "./picture";
+import { currentSessionLink, transcript } from "./share";
+import type { StoredSessionInfo } from "./storage";
 
 const close = (): void => useUi.setState({ sharing: false });
 
-function Warning({ inside }: { readonly inside: readonly Inside[] }): ReactNode {
+function Warning({ inside }: { readonly inside: readonly SensitiveContent[] }): ReactNode {
   if (inside.length === 0) return null;
   return (
     <p className="m-0 font-semibold text-bad" role="alert">
-      {inside.map((what) => keepWords().inside[what]).join(" ")} {keepWords().readable}
+      {inside.map((what) => persistenceMessages().inside[what]).join(" ")} {persistenceMessages().readable}
     </p>
   );
 }
@@ -41,12 +48,12 @@ function Warning({ inside }: { readonly inside: readonly Inside[] }): ReactNode 
  * Pauses playback, because the dialog shares the instant at which it opened.
  * @returns a function that resumes
  */
-function holdTime(): (() => void) | undefined {
+function pausePlayback(): (() => void) | undefined {
   const before = useCluster.getState();
-  if (!flowOf(before).playing || followsClass()) return undefined;
+  if (!playbackOf(before).playing || followsClass()) return undefined;
   const turn = (t: "pause" | "play"): void => {
-    if (before.looking) toggleFilm();
-    else void tell({ t }).catch(() => undefined);
+    if (before.looking) toggleRecordingPlayback();
+    else void sendToWorker({ t }).catch(() => undefined);
   };
   turn("pause");
   return () => {
@@ -55,22 +62,22 @@ function holdTime(): (() => void) | undefined {
   };
 }
 
-interface Shared {
+interface ShareData {
   readonly link: string;
   readonly saved: string;
-  readonly inside: readonly Inside[];
+  readonly inside: readonly SensitiveContent[];
 }
 
 /** Captures the session when the dialog opens. */
-function useShared(): Shared | undefined {
-  const [shared, setShared] = useState<Shared>();
+function useShareData(): ShareData | undefined {
+  const [shared, setShared] = useState<ShareData>();
   const session = useCluster((state) => (state.status === "running" ? state.session : undefined));
   useEffect(() => {
     if (session === undefined) return;
     attempt(
-      keepWords().link,
-      Promise.all([linkNow(), tell({ t: "save" })]).then(([link, saved]) =>
-        setShared({ link, saved, inside: insideOf(saved) }),
+      persistenceMessages().link,
+      Promise.all([currentSessionLink(), sendToWorker({ t: "save" })]).then(([link, saved]) =>
+        setShared({ link, saved, inside: findSensitiveContent(saved) }),
       ),
     );
   }, [session]);
@@ -85,11 +92,11 @@ function LinkRow({ link }: { readonly link: string }): ReactNode {
     await copyText(link);
     setCopied(true);
   };
-  if (link.length > LONGEST_LINK) return <p className="m-0">{keepWords().tooLong}</p>;
+  if (link.length > MAX_LINK_LENGTH) return <p className="m-0">{persistenceMessages().tooLong}</p>;
   return (
     <label className="grid gap-1 font-semibold">
-      {keepWords().link}
-      {opensOnlyHere(link) && (
+      {persistenceMessages().link}
+      {isLoopbackUrl(link) && (
         <small className="font-normal text-gold">
           {text.keep.onlyHere} {text.keep.sendFile}
         </small>
@@ -102,8 +109,8 @@ function LinkRow({ link }: { readonly link: string }): ReactNode {
           value={link}
           data-link
         />
-        <Button tone="primary" onClick={() => attempt(keepWords().copy, copy())}>
-          {copied ? keepWords().copied : keepWords().copy}
+        <Button tone="primary" onClick={() => attempt(persistenceMessages().copy, copy())}>
+          {copied ? persistenceMessages().copied : persistenceMessages().copy}
         </Button>
       </span>
     </label>
@@ -115,10 +122,10 @@ const fileOf = (name: string, ending: string): string =>
   fileName(`kubarium ${name || new Date().toLocaleDateString("sv-SE")}`, ending);
 
 function ThisSession(): ReactNode {
-  const shared = useShared();
-  const name = useKeeping(({ own, all }) => all.find(({ id }) => id === own?.kept.id)?.name ?? "");
+  const shared = useShareData();
+  const name = useAutosave(({ own, all }) => all.find(({ id }) => id === own?.kept.id)?.name ?? "");
   const savePicture = async (): Promise<void> => {
-    const picture = pictureOfStage();
+    const picture = screenshotOfStage();
     close();
     download(fileOf(name, "png"), await picture);
   };
@@ -129,55 +136,60 @@ function ThisSession(): ReactNode {
       {shared && <LinkRow link={shared.link} />}
       <div className="flex flex-wrap gap-2">
         <Button disabled={!shared} onClick={() => shared && download(fileOf(name, "json"), shared.saved)}>
-          <Download size={14} aria-hidden /> {keepWords().file}
+          <Download size={14} aria-hidden /> {persistenceMessages().file}
         </Button>
-        <Button onClick={() => attempt(keepWords().picture, savePicture())}>
-          <Image size={14} aria-hidden /> {keepWords().picture}
+        <Button onClick={() => attempt(persistenceMessages().picture, savePicture())}>
+          <Image size={14} aria-hidden /> {persistenceMessages().picture}
         </Button>
         <Button onClick={() => download(fileOf(name, "txt"), transcript())}>
-          <FileText size={14} aria-hidden /> {keepWords().transcript}
+          <FileText size={14} aria-hidden /> {persistenceMessages().transcript}
         </Button>
       </div>
     </section>
   );
 }
 
-function Row({ kept, own }: { readonly kept: Kept; readonly own: boolean }): ReactNode {
+function Row({ kept, own }: { readonly kept: StoredSessionInfo; readonly own: boolean }): ReactNode {
   const { name, saved } = kept;
   const when = new Date(saved).toLocaleString(document.documentElement.lang, {
     dateStyle: "medium",
     timeStyle: "short",
   });
-  const called = name || when;
+  const displayName = name || when;
   return (
     <li className="flex items-center gap-2" data-kept={kept.id}>
       <div className="min-w-0 flex-1">
         <input
           className="field w-full"
-          aria-label={keepWords().nameOf(called)}
-          placeholder={keepWords().unnamed}
+          aria-label={persistenceMessages().nameOf(displayName)}
+          placeholder={persistenceMessages().unnamed}
           defaultValue={name}
           maxLength={100}
           onBlur={({ target }) => target.value.trim() !== name && void rename(kept, target.value)}
           onKeyDown={({ key, currentTarget }) => key === "Enter" && currentTarget.blur()}
         />
         <small className="text-mut">
-          {when} · {lineOf(kept)}
+          {when} · {savedSessionSummary(kept)}
         </small>
       </div>
       {own ? (
-        <span className="text-dim">{keepWords().here}</span>
+        <span className="text-dim">{persistenceMessages().here}</span>
       ) : (
         <>
           <Button
             onClick={() => {
               close();
-              openKept(kept);
+              openSavedSession(kept);
             }}
           >
-            {keepWords().open}
+            {persistenceMessages().open}
           </Button>
-          <Button tone="plain" icon label={keepWords().deleteOf(called)} onClick={() => void throwAway(kept)}>
+          <Button
+            tone="plain"
+            icon
+            label={persistenceMessages().deleteOf(displayName)}
+            onClick={() => void discardSavedSession(kept)}
+          >
             <Trash2 size={14} />
           </Button>
         </>
@@ -187,7 +199,7 @@ function Row({ kept, own }: { readonly kept: Kept; readonly own: boolean }): Rea
 }
 
 function Sessions(): ReactNode {
-  const { all, own } = useKeeping();
+  const { all, own } = useAutosave();
   const chooser = useRef<HTMLInputElement>(null);
   const choose = (folder: boolean): void => {
     if (chooser.current === null) return;
@@ -195,18 +207,18 @@ function Sessions(): ReactNode {
     chooser.current.click();
   };
   return (
-    <section aria-label={keepWords().sessions}>
-      <h3 className="mb-2 font-semibold">{keepWords().sessions}</h3>
-      {all.length === 0 && <p className="m-0 text-mut">{keepWords().none}</p>}
+    <section aria-label={persistenceMessages().sessions}>
+      <h3 className="mb-2 font-semibold">{persistenceMessages().sessions}</h3>
+      {all.length === 0 && <p className="m-0 text-mut">{persistenceMessages().none}</p>}
       <ul className="m-0 grid list-none gap-2 p-0">
         {all.map((kept) => (
           <Row key={kept.id} kept={kept} own={kept.id === own?.kept.id} />
         ))}
       </ul>
       <p className="mb-0 mt-3 flex flex-wrap items-center gap-2">
-        <Button onClick={() => choose(false)}>{keepWords().openFile}</Button>
-        <Button onClick={() => choose(true)}>{keepWords().openFolder}</Button>
-        <small className="text-mut">{keepWords().drop}</small>
+        <Button onClick={() => choose(false)}>{persistenceMessages().openFile}</Button>
+        <Button onClick={() => choose(true)}>{persistenceMessages().openFolder}</Button>
+        <small className="text-mut">{persistenceMessages().drop}</small>
         <input
           ref={chooser}
           type="file"
@@ -225,8 +237,8 @@ function Sessions(): ReactNode {
 }
 
 /** Explains how to dump a real cluster for import. */
-function OwnCluster(): ReactNode {
-  const words = twinWords();
+function ImportClusterHelp(): ReactNode {
+  const words = twinMessages();
   return (
     <section aria-label={words.own} className="min-w-0">
       <h3 className="mb-2 font-semibold">{words.own}</h3>
@@ -239,9 +251,9 @@ function OwnCluster(): ReactNode {
   );
 }
 
-export function KeepDialog(): ReactNode {
-  useLayoutEffect(holdTime, []);
-  useEffect(() => void keepNow(), []);
+export function ShareDialog(): ReactNode {
+  useLayoutEffect(pausePlayback, []);
+  useEffect(() => void autosaveNow(), []);
   return (
     <Dialog.Root open onOpenChange={(open) => useUi.setState({ sharing: open })}>
       <Dialog.Portal>
@@ -257,7 +269,7 @@ export function KeepDialog(): ReactNode {
           </div>
           <ThisSession />
           <Sessions />
-          <OwnCluster />
+          <ImportClusterHelp />
         </Dialog.Content>
       </Dialog.Portal>
     </Dialog.Root>

@@ -3,9 +3,9 @@ import { DEFAULT_VIEW } from "../../shared/views";
 import { decode } from "./decode";
 import { hasSession } from "../store/address";
 import { fragmentOf, readLink } from "./link";
-import type { View } from "./link";
+import type { LinkedView } from "./link";
 
-const VIEW: View = {
+const VIEW: LinkedView = {
   at: 12_345_678,
   selected: { kind: "workload", id: "Deployment/default/web & more" },
   camera: { x: 10, y: -20, zoom: 1.25 },

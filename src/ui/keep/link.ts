@@ -9,7 +9,7 @@ import { pack, unpack } from "../store/packed";
 import type { Camera } from "../store/ui-store";
 
 /** The view state that a link restores. */
-export interface View {
+export interface LinkedView {
   /** The viewed instant in virtual microseconds. Undefined for the present. */
   readonly at: number | undefined;
   readonly selected: Entity | null;
@@ -23,14 +23,14 @@ export interface View {
 
 const VERSION = "1";
 /** Longer links are cut off by mail programs and chats. */
-export const LONGEST_LINK = 8000;
+export const MAX_LINK_LENGTH = 8000;
 /** Guards against decompression bombs. */
-const LARGEST_TEXT = 50 * 1024 * 1024;
+const MAX_INFLATED_BYTES = 50 * 1024 * 1024;
 
 const encodePath = (path: string): string => encodeURIComponent(path).replaceAll("%2F", "/");
 
 /** Builds the URL fragment for a serialized session and its view. */
-export async function fragmentOf(text: string, view: View): Promise<string> {
+export async function fragmentOf(text: string, view: LinkedView): Promise<string> {
   const { at, selected, camera, inside, diagram, gap } = view;
   const parts = [`s=${VERSION}.${await pack(text)}`];
   if (at !== undefined) parts.push(`at=${Math.round(at)}`);
@@ -56,14 +56,14 @@ function cameraOf(text: string | null): Camera | null {
 }
 
 /** Parses a link. Rejects with a user-facing message if it is invalid or truncated. */
-export async function readLink(link: string): Promise<{ readonly text: string; readonly view: View }> {
+export async function readLink(link: string): Promise<{ readonly text: string; readonly view: LinkedView }> {
   const values = new URLSearchParams(link.slice(link.indexOf("#") + 1).trim());
   const [version = "", data = ""] = (values.get("s") ?? "").split(".");
   if (version !== VERSION && /^\d+$/.test(version))
     throw new Error(
       `This link is of format ${version}; this Kubarium reads format ${VERSION}. Is there a newer one?`,
     );
-  const text = await unpack(data, LARGEST_TEXT);
+  const text = await unpack(data, MAX_INFLATED_BYTES);
   const at = Number(values.get("at") ?? Number.NaN);
   const diagram = viewOfPath(values.get("view") ?? "");
   const view = {

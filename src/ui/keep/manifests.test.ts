@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { isManifest, plainName, plainText } from "./manifests";
+import { isManifest, shellSafeName, normalizeNewlines } from "./manifests";
 
 const POD = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\n";
 
@@ -18,7 +18,7 @@ it.each([
 });
 
 it("sanitizes file names so that they need no shell quoting", () => {
-  expect(["web.yaml", "web (1).yaml.txt", "-rf *", "Prüfung.yaml", "..", "$(x)"].map(plainName)).toEqual([
+  expect(["web.yaml", "web (1).yaml.txt", "-rf *", "Prüfung.yaml", "..", "$(x)"].map(shellSafeName)).toEqual([
     "web.yaml",
     "web-1-.yaml.txt",
     "rf-",
@@ -29,5 +29,5 @@ it("sanitizes file names so that they need no shell quoting", () => {
 });
 
 it("normalizes line endings", () => {
-  expect(plainText("a\r\nb\rc\n\u001A")).toBe("a\nb\nc\n");
+  expect(normalizeNewlines("a\r\nb\rc\n\u001A")).toBe("a\nb\nc\n");
 });

@@ -2,8 +2,8 @@
  * Renders the stage to PNG by drawing its DOM and styles as an SVG image. SVG images cannot fetch resources, so
  * fonts and canvas contents are inlined.
  */
-import { keepWords } from "../i18n/keeping";
-import { stillCopy } from "./still-copy";
+import { persistenceMessages } from "../i18n/keeping";
+import { snapshotElement } from "./still-copy";
 
 /** Twice the screen resolution, for slides. */
 const SCALE = 2;
@@ -12,7 +12,7 @@ export const dataUrl = (blob: Blob): Promise<string> =>
   new Promise((resolve, reject) => {
     const reader = new FileReader();
     reader.addEventListener("load", () => resolve(reader.result as string));
-    reader.addEventListener("error", () => reject(new Error(keepWords().noPicture)));
+    reader.addEventListener("error", () => reject(new Error(persistenceMessages().noPicture)));
     reader.readAsDataURL(blob);
   });
 
@@ -23,8 +23,8 @@ async function sheetText({ href, ownerNode }: CSSStyleSheet): Promise<string> {
     css.split(/(url\([^)]*\.woff2[^)]*\))/).map(async (part) => {
       const url = /^url\(["']?([^"')]+)/.exec(part)?.[1];
       if (url === undefined) return part;
-      const answer = await fetch(new URL(url, href ?? document.baseURI));
-      return `url(${await dataUrl(await answer.blob())})`;
+      const response = await fetch(new URL(url, href ?? document.baseURI));
+      return `url(${await dataUrl(await response.blob())})`;
     }),
   );
   return parts.join("");
@@ -37,20 +37,20 @@ const styles = async (): Promise<string> =>
 const NOT_XML = /[^\t\n\r -\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
 
 /** The nearest non-transparent background colour. */
-function groundOf(element: Element): string {
+function backgroundOf(element: Element): string {
   const { backgroundColor } = getComputedStyle(element);
   const { parentElement: above } = element;
-  return backgroundColor === "rgba(0, 0, 0, 0)" && above ? groundOf(above) : backgroundColor;
+  return backgroundColor === "rgba(0, 0, 0, 0)" && above ? backgroundOf(above) : backgroundColor;
 }
 
 function stageElement(): HTMLElement {
   const stage = document.querySelector("main");
-  if (!stage) throw new Error(keepWords().noPicture);
+  if (!stage) throw new Error(persistenceMessages().noPicture);
   return stage;
 }
 
 /** Captures the stage as it is at the time of the call. */
-export const pictureOfStage = async (): Promise<Blob> =>
+export const screenshotOfStage = async (): Promise<Blob> =>
   draw(stageElement(), stageElement().getBoundingClientRect(), "");
 
 /** Interactive controls, hidden in images for slides. */
@@ -59,20 +59,20 @@ const CONTROLS =
   ":is(.caption, .seq-sentence) .btn, .dock-head > :not(.dock-caption)";
 
 /** Captures the view without toolbars. With `withCaption`, includes the dock if it shows the caption or the chart. */
-export async function pictureOfView(withSentence: boolean): Promise<Blob> {
+export async function screenshotOfView(withCaption: boolean): Promise<Blob> {
   const stage = stageElement();
   const { x, y, width, bottom } = stage.getBoundingClientRect();
   const rectOf = (selector: string): DOMRect | undefined =>
     document.querySelector(selector)?.getBoundingClientRect();
-  const end = withSentence
+  const end = withCaption
     ? (rectOf(".dock:has(#dock-gap)") ?? rectOf(".dock-head:has(.caption)"))?.bottom
     : rectOf(".stage:not(.pocket) > .caption")?.top;
-  const hidden = `:is(${CONTROLS}${withSentence ? "" : ", .caption"}){visibility:hidden!important}`;
+  const hidden = `:is(${CONTROLS}${withCaption ? "" : ", .caption"}){visibility:hidden!important}`;
   return draw(stage.parentElement ?? stage, new DOMRect(x, y, width, (end ?? bottom) - y), hidden);
 }
 
 async function draw(stage: HTMLElement, { x, y, width, height }: DOMRect, css: string): Promise<Blob> {
-  const copy = stillCopy(stage);
+  const copy = snapshotElement(stage);
   const style = document.createElement("style");
   style.textContent = (await styles()) + css;
   copy.prepend(style);
@@ -82,7 +82,7 @@ async function draw(stage: HTMLElement, { x, y, width, height }: DOMRect, css: s
   const drawing =
     `<svg xmlns="http://www.w3.org/2000/svg" width="${innerWidth}" height="${innerHeight}" ` +
     `data-theme="${root.dataset["theme"] ?? ""}" ` +
-    `style="background:${groundOf(stage)};font-size:${getComputedStyle(root).fontSize}">` +
+    `style="background:${backgroundOf(stage)};font-size:${getComputedStyle(root).fontSize}">` +
     `<foreignObject width="100%" height="100%">${inside}</foreignObject></svg>`;
   const image = new Image();
   image.src = await dataUrl(new Blob([drawing], { type: "image/svg+xml" }));
@@ -92,6 +92,6 @@ async function draw(stage: HTMLElement, { x, y, width, height }: DOMRect, css: s
   canvas.height = height * SCALE;
   canvas.getContext("2d")?.drawImage(image, x, y, width, height, 0, 0, canvas.width, canvas.height);
   return new Promise((resolve, reject) => {
-    canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error(keepWords().noPicture))));
+    canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error(persistenceMessages().noPicture))));
   });
 }

@@ -1,14 +1,14 @@
 /** Shows the progress of a dump import, or asks whether ambiguous input is a cluster or manifests. */
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
-import { twinWords } from "../i18n/twin";
-import { useReading } from "../store/dumps";
+import { twinMessages } from "../i18n/twin";
+import { useDumpImport } from "../store/dumps";
 
-export function ReadingNote(): ReactNode {
-  const reading = useReading((state) => state.reading);
+export function DumpImportProgress(): ReactNode {
+  const reading = useDumpImport((state) => state.reading);
   if (!reading) return null;
   const { name, done, of, asks, answer, stop } = reading;
-  const words = twinWords();
+  const words = twinMessages();
   return (
     <section
       className="panel fixed left-1/2 top-14 z-50 grid w-[380px] max-w-[94vw] -translate-x-1/2 gap-3 p-4"

@@ -1,10 +1,13 @@
 import { expect, it } from "vitest";
 import { readTar } from "../../shared/tar";
-import type { GivenFile } from "./files";
-import { LONGEST } from "./manifests";
+import type { PickedFile } from "./files";
+import { MAX_WORKSTATION_FILE_CHARS } from "./manifests";
 import { isRepository, pack } from "./repository";
 
-const given = (path: string, content: BlobPart = ""): GivenFile => ({ path, file: new File([content], "f") });
+const pickedFile = (path: string, content: BlobPart = ""): PickedFile => ({
+  path,
+  file: new File([content], "f"),
+});
 
 it.each([
   [["course/ch02/pod.yaml"], true],
@@ -12,16 +15,16 @@ it.each([
   [["k8s/pod.yaml", "k8s/service.yaml"], false],
   [["README.md", "pod.yaml"], false],
 ])("distinguishes a project folder from manifests to apply: %j", (paths, expected) => {
-  expect(isRepository(paths.map((path) => given(path)))).toBe(expected);
+  expect(isRepository(paths.map((path) => pickedFile(path)))).toBe(expected);
 });
 
 it("preserves paths, makes scripts executable, and counts skipped binary files", async () => {
   const { archive, tops, leftOut } = await pack([
-    given("my course/ch01/pod.yaml", "a: 1\r\n"),
-    given("my course/ch02/pod.yaml", "b: 22\r\n"),
-    given("my course/set up.sh", "#!/bin/sh\n"),
-    given("my course/.git/config", "[core]\n"),
-    given("my course/logo.png", new Uint8Array([0x89, 0x50, 0x4e, 0x47, 13, 10, 26, 10, 0, 0, 0, 13])),
+    pickedFile("my course/ch01/pod.yaml", "a: 1\r\n"),
+    pickedFile("my course/ch02/pod.yaml", "b: 22\r\n"),
+    pickedFile("my course/set up.sh", "#!/bin/sh\n"),
+    pickedFile("my course/.git/config", "[core]\n"),
+    pickedFile("my course/logo.png", new Uint8Array([0x89, 0x50, 0x4e, 0x47, 13, 10, 26, 10, 0, 0, 0, 13])),
   ]);
   expect(readTar(archive)?.map(({ name, mode, text }) => [name, mode, text])).toEqual([
     ["my-course/ch01/pod.yaml", 0o644, "a: 1\n"],
@@ -32,9 +35,11 @@ it("preserves paths, makes scripts executable, and counts skipped binary files",
 });
 
 it("omits the largest files when the archive would exceed the size limit", async () => {
-  const large = [1, 2, 3].map((n) => given(`c/lib/${n}.js`, "x".repeat(LONGEST / 3 + n)));
-  const { archive, entries, leftOut } = await pack([...large, given("c/k8s/pod.yaml", "kind: Pod\n")]);
+  const large = [1, 2, 3].map((n) =>
+    pickedFile(`c/lib/${n}.js`, "x".repeat(MAX_WORKSTATION_FILE_CHARS / 3 + n)),
+  );
+  const { archive, entries, leftOut } = await pack([...large, pickedFile("c/k8s/pod.yaml", "kind: Pod\n")]);
   expect(entries.map(({ name }) => name)).toEqual(["c/k8s/pod.yaml", "c/lib/1.js", "c/lib/2.js"]);
   expect(leftOut).toBe(1);
-  expect(archive.length).toBeLessThanOrEqual(LONGEST);
+  expect(archive.length).toBeLessThanOrEqual(MAX_WORKSTATION_FILE_CHARS);
 });

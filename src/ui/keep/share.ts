@@ -1,7 +1,7 @@
 /** Shares a session as a link or a transcript, and opens shared sessions. */
 import { addressWith, hasSession } from "../store/address";
 import { text } from "../i18n/text";
-import { tellText } from "../i18n/tell";
+import { captionToString } from "../i18n/tell";
 import { clockText } from "../i18n/units";
 import { currentScene, useCluster } from "../store/cluster-store";
 import { lookInside, useInside } from "../store/inside";
@@ -9,16 +9,16 @@ import { openSession } from "../store/session";
 import { lookAtTime } from "../store/time-travel";
 import { useUi } from "../store/ui-store";
 import { setView, showGap, useViewState } from "../store/view";
-import { tell } from "../store/wire";
+import { sendToWorker } from "../store/wire";
 import { fragmentOf, readLink } from "./link";
 
 /** A URL that opens this session with the current view. */
-export async function linkNow(): Promise<string> {
+export async function currentSessionLink(): Promise<string> {
   const { looking } = useCluster.getState();
   const { selected, camera, dock } = useUi.getState();
   const inside = useInside.getState().place ?? undefined;
   const shown = { inside, diagram: useViewState.getState(), gap: dock === "gap" };
-  const saved = await tell({ t: "save", brief: true });
+  const saved = await sendToWorker({ t: "save", brief: true });
   return addressWith(await fragmentOf(saved, { at: looking?.time, selected, camera, ...shown }));
 }
 
@@ -34,8 +34,8 @@ export async function openLink(link: string, open: typeof openSession = openSess
 }
 
 /** Opens a session from its serialized text or from a link. */
-export const openAny = (given: string): Promise<void> =>
-  hasSession(given) ? openLink(given) : openSession(given);
+export const openAny = (input: string): Promise<void> =>
+  hasSession(input) ? openLink(input) : openSession(input);
 
 /** The story so far, one caption per line. */
 export function transcript(): string {
@@ -43,6 +43,6 @@ export function transcript(): string {
   const opened = currentScene()?.openedAt ?? 0;
   const lines = story
     .filter(({ at }) => at >= opened)
-    .map((caption) => `${clockText(caption.at - opened)}  ${tellText(caption)}`);
+    .map((caption) => `${clockText(caption.at - opened)}  ${captionToString(caption)}`);
   return `${text.appName}\n\n${lines.join("\n")}\n`;
 }

@@ -11,7 +11,7 @@ const declarations = (style: CSSStyleDeclaration, names: Iterable<string>): stri
   Array.from(names, (name) => `${name}:${style.getPropertyValue(name)}!important`).join(";");
 
 /** Animations restart in a clone. These CSS rules freeze each at its current values. */
-function stillRules(root: HTMLElement, copies: ReadonlyMap<Element, Styled | undefined>): string {
+function frozenAnimationRules(root: HTMLElement, copies: ReadonlyMap<Element, Styled | undefined>): string {
   const rules = root.getAnimations({ subtree: true }).map(({ effect }, i) => {
     if (!(effect instanceof KeyframeEffect) || effect.target === null) return "";
     const names = effect
@@ -48,12 +48,12 @@ function copyScroll({ scrollLeft, scrollTop }: Element, to: Styled): void {
 }
 
 /** Positions the clone like the original, inside shallow clones of its ancestors so that selectors still match. */
-export function stillCopy(element: HTMLElement): HTMLElement {
+export function snapshotElement(element: HTMLElement): HTMLElement {
   let copy = clone(element, true);
   const copied = elementsOf(copy);
   const copies = new Map(elementsOf(element).map((from, i) => [from, copied[i]]));
   const style = document.createElement("style");
-  style.textContent = stillRules(element, copies);
+  style.textContent = frozenAnimationRules(element, copies);
   for (const [from, to] of copies) {
     if (to === undefined) continue;
     copyState(from, to);
@@ -67,11 +67,11 @@ export function stillCopy(element: HTMLElement): HTMLElement {
   }
   const { x, y, width, height } = element.getBoundingClientRect();
   copy.style.cssText += `;position:absolute;margin:0;left:${x}px;top:${y}px;width:${width}px;height:${height}px`;
-  for (let above = element.parentElement; above !== null; above = above.parentElement) {
-    const around = clone(above, false);
-    around.style.display = "contents";
-    around.append(copy);
-    copy = around;
+  for (let ancestor = element.parentElement; ancestor !== null; ancestor = ancestor.parentElement) {
+    const wrapper = clone(ancestor, false);
+    wrapper.style.display = "contents";
+    wrapper.append(copy);
+    copy = wrapper;
   }
   copy.prepend(style);
   return copy;

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, vi } from "vitest";
-import { forget, keep, keptSessions, rename, textOf } from "./storage";
+import { deleteStoredSession, storeSession, listStoredSessions, rename, loadStoredSession } from "./storage";
 
 type Store = Map<string, unknown>;
 
@@ -10,7 +10,7 @@ const disk = vi.hoisted(() => ({
   quota: Infinity,
 }));
 
-vi.mock("./holding", () => ({ isHeld: async (id: string) => id === "open" }));
+vi.mock("./holding", () => ({ isSessionLocked: async (id: string) => id === "open" }));
 vi.mock("idb-keyval", () => ({
   createStore: (_: string, name: "about" | "texts") => disk[name],
   entries: async (store: Store) => [...store],
@@ -30,8 +30,8 @@ vi.stubGlobal("navigator", { storage: { persist } });
 
 let saved = 0;
 const save = (id: string, size = 10): Promise<unknown> =>
-  keep({ id, saved: ++saved, span: 0, actions: 1 }, "x".repeat(size));
-const ids = async (): Promise<string[]> => (await keptSessions()).map(({ id }) => id);
+  storeSession({ id, saved: ++saved, span: 0, actions: 1 }, "x".repeat(size));
+const ids = async (): Promise<string[]> => (await listStoredSessions()).map(({ id }) => id);
 
 beforeEach(() => {
   disk.about.clear();
@@ -42,7 +42,7 @@ beforeEach(() => {
 
 it("ignores renaming a session that another tab deleted", async () => {
   await save("a");
-  await forget("a");
+  await deleteStoredSession("a");
   await rename("a", "mine");
   expect(disk.about.size).toBe(0);
 });
@@ -74,5 +74,5 @@ it("restores evicted sessions if the new one still does not fit", async () => {
   disk.quota = 50;
   await expect(save("huge", 51)).rejects.toThrow("full");
   expect(await ids()).toEqual(["b", "a"]);
-  expect(await textOf("a")).toHaveLength(10);
+  expect(await loadStoredSession("a")).toHaveLength(10);
 });

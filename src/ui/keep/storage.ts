@@ -1,9 +1,9 @@
 /** Sessions saved in IndexedDB. Metadata and serialized text are in separate stores. */
 import { createStore, del, entries, get, keys, set, update } from "idb-keyval";
 import type { UseStore } from "idb-keyval";
-import { isHeld } from "./holding";
+import { isSessionLocked } from "./holding";
 
-export interface Kept {
+export interface StoredSessionInfo {
   readonly id: string;
   /** Empty unless the user has named the session. */
   readonly name: string;
@@ -18,7 +18,7 @@ export interface Kept {
 }
 
 /** Beyond this count, the oldest unnamed sessions are evicted. */
-const MOST_UNNAMED = 20;
+const MAX_UNNAMED = 20;
 
 let stores: { readonly about: UseStore; readonly texts: UseStore } | undefined;
 const open = (): NonNullable<typeof stores> =>
@@ -28,71 +28,79 @@ const open = (): NonNullable<typeof stores> =>
   });
 
 /** Stored data is untrusted: a corrupt entry must not break the whole list. */
-const isKept = (entry: Partial<Kept> | null | undefined): entry is Kept =>
+const isValidEntry = (entry: Partial<StoredSessionInfo> | null | undefined): entry is StoredSessionInfo =>
   typeof entry?.id === "string" &&
   typeof entry.name === "string" &&
   [entry.saved, entry.span, entry.actions].every(Number.isFinite);
 
 /** Newest first. */
-export async function keptSessions(): Promise<readonly Kept[]> {
-  const all = await entries<string, Partial<Kept> | null | undefined>(open().about);
+export async function listStoredSessions(): Promise<readonly StoredSessionInfo[]> {
+  const all = await entries<string, Partial<StoredSessionInfo> | null | undefined>(open().about);
   return all
-    .map(([, kept]) => kept)
-    .filter(isKept)
+    .map(([, info]) => info)
+    .filter(isValidEntry)
     .toSorted((a, b) => b.saved - a.saved);
 }
 
 /** Preserves the stored name, which any tab may have changed meanwhile. */
-async function put(about: Omit<Kept, "name">, text: string): Promise<Kept> {
-  let kept: Kept = { ...about, name: "" };
+async function put(about: Omit<StoredSessionInfo, "name">, text: string): Promise<StoredSessionInfo> {
+  let info: StoredSessionInfo = { ...about, name: "" };
   await set(about.id, text, open().texts);
-  await update<Kept>(about.id, (known) => (kept = { ...about, name: known?.name ?? "" }), open().about);
-  return kept;
+  await update<StoredSessionInfo>(
+    about.id,
+    (known) => (info = { ...about, name: known?.name ?? "" }),
+    open().about,
+  );
+  return info;
 }
 
 const isFull = (error: unknown): boolean => error instanceof Error && error.name === "QuotaExceededError";
 
 /** If the store is full, evicts the oldest unnamed sessions. Restores them if the save still fails. */
-export async function keep(about: Omit<Kept, "name">, text: string): Promise<Kept> {
-  const evicted = new Map<Kept, string | undefined>();
-  await dropStrayTexts();
+export async function storeSession(
+  about: Omit<StoredSessionInfo, "name">,
+  text: string,
+): Promise<StoredSessionInfo> {
+  const evicted = new Map<StoredSessionInfo, string | undefined>();
+  await deleteOrphanedTexts();
   for (;;) {
     try {
-      const kept = await put(about, text);
-      for (const { id } of await evictable(about.id, MOST_UNNAMED - 1)) await forget(id);
-      return kept;
+      const info = await put(about, text);
+      for (const { id } of await evictable(about.id, MAX_UNNAMED - 1)) await deleteStoredSession(id);
+      return info;
     } catch (error) {
       const oldest = isFull(error) ? (await evictable(about.id, 0)).at(-1) : undefined;
       if (oldest === undefined) {
-        for (const [kept, its] of [...evicted].toReversed()) if (its !== undefined) await put(kept, its);
+        for (const [info, content] of [...evicted].toReversed())
+          if (content !== undefined) await put(info, content);
         throw error;
       }
-      evicted.set(oldest, await textOf(oldest.id));
-      await forget(oldest.id);
+      evicted.set(oldest, await loadStoredSession(oldest.id));
+      await deleteStoredSession(oldest.id);
     }
   }
 }
 
 /** Other unnamed sessions that no tab has open, except the newest `spared`. */
-async function evictable(own: string, spared: number): Promise<readonly Kept[]> {
-  const unnamed = (await keptSessions()).filter(({ id, name }) => name === "" && id !== own);
-  const free: Kept[] = [];
-  for (const kept of unnamed.slice(spared)) if (!(await isHeld(kept.id))) free.push(kept);
+async function evictable(own: string, spared: number): Promise<readonly StoredSessionInfo[]> {
+  const unnamed = (await listStoredSessions()).filter(({ id, name }) => name === "" && id !== own);
+  const free: StoredSessionInfo[] = [];
+  for (const info of unnamed.slice(spared)) if (!(await isSessionLocked(info.id))) free.push(info);
   return free;
 }
 
 /** A tab that closes during a write can leave a text without metadata. */
-async function dropStrayTexts(): Promise<void> {
+async function deleteOrphanedTexts(): Promise<void> {
   const texts = await keys<string>(open().texts);
-  const known = new Set((await keptSessions()).map(({ id }) => id));
-  for (const id of texts) if (!known.has(id) && !(await isHeld(id))) await del(id, open().texts);
+  const known = new Set((await listStoredSessions()).map(({ id }) => id));
+  for (const id of texts) if (!known.has(id) && !(await isSessionLocked(id))) await del(id, open().texts);
 }
 
 /** Undefined if the session has been deleted. */
-export const textOf = (id: string): Promise<string | undefined> => get<string>(id, open().texts);
+export const loadStoredSession = (id: string): Promise<string | undefined> => get<string>(id, open().texts);
 
 /** Prevents eviction under disk pressure. Some browsers prompt, so this is called only when a session is named. */
-async function askToPersist(): Promise<void> {
+async function requestPersistence(): Promise<void> {
   try {
     await navigator.storage.persist();
   } catch {
@@ -102,12 +110,12 @@ async function askToPersist(): Promise<void> {
 
 /** Does nothing if the session has been deleted. */
 export async function rename(id: string, name: string): Promise<void> {
-  if (!isKept(await get<Kept>(id, open().about))) return;
-  await update<Kept | undefined>(id, (known) => known && { ...known, name }, open().about);
-  if (name !== "") void askToPersist();
+  if (!isValidEntry(await get<StoredSessionInfo>(id, open().about))) return;
+  await update<StoredSessionInfo | undefined>(id, (known) => known && { ...known, name }, open().about);
+  if (name !== "") void requestPersistence();
 }
 
-export async function forget(id: string): Promise<void> {
+export async function deleteStoredSession(id: string): Promise<void> {
   await del(id, open().about);
   await del(id, open().texts);
 }

@@ -1,31 +1,33 @@
 /**
  * An unloading page cannot wait for IndexedDB, so a pending save passes to the next page load through localStorage.
  */
-import { recall, remember } from "../store/remembered";
-import { keep, keptSessions, type Kept } from "./storage";
+import { loadPreference, savePreference } from "../store/remembered";
+import { storeSession, listStoredSessions, type StoredSessionInfo } from "./storage";
 
-export interface Unwritten {
-  readonly about: Omit<Kept, "name">;
+export interface PendingSave {
+  readonly about: Omit<StoredSessionInfo, "name">;
   readonly text: string;
 }
 
 const KEY = "unwritten";
 /** localStorage is small, and lesson progress needs space there too. */
-const LONGEST = 2_000_000;
+const MAX_CHARS = 2_000_000;
 
-export function leaveUnwritten(unwritten: Unwritten): void {
-  if (unwritten.text.length <= LONGEST) remember(KEY, JSON.stringify(unwritten));
+export function stashPendingSave(pending: PendingSave): void {
+  if (pending.text.length <= MAX_CHARS) savePreference(KEY, JSON.stringify(pending));
 }
 
-export async function keepUnwritten(): Promise<void> {
-  const left = recall(KEY);
-  if (!left) return;
+export async function flushPendingSave(): Promise<void> {
+  const stashed = loadPreference(KEY);
+  if (!stashed) return;
   try {
     // Only `stashPendingSave` writes this key.
-    const { about, text } = JSON.parse(left) as Unwritten;
-    const isThere = (await keptSessions()).some(({ id, saved }) => id === about.id && saved > about.saved);
-    if (!isThere) await keep(about, text);
+    const { about, text } = JSON.parse(stashed) as PendingSave;
+    const isSuperseded = (await listStoredSessions()).some(
+      ({ id, saved }) => id === about.id && saved > about.saved,
+    );
+    if (!isSuperseded) await storeSession(about, text);
   } finally {
-    remember(KEY, "");
+    savePreference(KEY, "");
   }
 }

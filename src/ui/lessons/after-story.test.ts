@@ -3,20 +3,20 @@ import type { ClockView } from "../../worker/protocol/protocol";
 import { useCluster } from "../store/cluster-store";
 import { afterStory } from "./after-story";
 
-const told = vi.fn();
+const callback = vi.fn();
 
 const clock = (given: Partial<ClockView>): void =>
   useCluster.setState((state) => ({ clock: { ...state.clock, ...given } }));
 
 beforeEach(() => {
   vi.useFakeTimers();
-  told.mockClear();
+  callback.mockClear();
   clock({ playing: true, pace: { mode: "director" }, speed: 0 });
 });
 afterEach(() => void vi.useRealTimers());
 
 it("fires once, shortly after the last caption", () => {
-  afterStory(told);
+  afterStory(callback);
   vi.advanceTimersByTime(9000);
   clock({ speed: 1 });
   vi.advanceTimersByTime(400);
@@ -24,26 +24,26 @@ it("fires once, shortly after the last caption", () => {
   vi.advanceTimersByTime(9000);
   clock({ speed: 8 });
   vi.advanceTimersByTime(2000);
-  expect(told).not.toHaveBeenCalled();
+  expect(callback).not.toHaveBeenCalled();
   clock({ speed: 1 });
   vi.advanceTimersByTime(1000);
-  expect(told).toHaveBeenCalledOnce();
+  expect(callback).toHaveBeenCalledOnce();
   vi.advanceTimersByTime(60_000);
-  expect(told).toHaveBeenCalledOnce();
+  expect(callback).toHaveBeenCalledOnce();
 });
 
 it("waits at most 30 seconds, and does not wait for captions at a manual speed", () => {
-  afterStory(told);
+  afterStory(callback);
   vi.advanceTimersByTime(30_000);
-  expect(told).toHaveBeenCalledOnce();
+  expect(callback).toHaveBeenCalledOnce();
   clock({ pace: { mode: "speed", speed: 5 }, speed: 5 });
-  afterStory(told);
+  afterStory(callback);
   vi.advanceTimersByTime(1000);
-  expect(told).toHaveBeenCalledTimes(2);
+  expect(callback).toHaveBeenCalledTimes(2);
 });
 
 it("can be cancelled", () => {
-  afterStory(told)();
+  afterStory(callback)();
   vi.advanceTimersByTime(60_000);
-  expect(told).not.toHaveBeenCalled();
+  expect(callback).not.toHaveBeenCalled();
 });

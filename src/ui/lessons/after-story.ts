@@ -3,19 +3,19 @@ import { useCluster } from "../store/cluster-store";
 
 /** Wall time without narration after which the story counts as finished. */
 const QUIET_MS = 1000;
-const LONGEST_MS = 30_000;
+const MAX_WAIT_MS = 30_000;
 
 /** True while a caption is shown or playback fast-forwards to the next one. */
-const isTelling = ({ clock, looking }: ReturnType<typeof useCluster.getState>): boolean =>
+const isNarrating = ({ clock, looking }: ReturnType<typeof useCluster.getState>): boolean =>
   looking !== null || (clock.playing && clock.pace.mode === "director" && clock.speed !== 1);
 
-let toldLast = -Infinity;
+let lastNarratedAt = -Infinity;
 useCluster.subscribe((state) => {
-  if (isTelling(state)) toldLast = performance.now();
+  if (isNarrating(state)) lastNarratedAt = performance.now();
 });
 
 /** True if nothing has been narrated for `QUIET_MS`. */
-export const isQuiet = (): boolean => performance.now() - toldLast >= QUIET_MS;
+export const isQuiet = (): boolean => performance.now() - lastNarratedAt >= QUIET_MS;
 
 /** @returns a function that cancels the call to `then` */
 export function afterStory(then: () => void): () => void {
@@ -24,19 +24,19 @@ export function afterStory(then: () => void): () => void {
     end();
     then();
   };
-  const look = (state: ReturnType<typeof useCluster.getState>): void => {
-    if (isTelling(state)) {
+  const onState = (state: ReturnType<typeof useCluster.getState>): void => {
+    if (isNarrating(state)) {
       clearTimeout(quiet);
       quiet = undefined;
     } else quiet ??= setTimeout(over, QUIET_MS);
   };
-  const latest = setTimeout(over, LONGEST_MS);
-  const stop = useCluster.subscribe(look);
+  const deadline = setTimeout(over, MAX_WAIT_MS);
+  const stop = useCluster.subscribe(onState);
   const end = (): void => {
     stop();
-    clearTimeout(latest);
+    clearTimeout(deadline);
     clearTimeout(quiet);
   };
-  look(useCluster.getState());
+  onState(useCluster.getState());
   return end;
 }

@@ -1,17 +1,17 @@
 /** Runs commands in the lesson's own shell session, for scripted moves and for checks that call `kubectl`. */
 import { demonstrate } from "../store/demonstration";
 import { send } from "../store/session";
-import { onTerminalNews } from "../store/terminal-news";
+import { onTerminalEvent } from "../store/terminal-news";
 
 const SESSION = "lesson";
 const WIDTH = 160;
-const LONGEST = 4000;
+const MAX_OUTPUT_CHARS = 4000;
 /** Virtual microseconds after which a check reruns its command. */
-const AGAIN = 3_000_000;
+const CACHE_TTL = 3_000_000;
 
 /** Output so far of the lesson's running command. */
 let printed = "";
-let learned = "";
+let learnerOutput = "";
 /** Length of the output already echoed to the terminal. Undefined if the command is hidden. */
 let shown: number | undefined;
 
@@ -21,30 +21,30 @@ function showUpTo(end: number): void {
   shown = end;
 }
 
-onTerminalNews((news) => {
+onTerminalEvent((news) => {
   if (news.session === SESSION) {
     if (news.t === "output") printed += news.text;
     showUpTo(printed.lastIndexOf("\n") + 1);
-  } else if (news.t === "started") learned = "";
+  } else if (news.t === "started") learnerOutput = "";
   // Errors appear early, so the start of a long output is enough.
-  else if (news.t === "output" && learned.length < LONGEST) learned += news.text;
+  else if (news.t === "output" && learnerOutput.length < MAX_OUTPUT_CHARS) learnerOutput += news.text;
 });
 
 /** Output of the learner's last command. */
-export const printedLast = (): string => learned;
+export const lastLearnerOutput = (): string => learnerOutput;
 
 /** Commands run one at a time. */
-let turn: Promise<unknown> = Promise.resolve();
+let queue: Promise<unknown> = Promise.resolve();
 
 /** Exit code and output of a command. */
-interface Typed {
+interface LineResult {
   readonly code: number;
   readonly printed: string;
 }
 
 /** @param isShown echo the command and its output in the page's terminal */
-export function typeLine(line: string, isShown = false): Promise<Typed> {
-  const typed = turn.then(async () => {
+export function typeLine(line: string, isShown = false): Promise<LineResult> {
+  const typed = queue.then(async () => {
     printed = "";
     shown = isShown ? 0 : undefined;
     if (isShown) demonstrate({ t: "line", text: line.replace(/ \|\| true$/, "") });
@@ -52,24 +52,24 @@ export function typeLine(line: string, isShown = false): Promise<Typed> {
     showUpTo(printed.length);
     return { code, printed };
   });
-  turn = typed.catch(() => undefined);
+  queue = typed.catch(() => undefined);
   return typed;
 }
 
-const answers = new Map<string, { text: string | undefined; at: number; asking: boolean }>();
+const outputCache = new Map<string, { text: string | undefined; at: number; asking: boolean }>();
 
-export function forgetAnswers(): void {
-  answers.clear();
-  learned = "";
+export function clearOutputCache(): void {
+  outputCache.clear();
+  learnerOutput = "";
 }
 
 /** Returns a command's cached output, and reruns it in the background if that is stale. */
-export function answerOf(line: string, time: number): string | undefined {
-  const known = answers.get(line);
-  if (known?.asking || (known !== undefined && time >= known.at && time < known.at + AGAIN))
-    return known.text;
-  const entry = { text: known?.text, at: time, asking: true };
-  answers.set(line, entry);
+export function cachedOutputOf(line: string, time: number): string | undefined {
+  const cached = outputCache.get(line);
+  if (cached?.asking || (cached !== undefined && time >= cached.at && time < cached.at + CACHE_TTL))
+    return cached.text;
+  const entry = { text: cached?.text, at: time, asking: true };
+  outputCache.set(line, entry);
   void typeLine(line)
     .then((typed) => (entry.text = typed.printed))
     .catch(() => undefined)

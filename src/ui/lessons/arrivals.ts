@@ -2,20 +2,20 @@
 import { attempt } from "../actions/requests";
 import { setAddress } from "../store/address";
 import { hasLesson, toast, useUi } from "../store/ui-store";
-import { askedLesson, homeOf, noteInAddress } from "./address";
-import { readCarried } from "./links";
-import { changeLesson, openLesson, rememberWay, reopenLesson } from "./player";
+import { lessonFromUrl, defaultCourseOf, syncLessonToUrl } from "./address";
+import { parseLessonLink } from "./links";
+import { changeLesson, openLesson, startSavingResumeState, reopenLesson } from "./player";
 import { usePlayer } from "./player-state";
-import { noteDone, notePlace, useProgress, type Place } from "./progress";
-import { allLessons, readOwn, type Shelved } from "./shelf";
-import { words } from "./words";
+import { markLessonsDone, saveLessonPosition, useProgress, type LessonPosition } from "./progress";
+import { allLessons, parseCustomLesson, type CatalogLesson } from "./shelf";
+import { lessonMessages } from "./words";
 
-const open = (shelved: Shelved, step?: number): void =>
-  attempt(shelved.lesson.title, openLesson(shelved, step));
+const open = (entry: CatalogLesson, step?: number): void =>
+  attempt(entry.lesson.title, openLesson(entry, step));
 
 /** Plays a lesson file or reports its errors. Reloading the current file keeps the position. */
-export function bring(name: string, source: string, step = 0): void {
-  const found = readOwn(name, source);
+export function openLessonFile(name: string, source: string, step = 0): void {
+  const found = parseCustomLesson(name, source);
   if (!("lesson" in found)) {
     usePlayer.setState({ faulty: { name, faults: found } });
     return;
@@ -27,55 +27,55 @@ export function bring(name: string, source: string, step = 0): void {
 }
 
 /** Resumes a lesson at its saved position. */
-export function resume({ id, step, source }: Place): void {
-  const shelved = allLessons().find((one) => one.id === id);
-  if (source !== undefined) bring(id, source, step);
-  else if (shelved !== undefined) open(shelved, step);
+export function resume({ id, step, source }: LessonPosition): void {
+  const entry = allLessons().find((one) => one.id === id);
+  if (source !== undefined) openLessonFile(id, source, step);
+  else if (entry !== undefined) open(entry, step);
 }
 
 /** Imports the lesson or progress in the URL fragment, and clears the fragment. */
-async function takeHash(): Promise<void> {
+async function consumeHash(): Promise<void> {
   const { hash } = location;
   setAddress(location.pathname + location.search);
-  const { lesson, done, at } = await readCarried(hash);
+  const { lesson, done, at } = await parseLessonLink(hash);
   if (done.length > 0) {
-    noteDone(...done);
-    toast("info", words().brought(done.length), "");
+    markLessonsDone(...done);
+    toast("info", lessonMessages().brought(done.length), "");
   }
-  const shelved = allLessons().find(({ id }) => id === at?.id);
+  const entry = allLessons().find(({ id }) => id === at?.id);
   // Do not overwrite a position saved on this device.
-  if (at && shelved && useProgress.getState().place === null)
-    notePlace({ ...at, title: shelved.lesson.title });
-  if (lesson !== undefined) bring(lesson.name, lesson.source);
+  if (at && entry && useProgress.getState().place === null)
+    saveLessonPosition({ ...at, title: entry.lesson.title });
+  if (lesson !== undefined) openLessonFile(lesson.name, lesson.source);
 }
 
 /** @returns a function that unsubscribes */
-export function takeArrivals(): () => void {
-  const look = (): void => {
-    if (hasLesson(location.hash)) attempt(words().badLink, takeHash());
+export function watchLessonSources(): () => void {
+  const onHash = (): void => {
+    if (hasLesson(location.hash)) attempt(lessonMessages().badLink, consumeHash());
   };
   const file = (): void => {
     const { lesson } = useUi.getState();
     if (lesson === null) return;
     useUi.setState({ lesson: null });
-    bring(lesson.name, lesson.content);
+    openLessonFile(lesson.name, lesson.content);
   };
-  const asked = askedLesson();
-  const shelved = allLessons().find(({ id }) => id === asked?.id);
-  const forget = noteInAddress();
-  if (asked && shelved && usePlayer.getState().playing === null) {
-    usePlayer.setState({ course: asked.course || homeOf(shelved) });
-    attempt(shelved.lesson.title, reopenLesson(shelved, asked.step));
+  const requested = lessonFromUrl();
+  const entry = allLessons().find(({ id }) => id === requested?.id);
+  const stopUrlSync = syncLessonToUrl();
+  if (requested && entry && usePlayer.getState().playing === null) {
+    usePlayer.setState({ course: requested.course || defaultCourseOf(entry) });
+    attempt(entry.lesson.title, reopenLesson(entry, requested.step));
   }
-  const stopNoting = rememberWay();
-  look();
+  const stopSaving = startSavingResumeState();
+  onHash();
   file();
-  window.addEventListener("hashchange", look);
+  window.addEventListener("hashchange", onHash);
   const stop = useUi.subscribe(file);
   return () => {
-    window.removeEventListener("hashchange", look);
-    forget();
-    stopNoting();
+    window.removeEventListener("hashchange", onHash);
+    stopUrlSync();
+    stopSaving();
     stop();
   };
 }

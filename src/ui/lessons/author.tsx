@@ -10,27 +10,27 @@ import { Button } from "../components/button";
 import { copyText } from "../components/copy-text";
 import { download, fileName } from "../components/download";
 import { text } from "../i18n/text";
-import { opensOnlyHere } from "../store/address";
+import { isLoopbackUrl } from "../store/address";
 import { useCluster } from "../store/cluster-store";
 import { lessonLink } from "./links";
-import { sightNow, toStep } from "./player";
+import { currentConditionContext, toStep } from "./player";
 import type { PlayerState } from "./player-state";
-import type { Shelved } from "./shelf";
-import { sayValue } from "./value";
-import { words } from "./words";
+import type { CatalogLesson } from "./shelf";
+import { formatConditionValue } from "./value";
+import { lessonMessages } from "./words";
 
 /** Downloads a starter lesson. */
-export function Template(): ReactNode {
+export function TemplateButton(): ReactNode {
   return (
     <Button onClick={() => download("lesson.md", template)}>
-      <Download size={14} aria-hidden /> {words().template}
+      <Download size={14} aria-hidden /> {lessonMessages().template}
     </Button>
   );
 }
 
 /** Describes a condition's current value. Points out names that match nothing, since they may be typos. */
-function standing(condition: Condition, sight: CheckContext): string {
-  const { now, nothing, absent } = words();
+function currentValueText(condition: Condition, sight: CheckContext): string {
+  const { now, nothing, absent } = lessonMessages();
   const { left, right } = condition;
   for (const value of holds(condition, sight) ? [] : [left, right]) {
     if (value.kind !== "read") continue;
@@ -38,10 +38,10 @@ function standing(condition: Condition, sight: CheckContext): string {
     const near = suggestMissingName(value.subjects, name, sight);
     if (near !== undefined) return absent(name, near);
   }
-  return now(sayValue(valueOf(left, sight), left) || nothing);
+  return now(formatConditionValue(valueOf(left, sight), left) || nothing);
 }
 
-function Asked({
+function ConditionRow({
   condition,
   sight,
 }: {
@@ -49,25 +49,31 @@ function Asked({
   readonly sight: CheckContext;
 }): ReactNode {
   const is = holds(condition, sight);
-  const { met, missing } = words();
+  const { met, missing } = lessonMessages();
   return (
     <li data-check={is ? "met" : "missing"}>
       {is ? <Check size={14} /> : <X size={14} />}
       <span className="sr-only">{is ? met : missing}: </span>
       <span>
         <code>{withNames(condition.text, sight.names)}</code>
-        <small>{standing(condition, sight)}</small>
+        <small>{currentValueText(condition, sight)}</small>
       </span>
     </li>
   );
 }
 
 /** Evaluates the conditions of all steps against the current cluster. */
-function Conditions({ shelved, step }: { readonly shelved: Shelved; readonly step: number }): ReactNode {
+function Conditions({
+  shelved,
+  step,
+}: {
+  readonly shelved: CatalogLesson;
+  readonly step: number;
+}): ReactNode {
   // Twice a second is often enough to watch them change.
   useCluster(({ clock, frame }) => (clock.playing ? Math.floor(performance.now() / 500) : frame));
-  const sight = sightNow();
-  const { place, begins } = words();
+  const sight = currentConditionContext();
+  const { place, begins } = lessonMessages();
   const { steps } = shelved.lesson;
   return steps.map(({ title, checks }, i) => (
     <section key={i}>
@@ -81,7 +87,7 @@ function Conditions({ shelved, step }: { readonly shelved: Shelved; readonly ste
       {sight && (
         <ul className="lesson-checks">
           {checks.map(({ condition }) => (
-            <Asked
+            <ConditionRow
               key={condition.text}
               condition={condition}
               // Run commands only for the current step. All steps would need too many.
@@ -94,23 +100,23 @@ function Conditions({ shelved, step }: { readonly shelved: Shelved; readonly ste
   ));
 }
 
-export function Author({
+export function AuthorTools({
   state,
   shelved,
 }: {
   readonly state: PlayerState;
-  readonly shelved: Shelved;
+  readonly shelved: CatalogLesson;
 }): ReactNode {
-  const [told, setTold] = useState("");
-  const { author, dropAgain, copyLink, copied, tooLong, file } = words();
+  const [status, setStatus] = useState("");
+  const { author, dropAgain, copyLink, copied, tooLong, file } = lessonMessages();
   const { id, source = "" } = shelved;
   const copy = async (): Promise<void> => {
     const link = await lessonLink(id, source);
     if (link !== undefined) await copyText(link);
-    setTold(
+    setStatus(
       link === undefined
         ? tooLong
-        : opensOnlyHere(link)
+        : isLoopbackUrl(link)
           ? `${text.keep.onlyHere} ${text.keep.sendFile}`
           : copied,
     );
@@ -128,14 +134,14 @@ export function Author({
           <Download size={14} aria-hidden /> {file}
         </Button>
       </div>
-      <p role="status">{told}</p>
+      <p role="status">{status}</p>
     </details>
   );
 }
 
 /** Lists all errors in a lesson file, so that they can be fixed in one pass. */
-export function Faults({ faulty }: { readonly faulty: NonNullable<PlayerState["faulty"]> }): ReactNode {
-  const { strange, problem, dropAgain } = words();
+export function LessonErrors({ faulty }: { readonly faulty: NonNullable<PlayerState["faulty"]> }): ReactNode {
+  const { strange, problem, dropAgain } = lessonMessages();
   return (
     <div className="lesson-faults" role="alert">
       <h3>{strange(faulty.name, faulty.faults.length)}</h3>
@@ -149,7 +155,7 @@ export function Faults({ faulty }: { readonly faulty: NonNullable<PlayerState["f
         ))}
       </ol>
       <p>{dropAgain}</p>
-      <Template />
+      <TemplateButton />
     </div>
   );
 }

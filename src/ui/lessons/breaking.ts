@@ -2,20 +2,20 @@
 import { isBreakQuestion } from "../../lessons/format/lesson";
 import { breakScenario } from "../../lessons/judge/broken";
 import { withNames } from "../../lessons/judge/judge";
-import { askToBreak } from "../actions/what-if";
-import { plainWords } from "../components/plain-words";
-import { stepNow, usePlayer } from "./player-state";
+import { runBreakScenarios } from "../actions/what-if";
+import { markdownToText } from "../components/plain-words";
+import { currentStepOf, usePlayer } from "./player-state";
 
 /** @returns false if the step has no such question */
-export function showBroken(): boolean {
+export function showFaultPollResults(): boolean {
   const state = usePlayer.getState();
   const { names, asked, answer } = state;
-  const question = stepNow(state)?.question;
+  const question = currentStepOf(state)?.question;
   if (question === undefined || !isBreakQuestion(question)) return false;
-  askToBreak(
+  runBreakScenarios(
     { question: asked, own: answer === null ? undefined : String(answer) },
     question.answers.map(({ text, moves = [] }, i) =>
-      breakScenario(moves, String(i), plainWords(withNames(text, names)), names),
+      breakScenario(moves, String(i), markdownToText(withNames(text, names)), names),
     ),
     () => {
       const now = usePlayer.getState();

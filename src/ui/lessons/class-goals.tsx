@@ -7,10 +7,10 @@ import { EMPTY_STEP } from "../../lessons/format/lesson";
 import { ProblemCollector } from "../../lessons/format/problem";
 import { Markdown } from "../components/markdown";
 import { useCluster } from "../store/cluster-store";
-import { witness } from "../store/picture";
+import { onSceneRecorded } from "../store/picture";
 import { sceneNow } from "./moves";
 import { StepWatch } from "./step-watch";
-import { words } from "./words";
+import { lessonMessages } from "./words";
 
 /** Watches the goals from the current state on. Undefined if this build cannot parse a condition. */
 function watchOf({ checks, names, waits }: Goals): StepWatch | undefined {
@@ -40,8 +40,8 @@ export function ClassGoals({ goals, tell }: GoalsProps): ReactNode {
   useEffect(() => {
     if (watch === undefined) return undefined;
     let last = "";
-    return witness((scene) => {
-      watch.look(scene);
+    return onSceneRecorded((scene) => {
+      watch.observe(scene);
       // Goals do not count before the student has acted.
       const now = watch.verdicts.map((verdict) => verdict.met && watch.since !== undefined);
       if (last === (last = String(now))) return;
@@ -49,7 +49,7 @@ export function ClassGoals({ goals, tell }: GoalsProps): ReactNode {
       tell({ at, goals: now });
     });
   }, [watch, at, tell]);
-  const { checks: title, met: isMet, missing } = words();
+  const { checks: title, met: isMet, missing } = lessonMessages();
   return (
     <>
       <h3>{title}</h3>

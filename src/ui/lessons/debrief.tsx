@@ -1,33 +1,34 @@
 /** Debrief of an incident: its cause, and a timeline from the fault on that includes the learner's actions. */
 import { useEffect, useRef, useState, type ReactNode } from "react";
 import type { Step } from "../../lessons/format/lesson";
-import { toTop } from "../hooks/into-view";
+import { scrollColumnToTop } from "../hooks/into-view";
 import { story as english } from "../i18n/en/story";
-import { tell } from "../i18n/tell";
+import { formatCaption } from "../i18n/tell";
 import { clockText } from "../i18n/text";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { lookAtCaption, lookAtTime } from "../store/time-travel";
-import { tell as ask } from "../store/wire";
-import { Onwards } from "./played";
-import { deedsNow, sightNow } from "./player";
+import { sendToWorker as ask } from "../store/wire";
+import { ContinueButtons } from "./played";
+import { currentStepActions, currentConditionContext } from "./player";
 import type { PlayerState } from "./player-state";
-import { Told } from "./told";
+import { LessonText } from "./told";
 import { linesOf } from "./typed-lines";
 import { useGapFrom } from "./use-incident-view";
-import { words } from "./words";
+import { lessonMessages } from "./words";
 import type { CaptionView, HistoryEntry, MarkView } from "../../worker/protocol/protocol";
 
 /** "You …" captions are omitted: actions get their own rows, and setup actions were not the learner's. */
-const isAboutYou = (caption: CaptionView): boolean => tell(caption, english).sentence.startsWith("You ");
+const isAboutYou = (caption: CaptionView): boolean =>
+  formatCaption(caption, english).sentence.startsWith("You ");
 
 /** Deduplicates by sentence, because a persistent fault repeats its captions. */
-function mainSentences(story: readonly CaptionView[], from: number): readonly CaptionView[] {
-  const told = new Map<string, CaptionView>();
+function mainCaptions(story: readonly CaptionView[], from: number): readonly CaptionView[] {
+  const bySentence = new Map<string, CaptionView>();
   for (const caption of story) {
-    const key = tell(caption).sentence;
-    if (caption.at >= from && caption.weight > 1 && !told.has(key)) told.set(key, caption);
+    const key = formatCaption(caption).sentence;
+    if (caption.at >= from && caption.weight > 1 && !bySentence.has(key)) bySentence.set(key, caption);
   }
-  return [...told.values()].filter((caption) => !isAboutYou(caption));
+  return [...bySentence.values()].filter((caption) => !isAboutYou(caption));
 }
 
 interface Row {
@@ -39,12 +40,12 @@ function Timeline({ from }: { readonly from: number }): ReactNode {
   const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
   // Snapshot taken when the incident ends.
   const [{ sentences, marks, deeds, calledAt }] = useState(() => ({
-    sentences: mainSentences(useCluster.getState().story, from),
+    sentences: mainCaptions(useCluster.getState().story, from),
     marks: useCluster.getState().clock.marks,
-    deeds: deedsNow(),
-    calledAt: sightNow()?.begin.time ?? from,
+    deeds: currentStepActions(),
+    calledAt: currentConditionContext()?.begin.time ?? from,
   }));
-  const { call, earlier, action, story } = words().incident;
+  const { call, earlier, action, story } = lessonMessages().incident;
   const [entries, setEntries] = useState<readonly HistoryEntry[]>([]);
   useEffect(() => {
     ask({ t: "history" }).then(
@@ -52,8 +53,8 @@ function Timeline({ from }: { readonly from: number }): ReactNode {
       () => undefined,
     );
   }, []);
-  const rowsOf = (who: string, some: readonly MarkView[]): readonly Row[] =>
-    some.flatMap((mark) => linesOf(mark, entries)).map(({ at, text }) => ({ at, said: `${who} ${text}` }));
+  const rowsOf = (prefix: string, some: readonly MarkView[]): readonly Row[] =>
+    some.flatMap((mark) => linesOf(mark, entries)).map(({ at, text }) => ({ at, said: `${prefix} ${text}` }));
   const rows: readonly Row[] = [
     ...rowsOf(earlier, marks.slice(0, marks.length - deeds.length)),
     { at: calledAt, said: call },
@@ -69,7 +70,7 @@ function Timeline({ from }: { readonly from: number }): ReactNode {
             onClick={() => (typeof said === "string" ? lookAtTime(at) : lookAtCaption(said))}
           >
             <span className="mono text-mut">{clockText(at - opened)}</span>
-            <span>{typeof said === "string" ? <strong>{said}</strong> : tell(said).sentence}</span>
+            <span>{typeof said === "string" ? <strong>{said}</strong> : formatCaption(said).sentence}</span>
           </button>
         </li>
       ))}
@@ -82,13 +83,13 @@ export function Debrief({ step, state }: { readonly step: Step; readonly state: 
   const from = useCluster(({ clock }) => clock.marks[0]?.at ?? 0);
   useGapFrom(from);
   const cause = useRef<HTMLDivElement>(null);
-  useEffect(() => toTop(cause.current), []);
-  const { over, wrongWays, story } = words().incident;
+  useEffect(() => scrollColumnToTop(cause.current), []);
+  const { over, wrongWays, story } = lessonMessages().incident;
   return (
     <>
       <div className="lesson-why" role="status" ref={cause}>
         <h3>{over}</h3>
-        <Told text={step.why} />
+        <LessonText text={step.why} />
       </div>
       <h3>{story}</h3>
       <Timeline from={from} />
@@ -98,13 +99,13 @@ export function Debrief({ step, state }: { readonly step: Step; readonly state: 
           <ul>
             {step.wrongWays.map(({ text }) => (
               <li key={text}>
-                <Told text={text} />
+                <LessonText text={text} />
               </li>
             ))}
           </ul>
         </>
       )}
-      <Onwards state={state} />
+      <ContinueButtons state={state} />
     </>
   );
 }

@@ -6,16 +6,16 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { beforeAll, describe, expect, it, vi } from "vitest";
 import type { Step } from "../../lessons/format/lesson";
 import { useLanguage } from "../actions/language";
-import { speak } from "../i18n/text";
+import { activateLanguage } from "../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import { onSnapshot } from "../store/picture";
-import { Played } from "./played";
+import { LessonStep } from "./played";
 import { openLesson, predict, toStep } from "./player";
 import { usePlayer } from "./player-state";
 import { useProgress } from "./progress";
-import { allLessons, type Shelved } from "./shelf";
-import { Told } from "./told";
-import { words } from "./words";
+import { allLessons, type CatalogLesson } from "./shelf";
+import { LessonText } from "./told";
+import { lessonMessages } from "./words";
 
 /** Stubs whether the step's goals are met. The tests that play lessons verify that they can be, and only by acting. */
 const cluster = vi.hoisted(() => ({ isAsWanted: false, time: 0 }));
@@ -42,7 +42,7 @@ vi.mock("../store/session", () => ({
 vi.mock("../store/time-travel", () => ({ goBack: () => Promise.resolve(), goTo: () => Promise.resolve() }));
 vi.mock("./moves", async (original) => ({
   ...(await original<object>()),
-  carryOut: (_moves: unknown, names: unknown) => Promise.resolve({ names, mishaps: [] }),
+  runMoves: (_moves: unknown, names: unknown) => Promise.resolve({ names, mishaps: [] }),
   passTime: () => Promise.resolve(true),
 }));
 /** Do not wait for narration. */
@@ -57,7 +57,7 @@ vi.stubGlobal("requestAnimationFrame", () => 0);
 const IDS = allLessons().map(({ id }) => id);
 const ACTION = { at: 0, done: 0, deed: { key: "input", values: {} } };
 
-function see(isAsWanted: boolean, { lesson }: Shelved): void {
+function showNextScene(isAsWanted: boolean, { lesson }: CatalogLesson): void {
   Object.assign(cluster, { isAsWanted, time: cluster.time + 1 });
   const lists = { hosts: {}, pods: {}, workloads: {}, services: {}, policies: {}, links: {}, volumes: {} };
   const scene = { time: cluster.time, ...lists, captions: [], health: {}, traffic: { okShare: 1 } };
@@ -69,32 +69,32 @@ function see(isAsWanted: boolean, { lesson }: Shelved): void {
   >[0]);
 }
 
-const told = (text: string): string => renderToStaticMarkup(createElement(Told, { text }));
+const told = (text: string): string => renderToStaticMarkup(createElement(LessonText, { text }));
 
 /** The summary line of a collapsed question. */
 const line = (shown: string): string => /<summary.*?<\/summary>/s.exec(shown)?.[0] ?? "";
 
 /** Answers a step's question and checks the result. */
-async function play(shelved: Shelved, at: number, chosen: number | null | undefined): Promise<void> {
+async function play(shelved: CatalogLesson, at: number, chosen: number | null | undefined): Promise<void> {
   const { steps } = shelved.lesson;
   const { question, why } = steps[at] as Step;
   useProgress.setState({ done: [] });
-  see(false, shelved);
+  showNextScene(false, shelved);
   await toStep(at);
   if (question !== undefined && chosen !== undefined) {
     expect(usePlayer.getState().phase).toBe("predict");
     predict(chosen);
   }
-  see(false, shelved);
+  showNextScene(false, shelved);
   expect(usePlayer.getState()).toMatchObject({ phase: "work", astray: false });
-  const draw = (): string => renderToStaticMarkup(createElement(Played, { state: usePlayer.getState() }));
+  const draw = (): string => renderToStaticMarkup(createElement(LessonStep, { state: usePlayer.getState() }));
   const before = draw();
-  see(true, shelved);
+  showNextScene(true, shelved);
   const shown = draw();
   // The question appears exactly once, even if a teacher skips it.
   for (const drawn of question ? [before, shown] : [])
     expect(drawn.split(told(question?.text ?? ""))).toHaveLength(2);
-  const { right, wrong, answered } = words();
+  const { right, wrong, answered } = lessonMessages();
   const guess = question?.answers[chosen ?? -1];
   const happened = question?.answers.find((answer) => answer.right);
   if (guess !== undefined && happened !== undefined) {
@@ -106,18 +106,18 @@ async function play(shelved: Shelved, at: number, chosen: number | null | undefi
   expect(shown).toContain(told(why));
   const isLast = at === steps.length - 1;
   expect(useProgress.getState().done).toEqual(isLast ? [shelved.id] : []);
-  expect(shown).toContain(isLast ? words().finished : words().next);
+  expect(shown).toContain(isLast ? lessonMessages().finished : lessonMessages().next);
 }
 
 describe.each(["en", "de"] as const)("quiz answers in %s", (language) => {
   beforeAll(async () => {
-    await speak(language);
+    await activateLanguage(language);
     useLanguage.setState({ language });
   });
 
   it.each(IDS)("%s", async (id) => {
-    const shelved = allLessons().find((one) => one.id === id) as Shelved;
-    see(false, shelved);
+    const shelved = allLessons().find((one) => one.id === id) as CatalogLesson;
+    showNextScene(false, shelved);
     await openLesson(shelved);
     for (const [at, { question }] of shelved.lesson.steps.entries())
       for (const chosen of question ? [null, ...question.answers.keys()] : [undefined])

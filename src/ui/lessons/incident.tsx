@@ -5,19 +5,19 @@ import type { Step } from "../../lessons/format/lesson";
 import { hintsIn } from "../../lessons/format/list";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
-import { comeIntoView } from "../hooks/into-view";
+import { revealAndKeepInView } from "../hooks/into-view";
 import { clockText } from "../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import { useUi } from "../store/ui-store";
 import { Debrief } from "./debrief";
 import { Notes } from "./notes";
-import { Astray, Ways } from "./played";
-import { giveUp, letPass, resumeWork, sightNow } from "./player";
-import { stepNow, type PlayerState } from "./player-state";
-import { Told } from "./told";
+import { OffTrackNotice, StepNavigation } from "./played";
+import { giveUp, fastForwardStep, resumeWork, currentConditionContext } from "./player";
+import { currentStepOf, type PlayerState } from "./player-state";
+import { LessonText } from "./told";
 import { hideStage, useHiddenStage, useRealTime } from "./use-incident-view";
-import { words } from "./words";
-import { Checks, Hurry } from "./work";
+import { lessonMessages } from "./words";
+import { Checks, FastForwardProgress } from "./work";
 import "./incident.css";
 
 interface Props {
@@ -28,22 +28,22 @@ interface Props {
 function Clock({ since }: { readonly since: number }): ReactNode {
   const time = useCluster(({ clock }) => clockText(Math.max(0, clock.time - since)).replace(/[.,]\d+$/, ""));
   return (
-    <span className="incident-clock" role="timer" aria-label={words().incident.clock}>
+    <span className="incident-clock" role="timer" aria-label={lessonMessages().incident.clock}>
       {time}
     </span>
   );
 }
 
 /** Replaces the transport bar, which is hidden along with the stage. */
-function Time({ step: { wait }, state: { hurry, showing } }: Props): ReactNode {
+function TimeControls({ step: { wait }, state: { hurry, showing } }: Props): ReactNode {
   const isPlaying = useCluster(({ clock }) => clock.playing);
-  const { letPass: label, resume } = words();
+  const { letPass: label, resume } = lessonMessages();
   return (
     <div className="lesson-hurry">
-      <Clock since={sightNow()?.begin.time ?? 0} />
-      {hurry && <Hurry {...hurry} />}
+      <Clock since={currentConditionContext()?.begin.time ?? 0} />
+      {hurry && <FastForwardProgress {...hurry} />}
       {!hurry && wait && (
-        <Button disabled={showing} onClick={() => attempt(label(wait.seconds), letPass())}>
+        <Button disabled={showing} onClick={() => attempt(label(wait.seconds), fastForwardStep())}>
           <FastForward size={14} aria-hidden /> {label(wait.seconds)}
         </Button>
       )}
@@ -58,16 +58,16 @@ function Time({ step: { wait }, state: { hurry, showing } }: Props): ReactNode {
 
 function Help({ step, state }: Props): ReactNode {
   const stageHidden = useUi((ui) => ui.stageHidden);
-  const [given, setGiven] = useState(0);
+  const [hintsShown, setHintsShown] = useState(0);
   const hints = hintsIn(step.hint);
-  const { incident, showing } = words();
+  const { incident, showing } = lessonMessages();
   return (
     <>
       <div className="incident-hints" aria-live="polite">
-        {given === 0 && <small>{incident.tools}</small>}
-        {hints.slice(0, given).map((hint) => (
-          <div key={hint} className="lesson-hint" ref={comeIntoView}>
-            <Told text={hint} typed />
+        {hintsShown === 0 && <small>{incident.tools}</small>}
+        {hints.slice(0, hintsShown).map((hint) => (
+          <div key={hint} className="lesson-hint" ref={revealAndKeepInView}>
+            <LessonText text={hint} typed />
           </div>
         ))}
       </div>
@@ -76,8 +76,8 @@ function Help({ step, state }: Props): ReactNode {
           {stageHidden ? incident.showStage : incident.hideStage}
         </Button>
         {hints.length > 0 && (
-          <Button disabled={given >= hints.length} onClick={() => setGiven(given + 1)}>
-            {incident.hint(Math.min(given + 1, hints.length), hints.length)}
+          <Button disabled={hintsShown >= hints.length} onClick={() => setHintsShown(hintsShown + 1)}>
+            {incident.hint(Math.min(hintsShown + 1, hints.length), hints.length)}
           </Button>
         )}
         {step.moves.length > 0 && (
@@ -96,31 +96,31 @@ function OnCall(props: Props): ReactNode {
   useRealTime(state.ready);
   return (
     <>
-      <Told text={step.see} />
+      <LessonText text={step.see} />
       {state.ready ? (
         <>
-          <Told text={step.task} />
-          <Time {...props} />
+          <LessonText text={step.task} />
+          <TimeControls {...props} />
           <Checks {...props} />
           <Help {...props} />
         </>
       ) : (
-        <p role="status">{words().preparing}</p>
+        <p role="status">{lessonMessages().preparing}</p>
       )}
     </>
   );
 }
 
 export function Incident({ state }: Pick<Props, "state">): ReactNode {
-  const step = stepNow(state);
+  const step = currentStepOf(state);
   if (step === undefined) return null;
   const Phase = state.phase === "why" && state.ready ? Debrief : OnCall;
   return (
     <>
-      <Astray state={state} />
+      <OffTrackNotice state={state} />
       <Phase step={step} state={state} />
       <Notes state={state} />
-      <Ways state={state} />
+      <StepNavigation state={state} />
     </>
   );
 }

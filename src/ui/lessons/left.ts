@@ -6,10 +6,10 @@ import type { Milestone } from "./road";
 
 const KEY = "kubarium.left";
 /** Changes are polled for in wall time. Elapsed virtual time alone counts as a change every `SAVE_INTERVAL` µs. */
-const OFTEN_MS = 500;
-const PASSED = 5_000_000;
+const POLL_MS = 500;
+const SAVE_INTERVAL = 5_000_000;
 
-export interface Left extends Pick<PlayerState, "step" | "phase" | "asked" | "answer" | "names"> {
+export interface ResumeState extends Pick<PlayerState, "step" | "phase" | "asked" | "answer" | "names"> {
   /** The lesson's id. */
   readonly id: string;
   readonly road: readonly Milestone[];
@@ -19,21 +19,21 @@ export interface Left extends Pick<PlayerState, "step" | "phase" | "asked" | "an
 }
 
 /** The saved state of a step after a reload or history navigation. A fresh navigation restarts the step. */
-export function leftAt(id: string, step: number): Left | undefined {
+export function loadResumeState(id: string, step: number): ResumeState | undefined {
   const [visit] = performance.getEntriesByType("navigation");
   if (visit === undefined || !("type" in visit) || visit.type === "navigate") return undefined;
   try {
-    const left = JSON.parse(sessionStorage.getItem(KEY) ?? "null") as Left | null;
-    return left?.id === id && left.step === step ? left : undefined;
+    const state = JSON.parse(sessionStorage.getItem(KEY) ?? "null") as ResumeState | null;
+    return state?.id === id && state.step === step ? state : undefined;
   } catch {
     return undefined;
   }
 }
 
-function note(left: Left | null): void {
+function store(state: ResumeState | null): void {
   try {
-    if (left === null) sessionStorage.removeItem(KEY);
-    else sessionStorage.setItem(KEY, JSON.stringify(left));
+    if (state === null) sessionStorage.removeItem(KEY);
+    else sessionStorage.setItem(KEY, JSON.stringify(state));
   } catch {
     // If storage is full, a reload restarts the step.
   }
@@ -43,25 +43,36 @@ function note(left: Left | null): void {
  * @param getMilestones returns the milestones that led to the current step
  * @returns a function that stops saving
  */
-export function noteLeaving(road: () => readonly Milestone[]): () => void {
+export function persistResumeState(getMilestones: () => readonly Milestone[]): () => void {
   let last = "";
-  const look = async (): Promise<void> => {
+  const saveIfChanged = async (): Promise<void> => {
     const { playing, ready, astray, showing, step, phase, asked, answer, names } = usePlayer.getState();
     const { clock, status, session: number } = useCluster.getState();
     if (status !== "running") return;
     // A custom lesson cannot be reopened from the URL.
-    const isHere = playing !== null && playing.source === undefined && ready && !astray && !showing;
-    const passed = Math.floor(clock.time / PASSED);
-    const now = isHere ? [number, asked, phase, answer, clock.done, clock.playing, passed].join(" ") : "";
+    const isResumable = playing !== null && playing.source === undefined && ready && !astray && !showing;
+    const passed = Math.floor(clock.time / SAVE_INTERVAL);
+    const now = isResumable
+      ? [number, asked, phase, answer, clock.done, clock.playing, passed].join(" ")
+      : "";
     if (now === last) return;
     last = now;
-    if (!isHere) return note(null);
-    const left = { step, phase, asked, answer, names, id: playing.id, road: road(), plays: clock.playing };
+    if (!isResumable) return store(null);
+    const state = {
+      step,
+      phase,
+      asked,
+      answer,
+      names,
+      id: playing.id,
+      road: getMilestones(),
+      plays: clock.playing,
+    };
     const session = await send({ t: "save", brief: true });
-    if (now === last) note({ ...left, session });
+    if (now === last) store({ ...state, session });
   };
-  const soon = (): void => queueMicrotask(() => void look().catch(() => undefined));
-  const timer = setInterval(soon, OFTEN_MS);
+  const soon = (): void => queueMicrotask(() => void saveIfChanged().catch(() => undefined));
+  const timer = setInterval(soon, POLL_MS);
   // Save the learner's actions immediately, since a reload may follow.
   const stops = [
     usePlayer.subscribe(({ ready }) => ready && soon()),

@@ -21,7 +21,7 @@ export function openTerminalFor({ moves, see, task, hint, inside, view }: Step):
     useUi.setState({ dock: "kubectl", demonstrating: true });
 }
 
-export function closeLentTerminal(): void {
+export function closeDemoTerminal(): void {
   if (useUi.getState().demonstrating) useUi.setState({ dock: null });
 }
 

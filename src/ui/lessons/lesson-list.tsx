@@ -6,33 +6,33 @@ import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { copyText } from "../components/copy-text";
 import { text } from "../i18n/text";
-import { opensOnlyHere } from "../store/address";
+import { isLoopbackUrl } from "../store/address";
 import { resume } from "./arrivals";
-import { Template } from "./author";
+import { TemplateButton } from "./author";
 import { progressLink } from "./links";
 import { openLesson } from "./player";
-import { Plan } from "./plan";
+import { PrintPlanButton } from "./plan";
 import { usePlayer } from "./player-state";
 import { useProgress } from "./progress";
 import {
-  ALL,
+  ALL_LESSONS,
   allLessons,
   courses as coursesNow,
   lessonsOf,
   matchesSearch,
   numberOf,
   partsOf,
-  placeOf,
-  type Shelved,
+  positionInCourse,
+  type CatalogLesson,
 } from "./shelf";
-import { words } from "./words";
+import { lessonMessages } from "./words";
 
-function Entry({ shelved }: { readonly shelved: Shelved }): ReactNode {
+function Entry({ shelved }: { readonly shelved: CatalogLesson }): ReactNode {
   const { id, lesson, lang } = shelved;
   const isDone = useProgress((state) => state.done.includes(id));
   const course = usePlayer((state) => state.course);
-  const place = placeOf(id, course);
-  const { nth, minutes, done, cures, untranslated } = words();
+  const place = positionInCourse(id, course);
+  const { nth, minutes, done, cures, untranslated } = lessonMessages();
   return (
     <li>
       <button type="button" onClick={() => attempt(lesson.title, openLesson(shelved))}>
@@ -59,10 +59,10 @@ function Entry({ shelved }: { readonly shelved: Shelved }): ReactNode {
   );
 }
 
-function GoOn(): ReactNode {
+function ResumeButton(): ReactNode {
   const place = useProgress((state) => state.place);
   if (place === null) return null;
-  const { goOn, atStep } = words();
+  const { goOn, atStep } = lessonMessages();
   return (
     <div className="lesson-doings">
       <Button tone="primary" onClick={() => resume(place)}>
@@ -74,16 +74,16 @@ function GoOn(): ReactNode {
 }
 
 /** Exports progress as a link, since no server stores it, and offers the template for custom lessons. */
-function TakeAlong(): ReactNode {
+function ListFooter(): ReactNode {
   const { done: all, place } = useProgress();
   // Custom lessons do not exist on the other device.
   const done = all.filter((id) => allLessons().some((shelved) => shelved.id === id));
-  const [told, setTold] = useState("");
-  const { take, taken, own } = words();
+  const [status, setStatus] = useState("");
+  const { take, taken, own } = lessonMessages();
   const copy = async (): Promise<void> => {
     const link = progressLink(done, place);
     await copyText(link);
-    setTold(opensOnlyHere(link) ? text.keep.onlyHere : taken);
+    setStatus(isLoopbackUrl(link) ? text.keep.onlyHere : taken);
   };
   return (
     <footer className="lesson-along">
@@ -92,25 +92,25 @@ function TakeAlong(): ReactNode {
           <Button onClick={() => attempt(take, copy())}>
             <Link size={14} aria-hidden /> {take}
           </Button>
-          <small role="status">{told}</small>
+          <small role="status">{status}</small>
         </>
       )}
       <p>{own}</p>
-      <Template />
+      <TemplateButton />
     </footer>
   );
 }
 
 export function LessonList(): ReactNode {
   const course = usePlayer((state) => state.course);
-  const { intro, courses, all, courseNames, parts, search, noMatch, alsoAbove } = words();
+  const { intro, courses, all, courseNames, parts, search, noMatch, alsoAbove } = lessonMessages();
   const [query, setQuery] = useState("");
   const groups = partsOf(course)
     .map(({ name, of }) => ({
       name,
       of: of.filter((one) => matchesSearch(one, query)),
       above:
-        course === ALL && query === ""
+        course === ALL_LESSONS && query === ""
           ? lessonsOf(name)
               .filter((one) => !of.includes(one))
               .map(numberOf)
@@ -120,7 +120,7 @@ export function LessonList(): ReactNode {
   return (
     <>
       <p>{intro}</p>
-      <GoOn />
+      <ResumeButton />
       <label className="lesson-course">
         {courses}
         <select
@@ -128,7 +128,7 @@ export function LessonList(): ReactNode {
           value={course}
           onChange={(event) => usePlayer.setState({ course: event.target.value })}
         >
-          <option value={ALL}>{all}</option>
+          <option value={ALL_LESSONS}>{all}</option>
           {coursesNow().map((name) => (
             <option key={name} value={name}>
               {own(courseNames, name) ?? name}
@@ -136,7 +136,9 @@ export function LessonList(): ReactNode {
           ))}
         </select>
       </label>
-      {course !== ALL && <Plan course={course} name={own(courseNames, course) ?? course} />}
+      {course !== ALL_LESSONS && (
+        <PrintPlanButton course={course} name={own(courseNames, course) ?? course} />
+      )}
       <input
         type="search"
         className="field lesson-search"
@@ -148,7 +150,7 @@ export function LessonList(): ReactNode {
       {groups.length === 0 && <p role="status">{noMatch}</p>}
       {groups.map(({ name, of, above }) => (
         <Fragment key={name}>
-          {name !== "" && <h3>{own(course === ALL ? courseNames : parts, name) ?? name}</h3>}
+          {name !== "" && <h3>{own(course === ALL_LESSONS ? courseNames : parts, name) ?? name}</h3>}
           {above.length > 0 && <small>{alsoAbove(above.toSorted((a, b) => a - b).join(", "))}</small>}
           <ol className="lesson-list">
             {of.map((shelved) => (
@@ -157,7 +159,7 @@ export function LessonList(): ReactNode {
           </ol>
         </Fragment>
       ))}
-      <TakeAlong />
+      <ListFooter />
     </>
   );
 }

@@ -3,40 +3,44 @@ import { ArrowLeft, X } from "lucide-react";
 import { useEffect, useRef, type ReactNode, type RefObject } from "react";
 import { own } from "../../shared/own";
 import { Button } from "../components/button";
-import { isTyping, useFocusBack } from "../hooks/focus";
-import { toTop } from "../hooks/into-view";
+import { isTyping, useRestoreFocus } from "../hooks/focus";
+import { scrollColumnToTop } from "../hooks/into-view";
 import { useUi } from "../store/ui-store";
-import { takeArrivals } from "./arrivals";
-import { Author, Faults } from "./author";
+import { watchLessonSources } from "./arrivals";
+import { AuthorTools, LessonErrors } from "./author";
 import { Incident } from "./incident";
 import { LessonList } from "./lesson-list";
-import { Played, Steps } from "./played";
-import { chooseLessons, closeLessons } from "./player";
+import { LessonStep, StepProgress } from "./played";
+import { showLessonList, closeLessons } from "./player";
 import { usePlayer } from "./player-state";
-import { placeOf } from "./shelf";
+import { positionInCourse } from "./shelf";
 import "./tell-board";
 import "../theme/lesson.css";
 import "../theme/votes.css";
-import { words } from "./words";
+import { lessonMessages } from "./words";
 
 /** "45 minutes: 5 of 6". */
 function placeInCourse(): string {
   const { course, playing } = usePlayer.getState();
-  const place = playing && placeOf(playing.id, course);
+  const place = playing && positionInCourse(playing.id, course);
   if (!place) return "";
-  return words().inCourse(own(words().courseNames, place.course) ?? place.course, place.at, place.all);
+  return lessonMessages().inCourse(
+    own(lessonMessages().courseNames, place.course) ?? place.course,
+    place.at,
+    place.all,
+  );
 }
 
 /** Scrolls to and focuses the title of each new step, for keyboard and screen reader users. */
-function useBeginning(): RefObject<HTMLHeadingElement | null> {
+function useTitleFocus(): RefObject<HTMLHeadingElement | null> {
   const title = useRef<HTMLHeadingElement>(null);
-  useFocusBack();
+  useRestoreFocus();
   useEffect(() => {
     const focus = (): void => title.current?.focus({ preventScroll: true });
     const begin = (): void => {
       // Do not take focus from a user who is typing.
       if (!isTyping(document.activeElement)) focus();
-      toTop(title.current);
+      scrollColumnToTop(title.current);
     };
     begin();
     return usePlayer.subscribe(({ playing, step, phase }, before) => {
@@ -50,14 +54,14 @@ function useBeginning(): RefObject<HTMLHeadingElement | null> {
 }
 
 export function LessonPanel(): ReactNode {
-  useEffect(takeArrivals, []);
+  useEffect(watchLessonSources, []);
   const state = usePlayer();
-  const beginning = useBeginning();
+  const titleRef = useTitleFocus();
   const { playing } = state;
   const present = useUi((ui) => ui.present);
   // The author tools would reveal an incident's cause.
   const stageHidden = useUi((ui) => ui.stageHidden);
-  const { title, close, back, minutes, untranslated } = words();
+  const { title, close, back, minutes, untranslated } = lessonMessages();
   return (
     <aside
       className="lesson"
@@ -68,7 +72,7 @@ export function LessonPanel(): ReactNode {
     >
       <header>
         {playing && (
-          <Button icon tone="plain" label={back} onClick={chooseLessons}>
+          <Button icon tone="plain" label={back} onClick={showLessonList}>
             <ArrowLeft size={15} />
           </Button>
         )}
@@ -82,23 +86,23 @@ export function LessonPanel(): ReactNode {
           <X size={15} />
         </Button>
       </header>
-      <h2 id="lesson-title" ref={beginning} tabIndex={-1} lang={playing?.lang}>
+      <h2 id="lesson-title" ref={titleRef} tabIndex={-1} lang={playing?.lang}>
         {playing ? playing.lesson.title : title}
       </h2>
       {playing ? (
         <>
-          {playing.lesson.steps.length > 1 && <Steps state={state} />}
-          {state.faulty && <Faults faulty={state.faulty} />}
+          {playing.lesson.steps.length > 1 && <StepProgress state={state} />}
+          {state.faulty && <LessonErrors faulty={state.faulty} />}
           {playing.lesson.kind === "incident" ? (
             <Incident key={state.asked} state={state} />
           ) : (
-            <Played state={state} />
+            <LessonStep state={state} />
           )}
-          {playing.source !== undefined && !stageHidden && <Author state={state} shelved={playing} />}
+          {playing.source !== undefined && !stageHidden && <AuthorTools state={state} shelved={playing} />}
         </>
       ) : (
         <>
-          {state.faulty && <Faults faulty={state.faulty} />}
+          {state.faulty && <LessonErrors faulty={state.faulty} />}
           <LessonList />
         </>
       )}

@@ -5,7 +5,7 @@ import { attempt } from "../actions/requests";
 import { useUi } from "../store/ui-store";
 import { openLesson } from "./player";
 import { allLessons, searchText } from "./shelf";
-import { words } from "./words";
+import { lessonMessages } from "./words";
 
 export function LessonSearch(): ReactNode {
   return allLessons().map((shelved) => {
@@ -13,14 +13,14 @@ export function LessonSearch(): ReactNode {
     return (
       <Command.Item
         key={id}
-        value={`${searchText(shelved)} ${words().title}`}
+        value={`${searchText(shelved)} ${lessonMessages().title}`}
         className="menu-item"
         onSelect={() => {
           useUi.setState({ palette: false, learning: true });
           attempt(lesson.title, openLesson(shelved));
         }}
       >
-        {words().title}:{" "}
+        {lessonMessages().title}:{" "}
         <span lang={lang}>
           {lesson.title} <small>· {lesson.subject}</small>
         </span>

@@ -4,32 +4,32 @@
  */
 import { addressWith } from "../store/address";
 import { pack, unpack } from "../store/packed";
-import type { Place } from "./progress";
+import type { LessonPosition } from "./progress";
 
 const VERSION = "1";
 /** Longer links are cut off by mail programs and chats. */
-const LONGEST = 8000;
-const LARGEST = 1024 * 1024;
+const MAX_LINK_LENGTH = 8000;
+const MAX_SOURCE_BYTES = 1024 * 1024;
 
 /** Undefined if the link would be too long. */
 export async function lessonLink(name: string, source: string): Promise<string | undefined> {
   const link = addressWith(`lesson=${VERSION}.${await pack(source)}&name=${encodeURIComponent(name)}`);
-  return link.length > LONGEST ? undefined : link;
+  return link.length > MAX_LINK_LENGTH ? undefined : link;
 }
 
-export function progressLink(done: readonly string[], place: Place | null): string {
+export function progressLink(done: readonly string[], place: LessonPosition | null): string {
   const at = place && place.source === undefined ? [`at=${encodeURIComponent(place.id)}:${place.step}`] : [];
   return addressWith([`done=${done.map(encodeURIComponent).join(",")}`, ...at].join("&"));
 }
 
-export interface Carried {
+export interface LessonLinkData {
   readonly lesson?: { readonly name: string; readonly source: string };
   readonly done: readonly string[];
   readonly at?: { readonly id: string; readonly step: number };
 }
 
 /** Rejects with a user-facing message if the link is truncated. */
-export async function readCarried(hash: string): Promise<Carried> {
+export async function parseLessonLink(hash: string): Promise<LessonLinkData> {
   const values = new URLSearchParams(hash.replace(/^#/, ""));
   const done = (values.get("done") ?? "").split(",").filter((id) => /^[\w-]{1,100}$/.test(id));
   const [, id, step = ""] = /^([\w-]{1,100}):(\d{1,3})$/.exec(values.get("at") ?? "") ?? [];
@@ -38,6 +38,6 @@ export async function readCarried(hash: string): Promise<Carried> {
   if (data === undefined) return { done, ...at };
   if (version !== VERSION)
     throw new Error(`This link is of format ${version}; this Kubarium reads format ${VERSION}.`);
-  const source = await unpack(data, LARGEST);
+  const source = await unpack(data, MAX_SOURCE_BYTES);
   return { done, ...at, lesson: { name: values.get("name") ?? "", source } };
 }

@@ -5,16 +5,16 @@ import type { PropertyValue } from "../../lessons/judge/read-property";
 import { addName, holds, valueOf, withNames, type Names } from "../../lessons/judge/judge";
 import type { Command } from "../../worker/protocol/protocol";
 import { currentScene, useCluster } from "../store/cluster-store";
-import { fromSnapshot, type LiveScene } from "../store/fold";
+import { fromSnapshot, type MutableScene } from "../store/fold";
 import { run, send } from "../store/session";
-import { answerOf, typeLine } from "./answers";
+import { cachedOutputOf, typeLine } from "./answers";
 
 export const SECOND = 1_000_000;
 /** In virtual time. */
-export const PATIENCE = 20 * 60 * SECOND;
+export const LESSON_WAIT_TIMEOUT = 20 * 60 * SECOND;
 
 /** A snapshot of the current scene that later frames do not change. */
-export function sceneNow(): LiveScene {
+export function sceneNow(): MutableScene {
   const scene = currentScene();
   if (scene === null) throw new Error("no cluster is on the stage yet");
   return fromSnapshot(scene).scene;
@@ -25,21 +25,21 @@ export function sceneNow(): LiveScene {
  * @returns whether the condition was reached
  */
 export async function passTime(
-  patience: number,
+  timeout: number,
   reached: () => boolean,
-  wanted: () => boolean,
+  shouldContinue: () => boolean,
 ): Promise<boolean> {
   const now = (): number => useCluster.getState().clock.time;
-  const end = now() + patience;
+  const end = now() + timeout;
   // Poll with exponential backoff, so that short waits end promptly and long ones stay cheap.
-  for (let stretch = SECOND / 2; wanted() && !reached(); stretch *= 1.2) {
+  for (let interval = SECOND / 2; shouldContinue() && !reached(); interval *= 1.2) {
     if (now() >= end) return false;
-    await send({ t: "run-until", time: Math.floor(Math.min(end, now() + stretch)) });
+    await send({ t: "run-until", time: Math.floor(Math.min(end, now() + interval)) });
   }
   return reached();
 }
 
-export type Mishap =
+export type MoveFailure =
   /** `said` is the terminal output or the cluster's error message. */
   | { readonly kind: "failed"; readonly move: string; readonly said: string }
   /** Timed out waiting for a condition. */
@@ -48,26 +48,26 @@ export type Mishap =
   | { readonly kind: "nameless"; readonly name: string };
 
 /** The variable bindings after the moves, and any failures. */
-export interface Outcome {
+export interface MovesOutcome {
   readonly names: Names;
-  readonly mishaps: readonly Mishap[];
+  readonly mishaps: readonly MoveFailure[];
 }
 
 /** Runs the moves in order, continuing after failures, until `shouldContinue` returns false. */
-export async function carryOut(
+export async function runMoves(
   moves: readonly Move[],
   known: Names,
-  wanted: () => boolean,
+  shouldContinue: () => boolean,
   isShown = false,
-): Promise<Outcome> {
+): Promise<MovesOutcome> {
   let names = known;
-  const mishaps: Mishap[] = [];
+  const mishaps: MoveFailure[] = [];
   const sight = () => {
     const scene = sceneNow();
-    return { begin: scene, scene, names, ask: (line: string) => answerOf(line, scene.time) };
+    return { begin: scene, scene, names, ask: (line: string) => cachedOutputOf(line, scene.time) };
   };
   for (const move of moves) {
-    if (!wanted()) break;
+    if (!shouldContinue()) break;
     switch (move.kind) {
       case "typed": {
         const line = withNames(move.line, names);
@@ -78,17 +78,21 @@ export async function carryOut(
       case "done": {
         const text = withNames(move.text, names);
         const command = commandOf(text);
-        const refused = command && (await refusalOf(command));
+        const refused = command && (await tryCommand(command));
         if (refused !== undefined) mishaps.push({ kind: "failed", move: text, said: refused });
         break;
       }
       case "wait":
-        await passTime(move.seconds * SECOND, () => false, wanted);
+        await passTime(move.seconds * SECOND, () => false, shouldContinue);
         break;
       case "until": {
         const { condition } = move;
-        const isReached = await passTime(PATIENCE, () => holds(condition, sight()), wanted);
-        if (!isReached && wanted())
+        const isReached = await passTime(
+          LESSON_WAIT_TIMEOUT,
+          () => holds(condition, sight()),
+          shouldContinue,
+        );
+        if (!isReached && shouldContinue())
           mishaps.push({ kind: "vain", condition, now: valueOf(condition.left, sight()) });
         break;
       }
@@ -107,7 +111,7 @@ export async function carryOut(
 }
 
 /** Runs a command and returns its error message, or undefined on success. */
-const refusalOf = (command: Command): Promise<string | undefined> =>
+const tryCommand = (command: Command): Promise<string | undefined> =>
   run(command).then(
     () => undefined,
     (error: unknown) => (error instanceof Error ? error.message : String(error)),

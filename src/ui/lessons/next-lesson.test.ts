@@ -1,12 +1,12 @@
 import { expect, it, vi } from "vitest";
-import { askedLesson, homeOf, noteInAddress } from "./address";
+import { lessonFromUrl, defaultCourseOf, syncLessonToUrl } from "./address";
 import { lessonAfter } from "./player";
 import { usePlayer } from "./player-state";
-import { ALL, allLessons, lessonsOf, placeOf } from "./shelf";
+import { ALL_LESSONS, allLessons, lessonsOf, positionInCourse } from "./shelf";
 
 vi.mock("../store/session", () => ({ send: () => Promise.resolve(), startSession: () => Promise.resolve() }));
 
-it.each([ALL, "a day"])("follows the order of the selected course: %s", (course) => {
+it.each([ALL_LESSONS, "a day"])("follows the order of the selected course: %s", (course) => {
   const list = lessonsOf(course);
   const following = list.map((playing) => {
     usePlayer.setState({ course, playing });
@@ -18,13 +18,17 @@ it.each([ALL, "a day"])("follows the order of the selected course: %s", (course)
 it("defaults to all lessons, in the list's group order", () => {
   usePlayer.setState({ ...usePlayer.getInitialState(), playing: allLessons()[2] ?? null });
   expect(lessonAfter()?.id).toBe("05-a-rolling-update");
-  expect(lessonsOf(ALL)[0]?.id).toBe("42-masters-and-workers");
+  expect(lessonsOf(ALL_LESSONS)[0]?.id).toBe("42-masters-and-workers");
 });
 
 it("gives a lesson's position in its course, unless the list shows only part of it", () => {
-  expect(placeOf("44-etcd", ALL)).toEqual({ course: "The parts of a cluster", at: 3, all: 9 });
-  expect(placeOf("04-switch-the-brain-off", ALL)).toBeUndefined();
-  expect(placeOf("04-switch-the-brain-off", "a day")).toMatchObject({ at: 4 });
+  expect(positionInCourse("44-etcd", ALL_LESSONS)).toEqual({
+    course: "The parts of a cluster",
+    at: 3,
+    all: 9,
+  });
+  expect(positionInCourse("04-switch-the-brain-off", ALL_LESSONS)).toBeUndefined();
+  expect(positionInCourse("04-switch-the-brain-off", "a day")).toMatchObject({ at: 4 });
 });
 
 it("stays in the lesson's default course if the URL names no other", () => {
@@ -34,13 +38,13 @@ it("stays in the lesson's default course if the URL names no other", () => {
   vi.stubGlobal("history", { state: null, replaceState: (_: null, __: string, to: URL) => go(to.href) });
   go("http://here/");
   const playing = allLessons()[2]!;
-  usePlayer.setState({ ...usePlayer.getInitialState(), playing, course: homeOf(playing) });
-  const end = noteInAddress();
+  usePlayer.setState({ ...usePlayer.getInitialState(), playing, course: defaultCourseOf(playing) });
+  const end = syncLessonToUrl();
   expect(address.search).toBe("?lesson=03-who-told-whom");
-  expect(askedLesson()).toEqual({ id: playing.id, step: 0, course: "" });
+  expect(lessonFromUrl()).toEqual({ id: playing.id, step: 0, course: "" });
   expect(lessonAfter()?.id).toBe("05-a-rolling-update");
-  usePlayer.setState({ course: ALL });
-  expect(askedLesson()?.course).toBe(ALL);
+  usePlayer.setState({ course: ALL_LESSONS });
+  expect(lessonFromUrl()?.course).toBe(ALL_LESSONS);
   end();
   vi.unstubAllGlobals();
 });

@@ -4,30 +4,34 @@ import type { LearnerMistake } from "../../lessons/judge/slips";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { Markdown } from "../components/markdown";
-import { comeIntoView } from "../hooks/into-view";
-import { sayMeant } from "../i18n/meant";
-import { PATIENCE, SECOND, type Mishap } from "./moves";
-import { takeUp } from "./player";
+import { revealAndKeepInView } from "../hooks/into-view";
+import { formatNameHint } from "../i18n/meant";
+import { LESSON_WAIT_TIMEOUT, SECOND, type MoveFailure } from "./moves";
+import { restoreLearnerBranch } from "./player";
 import type { PlayerState } from "./player-state";
-import { Told } from "./told";
-import { sayValue } from "./value";
-import { words } from "./words";
+import { LessonText } from "./told";
+import { formatConditionValue } from "./value";
+import { lessonMessages } from "./words";
 
-function sayMishap(mishap: Mishap): string {
-  switch (mishap.kind) {
+function failureText(failure: MoveFailure): string {
+  switch (failure.kind) {
     case "failed":
-      return `${mishap.move}\n${mishap.said.trim()}`;
+      return `${failure.move}\n${failure.said.trim()}`;
     case "vain": {
-      const { condition, now } = mishap;
-      return words().vain(condition.text, PATIENCE / SECOND / 60, sayValue(now, condition.left));
+      const { condition, now } = failure;
+      return lessonMessages().vain(
+        condition.text,
+        LESSON_WAIT_TIMEOUT / SECOND / 60,
+        formatConditionValue(now, condition.left),
+      );
     }
     case "nameless":
-      return words().nameless(mishap.name);
+      return lessonMessages().nameless(failure.name);
   }
 }
 
-function saySlip(slip: Exclude<LearnerMistake, { readonly key: "foreseen" }>): string {
-  const { image, other, name } = words().slips;
+function mistakeText(slip: Exclude<LearnerMistake, { readonly key: "foreseen" }>): string {
+  const { image, other, name } = lessonMessages().slips;
   switch (slip.key) {
     case "image":
       return image(slip);
@@ -36,34 +40,38 @@ function saySlip(slip: Exclude<LearnerMistake, { readonly key: "foreseen" }>): s
     case "name":
       return name(slip);
     default:
-      return sayMeant(slip);
+      return formatNameHint(slip);
   }
 }
 
 export function Notes({ state }: { readonly state: PlayerState }): ReactNode {
   const { mishaps, aside, phase, slip } = state;
-  const { faulty, putAside, takeUp: back } = words();
+  const { faulty, putAside, takeUp: back } = lessonMessages();
   return (
     <>
       <div role="status">
         {slip !== null && phase === "work" && (
-          <div className="lesson-hint" ref={comeIntoView}>
-            {slip.key === "foreseen" ? <Told text={slip.text} /> : <Markdown text={saySlip(slip)} />}
+          <div className="lesson-hint" ref={revealAndKeepInView}>
+            {slip.key === "foreseen" ? (
+              <LessonText text={slip.text} />
+            ) : (
+              <Markdown text={mistakeText(slip)} />
+            )}
           </div>
         )}
       </div>
       {mishaps.length > 0 && phase !== "why" && (
         <div className="lesson-hint" role="alert">
           <p>{faulty}</p>
-          {mishaps.map((mishap, i) => (
-            <pre key={i}>{sayMishap(mishap)}</pre>
+          {mishaps.map((failure, i) => (
+            <pre key={i}>{failureText(failure)}</pre>
           ))}
         </div>
       )}
       {aside !== null && (
         <div className="lesson-hint" role="status">
           <p>{putAside}</p>
-          <Button onClick={() => attempt(back, takeUp())}>{back}</Button>
+          <Button onClick={() => attempt(back, restoreLearnerBranch())}>{back}</Button>
         </div>
       )}
     </>

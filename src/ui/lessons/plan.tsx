@@ -6,34 +6,34 @@ import { isBreakQuestion, type Lesson, type Question, type Step } from "../../le
 import { withPlaceholderPreviews } from "../../lessons/judge/shapes";
 import { Button } from "../components/button";
 import { Markdown } from "../components/markdown";
-import { lessonsOf, type Shelved } from "./shelf";
-import { words } from "./words";
+import { lessonsOf, type CatalogLesson } from "./shelf";
+import { lessonMessages } from "./words";
 import "../theme/plan.css";
 
-interface SaidProps {
+interface PlanTextProps {
   readonly text: string;
   readonly lesson: Lesson;
 }
 
 /** Uses placeholders for variables, which have values only in a running cluster. */
-const Said = ({ text, lesson }: SaidProps): ReactNode => (
+const PlanText = ({ text, lesson }: PlanTextProps): ReactNode => (
   <Markdown text={withPlaceholderPreviews(text, lesson)} />
 );
 
-interface AskedProps {
+interface PlanQuestionProps {
   readonly question: Question;
   readonly lesson: Lesson;
 }
 
-function Asked({ question, lesson }: AskedProps): ReactNode {
+function PlanQuestion({ question, lesson }: PlanQuestionProps): ReactNode {
   const sign = (right: boolean): string => (isBreakQuestion(question) ? "•" : right ? "☑" : "☐");
   return (
     <>
-      <Said text={question.text} lesson={lesson} />
+      <PlanText text={question.text} lesson={lesson} />
       <ul>
         {question.answers.map(({ text, right }) => (
           <li key={text} data-right={right}>
-            {sign(right)} <Said text={text} lesson={lesson} />
+            {sign(right)} <PlanText text={text} lesson={lesson} />
           </li>
         ))}
       </ul>
@@ -46,10 +46,10 @@ const PlannedStep = ({ step, lesson }: { readonly step: Step; readonly lesson: L
   <div className="planned">
     <div>
       {step.title !== "" && <h3>{step.title}</h3>}
-      {step.question && <Asked question={step.question} lesson={lesson} />}
+      {step.question && <PlanQuestion question={step.question} lesson={lesson} />}
     </div>
     <div>
-      <Said text={step.say} lesson={lesson} />
+      <PlanText text={step.say} lesson={lesson} />
     </div>
   </div>
 );
@@ -58,19 +58,19 @@ const PlannedStep = ({ step, lesson }: { readonly step: Step; readonly lesson: L
 const clockOf = (minutes: number): string =>
   `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, "0")}`;
 
-interface PlannedProps {
-  readonly shelved: Shelved;
+interface PlannedLessonProps {
+  readonly shelved: CatalogLesson;
   /** Minutes since the start of the class. */
   readonly begins: number;
 }
 
-const Planned = ({ shelved: { lesson, lang }, begins }: PlannedProps): ReactNode => (
+const PlannedLesson = ({ shelved: { lesson, lang }, begins }: PlannedLessonProps): ReactNode => (
   <section lang={lang}>
     <h2>
-      <time>{clockOf(begins)}</time> {lesson.title} <small>{words().minutes(lesson.minutes)}</small>{" "}
+      <time>{clockOf(begins)}</time> {lesson.title} <small>{lessonMessages().minutes(lesson.minutes)}</small>{" "}
       {lesson.cures !== "" && (
         <em>
-          {words().cures} {lesson.cures}
+          {lessonMessages().cures} {lesson.cures}
         </em>
       )}
     </h2>
@@ -80,18 +80,18 @@ const Planned = ({ shelved: { lesson, lang }, begins }: PlannedProps): ReactNode
   </section>
 );
 
-const lasting = (lessons: readonly Shelved[]): number =>
+const totalMinutes = (lessons: readonly CatalogLesson[]): number =>
   lessons.reduce((sum, { lesson }) => sum + lesson.minutes, 0);
 
-function Paper({ course, name }: PlanProps): ReactNode {
+function PrintablePlan({ course, name }: PlanProps): ReactNode {
   const lessons = lessonsOf(course);
   return (
     <article className="plan">
       <h1>
-        {name} <small>{words().inAll(lessons.length, clockOf(lasting(lessons)))}</small>
+        {name} <small>{lessonMessages().inAll(lessons.length, clockOf(totalMinutes(lessons)))}</small>
       </h1>
       {lessons.map((shelved, i) => (
-        <Planned key={shelved.id} shelved={shelved} begins={lasting(lessons.slice(0, i))} />
+        <PlannedLesson key={shelved.id} shelved={shelved} begins={totalMinutes(lessons.slice(0, i))} />
       ))}
     </article>
   );
@@ -102,7 +102,7 @@ interface PlanProps {
   readonly name: string;
 }
 
-export function Plan(props: PlanProps): ReactNode {
+export function PrintPlanButton(props: PlanProps): ReactNode {
   const [isPrinting, setPrinting] = useState(false);
   useEffect(() => {
     if (!isPrinting) return;
@@ -114,9 +114,9 @@ export function Plan(props: PlanProps): ReactNode {
   return (
     <div className="lesson-doings">
       <Button onClick={() => setPrinting(true)}>
-        <Printer size={14} aria-hidden /> {words().plan}
+        <Printer size={14} aria-hidden /> {lessonMessages().plan}
       </Button>
-      {isPrinting && createPortal(<Paper {...props} />, document.body)}
+      {isPrinting && createPortal(<PrintablePlan {...props} />, document.body)}
     </div>
   );
 }

@@ -5,12 +5,12 @@ import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { useUi } from "../store/ui-store";
 import { Notes } from "./notes";
-import { chooseLessons, lessonAfter, openLesson, toStep } from "./player";
-import { stepNow, type PlayerState } from "./player-state";
-import { Ask, Guess } from "./question";
-import type { Shelved } from "./shelf";
-import { Told } from "./told";
-import { words } from "./words";
+import { showLessonList, lessonAfter, openLesson, toStep } from "./player";
+import { currentStepOf, type PlayerState } from "./player-state";
+import { QuestionForm, AnsweredQuestion } from "./question";
+import type { CatalogLesson } from "./shelf";
+import { LessonText } from "./told";
+import { lessonMessages } from "./words";
 import { Work } from "./work";
 
 interface Props {
@@ -20,12 +20,12 @@ interface Props {
 const stepsOf = ({ playing }: PlayerState) => playing?.lesson.steps ?? [];
 
 /** One clickable bar per step. */
-export function Steps({ state }: Props): ReactNode {
+export function StepProgress({ state }: Props): ReactNode {
   const steps = stepsOf(state);
   return (
-    <nav className="lesson-steps" aria-label={words().steps}>
+    <nav className="lesson-steps" aria-label={lessonMessages().steps}>
       {steps.map(({ title }, i) => {
-        const label = words().place(i + 1, steps.length, title);
+        const label = lessonMessages().place(i + 1, steps.length, title);
         const is = i < state.step ? "done" : i === state.step ? "now" : "later";
         return (
           <button
@@ -43,10 +43,10 @@ export function Steps({ state }: Props): ReactNode {
   );
 }
 
-const open = (shelved: Shelved): void => attempt(shelved.lesson.title, openLesson(shelved));
+const open = (shelved: CatalogLesson): void => attempt(shelved.lesson.title, openLesson(shelved));
 
-export function Onwards({ state }: Props): ReactNode {
-  const { next, nextLesson, finished, back } = words();
+export function ContinueButtons({ state }: Props): ReactNode {
+  const { next, nextLesson, finished, back } = lessonMessages();
   const { step } = state;
   if (step + 1 < stepsOf(state).length)
     return (
@@ -66,7 +66,7 @@ export function Onwards({ state }: Props): ReactNode {
             </span>
           </Button>
         )}
-        <Button tone={following ? "normal" : "primary"} onClick={chooseLessons}>
+        <Button tone={following ? "normal" : "primary"} onClick={showLessonList}>
           {back}
         </Button>
       </div>
@@ -75,8 +75,8 @@ export function Onwards({ state }: Props): ReactNode {
 }
 
 /** Back, restart and skip. Steps are never locked. */
-export function Ways({ state }: Props): ReactNode {
-  const { before, again, skip, skipLesson } = words();
+export function StepNavigation({ state }: Props): ReactNode {
+  const { before, again, skip, skipLesson } = lessonMessages();
   const { step, phase } = state;
   const isLast = step + 1 >= stepsOf(state).length;
   const following = isLast ? lessonAfter() : undefined;
@@ -102,8 +102,8 @@ export function Ways({ state }: Props): ReactNode {
   );
 }
 
-export function Astray({ state }: Props): ReactNode {
-  const { elsewhere, again } = words();
+export function OffTrackNotice({ state }: Props): ReactNode {
+  const { elsewhere, again } = lessonMessages();
   if (!state.astray) return null;
   return (
     <div className="lesson-hint" role="status">
@@ -113,8 +113,8 @@ export function Astray({ state }: Props): ReactNode {
   );
 }
 
-export function Played({ state }: Props): ReactNode {
-  const step = stepNow(state);
+export function LessonStep({ state }: Props): ReactNode {
+  const step = currentStepOf(state);
   const { phase } = state;
   const present = useUi((ui) => ui.present);
   const end = useRef<HTMLDivElement>(null);
@@ -126,18 +126,18 @@ export function Played({ state }: Props): ReactNode {
     verdict.current?.scrollIntoView({ block: "nearest" });
   }, [phase]);
   if (step === undefined) return null;
-  const { why } = words();
+  const { why } = lessonMessages();
   // At presenter font size, there is space for either the task or the introduction.
   const folded = present && phase !== "predict" && step.question !== undefined;
   const guess = step.question && (
-    <Guess question={step.question} state={state} above={folded ? step.see : ""} />
+    <AnsweredQuestion question={step.question} state={state} above={folded ? step.see : ""} />
   );
   return (
     <>
       {step.title !== "" && stepsOf(state).length > 1 && <h3 lang={state.playing?.lang}>{step.title}</h3>}
-      <Astray state={state} />
-      {!folded && <Told text={step.see} typed={step.question === undefined} />}
-      {step.question && phase === "predict" && <Ask key={state.asked} question={step.question} />}
+      <OffTrackNotice state={state} />
+      {!folded && <LessonText text={step.see} typed={step.question === undefined} />}
+      {step.question && phase === "predict" && <QuestionForm key={state.asked} question={step.question} />}
       {phase === "work" && guess}
       {phase !== "predict" && <Work step={step} state={state} />}
       <Notes state={state} />
@@ -145,12 +145,12 @@ export function Played({ state }: Props): ReactNode {
       {phase === "why" && (
         <div className="lesson-why" role="status">
           <h3>{why}</h3>
-          <Told text={step.why} />
-          <Onwards state={state} />
+          <LessonText text={step.why} />
+          <ContinueButtons state={state} />
         </div>
       )}
       <div ref={end} />
-      <Ways state={state} />
+      <StepNavigation state={state} />
     </>
   );
 }

@@ -4,18 +4,18 @@ import type { Step } from "../../lessons/format/lesson";
 import type { Names, Verdict } from "../../lessons/judge/judge";
 import type { LearnerMistake } from "../../lessons/judge/slips";
 import type { Pace } from "../../worker/protocol/protocol";
-import type { Mishap } from "./moves";
-import { ALL, type Fault, type Shelved } from "./shelf";
+import type { MoveFailure } from "./moves";
+import { ALL_LESSONS, type LessonFileError, type CatalogLesson } from "./shelf";
 
 /** The phases of a step: question, task, explanation. */
 export type Phase = "predict" | "work" | "why";
 
 export interface PlayerState {
-  /** The selected course, or `ALL`. */
+  /** The selected course, or `ALL_LESSONS`. */
   readonly course: string;
-  readonly playing: Shelved | null;
+  readonly playing: CatalogLesson | null;
   /** A user-supplied lesson file that has errors. */
-  readonly faulty: { readonly name: string; readonly faults: readonly Fault[] } | null;
+  readonly faulty: { readonly name: string; readonly faults: readonly LessonFileError[] } | null;
   readonly step: number;
   readonly phase: Phase;
   /** The cluster has been set up for the step. Until then the learner can read and answer the question. */
@@ -36,14 +36,14 @@ export interface PlayerState {
   /** The branch that holds the learner's attempt from before "Show me", if any. */
   readonly aside: number | null;
   /** Failures of the lesson's scripted moves. */
-  readonly mishaps: readonly Mishap[];
+  readonly mishaps: readonly MoveFailure[];
   /** The active fast-forward. `before` is the pace to restore afterwards. */
   readonly hurry: { readonly from: number; readonly until: number; readonly before: Pace } | null;
   /** The cluster was rewound to before the step, or replaced. */
   readonly astray: boolean;
 }
 
-export const BEGINNING = {
+export const INITIAL_STEP_STATE = {
   step: 0,
   phase: "predict",
   ready: false,
@@ -62,10 +62,11 @@ export const BEGINNING = {
 } as const;
 
 export const usePlayer = create<PlayerState>()(() => ({
-  course: ALL,
+  course: ALL_LESSONS,
   playing: null,
   faulty: null,
-  ...BEGINNING,
+  ...INITIAL_STEP_STATE,
 }));
 
-export const stepNow = ({ playing, step }: PlayerState): Step | undefined => playing?.lesson.steps[step];
+export const currentStepOf = ({ playing, step }: PlayerState): Step | undefined =>
+  playing?.lesson.steps[step];

@@ -3,13 +3,13 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { beforeEach, expect, it, vi } from "vitest";
 import { readLesson } from "../../lessons/format/read-lesson";
 import type { ClockView } from "../../worker/protocol/protocol";
-import { doInLesson } from "../store/board";
+import { runLessonAction } from "../store/board";
 import { useCluster } from "../store/cluster-store";
 import { forgetRecordings, onFrame, onSnapshot } from "../store/picture";
 import { startSession } from "../store/session";
 import { select, useUi } from "../store/ui-store";
 import { changeLesson, openLesson, predict } from "./player";
-import { stepNow, usePlayer } from "./player-state";
+import { currentStepOf, usePlayer } from "./player-state";
 import { Work } from "./work";
 
 vi.mock("../store/session", () => ({
@@ -73,7 +73,7 @@ it("resets failed checks immediately on undo, even while paused", async () => {
 it("accepts an answer during setup, and shows the task only once the cluster is ready", async () => {
   const work = (): string => {
     const state = usePlayer.getState();
-    return renderToStaticMarkup(createElement(Work, { step: stepNow(state)!, state }));
+    return renderToStaticMarkup(createElement(Work, { step: currentStepOf(state)!, state }));
   };
   const opened = openLesson({ id: "t", lesson });
   predict(0);
@@ -100,14 +100,14 @@ it("a clicker skips the question, then advances the captions", async () => {
   useUi.setState({ learning: true });
   await openLesson({ id: "t", lesson });
   expect(usePlayer.getState().phase).toBe("predict");
-  expect(doInLesson("click")).toBe(true);
+  expect(runLessonAction("click")).toBe(true);
   expect(usePlayer.getState().phase).toBe("work");
   usePlayer.setState({ acted: true });
-  expect(doInLesson("click"), "somebody has begun: what is told comes next").toBe(false);
+  expect(runLessonAction("click"), "somebody has begun: what is told comes next").toBe(false);
   usePlayer.setState({ phase: "why", acted: true });
-  expect(doInLesson("click")).toBe(true);
+  expect(runLessonAction("click")).toBe(true);
   useUi.setState({ learning: false });
-  expect(doInLesson("click"), "the lesson is put away").toBe(false);
+  expect(runLessonAction("click"), "the lesson is put away").toBe(false);
 });
 
 it("a clicker fast-forwards once the action has been narrated", async () => {
@@ -118,15 +118,15 @@ it("a clicker fast-forwards once the action has been narrated", async () => {
   await openLesson({ id: "t", lesson: reading.lesson });
   predict(0);
   usePlayer.setState({ acted: true });
-  const tell = (speed: number): void =>
+  const setSpeed = (speed: number): void =>
     useCluster.setState({ clock: { ...clock(5, 1), pace: { mode: "director" }, playing: true, speed } });
-  tell(20);
-  tell(1);
-  expect(doInLesson("click"), "the next sentence may be on its way").toBe(false);
+  setSpeed(20);
+  setSpeed(1);
+  expect(runLessonAction("click"), "the next sentence may be on its way").toBe(false);
   vi.advanceTimersByTime(1000);
-  expect(doInLesson("click")).toBe(true);
+  expect(runLessonAction("click")).toBe(true);
   expect(usePlayer.getState().hurry).toMatchObject({ from: 5, until: 5 + 60e6 });
-  expect(doInLesson("click"), "it passes already").toBe(false);
+  expect(runLessonAction("click"), "it passes already").toBe(false);
   vi.useRealTimers();
   useUi.setState({ learning: false });
 });
@@ -147,11 +147,11 @@ it("shows the explanation when the goal is met without an action", async () => {
   expect(usePlayer.getState()).toMatchObject({ acted: false, phase: "why" });
   // A click at this moment was aimed at the previous caption.
   useUi.setState({ learning: true });
-  expect(doInLesson("click")).toBe(true);
+  expect(runLessonAction("click")).toBe(true);
   await Promise.resolve();
   expect(usePlayer.getState().step).toBe(0);
   vi.advanceTimersByTime(1000);
-  expect(doInLesson("click")).toBe(true);
+  expect(runLessonAction("click")).toBe(true);
   await vi.waitFor(() => expect(usePlayer.getState().step).toBe(1));
   vi.useRealTimers();
   useUi.setState({ learning: false });

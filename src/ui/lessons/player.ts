@@ -7,130 +7,135 @@ import { withNames, type CheckContext, type Verdict } from "../../lessons/judge/
 import type { LearnerMistake } from "../../lessons/judge/slips";
 import type { MarkView } from "../../worker/protocol/protocol";
 import { attempt } from "../actions/requests";
-import { takeLessonDeeds } from "../store/board";
+import { registerLessonActions } from "../store/board";
 import { useCluster } from "../store/cluster-store";
-import type { LiveScene } from "../store/fold";
+import type { MutableScene } from "../store/fold";
 import { leaveInside, lookInside } from "../store/inside";
-import { recorded, witness } from "../store/picture";
+import { currentRecording, onSceneRecorded } from "../store/picture";
 import { send } from "../store/session";
-import { switchTo } from "../store/time-travel";
+import { switchToBranch } from "../store/time-travel";
 import { select, useUi } from "../store/ui-store";
 import { afterStory, isQuiet } from "./after-story";
-import { forgetAnswers } from "./answers";
-import { showBroken } from "./breaking";
-import { leftAt, noteLeaving } from "./left";
-import { closeLentTerminal, openTerminalFor } from "./lent-terminal";
-import { passTime, PATIENCE, sceneNow, SECOND } from "./moves";
-import { BEGINNING, stepNow, usePlayer } from "./player-state";
-import { noteDone, notePlace } from "./progress";
-import { Road } from "./road";
-import { lessonsOf, type Shelved } from "./shelf";
+import { clearOutputCache } from "./answers";
+import { showFaultPollResults } from "./breaking";
+import { loadResumeState, persistResumeState } from "./left";
+import { closeDemoTerminal, openTerminalFor } from "./lent-terminal";
+import { passTime, LESSON_WAIT_TIMEOUT, sceneNow, SECOND } from "./moves";
+import { INITIAL_STEP_STATE, currentStepOf, usePlayer } from "./player-state";
+import { markLessonsDone, saveLessonPosition } from "./progress";
+import { LessonNavigator } from "./road";
+import { lessonsOf, type CatalogLesson } from "./shelf";
 import { resetView, showViewOf } from "./step-view";
 
 const { setState: set, getState: get } = usePlayer;
 
-let road: Road | undefined;
+let lessonNavigator: LessonNavigator | undefined;
 /** The last lesson played. Cleared when the panel closes. */
-let played: { readonly id: string; readonly session: number } | undefined;
+let lastPlayed: { readonly id: string; readonly session: number } | undefined;
 /** Incremented on each navigation, so that async work can detect that it is stale. */
-let turn = 0;
+let generation = 0;
 /** Resolves when the current step is set up. Requests made earlier wait for it. */
-let arriving: Promise<void> = Promise.resolve();
+let stepSetup: Promise<void> = Promise.resolve();
 
 /** Set while a solved step waits for narration to finish. */
-let untilTold: (() => void) | undefined;
+let cancelNarrationWait: (() => void) | undefined;
 
-function stopTelling(): void {
-  untilTold?.();
-  untilTold = undefined;
+function stopAwaitingNarration(): void {
+  cancelNarrationWait?.();
+  cancelNarrationWait = undefined;
 }
 
 /** Random, so that it is unique across tabs and reloads. */
-const newName = (): string =>
+const newQuestionId = (): string =>
   crypto.getRandomValues(new Uint32Array(3)).reduce((name, part) => name + part.toString(36), "");
 
-export function chooseLessons(): void {
-  turn += 1;
-  road = undefined;
-  stopTelling();
-  stopHurry();
-  closeLentTerminal();
+export function showLessonList(): void {
+  generation += 1;
+  lessonNavigator = undefined;
+  stopAwaitingNarration();
+  endFastForward();
+  closeDemoTerminal();
   set({ playing: null, faulty: null });
 }
 
 export function closeLessons(): void {
-  chooseLessons();
-  played = undefined;
+  showLessonList();
+  lastPlayed = undefined;
   useUi.setState({ learning: false });
 }
 
-export async function openLesson(shelved: Shelved, step = 0): Promise<void> {
-  stopHurry();
+export async function openLesson(entry: CatalogLesson, step = 0): Promise<void> {
+  endFastForward();
   select(null);
-  road = new Road(shelved.lesson, played?.id === shelved.id ? undefined : played?.session);
-  set({ playing: shelved, faulty: null, ...BEGINNING });
-  await toStep(Math.min(step, shelved.lesson.steps.length - 1));
+  lessonNavigator = new LessonNavigator(
+    entry.lesson,
+    lastPlayed?.id === entry.id ? undefined : lastPlayed?.session,
+  );
+  set({ playing: entry, faulty: null, ...INITIAL_STEP_STATE });
+  await toStep(Math.min(step, entry.lesson.steps.length - 1));
 }
 
 /** Like `openLesson`, but resumes the step's saved state after a page reload. */
-export async function reopenLesson(shelved: Shelved, step: number): Promise<void> {
-  const left = leftAt(shelved.id, step);
-  if (left === undefined) return openLesson(shelved, step);
-  const way = new Road(shelved.lesson);
-  road = way;
-  const mine = ++turn;
-  const { phase, asked, answer, names } = left;
-  set({ playing: shelved, faulty: null, ...BEGINNING, step, phase, asked, answer, names });
-  arriving = way.resume(left.road, left.session);
+export async function reopenLesson(entry: CatalogLesson, step: number): Promise<void> {
+  const saved = loadResumeState(entry.id, step);
+  if (saved === undefined) return openLesson(entry, step);
+  const nav = new LessonNavigator(entry.lesson);
+  lessonNavigator = nav;
+  const ownGeneration = ++generation;
+  const { phase, asked, answer, names } = saved;
+  set({ playing: entry, faulty: null, ...INITIAL_STEP_STATE, step, phase, asked, answer, names });
+  stepSetup = nav.resume(saved.road, saved.session);
   try {
-    await arriving;
+    await stepSetup;
   } catch {
     // A session saved by another build may not replay, so restart the step.
-    if (turn === mine) await openLesson(shelved, step);
+    if (generation === ownGeneration) await openLesson(entry, step);
     return;
   }
-  if (turn !== mine) return;
-  set({ mishaps: way.mishaps, ready: true });
-  showPicture(phase === "predict");
+  if (generation !== ownGeneration) return;
+  set({ mishaps: nav.failures, ready: true });
+  openStepView(phase === "predict");
   rememberPlace();
-  look(sceneNow());
-  if (left.plays) await send({ t: "play" });
+  onScene(sceneNow());
+  if (saved.plays) await send({ t: "play" });
 }
 
 /** Switches to an edited version of the current lesson, staying on the same step. */
-export async function changeLesson(shelved: Shelved): Promise<void> {
+export async function changeLesson(entry: CatalogLesson): Promise<void> {
   const { playing, phase, step, ready, answer } = get();
-  if (!ready || road?.takesOver(shelved.lesson) !== true) {
-    await openLesson(shelved, step);
+  if (!ready || lessonNavigator?.adoptEditedLesson(entry.lesson) !== true) {
+    await openLesson(entry, step);
     return;
   }
-  stopTelling();
-  const question = shelved.lesson.steps[step]?.question;
+  stopAwaitingNarration();
+  const question = entry.lesson.steps[step]?.question;
   const chosen = playing?.lesson.steps[step]?.question?.answers[answer ?? -1];
   const at = question?.answers.findIndex(({ text }) => text === chosen?.text) ?? -1;
   set({
-    playing: shelved,
+    playing: entry,
     faulty: null,
     phase: question !== undefined && phase === "predict" ? "predict" : "work",
     answer: at < 0 ? null : at,
     verdicts: [],
   });
-  showPicture(phase === "predict");
+  openStepView(phase === "predict");
   rememberPlace();
-  look(sceneNow());
+  onScene(sceneNow());
 }
 
 /** @returns a function that stops saving */
-export const rememberWay = (): (() => void) => noteLeaving(() => road?.milestones ?? []);
+export const startSavingResumeState = (): (() => void) =>
+  persistResumeState(() => lessonNavigator?.milestones ?? []);
 
 /** The context in which the current step's conditions are evaluated. */
-export const sightNow = (): CheckContext | undefined => road?.watch?.sight(sceneNow());
+export const currentConditionContext = (): CheckContext | undefined =>
+  lessonNavigator?.watch?.conditionContext(sceneNow());
 
 function rememberPlace(): void {
   const { playing, step } = get();
   if (playing === null) return;
   const { id, lesson, source } = playing;
-  notePlace({ id, title: lesson.title, step, ...(source === undefined ? {} : { source }) });
+  saveLessonPosition({ id, title: lesson.title, step, ...(source === undefined ? {} : { source }) });
 }
 
 /** Whether the list view was active when the step began. Restored when the step is restarted. */
@@ -138,33 +143,33 @@ let wasList = false;
 
 /** Goes to any step, running the setup and solution of skipped steps. */
 export async function toStep(at: number): Promise<void> {
-  const way = road;
+  const nav = lessonNavigator;
   const step = get().playing?.lesson.steps[at];
-  if (way === undefined || step === undefined) return;
-  const mine = ++turn;
+  if (nav === undefined || step === undefined) return;
+  const ownGeneration = ++generation;
   if (at === get().step && get().asked !== "") useUi.setState({ list: wasList });
   else wasList = useUi.getState().list;
-  stopTelling();
-  stopHurry();
+  stopAwaitingNarration();
+  endFastForward();
   clearStage();
   leaveInside();
   resetView();
-  closeLentTerminal();
-  forgetAnswers();
+  closeDemoTerminal();
+  clearOutputCache();
   const phase = step.question === undefined ? "work" : "predict";
-  set({ ...BEGINNING, names: way.names, step: at, phase, asked: newName() });
+  set({ ...INITIAL_STEP_STATE, names: nav.names, step: at, phase, asked: newQuestionId() });
   rememberPlace();
-  arriving = way.toStep(at, () => turn === mine);
-  await arriving;
-  if (turn !== mine) return;
-  set({ names: way.names, mishaps: way.mishaps, ready: true });
-  showPicture(true);
+  stepSetup = nav.toStep(at, () => generation === ownGeneration);
+  await stepSetup;
+  if (generation !== ownGeneration) return;
+  set({ names: nav.names, mishaps: nav.failures, ready: true });
+  openStepView(true);
   if (get().phase === "work") await beginWork();
 }
 
 /** Opens the step's view. If the task is still to be done, hides earlier rounds that would reveal the result. */
-function showPicture(isAtBeginning: boolean): void {
-  const step = stepNow(get());
+function openStepView(isAtBeginning: boolean): void {
+  const step = currentStepOf(get());
   if (step === undefined) return;
   const { inside, moves } = step;
   const since = isAtBeginning && moves.length > 0 ? sceneNow().time : undefined;
@@ -174,7 +179,7 @@ function showPicture(isAtBeginning: boolean): void {
 
 /** Resumes playback, unless there are poll results to show first. */
 async function beginWork(): Promise<void> {
-  if (!showBroken()) await send({ t: "play" });
+  if (!showFaultPollResults()) await send({ t: "play" });
 }
 
 /** Records the quiz answer and resumes the run. */
@@ -197,87 +202,87 @@ export async function resumeWork(): Promise<void> {
  * kept as a branch.
  */
 export async function showMe(): Promise<void> {
-  const way = road;
-  const step = stepNow(get());
-  if (way === undefined || step === undefined || get().showing) return;
-  const mine = turn;
-  const wanted = (): boolean => turn === mine;
-  stopTelling();
+  const nav = lessonNavigator;
+  const step = currentStepOf(get());
+  if (nav === undefined || step === undefined || get().showing) return;
+  const ownGeneration = generation;
+  const isCurrent = (): boolean => generation === ownGeneration;
+  stopAwaitingNarration();
   clearStage();
   set({ showing: true, aside: null, mishaps: [] });
   try {
-    await arriving;
+    await stepSetup;
     const before = useCluster.getState();
     const own = before.branches.current;
     const begun = async (): Promise<void> => {
       const { session, branches } = useCluster.getState();
       const isAside = session === before.session && branches.current !== own;
-      set({ names: way.names, aside: isAside ? own : null });
-      showPicture(true);
+      set({ names: nav.names, aside: isAside ? own : null });
+      openStepView(true);
       openTerminalFor(step);
       await send({ t: "play" });
     };
-    await way.show(begun, wanted);
-    if (!wanted()) return;
-    set({ mishaps: way.mishaps });
+    await nav.show(begun, isCurrent);
+    if (!isCurrent()) return;
+    set({ mishaps: nav.failures });
     await send({ t: "play" });
   } finally {
-    if (wanted()) set({ showing: false });
+    if (isCurrent()) set({ showing: false });
   }
 }
 
 /** Runs an incident's solution, then advances time until its checks have held long enough. */
 export async function giveUp(): Promise<void> {
-  const mine = turn;
-  const wanted = (): boolean => turn === mine;
-  stopHurry();
+  const ownGeneration = generation;
+  const isCurrent = (): boolean => generation === ownGeneration;
+  endFastForward();
   await showMe();
-  if (!wanted()) return;
+  if (!isCurrent()) return;
   set({ showing: true });
   try {
-    await passTime(PATIENCE, () => road?.watch?.isSolved ?? true, wanted);
-    if (wanted()) await send({ t: "play" });
+    await passTime(LESSON_WAIT_TIMEOUT, () => lessonNavigator?.watch?.isSolved ?? true, isCurrent);
+    if (isCurrent()) await send({ t: "play" });
   } finally {
-    if (wanted()) set({ showing: false });
+    if (isCurrent()) set({ showing: false });
   }
 }
 
 /** User actions since the step began, excluding its setup. */
-export const deedsNow = (): readonly MarkView[] => road?.watch?.deeds ?? [];
+export const currentStepActions = (): readonly MarkView[] => lessonNavigator?.watch?.actions ?? [];
 
 /** Returns to the learner's attempt from before "Show me". */
-export async function takeUp(): Promise<void> {
+export async function restoreLearnerBranch(): Promise<void> {
   const { aside } = get();
   if (aside === null) return;
   set({ aside: null });
-  await switchTo(aside);
+  await switchToBranch(aside);
   set({ phase: "work", verdicts: [] });
 }
 
 /** Wall time that a fast-forward takes, slow enough to follow. */
-const HURRY_S = 8;
+const FAST_FORWARD_SECONDS = 8;
 
 /** End time of the step's wait. Undefined if it has none or a fast-forward is already running. */
 function waitsUntil(): number | undefined {
-  const wait = stepNow(get())?.wait;
+  const wait = currentStepOf(get())?.wait;
   if (wait === undefined || get().hurry !== null) return undefined;
   const { time } = useCluster.getState().clock;
-  return (wait.isMost ? time : (road?.watch?.since ?? time)) + wait.seconds * SECOND;
+  return (wait.isMost ? time : (lessonNavigator?.watch?.since ?? time)) + wait.seconds * SECOND;
 }
 
 /** Fast-forwards through the step's wait. */
-export async function letPass(): Promise<void> {
+export async function fastForwardStep(): Promise<void> {
   const { clock } = useCluster.getState();
   const until = waitsUntil();
   if (until === undefined) return;
-  const speed = Math.max(5, Math.ceil((until - clock.time) / SECOND / HURRY_S));
+  const speed = Math.max(5, Math.ceil((until - clock.time) / SECOND / FAST_FORWARD_SECONDS));
   set({ hurry: { from: clock.time, until, before: clock.pace } });
   await send({ t: "pace", pace: { mode: "speed", speed } });
   await send({ t: "play" });
 }
 
 /** Restores the previous pace. */
-function stopHurry(): void {
+function endFastForward(): void {
   const { hurry } = get();
   if (hurry === null) return;
   set({ hurry: null });
@@ -285,13 +290,13 @@ function stopHurry(): void {
 }
 
 /** Ends the fast-forward and pauses, so that the user can inspect the cluster. */
-export function holdHurry(): void {
-  stopHurry();
+export function pauseFastForward(): void {
+  endFastForward();
   attempt("", send({ t: "pause" }));
 }
 
 /** The next lesson in the selected course. */
-export function lessonAfter(): Shelved | undefined {
+export function lessonAfter(): CatalogLesson | undefined {
   const { playing, course } = get();
   if (playing === null) return undefined;
   const others = lessonsOf(course);
@@ -300,7 +305,7 @@ export function lessonAfter(): Shelved | undefined {
 }
 
 /** Advances to the task, the next step or the next lesson. */
-async function goOn(): Promise<void> {
+async function advance(): Promise<void> {
   const { phase, step, playing } = get();
   const next = lessonAfter();
   if (phase === "predict") predict(null);
@@ -309,13 +314,13 @@ async function goOn(): Promise<void> {
 }
 
 /** True while a caption or a past instant is shown. A click then goes to the next caption. */
-const isTold = ({ clock, looking }: ReturnType<typeof useCluster.getState>): boolean =>
+const isCaptionShown = ({ clock, looking }: ReturnType<typeof useCluster.getState>): boolean =>
   looking !== null || (clock.playing && clock.speed === 0);
 
 /** A click this soon after the explanation appears was aimed at the previous caption. */
-const TOO_SOON = 1000;
+const CLICK_GUARD_MS = 1000;
 /** Wall time at which the explanation appeared. */
-let toldAt = -Infinity;
+let explainedAt = -Infinity;
 
 /**
  * Handles a presentation clicker's "next" key.
@@ -323,20 +328,21 @@ let toldAt = -Infinity;
  */
 function click(): boolean {
   const { playing, phase, acted, ready, showing } = get();
-  if (playing === null || !useUi.getState().learning || isTold(useCluster.getState())) return false;
-  if (phase === "why" && performance.now() - toldAt < TOO_SOON) return true;
-  if (phase !== "work") attempt("", goOn());
+  if (playing === null || !useUi.getState().learning || isCaptionShown(useCluster.getState())) return false;
+  if (phase === "why" && performance.now() - explainedAt < CLICK_GUARD_MS) return true;
+  if (phase !== "work") attempt("", advance());
   else if (!ready || showing) return false;
-  else if (!acted && stepNow(get())?.moves.length !== 0) attempt("", showMe());
-  else if (isQuiet() && (waitsUntil() ?? 0) > useCluster.getState().clock.time) attempt("", letPass());
+  else if (!acted && currentStepOf(get())?.moves.length !== 0) attempt("", showMe());
+  else if (isQuiet() && (waitsUntil() ?? 0) > useCluster.getState().clock.time)
+    attempt("", fastForwardStep());
   else return false;
   return true;
 }
 
-takeLessonDeeds({
+registerLessonActions({
   click,
   close: closeLessons,
-  "next-step": () => attempt("", goOn()),
+  "next-step": () => attempt("", advance()),
   "show-me": () => attempt("", showMe()),
 });
 
@@ -344,44 +350,46 @@ const isSame = (a: readonly Verdict[], b: readonly Verdict[]): boolean =>
   a.length === b.length && a.every((one, i) => shallow(one, b[i]));
 
 /** Built-in hints for mistakes reveal the solution, so incidents show only their author's hints. */
-const tellable = (slip: LearnerMistake | undefined, { lesson }: Shelved): LearnerMistake | null =>
-  slip && (lesson.kind !== "incident" || slip.key === "foreseen") ? slip : null;
+const showableMistake = (
+  slip: LearnerMistake | undefined,
+  { lesson }: CatalogLesson,
+): LearnerMistake | null => (slip && (lesson.kind !== "incident" || slip.key === "foreseen") ? slip : null);
 
-function look(scene: LiveScene): void {
-  if (road === undefined) return;
-  road.look(scene);
+function onScene(scene: MutableScene): void {
+  if (lessonNavigator === undefined) return;
+  lessonNavigator.observe(scene);
   const { ready, phase, playing, step, hurry, ...before } = get();
-  const { watch, isAstray: astray } = road;
+  const { watch, isOffTrack: astray } = lessonNavigator;
   if (!ready || playing === null || watch === undefined) return;
-  if (!astray) played = { id: playing.id, session: useCluster.getState().session };
+  if (!astray) lastPlayed = { id: playing.id, session: useCluster.getState().session };
   if (astray !== before.astray) set({ astray });
-  if (hurry !== null && scene.time >= hurry.until) stopHurry();
+  if (hurry !== null && scene.time >= hurry.until) endFastForward();
   if (phase !== "work") return;
   const { verdicts } = watch;
   const acted = watch.since !== undefined;
   // Undoing the action reopens the step.
-  if (astray || (before.acted && !acted)) stopTelling();
+  if (astray || (before.acted && !acted)) stopAwaitingNarration();
   // Once solved, the step stays solved whatever happens next.
-  if (astray || untilTold !== undefined) return;
+  if (astray || cancelNarrationWait !== undefined) return;
   if (acted !== before.acted || !isSame(verdicts, before.verdicts)) set({ verdicts, acted });
-  const slip = watch.isSolved || before.showing ? null : tellable(watch.slip(scene), playing);
+  const slip = watch.isSolved || before.showing ? null : showableMistake(watch.findMistake(scene), playing);
   if (JSON.stringify(slip) !== JSON.stringify(before.slip)) set({ slip });
   if (!watch.isSolved) return;
-  stopHurry();
-  untilTold = afterStory(() => {
-    stopTelling();
-    toldAt = performance.now();
+  endFastForward();
+  cancelNarrationWait = afterStory(() => {
+    stopAwaitingNarration();
+    explainedAt = performance.now();
     set({ phase: "why" });
   });
   if (step < playing.lesson.steps.length - 1) return;
-  noteDone(playing.id);
-  notePlace(null);
+  markLessonsDone(playing.id);
+  saveLessonPosition(null);
 }
 
-witness(look);
+onSceneRecorded(onScene);
 // Re-check when the actions change: they arrive after their frame, and a paused cluster sends no frame after an
 // undo.
 useCluster.subscribe(({ clock: { marks } }, before) => {
-  const now = marks === before.clock.marks ? undefined : recorded();
-  if (now !== undefined) look(now.head.scene);
+  const now = marks === before.clock.marks ? undefined : currentRecording();
+  if (now !== undefined) onScene(now.head.scene);
 });

@@ -1,10 +1,10 @@
 /** Finished lessons and the current position, stored only in this browser. */
 import { create } from "zustand";
 
-const DONE = "kubarium.lessons";
-const PLACE = "kubarium.lesson";
+const DONE_KEY = "kubarium.lessons";
+const POSITION_KEY = "kubarium.lesson";
 
-export interface Place {
+export interface LessonPosition {
   readonly id: string;
   readonly title: string;
   readonly step: number;
@@ -15,10 +15,10 @@ export interface Place {
 interface Progress {
   readonly done: readonly string[];
   /** The position to resume at. */
-  readonly place: Place | null;
+  readonly place: LessonPosition | null;
 }
 
-function kept(key: string): unknown {
+function load(key: string): unknown {
   try {
     return JSON.parse(localStorage.getItem(key) ?? "null");
   } catch {
@@ -26,7 +26,7 @@ function kept(key: string): unknown {
   }
 }
 
-function keep(key: string, value: unknown): void {
+function save(key: string, value: unknown): void {
   try {
     localStorage.setItem(key, JSON.stringify(value));
   } catch {
@@ -34,8 +34,8 @@ function keep(key: string, value: unknown): void {
   }
 }
 
-function keptPlace(): Place | null {
-  const found = kept(PLACE) as Partial<Place> | null;
+function loadPosition(): LessonPosition | null {
+  const found = load(POSITION_KEY) as Partial<LessonPosition> | null;
   const { id, title, step, source } = found ?? {};
   if (typeof id !== "string" || typeof title !== "string" || !Number.isInteger(step)) return null;
   return { id, title, step: step as number, ...(typeof source === "string" ? { source } : {}) };
@@ -44,16 +44,19 @@ function keptPlace(): Place | null {
 const namesIn = (found: unknown): readonly string[] =>
   Array.isArray(found) ? found.filter((id) => typeof id === "string") : [];
 
-export const useProgress = create<Progress>()(() => ({ done: namesIn(kept(DONE)), place: keptPlace() }));
+export const useProgress = create<Progress>()(() => ({
+  done: namesIn(load(DONE_KEY)),
+  place: loadPosition(),
+}));
 
-export function noteDone(...ids: readonly string[]): void {
+export function markLessonsDone(...ids: readonly string[]): void {
   // Another tab may have finished some meanwhile.
-  const done = [...new Set([...namesIn(kept(DONE)), ...useProgress.getState().done, ...ids])];
+  const done = [...new Set([...namesIn(load(DONE_KEY)), ...useProgress.getState().done, ...ids])];
   useProgress.setState({ done });
-  keep(DONE, done);
+  save(DONE_KEY, done);
 }
 
-export function notePlace(place: Place | null): void {
+export function saveLessonPosition(place: LessonPosition | null): void {
   useProgress.setState({ place });
-  keep(PLACE, place);
+  save(POSITION_KEY, place);
 }

@@ -6,13 +6,13 @@ import { Votes } from "../components/votes";
 import { useBoard } from "../store/board";
 import { predict } from "./player";
 import type { PlayerState } from "./player-state";
-import { Told } from "./told";
-import { words } from "./words";
+import { LessonText } from "./told";
+import { lessonMessages } from "./words";
 
-export function Ask({ question }: { readonly question: Question }): ReactNode {
+export function QuestionForm({ question }: { readonly question: Question }): ReactNode {
   const [chosen, setChosen] = useState<number | null>(null);
   const { tally, devices } = useBoard();
-  const { guess, breakIt } = words();
+  const { guess, breakIt } = lessonMessages();
   const breaks = isBreakQuestion(question);
   // With a class voting, the teacher need not pick an answer.
   const isReady = chosen !== null || (breaks && devices > 0);
@@ -25,13 +25,13 @@ export function Ask({ question }: { readonly question: Question }): ReactNode {
     >
       <fieldset className="lesson-question">
         <legend>
-          <Told text={question.text} />
+          <LessonText text={question.text} />
         </legend>
         {question.answers.map(({ text }, i) => (
           <label key={text} data-chosen={chosen === i}>
             <input type="radio" name="answer" checked={chosen === i} onChange={() => setChosen(i)} />
             <span>
-              <Told text={text} />
+              <LessonText text={text} />
               {tally && <Votes counts={tally} of={i} />}
             </span>
           </label>
@@ -45,13 +45,13 @@ export function Ask({ question }: { readonly question: Question }): ReactNode {
 }
 
 /** If the question was skipped, the summary shows it until the correct answer is revealed. */
-const isNamed = ({ question, state }: GuessProps): boolean =>
+const summaryShowsQuestion = ({ question, state }: GuessProps): boolean =>
   state.answer === null && (state.phase !== "why" || !question.answers.some(({ right }) => right));
 
 /** One-line summary of the chosen answer. Adds the correct answer in the explanation phase. */
 function Summary(guess: GuessProps): ReactNode {
   const { question, state } = guess;
-  const { right, wrong, broke, answered } = words();
+  const { right, wrong, broke, answered } = lessonMessages();
   const isSeen = state.phase === "why" && !isBreakQuestion(question);
   const chosen = question.answers[state.answer ?? -1];
   const happened = question.answers.find((answer) => answer.right);
@@ -60,13 +60,13 @@ function Summary(guess: GuessProps): ReactNode {
       {chosen && (
         <span data-right={isSeen ? chosen.right : undefined}>
           {isBreakQuestion(question) ? broke : isSeen && chosen.right ? right : wrong}{" "}
-          <Told text={chosen.text} />
+          <LessonText text={chosen.text} />
         </span>
       )}
-      {isNamed(guess) && <Told text={question.text} />}
+      {summaryShowsQuestion(guess) && <LessonText text={question.text} />}
       {isSeen && happened && happened !== chosen && (
         <span data-right>
-          {answered} <Told text={happened.text} />
+          {answered} <LessonText text={happened.text} />
         </span>
       )}
     </summary>
@@ -84,16 +84,16 @@ interface FoldedProps extends GuessProps {
 }
 
 /** The question, collapsed to make space for the task. Expands to show the answers and the class's votes. */
-export function Guess({ question, state, above }: FoldedProps): ReactNode {
+export function AnsweredQuestion({ question, state, above }: FoldedProps): ReactNode {
   const tally = useBoard((board) => board.tally);
   // Expand if the votes are revealed after mounting, until the user acts.
   const [wasShown] = useState(tally !== null);
-  const isAsked = tally !== null && !wasShown && !state.acted;
+  const showsVotes = tally !== null && !wasShown && !state.acted;
   return (
-    <details className="lesson-answered" open={isAsked}>
+    <details className="lesson-answered" open={showsVotes}>
       <Summary question={question} state={state} />
-      {above !== "" && !isAsked && <Told text={above} />}
-      {!isNamed({ question, state }) && <Told text={question.text} />}
+      {above !== "" && !showsVotes && <LessonText text={above} />}
+      {!summaryShowsQuestion({ question, state }) && <LessonText text={question.text} />}
       <ul className="lesson-answers">
         {question.answers.map(({ text, right }, i) => (
           <li
@@ -101,7 +101,7 @@ export function Guess({ question, state, above }: FoldedProps): ReactNode {
             data-chosen={i === state.answer}
             data-right={state.phase === "why" ? right : undefined}
           >
-            <Told text={text} />
+            <LessonText text={text} />
             {tally && <Votes counts={tally} of={i} />}
           </li>
         ))}

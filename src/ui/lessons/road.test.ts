@@ -1,8 +1,8 @@
 import { expect, it, vi } from "vitest";
 import { readLesson } from "../../lessons/format/read-lesson";
 import { useCluster } from "../store/cluster-store";
-import type { LiveScene } from "../store/fold";
-import { Road } from "./road";
+import type { MutableScene } from "../store/fold";
+import { LessonNavigator } from "./road";
 
 /** Requests sent to the worker, and callbacks of earlier requests that resolve first. */
 const worker = vi.hoisted(() => ({ asked: [] as string[], first: [] as (() => void)[] }));
@@ -22,12 +22,12 @@ vi.mock("../store/time-travel", () => ({
   goBack: (how: string) => Promise.resolve(worker.asked.push(how)),
   goTo: () => Promise.resolve(worker.asked.push("go")),
 }));
-vi.mock("./answers", () => ({ answerOf: () => undefined }));
+vi.mock("./answers", () => ({ cachedOutputOf: () => undefined }));
 vi.mock("./moves", () => ({
-  carryOut: () => Promise.resolve({ names: {}, mishaps: mishaps.shift() ?? [] }),
+  runMoves: () => Promise.resolve({ names: {}, mishaps: mishaps.shift() ?? [] }),
   passTime: () => Promise.resolve(true),
   sceneNow: () => ({ time: 5, pods: {}, workloads: {} }),
-  PATIENCE: 1,
+  LESSON_WAIT_TIMEOUT: 1,
 }));
 
 const FILE = [
@@ -50,21 +50,21 @@ const at = (done: number): void =>
 it("detects that a step's setup was undone", async () => {
   // The clock is paused during setup, so the step begins at the time of that action.
   at(1);
-  const road = new Road(lesson);
-  await road.toStep(0, () => true);
-  expect(road.isAstray).toBe(false);
+  const nav = new LessonNavigator(lesson);
+  await nav.toStep(0, () => true);
+  expect(nav.isOffTrack).toBe(false);
   at(0);
-  expect(road.isAstray).toBe(true);
+  expect(nav.isOffTrack).toBe(true);
   // A different action replaces the undone one.
-  road.look({ time: 5 } as LiveScene);
+  nav.observe({ time: 5 } as MutableScene);
   at(1);
-  expect(road.isAstray).toBe(true);
+  expect(nav.isOffTrack).toBe(true);
 });
 
 it("pauses a cluster that was starting, even if its opener then plays it", async () => {
   worker.asked = [];
   useCluster.setState({ status: "starting" });
-  const arrived = new Road(lesson).toStep(0, () => true);
+  const arrived = new LessonNavigator(lesson).toStep(0, () => true);
   await Promise.resolve();
   expect(worker.asked).toEqual([]);
   worker.first.push(() => worker.asked.push("play"));
@@ -73,24 +73,24 @@ it("pauses a cluster that was starting, even if its opener then plays it", async
   expect(worker.asked).toEqual(["pause", "play", "pause"]);
 });
 
-const MISHAP = { kind: "nameless", name: "pod" } as const;
+const FAILURE = { kind: "nameless", name: "pod" } as const;
 
 it("reports failed moves, and restarts only if that can help", async () => {
   at(0);
-  mishaps.push([MISHAP]);
-  const road = new Road(lesson);
-  await road.toStep(0, () => true);
-  expect(road.mishaps).toEqual([MISHAP]);
+  mishaps.push([FAILURE]);
+  const nav = new LessonNavigator(lesson);
+  await nav.toStep(0, () => true);
+  expect(nav.failures).toEqual([FAILURE]);
   // The learner's action is undone first. If the moves still fail, it was not the cause.
   useCluster.setState(({ clock }) => ({
     clock: { ...clock, done: 1, marks: [{ at: 5, done: 0, deed: { key: "input", values: {} } }] },
   }));
   worker.asked = [];
-  mishaps.push([MISHAP]);
-  await road.show(
+  mishaps.push([FAILURE]);
+  await nav.show(
     () => Promise.resolve(),
     () => true,
   );
   expect(worker.asked).toEqual(["go", "pause"]);
-  expect(road.mishaps).toEqual([MISHAP]);
+  expect(nav.failures).toEqual([FAILURE]);
 });

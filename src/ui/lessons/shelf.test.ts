@@ -2,21 +2,21 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { createElement } from "react";
 import { afterEach, expect, it, vi } from "vitest";
 import { useLanguage } from "../actions/language";
-import { speak } from "../i18n/text";
+import { activateLanguage } from "../i18n/text";
 import { LessonList } from "./lesson-list";
-import { allLessons, byCourse, matchesSearch, numberOf, shelve } from "./shelf";
+import { allLessons, byCourse, matchesSearch, numberOf, buildCatalog } from "./shelf";
 
 vi.mock("../store/session", () => ({ send: () => Promise.resolve(), startSession: () => Promise.resolve() }));
 
 afterEach(async () => {
-  await speak("en");
+  await activateLanguage("en");
   useLanguage.setState({ language: "en" });
 });
 
 it("has every lesson in every UI language", async () => {
   const foreign = () => allLessons().filter(({ lang }) => lang !== undefined);
   expect(foreign()).toEqual([]);
-  await speak("de");
+  await activateLanguage("de");
   useLanguage.setState({ language: "de" });
   expect(allLessons()[0]?.lesson.title).toBe("Drei gewollt, drei da");
   expect(foreign()).toEqual([]);
@@ -25,8 +25,11 @@ it("has every lesson in every UI language", async () => {
 
 it("marks untranslated lessons", () => {
   const file = (title: string) => `---\nformat: 1\ntitle: ${title}\nminutes: 1\n---\n\n## One\n\nTwo.\n`;
-  const shelved = shelve({ "a/1-a.md": file("One"), "a/2-b.md": file("Two") }, { "b/1-a.md": file("Eins") });
-  expect(shelved.map(({ lesson, lang }) => [lesson.title, lang])).toEqual([
+  const catalog = buildCatalog(
+    { "a/1-a.md": file("One"), "a/2-b.md": file("Two") },
+    { "b/1-a.md": file("Eins") },
+  );
+  expect(catalog.map(({ lesson, lang }) => [lesson.title, lang])).toEqual([
     ["Eins", undefined],
     ["Two", "en"],
   ]);
@@ -46,7 +49,7 @@ it.each([
   ["de", "authentication", 33],
   ["de", "besitzer", 19],
 ] as const)("finds a lesson by its subject: %s, %s", async (language, query, number) => {
-  await speak(language);
+  await activateLanguage(language);
   useLanguage.setState({ language });
   expect(allLessons().filter(({ lesson }) => !lesson.subject)).toEqual([]);
   expect(

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from "vitest";
 import { readLesson } from "../../lessons/format/read-lesson";
-import type { LiveScene } from "../store/fold";
+import type { MutableScene } from "../store/fold";
 import { useCluster } from "../store/cluster-store";
 import { StepWatch } from "./step-watch";
 
@@ -10,12 +10,12 @@ const FILE = [
   ...["```do", "power off worker-1", "```"],
 ].join("\n");
 
-const scene = (time: number, reallyReady: number): LiveScene =>
+const scene = (time: number, reallyReady: number): MutableScene =>
   ({
     time,
     pods: {},
     workloads: { web: { namespace: "default", name: "web", reallyReady } },
-  }) as unknown as LiveScene;
+  }) as unknown as MutableScene;
 
 /** Sets the times of the actions since the step began. */
 const act = (...times: readonly number[]): void =>
@@ -29,14 +29,14 @@ it("resets a failed check when the action that broke it is undone", () => {
   const reading = readLesson(FILE);
   if (!reading.ok) throw new Error(JSON.stringify(reading.problems));
   const watch = new StepWatch(reading.lesson.steps[0]!, {}, scene(0, 3), 0);
-  watch.look(scene(1_000_000, 3));
+  watch.observe(scene(1_000_000, 3));
   // The frame that follows an action has the same timestamp.
   act(1_000_000);
-  watch.look(scene(1_000_000, 2));
-  watch.look(scene(9_000_000, 2));
+  watch.observe(scene(1_000_000, 2));
+  watch.observe(scene(9_000_000, 2));
   expect(watch.verdicts[0]?.lost).toBe(true);
   // Undo: the cluster rewinds to before the action and continues.
   act();
-  watch.look(scene(1_016_000, 3));
+  watch.observe(scene(1_016_000, 3));
   expect(watch.verdicts[0]?.lost).toBe(false);
 });

@@ -10,9 +10,9 @@ import {
 import { findLearnerMistake, type LearnerMistake } from "../../lessons/judge/slips";
 import type { MarkView } from "../../worker/protocol/protocol";
 import { useCluster } from "../store/cluster-store";
-import type { LiveScene } from "../store/fold";
+import type { MutableScene } from "../store/fold";
 import { knownHistory } from "../store/session";
-import { answerOf, forgetAnswers, printedLast } from "./answers";
+import { cachedOutputOf, clearOutputCache, lastLearnerOutput } from "./answers";
 
 const commandIn = (line: string): string => line.trim().replace(/^k /, "kubectl ").split(/\s+/, 2).join(" ");
 
@@ -20,16 +20,16 @@ export class StepWatch {
   readonly step: Step;
   readonly names: Names;
   /** The scene and the number of history entries at the start of the step. */
-  readonly begin: LiveScene;
+  readonly begin: MutableScene;
   readonly done: number;
   verdicts: readonly Verdict[] = [];
   isSolved = false;
   readonly #judge: CheckEvaluator;
-  #last = 0;
+  #lastTime = 0;
   /** The timeline's actions as last observed. */
   #marks: readonly MarkView[] = [];
 
-  constructor(step: Step, names: Names, begin: LiveScene, done: number) {
+  constructor(step: Step, names: Names, begin: MutableScene, done: number) {
     this.step = step;
     this.names = names;
     this.begin = begin;
@@ -38,14 +38,14 @@ export class StepWatch {
   }
 
   /** Returns a fresh watch for `step` with the same starting point. */
-  as(step: Step): StepWatch {
+  restartWith(step: Step): StepWatch {
     return new StepWatch(step, this.names, this.begin, this.done);
   }
 
   /** Time of the learner's first action, or the start of the step if it needs none. */
   get since(): number | undefined {
     if (this.step.moves.length === 0) return this.begin.time;
-    return this.deeds[0]?.at ?? this.#typedAt;
+    return this.actions[0]?.at ?? this.#typedAt;
   }
 
   /** When the last command of a step that checks no cluster state was typed. Reads leave no mark on the timeline. */
@@ -61,48 +61,48 @@ export class StepWatch {
   }
 
   /** User actions since the step began. */
-  get deeds(): readonly MarkView[] {
+  get actions(): readonly MarkView[] {
     return useCluster.getState().clock.marks.filter(({ done }) => done >= this.done);
   }
 
-  sight(scene: LiveScene): CheckContext {
+  conditionContext(scene: MutableScene): CheckContext {
     const { begin, names } = this;
     const entries = knownHistory()
       .slice(this.done)
       .filter(({ at }) => at <= scene.time);
-    return { begin, scene, names, entries, ask: (line) => answerOf(line, scene.time) };
+    return { begin, scene, names, entries, ask: (line) => cachedOutputOf(line, scene.time) };
   }
 
   /** Detects a common mistake that the learner has just made. */
-  slip(scene: LiveScene): LearnerMistake | undefined {
-    const { deeds } = this;
+  findMistake(scene: MutableScene): LearnerMistake | undefined {
+    const { actions: deeds } = this;
     return deeds.length === 0
       ? undefined
-      : findLearnerMistake(this.step, this.sight(scene), { deeds, printed: printedLast() });
+      : findLearnerMistake(this.step, this.conditionContext(scene), { deeds, printed: lastLearnerOutput() });
   }
 
   /**
    * Discards observations after an undo or rewind, from the action's own instant on, since its effects can show
    * there.
    */
-  #goBackTo(time: number): void {
+  #handleRewind(time: number): void {
     const { marks } = useCluster.getState().clock;
     const undone =
       marks === this.#marks
         ? undefined
         : this.#marks.find(({ at, done }, i) => at !== marks[i]?.at || done !== marks[i].done);
-    const from = Math.min(undone?.at ?? Infinity, time < this.#last ? time : Infinity);
-    this.#last = time;
+    const from = Math.min(undone?.at ?? Infinity, time < this.#lastTime ? time : Infinity);
+    this.#lastTime = time;
     this.#marks = marks;
     if (from === Infinity) return;
     this.#judge.forgetFrom(from);
-    forgetAnswers();
+    clearOutputCache();
   }
 
-  look(scene: LiveScene): void {
-    this.#goBackTo(scene.time);
+  observe(scene: MutableScene): void {
+    this.#handleRewind(scene.time);
     const { since, step } = this;
-    this.verdicts = this.#judge.evaluate(this.sight(scene), since);
+    this.verdicts = this.#judge.evaluate(this.conditionContext(scene), since);
     this.isSolved =
       (step.checks.length > 0 || since !== undefined) &&
       this.verdicts.every(({ met }) => met) &&

@@ -3,27 +3,27 @@ import type { Board, Goals } from "../../class/board";
 import { isBreakQuestion, type Step } from "../../lessons/format/lesson";
 import { withNames } from "../../lessons/judge/judge";
 import { useBoard, type BoardState } from "../store/board";
-import { stepNow, usePlayer, type PlayerState } from "./player-state";
+import { currentStepOf, usePlayer, type PlayerState } from "./player-state";
 
-type Said = Pick<BoardState, "board" | "say" | "right" | "shown">;
+type BoardUpdate = Pick<BoardState, "board" | "say" | "right" | "shown">;
 
 const goalsOf = (
   { checks, moves }: Step,
   { asked, names }: PlayerState,
-  full: (text: string) => string,
+  interpolate: (text: string) => string,
 ): Goals => ({
   at: asked,
-  checks: checks.map(({ text, condition }) => ({ text: full(text), condition: condition.text })),
+  checks: checks.map(({ text, condition }) => ({ text: interpolate(text), condition: condition.text })),
   names,
   waits: moves.length === 0,
 });
 
-function said(state: PlayerState): Said {
+function boardUpdateOf(state: PlayerState): BoardUpdate {
   const { playing, phase, names, asked, ready } = state;
-  const step = stepNow(state);
+  const step = currentStepOf(state);
   if (playing === null || step === undefined) return { board: null, say: "", right: null, shown: null };
   // Variables are not all bound until the cluster is ready.
-  const full = (text: string): string => (ready ? withNames(text, names).trim() : "");
+  const interpolate = (text: string): string => (ready ? withNames(text, names).trim() : "");
   const { question } = step;
   const breaks = question !== undefined && isBreakQuestion(question);
   const right = breaks ? null : (question?.answers.findIndex((answer) => answer.right) ?? null);
@@ -33,28 +33,30 @@ function said(state: PlayerState): Said {
     steps: playing.lesson.steps.length,
     phase: ready ? phase : "prepare",
     title: step.title,
-    see: full(step.see),
+    see: interpolate(step.see),
     question:
       question !== undefined && ready
         ? {
             id: asked,
-            text: full(question.text),
-            answers: question.answers.map(({ text }) => full(text)),
+            text: interpolate(question.text),
+            answers: question.answers.map(({ text }) => interpolate(text)),
             right: phase === "why" ? right : null,
             ...(breaks && { breaks }),
           }
         : null,
-    task: phase === "predict" ? "" : full(step.task),
-    why: phase === "why" ? full(step.why) : "",
-    ...(ready && phase !== "predict" && step.checks.length > 0 && { goals: goalsOf(step, state, full) }),
+    task: phase === "predict" ? "" : interpolate(step.task),
+    why: phase === "why" ? interpolate(step.why) : "",
+    ...(ready &&
+      phase !== "predict" &&
+      step.checks.length > 0 && { goals: goalsOf(step, state, interpolate) }),
   };
   const picture = ready ? step.show : undefined;
-  return { board, say: full(step.say), right, shown: picture ? { at: asked, picture } : null };
+  return { board, say: interpolate(step.say), right, shown: picture ? { at: asked, picture } : null };
 }
 
 let last = "";
 usePlayer.subscribe((state) => {
-  const now = said(state);
+  const now = boardUpdateOf(state);
   const text = JSON.stringify(now);
   // Most player state changes do not affect the board.
   if (text !== last) useBoard.setState(now);

@@ -4,15 +4,15 @@ import type { ReactNode } from "react";
 import { hintsIn } from "../../lessons/format/list";
 import { withNames } from "../../lessons/judge/judge";
 import { withPlaceholderPreviews } from "../../lessons/judge/shapes";
-import { Markdown, type Pen } from "../components/markdown";
+import { Markdown, type TextRenderer } from "../components/markdown";
 import { writeAtPrompt } from "../store/typing";
-import { usePens } from "../words/explained";
-import { words } from "./words";
-import { stepNow, usePlayer, type PlayerState } from "./player-state";
+import { useGlossaryRenderers } from "../words/explained";
+import { lessonMessages } from "./words";
+import { currentStepOf, usePlayer, type PlayerState } from "./player-state";
 
 /** The step's text before this one. Undefined for answers and checks, which get no glossary links. */
-function readAbove(text: string, state: PlayerState): string | undefined {
-  const step = stepNow(state);
+function precedingText(text: string, state: PlayerState): string | undefined {
+  const step = currentStepOf(state);
   if (step === undefined) return undefined;
   const read = [step.see, step.question?.text ?? "", step.task, state.hint ? step.hint : "", step.why];
   const at = read.indexOf(text);
@@ -24,35 +24,35 @@ function readAbove(text: string, state: PlayerState): string | undefined {
 /** Button that puts a command at the terminal's prompt. */
 const toTerminal = (line: string): ReactNode => (
   <button type="button" className="btn to-terminal" onClick={() => writeAtPrompt(line)}>
-    {words().toTerminal}
+    {lessonMessages().toTerminal}
   </button>
 );
 
-interface ToldProps {
+interface LessonTextProps {
   readonly text: string;
   /** Whether the text's code consists of commands to type. */
   readonly typed?: boolean;
 }
 
-export function Told({ text, typed = false }: ToldProps): ReactNode {
+export function LessonText({ text, typed = false }: LessonTextProps): ReactNode {
   const full = usePlayer(({ names, ready, playing }) => {
     const known = withNames(text, names);
     // Some variables are unbound during setup.
     return ready || !playing ? known : withPlaceholderPreviews(known, playing.lesson);
   });
-  const above = usePlayer((state) => readAbove(text, state));
-  const pens = usePens();
+  const above = usePlayer((state) => precedingText(text, state));
+  const pens = useGlossaryRenderers();
   const taught = useMemo(() => {
-    const plainly: Pen = (said) => said;
+    const plainly: TextRenderer = (fragment) => fragment;
     return typed ? () => Object.assign(pens?.() ?? plainly, { below: toTerminal }) : pens;
   }, [typed, pens]);
   const lang = usePlayer(({ playing }) => playing?.lang);
-  const told = <Markdown text={full} above={above} pens={above === undefined ? undefined : taught} />;
+  const content = <Markdown text={full} above={above} pens={above === undefined ? undefined : taught} />;
   return lang === undefined ? (
-    told
+    content
   ) : (
     <span lang={lang} className="contents">
-      {told}
+      {content}
     </span>
   );
 }

@@ -1,6 +1,6 @@
 /** Recovers full command lines, which timeline marks abbreviate. */
 import type { HistoryEntry, MarkView } from "../../worker/protocol/protocol";
-import { deedText } from "../i18n/views";
+import { userActionText } from "../i18n/views";
 
 const MAX_LENGTH = 200;
 
@@ -15,7 +15,7 @@ export function linesOf(
   entries: readonly HistoryEntry[],
 ): readonly TypedLine[] {
   const own = entries[done]?.command;
-  if (own?.type !== "shell") return [{ at, text: deedText(deed) }];
+  if (own?.type !== "shell") return [{ at, text: userActionText(deed) }];
   const lines = [{ at, text: own.line.length > MAX_LENGTH ? `${own.line.slice(0, MAX_LENGTH)}…` : own.line }];
   if (!own.line.startsWith("ssh ")) return lines;
   for (const { at: when, command } of entries) {

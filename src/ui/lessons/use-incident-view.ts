@@ -9,7 +9,7 @@ import { showGap } from "../store/view";
 export const hideStage = (stageHidden: boolean): void => useUi.setState({ stageHidden, dock: "kubectl" });
 
 /** These render in the stage area, so opening one reveals the stage. */
-const ON_STAGE = ["wondering", "list", "legend", "inspecting", "cutting"] as const;
+const STAGE_PANELS = ["wondering", "list", "legend", "inspecting", "cutting"] as const;
 
 /** Hides the stage before the setup can be seen, and opens the terminal once the cluster is ready. */
 export function useHiddenStage(isReady: boolean): void {
@@ -20,9 +20,9 @@ export function useHiddenStage(isReady: boolean): void {
   useLayoutEffect(() => {
     useUi.setState({ stageHidden: true, dock: null });
     const unsubscribe = useUi.subscribe((ui, before) => {
-      const isAsked =
-        ON_STAGE.some((key) => ui[key] && !before[key]) || ui.dock === "story" || ui.dock === "gap";
-      if (ui.stageHidden && isAsked) useUi.setState({ stageHidden: false });
+      const needsStage =
+        STAGE_PANELS.some((key) => ui[key] && !before[key]) || ui.dock === "story" || ui.dock === "gap";
+      if (ui.stageHidden && needsStage) useUi.setState({ stageHidden: false });
     });
     return () => {
       unsubscribe();

@@ -2,12 +2,12 @@
 import type { Condition, Value } from "../../lessons/format/condition";
 import type { PropertyValue } from "../../lessons/judge/read-property";
 import { holds, valueOf, type CheckContext } from "../../lessons/judge/judge";
-import { words } from "./words";
+import { lessonMessages } from "./words";
 
 /** Returns "" for a missing value. */
-export function sayValue(value: PropertyValue, of: Value): string {
-  if (value === true) return words().yes;
-  if (value === false) return words().no;
+export function formatConditionValue(value: PropertyValue, of: Value): string {
+  if (value === true) return lessonMessages().yes;
+  if (value === false) return lessonMessages().no;
   if (value === undefined) return "";
   // `users.ok` is the only percentage.
   const unit = of.kind === "read" && of.property === "ok" ? " %" : "";
@@ -15,12 +15,12 @@ export function sayValue(value: PropertyValue, of: Value): string {
 }
 
 /** The current value, or "" if the condition holds or the value adds nothing to "not yet". */
-export function sayProgress(condition: Condition, sight: CheckContext): string {
+export function formatConditionProgress(condition: Condition, sight: CheckContext): string {
   const { left, right } = condition;
   // Command output is a table or a yes/no, neither of which shows progress.
   if (left.kind === "line" || holds(condition, sight)) return "";
   if (left.kind === "read" && left.property === "typed") return "";
   const value = valueOf(left, sight);
   const isNoneOfOne = value === 0 && right.kind === "plain" && right.value === 1;
-  return typeof value === "boolean" || isNoneOfOne ? "" : sayValue(value, left);
+  return typeof value === "boolean" || isNoneOfOne ? "" : formatConditionValue(value, left);
 }

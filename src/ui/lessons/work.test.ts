@@ -8,7 +8,7 @@ import type { CheckContext } from "../../lessons/judge/judge";
 import { Notes } from "./notes";
 import { usePlayer } from "./player-state";
 import { allLessons } from "./shelf";
-import { sayProgress } from "./value";
+import { formatConditionProgress } from "./value";
 import { Work } from "./work";
 
 vi.mock("../store/session", () => ({
@@ -39,8 +39,10 @@ it.each([
   ["web.gone at least 1", ""],
   ["web.rolling is yes", ""],
   ["kubectl auth can-i list pods prints yes", ""],
-])("shows progress only where it is informative: %s", (text, told) => {
-  expect(sayProgress(readCondition(text, 1, new ProblemCollector()) as Condition, sight)).toBe(told);
+])("shows progress only where it is informative: %s", (text, expected) => {
+  expect(formatConditionProgress(readCondition(text, 1, new ProblemCollector()) as Condition, sight)).toBe(
+    expected,
+  );
 });
 
 it("marks no check as met before the first action", () => {

@@ -4,19 +4,19 @@ import { useEffect, useRef, useState, type ReactNode } from "react";
 import { isBreakQuestion, type KnobQuestion, type Step } from "../../lessons/format/lesson";
 import type { Verdict } from "../../lessons/judge/judge";
 import { attempt } from "../actions/requests";
-import { askWhatIf } from "../actions/what-if";
+import { openWhatIf } from "../actions/what-if";
 import { Button } from "../components/button";
-import { comeIntoView, keepInView, toTop } from "../hooks/into-view";
+import { revealAndKeepInView, keepInView, scrollColumnToTop } from "../hooks/into-view";
 import { isHeld, useCluster } from "../store/cluster-store";
 import { onSlowPaint } from "../store/ticker";
 import { useUi } from "../store/ui-store";
-import { showBroken } from "./breaking";
+import { showFaultPollResults } from "./breaking";
 import { SECOND } from "./moves";
-import { holdHurry, letPass, resumeWork, showMe, sightNow } from "./player";
+import { pauseFastForward, fastForwardStep, resumeWork, showMe, currentConditionContext } from "./player";
 import { usePlayer, type PlayerState } from "./player-state";
-import { Told } from "./told";
-import { sayProgress } from "./value";
-import { words } from "./words";
+import { LessonText } from "./told";
+import { formatConditionProgress } from "./value";
+import { lessonMessages } from "./words";
 
 /** Freezes the verdicts while a caption is shown, so that they match its frame. */
 function useVerdicts({ verdicts, phase }: PlayerState): readonly Verdict[] {
@@ -31,36 +31,36 @@ const holdTimeOf = ({ checks }: Step): number =>
   Math.min(...checks.map(({ condition: { when } }) => (when.kind === "for" ? when.seconds : 0)));
 
 /** Shows how many of the required seconds a check has held. */
-function Held({ since, seconds }: { readonly since: number; readonly seconds: number }): ReactNode {
+function HoldProgress({ since, seconds }: { readonly since: number; readonly seconds: number }): ReactNode {
   const held = useCluster(({ clock }) => Math.floor((clock.time - since) / SECOND));
-  return <small>{words().held(Math.max(0, Math.min(held, seconds)), seconds)}</small>;
+  return <small>{lessonMessages().held(Math.max(0, Math.min(held, seconds)), seconds)}</small>;
 }
 
 export function Checks({ step, state }: { readonly step: Step; readonly state: PlayerState }): ReactNode {
-  const { met, missing, lost, now, lostHint, checks } = words();
+  const { met, missing, lost, now, lostHint, checks } = lessonMessages();
   const verdicts = useVerdicts(state);
   const isLost = verdicts.some((verdict) => verdict.lost);
   const isIncident = state.playing?.lesson.kind === "incident";
   // Checks do not count before the learner has acted.
   const counts = isIncident || state.acted || state.phase === "why";
-  const sight = sightNow();
+  const sight = currentConditionContext();
   return (
     <>
-      <h3>{isIncident ? words().incident.overWhen(holdTimeOf(step)) : checks}</h3>
+      <h3>{isIncident ? lessonMessages().incident.overWhen(holdTimeOf(step)) : checks}</h3>
       <ul className="lesson-checks">
         {step.checks.map(({ text, condition }, i) => {
           const verdict = verdicts[i];
           const is = verdict?.met && counts ? "met" : verdict?.lost ? "lost" : "missing";
-          const value = sight && verdict && !verdict.met ? sayProgress(condition, sight) : "";
+          const value = sight && verdict && !verdict.met ? formatConditionProgress(condition, sight) : "";
           return (
             <li key={text} data-check={is}>
               {is === "met" ? <Check size={15} /> : is === "lost" ? <X size={15} /> : <Circle size={13} />}
               <span className="sr-only">{{ met, missing, lost }[is]}: </span>
               <span>
-                <Told text={text} />
+                <LessonText text={text} />
                 {value !== "" && <small>{now(value)}</small>}
                 {condition.when.kind === "for" && verdict?.heldSince !== undefined && !verdict.met && (
-                  <Held since={verdict.heldSince} seconds={condition.when.seconds} />
+                  <HoldProgress since={verdict.heldSince} seconds={condition.when.seconds} />
                 )}
               </span>
             </li>
@@ -72,7 +72,13 @@ export function Checks({ step, state }: { readonly step: Step; readonly state: P
   );
 }
 
-export function Hurry({ from, until }: { readonly from: number; readonly until: number }): ReactNode {
+export function FastForwardProgress({
+  from,
+  until,
+}: {
+  readonly from: number;
+  readonly until: number;
+}): ReactNode {
   const bar = useRef<HTMLProgressElement>(null);
   useEffect(
     () =>
@@ -81,11 +87,11 @@ export function Hurry({ from, until }: { readonly from: number; readonly until: 
       }),
     [from],
   );
-  const { hurries, stop } = words();
+  const { hurries, stop } = lessonMessages();
   return (
     <div className="lesson-hurry">
       <progress ref={bar} max={until - from} aria-label={hurries} />
-      <Button onClick={holdHurry}>
+      <Button onClick={pauseFastForward}>
         <Square size={12} fill="currentColor" aria-hidden /> {stop}
       </Button>
     </div>
@@ -93,40 +99,40 @@ export function Hurry({ from, until }: { readonly from: number; readonly until: 
 }
 
 /** Opens "What if" for all values of a setting. */
-function Ask({ knob, workload }: KnobQuestion): ReactNode {
+function WhatIfButton({ knob, workload }: KnobQuestion): ReactNode {
   return (
     <div className="lesson-hurry">
-      <Button tone="primary" onClick={() => askWhatIf(knob, workload)}>
-        <Split size={14} aria-hidden /> {words().askValues}
+      <Button tone="primary" onClick={() => openWhatIf(knob, workload)}>
+        <Split size={14} aria-hidden /> {lessonMessages().askValues}
       </Button>
     </div>
   );
 }
 
 /** Reopens the results of the fault poll. */
-function Broken({ step: { question } }: { readonly step: Step }): ReactNode {
+function PollResultsButton({ step: { question } }: { readonly step: Step }): ReactNode {
   const shown = useUi((ui) => ui.wondering);
   if (question === undefined || !isBreakQuestion(question)) return null;
   return (
     <div className="lesson-hurry">
-      <Button tone="primary" disabled={shown} onClick={showBroken}>
-        <Split size={14} aria-hidden /> {words().allBroken}
+      <Button tone="primary" disabled={shown} onClick={showFaultPollResults}>
+        <Split size={14} aria-hidden /> {lessonMessages().allBroken}
       </Button>
     </div>
   );
 }
 
 function Wait({ step, state }: { readonly step: Step; readonly state: PlayerState }): ReactNode {
-  const { letPass: label, doFirst } = words();
+  const { letPass: label, doFirst } = lessonMessages();
   if (step.wait === undefined || state.phase !== "work") return null;
-  if (state.hurry !== null) return <Hurry {...state.hurry} />;
+  if (state.hurry !== null) return <FastForwardProgress {...state.hurry} />;
   const isEarly = step.moves.length > 0 && !state.acted;
   return (
     <div className="lesson-hurry">
       <Button
         tone="primary"
         disabled={isEarly}
-        onClick={() => attempt(label(step.wait?.seconds ?? 0), letPass())}
+        onClick={() => attempt(label(step.wait?.seconds ?? 0), fastForwardStep())}
       >
         <FastForward size={14} aria-hidden /> {label(step.wait.seconds)}
       </Button>
@@ -136,10 +142,14 @@ function Wait({ step, state }: { readonly step: Step; readonly state: PlayerStat
 }
 
 /** Goals cannot be reached while the clock is paused. */
-function Stopped({ state: { phase, acted, showing, verdicts } }: { readonly state: PlayerState }): ReactNode {
-  const stands = useCluster(({ clock, looking }) => !clock.playing && looking === null);
-  if (!stands || phase !== "work" || !acted || showing || verdicts.every(({ met }) => met)) return null;
-  const { stopped, resume } = words();
+function PausedNotice({
+  state: { phase, acted, showing, verdicts },
+}: {
+  readonly state: PlayerState;
+}): ReactNode {
+  const isPaused = useCluster(({ clock, looking }) => !clock.playing && looking === null);
+  if (!isPaused || phase !== "work" || !acted || showing || verdicts.every(({ met }) => met)) return null;
+  const { stopped, resume } = lessonMessages();
   return (
     <div className="lesson-hurry" role="status">
       <Button onClick={() => attempt(resume, resumeWork())}>{resume}</Button>
@@ -149,16 +159,16 @@ function Stopped({ state: { phase, acted, showing, verdicts } }: { readonly stat
 }
 
 /** Scrolls the task fully into view, with as much as fits above it, and focuses it for screen readers. */
-function begin(task: HTMLElement): () => void {
+function revealTask(task: HTMLElement): () => void {
   const { activeElement } = document;
   if (activeElement === document.body || activeElement?.id === "lesson-title")
     task.focus({ preventScroll: true });
-  toTop(task);
-  return comeIntoView(task);
+  scrollColumnToTop(task);
+  return revealAndKeepInView(task);
 }
 
 export function Work({ step, state }: { readonly step: Step; readonly state: PlayerState }): ReactNode {
-  const { hint, show, showing, preparing } = words();
+  const { hint, show, showing, preparing } = lessonMessages();
   const present = useUi((ui) => ui.present);
   // Hide the task during setup, because actions before the step begins do not count.
   if (!state.ready) return <p role="status">{preparing}</p>;
@@ -166,12 +176,12 @@ export function Work({ step, state }: { readonly step: Step; readonly state: Pla
   const isDone = present && state.phase === "why";
   return (
     <>
-      <section className="lesson-task" tabIndex={-1} ref={step.question ? begin : keepInView}>
-        {!isDone && <Told text={step.task} typed />}
-        {step.ask && <Ask {...step.ask} />}
-        <Broken step={step} />
+      <section className="lesson-task" tabIndex={-1} ref={step.question ? revealTask : keepInView}>
+        {!isDone && <LessonText text={step.task} typed />}
+        {step.ask && <WhatIfButton {...step.ask} />}
+        <PollResultsButton step={step} />
         {!isDone && step.checks.length > 0 && <Checks key={state.asked} step={step} state={state} />}
-        <Stopped state={state} />
+        <PausedNotice state={state} />
         <Wait step={step} state={state} />
       </section>
       {state.phase === "work" && (
@@ -187,8 +197,8 @@ export function Work({ step, state }: { readonly step: Step; readonly state: Pla
         </div>
       )}
       {state.hint && (
-        <div className="lesson-hint" ref={comeIntoView}>
-          <Told text={step.hint} typed />
+        <div className="lesson-hint" ref={revealAndKeepInView}>
+          <LessonText text={step.hint} typed />
         </div>
       )}
     </>

@@ -5,14 +5,14 @@ import type { MouseEvent, ReactNode } from "react";
 import { Button } from "../components/button";
 import { FaultSigns } from "../components/fault-signs";
 import { text } from "../i18n/text";
-import { viewWords } from "../i18n/views";
+import { viewMessages } from "../i18n/views";
 import { currentLists, currentScene, listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 import { openMenu, select, useUi } from "../store/ui-store";
 import type { PodView } from "../../worker/protocol/protocol";
 
 /** Per table. */
-const SHOWN = 200;
+const MAX_ROWS = 200;
 
 function openFrom(event: MouseEvent<HTMLElement>, entity: Entity): void {
   const box = event.currentTarget.getBoundingClientRect();
@@ -66,7 +66,9 @@ const HostRow = memo(function HostRow({ id }: { readonly id: string }): ReactNod
               onClick={(event) => openFrom(event, { kind: "process", id: process.id })}
             >
               {process.name}
-              {process.role !== "none" && process.role !== "active" && `: ${viewWords().roles[process.role]}`}
+              {process.role !== "none" &&
+                process.role !== "active" &&
+                `: ${viewMessages().roles[process.role]}`}
               {truth && process.frozen && ` (${text.stage.frozen})`}
               {truth && !process.alive && ` (${text.stage.down})`}
             </button>
@@ -99,14 +101,14 @@ function HostTable({ title, ids }: { readonly title: string; readonly ids: reado
         </tr>
       </thead>
       <tbody>
-        {ids.slice(0, SHOWN).map((id) => (
+        {ids.slice(0, MAX_ROWS).map((id) => (
           <HostRow key={id} id={id} />
         ))}
       </tbody>
-      {ids.length > SHOWN && (
+      {ids.length > MAX_ROWS && (
         <tfoot>
           <tr>
-            <td colSpan={5}>{text.outline.more(ids.length - SHOWN)}</td>
+            <td colSpan={5}>{text.outline.more(ids.length - MAX_ROWS)}</td>
           </tr>
         </tfoot>
       )}
@@ -182,7 +184,7 @@ function PolicyTable(): ReactNode {
         </tr>
       </thead>
       <tbody>
-        {ids.slice(0, SHOWN).map((id) => (
+        {ids.slice(0, MAX_ROWS).map((id) => (
           <PolicyRow key={id} id={id} />
         ))}
       </tbody>
@@ -205,7 +207,7 @@ const PodRow = memo(function PodRow({
       </th>
       <td>{pod.node || text.outline.none}</td>
       <td>{pod.recorded ? pod.status : text.pod.words.orphan}</td>
-      {truth && <td>{viewWords().really[pod.actual]}</td>}
+      {truth && <td>{viewMessages().really[pod.actual]}</td>}
       <ActionsCell entity={{ kind: "pod", id: pod.uid }} name={pod.name} />
     </tr>
   );
@@ -218,7 +220,7 @@ function PodTable(): ReactNode {
   useCluster((state) => state.frame);
   const truth = useUi((state) => state.truth);
   const { podsOf } = currentLists();
-  const pods = ["", ...masters, ...hosts].flatMap((host) => podsOf[host] ?? []).slice(0, SHOWN);
+  const pods = ["", ...masters, ...hosts].flatMap((host) => podsOf[host] ?? []).slice(0, MAX_ROWS);
   return (
     <table className="outline-table tall">
       <caption>
@@ -274,7 +276,7 @@ function VolumeTable(): ReactNode {
         </tr>
       </thead>
       <tbody>
-        {ids.slice(0, SHOWN).map((id) => {
+        {ids.slice(0, MAX_ROWS).map((id) => {
           const volume = scene?.volumes[id];
           if (!volume) return null;
           const { name, size, state, pod, node, why } = volume;

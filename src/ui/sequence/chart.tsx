@@ -3,12 +3,12 @@ import { useLayoutEffect, useMemo, useRef } from "react";
 import type { KeyboardEvent, ReactNode, RefObject } from "react";
 import type { SequenceView } from "../../scene/sequence/types";
 import { styleVars } from "../components/style-vars";
-import { sequenceWords } from "../i18n/sequence";
+import { sequenceMessages } from "../i18n/sequence";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { useUi } from "../store/ui-store";
 import { setView } from "../store/view";
-import { Heads } from "./heads";
-import { HEAD, layoutOf, topOfRow, type Layout, type Section } from "./layout";
+import { LaneHeaders } from "./heads";
+import { HEADER_HEIGHT, layoutOf, topOfRow, type Layout, type Section } from "./layout";
 import { Legend } from "./legend";
 import { SequenceRow, type RowState } from "./row";
 import { useViewport, type Viewport } from "./use-viewport";
@@ -24,7 +24,7 @@ const MOVES: Readonly<Partial<Record<string, number>>> = {
 };
 
 /** Scrolls `row` and the next two into view whenever it changes. */
-function useInSight(
+function useScrollToRow(
   ref: RefObject<HTMLElement | null>,
   layout: Layout,
   { em, height }: Viewport,
@@ -35,8 +35,11 @@ function useInSight(
   useLayoutEffect(() => {
     const element = ref.current;
     if (!element || top === undefined) return;
-    const least = (top + 3 * rowHeight - height) * em;
-    element.scrollTop = Math.min(Math.max(element.scrollTop, least), (top - HEAD - rowHeight) * em);
+    const minScrollTop = (top + 3 * rowHeight - height) * em;
+    element.scrollTop = Math.min(
+      Math.max(element.scrollTop, minScrollTop),
+      (top - HEADER_HEIGHT - rowHeight) * em,
+    );
   }, [ref, top, rowHeight, em, height]);
 }
 
@@ -66,13 +69,13 @@ function move(event: KeyboardEvent, current: number | undefined, rows: number): 
 }
 
 /** The visible rows, plus the current one because it may have focus. */
-function rowsOf(
+function renderedRows(
   { start, end, top }: Section,
   { rowHeight }: Layout,
   seen: readonly [number, number],
   current = -1,
 ): number[] {
-  const rowAt = (y: number): number => start + Math.floor((y - top - HEAD) / rowHeight);
+  const rowAt = (y: number): number => start + Math.floor((y - top - HEADER_HEIGHT) / rowHeight);
   const [first, last] = [rowAt(seen[0] - OVERSCAN), rowAt(seen[1] + OVERSCAN)];
   const all = Array.from({ length: end - start }, (_, at) => start + at);
   return all.filter((at) => at === current || (at >= first && at <= last));
@@ -108,7 +111,7 @@ function useScrolling(
   );
   const plays = useCluster(({ clock }) => clock.playing);
   const seesEnd = top + height > layout.height - 1;
-  useInSight(ref, layout, viewport, current ?? reached);
+  useScrollToRow(ref, layout, viewport, current ?? reached);
   useFollow(ref, rows.length, plays && seesEnd && current === undefined && view.depth !== "messages");
   useRovingFocus(ref, current);
   return { ...viewport, layout, reached };
@@ -129,12 +132,12 @@ export function Chart({ view, current, onOpen }: ChartProps): ReactNode {
     em === 0
       ? []
       : layout.sections
-          .map((section) => ({ section, shown: rowsOf(section, layout, [top, top + height], current) }))
+          .map((section) => ({ section, shown: renderedRows(section, layout, [top, top + height], current) }))
           .filter(({ shown }) => shown.length > 0);
   const beat = useCluster((state) => sceneOf(state)?.beat?.id ?? 0);
   const selected = useUi((state) => state.selected?.id ?? "");
   const lit = current ?? rows.findIndex(({ sentences }) => sentences.includes(beat));
-  const told = rows[lit];
+  const litRow = rows[lit];
   const stateOf = (at: number): RowState => {
     if (at === lit) return at === current ? "current" : "lit";
     return at > (current ?? reached ?? Infinity) ? "ahead" : "past";
@@ -142,7 +145,7 @@ export function Chart({ view, current, onOpen }: ChartProps): ReactNode {
   const sizes = {
     "--height": layout.height,
     "--row": layout.rowHeight,
-    "--head": HEAD,
+    "--head": HEADER_HEIGHT,
     "--times": layout.times,
   };
   return (
@@ -159,8 +162,8 @@ export function Chart({ view, current, onOpen }: ChartProps): ReactNode {
             className="seq-section"
             style={styleVars({ "--top": section.top, "--height": section.height })}
           >
-            <Heads section={section} lit={told?.kind === "watch" ? told.to : told?.from} />
-            <ol aria-label={sequenceWords().title}>
+            <LaneHeaders section={section} lit={litRow?.kind === "watch" ? litRow.to : litRow?.from} />
+            <ol aria-label={sequenceMessages().title}>
               {shown.map(
                 (at) =>
                   rows[at] && (

@@ -2,17 +2,17 @@
 import type { ReactNode } from "react";
 import { openInside } from "../actions/inside-actions";
 import { styleVars } from "../components/style-vars";
-import { sequenceWords } from "../i18n/sequence";
+import { sequenceMessages } from "../i18n/sequence";
 import type { Section } from "./layout";
 import { fullName, isHub, nameOf } from "./wording";
 
-interface HeadsProps {
+interface LaneHeadersProps {
   readonly section: Section;
   /** The lane to highlight for the current caption. */
   readonly lit: string | undefined;
 }
 
-export function Heads({ section, lit }: HeadsProps): ReactNode {
+export function LaneHeaders({ section, lit }: LaneHeadersProps): ReactNode {
   const columns = [...section.columns.values()];
   return (
     <>
@@ -24,7 +24,7 @@ export function Heads({ section, lit }: HeadsProps): ReactNode {
             data-lane={lane.id}
             data-told={lane.id === lit}
             disabled={!lane.place}
-            title={lane.place ? sequenceWords().lookInside(fullName(lane)) : fullName(lane)}
+            title={lane.place ? sequenceMessages().lookInside(fullName(lane)) : fullName(lane)}
             style={styleVars({ "--x": x, "--width": width })}
             onClick={() => lane.place && openInside(lane.place)}
           >

@@ -6,14 +6,14 @@ import type { Lane, Row } from "../../scene/sequence/types";
 import { nameOf } from "./wording";
 
 /** Height of the lane headers, and padding below a section's last row. */
-export const HEAD = 3.1;
-const FOOT = 0.4;
+export const HEADER_HEIGHT = 3.1;
+const SECTION_PADDING = 0.4;
 const ROW = { least: 1.75, scrolling: 2.2, most: 2.9 };
 /** Below this width the time column is hidden. */
 const NARROW = 40;
-const TIMES = 4;
+const TIME_COLUMN_WIDTH = 4;
 /** Average width of a bold character. */
-const LETTER = 0.55;
+const CHAR_WIDTH = 0.55;
 
 export interface Size {
   readonly width: number;
@@ -47,7 +47,7 @@ export interface Layout extends Size {
 
 function widthOf(lane: Lane): number {
   const { title, below } = nameOf(lane);
-  return Math.min(13, Math.max(title.length, below.length * 0.92) * LETTER + 0.9);
+  return Math.min(13, Math.max(title.length, below.length * 0.92) * CHAR_WIDTH + 0.9);
 }
 
 interface Run {
@@ -74,33 +74,34 @@ function split(rows: readonly Row[], fits: (ids: ReadonlySet<string>) => boolean
 }
 
 export function layoutOf(lanes: readonly Lane[], rows: readonly Row[], size: Size): Layout {
-  const times = size.width < NARROW ? 0 : TIMES;
-  const room = size.width - times - 0.3;
+  const times = size.width < NARROW ? 0 : TIME_COLUMN_WIDTH;
+  const available = size.width - times - 0.3;
   const widths = new Map(lanes.map((lane) => [lane.id, widthOf(lane)]));
   const need = (ids: ReadonlySet<string>): number =>
     [...ids].reduce((sum, id) => sum + (widths.get(id) ?? 0), 0);
-  const runs = split(rows, (ids) => need(ids) <= room);
-  const fitting = (size.height - 0.1 - runs.length * (HEAD + FOOT)) / Math.max(1, rows.length);
+  const runs = split(rows, (ids) => need(ids) <= available);
+  const fitting =
+    (size.height - 0.1 - runs.length * (HEADER_HEIGHT + SECTION_PADDING)) / Math.max(1, rows.length);
   const rowHeight = fitting < ROW.least ? ROW.scrolling : Math.min(ROW.most, fitting);
   let top = 0;
   const sections = runs.map(({ start, ids }, at): Section => {
     const end = runs[at + 1]?.start ?? rows.length;
     const own = lanes.filter(({ id }) => ids.has(id));
-    const spare = (room - need(ids)) / own.length;
+    const slack = (available - need(ids)) / own.length;
     let left = times;
     const columns = own.map((lane): [string, Column] => {
-      const width = (widths.get(lane.id) ?? 0) + spare;
+      const width = (widths.get(lane.id) ?? 0) + slack;
       left += width;
-      return [lane.id, { lane, x: left - width / 2, width: width - Math.max(0.2, spare / 2) }];
+      return [lane.id, { lane, x: left - width / 2, width: width - Math.max(0.2, slack / 2) }];
     });
-    const height = HEAD + (end - start) * rowHeight + FOOT;
+    const height = HEADER_HEIGHT + (end - start) * rowHeight + SECTION_PADDING;
     top += height;
-    return { start, end, top: top - height, height, isWide: spare > 2.6, columns: new Map(columns) };
+    return { start, end, top: top - height, height, isWide: slack > 2.6, columns: new Map(columns) };
   });
   return { sections, rowHeight, times, width: size.width, height: top };
 }
 
 export function topOfRow({ sections, rowHeight }: Layout, row: number): number {
   const { top = 0, start = 0 } = sections.findLast((section) => section.start <= row) ?? {};
-  return top + HEAD + (row - start) * rowHeight;
+  return top + HEADER_HEIGHT + (row - start) * rowHeight;
 }

@@ -1,7 +1,7 @@
 /** Legend for the arrows, shown in the top right corner if the first rows leave it free. */
 import type { ReactNode } from "react";
 import type { Row } from "../../scene/sequence/types";
-import { sequenceWords } from "../i18n/sequence";
+import { sequenceMessages } from "../i18n/sequence";
 import type { Layout } from "./layout";
 import { rowText } from "./wording";
 
@@ -39,7 +39,7 @@ export function Legend({
       {kinds.map((kind) => (
         <div key={kind} data-kind={kind} data-way="right">
           <i className="seq-line" />
-          {sequenceWords().legend[kind]}
+          {sequenceMessages().legend[kind]}
         </div>
       ))}
     </div>

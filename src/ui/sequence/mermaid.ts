@@ -1,7 +1,7 @@
 /** A sequence as the text of a Mermaid diagram. */
 import type { Row, RowKind, SequenceView } from "../../scene/sequence/types";
 import { mermaidText, withinLimits } from "../../shared/mermaid";
-import { sequenceWords } from "../i18n/sequence";
+import { sequenceMessages } from "../i18n/sequence";
 import { fullName, rowText } from "./wording";
 
 const ARROWS: Readonly<Partial<Record<RowKind, string>>> = {
@@ -12,7 +12,7 @@ const ARROWS: Readonly<Partial<Record<RowKind, string>>> = {
 };
 
 export function toMermaid({ lanes, rows, isCut }: Pick<SequenceView, "lanes" | "rows" | "isCut">): string {
-  const words = sequenceWords();
+  const words = sequenceMessages();
   const ids = new Map(lanes.map(({ id }, at) => [id, `p${at}`]));
   // A Mermaid note needs at least one participant.
   const names = lanes.length > 0 ? lanes.map(fullName) : [words.you];

@@ -2,12 +2,12 @@
 import { memo, type ReactNode } from "react";
 import type { Row } from "../../scene/sequence/types";
 import { styleVars } from "../components/style-vars";
-import { sequenceWords } from "../i18n/sequence";
+import { sequenceMessages } from "../i18n/sequence";
 import type { Section } from "./layout";
 import { fullName, rowText } from "./wording";
 
 /** Distance by which a lost message stops short of its receiver, in em. */
-const SHORT_OF = 1.6;
+const LOST_GAP = 1.6;
 
 /** `lit`: the story's caption refers to this row, and the user is not stepping through rows. */
 export type RowState = "past" | "current" | "lit" | "ahead";
@@ -27,14 +27,14 @@ interface RowProps {
 
 export const SequenceRow = memo(function SequenceRow(props: RowProps): ReactNode {
   const { row, index, count, section, time, state, isSelected, isTabStop, onOpen } = props;
-  const words = sequenceWords();
+  const words = sequenceMessages();
   const [from, to] = [section.columns.get(row.from), section.columns.get(row.to)];
   const [start, goal] = [from?.x ?? 0, to?.x ?? 0];
   const way = goal > start ? "right" : "left";
   // A message from a process to itself starts just beside its lane.
   const ends = [
-    start === goal ? start + SHORT_OF : start,
-    goal - (row.isLost ? Math.sign(goal - start) * SHORT_OF : 0),
+    start === goal ? start + LOST_GAP : start,
+    goal - (row.isLost ? Math.sign(goal - start) * LOST_GAP : 0),
   ];
   const place = { "--at": index - section.start, "--left": Math.min(...ends), "--right": Math.max(...ends) };
   const text = rowText(row);

@@ -4,10 +4,10 @@ import type { ReactNode } from "react";
 import type { Detail, SequenceView } from "../../scene/sequence/types";
 import { Button } from "../components/button";
 import { styleVars } from "../components/style-vars";
-import { sequenceWords } from "../i18n/sequence";
-import type { Spoken } from "../i18n/tell";
+import { sequenceMessages } from "../i18n/sequence";
+import type { CaptionText } from "../i18n/tell";
 import { useCluster } from "../store/cluster-store";
-import { recorded } from "../store/picture";
+import { currentRecording } from "../store/picture";
 import { lookAt } from "../store/time-travel";
 import { setView, useMermaid, useViewState } from "../store/view";
 import { Chart } from "./chart";
@@ -15,18 +15,18 @@ import { toMermaid } from "./mermaid";
 import { Tools } from "./tools";
 import { useSequence } from "./use-sequence";
 import { stepRow, useWalk } from "./use-walk";
-import { sentenceOf } from "./wording";
+import { rowCaptionOf } from "./wording";
 import "./sequence.css";
 
 /** Replaces the story caption. */
-function Sentence({
+function RowCaption({
   said: { sentence, subject, more },
   rows,
 }: {
-  readonly said: Spoken;
+  readonly said: CaptionText;
   readonly rows: number;
 }): ReactNode {
-  const words = sequenceWords();
+  const words = sequenceMessages();
   const isPast = useCluster(({ looking }) => looking !== null);
   const [before, ...after] = subject === "" ? [sentence] : sentence.split(subject);
   return (
@@ -52,7 +52,7 @@ function Sentence({
 }
 
 function Exchange({ detail, onClose }: { readonly detail: Detail; readonly onClose: () => void }): ReactNode {
-  const words = sequenceWords();
+  const words = sequenceMessages();
   return (
     <div className="seq-exchange">
       {(["request", "answer"] as const).map((side) => (
@@ -69,7 +69,7 @@ function Exchange({ detail, onClose }: { readonly detail: Detail; readonly onClo
 }
 
 function Notice({ view, replay }: { readonly view: SequenceView; readonly replay: () => void }): ReactNode {
-  const words = sequenceWords();
+  const words = sequenceMessages();
   if (view.progress !== undefined)
     return (
       <>
@@ -105,10 +105,10 @@ export function Sequence(): ReactNode {
   const [isOpen, setOpen] = useState(false);
   if (isOpen && row === null) setOpen(false);
   const { view, replay } = useSequence(isOpen ? row : null);
-  const told = view?.rows[row ?? -1];
-  const said = view && told && sentenceOf(told, view);
+  const currentRow = view?.rows[row ?? -1];
+  const caption = view && currentRow && rowCaptionOf(currentRow, view);
   useWalk(view);
-  useEscape(told && (() => (isOpen ? setOpen(false) : setView({ row: view?.rows.length ?? null }))));
+  useEscape(currentRow && (() => (isOpen ? setOpen(false) : setView({ row: view?.rows.length ?? null }))));
   useEffect(() => {
     if (!view || view.rows.length === 0) return;
     useMermaid.setState({ toMermaid: () => toMermaid(view) });
@@ -120,7 +120,7 @@ export function Sequence(): ReactNode {
       // Pin the root, because a different action may be the latest at that instant.
       setView({ root: view?.root?.id ?? null, row: index });
       setOpen(from !== "");
-      const instant = recorded()?.after(at);
+      const instant = currentRecording()?.after(at);
       if (instant) lookAt(instant);
     },
     [view],
@@ -135,15 +135,15 @@ export function Sequence(): ReactNode {
         <Chart
           key={`${view.root.id} ${view.depth}`}
           view={view}
-          current={told && (row ?? 0)}
+          current={currentRow && (row ?? 0)}
           onOpen={onOpen}
         />
       )}
       {isOpen && view?.detail && <Exchange detail={view.detail} onClose={() => setOpen(false)} />}
       <div className="sr-only" aria-live="polite" aria-atomic>
-        {said && `${said.sentence} ${said.more}`}
+        {caption && `${caption.sentence} ${caption.more}`}
       </div>
-      {said && <Sentence said={said} rows={view.rows.length} />}
+      {caption && <RowCaption said={caption} rows={view.rows.length} />}
     </>
   );
 }

@@ -3,14 +3,14 @@ import type { ReactNode } from "react";
 import type { SequenceView } from "../../scene/sequence/types";
 import { DEPTHS } from "../../shared/views";
 import { Button } from "../components/button";
-import { Choice, Drop } from "../components/menu";
-import { sequenceWords } from "../i18n/sequence";
+import { Choice, MenuButton } from "../components/menu";
+import { sequenceMessages } from "../i18n/sequence";
 import { setView, useViewState } from "../store/view";
 import { rootText } from "./wording";
 
 export function Tools({ view }: { readonly view: SequenceView | undefined }): ReactNode {
   const { depth, root } = useViewState();
-  const words = sequenceWords();
+  const words = sequenceMessages();
   const options = (view?.roots ?? []).map((one) => ({
     value: String(one.id),
     label: one.deed ? words.youDid(rootText(one)) : rootText(one),
@@ -31,7 +31,7 @@ export function Tools({ view }: { readonly view: SequenceView | undefined }): Re
         ))}
       </div>
       {view?.root && (
-        <Drop
+        <MenuButton
           trigger={
             <Button tone="plain" className="seq-root">
               <span>
@@ -48,7 +48,7 @@ export function Tools({ view }: { readonly view: SequenceView | undefined }): Re
             options={[{ value: "last", label: words.lastAction }, ...options.reverse()]}
             onChoose={(id) => setView({ root: id === "last" ? null : Number(id), row: null })}
           />
-        </Drop>
+        </MenuButton>
       )}
     </div>
   );

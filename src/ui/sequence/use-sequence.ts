@@ -4,32 +4,32 @@ import type { SequenceQuery, SequenceView } from "../../scene/sequence/types";
 import { useCluster } from "../store/cluster-store";
 import { useQuery } from "../store/use-query";
 import { useViewState } from "../store/view";
-import { tell } from "../store/wire";
+import { sendToWorker } from "../store/wire";
 
-interface Asked {
+interface SequenceResult {
   readonly view: SequenceView | undefined;
   readonly replay: () => void;
 }
 
 /** Sends the last stamp, so that the worker can skip unchanged rows. The stamp is dropped when the epoch changes. */
-function asking(
+function createFetcher(
   query: SequenceQuery,
-  onAnswer: (view: SequenceView) => void,
+  onResponse: (view: SequenceView) => void,
 ): (at: number | undefined) => Promise<SequenceView | null> {
   let last: { readonly epoch: number; readonly stamp: string } | undefined;
   return async (at) => {
     const { epoch } = useCluster.getState();
     const known = last?.epoch === epoch ? last.stamp : undefined;
-    const view = await tell({ t: "sequence", query: { ...query, at, known } });
+    const view = await sendToWorker({ t: "sequence", query: { ...query, at, known } });
     if (!view) return null;
     last = { epoch, stamp: view.stamp };
-    onAnswer(view);
+    onResponse(view);
     return view;
   };
 }
 
 /** @param open the row whose request and response to fetch */
-export function useSequence(open: number | null): Asked {
+export function useSequence(open: number | null): SequenceResult {
   const depth = useViewState((state) => state.depth);
   const root = useViewState((state) => state.root);
   // Each query advances a replay by one slice. 0 means no replay.
@@ -37,7 +37,7 @@ export function useSequence(open: number | null): Asked {
   const view = useQuery(
     useMemo(
       () =>
-        asking({ root, depth, open, replay: slice > 0 }, ({ progress }) =>
+        createFetcher({ root, depth, open, replay: slice > 0 }, ({ progress }) =>
           setSlice((now) => (now !== slice ? now : progress === undefined ? 0 : now + 1)),
         ),
       [depth, root, open, slice],

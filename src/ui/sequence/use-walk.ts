@@ -2,7 +2,7 @@
 import { useEffect } from "react";
 import type { SequenceView } from "../../scene/sequence/types";
 import { useCluster } from "../store/cluster-store";
-import { takeSteps } from "../store/inside";
+import { registerStepper } from "../store/inside";
 import { setView, useViewState } from "../store/view";
 
 /**
@@ -20,7 +20,7 @@ export function stepRow(by: 1 | -1, rows: number): boolean {
 export function useWalk(view: SequenceView | undefined): void {
   const rows = view?.rows.length;
   // Swallow the keys while the view is loading.
-  useEffect(() => takeSteps((by) => rows === undefined || stepRow(by, rows)), [rows]);
+  useEffect(() => registerStepper((by) => rows === undefined || stepRow(by, rows)), [rows]);
 }
 
 // Follow the latest action after each action or undo, even while another view is open.

@@ -2,11 +2,11 @@
 import type { Lane, Root, Row, SequenceView } from "../../scene/sequence/types";
 import { capitalize } from "../../shared/capital";
 import { controllerName } from "../i18n/controllers";
-import { sequenceWords } from "../i18n/sequence";
+import { sequenceMessages } from "../i18n/sequence";
 import { withShortNames } from "../i18n/short-names";
-import { span } from "../i18n/span";
-import { tell, type Spoken } from "../i18n/tell";
-import { deedText } from "../i18n/views";
+import { formatShortDuration } from "../i18n/span";
+import { formatCaption, type CaptionText } from "../i18n/tell";
+import { userActionText } from "../i18n/views";
 import { useCluster } from "../store/cluster-store";
 
 export interface LaneName {
@@ -32,7 +32,7 @@ export const isHub = ({ id }: Lane): boolean => id === "kube-apiserver/";
 
 export function nameOf(lane: Lane): LaneName {
   const { process, loop, hosts } = lane;
-  const words = sequenceWords();
+  const words = sequenceMessages();
   if (process === "") return { title: words.you, below: "kubectl", spoken: "kubectl" };
   if (isHub(lane))
     return { title: words.apiServer, below: words.withEtcd, spoken: words.the(words.apiServer) };
@@ -54,17 +54,17 @@ export const fullName = (lane: Lane): string => `${nameOf(lane).title} ${nameOf(
 
 /** 12 ms, 1.26 s, 346 s. */
 export const timeText = (us: number): string =>
-  us >= 1e6 && us < 1e7 ? `${(us / 1e6).toFixed(2)} s` : span(us);
+  us >= 1e6 && us < 1e7 ? `${(us / 1e6).toFixed(2)} s` : formatShortDuration(us);
 
 export function rootText({ label: { key, name, value, age }, told, deed }: Omit<Root, "id">): string {
-  if (deed) return short(deedText(deed));
-  if (key === "told") return told ? short(tell(told).sentence) : "";
-  const { labels, ages } = sequenceWords();
+  if (deed) return short(userActionText(deed));
+  if (key === "told") return told ? short(formatCaption(told).sentence) : "";
+  const { labels, ages } = sequenceMessages();
   return short(key === "raw" ? name : labels[key](age && key !== "added" ? ages[age](name) : name, value));
 }
 
 export function rowText(row: Row): string {
-  const { youDid, again } = sequenceWords();
+  const { youDid, again } = sequenceMessages();
   const what = rootText(row);
   if (row.span !== undefined) return `${timeText(row.span)}: ${what}`;
   if (row.kind === "note") return row.deed ? youDid(what) : what;
@@ -72,12 +72,12 @@ export function rowText(row: Row): string {
 }
 
 /** A row's caption. Uses the story's caption if the row has one. */
-export function sentenceOf(row: Row, { lanes }: SequenceView): Spoken {
-  const words = sequenceWords();
+export function rowCaptionOf(row: Row, { lanes }: SequenceView): CaptionText {
+  const words = sequenceMessages();
   const [from, to] = [row.from, row.to].map((id) => lanes.filter((lane) => lane.id === id).map(nameOf)[0]);
   const aside = row.isLost ? words.isLost(to?.spoken ?? "") : row.isRetry ? words.retried : undefined;
   if (row.told) {
-    const { subject, sentence, more } = tell(row.told);
+    const { subject, sentence, more } = formatCaption(row.told);
     return { subject: short(subject), sentence: short(sentence), more: aside ?? short(more) };
   }
   const [sentence, more] = (words.byLabel[row.label.key] ?? words.byKind[row.kind])({

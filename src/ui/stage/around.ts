@@ -8,7 +8,7 @@ export const ledgerWidth = (width: number, present = false): number =>
   (present ? LEDGER.present : LEDGER.width) * sideScale(width);
 
 /** In portrait, the ledger is a row below the machines. */
-export const isUpright = ([width = 0, height = 0]: readonly number[]): boolean => height > width;
+export const isPortrait = ([width = 0, height = 0]: readonly number[]): boolean => height > width;
 
 /** Combined height of the bars above and below the stage. */
 export const BARS_HEIGHT = 96;

@@ -4,17 +4,23 @@ import { useMemo } from "react";
 import type { ReactNode, RefObject } from "react";
 import { firstPart } from "../../shared/path";
 import type { CaptionView } from "../../worker/protocol/protocol";
-import { comparedText, wantedText } from "../i18n/views";
+import { comparedText, wantHaveText } from "../i18n/views";
 import { bottom, right } from "./layout/geometry";
-import type { Picture } from "./routes";
-import { useLight, useLit } from "./use-lit";
-import { RADIUS, wayOf } from "./way";
+import type { StageGeometry } from "./routes";
+import { useApplyHighlight, useHighlight } from "./use-lit";
+import { RADIUS, causalPathOf } from "./way";
 
 /** Controllers whose comparison is not a count. */
 const NO_COUNT: ReadonlySet<string> = new Set(["taint-eviction-controller-pods"]);
 
 /** Shows the deciding controller's want/have comparison below its machine. */
-function Comparison({ layout, beat }: { readonly layout: Picture; readonly beat: CaptionView }): ReactNode {
+function Comparison({
+  layout,
+  beat,
+}: {
+  readonly layout: StageGeometry;
+  readonly beat: CaptionView;
+}): ReactNode {
   const { compared, path = [] } = beat;
   const card = layout.hosts.get(firstPart(path[0] ?? ""));
   if (!compared || NO_COUNT.has(compared.by) || !card) return null;
@@ -26,23 +32,23 @@ function Comparison({ layout, beat }: { readonly layout: Picture; readonly beat:
       style={{ left: end, top: bottom(card) - 3, maxWidth: end - layout.rows.masters.x }}
       aria-hidden
     >
-      {layout.detail === "figures" ? comparedText(compared) : wantedText(compared)}
+      {layout.detail === "figures" ? comparedText(compared) : wantHaveText(compared)}
     </p>
   );
 }
 
 export function BeatPath(props: {
-  readonly layout: Picture;
+  readonly layout: StageGeometry;
   readonly stage: RefObject<HTMLElement | null>;
 }): ReactNode {
   const { layout, stage } = props;
-  const lit = useLit();
-  useLight(
+  const lit = useHighlight();
+  useApplyHighlight(
     stage,
     lit,
     useStore((state) => state.nodes),
   );
-  const way = useMemo(() => lit && wayOf(layout, lit), [layout, lit]);
+  const way = useMemo(() => lit && causalPathOf(layout, lit), [layout, lit]);
   const [beat] = lit?.captions ?? [];
   if (!way || !beat || way.hops.length === 0) return null;
   const stop = lit?.first === undefined && beat.key === "refused" ? way.hops.at(-1) : undefined;

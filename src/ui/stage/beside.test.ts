@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
-import { beside } from "./beside";
+import { placeBar } from "./beside";
 
 const AROUND = { x: 0, y: 0, w: 1000, h: 600 };
 const BAR = { w: 300, h: 40 };
 const box = (x: number, y: number, w = 110, h = 60) => ({ x, y, w, h, worth: 1 });
 /** The label at the left of a pod. */
-const words = (x: number, y: number) => ({ ...box(x, y, 90), worth: 3 });
+const label = (x: number, y: number) => ({ ...box(x, y, 90), worth: 3 });
 
 it.each([
   ["below a pod", box(200, 100), [], { x: 200, y: 170 }],
@@ -15,19 +15,19 @@ it.each([
   ["in a machine, below its pods", box(200, 100, 400, 400), [box(200, 100, 400)], { x: 290, y: 280 }],
   ["within the screen at its right edge", box(950, 100), [], { x: 690, y: 170 }],
   ["above what stands at the lower edge", box(200, 540), [], { x: 200, y: 490 }],
-] as const)("%s", (_where, thing, others, place) => {
-  expect(beside(thing, BAR, AROUND, [...others, words(thing.x, thing.y)])).toEqual(place);
+] as const)("%s", (_where, anchor, others, place) => {
+  expect(placeBar(anchor, BAR, AROUND, [...others, label(anchor.x, anchor.y)])).toEqual(place);
 });
 
 it("stays on screen in a small viewport", () => {
-  const { x, y } = beside(box(5, 5), BAR, { x: 0, y: 0, w: 320, h: 200 }, [box(5, 70)]);
+  const { x, y } = placeBar(box(5, 5), BAR, { x: 0, y: 0, w: 320, h: 200 }, [box(5, 70)]);
   expect(x).toBeGreaterThanOrEqual(0);
   expect(x + BAR.w).toBeLessThanOrEqual(320);
   expect(y + BAR.h).toBeLessThanOrEqual(200);
 });
 
 it("does not move for a small improvement", () => {
-  const [thing, last] = [box(200, 300), { x: 200, y: 370 }];
-  expect(beside(thing, BAR, AROUND, [box(490, 370, 20)], last)).toEqual(last);
-  expect(beside(thing, BAR, AROUND, [box(200, 370)], last)).not.toEqual(last);
+  const [anchor, last] = [box(200, 300), { x: 200, y: 370 }];
+  expect(placeBar(anchor, BAR, AROUND, [box(490, 370, 20)], last)).toEqual(last);
+  expect(placeBar(anchor, BAR, AROUND, [box(200, 370)], last)).not.toEqual(last);
 });

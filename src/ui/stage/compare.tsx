@@ -9,22 +9,22 @@ import { Cross } from "../components/glyphs";
 import { sideScale, useWindowSize } from "../hooks/use-media";
 import { branchName } from "../i18n/branch-name";
 import { healthFacts } from "../i18n/health";
-import { tell } from "../i18n/tell";
+import { formatCaption } from "../i18n/tell";
 import { clockText, text } from "../i18n/text";
-import { AnotherCluster, sceneOf, useCluster } from "../store/cluster-store";
+import { ClusterStoreContext, sceneOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
-import { pictureAt } from "../store/picture";
-import { switchTo } from "../store/time-travel";
+import { recordedSceneAt } from "../store/picture";
+import { switchToBranch } from "../store/time-travel";
 import { useUi } from "../store/ui-store";
 import "./compare.css";
 import { differences } from "./differences";
 import { entityHandlers } from "./entity";
-import { PocketMachines } from "./pocket";
+import { PhoneMachines } from "./pocket";
 
-const FOLLOWS_MS = 200;
+const SYNC_INTERVAL_MS = 200;
 
 /** A store for the other branch, synchronized to the stage's time. */
-function useOther(branch: number): StoreApi<ClusterState> {
+function useBranchStore(branch: number): StoreApi<ClusterState> {
   const other = useMemo(() => createStore<ClusterState>()(() => useCluster.getState()), []);
   useEffect(() => {
     let shown = -1;
@@ -32,11 +32,11 @@ function useOther(branch: number): StoreApi<ClusterState> {
       const time = sceneOf(useCluster.getState())?.time ?? 0;
       if (time === shown) return;
       shown = time;
-      const folded = pictureAt(branch, time);
+      const folded = recordedSceneAt(branch, time);
       if (folded) other.setState({ ...useCluster.getState(), folded });
     };
     follow();
-    const timer = setInterval(follow, FOLLOWS_MS);
+    const timer = setInterval(follow, SYNC_INTERVAL_MS);
     return () => clearInterval(timer);
   }, [branch, other]);
   return other;
@@ -49,14 +49,14 @@ function Half({ branch, other }: { readonly branch: number; readonly other?: boo
   const traffic = useCluster((state) => sceneOf(state)?.traffic);
   const time = useCluster((state) => sceneOf(state)?.time ?? 0);
   const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
-  const said = useCluster((state) => sceneOf(state)?.captions.findLast(({ weight }) => weight === 2));
+  const caption = useCluster((state) => sceneOf(state)?.captions.findLast(({ weight }) => weight === 2));
   if (!view) return null;
   const name = branchName(view);
   // The other branch stays on its last frame after its end.
   const ended = other === true && view.to <= time;
   const facts = health && traffic ? healthFacts({ health, traffic }, true) : [];
-  const troubles = facts.filter(({ tone }) => tone !== "good").map(({ words }) => words);
-  const state = [...(ended ? [text.compare.ended(clockText(view.to - opened))] : []), ...troubles].join(
+  const problems = facts.filter(({ tone }) => tone !== "good").map(({ words }) => words);
+  const state = [...(ended ? [text.compare.ended(clockText(view.to - opened))] : []), ...problems].join(
     " · ",
   );
   return (
@@ -75,7 +75,7 @@ function Half({ branch, other }: { readonly branch: number; readonly other?: boo
           <Button
             onClick={() => {
               useUi.setState({ comparing: null });
-              attempt(text.branches.switchTo(name), switchTo(branch));
+              attempt(text.branches.switchTo(name), switchToBranch(branch));
             }}
           >
             {text.compare.take}
@@ -83,9 +83,9 @@ function Half({ branch, other }: { readonly branch: number; readonly other?: boo
         )}
       </header>
       <div className="contents" inert={other}>
-        <PocketMachines />
+        <PhoneMachines />
       </div>
-      <p className="sentence">{said && tell(said).sentence}</p>
+      <p className="sentence">{caption && formatCaption(caption).sentence}</p>
     </section>
   );
 }
@@ -117,7 +117,7 @@ function Differences({ other }: { readonly other: StoreApi<ClusterState> }): Rea
 
 export function Compare({ branch }: { readonly branch: number }): ReactNode {
   const current = useCluster(({ branches }) => branches.current);
-  const other = useOther(branch);
+  const other = useBranchStore(branch);
   const [width = 0] = useWindowSize();
   return (
     <div className="compare" style={{ zoom: sideScale(width) }} data-compare>
@@ -130,9 +130,9 @@ export function Compare({ branch }: { readonly branch: number }): ReactNode {
         <Cross />
       </Button>
       <Half branch={current} />
-      <AnotherCluster value={other}>
+      <ClusterStoreContext value={other}>
         <Half branch={branch} other />
-      </AnotherCluster>
+      </ClusterStoreContext>
       <Differences other={other} />
     </div>
   );

@@ -5,7 +5,7 @@ import type { PointerEvent, ReactNode } from "react";
 import { text } from "../i18n/text";
 import { cutAll } from "./cuts";
 import type { StageLayout } from "./layout/layout";
-import { partedBy } from "./wire-paths";
+import { partitionedBy } from "./wire-paths";
 
 interface Stroke {
   readonly x0: number;
@@ -15,7 +15,7 @@ interface Stroke {
 }
 
 /** A click within this many pixels hits a wire. */
-const NEAR = 12;
+const HIT_RADIUS = 12;
 
 export function CutLayer({ layout }: { readonly layout: StageLayout }): ReactNode {
   const flow = useStoreApi();
@@ -39,12 +39,12 @@ export function CutLayer({ layout }: { readonly layout: StageLayout }): ReactNod
     if (!stroke) return;
     const [dx, dy, zoom] = flow.getState().transform;
     const world = (x: number, y: number): readonly [number, number] => [(x - dx) / zoom, (y - dy) / zoom];
-    const parted = (x0: number, y0: number, x1: number, y1: number): ReturnType<typeof partedBy> =>
-      partedBy(layout, world(x0, y0), world(x1, y1));
+    const parted = (x0: number, y0: number, x1: number, y1: number): ReturnType<typeof partitionedBy> =>
+      partitionedBy(layout, world(x0, y0), world(x1, y1));
     const { x0, y0, x1, y1 } = stroke;
-    const isClick = Math.hypot(x1 - x0, y1 - y0) < NEAR / 2;
-    const across = isClick ? parted(x1 - NEAR, y1, x1 + NEAR, y1) : parted(x0, y0, x1, y1);
-    cutAll(across.length > 0 || !isClick ? across : parted(x1, y1 - NEAR, x1, y1 + NEAR));
+    const isClick = Math.hypot(x1 - x0, y1 - y0) < HIT_RADIUS / 2;
+    const across = isClick ? parted(x1 - HIT_RADIUS, y1, x1 + HIT_RADIUS, y1) : parted(x0, y0, x1, y1);
+    cutAll(across.length > 0 || !isClick ? across : parted(x1, y1 - HIT_RADIUS, x1, y1 + HIT_RADIUS));
     setStroke(null);
   };
 

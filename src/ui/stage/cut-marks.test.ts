@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import type { LinkView } from "../../worker/protocol/protocol";
 import { cutMarks } from "./cut-marks";
-import { stagePicture } from "./testing/stage-picture";
+import { testStageGeometry } from "./testing/stage-picture";
 
-const layout = stagePicture();
+const layout = testStageGeometry();
 
 const MACHINES = ["load-balancer", "master-1", "master-2", "master-3", "worker-1", "worker-2", "worker-3"];
 

@@ -29,8 +29,8 @@ const STEP = 26;
 const LOAD_BALANCER = "load-balancer";
 
 const isCut = ({ cutAB, cutBA }: LinkView): boolean => cutAB || cutBA;
-const isBad = (link: LinkView): boolean => !isCut(link) && (link.delay > 0 || link.lossPpm > 0);
-const isWhole = ({ cutAB, cutBA }: LinkView): boolean => cutAB && cutBA;
+const isDegraded = (link: LinkView): boolean => !isCut(link) && (link.delay > 0 || link.lossPpm > 0);
+const isCutBothWays = ({ cutAB, cutBA }: LinkView): boolean => cutAB && cutBA;
 
 /** Machines that have one of these links to every other machine. */
 function isolated(links: readonly LinkView[], machines: readonly string[]): readonly string[] {
@@ -73,7 +73,7 @@ function drawnEnd(layout: StageLayout, { a, b }: LinkView): readonly [string, st
 }
 
 function labelOf(link: LinkView, other: string, end: string): string {
-  if (isWhole(link) || !isCut(link)) return other === LOAD_BALANCER ? "" : other;
+  if (isCutBothWays(link) || !isCut(link)) return other === LOAD_BALANCER ? "" : other;
   return (link.a === end) === link.cutAB ? `→ ${other}` : `← ${other}`;
 }
 
@@ -83,8 +83,8 @@ export function cutMarks(
   links: readonly LinkView[],
   machines: readonly string[],
 ): readonly CutMark[] {
-  const marked = links.filter((link) => isCut(link) || isBad(link));
-  const alone = isolated(marked.filter(isWhole), machines);
+  const marked = links.filter((link) => isCut(link) || isDegraded(link));
+  const alone = isolated(marked.filter(isCutBothWays), machines);
   const slowed = isolated(
     marked.filter(({ delay, lossPpm }) => delay + lossPpm > 0),
     machines,
@@ -102,13 +102,13 @@ export function cutMarks(
     if (place && bad) marks.push({ id: `${id} *`, a: id, b: "*", label: "", bad, ...place });
   }
   for (const link of marked) {
-    if (isBad(link) && (slowed.includes(link.a) || slowed.includes(link.b))) continue;
+    if (isDegraded(link) && (slowed.includes(link.a) || slowed.includes(link.b))) continue;
     if (alone.includes(link.a) || alone.includes(link.b)) continue;
     const { id, a, b } = link;
-    const bad = isBad(link) && { bad: link };
+    const bad = isDegraded(link) && { bad: link };
     if (layout.masters.includes(a) && layout.masters.includes(b)) {
       const place = railBetween(layout, a, b);
-      const label = isCut(link) && !isWhole(link) ? labelOf(link, b, a) : "";
+      const label = isCut(link) && !isCutBothWays(link) ? labelOf(link, b, a) : "";
       if (place) marks.push({ id, a, b, label, ...bad, ...place });
       continue;
     }
@@ -120,7 +120,14 @@ export function cutMarks(
     // A cut to a single host is drawn beside the wire, which still serves the others.
     const beside = { x: place.x + STEP, y: place.y - position * STEP, path: "" };
     const label = labelOf(link, other, end);
-    marks.push({ id, a, b, label, ...bad, ...(other === LOAD_BALANCER && isWhole(link) ? place : beside) });
+    marks.push({
+      id,
+      a,
+      b,
+      label,
+      ...bad,
+      ...(other === LOAD_BALANCER && isCutBothWays(link) ? place : beside),
+    });
   }
   return marks;
 }

@@ -13,15 +13,15 @@ import { cutMarks } from "./cut-marks";
 import { heal } from "./cuts";
 
 /** Describes a link's delay and loss. */
-function badWords({ delay, lossPpm }: LinkView): string {
-  const late = delay > 0 ? [text.stage.late(delay / 1000)] : [];
+function degradationText({ delay, lossPpm }: LinkView): string {
+  const delayed = delay > 0 ? [text.stage.late(delay / 1000)] : [];
   const lost = lossPpm > 0 ? [text.stage.lost(lossPpm / 10_000)] : [];
-  return [...late, ...lost].join(", ");
+  return [...delayed, ...lost].join(", ");
 }
 
 function Cut({ mark }: { readonly mark: CutMark }): ReactNode {
   const { a, b, x, y, path, bad } = mark;
-  const label = [mark.label, bad ? badWords(bad) : ""].filter(Boolean).join(" ");
+  const label = [mark.label, bad ? degradationText(bad) : ""].filter(Boolean).join(" ");
   const words = bad ? text.stage.badLink : text.stage.cutLink;
   const title = words(a, b === "*" ? text.inspector.everyone : b);
   const Sign = bad ? Turtle : Scissors;

@@ -3,12 +3,12 @@ import { useEffect, useLayoutEffect, useRef, useState } from "react";
 import type { ReactNode } from "react";
 import { text } from "../i18n/text";
 import type { Entity } from "../store/entity-mark";
-import { onSlowPaint, wakeSlowly } from "../store/ticker";
+import { onSlowPaint, requestSlowPaint } from "../store/ticker";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { useUi } from "../store/ui-store";
 import { useViewState } from "../store/view";
-import { beside, type Bar, type Other } from "./beside";
-import { areHandsBusy, lastPress } from "./hands";
+import { placeBar, type BarPosition, type Obstacle } from "./beside";
+import { isUserInteracting, lastPress } from "./hands";
 import { entityMark } from "./entity";
 import type { Rect } from "./layout/geometry";
 import { Actions, viewOf } from "./selection-bar";
@@ -20,20 +20,20 @@ const rectOf = (element: Element): Rect => {
 };
 
 /** Elements that the bar should not cover, because they may be read or clicked next. */
-const COVERED =
+const OBSTACLE_SELECTOR =
   "[data-pod], [data-object], [data-process], [data-cut], .card-head > *, .outside, .lb, .health-fact, " +
   ".caption :is(.said, .more, .invitation)";
 
 /** Radius of a fingertip, in pixels. */
-const FINGER = 12;
+const TOUCH_RADIUS = 12;
 
-const otherAt = (element: Element): Other => ({ ...rectOf(element), worth: 1 });
+const obstacleAt = (element: Element): Obstacle => ({ ...rectOf(element), worth: 1 });
 
 /** The anchor's text must stay readable, even if other elements get covered. The rest of a pod may be covered. */
-function wordsIn(thing: Element): readonly Other[] {
+function labelObstacles(anchor: Element): readonly Obstacle[] {
   // A machine's contents are obstacles already.
-  if (thing.matches("section")) return [];
-  const words = thing.matches("[data-pod]") ? [...thing.children] : [thing];
+  if (anchor.matches("section")) return [];
+  const words = anchor.matches("[data-pod]") ? [...anchor.children] : [anchor];
   return words.map((word) => {
     const range = document.createRange();
     range.selectNodeContents(word);
@@ -43,25 +43,25 @@ function wordsIn(thing: Element): readonly Other[] {
 }
 
 /** Keeps the bar from appearing under the pointer. */
-function underHand(): Other {
+function pointerObstacle(): Obstacle {
   const { x, y } = lastPress();
-  return { x: x - FINGER, y: y - FINGER, w: 2 * FINGER, h: 2 * FINGER, worth: 100 };
+  return { x: x - TOUCH_RADIUS, y: y - TOUCH_RADIUS, w: 2 * TOUCH_RADIUS, h: 2 * TOUCH_RADIUS, worth: 100 };
 }
 
-const isSeen = (element: Element): boolean => element.checkVisibility({ visibilityProperty: true });
+const isVisible = (element: Element): boolean => element.checkVisibility({ visibilityProperty: true });
 
 /** The entity's visible element. A hidden process falls back to its machine. */
-function drawn(around: Element, { kind, id }: Entity): Element | undefined {
+function findAnchor(container: Element, { kind, id }: Entity): Element | undefined {
   const find = (mark: string): Element | undefined =>
-    [...around.querySelectorAll(`[data-entity="${CSS.escape(mark)}"]`)].find(isSeen);
+    [...container.querySelectorAll(`[data-entity="${CSS.escape(mark)}"]`)].find(isVisible);
   const machine = kind === "process" ? entityMark("host", id.split("/")[0] ?? "") : undefined;
   return find(entityMark(kind, id)) ?? (machine === undefined ? undefined : find(machine));
 }
 
-const LOOK_MS = 250;
+const IDLE_POLL_MS = 250;
 
 /** Hides the bar after an action, once the story moves on, so that the user can watch the result. */
-function useMadeWay(entity: Entity | null): readonly [boolean, () => void] {
+function useAutoDismiss(entity: Entity | null): readonly [boolean, () => void] {
   const beat = useCluster((state) => sceneOf(state)?.beat ?? null);
   const [done, setDone] = useState<{ readonly entity: Entity; readonly beat: unknown } | null>(null);
   const [left, setLeft] = useState<Entity | null>(null);
@@ -70,8 +70,8 @@ function useMadeWay(entity: Entity | null): readonly [boolean, () => void] {
     if (!watches) return;
     const timer = setInterval(() => {
       // Stay open while the bar has keyboard focus.
-      if (!areHandsBusy() && !document.querySelector(".doings-at :focus-visible")) setLeft(entity);
-    }, LOOK_MS);
+      if (!isUserInteracting() && !document.querySelector(".doings-at :focus-visible")) setLeft(entity);
+    }, IDLE_POLL_MS);
     return () => clearInterval(timer);
   }, [watches, entity]);
   // The bar for a process is large, so actions made elsewhere dismiss it too.
@@ -86,36 +86,44 @@ function useMadeWay(entity: Entity | null): readonly [boolean, () => void] {
   return [entity !== null && left === entity, () => entity && setDone({ entity, beat })];
 }
 
-interface BesideProps {
+interface AnchoredBarProps {
   readonly entity: Entity;
   readonly onDone: () => void;
 }
 
-function Beside({ entity, onDone }: BesideProps): ReactNode {
+function AnchoredBar({ entity, onDone }: AnchoredBarProps): ReactNode {
   const bar = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     /** Relative to the anchor's corner. */
-    let last: Bar | undefined;
-    const hand = underHand();
+    let last: BarPosition | undefined;
+    const pointer = pointerObstacle();
     const place = (): void => {
       const { current } = bar;
-      const around = current?.parentElement;
-      if (!current || !around) return;
-      const thing = drawn(around, entity);
+      const container = current?.parentElement;
+      if (!current || !container) return;
+      const anchor = findAnchor(container, entity);
       // Hide the bar if the entity is not drawn: other views omit many, and the machines view omits most objects.
-      const isAway = !thing && (entity.kind === "object" || useViewState.getState().view !== "machines");
+      const isAway = !anchor && (entity.kind === "object" || useViewState.getState().view !== "machines");
       current.style.visibility = isAway ? "hidden" : "";
-      const room = rectOf(around);
+      const bounds = rectOf(container);
       const { w, h } = rectOf(current);
-      let at: Bar = { x: room.x + 16, y: room.y + 16 };
-      if (thing) {
-        const own = rectOf(thing);
-        const others = [...around.querySelectorAll(COVERED)].filter((one) => one !== thing && isSeen(one));
+      let at: BarPosition = { x: bounds.x + 16, y: bounds.y + 16 };
+      if (anchor) {
+        const own = rectOf(anchor);
+        const others = [...container.querySelectorAll(OBSTACLE_SELECTOR)].filter(
+          (one) => one !== anchor && isVisible(one),
+        );
         const before = last && { x: own.x + last.x, y: own.y + last.y };
-        at = beside(own, { w, h }, room, [hand, ...others.map(otherAt), ...wordsIn(thing)], before);
+        at = placeBar(
+          own,
+          { w, h },
+          bounds,
+          [pointer, ...others.map(obstacleAt), ...labelObstacles(anchor)],
+          before,
+        );
         last = { x: at.x - own.x, y: at.y - own.y };
       }
-      current.style.transform = `translate(${Math.round(at.x - room.x)}px, ${Math.round(at.y - room.y)}px)`;
+      current.style.transform = `translate(${Math.round(at.x - bounds.x)}px, ${Math.round(at.y - bounds.y)}px)`;
     };
     place();
     // The anchor can move between frames.
@@ -129,8 +137,8 @@ function Beside({ entity, onDone }: BesideProps): ReactNode {
     };
   }, [entity]);
   useEffect(() => {
-    window.addEventListener("resize", wakeSlowly);
-    return () => window.removeEventListener("resize", wakeSlowly);
+    window.addEventListener("resize", requestSlowPaint);
+    return () => window.removeEventListener("resize", requestSlowPaint);
   }, []);
   return (
     <section ref={bar} className="doings-at" aria-label={text.selection.label} onClickCapture={onDone}>
@@ -139,11 +147,13 @@ function Beside({ entity, onDone }: BesideProps): ReactNode {
   );
 }
 
-export function Doings(): ReactNode {
+export function FloatingActions(): ReactNode {
   usePodFlight();
   const selected = useUi((state) => state.selected);
   const cutting = useUi((state) => state.cutting);
   const there = useCluster((state) => viewOf(state, selected)) !== undefined;
-  const [hasLeft, onDone] = useMadeWay(selected);
-  return selected && there && !cutting && !hasLeft ? <Beside entity={selected} onDone={onDone} /> : null;
+  const [isDismissed, onDone] = useAutoDismiss(selected);
+  return selected && there && !cutting && !isDismissed ? (
+    <AnchoredBar entity={selected} onDone={onDone} />
+  ) : null;
 }

@@ -1,7 +1,7 @@
 /** Draws message sprites on a canvas. Shape is the primary cue and colour the secondary one. */
 import type { MessageShape } from "../../worker/protocol/protocol";
 
-export interface Ink {
+export interface CanvasPalette {
   readonly bg: string;
   readonly card: string;
   readonly text: string;
@@ -14,7 +14,7 @@ export interface Ink {
 }
 
 /** The theme's colours as the canvas needs them. */
-export function inkOf(element: Element): Ink {
+export function canvasPaletteOf(element: Element): CanvasPalette {
   const style = getComputedStyle(element);
   const read = (name: string): string => style.getPropertyValue(name).trim();
   return {
@@ -32,198 +32,198 @@ export function inkOf(element: Element): Ink {
 
 const HTTP_ERROR = 400;
 
-export function colourOf(shape: MessageShape, code: number, ink: Ink): string {
-  if (code >= HTTP_ERROR || code < 0) return ink.bad;
+export function colourOf(shape: MessageShape, code: number, palette: CanvasPalette): string {
+  if (code >= HTTP_ERROR || code < 0) return palette.bad;
   switch (shape) {
     case "watch":
-      return ink.watch;
+      return palette.watch;
     case "raft":
     case "raft-reply":
-      return ink.raft;
+      return palette.raft;
     case "traffic":
     case "call":
     case "cri":
     case "heartbeat":
-      return ink.quiet;
+      return palette.quiet;
     case "write":
     case "read":
     case "response":
-      return ink.write;
+      return palette.write;
   }
 }
 
 type Context = CanvasRenderingContext2D;
 
-function disc(to: Context, x: number, y: number, r: number): void {
-  to.beginPath();
-  to.arc(x, y, r, 0, Math.PI * 2);
+function disc(ctx: Context, x: number, y: number, r: number): void {
+  ctx.beginPath();
+  ctx.arc(x, y, r, 0, Math.PI * 2);
 }
 
-function diamond(to: Context, x: number, y: number, r: number): void {
-  to.beginPath();
-  to.moveTo(x, y - r);
-  to.lineTo(x + r, y);
-  to.lineTo(x, y + r);
-  to.lineTo(x - r, y);
-  to.closePath();
+function diamond(ctx: Context, x: number, y: number, r: number): void {
+  ctx.beginPath();
+  ctx.moveTo(x, y - r);
+  ctx.lineTo(x + r, y);
+  ctx.lineTo(x, y + r);
+  ctx.lineTo(x - r, y);
+  ctx.closePath();
 }
 
-function square(to: Context, x: number, y: number, r: number): void {
-  to.beginPath();
-  to.rect(x - r, y - r, 2 * r, 2 * r);
+function square(ctx: Context, x: number, y: number, r: number): void {
+  ctx.beginPath();
+  ctx.rect(x - r, y - r, 2 * r, 2 * r);
 }
 
 /** Plus or minus, in the middle of a reply. */
-function drawSign(to: Context, plus: boolean, x: number, y: number, r: number): void {
-  to.beginPath();
-  to.moveTo(x - r * 0.4, y);
-  to.lineTo(x + r * 0.4, y);
+function drawSign(ctx: Context, plus: boolean, x: number, y: number, r: number): void {
+  ctx.beginPath();
+  ctx.moveTo(x - r * 0.4, y);
+  ctx.lineTo(x + r * 0.4, y);
   if (plus) {
-    to.moveTo(x, y - r * 0.4);
-    to.lineTo(x, y + r * 0.4);
+    ctx.moveTo(x, y - r * 0.4);
+    ctx.lineTo(x, y + r * 0.4);
   }
-  to.lineWidth = r * 0.3;
-  to.stroke();
+  ctx.lineWidth = r * 0.3;
+  ctx.stroke();
 }
 
 /** Draws one message at a point; `r` is its radius in pixels. */
 export function drawShape(
-  to: Context,
+  ctx: Context,
   shape: MessageShape,
   code: number,
   x: number,
   y: number,
   r: number,
-  ink: Ink,
+  palette: CanvasPalette,
 ): void {
-  const colour = colourOf(shape, code, ink);
+  const colour = colourOf(shape, code, palette);
   const filled = (): void => {
-    to.fillStyle = colour;
-    to.strokeStyle = ink.bg;
-    to.lineWidth = r * 0.36;
-    to.stroke();
-    to.fill();
+    ctx.fillStyle = colour;
+    ctx.strokeStyle = palette.bg;
+    ctx.lineWidth = r * 0.36;
+    ctx.stroke();
+    ctx.fill();
   };
   const hollow = (): void => {
-    to.fillStyle = ink.bg;
-    to.strokeStyle = colour;
-    to.lineWidth = r * 0.42;
-    to.fill();
-    to.stroke();
+    ctx.fillStyle = palette.bg;
+    ctx.strokeStyle = colour;
+    ctx.lineWidth = r * 0.42;
+    ctx.fill();
+    ctx.stroke();
   };
   switch (shape) {
     case "write":
-      disc(to, x, y, r);
+      disc(ctx, x, y, r);
       filled();
       return;
     case "read":
-      disc(to, x, y, r * 0.82);
+      disc(ctx, x, y, r * 0.82);
       hollow();
       return;
     case "response":
-      disc(to, x, y, r * 0.85);
+      disc(ctx, x, y, r * 0.85);
       hollow();
-      to.beginPath();
-      to.arc(x, y, r * 0.85, Math.PI / 2, Math.PI * 1.5);
-      to.fillStyle = colour;
-      to.fill();
+      ctx.beginPath();
+      ctx.arc(x, y, r * 0.85, Math.PI / 2, Math.PI * 1.5);
+      ctx.fillStyle = colour;
+      ctx.fill();
       return;
     case "watch":
-      diamond(to, x, y, r * 1.25);
+      diamond(ctx, x, y, r * 1.25);
       filled();
       return;
     case "raft":
-      square(to, x, y, r * 0.88);
+      square(ctx, x, y, r * 0.88);
       filled();
       return;
     case "raft-reply":
-      square(to, x, y, r * 0.82);
+      square(ctx, x, y, r * 0.82);
       hollow();
-      drawSign(to, code > 0, x, y, r);
+      drawSign(ctx, code > 0, x, y, r);
       return;
     case "call":
-      disc(to, x, y, r * 0.5);
+      disc(ctx, x, y, r * 0.5);
       hollow();
       return;
     case "cri":
-      square(to, x, y, r * 0.42);
+      square(ctx, x, y, r * 0.42);
       filled();
       return;
     case "heartbeat":
     case "traffic":
-      disc(to, x, y, r * 0.5);
+      disc(ctx, x, y, r * 0.5);
       filled();
   }
 }
 
-export function drawCross(to: Context, x: number, y: number, r: number, ink: Ink): void {
-  to.beginPath();
-  to.moveTo(x - r, y - r);
-  to.lineTo(x + r, y + r);
-  to.moveTo(x + r, y - r);
-  to.lineTo(x - r, y + r);
-  to.lineCap = "round";
-  to.lineWidth = r * 0.5 + 2;
-  to.strokeStyle = ink.bg;
-  to.stroke();
-  to.lineWidth = r * 0.5;
-  to.strokeStyle = ink.bad;
-  to.stroke();
+export function drawCross(ctx: Context, x: number, y: number, r: number, palette: CanvasPalette): void {
+  ctx.beginPath();
+  ctx.moveTo(x - r, y - r);
+  ctx.lineTo(x + r, y + r);
+  ctx.moveTo(x + r, y - r);
+  ctx.lineTo(x - r, y + r);
+  ctx.lineCap = "round";
+  ctx.lineWidth = r * 0.5 + 2;
+  ctx.strokeStyle = palette.bg;
+  ctx.stroke();
+  ctx.lineWidth = r * 0.5;
+  ctx.strokeStyle = palette.bad;
+  ctx.stroke();
 }
 
 /** Draws a "no entry" sign where a policy blocked a message. */
-export function drawNoEntry(to: Context, x: number, y: number, r: number, ink: Ink): void {
-  disc(to, x, y, r * 1.5);
-  to.fillStyle = ink.bad;
-  to.strokeStyle = ink.bg;
-  to.lineWidth = r * 0.5;
-  to.stroke();
-  to.fill();
-  to.beginPath();
-  to.moveTo(x - r * 0.8, y);
-  to.lineTo(x + r * 0.8, y);
-  to.lineCap = "butt";
-  to.lineWidth = r * 0.55;
-  to.stroke();
+export function drawNoEntry(ctx: Context, x: number, y: number, r: number, palette: CanvasPalette): void {
+  disc(ctx, x, y, r * 1.5);
+  ctx.fillStyle = palette.bad;
+  ctx.strokeStyle = palette.bg;
+  ctx.lineWidth = r * 0.5;
+  ctx.stroke();
+  ctx.fill();
+  ctx.beginPath();
+  ctx.moveTo(x - r * 0.8, y);
+  ctx.lineTo(x + r * 0.8, y);
+  ctx.lineCap = "butt";
+  ctx.lineWidth = r * 0.55;
+  ctx.stroke();
 }
 
 /** The head of an arrow in front of a sprite. */
-export function drawHead(to: Context, x: number, y: number, angle: number, r: number, colour: string): void {
-  to.save();
-  to.translate(x, y);
-  to.rotate(angle);
-  to.beginPath();
-  to.moveTo(r * 2.5, 0);
-  to.lineTo(r * 1.4, -r * 0.8);
-  to.lineTo(r * 1.4, r * 0.8);
-  to.closePath();
-  to.fillStyle = colour;
-  to.fill();
-  to.restore();
+export function drawHead(ctx: Context, x: number, y: number, angle: number, r: number, colour: string): void {
+  ctx.save();
+  ctx.translate(x, y);
+  ctx.rotate(angle);
+  ctx.beginPath();
+  ctx.moveTo(r * 2.5, 0);
+  ctx.lineTo(r * 1.4, -r * 0.8);
+  ctx.lineTo(r * 1.4, r * 0.8);
+  ctx.closePath();
+  ctx.fillStyle = colour;
+  ctx.fill();
+  ctx.restore();
 }
 
 /** Draws a label beside a point, clamped to the canvas. `scale` enlarges it for reading at a distance. */
 export function drawLabel(
-  to: Context,
+  ctx: Context,
   label: string,
   x: number,
   y: number,
   width: number,
-  ink: Ink,
+  palette: CanvasPalette,
   scale = 1,
 ): void {
-  to.font = `500 ${11.5 * scale}px "Inter Variable", system-ui, sans-serif`;
-  const w = to.measureText(label).width + 14 * scale;
+  ctx.font = `500 ${11.5 * scale}px "Inter Variable", system-ui, sans-serif`;
+  const w = ctx.measureText(label).width + 14 * scale;
   const left = Math.max(4, Math.min(x + 10, width - w - 4));
   const top = Math.max(4, y - 28);
-  to.beginPath();
-  to.roundRect(left, top, w, 20 * scale, 6);
-  to.fillStyle = ink.card;
-  to.strokeStyle = ink.line;
-  to.lineWidth = 1;
-  to.fill();
-  to.stroke();
-  to.fillStyle = ink.text;
-  to.textBaseline = "middle";
-  to.fillText(label, left + 7 * scale, top + 10.5 * scale);
+  ctx.beginPath();
+  ctx.roundRect(left, top, w, 20 * scale, 6);
+  ctx.fillStyle = palette.card;
+  ctx.strokeStyle = palette.line;
+  ctx.lineWidth = 1;
+  ctx.fill();
+  ctx.stroke();
+  ctx.fillStyle = palette.text;
+  ctx.textBaseline = "middle";
+  ctx.fillText(label, left + 7 * scale, top + 10.5 * scale);
 }

@@ -8,7 +8,7 @@ import type { PodView } from "../../worker/protocol/protocol";
 import { currentScene, sceneOf, useCluster } from "../store/cluster-store";
 import { svgPath } from "./layout/geometry";
 import type { StageLayout } from "./layout/layout";
-import type { Picture } from "./routes";
+import type { StageGeometry } from "./routes";
 import { useTruth } from "./use-scene";
 import { controlWires, serviceWires, type Wire } from "./wire-paths";
 
@@ -53,7 +53,7 @@ function edgeOf(wire: Wire): WireEdge {
   };
 }
 
-export function useEdges(layout: StageLayout, picture: Picture): WireEdge[] {
+export function useEdges(layout: StageLayout, picture: StageGeometry): WireEdge[] {
   const control = useMemo(() => controlWires(layout).map(edgeOf), [layout]);
   const services = useCluster(
     useShallow((state) => picture.shown.map(({ id }) => sceneOf(state)?.services[id])),

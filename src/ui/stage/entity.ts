@@ -87,7 +87,7 @@ export const entityHandlers = {
 };
 
 /** While an entity has focus, Space still toggles playback, as elsewhere on the stage. */
-export const onEntity = (): boolean => document.activeElement?.hasAttribute("data-entity") ?? false;
+export const isEntityFocused = (): boolean => document.activeElement?.hasAttribute("data-entity") ?? false;
 
 /** Handles a click on the background. */
 export const clearSelection = (): void => {

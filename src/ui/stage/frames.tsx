@@ -4,7 +4,7 @@ import { PartSign } from "../components/glyphs";
 import { text } from "../i18n/text";
 import { styleOf } from "./layout/geometry";
 import type { StageLayout } from "./layout/layout";
-import { partName } from "./process-marks";
+import { processDisplayName } from "./process-marks";
 
 export function Frames({ layout }: { readonly layout: StageLayout }): ReactNode {
   return (
@@ -20,7 +20,7 @@ export function Frames({ layout }: { readonly layout: StageLayout }): ReactNode 
                 <b>{row === "masters" ? text.stage.controlPlane : text.stage.workers}</b>
                 {signs.map((part) => (
                   <span key={part}>
-                    <PartSign part={part} /> {partName(part)}
+                    <PartSign part={part} /> {processDisplayName(part)}
                   </span>
                 ))}
               </p>

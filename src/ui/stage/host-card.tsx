@@ -19,12 +19,12 @@ interface HostProps {
 export const isRunning = ({ powered, faults }: HostView): boolean =>
   powered && !faults?.includes("machine-frozen");
 
-export const nodeWord = (host: HostView): string => host.node?.word ?? "Unknown";
+export const nodeStatusText = (host: HostView): string => host.node?.word ?? "Unknown";
 
 /** The believed node status. `quiet` hides it while Ready. In a twin, a managed master has no Node. */
-export function NodeWord({ host, quiet }: HostProps & { readonly quiet: boolean }): ReactNode {
+export function NodeStatusLabel({ host, quiet }: HostProps & { readonly quiet: boolean }): ReactNode {
   const isManaged = useCluster((state) => state.twin !== null) && host.kind === "master" && !host.node;
-  const word = nodeWord(host);
+  const word = nodeStatusText(host);
   return (
     !isManaged &&
     !(quiet && word === "Ready") && (
@@ -44,7 +44,7 @@ export function HostSize({ host }: HostProps): ReactNode {
 export function HostName({ host }: HostProps): ReactNode {
   const off = useTruth() && !host.powered;
   const name = useCluster(({ config }) => withShortNames(config)(host.id));
-  const state = `${host.id}: ${nodeWord(host)}${off ? `, ${text.stage.noPower}` : ""}`;
+  const state = `${host.id}: ${nodeStatusText(host)}${off ? `, ${text.stage.noPower}` : ""}`;
   return (
     <button
       type="button"
@@ -99,7 +99,7 @@ export function HostHead({ host, wordBelow = false, children }: HostHeadProps): 
     <div className="card-head">
       <HostName host={host} />
       {!wordBelow && <HostSize host={host} />}
-      {!wordBelow && <NodeWord host={host} quiet={false} />}
+      {!wordBelow && <NodeStatusLabel host={host} quiet={false} />}
       <span className="aside">
         {children}
         <HostSigns host={host} />
@@ -116,7 +116,7 @@ export function HostCard({ host, className, ...rest }: HostProps & ComponentProp
       className={clsx("card", className, truth && !host.powered && "off", selected && "selected")}
       data-host={host.id}
       data-entity={entityMark("host", host.id)}
-      data-believed={nodeWord(host)}
+      data-believed={nodeStatusText(host)}
       data-actual={host.powered ? "on" : "off"}
       aria-label={host.id}
       {...rest}

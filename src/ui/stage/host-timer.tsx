@@ -6,13 +6,13 @@ import { TimerRing } from "./timer-ring";
 import { usePodsOf } from "./use-scene";
 
 /** With less than this fraction left, renewal is overdue: it happens every quarter of the lease. */
-const LATE_BELOW = 0.7;
+const OVERDUE_BELOW = 0.7;
 
 /** The node's lease, which the kubelet renews. */
 function LeaseRing({ host: { node } }: { readonly host: HostView }): ReactNode {
   if (!node || node.leaseDuration === 0) return null;
   const end = node.leaseRenewed + node.leaseDuration;
-  return <TimerRing start={node.leaseRenewed} end={end} lateBelow={LATE_BELOW} words={text.stage.lease} />;
+  return <TimerRing start={node.leaseRenewed} end={end} lateBelow={OVERDUE_BELOW} words={text.stage.lease} />;
 }
 
 /** Average width of a letter of the lease's label, in px. */

@@ -9,10 +9,10 @@ type Counted = Pick<WorkloadView, "id" | "kind" | "want" | "believedReady" | "re
  */
 export const needsAttention = (
   { id, kind, want, believedReady, reallyReady }: Counted,
-  told: readonly string[],
+  highlighted: readonly string[],
   truth: boolean,
 ): boolean =>
-  told.includes(id) ||
+  highlighted.includes(id) ||
   believedReady !== want ||
   (truth && reallyReady !== want) ||
   (want === 0 && kind !== "Job" && kind !== "DaemonSet");

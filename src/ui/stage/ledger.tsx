@@ -8,14 +8,14 @@ import { compareText } from "../../shared/compare";
 import { baseName } from "../../shared/path";
 import { changeImage } from "../actions/pod-actions";
 import { isScalable } from "../actions/requests";
-import { isOffered, scaleBy, scaleTo, useWishes } from "../actions/scaling";
+import { canScaleTo, scaleBy, scaleTo, usePendingReplicas } from "../actions/scaling";
 import { Button } from "../components/button";
-import { LookSign } from "../components/glyphs";
-import type { LookName } from "../components/glyphs";
-import { InTurn } from "../components/in-turn";
+import { PodStateIcon } from "../components/glyphs";
+import type { PodIconName } from "../components/glyphs";
+import { Staggered } from "../components/in-turn";
 import { text } from "../i18n/text";
-import { heldText } from "../i18n/views";
-import { useNear } from "../hooks/near";
+import { rolloutBlockerText } from "../i18n/views";
+import { useInViewport } from "../hooks/near";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import { inspect, useUi } from "../store/ui-store";
 import type { PodView, ReplicaSetView, WorkloadView } from "../../worker/protocol/protocol";
@@ -23,11 +23,11 @@ import { entityMark } from "./entity";
 import { needsAttention } from "./ledger-attention";
 import { fillOf, lookOf } from "./pod-level";
 import { useSelected, useTruth } from "./use-scene";
-import { useWorkloadSign } from "./workload-signs";
+import { useWorkloadLetter } from "./workload-signs";
 
 /** Above this count, squares are drawn small. Pods beyond `MAX_SQUARES` are only counted. */
-const MANY = 16;
-const TOO_MANY = 60;
+const MAX_LARGE_SQUARES = 16;
+const MAX_SQUARES = 60;
 
 /** Encodes a pod's look, fill and `recorded` flag as a string. */
 const marksOf = (pod: PodView | undefined, truth: boolean): string =>
@@ -38,7 +38,7 @@ function Square({ marks, signed }: { readonly marks: string; readonly signed: bo
   const [look = "", fill, recorded] = marks.split(" ");
   return (
     <i className="pod" data-look={look} data-fill={fill} data-recorded={recorded}>
-      {signed && <LookSign look={look as LookName} size={11} />}
+      {signed && <PodStateIcon look={look as PodIconName} size={11} />}
     </i>
   );
 }
@@ -49,17 +49,17 @@ function Squares({ uids, want }: { readonly uids: readonly string[]; readonly wa
   const marks = useCluster((state) => {
     const pods = sceneOf(state)?.pods;
     return uids
-      .slice(0, TOO_MANY)
+      .slice(0, MAX_SQUARES)
       .map((uid) => marksOf(pods?.[uid], truth))
       .join("|");
   });
   const all = Math.max(want, uids.length);
-  const shown = Math.min(TOO_MANY, all);
+  const shown = Math.min(MAX_SQUARES, all);
   const list = uids.length === 0 ? [] : marks.split("|");
   return (
-    <div className="squares" data-many={shown > MANY} aria-hidden>
+    <div className="squares" data-many={shown > MAX_LARGE_SQUARES} aria-hidden>
       {Array.from({ length: shown }, (_, at) => (
-        <Square key={uids[at] ?? at} marks={list[at] ?? ""} signed={shown <= MANY} />
+        <Square key={uids[at] ?? at} marks={list[at] ?? ""} signed={shown <= MAX_LARGE_SQUARES} />
       ))}
       {all > shown && <span>{text.stage.more(all - shown)}</span>}
     </div>
@@ -67,7 +67,7 @@ function Squares({ uids, want }: { readonly uids: readonly string[]; readonly wa
 }
 
 /** More would push the buttons out of the row. */
-const MOST_DIGITS = 6;
+const MAX_DIGITS = 6;
 
 /** Replica count field. Commits on Enter or blur. */
 function WantField(props: { readonly workload: WorkloadView; readonly wanted: number }): ReactNode {
@@ -90,7 +90,7 @@ function WantField(props: { readonly workload: WorkloadView; readonly wanted: nu
       inputMode="numeric"
       aria-label={text.ledger.wantField(workload.name)}
       value={shown}
-      maxLength={MOST_DIGITS}
+      maxLength={MAX_DIGITS}
       onFocus={(event) => event.target.select()}
       onChange={(event) => setTyped(event.target.value.replace(/\D/g, ""))}
       onBlur={commit}
@@ -100,7 +100,7 @@ function WantField(props: { readonly workload: WorkloadView; readonly wanted: nu
 }
 
 function Scaler({ workload }: { readonly workload: WorkloadView }): ReactNode {
-  const wanted = useWishes((wishes) => wishes[workload.id]) ?? workload.want;
+  const wanted = usePendingReplicas((wishes) => wishes[workload.id]) ?? workload.want;
   return (
     <span className="scaler">
       <Button
@@ -108,7 +108,7 @@ function Scaler({ workload }: { readonly workload: WorkloadView }): ReactNode {
         icon
         className="small"
         label={text.ledger.fewer(workload.name)}
-        disabled={!isOffered(workload, wanted - 1)}
+        disabled={!canScaleTo(workload, wanted - 1)}
         onClick={() => scaleBy(workload, -1)}
       >
         <Minus size={14} />
@@ -119,7 +119,7 @@ function Scaler({ workload }: { readonly workload: WorkloadView }): ReactNode {
         icon
         className="small"
         label={text.ledger.more(workload.name)}
-        disabled={!isOffered(workload, wanted + 1)}
+        disabled={!canScaleTo(workload, wanted + 1)}
         onClick={() => scaleBy(workload, 1)}
       >
         <Plus size={14} />
@@ -129,7 +129,7 @@ function Scaler({ workload }: { readonly workload: WorkloadView }): ReactNode {
 }
 
 /** A Job runs to completion, so show completions instead of replica counts. */
-function SaidOfJob({ workload }: { readonly workload: WorkloadView }): ReactNode {
+function JobProgress({ workload }: { readonly workload: WorkloadView }): ReactNode {
   const done = useCluster((state) => {
     const pods = sceneOf(state)?.pods;
     return workload.pods.filter((uid) => pods?.[uid]?.look === "succeeded").length;
@@ -140,7 +140,7 @@ function SaidOfJob({ workload }: { readonly workload: WorkloadView }): ReactNode
 function Counts({ workload }: { readonly workload: WorkloadView }): ReactNode {
   const truth = useTruth();
   const { id, kind, want, believedReady, reallyReady } = workload;
-  const wish = useWishes((wishes) => wishes[id]) ?? want;
+  const pending = usePendingReplicas((wishes) => wishes[id]) ?? want;
   return (
     <>
       <dl className="counts">
@@ -160,7 +160,7 @@ function Counts({ workload }: { readonly workload: WorkloadView }): ReactNode {
           </>
         )}
       </dl>
-      {wish !== want && <div className="said asking">{text.ledger.asking(want, wish)}</div>}
+      {pending !== want && <div className="said asking">{text.ledger.asking(want, pending)}</div>}
     </>
   );
 }
@@ -202,7 +202,7 @@ function Rollout({ workload, brief = false }: Brief & { readonly workload: Workl
           <SetRow key={set.uid} set={set} uids={workload.pods.filter((_, at) => owners[at] === set.uid)} />
         ))}
       {!brief && <div className="said">{text.ledger.bounds(workload.maxTotal, workload.minAvailable)}</div>}
-      {!brief && workload.blockedBy && <div className="said">{heldText(workload)}</div>}
+      {!brief && workload.blockedBy && <div className="said">{rolloutBlockerText(workload)}</div>}
     </>
   );
 }
@@ -214,7 +214,7 @@ interface RowProps extends Brief {
 }
 
 const WorkloadRow = memo(function WorkloadRow({ id, isOfMany, brief = false }: RowProps): ReactNode {
-  const [row, isNear] = useNear<HTMLLIElement>(isOfMany);
+  const [row, isNear] = useInViewport<HTMLLIElement>(isOfMany);
   const workload = useCluster((state) => sceneOf(state)?.workloads[id]);
   const selected = useSelected("workload", id);
   const truth = useTruth();
@@ -235,7 +235,7 @@ const WorkloadRow = memo(function WorkloadRow({ id, isOfMany, brief = false }: R
 function RowContent({ workload, brief = false }: Brief & { readonly workload: WorkloadView }): ReactNode {
   const scalable = isScalable(workload.kind);
   const { id, images } = workload;
-  const sign = useWorkloadSign(id);
+  const sign = useWorkloadLetter(id);
   return (
     <>
       <div className="ledger-head">
@@ -250,7 +250,7 @@ function RowContent({ workload, brief = false }: Brief & { readonly workload: Wo
           {workload.name}
         </button>
       </div>
-      {workload.kind === "Job" ? <SaidOfJob workload={workload} /> : <Counts workload={workload} />}
+      {workload.kind === "Job" ? <JobProgress workload={workload} /> : <Counts workload={workload} />}
       {images[0] !== undefined && (
         <button
           type="button"
@@ -273,22 +273,22 @@ function RowContent({ workload, brief = false }: Brief & { readonly workload: Wo
 }
 
 /** Rows mounted per task. Mounting hundreds at once would freeze the page. */
-const AT_ONCE = 20;
+const BATCH_SIZE = 20;
 
 function Rows({ ids, brief = false }: Brief & { readonly ids: readonly string[] }): ReactNode {
-  const isOfMany = useCluster((state) => listsOf(state).workloads.length > AT_ONCE);
+  const isOfMany = useCluster((state) => listsOf(state).workloads.length > BATCH_SIZE);
   const rows = ids.map((id) => <WorkloadRow key={id} id={id} isOfMany={isOfMany} brief={brief} />);
   const later = Array.from(
-    { length: Math.max(0, Math.ceil(rows.length / AT_ONCE) - 1) },
-    (_, i) => (i + 1) * AT_ONCE,
+    { length: Math.max(0, Math.ceil(rows.length / BATCH_SIZE) - 1) },
+    (_, i) => (i + 1) * BATCH_SIZE,
   );
   return (
     <ul className="m-0 list-none p-0">
-      {rows.slice(0, AT_ONCE)}
+      {rows.slice(0, BATCH_SIZE)}
       {later.map((from) => (
-        <InTurn key={from} last>
-          {rows.slice(from, from + AT_ONCE)}
-        </InTurn>
+        <Staggered key={from} last>
+          {rows.slice(from, from + BATCH_SIZE)}
+        </Staggered>
       ))}
     </ul>
   );
@@ -312,9 +312,9 @@ function ByNamespace({ ids }: { readonly ids: readonly string[] }): ReactNode {
     <>
       {first}
       {others.map((section) => (
-        <InTurn key={section.key} last>
+        <Staggered key={section.key} last>
           {section}
-        </InTurn>
+        </Staggered>
       ))}
     </>
   );
@@ -328,9 +328,10 @@ function SystemRows({ ids, brief = false }: Brief & { readonly ids: readonly str
   const open = useCluster(
     useShallow((state) => {
       const scene = sceneOf(state);
-      const told = [selected, ...(scene?.beat?.about ?? [])];
+      const highlighted = [selected, ...(scene?.beat?.about ?? [])];
       return ids.filter(
-        (id) => isUnfolded || (scene?.workloads[id] && needsAttention(scene.workloads[id], told, truth)),
+        (id) =>
+          isUnfolded || (scene?.workloads[id] && needsAttention(scene.workloads[id], highlighted, truth)),
       );
     }),
   );
@@ -364,9 +365,9 @@ export function Ledger({ brief = false }: Brief): ReactNode {
       {mostStandIn && <p className="stand-ins">{text.pod.mostStandIn}</p>}
       {isTwin && !brief ? <ByNamespace ids={own} /> : <Rows ids={own} brief={brief} />}
       {system.length > 0 && (
-        <InTurn last>
+        <Staggered last>
           <SystemRows ids={system} brief={brief} />
-        </InTurn>
+        </Staggered>
       )}
     </section>
   );

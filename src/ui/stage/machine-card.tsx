@@ -8,7 +8,7 @@ import { text } from "../i18n/text";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { run } from "../store/session";
 import { useUi } from "../store/ui-store";
-import { HostCard, HostName, HostSigns, HostSize, isRunning, NodeWord } from "./host-card";
+import { HostCard, HostName, HostSigns, HostSize, isRunning, NodeStatusLabel } from "./host-card";
 import { HostTimer, KubeletLease } from "./host-timer";
 import { styleOf } from "./layout/geometry";
 import { MachinePods, type MachineProps } from "./machine-pods";
@@ -27,17 +27,17 @@ function FoldedParts({
 }): ReactNode {
   // Collapse when the selection or the session changes.
   const now = `${useCluster((state) => state.session)} ${useUi((state) => state.selected?.id ?? "")}`;
-  const [askedAt, setAskedAt] = useState("");
-  if (askedAt !== "" && askedAt !== now) setAskedAt("");
-  const isAsked = askedAt === now;
+  const [expandedAt, setExpandedAt] = useState("");
+  if (expandedAt !== "" && expandedAt !== now) setExpandedAt("");
+  const isExpanded = expandedAt === now;
   const selected = useSelectedOf("process");
   const truth = useTruth();
-  const isTold = useCluster(
+  const isNarrated = useCluster(
     (state) => host.powered && parts.some(({ id }) => sceneOf(state)?.beat?.about.includes(id)),
   );
   const isOpen =
-    isAsked ||
-    isTold ||
+    isExpanded ||
+    isNarrated ||
     parts.some((part) => part.id === selected || (truth && isRunning(host) && isStopped(part)));
   const label = text.stage.nodeParts(host.id);
   return (
@@ -51,7 +51,7 @@ function FoldedParts({
           title={label}
           onClick={(event) => {
             event.stopPropagation();
-            setAskedAt(isAsked ? "" : now);
+            setExpandedAt(isExpanded ? "" : now);
           }}
         >
           {parts.map(({ id }) => (
@@ -73,31 +73,31 @@ const DENSITY = { figures: "full", names: "full", small: "medium", signs: "narro
 export const MachineCard = memo(function MachineCard({ id, plan, places }: MachineProps): ReactNode {
   const host = useHost(id);
   const truth = useTruth();
-  const isTold = useCluster((state) => sceneOf(state)?.beat?.about.includes(id) === true);
+  const isNarrated = useCluster((state) => sceneOf(state)?.beat?.about.includes(id) === true);
   if (!host) return null;
   const { form, parts, head, resources, runtime, system } = plan;
   const isWorker = host.kind === "worker";
-  const isAmong = isWorker && form === "signs";
-  const hasWord = isWorker && !isAmong && head.w >= 190;
+  const isCompact = isWorker && form === "signs";
+  const hasWord = isWorker && !isCompact && head.w >= 190;
   const folded = host.processes.filter(({ name }) => !parts.has(name));
   const powerOn = (): void => attempt(text.menu.powerOn, run({ type: "power-on", host: id }));
   return (
     <HostCard
       host={host}
-      className={isAmong ? "machine among" : "machine"}
+      className={isCompact ? "machine among" : "machine"}
       data-kind={host.kind}
       data-form={form}
       data-density={DENSITY[form]}
-      data-told-here={isTold}
+      data-told-here={isNarrated}
       data-beyond={false}
       data-small={!isWorker && form === "signs" ? "" : undefined}
-      data-open={!isAmong}
+      data-open={!isCompact}
       data-pods={places.get(0)?.level}
       data-narrow={plan.w < 228 || undefined}
     >
       <div className="card-head" style={styleOf(head)}>
         <HostName host={host} />
-        {hasWord && <NodeWord host={host} quiet={false} />}
+        {hasWord && <NodeStatusLabel host={host} quiet={false} />}
       </div>
       {resources && (
         <div className="meters" style={styleOf(resources)}>
@@ -117,7 +117,7 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
               form={form}
               etcd={name === "etcd" ? host.etcd : undefined}
             >
-              {name === "kubelet" && !isAmong && <KubeletLease host={host} width={rect.w} />}
+              {name === "kubelet" && !isCompact && <KubeletLease host={host} width={rect.w} />}
             </ProcessBox>
           )
         );
@@ -125,12 +125,12 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
       <MachinePods id={id} plan={plan} places={places} />
       {isWorker && (
         <div className="countdown" style={system && styleOf(system)}>
-          <HostTimer host={host} withLease={isAmong} />
+          <HostTimer host={host} withLease={isCompact} />
         </div>
       )}
       <div className="tray">
         {folded.length > 0 && <FoldedParts host={host} parts={folded} />}
-        {!hasWord && <NodeWord host={host} quiet />}
+        {!hasWord && <NodeStatusLabel host={host} quiet />}
         <span className="done" data-alone={host.powered ? undefined : !isWorker}>
           <HostSigns host={host} />
           {truth && !host.powered && plan.w >= 140 && (

@@ -8,12 +8,12 @@ import type { CardPlan } from "./layout/card-plans";
 import { styleOf, type Rect } from "./layout/geometry";
 import { lettersIn, systemButton, type PodPlaces } from "./layout/pod-places";
 import { PodCell } from "./pod-cell";
-import { useComings } from "./pod-grid";
+import { usePodChanges } from "./pod-grid";
 import { PodStack } from "./pod-stack";
 import { useUnfolded } from "./unfolded";
 import { usePodsOf, useSelectedOf, useTruth } from "./use-scene";
 
-function SystemMark({
+function SystemPodsBadge({
   host,
   count,
   rect,
@@ -53,7 +53,7 @@ export const MachinePods = memo(function MachinePods({ id, plan, places }: Machi
   const pods = usePodsOf(id);
   const truth = useTruth();
   const selected = useSelectedOf("pod");
-  const { born, left } = useComings(pods);
+  const { born, left } = usePodChanges(pods);
   const styles = useMemo(() => new Map([...places].map(([slot, place]) => [slot, styleOf(place)])), [places]);
   if (places.size === 0 && pods.length > 0)
     return (
@@ -90,7 +90,9 @@ export const MachinePods = memo(function MachinePods({ id, plan, places }: Machi
           )
         );
       })}
-      {plan.system && system > 0 && <SystemMark host={id} count={system} rect={systemButton(plan.system)} />}
+      {plan.system && system > 0 && (
+        <SystemPodsBadge host={id} count={system} rect={systemButton(plan.system)} />
+      )}
     </>
   );
 });

@@ -1,7 +1,7 @@
 /** Draws short, non-overlapping labels on message sprites. */
-import type { Ink } from "./draw";
+import type { CanvasPalette } from "./draw";
 
-export interface Mark {
+export interface CanvasLabel {
   readonly text: string;
   /** Centre, in pixels. */
   readonly x: number;
@@ -11,47 +11,48 @@ export interface Mark {
 }
 
 /** Label size in pixels. Estimated, because measuring is slow and the labels are digits. */
-const DIGIT = 7;
-const AIR = 4;
+const DIGIT_WIDTH = 7;
+const PADDING = 4;
 const HEIGHT = 14;
 
-const widthOf = ({ text }: Mark, scale: number): number => (text.length * DIGIT + AIR) * scale;
+const widthOf = ({ text }: CanvasLabel, scale: number): number =>
+  (text.length * DIGIT_WIDTH + PADDING) * scale;
 
 /** Drops labels that overlap an earlier one. */
-export function withRoom(marks: readonly Mark[], scale = 1): Mark[] {
-  const placed: Mark[] = [];
-  for (const mark of marks) {
+export function withoutOverlaps(labels: readonly CanvasLabel[], scale = 1): CanvasLabel[] {
+  const placed: CanvasLabel[] = [];
+  for (const label of labels) {
     const free = placed.every(
       (other) =>
-        Math.abs(mark.y - other.y) >= HEIGHT * scale ||
-        2 * Math.abs(mark.x - other.x) >= widthOf(mark, scale) + widthOf(other, scale),
+        Math.abs(label.y - other.y) >= HEIGHT * scale ||
+        2 * Math.abs(label.x - other.x) >= widthOf(label, scale) + widthOf(other, scale),
     );
-    if (free) placed.push(mark);
+    if (free) placed.push(label);
   }
   return placed;
 }
 
 /** Draws the labels that fit. Failures take priority, then the newest, which are last in the list. */
-export function paintMarks(
-  to: CanvasRenderingContext2D,
-  marks: readonly Mark[],
-  { bad, bg }: Ink,
+export function paintMessageLabels(
+  ctx: CanvasRenderingContext2D,
+  labels: readonly CanvasLabel[],
+  { bad, bg }: CanvasPalette,
   scale: number,
 ): void {
-  const failed = marks.filter(({ colour }) => colour === bad);
-  const others = marks.filter(({ colour }) => colour !== bad);
-  to.font = `600 ${11 * scale}px "Inter Variable", system-ui, sans-serif`;
-  to.textBaseline = "middle";
-  to.textAlign = "center";
-  to.lineJoin = "round";
-  to.lineWidth = 3;
-  to.strokeStyle = bg;
-  for (const { text, x, y, colour, alpha } of withRoom([...failed, ...others.toReversed()], scale)) {
-    to.globalAlpha = alpha;
-    to.strokeText(text, x, y);
-    to.fillStyle = colour;
-    to.fillText(text, x, y);
+  const failed = labels.filter(({ colour }) => colour === bad);
+  const others = labels.filter(({ colour }) => colour !== bad);
+  ctx.font = `600 ${11 * scale}px "Inter Variable", system-ui, sans-serif`;
+  ctx.textBaseline = "middle";
+  ctx.textAlign = "center";
+  ctx.lineJoin = "round";
+  ctx.lineWidth = 3;
+  ctx.strokeStyle = bg;
+  for (const { text, x, y, colour, alpha } of withoutOverlaps([...failed, ...others.toReversed()], scale)) {
+    ctx.globalAlpha = alpha;
+    ctx.strokeText(text, x, y);
+    ctx.fillStyle = colour;
+    ctx.fillText(text, x, y);
   }
-  to.globalAlpha = 1;
-  to.textAlign = "start";
+  ctx.globalAlpha = 1;
+  ctx.textAlign = "start";
 }

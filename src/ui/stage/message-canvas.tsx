@@ -7,13 +7,13 @@ import { useEffect, useLayoutEffect, useRef } from "react";
 import type { ReactNode, RefObject } from "react";
 import { useReducedMotion } from "../hooks/use-media";
 import { onMessages } from "../store/messages";
-import { onPaint, wake } from "../store/ticker";
+import { onPaint, requestPaint } from "../store/ticker";
 import { useUi } from "../store/ui-store";
-import type { Picture } from "./routes";
+import type { StageGeometry } from "./routes";
 import { ScenePainter } from "./scene-painter";
 
 interface MessageCanvasProps {
-  readonly layout: Picture;
+  readonly layout: StageGeometry;
   /** The element whose pointer events trigger hover labels. */
   readonly stage: RefObject<HTMLElement | null>;
 }
@@ -26,47 +26,47 @@ export function MessageCanvas({ layout, stage }: MessageCanvasProps): ReactNode 
   const painting = useRef<ScenePainter>(undefined);
   useLayoutEffect(() => {
     first.current = layout;
-    painting.current?.move(layout);
-    wake();
+    painting.current?.setLayout(layout);
+    requestPaint();
   }, [layout]);
   useEffect(() => {
     const element = canvas.current;
-    const around = stage.current;
-    if (!element || !around) return;
+    const container = stage.current;
+    if (!element || !container) return;
     const painter = new ScenePainter(element, first.current, {
       still,
       camera: () => flow.getState().transform,
     });
     painting.current = painter;
     const fit = (): void => {
-      painter.resize(around.clientWidth, around.clientHeight, devicePixelRatio);
-      wake();
+      painter.resize(container.clientWidth, container.clientHeight, devicePixelRatio);
+      requestPaint();
     };
     // Also fires for the initial size, after layout.
     const observer = new ResizeObserver(fit);
-    observer.observe(around);
+    observer.observe(container);
     const point = (event: PointerEvent): void => {
-      const box = around.getBoundingClientRect();
-      if (painter.point(event.clientX - box.left, event.clientY - box.top)) wake();
+      const box = container.getBoundingClientRect();
+      if (painter.setPointer(event.clientX - box.left, event.clientY - box.top)) requestPaint();
     };
-    around.addEventListener("pointermove", point);
+    container.addEventListener("pointermove", point);
     let last = flow.getState().transform;
-    const ends = [
+    const unsubscribes = [
       onPaint((now, time) => painter.paint(now, time)),
-      onMessages(wake),
+      onMessages(requestPaint),
       flow.subscribe((state) => {
         if (state.transform === last) return;
         last = state.transform;
-        wake();
+        requestPaint();
       }),
       useUi.subscribe((state, before) => {
-        if (state.density !== before.density || state.selected !== before.selected) wake();
+        if (state.density !== before.density || state.selected !== before.selected) requestPaint();
       }),
     ];
     return () => {
       observer.disconnect();
-      around.removeEventListener("pointermove", point);
-      for (const end of ends) end();
+      container.removeEventListener("pointermove", point);
+      for (const end of unsubscribes) end();
     };
   }, [still, flow, stage]);
   return <canvas ref={canvas} className="pointer-events-none absolute inset-0 z-[5]" aria-hidden />;

@@ -3,13 +3,13 @@ import { Handle, Position } from "@xyflow/react";
 import type { Node, NodeProps } from "@xyflow/react";
 import { memo } from "react";
 import type { ComponentType, ReactNode } from "react";
-import { InTurn } from "../components/in-turn";
+import { Staggered } from "../components/in-turn";
 import type { Rect } from "./layout/geometry";
 import { RACK_SIZE } from "./layout/layout";
 import { MachineCard } from "./machine-card";
 import { LoadBalancerCard, OutsideCard } from "./outside-card";
 import { RackCard } from "./rack-card";
-import type { Picture } from "./routes";
+import type { StageGeometry } from "./routes";
 import { ServiceCard } from "./service-card";
 import { WaitingRow } from "./waiting-row";
 
@@ -21,7 +21,7 @@ function asNode<Props extends object>(Card: ComponentType<Props>, isSlow = false
     const card: ReactNode = <Card {...props} />;
     return (
       <>
-        {isSlow ? <InTurn>{card}</InTurn> : card}
+        {isSlow ? <Staggered>{card}</Staggered> : card}
         <Handle type="target" position={Position.Top} isConnectable={false} />
         <Handle type="source" position={Position.Bottom} isConnectable={false} />
       </>
@@ -41,7 +41,7 @@ export const NODE_TYPES = {
 type NodeType = keyof typeof NODE_TYPES;
 
 /** Returns the nodes in tab order. */
-export function nodesOf(layout: Picture): Node[] {
+export function nodesOf(layout: StageGeometry): Node[] {
   const nodes: Node[] = [];
   const add = (
     id: string,

@@ -2,14 +2,14 @@
 import { clsx } from "clsx";
 import { memo } from "react";
 import type { ReactNode } from "react";
-import { usersFail } from "../i18n/health";
+import { isTrafficFailing } from "../i18n/health";
 import { text } from "../i18n/text";
 import { detailText } from "../i18n/views";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { entityMark } from "./entity";
 import { useHost, useSelected } from "./use-scene";
 
-function You(): ReactNode {
+function WorkstationSummary(): ReactNode {
   return (
     <>
       {text.stage.you}
@@ -18,7 +18,7 @@ function You(): ReactNode {
   );
 }
 
-function TheCloud(): ReactNode {
+function CloudSummary(): ReactNode {
   const cloud = useCluster((state) => sceneOf(state)?.cloud);
   return (
     <>
@@ -34,10 +34,10 @@ function TheCloud(): ReactNode {
   );
 }
 
-export function TheUsers(): ReactNode {
+export function UsersSummary(): ReactNode {
   const traffic = useCluster((state) => sceneOf(state)?.traffic);
   const known = traffic !== undefined && traffic.okShare >= 0;
-  const failing = known && usersFail(traffic);
+  const failing = known && isTrafficFailing(traffic);
   return (
     <>
       {text.stage.users}
@@ -51,15 +51,15 @@ export function TheUsers(): ReactNode {
   );
 }
 
-const FACES: Readonly<Record<string, () => ReactNode>> = {
-  workstation: You,
-  cloud: TheCloud,
-  users: TheUsers,
+const SUMMARIES: Readonly<Record<string, () => ReactNode>> = {
+  workstation: WorkstationSummary,
+  cloud: CloudSummary,
+  users: UsersSummary,
 };
 
 export const OutsideCard = memo(function OutsideCard({ id }: { readonly id: string }): ReactNode {
   const selected = useSelected("host", id);
-  const Face = FACES[id] ?? You;
+  const Summary = SUMMARIES[id] ?? WorkstationSummary;
   return (
     <button
       type="button"
@@ -67,7 +67,7 @@ export const OutsideCard = memo(function OutsideCard({ id }: { readonly id: stri
       data-host={id}
       data-entity={entityMark("host", id)}
     >
-      <Face />
+      <Summary />
     </button>
   );
 });

@@ -6,7 +6,7 @@ import { useShallow } from "zustand/react/shallow";
 import { isInSystemNamespace } from "../../shared/system-namespace";
 import { useUi } from "../store/ui-store";
 import { Crown } from "../components/glyphs";
-import { InTurn, useAllThere } from "../components/in-turn";
+import { Staggered, useAllMounted } from "../components/in-turn";
 import { intoView } from "../hooks/into-view";
 import { text } from "../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
@@ -14,7 +14,7 @@ import type { HostView } from "../../worker/protocol/protocol";
 import { entityHandlers } from "./entity";
 import { HostTimer } from "./host-timer";
 import { Ledger } from "./ledger";
-import { isStopped, partName, processMarks } from "./process-marks";
+import { isStopped, processDisplayName, processAttributes } from "./process-marks";
 import { OutsideCard } from "./outside-card";
 import { PodGrid } from "./pod-grid";
 import type { PodLevel } from "./layout/pod-places";
@@ -24,18 +24,18 @@ import { ProcessBox } from "./process-box";
 import { ServiceCard } from "./service-card";
 import { useUnfolded } from "./unfolded";
 import { SelectionBar } from "./selection-bar";
-import { useLight, useLit } from "./use-lit";
+import { useApplyHighlight, useHighlight } from "./use-lit";
 import { useSlots } from "./use-slots";
-import { usePointed } from "./use-pointed";
+import { useHoverHighlight } from "./use-pointed";
 import { useHost, usePodsOf, useSelectedOf, useTruth } from "./use-scene";
 import { VolumesOf } from "./volumes";
 import { WaitingRow } from "./waiting-row";
 import { HostCard, HostHead, isRunning } from "./host-card";
 
 /** With more workers, each is shown as one line with a bar. */
-const MOST_CARDS = 12;
+const MAX_CARDS = 12;
 /** Same limit as the list view. More lines would only be scrolled past. */
-const MOST_LINES = 200;
+const MAX_LINES = 200;
 
 /** Pod grids by pod count. Cells share the available width. */
 const GRIDS: readonly { readonly level: PodLevel; readonly columns: number; readonly most: number }[] = [
@@ -65,7 +65,7 @@ function Etcd({ host }: { readonly host: HostView }): ReactNode {
   const dead = truth && isStopped(process);
   const leads = !dead && etcd?.role === "leader";
   return (
-    <button type="button" {...processMarks(process, dead, process.id === selected)}>
+    <button type="button" {...processAttributes(process, dead, process.id === selected)}>
       <span className={clsx(leads && "lead")}>
         {leads && <Crown />}
         {dead && process.frozen
@@ -86,16 +86,18 @@ function Etcd({ host }: { readonly host: HostView }): ReactNode {
 }
 
 /** Names the master's acting component, or else the components that are leaders. */
-function Duty(props: { readonly host: HostView; readonly actor: string }): ReactNode {
+function MasterRole(props: { readonly host: HostView; readonly actor: string }): ReactNode {
   const { host, actor } = props;
   const acting = host.processes.find(({ id, name }) => id === actor && name !== "etcd");
   const leading = host.processes.filter(
     ({ name, role, alive }) => alive && role === "leading" && name !== "etcd",
   );
-  if (acting) return <b className="duty acting">{partName(acting.name)}</b>;
+  if (acting) return <b className="duty acting">{processDisplayName(acting.name)}</b>;
   return (
     <span className="duty">
-      {leading.length > 0 ? text.pocket.leads(leading.map(({ name }) => partName(name)).join(", ")) : ""}
+      {leading.length > 0
+        ? text.pocket.leads(leading.map(({ name }) => processDisplayName(name)).join(", "))
+        : ""}
     </span>
   );
 }
@@ -161,7 +163,7 @@ const Master = memo(function Master(props: { readonly id: string; readonly actor
           <SystemDots host={id} />
         </HostHead>
         <Etcd host={host} />
-        <Duty host={host} actor={actor} />
+        <MasterRole host={host} actor={actor} />
         <PodGrid host={id} level="name" slots={0} />
         <Parts parts={stopped} />
       </HostCard>
@@ -211,12 +213,12 @@ function Workers(): ReactNode {
         <h2>{text.outline.workers}</h2>
         <WaitingRow />
       </div>
-      {workers.slice(0, MOST_LINES).map((id) => (
-        <InTurn key={id}>
-          <Worker id={id} shown={shown} single={workers.length > MOST_CARDS} />
-        </InTurn>
+      {workers.slice(0, MAX_LINES).map((id) => (
+        <Staggered key={id}>
+          <Worker id={id} shown={shown} single={workers.length > MAX_CARDS} />
+        </Staggered>
       ))}
-      {workers.length > MOST_LINES && <p>{text.outline.more(workers.length - MOST_LINES)}</p>}
+      {workers.length > MAX_LINES && <p>{text.outline.more(workers.length - MAX_LINES)}</p>}
     </div>
   );
 }
@@ -227,9 +229,9 @@ function Masters({ actor }: { readonly actor: string }): ReactNode {
     <div className="masters">
       <h2>{text.outline.masters}</h2>
       {masters.map((id) => (
-        <InTurn key={id}>
+        <Staggered key={id}>
           <Master id={id} actor={actor} />
-        </InTurn>
+        </Staggered>
       ))}
     </div>
   );
@@ -261,7 +263,7 @@ function Outside(): ReactNode {
  * Scrolls to the highlighted elements, preferring pods, if none is visible. A highlighted workload causes no scroll,
  * so that its newest pod stays in view.
  */
-function showLit(cluster: HTMLElement): void {
+function scrollToHighlighted(cluster: HTMLElement): void {
   const lit = [...cluster.querySelectorAll("[data-lit]")];
   const pods = lit.filter((element) => element.matches(".pod"));
   if (pods.length === 0 && lit.some((element) => element.matches(".ledger *"))) return;
@@ -275,7 +277,7 @@ function showLit(cluster: HTMLElement): void {
 }
 
 /** Machines, pods and Services alone. */
-export function PocketMachines(): ReactNode {
+export function PhoneMachines(): ReactNode {
   return (
     <div className="cluster">
       <Masters actor="" />
@@ -285,7 +287,7 @@ export function PocketMachines(): ReactNode {
   );
 }
 
-interface PocketProps {
+interface PhoneStageProps {
   /** The caption, shown above the cluster. */
   readonly told: ReactNode;
   /** Content above the machines that scrolls with them. */
@@ -294,27 +296,27 @@ interface PocketProps {
   readonly children: ReactNode;
 }
 
-export function Pocket({ told, first, children }: PocketProps): ReactNode {
-  const around = useRef<HTMLElement>(null);
+export function PhoneStage({ told, first, children }: PhoneStageProps): ReactNode {
+  const root = useRef<HTMLElement>(null);
   const cluster = useRef<HTMLDivElement>(null);
-  usePointed();
-  const lit = useLit();
-  useLight(around, lit);
+  useHoverHighlight();
+  const lit = useHighlight();
+  useApplyHighlight(root, lit);
   useEffect(() => {
-    if (lit && cluster.current) showLit(cluster.current);
+    if (lit && cluster.current) scrollToHighlighted(cluster.current);
   }, [lit]);
   // A machine can be selected without a tap, such as the one that a scenario took down.
   const host = useSelectedOf("host");
-  const areAllThere = useAllThere();
+  const areAllThere = useAllMounted();
   useEffect(() => {
     if (host !== "" && areAllThere) intoView(cluster.current?.querySelector(".card.selected") ?? null);
   }, [host, areAllThere]);
   const actor = lit?.first === undefined ? lit?.captions[0]?.path?.[0] : undefined;
   // Mount from the top down, so that incremental rendering does not shift content.
-  const there = useCluster((state) => listsOf(state).masters.length > 0);
+  const hasMasters = useCluster((state) => listsOf(state).masters.length > 0);
   return (
     <section
-      ref={around}
+      ref={root}
       id="stage"
       data-view="machines"
       className="stage pocket"
@@ -324,20 +326,20 @@ export function Pocket({ told, first, children }: PocketProps): ReactNode {
     >
       <div className="told">{told}</div>
       <div ref={cluster} className="cluster">
-        {there && (
+        {hasMasters && (
           <>
             {first}
             <Masters actor={actor ?? ""} />
-            <InTurn>
+            <Staggered>
               <Workers />
               <Services />
-            </InTurn>
-            <InTurn>
+            </Staggered>
+            <Staggered>
               <Ledger />
-            </InTurn>
-            <InTurn>
+            </Staggered>
+            <Staggered>
               <Outside />
-            </InTurn>
+            </Staggered>
           </>
         )}
       </div>

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import type { PodView } from "../../worker/protocol/protocol";
-import { cutName } from "./pod-cell";
+import { truncatePodName } from "./pod-cell";
 import { podNeeds } from "./pod-needs";
-import { signsOf } from "./workload-signs";
+import { assignWorkloadLetters } from "./workload-signs";
 
 it.each([
   ["web-x7k2p", 9, "web-x7k2p"],
@@ -10,11 +10,13 @@ it.each([
   ["coredns-x7k2p", 9, "coredns"],
   ["metrics-server-x7k2p", 9, "metrics-…"],
   ["postgres-cluster-2", 11, "postgres…-2"],
-])("truncates %s to %i characters as %s", (name, letters, cut) => expect(cutName(name, letters)).toBe(cut));
+])("truncates %s to %i characters as %s", (name, letters, cut) =>
+  expect(truncatePodName(name, letters)).toBe(cut),
+);
 
 it("gives each workload a unique letter, and none to a sole workload", () => {
   const signs = (...names: string[]) => {
-    const all = signsOf(names.map((name) => `Deployment/default/${name}`));
+    const all = assignWorkloadLetters(names.map((name) => `Deployment/default/${name}`));
     return names.map((name) => all.get(`Deployment/default/${name}`));
   };
   expect(signs("web")).toEqual([undefined]);

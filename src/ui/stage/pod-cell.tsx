@@ -3,13 +3,13 @@ import { clsx } from "clsx";
 import { memo } from "react";
 import type { CSSProperties, ReactNode } from "react";
 import type { PodView } from "../../worker/protocol/protocol";
-import { LookSign } from "../components/glyphs";
+import { PodStateIcon } from "../components/glyphs";
 import { text } from "../i18n/text";
-import { troubleText } from "../i18n/views";
+import { podProblemText } from "../i18n/views";
 import { entityMark } from "./entity";
 import { fillOf, isAbnormal, isGhost, lookOf } from "./pod-level";
 import type { PodLevel } from "./layout/pod-places";
-import { useWorkloadSign } from "./workload-signs";
+import { useWorkloadLetter } from "./workload-signs";
 
 interface PodCellProps {
   readonly pod: PodView;
@@ -24,13 +24,13 @@ interface PodCellProps {
   readonly hidden?: boolean;
 }
 
-const LETTERS = 10;
+const DEFAULT_MAX_CHARS = 10;
 
 /** The random suffix that the API server appends to a generated name. */
 const HASH = /-[bcdfghjklmnpqrstvwxz2456789]{5}$/;
 
 /** Truncates the random suffix first. Keeps a trailing ordinal, which distinguishes replicas. */
-export function cutName(name: string, letters: number): string {
+export function truncatePodName(name: string, letters: number): string {
   if (name.length <= letters) return name;
   const words = name.replace(HASH, "");
   if (words.length <= letters) return letters - words.length > 2 ? `${name.slice(0, letters - 1)}…` : words;
@@ -38,11 +38,11 @@ export function cutName(name: string, letters: number): string {
   return `${words.slice(0, Math.max(1, letters - 1 - end.length))}…${end}`;
 }
 
-const TICKS_SHOWN = 4;
+const MAX_TICKS = 4;
 
-function Ticks({ count }: { readonly count: number }): ReactNode {
+function RestartTicks({ count }: { readonly count: number }): ReactNode {
   if (count === 0) return null;
-  if (count > TICKS_SHOWN) return <span className="ticks">{count}</span>;
+  if (count > MAX_TICKS) return <span className="ticks">{count}</span>;
   return (
     <span className="ticks">
       {Array.from({ length: count }, (_, at) => (
@@ -53,7 +53,7 @@ function Ticks({ count }: { readonly count: number }): ReactNode {
 }
 
 /** The status below the name. Without `truth`, reflects only the recorded state. */
-export function podWord(pod: PodView, truth: boolean): string {
+export function podStatusLabel(pod: PodView, truth: boolean): string {
   const { words } = text.pod;
   if (isGhost(pod, truth)) return pod.unresponsive ? text.pod.unresponsive : words.believed;
   const hidden = !truth && (pod.word === "believed" || pod.word === "orphan");
@@ -62,25 +62,26 @@ export function podWord(pod: PodView, truth: boolean): string {
 
 /** A pod's tooltip and accessible name. */
 export function podTitle(pod: PodView, truth: boolean): string {
-  const word = podWord(pod, truth);
+  const word = podStatusLabel(pod, truth);
   const restarts = pod.restarts > 0 ? `, ${text.pod.restarts(pod.restarts)}` : "";
-  const trouble = troubleText(pod);
-  const notes = [trouble, pod.standsIn ? text.pod.standsIn : ""].filter((note) => note !== "");
+  const problem = podProblemText(pod);
+  const notes = [problem, pod.standsIn ? text.pod.standsIn : ""].filter((note) => note !== "");
   return [`${pod.namespace}/${pod.name}: ${word}${restarts}`, ...notes].join(". ");
 }
 
 export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
-  const { pod, level, truth, selected, born, letters = LETTERS, style, hidden } = props;
-  const sign = useWorkloadSign(pod.workload);
+  const { pod, level, truth, selected, born, letters = DEFAULT_MAX_CHARS, style, hidden } = props;
+  const sign = useWorkloadLetter(pod.workload);
   const look = lookOf(pod, truth);
   // Only one icon fits, so a status icon takes priority over the workload's letter.
-  const mark = look === "ready" && sign !== "" ? <b className="sign">{sign}</b> : <LookSign look={look} />;
+  const mark =
+    look === "ready" && sign !== "" ? <b className="sign">{sign}</b> : <PodStateIcon look={look} />;
   const isMarked = level === "name" && letters >= Math.min(12, pod.shortName.length + 2);
-  const name = cutName(pod.shortName, isMarked ? letters - 2 : letters);
+  const name = truncatePodName(pod.shortName, isMarked ? letters - 2 : letters);
   const word =
     isGhost(pod, truth) && !pod.unresponsive && letters >= text.pod.ghost.length
       ? text.pod.ghost
-      : podWord(pod, truth);
+      : podStatusLabel(pod, truth);
   const abnormal = level === "dot" && isAbnormal(pod, truth);
   const title = podTitle(pod, truth);
   return (
@@ -108,7 +109,7 @@ export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
       {(level === "card" || level === "name") && (
         <>
           <span className="podname">{name}</span>
-          <Ticks count={pod.restarts} />
+          <RestartTicks count={pod.restarts} />
         </>
       )}
       {level === "card" && (

@@ -3,10 +3,10 @@
  * contents.
  */
 
-const MOST = 30;
-const FLIGHT = { duration: 550, easing: "ease-in-out" };
+const MAX_PODS = 30;
+const TIMING = { duration: 550, easing: "ease-in-out" };
 /** Maximum wait for the next view to render a pod. */
-const PATIENCE = 1200;
+const TIMEOUT_MS = 1200;
 
 const frameOf = ({ x, y, width, height }: DOMRect): Keyframe => ({
   translate: `${x}px ${y}px`,
@@ -16,26 +16,26 @@ const frameOf = ({ x, y, width, height }: DOMRect): Keyframe => ({
 
 const isInSight = ({ width, top, bottom }: DOMRect): boolean => width > 0 && bottom > 0 && top < innerHeight;
 
-function copyOf(pod: Element, from: DOMRect): HTMLElement {
-  const copy = document.createElement("div");
-  copy.className = "pod";
-  copy.ariaHidden = "true";
-  copy.textContent = pod.querySelector(".podname, .object-name")?.textContent ?? "";
-  for (const name of ["data-look", "data-fill"]) copy.setAttribute(name, pod.getAttribute(name) ?? "");
-  copy.dataset["flying"] = "";
-  copy.style.cssText =
+function cloneOf(pod: Element, from: DOMRect): HTMLElement {
+  const clone = document.createElement("div");
+  clone.className = "pod";
+  clone.ariaHidden = "true";
+  clone.textContent = pod.querySelector(".podname, .object-name")?.textContent ?? "";
+  for (const name of ["data-look", "data-fill"]) clone.setAttribute(name, pod.getAttribute(name) ?? "");
+  clone.dataset["flying"] = "";
+  clone.style.cssText =
     "position:fixed;top:0;left:0;z-index:9;align-content:center;font-size:16px;pointer-events:none";
-  Object.assign(copy.style, frameOf(from));
-  document.querySelector("main")?.append(copy);
-  return copy;
+  Object.assign(clone.style, frameOf(from));
+  document.querySelector("main")?.append(clone);
+  return clone;
 }
 
 /** @param starts the pod elements of the outgoing view, with their positions */
 export function fly(starts: ReadonlyMap<Element, DOMRect>): void {
   const seen = [...starts].filter(([, from]) => isInSight(from));
-  const waiting = new Map(seen.slice(0, MOST));
-  const end = performance.now() + PATIENCE;
-  const look = (): void => {
+  const waiting = new Map(seen.slice(0, MAX_PODS));
+  const end = performance.now() + TIMEOUT_MS;
+  const poll = (): void => {
     // Read all positions before any DOM write.
     const arrived = [...waiting].flatMap(([pod, from]) => {
       const mark = CSS.escape(pod.getAttribute("data-entity") ?? "");
@@ -46,11 +46,11 @@ export function fly(starts: ReadonlyMap<Element, DOMRect>): void {
     for (const { pod, from, target, to } of arrived) {
       waiting.delete(pod);
       if (!isInSight(to)) continue;
-      const copy = copyOf(pod, from);
-      target.animate({ opacity: [0, 0, 0, 0, 1] }, FLIGHT);
-      copy.animate([frameOf(to)], FLIGHT).addEventListener("finish", () => copy.remove());
+      const clone = cloneOf(pod, from);
+      target.animate({ opacity: [0, 0, 0, 0, 1] }, TIMING);
+      clone.animate([frameOf(to)], TIMING).addEventListener("finish", () => clone.remove());
     }
-    if (waiting.size > 0 && performance.now() < end) requestAnimationFrame(look);
+    if (waiting.size > 0 && performance.now() < end) requestAnimationFrame(poll);
   };
-  requestAnimationFrame(look);
+  requestAnimationFrame(poll);
 }

@@ -12,9 +12,9 @@ import type { PodLevel } from "./layout/pod-places";
 import { usePodsOf, useTruth } from "./use-scene";
 
 /** How long a vacated slot stays marked. */
-const LEFT_SHOWN_MS = 2000;
+const VACATED_MARK_MS = 2000;
 
-interface Comings {
+interface PodChanges {
   readonly pods: readonly PodView[];
   /** Pods added since the grid mounted. */
   readonly born: ReadonlySet<string>;
@@ -25,7 +25,7 @@ interface Comings {
 const slotsIn = (pods: readonly PodView[]): Set<number> => new Set(pods.map(({ slot }) => slot));
 
 /** Accumulates the added pods and vacated slots from one pod list to the next. */
-export function comings(before: Comings, pods: readonly PodView[]): Comings {
+export function diffPods(before: PodChanges, pods: readonly PodView[]): PodChanges {
   const known = new Set(before.pods.map(({ uid }) => uid));
   const fresh = pods.filter(({ uid }) => !known.has(uid));
   const taken = slotsIn(pods);
@@ -38,19 +38,19 @@ export function comings(before: Comings, pods: readonly PodView[]): Comings {
   };
 }
 
-const STILL = { born: new Set<string>(), left: new Set<number>() } as const;
+const NO_CHANGES = { born: new Set<string>(), left: new Set<number>() } as const;
 
-export function useComings(pods: readonly PodView[]): Comings {
+export function usePodChanges(pods: readonly PodView[]): PodChanges {
   const time = currentScene()?.time ?? 0;
-  const [state, setState] = useState<Comings & { readonly time: number }>({ ...STILL, pods, time });
+  const [state, setState] = useState<PodChanges & { readonly time: number }>({ ...NO_CHANGES, pods, time });
   // Going back in time does not count as pods leaving.
-  const next = (): Comings => (time < state.time ? { ...STILL, pods } : comings(state, pods));
+  const next = (): PodChanges => (time < state.time ? { ...NO_CHANGES, pods } : diffPods(state, pods));
   const now = state.pods === pods ? state : { ...next(), time };
   if (now !== state) setState(now);
   const { left } = now;
   useEffect(() => {
     if (left.size === 0) return;
-    const timer = setTimeout(() => setState((shown) => ({ ...shown, left: new Set() })), LEFT_SHOWN_MS);
+    const timer = setTimeout(() => setState((shown) => ({ ...shown, left: new Set() })), VACATED_MARK_MS);
     return () => clearTimeout(timer);
   }, [left]);
   return now;
@@ -69,7 +69,7 @@ export function PodGrid({ host, level, slots }: PodGridProps): ReactNode {
   const about = useCluster((state) => sceneOf(state)?.beat?.about) ?? [];
   const unfolded = useUnfolded((state) => state.systemPods.includes(host));
   const { folded } = podNeeds(pods, { told: [selected, ...about], truth, unfolded });
-  const { born, left } = useComings(pods);
+  const { born, left } = usePodChanges(pods);
 
   const bySlot = new Map<number, PodView[]>();
   for (const pod of pods) {

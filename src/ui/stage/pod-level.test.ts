@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { HostView, PodView, WorkloadView } from "../../scene/types";
-import { isMoving, slotsNeeded } from "./crowd";
+import { hasPodChurn, slotsNeeded } from "./crowd";
 import { fillOf, isAbnormal, isGhost } from "./pod-level";
 
 const pod = (look: PodView["look"], actual: PodView["actual"], recorded = true): PodView =>
@@ -27,11 +27,11 @@ describe("pod forecast", () => {
   });
 
   it("reports churn until every workload matches its spec", () => {
-    expect(isMoving([workload({})])).toBe(false);
-    expect(isMoving([workload({}), workload({ want: 4 })])).toBe(true);
-    expect(isMoving([workload({ pods: ["a", "b", "c", "d"] })])).toBe(true);
-    expect(isMoving([workload({ rolling: true })])).toBe(true);
-    expect(isMoving([workload({ kind: "Job", want: 0, believedReady: 0 })])).toBe(false);
+    expect(hasPodChurn([workload({})])).toBe(false);
+    expect(hasPodChurn([workload({}), workload({ want: 4 })])).toBe(true);
+    expect(hasPodChurn([workload({ pods: ["a", "b", "c", "d"] })])).toBe(true);
+    expect(hasPodChurn([workload({ rolling: true })])).toBe(true);
+    expect(hasPodChurn([workload({ kind: "Job", want: 0, believedReady: 0 })])).toBe(false);
   });
 });
 

@@ -4,7 +4,7 @@ import type { PodView } from "../../worker/protocol/protocol";
 import type { PodNeeds } from "./layout/pod-places";
 import { isAbnormal } from "./pod-level";
 
-interface Attention {
+interface PodFocus {
   /** Pod UIDs and workload ids that are selected or mentioned in the caption. */
   readonly told: readonly string[];
   readonly truth: boolean;
@@ -15,22 +15,23 @@ interface Attention {
 /** System pods expand when they are mentioned in the caption, selected or unhealthy. */
 export function podNeeds(
   pods: readonly PodView[],
-  { told, truth, unfolded }: Attention,
+  { told, truth, unfolded }: PodFocus,
 ): Pick<PodNeeds, "folded" | "opened" | "named"> {
   const [folded, opened, named]: [number[], number[], number[]] = [[], [], []];
   for (const pod of pods) {
-    const isTold = told.includes(pod.uid);
-    if (isTold) named.push(pod.slot);
+    const isHighlighted = told.includes(pod.uid);
+    if (isHighlighted) named.push(pod.slot);
     if (!isInSystemNamespace(pod)) continue;
-    (unfolded || isTold || told.includes(pod.workload) || isAbnormal(pod, truth) ? opened : folded).push(
-      pod.slot,
-    );
+    (unfolded || isHighlighted || told.includes(pod.workload) || isAbnormal(pod, truth)
+      ? opened
+      : folded
+    ).push(pod.slot);
   }
   return { folded, opened, named };
 }
 
 /** Characters to reserve for user pod names: the 80th percentile, so a rare long name is truncated. */
-export function lettersOf(pods: readonly PodView[]): number {
+export function podNameLength(pods: readonly PodView[]): number {
   const own = pods.filter((pod) => !isInSystemNamespace(pod));
   const lengths = (own.length > 0 ? own : pods)
     .map(({ shortName }) => shortName.length)

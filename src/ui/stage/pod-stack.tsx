@@ -57,11 +57,11 @@ interface PodStackProps {
   readonly single?: boolean;
 }
 
-const MOST_BARS = 4;
+const MAX_BARS = 4;
 /** Keeps a few pods from filling the whole bar. */
-const LEAST_SCALE = 10;
+const MIN_SCALE = 10;
 
-const PARTS: Readonly<Record<string, string | undefined>> = {
+const HEALTH_BY_LOOK: Readonly<Record<string, string | undefined>> = {
   ready: "good",
   succeeded: "good",
   creating: "coming",
@@ -76,7 +76,7 @@ function Bar({ group, scale }: { readonly group: Group; readonly scale: number }
         <i
           key={look}
           data-look={look}
-          data-part={PARTS[look] ?? "bad"}
+          data-part={HEALTH_BY_LOOK[look] ?? "bad"}
           style={{ width: `${(count / scale) * 100}%` }}
         />
       ))}
@@ -91,10 +91,10 @@ export function PodStack({ pods, single = false }: PodStackProps): ReactNode {
     [pods, truth, single],
   );
   const [all] = groups;
-  if (single) return all && <Bar group={all} scale={Math.max(LEAST_SCALE, all.total)} />;
+  if (single) return all && <Bar group={all} scale={Math.max(MIN_SCALE, all.total)} />;
   const scale = Math.max(1, pods.length);
-  const shown = groups.slice(0, MOST_BARS);
-  const rest = groups.slice(MOST_BARS).reduce((sum, { total }) => sum + total, 0);
+  const shown = groups.slice(0, MAX_BARS);
+  const rest = groups.slice(MAX_BARS).reduce((sum, { total }) => sum + total, 0);
   return (
     <div className="grid gap-1 text-[11px] text-mut">
       {shown.map((group) => (

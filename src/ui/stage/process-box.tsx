@@ -6,14 +6,14 @@ import { Crown, PartSign } from "../components/glyphs";
 import { text } from "../i18n/text";
 import type { CardPlan } from "./layout/card-plans";
 import { styleOf, type Rect } from "./layout/geometry";
-import { isStopped, partName, processMarks, stateWords } from "./process-marks";
+import { isStopped, processDisplayName, processAttributes, processStateText } from "./process-marks";
 import { useSelected, useTruth } from "./use-scene";
 
 /** Widths of one etcd log entry with its gap, and of the name plus the crown. */
-const ENTRY = 16;
-const BESIDE_LOG = 76;
+const LOG_ENTRY_WIDTH = 16;
+const LABEL_WIDTH = 76;
 
-function etcdWords({ role, term, commit, appended }: EtcdView): string {
+function etcdStatusText({ role, term, commit, appended }: EtcdView): string {
   const { leader, member, commit: committed } = text.stage;
   return `${role === "leader" ? leader(term) : member(role, term)} · ${committed(commit, appended)}`;
 }
@@ -38,15 +38,19 @@ export const ProcessBox = memo(function ProcessBox({
   const selected = useSelected("process", process.id);
   const { w = 0, h = 0 } = rect ?? {};
   const member = dead ? undefined : etcd;
-  const entries = Math.floor((w - BESIDE_LOG) / ENTRY);
-  const isSeeking = member?.role.endsWith("candidate") === true && entries > 6;
-  const figures = member ? etcdWords(member) : stateWords(process, dead);
+  const entries = Math.floor((w - LABEL_WIDTH) / LOG_ENTRY_WIDTH);
+  const showsCandidate = member?.role.endsWith("candidate") === true && entries > 6;
+  const figures = member ? etcdStatusText(member) : processStateText(process, dead);
   return (
-    <button type="button" style={rect && styleOf(rect)} {...processMarks(process, dead, selected)}>
+    <button type="button" style={rect && styleOf(rect)} {...processAttributes(process, dead, selected)}>
       <span className="named">
-        {form === "signs" ? <PartSign part={process.name} /> : <span>{partName(process.name)}</span>}
-        {isSeeking && <em>{text.pocket.etcd.candidate}</em>}
-        {member && entries > 0 && !isSeeking && (
+        {form === "signs" ? (
+          <PartSign part={process.name} />
+        ) : (
+          <span>{processDisplayName(process.name)}</span>
+        )}
+        {showsCandidate && <em>{text.pocket.etcd.candidate}</em>}
+        {member && entries > 0 && !showsCandidate && (
           <span className="log" aria-hidden>
             {member.log.slice(-entries).map(({ index, committed }) => (
               <i key={index} className={committed ? undefined : "loose"} />

@@ -5,7 +5,7 @@ import { text } from "../i18n/text";
 import { detailText } from "../i18n/views";
 import { entityMark } from "./entity";
 
-export function partName(process: string): string {
+export function processDisplayName(process: string): string {
   const names: Readonly<Record<string, string>> = text.stage.parts;
   return names[process] ?? process;
 }
@@ -13,14 +13,18 @@ export function partName(process: string): string {
 /** True if the process has exited or is frozen. */
 export const isStopped = ({ alive, frozen }: ProcessView): boolean => frozen ?? !alive;
 
-export function stateWords(process: ProcessView, dead: boolean): string {
+export function processStateText(process: ProcessView, dead: boolean): string {
   if (dead) return process.frozen ? text.stage.frozen : text.stage.down;
   if (process.role === "leading") return text.stage.leading;
   return process.role === "standby" ? text.stage.standby : detailText(process);
 }
 
-export function processMarks(process: ProcessView, dead: boolean, selected: boolean): Record<string, string> {
-  const state = stateWords(process, dead);
+export function processAttributes(
+  process: ProcessView,
+  dead: boolean,
+  selected: boolean,
+): Record<string, string> {
+  const state = processStateText(process, dead);
   return {
     className: clsx(
       "proc",

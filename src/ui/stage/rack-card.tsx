@@ -7,12 +7,12 @@ import { text } from "../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import type { HostView } from "../../worker/protocol/protocol";
 import { entityMark } from "./entity";
-import { USUAL_MAX_PODS } from "./crowd";
+import { DEFAULT_PODS_PER_NODE } from "./crowd";
 import { useSelectedOf, useTruth } from "./use-scene";
-import { FaultSigns, nodeWord } from "./host-card";
+import { FaultSigns, nodeStatusText } from "./host-card";
 
 /** Fill of a powered machine without pods, in percent. */
-const LEAST_FILL = 14;
+const MIN_FILL = 14;
 
 interface RackCellProps {
   readonly host: HostView;
@@ -23,24 +23,24 @@ interface RackCellProps {
 
 const RackCell = memo(function RackCell({ host, pods, truth, selected }: RackCellProps): ReactNode {
   const { id } = host;
-  const room = host.node?.maxPods || USUAL_MAX_PODS;
+  const capacity = host.node?.maxPods || DEFAULT_PODS_PER_NODE;
   const off = truth && !host.powered;
   const faults = truth && !off ? host.faults : undefined;
-  const label = `${id}: ${nodeWord(host)}${off ? `, ${text.stage.noPower}` : ""}, ${text.stage.pods(pods)}`;
+  const label = `${id}: ${nodeStatusText(host)}${off ? `, ${text.stage.noPower}` : ""}, ${text.stage.pods(pods)}`;
   return (
     <button
       type="button"
       className={clsx("rack-cell", selected && "selected")}
       data-host={id}
       data-entity={entityMark("host", id)}
-      data-believed={nodeWord(host)}
+      data-believed={nodeStatusText(host)}
       data-actual={off ? "off" : "on"}
       tabIndex={-1}
       title={label}
       aria-label={label}
       aria-describedby={faults && `faults-${id}`}
     >
-      {!off && <i style={{ height: `${Math.min(100, LEAST_FILL + (pods / room) * 100)}%` }} />}
+      {!off && <i style={{ height: `${Math.min(100, MIN_FILL + (pods / capacity) * 100)}%` }} />}
       {faults && (
         <span id={`faults-${id}`}>
           <FaultSigns faults={faults} />
@@ -65,7 +65,7 @@ export const RackCard = memo(function RackCard({ from, workers }: RackCardProps)
   const pods = useCluster(
     useShallow((state) => hosts.map(({ id }) => listsOf(state).podsOf[id]?.length ?? 0)),
   );
-  const ready = hosts.filter((host) => nodeWord(host) === "Ready").length;
+  const ready = hosts.filter((host) => nodeStatusText(host) === "Ready").length;
   return (
     <section className="card among rack" aria-label={text.stage.workersRange(from + 1, to)}>
       <div className="card-head">

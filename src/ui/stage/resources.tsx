@@ -16,8 +16,8 @@ interface MeterProps {
 const percent = (part: number, total: number): string =>
   `${total > 0 ? Math.min(100, (part / total) * 100).toFixed(1) : 0}%`;
 
-function Meter({ name, total, requested, limits, used, say }: MeterProps): ReactNode {
-  const title = text.stage.usage(name, say(requested), say(limits), say(used));
+function Meter({ name, total, requested, limits, used, say: format }: MeterProps): ReactNode {
+  const title = text.stage.usage(name, format(requested), format(limits), format(used));
   return (
     <div className="meter" title={title}>
       <span>{name}</span>

@@ -1,16 +1,16 @@
 import { describe, expect, it } from "vitest";
-import { stagePicture } from "./testing/stage-picture";
-import { bottom, centreX, onCard, passes, type Point } from "./layout/geometry";
+import { testStageGeometry } from "./testing/stage-picture";
+import { bottom, centreX, onCard, crossesRect, type Point } from "./layout/geometry";
 import { slotRect } from "./layout/pod-places";
-import type { Spot } from "./routes";
-import { along, createRouter } from "./routes";
+import type { RoutePoint } from "./routes";
+import { pointAlongRoute, createRouter } from "./routes";
 
-const layout = stagePicture({ workers: 5, room: { w: 1200, h: 900 } }, { slots: 6 });
+const layout = testStageGeometry({ workers: 5, room: { w: 1200, h: 900 } }, { slots: 6 });
 const route = createRouter(layout, () => [
   { name: "web-1", slot: 4 },
   { name: "web-2", slot: 1 },
 ]);
-const spot: Spot = { x: 0, y: 0, angle: 0 };
+const spot: RoutePoint = { x: 0, y: 0, angle: 0 };
 
 const PAIRS: readonly (readonly [string, string, readonly string[]])[] = [
   ["worker-1/kubelet", "master-2/kube-apiserver", ["load-balancer"]],
@@ -68,7 +68,7 @@ describe("routes", () => {
     const points = flat.flatMap((x, at): Point[] => (at % 2 === 0 ? [[x, flat[at + 1]!]] : []));
     const crossed = [...layout.plans].flatMap(([id, { parts }]) =>
       [...parts, ...layout.pods.get(id)!].flatMap(([name, box]) =>
-        passes(points, onCard(layout.hosts.get(id)!, box)) ? `${id} ${name}` : [],
+        crossesRect(points, onCard(layout.hosts.get(id)!, box)) ? `${id} ${name}` : [],
       ),
     );
     expect(crossed).toEqual([]);
@@ -94,7 +94,7 @@ describe("pointAlongRoute", () => {
     [7, 10, 30],
     [-1, 0, 0],
   ])("maps fraction %d to (%d, %d)", (share, x, y) => {
-    along(way, share, spot);
+    pointAlongRoute(way, share, spot);
     expect([spot.x, spot.y]).toEqual([x, y]);
   });
 });

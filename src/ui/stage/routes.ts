@@ -2,7 +2,7 @@
 import { firstPart } from "../../shared/path";
 import type { PodView } from "../../worker/protocol/protocol";
 import { PAD } from "./layout/card-plans";
-import { bottom, centreX, centreY, line, onCard, passes, right } from "./layout/geometry";
+import { bottom, centreX, centreY, line, onCard, crossesRect, right } from "./layout/geometry";
 import type { Point, Rect } from "./layout/geometry";
 import { belowPod, cardOf, controlLane, dataLane, gutterX } from "./layout/lanes";
 import { processRect } from "./layout/layout";
@@ -16,13 +16,13 @@ export interface Route {
 }
 
 /** Positions of everything on the stage. */
-export interface Picture extends StagePlaces {
+export interface StageGeometry extends StagePlaces {
   readonly shown: readonly ServicePlace[];
 }
 
 export type PodsOn = (host: string) => readonly Pick<PodView, "name" | "slot">[];
 
-interface End {
+interface RouteEnd {
   readonly host: string;
   readonly name: string;
   readonly card: Rect;
@@ -35,7 +35,7 @@ interface End {
 }
 
 /** `process`: `host/name`, or `host/pod/container`. */
-function endOf(layout: Picture, podsOn: PodsOn, process: string): End | undefined {
+function endOf(layout: StageGeometry, podsOn: PodsOn, process: string): RouteEnd | undefined {
   const [machine = "", name = "", container] = process.split("/");
   const host = cardOf(layout, machine);
   const [card, plan] = [layout.hosts.get(host), layout.plans.get(host)];
@@ -53,22 +53,22 @@ function endOf(layout: Picture, podsOn: PodsOn, process: string): End | undefine
 }
 
 /** Returns the first path that crosses no process box, or else the last one. */
-const clearOf = ({ parts }: End, ways: readonly Point[][]): Point[] =>
-  ways.find((way) => !parts.some((part) => passes(way, part))) ?? ways.at(-1) ?? [];
+const firstClearPath = ({ parts }: RouteEnd, candidates: readonly Point[][]): Point[] =>
+  candidates.find((way) => !parts.some((part) => crossesRect(way, part))) ?? candidates.at(-1) ?? [];
 
 /** X coordinates of a card's vertical lanes: its centre and its edges. */
-const lanesOn = ({ card, pod }: End): readonly number[] =>
+const lanesOn = ({ card, pod }: RouteEnd): readonly number[] =>
   pod ? [card.x + PAD / 2] : [centreX(card), right(card) - PAD / 2, card.x + PAD / 2];
 
 /** Path from a box sideways to a lane. From a pod it runs between the columns and above the other pods. */
-function toLane({ pod }: End, box: Rect, x: number): Point[] {
+function toLane({ pod }: RouteEnd, box: Rect, x: number): Point[] {
   const y = centreY(box);
   if (pod) return line([box.x, y], y, box.x - POD_GAP / 2, pod.top, x);
   return line([x < centreX(box) ? box.x : right(box), y], y, x);
 }
 
 /** Path to the load balancer's line. */
-function toControl(layout: Picture, end: End): Point[] {
+function toControl(layout: StageGeometry, end: RouteEnd): Point[] {
   const lane = controlLane(layout, end.host);
   const { box, card } = end;
   const [port] = lane;
@@ -76,13 +76,13 @@ function toControl(layout: Picture, end: End): Point[] {
   const isMaster = port[1] > card.y;
   // A worker's name blocks the centre lane.
   const lanes = isMaster || end.pod ? lanesOn(end) : lanesOn(end).slice(1);
-  const ways = lanes.map((x): Point[] => [...toLane(end, box, x), [x, port[1]]]);
-  if (isMaster && box.x < port[0] && port[0] < right(box)) ways.unshift([[port[0], bottom(box)], port]);
-  return [...clearOf(end, ways), ...lane];
+  const candidates = lanes.map((x): Point[] => [...toLane(end, box, x), [x, port[1]]]);
+  if (isMaster && box.x < port[0] && port[0] < right(box)) candidates.unshift([[port[0], bottom(box)], port]);
+  return [...firstClearPath(end, candidates), ...lane];
 }
 
 /** Path to the user traffic lane. */
-function toData(layout: Picture, end: End): Point[] {
+function toData(layout: StageGeometry, end: RouteEnd): Point[] {
   const { host, card, box, pod } = end;
   const last = layout.shown.find(({ id }) => !layout.shown.some(({ from }) => from === id));
   const row = centreY(layout.services);
@@ -98,15 +98,18 @@ function toData(layout: Picture, end: End): Point[] {
   return [...inner, ...dataLane(layout, card, inner.at(-1)?.[0] ?? centreX(card), y)];
 }
 
-function withinHost(a: End, b: End): Point[] | undefined {
+function withinHost(a: RouteEnd, b: RouteEnd): Point[] | undefined {
   const [from, to] = [a.box, b.box];
   // No route unless both endpoints are drawn.
   if (!from || !to) return undefined;
-  const ways = lanesOn(b.pod ? b : a).map((x) => [...toLane(a, from, x), ...toLane(b, to, x).toReversed()]);
+  const candidates = lanesOn(b.pod ? b : a).map((x) => [
+    ...toLane(a, from, x),
+    ...toLane(b, to, x).toReversed(),
+  ]);
   const x = Math.min(right(from), right(to)) - 36;
   if (!a.pod && !b.pod && x > Math.max(from.x, to.x))
-    ways.unshift(from.y < to.y ? line([x, bottom(from)], to.y) : line([x, from.y], bottom(to)));
-  return clearOf(a, ways);
+    candidates.unshift(from.y < to.y ? line([x, bottom(from)], to.y) : line([x, from.y], bottom(to)));
+  return firstClearPath(a, candidates);
 }
 
 /** Follows the etcd rail, passing above the boxes of members in between. */
@@ -117,11 +120,16 @@ function betweenMembers(a: Rect, b: Rect, isNext: boolean): Point[] {
   return line([right(a), y], y, ...around, b.x);
 }
 
-function pointsBetween(layout: Picture, a: End, b: End, proxies: readonly End[]): Point[] | undefined {
+function pointsBetween(
+  layout: StageGeometry,
+  a: RouteEnd,
+  b: RouteEnd,
+  proxies: readonly RouteEnd[],
+): Point[] | undefined {
   if (a.host === b.host) return withinHost(a, b);
   if (a.name === "etcd" && b.name === "etcd" && a.box && b.box)
     return betweenMembers(a.box, b.box, Math.abs(a.box.x - b.box.x) - a.box.w < 40);
-  const isData = (end: End): boolean =>
+  const isData = (end: RouteEnd): boolean =>
     end.pod !== undefined || end.name === "kube-proxy" || end.host === "users";
   const isControl =
     [a, b].some(({ name }) => name === "kube-apiserver" || name === "kubelet") || ![a, b].some(isData);
@@ -134,14 +142,14 @@ function pointsBetween(layout: Picture, a: End, b: End, proxies: readonly End[])
   return [...toData(layout, a), ...passed, ...toData(layout, b).toReversed()];
 }
 
-function measured(points: readonly number[]): Route {
+function toRoute(points: readonly number[]): Route {
   let length = 0;
-  for (let at = 2; at < points.length; at += 2) length += segment(points, at);
+  for (let at = 2; at < points.length; at += 2) length += segmentLength(points, at);
   return { points, length };
 }
 
 /** Length of the segment (axis-aligned or diagonal) that ends at index `at`. */
-function segment(points: readonly number[], at: number): number {
+function segmentLength(points: readonly number[], at: number): number {
   const dx = (points[at] ?? 0) - (points[at - 2] ?? 0);
   const dy = (points[at + 1] ?? 0) - (points[at - 1] ?? 0);
   return Math.hypot(dx, dy);
@@ -150,12 +158,12 @@ function segment(points: readonly number[], at: number): number {
 export type Router = (from: string, to: string, via: readonly string[]) => Route | undefined;
 
 /** Creates a memoizing router for one layout. */
-export function createRouter(layout: Picture, podsOn: PodsOn): Router {
-  const known = new Map<string, Route | undefined>();
-  const end = (process: string): End | undefined => endOf(layout, podsOn, process);
+export function createRouter(layout: StageGeometry, podsOn: PodsOn): Router {
+  const cache = new Map<string, Route | undefined>();
+  const end = (process: string): RouteEnd | undefined => endOf(layout, podsOn, process);
   return (from, to, via) => {
     const key = `${from}>${via.join(">")}>${to}`;
-    if (known.has(key)) return known.get(key);
+    if (cache.has(key)) return cache.get(key);
     const [a, b] = [end(from), end(to)];
     const others = via.filter(
       (host) => layout.plans.has(host) && host !== firstPart(from) && host !== firstPart(to),
@@ -169,13 +177,13 @@ export function createRouter(layout: Picture, podsOn: PodsOn): Router {
         b,
         others.flatMap((host) => end(`${host}/kube-proxy`) ?? []),
       );
-    const route = points && measured(points.flat());
-    known.set(key, route);
+    const route = points && toRoute(points.flat());
+    cache.set(key, route);
     return route;
   };
 }
 
-export interface Spot {
+export interface RoutePoint {
   x: number;
   y: number;
   /** Direction of travel, radians. */
@@ -183,11 +191,11 @@ export interface Spot {
 }
 
 /** Writes the point at `fraction` (0 … 1) of the route into `spot`, which avoids an allocation per sprite. */
-export function along(route: Route, share: number, spot: Spot): Spot {
-  let left = Math.min(1, Math.max(0, share)) * route.length;
+export function pointAlongRoute(route: Route, fraction: number, spot: RoutePoint): RoutePoint {
+  let left = Math.min(1, Math.max(0, fraction)) * route.length;
   const { points } = route;
   for (let at = 2; at < points.length; at += 2) {
-    const length = segment(points, at);
+    const length = segmentLength(points, at);
     if (length > 0 && (left <= length || at === points.length - 2)) {
       const x0 = points[at - 2] ?? 0;
       const y0 = points[at - 1] ?? 0;

@@ -1,17 +1,17 @@
 /** Paints the messages in flight onto the canvas. Independent of React. */
 import type { MessageShape, MessageView } from "../../worker/protocol/protocol";
-import { currentScene, flowOf, useCluster } from "../store/cluster-store";
-import { forgetArrived, liveMessages } from "../store/messages";
+import { currentScene, playbackOf, useCluster } from "../store/cluster-store";
+import { forgetArrived, bufferedMessages } from "../store/messages";
 import { displayClock } from "../store/ticker";
 import { useUi } from "../store/ui-store";
-import type { Ink } from "./draw";
-import { colourOf, drawCross, drawHead, drawLabel, drawNoEntry, drawShape, inkOf } from "./draw";
-import type { Mark } from "./marks";
-import { paintMarks } from "./marks";
-import type { Picture, Route, Router, Spot } from "./routes";
-import { along, createRouter } from "./routes";
+import type { CanvasPalette } from "./draw";
+import { colourOf, drawCross, drawHead, drawLabel, drawNoEntry, drawShape, canvasPaletteOf } from "./draw";
+import type { CanvasLabel } from "./marks";
+import { paintMessageLabels } from "./marks";
+import type { StageGeometry, Route, Router, RoutePoint } from "./routes";
+import { pointAlongRoute, createRouter } from "./routes";
 import type { Sprite } from "./sprites";
-import { DIES_AT, flies, follow, isShown, spritesAt } from "./sprites";
+import { DROP_FRACTION, hasSprite, follow, isShown, spritesAt } from "./sprites";
 import { podsOn } from "./use-scene";
 
 interface PainterOptions {
@@ -34,13 +34,13 @@ interface Trace {
   readonly number: number;
 }
 
-interface Death {
+interface Drop {
   readonly ends: Ends;
   readonly start: number;
 }
 
 /** A point at which NetworkPolicies block traffic, with their names. */
-interface Stop {
+interface PolicyBlock {
   readonly ends: Ends;
   readonly at: "sender" | "receiver";
   readonly by: string;
@@ -53,22 +53,22 @@ const SCALE = 1.3;
 const TRACE_MS = 380;
 /** Longer with reduced motion, where only traces are visible. */
 const STILL_TRACE_MS = 1400;
-const DEATH_MS = 1000;
-const STOP_MS = 2500;
+const DROP_MS = 1000;
+const BLOCK_MS = 2500;
 /** More labels would cover the stage. */
-const MOST_NAMED = 8;
+const MAX_POLICY_LABELS = 8;
 /** Distance of the sign from the destination pod, in pixels. */
-const STOPS_BEFORE = 4;
+const BLOCK_OFFSET = 4;
 /** The policy name goes below the pod, where there is usually free space. */
-const UNDER_POD = 48;
+const POLICY_LABEL_OFFSET = 48;
 /** Shorter flights (wall time) leave a trace instead of being animated. */
-const TOO_QUICK_MS = 90;
-const MOST_TRACES = 60;
+const MIN_FLIGHT_MS = 90;
+const MAX_TRACES = 60;
 /** Opacity steps in which background traffic fades. */
-const FADES = 3;
-const MOST_NUMBER = 99;
+const FADE_STEPS = 3;
+const MAX_TRACE_NUMBER = 99;
 const LABELS_WHEN_PAUSED = 5;
-const NEAR = 16;
+const HOVER_DISTANCE = 16;
 
 /** Continuous traffic, which must not distract from messages that an event causes. */
 const isBackground = ({ shape, code }: Pick<MessageView, "shape" | "code">): boolean =>
@@ -96,17 +96,17 @@ function labelOf({ message, count }: Sprite): string {
 export class ScenePainter {
   readonly #canvas: HTMLCanvasElement;
   readonly #context: Context | null;
-  #colours: Ink | undefined;
-  #layout: Picture;
+  #colours: CanvasPalette | undefined;
+  #layout: StageGeometry;
   #route: Router;
   readonly #options: PainterOptions;
   readonly #traces = new Map<string, Trace>();
-  readonly #deaths: Death[] = [];
-  readonly #stops = new Map<string, Stop>();
+  readonly #drops: Drop[] = [];
+  readonly #blocks = new Map<string, PolicyBlock>();
   readonly #followed = new Set<number>();
-  readonly #spot: Spot = { x: 0, y: 0, angle: 0 };
+  readonly #spot: RoutePoint = { x: 0, y: 0, angle: 0 };
   /** Annotations for this frame's messages, least important first. */
-  readonly #marks: Mark[] = [];
+  readonly #marks: CanvasLabel[] = [];
   readonly #traceMs: number;
   #newest = 0;
   #lastTime = 0;
@@ -118,7 +118,7 @@ export class ScenePainter {
   #blank = true;
   #hadSprites = false;
 
-  constructor(canvas: HTMLCanvasElement, layout: Picture, options: PainterOptions) {
+  constructor(canvas: HTMLCanvasElement, layout: StageGeometry, options: PainterOptions) {
     this.#canvas = canvas;
     this.#context = canvas.getContext("2d");
     this.#layout = layout;
@@ -128,7 +128,7 @@ export class ScenePainter {
   }
 
   /** Messages in flight continue along the routes of the new layout. */
-  move(layout: Picture): void {
+  setLayout(layout: StageGeometry): void {
     if (layout === this.#layout) return;
     this.#layout = layout;
     this.#route = createRouter(layout, podsOn);
@@ -139,8 +139,8 @@ export class ScenePainter {
   }
 
   /** Read on first paint: reading earlier would force a layout of the incomplete page. */
-  get #ink(): Ink {
-    return (this.#colours ??= inkOf(this.#canvas));
+  get #ink(): CanvasPalette {
+    return (this.#colours ??= canvasPaletteOf(this.#canvas));
   }
 
   /** Sizes in CSS pixels. */
@@ -156,7 +156,7 @@ export class ScenePainter {
   }
 
   /** Sets the pointer position (pixels). Returns whether a repaint may be needed. */
-  point(x: number, y: number): boolean {
+  setPointer(x: number, y: number): boolean {
     this.#pointer = { x, y };
     return this.#hadSprites;
   }
@@ -165,16 +165,16 @@ export class ScenePainter {
   paint(now: number, time: number): boolean {
     const context = this.#context;
     if (!context || this.#width === 0) return false;
-    const messages = liveMessages();
+    const messages = bufferedMessages();
     // After a rewind, all messages count as new again.
     if (time < this.#lastTime) this.#newest = 0;
     this.#lastTime = time;
-    this.#takeIn(messages, now, time);
-    this.#buryDropped(messages, now, time);
+    this.#ingest(messages, now, time);
+    this.#recordDropped(messages, now, time);
     forgetArrived(time);
     const sprites = spritesAt(messages, time, this.#isShown, this.#route);
     this.#hadSprites = sprites.length > 0;
-    const remains = this.#traces.size + this.#deaths.length + this.#stops.size > 0;
+    const remains = this.#traces.size + this.#drops.length + this.#blocks.size > 0;
     const empty = !this.#hadSprites && !remains;
     if (empty && this.#blank) return false;
     context.setTransform(this.#ratio, 0, 0, this.#ratio, 0, 0);
@@ -188,24 +188,24 @@ export class ScenePainter {
     const [dx, dy, zoom] = this.#options.camera();
     for (const { rect } of this.#layout.shown)
       context.clearRect(rect.x * zoom + dx, rect.y * zoom + dy, rect.w * zoom, rect.h * zoom);
-    paintMarks(context, this.#marks, this.#ink, Math.max(1, this.#zoom));
+    paintMessageLabels(context, this.#marks, this.#ink, Math.max(1, this.#zoom));
     this.#paintLabels(context, sprites);
-    this.#paintDeaths(context, now, size);
-    this.#paintStops(context, now, size);
+    this.#paintDrops(context, now, size);
+    this.#paintBlocks(context, now, size);
     const moving = this.#hadSprites && (this.#playing() || displayClock.gliding(now));
-    return moving || this.#traces.size + this.#deaths.length + this.#stops.size > 0;
+    return moving || this.#traces.size + this.#drops.length + this.#blocks.size > 0;
   }
 
   readonly #isShown = (message: MessageView): boolean =>
     isShown(message, useUi.getState().density, this.#followed);
 
   #playing(): boolean {
-    return flowOf(useCluster.getState()).playing;
+    return playbackOf(useCluster.getState()).playing;
   }
 
   /** Processes new messages sent by `time`. Some only leave a trace. */
-  #takeIn(messages: readonly MessageView[], now: number, time: number): void {
-    const { speed } = flowOf(useCluster.getState());
+  #ingest(messages: readonly MessageView[], now: number, time: number): void {
+    const { speed } = playbackOf(useCluster.getState());
     const fresh = messages.filter(({ id, sent }) => id > this.#newest && sent <= time);
     if (fresh.length === 0) return;
     if (useUi.getState().density === "follow") follow(this.#followed, fresh, followedSubject());
@@ -213,8 +213,8 @@ export class ScenePainter {
       this.#newest = Math.max(this.#newest, message.id);
       if (!this.#isShown(message)) continue;
       const wall = (message.received - message.sent) / 1000 / Math.max(1e-6, speed);
-      const quick = wall < TOO_QUICK_MS && message.received <= time;
-      if (quick || !flies(message.shape)) this.#leaveTrace(message, now);
+      const quick = wall < MIN_FLIGHT_MS && message.received <= time;
+      if (quick || !hasSprite(message.shape)) this.#leaveTrace(message, now);
     }
   }
 
@@ -227,37 +227,37 @@ export class ScenePainter {
     if (known && known.shape === shape) {
       known.count = now - known.start < this.#traceMs ? known.count + 1 : 1;
       known.start = now;
-    } else if (this.#traces.size < MOST_TRACES) {
-      const number = (this.#traceNumber % MOST_NUMBER) + 1;
+    } else if (this.#traces.size < MAX_TRACES) {
+      const number = (this.#traceNumber % MAX_TRACE_NUMBER) + 1;
       this.#traceNumber = number;
       this.#traces.set(key, { ends: { from, to, via }, shape, code, count: 1, start: now, number });
     }
   }
 
-  #buryDropped(messages: readonly MessageView[], now: number, time: number): void {
+  #recordDropped(messages: readonly MessageView[], now: number, time: number): void {
     for (const message of messages) {
       const over = message.dropped && message.received < time && message.id <= this.#newest;
       if (!over || !this.#isShown(message)) continue;
-      if (!this.#way(message)) continue;
-      if (message.stopped) this.#stop(message.stopped, message, now);
-      else this.#deaths.push({ ends: message, start: now });
+      if (!this.#routeOf(message)) continue;
+      if (message.stopped) this.#recordBlock(message.stopped, message, now);
+      else this.#drops.push({ ends: message, start: now });
     }
   }
 
-  #way({ from, to, via }: Ends): Route | undefined {
+  #routeOf({ from, to, via }: Ends): Route | undefined {
     return this.#route(from, to, via);
   }
 
   /** Messages blocked at one place by the same policies share a sign. */
-  #stop({ by, at }: NonNullable<MessageView["stopped"]>, ends: Ends, now: number): void {
+  #recordBlock({ by, at }: NonNullable<MessageView["stopped"]>, ends: Ends, now: number): void {
     const names = by.join(", ");
     const key = `${at === "sender" ? ends.from : ends.to} ${names}`;
-    const known = this.#stops.get(key);
+    const known = this.#blocks.get(key);
     if (known) known.start = now;
-    else this.#stops.set(key, { ends, at, by: names, start: now });
+    else this.#blocks.set(key, { ends, at, by: names, start: now });
   }
 
-  #trace(to: Context, route: Route): void {
+  #addToPath(to: Context, route: Route): void {
     const [dx, dy, zoom] = this.#options.camera();
     for (let at = 0; at < route.points.length; at += 2) {
       const x = (route.points[at] ?? 0) * zoom + dx;
@@ -272,15 +272,15 @@ export class ScenePainter {
     this.#strokeBackground(to, now);
     for (const [key, trace] of this.#traces) {
       const left = 1 - (now - trace.start) / this.#traceMs;
-      const route = this.#way(trace.ends);
+      const route = this.#routeOf(trace.ends);
       if (left <= 0 || !route) {
         this.#traces.delete(key);
         continue;
       }
-      const end = along(route, 1, this.#spot);
+      const end = pointAlongRoute(route, 1, this.#spot);
       const x = end.x * zoom + dx;
       const y = end.y * zoom + dy;
-      if (flies(trace.shape)) {
+      if (hasSprite(trace.shape)) {
         if (!isBackground(trace)) this.#strokeTrace(to, trace, route, left);
         const alpha = Math.min(1, left * 1.6);
         to.globalAlpha = alpha;
@@ -300,7 +300,7 @@ export class ScenePainter {
 
   #strokeTrace(to: Context, { shape, code, count }: Trace, route: Route, left: number): void {
     to.beginPath();
-    this.#trace(to, route);
+    this.#addToPath(to, route);
     to.globalAlpha = left * 0.55;
     to.strokeStyle = colourOf(shape, code, this.#ink);
     to.lineWidth = Math.min(4, 1.4 + Math.log2(count) / 2) * this.#zoom;
@@ -316,14 +316,14 @@ export class ScenePainter {
     to.strokeStyle = this.#ink.quiet;
     to.lineWidth = 1.6 * this.#zoom;
     to.lineJoin = "round";
-    for (let fade = 1; fade <= FADES; fade++) {
+    for (let fade = 1; fade <= FADE_STEPS; fade++) {
       to.beginPath();
       for (const trace of this.#traces.values()) {
         const left = 1 - (now - trace.start) / this.#traceMs;
-        const route = this.#way(trace.ends);
-        if (route && isBackground(trace) && Math.ceil(left * FADES) === fade) this.#trace(to, route);
+        const route = this.#routeOf(trace.ends);
+        if (route && isBackground(trace) && Math.ceil(left * FADE_STEPS) === fade) this.#addToPath(to, route);
       }
-      to.globalAlpha = (0.3 * fade) / FADES;
+      to.globalAlpha = (0.3 * fade) / FADE_STEPS;
       to.stroke();
     }
   }
@@ -331,7 +331,7 @@ export class ScenePainter {
   #paintNumber(to: Context, trace: Trace, route: Route, size: number, alpha: number): void {
     const { shape, code, number } = trace;
     const [dx, dy, zoom] = this.#options.camera();
-    const middle = along(route, 0.5, this.#spot);
+    const middle = pointAlongRoute(route, 0.5, this.#spot);
     const x = middle.x * zoom + dx;
     const y = middle.y * zoom + dy;
     const background = isBackground(trace);
@@ -340,39 +340,39 @@ export class ScenePainter {
     if (!background) this.#marks.push({ text: String(number), x, y, colour: this.#ink.text, alpha });
   }
 
-  #paintDeaths(to: Context, now: number, size: number): void {
+  #paintDrops(to: Context, now: number, size: number): void {
     const [dx, dy, zoom] = this.#options.camera();
-    while (this.#deaths[0] && now - this.#deaths[0].start > DEATH_MS) this.#deaths.shift();
-    for (const { ends } of this.#deaths) {
-      const route = this.#way(ends);
+    while (this.#drops[0] && now - this.#drops[0].start > DROP_MS) this.#drops.shift();
+    for (const { ends } of this.#drops) {
+      const route = this.#routeOf(ends);
       if (!route) continue;
-      const { x, y } = along(route, DIES_AT, this.#spot);
+      const { x, y } = pointAlongRoute(route, DROP_FRACTION, this.#spot);
       drawCross(to, x * zoom + dx, y * zoom + dy, size, this.#ink);
     }
   }
 
-  #paintStops(to: Context, now: number, size: number): void {
+  #paintBlocks(to: Context, now: number, size: number): void {
     const [dx, dy, zoom] = this.#options.camera();
     const named = new Set<string>();
-    for (const [key, { ends, at, by, start }] of this.#stops) {
-      const left = 1 - (now - start) / STOP_MS;
-      const route = this.#way(ends);
+    for (const [key, { ends, at, by, start }] of this.#blocks) {
+      const left = 1 - (now - start) / BLOCK_MS;
+      const route = this.#routeOf(ends);
       if (left <= 0 || !route) {
-        this.#stops.delete(key);
+        this.#blocks.delete(key);
         continue;
       }
-      const share = at === "sender" ? 1 : 1 - STOPS_BEFORE / Math.max(STOPS_BEFORE, route.length);
-      const { x, y } = along(route, share, this.#spot);
+      const share = at === "sender" ? 1 : 1 - BLOCK_OFFSET / Math.max(BLOCK_OFFSET, route.length);
+      const { x, y } = pointAlongRoute(route, share, this.#spot);
       to.globalAlpha = Math.min(1, left * 4);
       drawNoEntry(to, x * zoom + dx, y * zoom + dy, size, this.#ink);
       // Label each policy once, not at every pod it isolates.
-      if (named.has(by) || named.size >= MOST_NAMED) continue;
+      if (named.has(by) || named.size >= MAX_POLICY_LABELS) continue;
       named.add(by);
       drawLabel(
         to,
         by,
         x * zoom + dx - 10,
-        (y + UNDER_POD) * zoom + dy,
+        (y + POLICY_LABEL_OFFSET) * zoom + dy,
         this.#width,
         this.#ink,
         labelScale(this.#zoom),
@@ -385,13 +385,13 @@ export class ScenePainter {
     const [dx, dy, zoom] = this.#options.camera();
     const { still } = this.#options;
     const { message, count, route } = sprite;
-    const place = still ? along(route, 0.5, this.#spot) : sprite;
+    const place = still ? pointAlongRoute(route, 0.5, this.#spot) : sprite;
     const x = place.x * zoom + dx;
     const y = place.y * zoom + dy;
     const colour = colourOf(message.shape, message.code, this.#ink);
     if (still || !this.#playing()) {
       to.beginPath();
-      this.#trace(to, route);
+      this.#addToPath(to, route);
       to.globalAlpha = 0.45;
       to.strokeStyle = colour;
       to.lineWidth = 1.6 * zoom;
@@ -402,9 +402,9 @@ export class ScenePainter {
     drawShape(to, message.shape, message.code, x, y, count > 1 ? size * 1.35 : size, this.#ink);
     const failed = message.code >= 400;
     if (count <= 1 && !failed && (!still || isBackground(message))) return;
-    const said = count > 1 ? `×${count}` : failed ? String(message.code) : String(number + 1);
+    const label = count > 1 ? `×${count}` : failed ? String(message.code) : String(number + 1);
     const ink = failed ? this.#ink.bad : this.#ink.text;
-    this.#marks.push({ text: said, x: x + size * 3, y: y - size * 1.3, colour: ink, alpha: 1 });
+    this.#marks.push({ text: label, x: x + size * 3, y: y - size * 1.3, colour: ink, alpha: 1 });
   }
 
   #paintLabels(to: Context, sprites: readonly Sprite[]): void {
@@ -416,10 +416,11 @@ export class ScenePainter {
     for (const sprite of sprites) {
       const x = sprite.x * zoom + dx;
       const y = sprite.y * zoom + dy;
-      const near = Math.abs(this.#pointer.x - x) < NEAR && Math.abs(this.#pointer.y - y) < NEAR;
+      const near =
+        Math.abs(this.#pointer.x - x) < HOVER_DISTANCE && Math.abs(this.#pointer.y - y) < HOVER_DISTANCE;
       // User traffic is continuous, so it is labelled only on hover.
-      const isTold = all && sprite.message.shape !== "traffic";
-      if (near || isTold) drawLabel(to, labelOf(sprite), x, y - higher, this.#width, this.#ink, scale);
+      const isLabelled = all && sprite.message.shape !== "traffic";
+      if (near || isLabelled) drawLabel(to, labelOf(sprite), x, y - higher, this.#width, this.#ink, scale);
     }
   }
 }

@@ -5,7 +5,7 @@ import { firstPart } from "../../shared/path";
 import { useDrains } from "../actions/draining";
 import { nameOf } from "../actions/names";
 import { contextOf, isEnabled, mainActions, perform } from "../actions/registry";
-import { Button, once } from "../components/button";
+import { Button, ignoreDoubleClick } from "../components/button";
 import { lazyExtra } from "../components/lazy-extra";
 import { text } from "../i18n/text";
 import { sceneOf, useCluster } from "../store/cluster-store";
@@ -43,10 +43,10 @@ export function viewOf(state: ClusterState, entity: Entity | null): object | und
 const About = lazyExtra(async () => (await import("../words/about")).AboutSelected);
 
 /** Architecture components get a description. */
-const isPart = ({ kind, id }: Entity): boolean =>
+const isComponent = ({ kind, id }: Entity): boolean =>
   kind === "process" || kind === "service" || (kind === "host" && (id === "cloud" || id === "load-balancer"));
 
-interface Wordy {
+interface LabelOptions {
   /** Uses the longer, plain-language labels. */
   readonly plain?: boolean;
   /** False omits the name, for entities that already display it. */
@@ -57,7 +57,7 @@ export function Actions({
   entity,
   plain = false,
   named = true,
-}: Wordy & { readonly entity: Entity }): ReactNode {
+}: LabelOptions & { readonly entity: Entity }): ReactNode {
   useDrains();
   const inspecting = useUi((state) => state.inspecting);
   const context = contextOf(entity);
@@ -83,7 +83,7 @@ export function Actions({
               disabled={!isEnabled(action, context)}
               aria-label={words ?? action.label(context)}
               title={action.kubectl?.(context) || action.label(context)}
-              onClick={once(() => perform(action, contextOf(entity)))}
+              onClick={ignoreDoubleClick(() => perform(action, contextOf(entity)))}
             >
               {words ?? (action.main ?? action.label)(context)}
             </Button>
@@ -94,17 +94,17 @@ export function Actions({
         </Button>
       </div>
       {/* Loaded lazily, so it goes last: buttons must not shift under the pointer. */}
-      {isPart(entity) && !inspecting && <About key={entity.id} entity={entity} />}
+      {isComponent(entity) && !inspecting && <About key={entity.id} entity={entity} />}
     </>
   );
 }
 
-export function SelectionBar({ plain = false }: Wordy): ReactNode {
+export function SelectionBar({ plain = false }: LabelOptions): ReactNode {
   const selected = useUi((state) => state.selected);
-  const there = useCluster((state) => viewOf(state, selected)) !== undefined;
+  const exists = useCluster((state) => viewOf(state, selected)) !== undefined;
   return (
     <section className="selection" aria-label={text.selection.label}>
-      {selected && there ? <Actions entity={selected} plain={plain} /> : <p>{text.selection.hint}</p>}
+      {selected && exists ? <Actions entity={selected} plain={plain} /> : <p>{text.selection.hint}</p>}
     </section>
   );
 }

@@ -3,23 +3,23 @@ import type { ReactNode } from "react";
 import { sideScale, useWindowSize } from "../hooks/use-media";
 import { useUi } from "../store/ui-store";
 import { entityHandlers } from "./entity";
-import { captionHeight, isUpright } from "./around";
+import { captionHeight, isPortrait } from "./around";
 import { Ledger } from "./ledger";
 
 export function Side(): ReactNode {
   const size = useWindowSize();
   const [width = 0] = size;
   const present = useUi((state) => state.present);
-  const told = useUi((state) => present || state.dock === null);
+  const hasCaption = useUi((state) => present || state.dock === null);
   const zoom = sideScale(width);
-  if (!isUpright(size)) {
+  if (!isPortrait(size)) {
     return (
       <aside className="side" style={{ zoom }}>
         <Ledger brief={present} />
       </aside>
     );
   }
-  const bottom = (told ? captionHeight(width, present) : 0) / zoom;
+  const bottom = (hasCaption ? captionHeight(width, present) : 0) / zoom;
   return (
     <aside className="side" data-row style={{ zoom, bottom }}>
       <Ledger brief />

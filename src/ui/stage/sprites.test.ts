@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { MessageView } from "../../worker/protocol/protocol";
 import type { Route } from "./routes";
-import { MOST_SPRITES, follow, isShown, spritesAt } from "./sprites";
+import { MAX_SPRITES, follow, isShown, spritesAt } from "./sprites";
 
 let nextId = 1;
 const message = (more: Partial<MessageView> = {}): MessageView => ({
@@ -42,10 +42,10 @@ describe("spritesAt", () => {
   });
 
   it("merges messages on the same route above the sprite limit", () => {
-    const many = Array.from({ length: MOST_SPRITES + 1 }, () => message());
+    const many = Array.from({ length: MAX_SPRITES + 1 }, () => message());
     const failed = Array.from({ length: 3 }, () => message({ shape: "response", code: 500 }));
     const sprites = spritesAt([...many, ...failed], 150, all, route);
-    expect(sprites.map(({ count }) => count)).toEqual([MOST_SPRITES + 1, 3]);
+    expect(sprites.map(({ count }) => count)).toEqual([MAX_SPRITES + 1, 3]);
   });
 
   it("skips heartbeats and messages without a route", () => {
@@ -65,14 +65,14 @@ describe("density", () => {
     ["follow", message({ quiet: true, shape: "traffic" }), false],
     ["important", loud, true],
     ["follow", loud, false],
-  ] as const)("%s", (density, given, shown) => expect(isShown(given, density, new Set())).toBe(shown));
+  ] as const)("%s", (density, input, shown) => expect(isShown(input, density, new Set())).toBe(shown));
 
   it("follows causes", () => {
     const followed = new Set<number>();
     const root = message({ from: "workstation/kubectl" });
     const effect = message({ cause: root.id });
-    const stranger = message({ cause: 999_999 });
-    follow(followed, [root, effect, stranger], "");
-    expect([root, effect, stranger].map(({ id }) => followed.has(id))).toEqual([true, true, false]);
+    const unrelated = message({ cause: 999_999 });
+    follow(followed, [root, effect, unrelated], "");
+    expect([root, effect, unrelated].map(({ id }) => followed.has(id))).toEqual([true, true, false]);
   });
 });

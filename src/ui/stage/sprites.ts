@@ -1,8 +1,8 @@
 /** Pure functions that select, position and merge the message sprites of an instant. */
 import type { MessageShape, MessageView } from "../../worker/protocol/protocol";
 import type { Density } from "../store/ui-store";
-import type { Route, Router, Spot } from "./routes";
-import { along } from "./routes";
+import type { Route, Router, RoutePoint } from "./routes";
+import { pointAlongRoute } from "./routes";
 
 export interface Sprite {
   readonly message: MessageView;
@@ -15,12 +15,12 @@ export interface Sprite {
 }
 
 /** Above this count, messages with the same route and shape are merged. */
-export const MOST_SPRITES = 60;
+export const MAX_SPRITES = 60;
 /** Fraction of its route at which a dropped message disappears. */
-export const DIES_AT = 0.8;
+export const DROP_FRACTION = 0.8;
 
 /** A heartbeat is a pulse at its receiver, not a flying dot. */
-export const flies = (shape: MessageShape): boolean => shape !== "heartbeat";
+export const hasSprite = (shape: MessageShape): boolean => shape !== "heartbeat";
 
 export const isShown = (message: MessageView, density: Density, followed: ReadonlySet<number>): boolean => {
   if (density === "everything") return true;
@@ -32,10 +32,10 @@ export const isShown = (message: MessageView, density: Density, followed: Readon
 const inFlight = (message: MessageView, time: number): boolean =>
   message.sent <= time && time < message.received;
 
-const share = ({ sent, received, dropped }: MessageView, time: number): number =>
-  ((time - sent) / Math.max(1, received - sent)) * (dropped ? DIES_AT : 1);
+const progressOf = ({ sent, received, dropped }: MessageView, time: number): number =>
+  ((time - sent) / Math.max(1, received - sent)) * (dropped ? DROP_FRACTION : 1);
 
-const spot: Spot = { x: 0, y: 0, angle: 0 };
+const spot: RoutePoint = { x: 0, y: 0, angle: 0 };
 
 /** The sprites at virtual time `time` (µs). */
 export function spritesAt(
@@ -46,17 +46,17 @@ export function spritesAt(
 ): Sprite[] {
   const sprites: Sprite[] = [];
   for (const message of messages) {
-    if (!inFlight(message, time) || !flies(message.shape) || !shown(message)) continue;
+    if (!inFlight(message, time) || !hasSprite(message.shape) || !shown(message)) continue;
     const way = route(message.from, message.to, message.via);
     if (!way || way.length === 0) continue;
-    along(way, share(message, time), spot);
+    pointAlongRoute(way, progressOf(message, time), spot);
     sprites.push({ message, route: way, x: spot.x, y: spot.y, angle: spot.angle, count: 1 });
   }
-  return sprites.length > MOST_SPRITES ? merged(sprites) : sprites;
+  return sprites.length > MAX_SPRITES ? mergeSprites(sprites) : sprites;
 }
 
 /** Keeps the middle sprite of each route and shape. */
-function merged(sprites: readonly Sprite[]): Sprite[] {
+function mergeSprites(sprites: readonly Sprite[]): Sprite[] {
   const groups = new Map<Route, Map<string, Sprite[]>>();
   for (const sprite of sprites) {
     const kind = sprite.message.code >= 400 ? `${sprite.message.shape}!` : sprite.message.shape;

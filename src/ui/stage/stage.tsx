@@ -15,10 +15,10 @@ import { MessageCanvas } from "./message-canvas";
 import { NODE_TYPES, nodesOf } from "./nodes";
 import { Side } from "./side";
 import { useCamera } from "./use-camera";
-import { useLayout, usePicture } from "./use-picture";
-import { usePointed } from "./use-pointed";
-import { usePortions } from "./use-portions";
-import { useRoom } from "./use-room";
+import { useLayout, useStageGeometry } from "./use-picture";
+import { useHoverHighlight } from "./use-pointed";
+import { useBatches } from "./use-portions";
+import { useStageArea } from "./use-room";
 import { useRow } from "./use-row";
 import { VerdictNotes } from "./verdicts";
 import { Volumes } from "./volumes";
@@ -31,13 +31,13 @@ interface GraphProps {
 }
 
 function Graph({ around, alone }: GraphProps): ReactNode {
-  const room = useRoom(alone);
-  const layout = useLayout(room);
-  const picture = usePicture(layout);
-  const isThere = layout.masters.length > 0;
-  const nodes = usePortions(useMemo(() => (isThere ? nodesOf(picture) : []), [isThere, picture]));
+  const area = useStageArea(alone);
+  const layout = useLayout(area);
+  const picture = useStageGeometry(layout);
+  const hasMasters = layout.masters.length > 0;
+  const nodes = useBatches(useMemo(() => (hasMasters ? nodesOf(picture) : []), [hasMasters, picture]));
   const edges = useEdges(layout, picture);
-  const camera = useCamera(layout, room.top);
+  const camera = useCamera(layout, area.top);
   const { row, isShown } = useRow();
   const epoch = useCluster((state) => state.epoch);
   const colours = useUi(({ theme, present }) => `${theme} ${present}`);
@@ -76,7 +76,7 @@ function Graph({ around, alone }: GraphProps): ReactNode {
         {...camera}
       >
         <ViewportPortal>
-          {isThere && <Frames layout={layout} />}
+          {hasMasters && <Frames layout={layout} />}
           <CutSigns layout={layout} />
           <BeatPath layout={picture} stage={around} />
           <VerdictNotes layout={layout} />
@@ -97,7 +97,7 @@ interface StageProps {
 
 export function Stage({ children, alone = false }: StageProps): ReactNode {
   const around = useRef<HTMLElement>(null);
-  usePointed();
+  useHoverHighlight();
   const inspecting = useUi((state) => state.inspecting);
   const editing = useUi(isNarrowed);
   return (

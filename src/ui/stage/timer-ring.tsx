@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { onSlowPaint } from "../store/ticker";
 
 const RADIUS = 6;
-const AROUND = 2 * Math.PI * RADIUS;
+const CIRCUMFERENCE = 2 * Math.PI * RADIUS;
 
 interface TimerRingProps {
   /** Virtual microseconds. */
@@ -26,7 +26,10 @@ export function TimerRing({ start, end, lateBelow, words, title }: TimerRingProp
     return onSlowPaint((time) => {
       const share = end > start ? Math.min(1, Math.max(0, (end - time) / (end - start))) : 0;
       const late = share < lateBelow;
-      arc.current?.setAttribute("stroke-dasharray", `${(share * AROUND).toFixed(1)} ${AROUND.toFixed(1)}`);
+      arc.current?.setAttribute(
+        "stroke-dasharray",
+        `${(share * CIRCUMFERENCE).toFixed(1)} ${CIRCUMFERENCE.toFixed(1)}`,
+      );
       if (late !== lastLate) {
         lastLate = late;
         arc.current?.setAttribute("stroke", late ? "var(--gold)" : "var(--ready)");

@@ -20,17 +20,17 @@ export function useCamera(
   const owns = useUi((state) => state.ownsCamera);
   const camera = useUi((state) => state.camera);
   /** The viewport is already at this position, so it is not applied again. */
-  const left = useRef<Camera>(null);
+  const lastUserCamera = useRef<Camera>(null);
   useEffect(() => {
     if (!owns) void setViewport({ x: 0, y: top, zoom: layout.zoom });
-    if (!camera || camera === left.current) return;
+    if (!camera || camera === lastUserCamera.current) return;
     const { x, y, zoom } = cameraOnStage(layout, camera);
     void setViewport({ x: w / 2 - x * zoom, y: h / 2 - y * zoom, zoom });
   }, [owns, camera, layout, top, w, h, setViewport]);
   const onMoveEnd: OnMove = (event, { x, y, zoom }) => {
     if (!event || !useUi.getState().ownsCamera) return;
-    left.current = cameraInLink(layout, { x: (w / 2 - x) / zoom, y: (h / 2 - y) / zoom, zoom });
-    takeCamera(left.current);
+    lastUserCamera.current = cameraInLink(layout, { x: (w / 2 - x) / zoom, y: (h / 2 - y) / zoom, zoom });
+    takeCamera(lastUserCamera.current);
   };
   return { onMove, onMoveEnd };
 }

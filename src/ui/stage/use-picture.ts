@@ -8,20 +8,20 @@ import { stageLayout, type StageLayout } from "./layout/layout";
 import { placePods, type PodNeeds, type PodPlaces } from "./layout/pod-places";
 import { placeServices, shownServices, type ShownService } from "./layout/service-places";
 import { zonesOf } from "./layout/worker-grid";
-import { lettersOf, podNeeds } from "./pod-needs";
-import type { Picture } from "./routes";
+import { podNameLength, podNeeds } from "./pod-needs";
+import type { StageGeometry } from "./routes";
 import { useUnfolded } from "./unfolded";
-import type { Room } from "./use-room";
+import type { StageArea } from "./use-room";
 import { useTruth } from "./use-scene";
-import { takenOn, useSlots } from "./use-slots";
+import { maxUsedSlots, useSlots } from "./use-slots";
 
-export function useLayout({ w, h, zoom, figures }: Room): StageLayout {
+export function useLayout({ w, h, zoom, figures }: StageArea): StageLayout {
   const masters = useCluster((state) => listsOf(state).masters);
   const workers = useCluster((state) => listsOf(state).workers);
   const cloud = useCluster((state) => sceneOf(state)?.cloud.present ?? DEFAULT_CONFIG.cloud);
   const config = useCluster((state) => state.config);
   const session = useCluster((state) => state.session);
-  const isUsed = useCluster((state) => takenOn(state, listsOf(state).masters) > 0);
+  const isUsed = useCluster((state) => maxUsedSlots(state, listsOf(state).masters) > 0);
   // Masters keep their pod area even while their last pod is being replaced.
   const [usedIn, setUsedIn] = useState<string>();
   const cluster = `${session} ${config.seed} ${masters.join()}`;
@@ -38,7 +38,7 @@ export function useLayout({ w, h, zoom, figures }: Room): StageLayout {
 }
 
 /** Above this count, pods are drawn as bars. */
-const MOST_PODS = 600;
+const MAX_DRAWN_PODS = 600;
 const AS_BARS: PodPlaces = new Map();
 
 interface Needs {
@@ -50,8 +50,8 @@ interface Needs {
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 /** Recomputes only cards whose requirements changed, so the others do not re-render. */
-function pictureMaker(layout: StageLayout): (needs: Needs) => Picture {
-  let last: { readonly needs: Needs; readonly picture: Picture } | undefined;
+function createGeometryBuilder(layout: StageLayout): (needs: Needs) => StageGeometry {
+  let last: { readonly needs: Needs; readonly picture: StageGeometry } | undefined;
   return (needs) => {
     if (last && isSame(last.needs, needs)) return last.picture;
     const placesOn = (id: string, plan: CardPlan, own = needs.pods[id]): PodPlaces =>
@@ -63,8 +63,8 @@ function pictureMaker(layout: StageLayout): (needs: Needs) => Picture {
   };
 }
 
-export function usePicture(layout: StageLayout): Picture {
-  const make = useMemo(() => pictureMaker(layout), [layout]);
+export function useStageGeometry(layout: StageLayout): StageGeometry {
+  const make = useMemo(() => createGeometryBuilder(layout), [layout]);
   const onWorkers = useSlots();
   const truth = useTruth();
   const selected = useUi((state) => state.selected?.id ?? "");
@@ -73,15 +73,19 @@ export function usePicture(layout: StageLayout): Picture {
     const scene = sceneOf(state);
     const { podsOf, podCount, volumes } = listsOf(state);
     const told = [selected, ...(scene?.beat?.about ?? [])];
-    const machines = podCount > MOST_PODS ? layout.masters : [...layout.plans.keys()];
-    const letters = lettersOf(machines.flatMap((id) => podsOf[id] ?? []));
+    const machines = podCount > MAX_DRAWN_PODS ? layout.masters : [...layout.plans.keys()];
+    const letters = podNameLength(machines.flatMap((id) => podsOf[id] ?? []));
     const withVolumes = new Set(volumes.map((id) => scene?.volumes[id]?.node));
-    const onMasters = takenOn(state, listsOf(state).masters);
+    const onMasters = maxUsedSlots(state, listsOf(state).masters);
     const pods = machines.map((id): [string, PodNeeds] => {
       const own = podNeeds(podsOf[id] ?? [], { told, truth, unfolded: unfolded.includes(id) });
       // Expanded system pods use the empty slots.
       const slots =
-        own.opened.length > 0 ? takenOn(state, [id]) : layout.masters.includes(id) ? onMasters : onWorkers;
+        own.opened.length > 0
+          ? maxUsedSlots(state, [id])
+          : layout.masters.includes(id)
+            ? onMasters
+            : onWorkers;
       return [id, { ...own, slots, letters, volumes: withVolumes.has(id) }];
     });
     return make({ pods: Object.fromEntries(pods), services: scene ? shownServices(scene, told) : [] });

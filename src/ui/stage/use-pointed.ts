@@ -3,7 +3,7 @@ import { useUi } from "../store/ui-store";
 import { entityMark } from "./entity";
 
 /** Highlights every element of the entity that is hovered elsewhere on the page, such as in the terminal. */
-export function usePointed(): void {
+export function useHoverHighlight(): void {
   const pointed = useUi((state) => state.pointed);
   useEffect(() => {
     if (!pointed) return;

@@ -1,12 +1,12 @@
 import { useEffect, useMemo, useState } from "react";
 
 /** Cards added per frame. Covers a small cluster; 60 at once would block the page. */
-const PORTION = 14;
+const BATCH_SIZE = 14;
 
 /** Reveals a long list incrementally, one batch per frame. */
-export function usePortions<T>(all: readonly T[]): T[] {
+export function useBatches<T>(all: readonly T[]): T[] {
   const [shown, setShown] = useState(0);
-  const now = Math.min(all.length, shown + PORTION);
+  const now = Math.min(all.length, shown + BATCH_SIZE);
   useEffect(() => {
     if (now === shown) return;
     let timer: ReturnType<typeof setTimeout> | undefined;

@@ -2,10 +2,10 @@
 import { useStore } from "@xyflow/react";
 import { sideScale, useWindowSize } from "../hooks/use-media";
 import { isNarrowed, useUi } from "../store/ui-store";
-import { BARS_HEIGHT, captionHeight, isUpright, LEDGER, ledgerWidth } from "./around";
+import { BARS_HEIGHT, captionHeight, isPortrait, LEDGER, ledgerWidth } from "./around";
 
 /** In screen pixels. */
-export interface Room {
+export interface StageArea {
   /** Size available to the cluster. */
   readonly w: number;
   readonly h: number;
@@ -24,7 +24,7 @@ const INSPECTOR_WIDTH = 340;
 const WIDE = 1500;
 
 /** `alone`: there is no side panel beside the cluster. */
-export function useRoom(alone: boolean): Room {
+export function useStageArea(alone: boolean): StageArea {
   const w = useStore((state) => state.width);
   const h = useStore((state) => state.height);
   const inspecting = useUi((state) => state.inspecting);
@@ -33,7 +33,7 @@ export function useRoom(alone: boolean): Room {
   const present = useUi((state) => state.present);
   const size = useWindowSize();
   const [width = 0, height = 0] = size;
-  const upright = isUpright(size);
+  const upright = isPortrait(size);
   // The ledger fits beside the inspector or editor only on wide screens.
   const ledger = !alone && ((!inspecting && !editing) || width >= WIDE);
   const below = ledger && upright ? (present ? LEDGER.presentRow : LEDGER.row) * sideScale(width) : 0;

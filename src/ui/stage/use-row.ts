@@ -7,7 +7,7 @@ import { listsOf, sceneOf, useCluster, type ClusterState } from "../store/cluste
 /** `hands`: both rows, when the beat's path crosses between them. */
 type Row = "masters" | "workers" | "hands";
 
-function toldRow(state: ClusterState): Row {
+function rowOfBeat(state: ClusterState): Row {
   const { about = [], path = [] } = sceneOf(state)?.beat ?? {};
   const isMaster = (id: string): boolean => listsOf(state).masters.includes(firstPart(id));
   if (about.length > 0 && about.every(isMaster)) return "masters";
@@ -17,9 +17,9 @@ function toldRow(state: ClusterState): Row {
 export function useRow(): { readonly row: Row; readonly isShown: boolean } {
   const shown = useBoard((state) => state.shown);
   const beat = useCluster((state) => sceneOf(state)?.beat?.id);
-  const told = useCluster(toldRow);
+  const beatRow = useCluster(rowOfBeat);
   const [begun, setBegun] = useState({ step: shown?.at, beat });
   if (begun.step !== shown?.at) setBegun({ step: shown?.at, beat });
   const isShown = shown !== null && (beat === undefined || begun.beat === beat);
-  return { row: isShown ? shown.picture : told, isShown };
+  return { row: isShown ? shown.picture : beatRow, isShown };
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import type { PodView, VolumeView } from "../../worker/protocol/protocol";
-import { stagePicture } from "./testing/stage-picture";
+import { testStageGeometry } from "./testing/stage-picture";
 import { volumePlaces } from "./volume-places";
 
-const layout = stagePicture({}, { slots: 2, volumes: true });
+const layout = testStageGeometry({}, { slots: 2, volumes: true });
 
 const volume = (more: Partial<VolumeView> = {}): VolumeView => ({
   id: "Volume/default/data",

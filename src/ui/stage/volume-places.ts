@@ -3,8 +3,8 @@ import type { PodView, VolumeView } from "../../worker/protocol/protocol";
 import { bottom, onCard, overlap, right, type Rect } from "./layout/geometry";
 import { hasName, slotRect, VOLUME_HEIGHT, type StagePlaces } from "./layout/pod-places";
 
-const SIGN = 22;
-const NAME = 110;
+const ICON_WIDTH = 22;
+const MIN_NAMED_WIDTH = 110;
 
 export interface VolumePlace extends Omit<Rect, "h"> {
   readonly volume: VolumeView;
@@ -49,9 +49,9 @@ export function volumePlaces(
   }
   return [...rows.values()].flatMap(({ row, volumes: own }) => {
     const share = (row.w + 2) / own.length;
-    const bare = share < NAME;
-    const step = Math.min(share, bare ? SIGN : 2 * NAME);
-    const w = bare ? SIGN - 2 : step - 2;
+    const bare = share < MIN_NAMED_WIDTH;
+    const step = Math.min(share, bare ? ICON_WIDTH : 2 * MIN_NAMED_WIDTH);
+    const w = bare ? ICON_WIDTH - 2 : step - 2;
     return own.map((volume, at) => ({
       volume,
       bare,

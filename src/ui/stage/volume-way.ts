@@ -5,7 +5,7 @@ import type { Rect } from "./layout/geometry";
 import { slotRect, VOLUME_HEIGHT, type StagePlaces } from "./layout/pod-places";
 
 /** The path runs in the free space below the cards. */
-const LANE = 6;
+const LANE_OFFSET = 6;
 
 interface Hop {
   readonly number: number;
@@ -13,12 +13,12 @@ interface Hop {
   readonly y: number;
 }
 
-interface DiskWay {
+interface VolumePath {
   readonly hops: readonly Hop[];
   readonly paths: readonly string[];
 }
 
-function foot(
+function slotBottom(
   layout: StagePlaces,
   { node, slot }: { readonly node: string; readonly slot: number },
 ): (Hop & { readonly card: Rect }) | undefined {
@@ -29,13 +29,13 @@ function foot(
   return { number: 0, x: x + w / 2, y: y + h, card };
 }
 
-export function volumeWay(layout: StagePlaces, { about }: CaptionView): DiskWay | undefined {
+export function volumeMovePath(layout: StagePlaces, { about }: CaptionView): VolumePath | undefined {
   const volume = about.map((id) => currentScene()?.volumes[id]).find((one) => one?.from !== undefined);
   if (!volume?.from) return undefined;
-  const from = foot(layout, volume.from);
-  const to = foot(layout, volume);
+  const from = slotBottom(layout, volume.from);
+  const to = slotBottom(layout, volume);
   if (!from || !to) return undefined;
-  const lane = Math.max(from.card.y + from.card.h, to.card.y + to.card.h) + LANE;
+  const lane = Math.max(from.card.y + from.card.h, to.card.y + to.card.h) + LANE_OFFSET;
   const end = to.y + VOLUME_HEIGHT + 2;
   return {
     paths: [`M${from.x} ${from.y}L${from.x} ${lane}L${to.x} ${lane}L${to.x} ${end}`],

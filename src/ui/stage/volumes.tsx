@@ -9,12 +9,12 @@ import { usePodsOf } from "./use-scene";
 import { VolumeChip } from "./volume-chip";
 import { volumePlaces } from "./volume-places";
 
-const useVolumes = (isOne: (volume: VolumeView) => boolean): readonly VolumeView[] =>
+const useVolumes = (matches: (volume: VolumeView) => boolean): readonly VolumeView[] =>
   useCluster(
     useShallow((state) =>
       listsOf(state).volumes.flatMap((id) => {
         const volume = sceneOf(state)?.volumes[id];
-        return volume && isOne(volume) ? [volume] : [];
+        return volume && matches(volume) ? [volume] : [];
       }),
     ),
   );

@@ -7,10 +7,10 @@ import { PodCell } from "./pod-cell";
 import { usePodsOf, useSelectedOf, useTruth } from "./use-scene";
 import { VolumesOf } from "./volumes";
 
-const SHOWN = 8;
-const LETTERS = 20;
+const MAX_SHOWN = 8;
+const MAX_NAME_LENGTH = 20;
 /** Width of the label plus the overflow count. */
-const WORDS = 190;
+const LABEL_WIDTH = 190;
 
 /** Unscheduled pods, drawn between the masters and the workers. */
 export const WaitingRow = memo(function WaitingRow({
@@ -26,10 +26,10 @@ export const WaitingRow = memo(function WaitingRow({
   );
   if (pods.length === 0) return claims ? <VolumesOf host="" /> : null;
   const letters = Math.min(
-    LETTERS,
-    Math.max(...pods.slice(0, SHOWN).map(({ shortName }) => shortName.length)),
+    MAX_NAME_LENGTH,
+    Math.max(...pods.slice(0, MAX_SHOWN).map(({ shortName }) => shortName.length)),
   );
-  const shown = Math.max(1, Math.min(SHOWN, Math.floor((width - WORDS) / (11 * letters + 44))));
+  const shown = Math.max(1, Math.min(MAX_SHOWN, Math.floor((width - LABEL_WIDTH) / (11 * letters + 44))));
   return (
     <div className="waiting">
       <span>{text.stage.waiting}</span>

@@ -1,24 +1,24 @@
 import { expect, it } from "vitest";
 import { actorsFromPaths } from "../../shared/hands";
 import type { CaptionView } from "../../worker/protocol/protocol";
-import { stagePicture } from "./testing/stage-picture";
-import { wayOf } from "./way";
+import { testStageGeometry } from "./testing/stage-picture";
+import { causalPathOf } from "./way";
 
-const layout = stagePicture();
+const layout = testStageGeometry();
 
 it("draws one line per actor, and each number once", () => {
   const ways = [1, 2, 3].map((n) => [`worker-${n}/kubelet`, "master-1/kube-apiserver"]);
-  const drawn = (count: number): ReturnType<typeof wayOf> => {
-    const told = { key: "pods-found", values: { pods: [], nodes: [] }, about: [] } as const;
+  const drawn = (count: number): ReturnType<typeof causalPathOf> => {
+    const caption = { key: "pods-found", values: { pods: [], nodes: [] }, about: [] } as const;
     const beat: CaptionView = {
-      ...told,
+      ...caption,
       id: 1,
       at: 0,
       cause: 0,
       weight: 1,
       ...actorsFromPaths(ways.slice(0, count)),
     };
-    return wayOf(layout, { captions: [beat], first: undefined });
+    return causalPathOf(layout, { captions: [beat], first: undefined });
   };
   const both = drawn(2);
   expect(both.paths).toHaveLength(2);

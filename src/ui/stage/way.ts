@@ -9,12 +9,12 @@ import { controlLane, isOutside } from "./layout/lanes";
 import { processRect } from "./layout/layout";
 import { slotRect } from "./layout/pod-places";
 import { createRouter } from "./routes";
-import type { Picture, Route } from "./routes";
+import type { StageGeometry, Route } from "./routes";
 import { podsOn } from "./use-scene";
-import { volumeWay } from "./volume-way";
+import { volumeMovePath } from "./volume-way";
 
 /** Paths to more pods would clutter the stage. */
-const MOST_ENDS = 4;
+const MAX_ENDS = 4;
 
 interface Hop {
   readonly number: number;
@@ -22,7 +22,7 @@ interface Hop {
   readonly y: number;
 }
 
-export interface Way {
+export interface CausalPath {
   readonly hops: readonly Hop[];
   readonly paths: readonly string[];
 }
@@ -37,7 +37,7 @@ function endsOf({ about, path = [] }: CaptionView): string[] {
     return scene?.hosts[id]?.kind === "worker" ? [`${id}/kubelet`] : [];
   });
   const pods = ends.filter((id) => id.endsWith("/"));
-  return (pods.length > 0 ? pods : ends).filter((id) => !path.includes(id)).slice(0, MOST_ENDS);
+  return (pods.length > 0 ? pods : ends).filter((id) => !path.includes(id)).slice(0, MAX_ENDS);
 }
 
 /** A write continues from the API server to the etcd on the same machine. */
@@ -50,8 +50,8 @@ const pathText = ({ points }: Route): string => `M${points.join(" ")}`;
  * The path of one decision from actor to actor. It ends where the decision was stored: only kubelets touch pods, and
  * they watch for changes rather than being called.
  */
-function decisionWay(layout: Picture, beat: CaptionView): Way {
-  const moved = beat.key === "pods-back" ? volumeWay(layout, beat) : undefined;
+function decisionPath(layout: StageGeometry, beat: CaptionView): CausalPath {
+  const moved = beat.key === "pods-back" ? volumeMovePath(layout, beat) : undefined;
   if (moved) return moved;
   const route = createRouter(layout, podsOn);
   const ways = stagePaths(beat).map((path) => ({
@@ -66,10 +66,10 @@ function decisionWay(layout: Picture, beat: CaptionView): Way {
 }
 
 /** The `data-entity` values of the captions' subjects and actors. */
-export function marksOf(told: readonly CaptionView[]): Set<string> {
+export function marksOf(captions: readonly CaptionView[]): Set<string> {
   const scene = currentScene();
   return new Set(
-    told
+    captions
       .flatMap((beat) => [...beat.about, ...(beat.key === "pods-back" ? [] : stagePaths(beat).flat())])
       .flatMap((id) => {
         if (scene?.pods[id]) return entityMark("pod", id);
@@ -96,41 +96,45 @@ function placeOf(caption: CaptionView): string | undefined {
 export const RADIUS = 11;
 
 /** Offset between discs at the same position. */
-const STEP = 25;
+const DISC_SPACING = 25;
 
 /**
  * Places a disc clear of text: on a card's top edge, to the right of a process or external host, or at a pod's
  * bottom right corner. `others` is the number of discs already there.
  */
-function discAt(layout: Picture, place: string, number: number, others = 0): Hop | undefined {
+function discAt(layout: StageGeometry, place: string, number: number, others = 0): Hop | undefined {
   const [host = "", process = "", inPod] = place.split("/");
   const card = layout.hosts.get(host);
   if (!card) return undefined;
   const [port] = isOutside(host) ? controlLane(layout, host) : [];
-  if (port) return { number, x: port[0] + RADIUS + others * STEP, y: port[1] };
+  if (port) return { number, x: port[0] + RADIUS + others * DISC_SPACING, y: port[1] };
   const slot = inPod === undefined ? undefined : podsOn(host).find(({ name }) => name === process)?.slot;
   const pod = slotRect(layout, host, slot);
-  if (pod) return { number, x: right(pod) - others * STEP, y: bottom(pod) };
+  if (pod) return { number, x: right(pod) - others * DISC_SPACING, y: bottom(pod) };
   const box = processRect(layout, host, process);
   // A collapsed process is represented by its machine.
-  if (!box) return { number, x: right(card) - 14 - others * STEP, y: card.y };
-  return { number, x: right(box) - others * STEP, y: others > 0 ? bottom(box) + 3 : centreY(box) + 3 };
+  if (!box) return { number, x: right(card) - 14 - others * DISC_SPACING, y: card.y };
+  return {
+    number,
+    x: right(box) - others * DISC_SPACING,
+    y: others > 0 ? bottom(box) + 3 : centreY(box) + 3,
+  };
 }
 
 /** Connects consecutive hops of a chain, numbered from `first`. */
-function chainWay(layout: Picture, chain: readonly CaptionView[], first: number): Way {
+function chainPath(layout: StageGeometry, chain: readonly CaptionView[], first: number): CausalPath {
   const route = createRouter(layout, podsOn);
-  const standing = new Map<string, number>();
+  const hopCounts = new Map<string, number>();
   const hops: Hop[] = [];
   const paths: string[] = [];
   let before: string | undefined;
   for (const [at, caption] of chain.entries()) {
     const place = placeOf(caption);
     if (place === undefined) continue;
-    const others = standing.get(place) ?? 0;
+    const others = hopCounts.get(place) ?? 0;
     const hop = discAt(layout, place, first + at, others);
     if (!hop) continue;
-    standing.set(place, others + 1);
+    hopCounts.set(place, others + 1);
     hops.push(hop);
     const leg = before === undefined || before === place ? undefined : route(before, place, []);
     if (leg) paths.push(pathText(leg));
@@ -140,15 +144,17 @@ function chainWay(layout: Picture, chain: readonly CaptionView[], first: number)
 }
 
 /** A highlighted beat, chain of causes, or single hop of a chain. */
-export interface Lit {
+export interface StageHighlight {
   readonly captions: readonly CaptionView[];
   /** Number of the first hop; undefined for a beat. */
   readonly first: number | undefined;
 }
 
-export function wayOf(layout: Picture, { captions, first }: Lit): Way {
-  const [one] = captions;
-  if (first === undefined) return one ? decisionWay(layout, one) : { hops: [], paths: [] };
-  const chain = chainWay(layout, captions, first);
-  return captions.length === 1 && one ? { ...chain, paths: decisionWay(layout, one).paths } : chain;
+export function causalPathOf(layout: StageGeometry, { captions, first }: StageHighlight): CausalPath {
+  const [firstCaption] = captions;
+  if (first === undefined) return firstCaption ? decisionPath(layout, firstCaption) : { hops: [], paths: [] };
+  const chain = chainPath(layout, captions, first);
+  return captions.length === 1 && firstCaption
+    ? { ...chain, paths: decisionPath(layout, firstCaption).paths }
+    : chain;
 }

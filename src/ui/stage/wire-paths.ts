@@ -3,7 +3,7 @@ import type { PodView } from "../../worker/protocol/protocol";
 import { bottom, centreX, centreY, line, right, type Point } from "./layout/geometry";
 import { belowPod, cardOf, controlLane, dataLane, railY } from "./layout/lanes";
 import { processRect, type StageLayout } from "./layout/layout";
-import type { Picture } from "./routes";
+import type { StageGeometry } from "./routes";
 
 type Pair = readonly [string, string];
 
@@ -74,7 +74,10 @@ export function controlWires(layout: StageLayout): Wire[] {
 type Endpoint = Pick<PodView, "uid" | "node" | "slot">;
 
 /** Wires for user traffic: to each Service, and from there to its endpoints. */
-export function serviceWires(layout: Picture, endpointsOf: (service: string) => readonly Endpoint[]): Wire[] {
+export function serviceWires(
+  layout: StageGeometry,
+  endpointsOf: (service: string) => readonly Endpoint[],
+): Wire[] {
   const wires = new Map<string, Wire>();
   const y = centreY(layout.services);
   for (const { id: source, from, rect, laneY } of layout.shown) {
@@ -111,7 +114,7 @@ export const crosses = (a: Point, b: Point, c: Point, d: Point): boolean =>
   side(a, b, c) !== side(a, b, d) && side(c, d, a) !== side(c, d, b);
 
 /** The host pairs that a stroke from `a` to `b` partitions. */
-export const partedBy = (layout: StageLayout, a: Point, b: Point): readonly Pair[] =>
+export const partitionedBy = (layout: StageLayout, a: Point, b: Point): readonly Pair[] =>
   controlWires(layout).flatMap(({ points: [from, to], parts = [] }) =>
     from && to && crosses(a, b, from, to) ? parts : [],
   );

@@ -5,7 +5,7 @@ import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
 const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
 
 /** Maps each workload id to the first free letter of its name. Uses numbers once the alphabet runs out. */
-export function signsOf(ids: readonly string[]): ReadonlyMap<string, string> {
+export function assignWorkloadLetters(ids: readonly string[]): ReadonlyMap<string, string> {
   const signs = new Map<string, string>();
   const taken = new Set<string>();
   // Assign initials first, so no workload loses its initial to another's second letter.
@@ -21,14 +21,15 @@ export function signsOf(ids: readonly string[]): ReadonlyMap<string, string> {
   return signs;
 }
 
-const known = new WeakMap<readonly string[], ReadonlyMap<string, string>>();
+const cache = new WeakMap<readonly string[], ReadonlyMap<string, string>>();
 
 /** Returns "" if the workload has no letter. */
-export const useWorkloadSign = (id: string): string =>
+export const useWorkloadLetter = (id: string): string =>
   useCluster((state) => {
     const { workloads } = listsOf(state);
     const signs =
-      known.get(workloads) ?? signsOf(workloads.filter((one) => !sceneOf(state)?.workloads[one]?.system));
-    known.set(workloads, signs);
+      cache.get(workloads) ??
+      assignWorkloadLetters(workloads.filter((one) => !sceneOf(state)?.workloads[one]?.system));
+    cache.set(workloads, signs);
     return signs.get(id) ?? "";
   });

@@ -1,6 +1,6 @@
 /** Reads and updates the page URL, including its lesson and session parameters. */
 
-export const LESSON_PARTS = ["lesson", "step", "course"] as const;
+export const LESSON_PARAMS = ["lesson", "step", "course"] as const;
 
 /** The lesson offered on the start page. */
 export const FIRST_LESSON = "42-masters-and-workers";
@@ -11,13 +11,13 @@ export const hasSession = (link: string): boolean => /^[^\s{]*#(?:[^\s]*&)?s=/.t
 /** The current URL with this fragment, and without the lesson and view parameters. */
 export function addressWith(fragment: string): string {
   const address = new URL(location.href);
-  for (const part of [...LESSON_PARTS, "inside", "view"]) address.searchParams.delete(part);
+  for (const part of [...LESSON_PARAMS, "inside", "view"]) address.searchParams.delete(part);
   address.hash = fragment;
   return address.href;
 }
 
 /** Loopback URLs cannot be shared with other machines. */
-export const opensOnlyHere = (link: string): boolean =>
+export const isLoopbackUrl = (link: string): boolean =>
   /^(?:(?:.+\.)?localhost|127\.[\d.]+|\[::1\])$/.test(new URL(link).hostname);
 
 let newest: string | undefined;
@@ -29,12 +29,12 @@ export function setAddress(address: string | URL): void {
 }
 
 /** Reapplies the latest URL, since all browser history entries share one page state. */
-export function keepAddress(): void {
+export function restoreAddress(): void {
   if (newest !== undefined && newest !== location.href) setAddress(newest);
 }
 
 /** Sets a query parameter without escaping slashes; null removes it. */
-export function setQueryPart(name: string, path: string | null): void {
+export function setQueryParam(name: string, path: string | null): void {
   const address = new URL(location.href);
   if (path === address.searchParams.get(name)) return;
   if (path === null) address.searchParams.delete(name);

@@ -1,17 +1,17 @@
 import { expect, it } from "vitest";
-import { doInLesson, takeLessonDeeds } from "./board";
+import { runLessonAction, registerLessonActions } from "./board";
 
 it("forwards console actions to the lesson once it has registered handlers", () => {
   const done: string[] = [];
-  doInLesson("next-step");
-  takeLessonDeeds({
+  runLessonAction("next-step");
+  registerLessonActions({
     "next-step": () => done.push("next"),
     "show-me": () => done.push("shown"),
     click: () => false,
     close: () => done.push("closed"),
   });
-  expect(doInLesson("next-step")).toBe(true);
-  doInLesson("show-me");
+  expect(runLessonAction("next-step")).toBe(true);
+  runLessonAction("show-me");
   expect(done).toEqual(["next", "shown"]);
-  expect(doInLesson("click"), "it has nothing to do").toBe(false);
+  expect(runLessonAction("click"), "it has nothing to do").toBe(false);
 });

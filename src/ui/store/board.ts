@@ -26,17 +26,18 @@ export const useBoard = create<BoardState>()(() => ({
 }));
 
 /** Actions that the teacher's console can trigger. `click` advances to whatever is next; `close` ends the lesson. */
-type LessonDeed = Extract<ConsoleAction, "next-step" | "show-me"> | "click" | "close";
+type LessonAction = Extract<ConsoleAction, "next-step" | "show-me"> | "click" | "close";
 
 /** A handler returns false to leave the action to other handlers. */
-type Deeds = Readonly<Record<LessonDeed, () => unknown>>;
+type LessonActionHandlers = Readonly<Record<LessonAction, () => unknown>>;
 
-let deeds: Deeds | undefined;
+let handlers: LessonActionHandlers | undefined;
 
 /** Called by the lesson player. */
-export const takeLessonDeeds = (taken: Deeds): void => {
-  deeds = taken;
+export const registerLessonActions = (registered: LessonActionHandlers): void => {
+  handlers = registered;
 };
 
 /** Runs an action in the current lesson. @returns whether a lesson handled it */
-export const doInLesson = (deed: LessonDeed): boolean => deeds !== undefined && deeds[deed]() !== false;
+export const runLessonAction = (action: LessonAction): boolean =>
+  handlers !== undefined && handlers[action]() !== false;

@@ -1,8 +1,8 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { joinBridge, takeKey, takeTwin } from "./bridge";
-import { tell } from "./wire";
+import { sendToWorker } from "./wire";
 
-vi.mock("./wire", () => ({ tell: vi.fn() }));
+vi.mock("./wire", () => ({ sendToWorker: vi.fn() }));
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -21,9 +21,9 @@ it.each([
 });
 
 it("uses the offer for a new key when it cannot be stored", async () => {
-  const told: unknown[] = [];
+  const sent: unknown[] = [];
   const offer = { token: "new", proof: "p", commands: { sh: "", powershell: "" } };
-  vi.mocked(tell).mockImplementation((request) => (told.push(request), Promise.resolve() as never));
+  vi.mocked(sendToWorker).mockImplementation((request) => (sent.push(request), Promise.resolve() as never));
   vi.stubGlobal("location", { hash: "#key=K", pathname: "/", search: "", origin: "http://127.0.0.1:1" });
   vi.stubGlobal("history", { state: null, replaceState() {} });
   vi.stubGlobal("document", { querySelector: () => ({}) });
@@ -35,7 +35,7 @@ it("uses the offer for a new key when it cannot be stored", async () => {
     },
   });
   await joinBridge();
-  expect(told).toEqual([{ t: "bridge", origin: "http://127.0.0.1:1", offer }]);
+  expect(sent).toEqual([{ t: "bridge", origin: "http://127.0.0.1:1", offer }]);
 });
 
 it("redeems a URL secret only once, and reuses the result", async () => {
@@ -44,7 +44,7 @@ it("redeems a URL secret only once, and reuses the result", async () => {
   const fetched = vi.fn((path: string) =>
     Promise.resolve(path === "/twin" ? new Response("{}") : Response.json(offer)),
   );
-  vi.mocked(tell).mockClear();
+  vi.mocked(sendToWorker).mockClear();
   vi.stubGlobal("fetch", fetched);
   vi.stubGlobal("document", { querySelector: () => ({}) });
   vi.stubGlobal("localStorage", {
@@ -64,6 +64,10 @@ it("redeems a URL secret only once, and reuses the result", async () => {
   }
   expect(fetched.mock.calls.map(([path]) => path)).toEqual(["/bridge", "/twin"]);
   expect(twins).toEqual(["{}", undefined]);
-  expect(vi.mocked(tell)).toHaveBeenCalledTimes(2);
-  expect(vi.mocked(tell)).toHaveBeenLastCalledWith({ t: "bridge", origin: "http://127.0.0.1:1", offer });
+  expect(vi.mocked(sendToWorker)).toHaveBeenCalledTimes(2);
+  expect(vi.mocked(sendToWorker)).toHaveBeenLastCalledWith({
+    t: "bridge",
+    origin: "http://127.0.0.1:1",
+    offer,
+  });
 });

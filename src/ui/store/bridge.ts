@@ -14,11 +14,11 @@ import {
 import { setAddress } from "./address";
 import { useClasses } from "./classes";
 import { useCluster } from "./cluster-store";
-import { tell } from "./wire";
+import { sendToWorker } from "./wire";
 
-const KEPT = "kubarium.bridge";
-const ASKED = "kubarium.asked";
-const MOST_ASKED = 50;
+const OFFER_STORAGE_KEY = "kubarium.bridge";
+const USED_SECRETS_STORAGE_KEY = "kubarium.asked";
+const MAX_USED_SECRETS = 50;
 /** Fallback for browsers without storage. */
 let offer: BridgeOffer | undefined;
 
@@ -47,21 +47,21 @@ function take(name: string): string | undefined {
 export const takeKey = (): string | undefined => take(KEY_NAME);
 
 /** Secrets that this browser has already redeemed. */
-function asked(): readonly string[] {
+function usedSecrets(): readonly string[] {
   try {
-    return localStorage.getItem(ASKED)?.split(" ") ?? [];
+    return localStorage.getItem(USED_SECRETS_STORAGE_KEY)?.split(" ") ?? [];
   } catch {
     return [];
   }
 }
 
 /** Redeems a single-use secret. Skips one that was already used, since the server would reject it. */
-async function unlock(path: string, secret: string): Promise<Response | undefined> {
-  const before = asked();
+async function redeem(path: string, secret: string): Promise<Response | undefined> {
+  const before = usedSecrets();
   if (before.includes(secret)) return undefined;
   const response = await fetch(path, { headers: { [KEY_HEADER]: secret }, cache: "no-store" });
   try {
-    localStorage.setItem(ASKED, [...before, secret].slice(-MOST_ASKED).join(" "));
+    localStorage.setItem(USED_SECRETS_STORAGE_KEY, [...before, secret].slice(-MAX_USED_SECRETS).join(" "));
   } catch {}
   return response.ok ? response : undefined;
 }
@@ -69,15 +69,15 @@ async function unlock(path: string, secret: string): Promise<Response | undefine
 /** The twin with which the server was started. */
 export async function takeTwin(): Promise<string | undefined> {
   const secret = take(TWIN_NAME);
-  return secret === undefined ? undefined : (await unlock(TWIN_PATH, secret))?.text();
+  return secret === undefined ? undefined : (await redeem(TWIN_PATH, secret))?.text();
 }
 
 const offerFor = async (key: string): Promise<BridgeOffer | undefined> =>
-  (await unlock(BRIDGE_PATH, key))?.json() as Promise<BridgeOffer | undefined>;
+  (await redeem(BRIDGE_PATH, key))?.json() as Promise<BridgeOffer | undefined>;
 
-function recall(): void {
-  const kept = localStorage.getItem(KEPT);
-  if (kept !== null) offer = JSON.parse(kept) as BridgeOffer;
+function loadStoredOffer(): void {
+  const stored = localStorage.getItem(OFFER_STORAGE_KEY);
+  if (stored !== null) offer = JSON.parse(stored) as BridgeOffer;
 }
 
 /** Connects the worker to the bridge. Called again when this or another tab gets a new key. */
@@ -88,10 +88,10 @@ export async function joinBridge(): Promise<void> {
   const fresh = key === undefined ? undefined : await offerFor(key).catch(() => undefined);
   if (fresh !== undefined) offer = fresh;
   try {
-    if (fresh === undefined) recall();
-    else localStorage.setItem(KEPT, JSON.stringify(fresh));
+    if (fresh === undefined) loadStoredOffer();
+    else localStorage.setItem(OFFER_STORAGE_KEY, JSON.stringify(fresh));
   } catch {}
   useClasses.setState({ offer: offer?.class ?? null });
   if (offer === undefined) useCluster.setState({ bridge: { status: "locked" } });
-  else await tell({ t: "bridge", origin: location.origin, offer }).catch(() => undefined);
+  else await sendToWorker({ t: "bridge", origin: location.origin, offer }).catch(() => undefined);
 }

@@ -12,10 +12,10 @@ import type {
   ClusterConfig,
   TwinView,
 } from "../../worker/protocol/protocol";
-import { type Folded, type LiveScene, noLists, type SceneLists } from "./fold";
+import { type IndexedScene, type MutableScene, emptyLists, type SceneLists } from "./fold";
 
 /** The past instant that the stage shows instead of the present. */
-export interface Looking {
+export interface PastView {
   readonly time: number;
   /** Number of history entries up to that instant. */
   readonly done: number;
@@ -32,7 +32,7 @@ export interface ClusterState {
   readonly config: ClusterConfig;
   /** Number of pending seeks, whose scenes have not arrived yet. */
   readonly rewinding: number;
-  readonly looking: Looking | null;
+  readonly looking: PastView | null;
   readonly branches: BranchesView;
   /** All captions so far, oldest first. */
   readonly story: readonly CaptionView[];
@@ -46,7 +46,7 @@ export interface ClusterState {
   readonly turned: number;
   /** Incremented with every frame, for subscribers to all changes. */
   readonly frame: number;
-  readonly folded: Folded | null;
+  readonly folded: IndexedScene | null;
   readonly clock: ClockView;
   /** Time at which the run diverges from the one saved by another build; null if it does not. */
   readonly differsFrom: number | null;
@@ -73,7 +73,7 @@ const STOPPED: ClockView = {
 
 export const DEFAULT_CONFIG: ClusterConfig = DEFAULT_CLUSTER;
 
-const theCluster = createStore<ClusterState>()(() => ({
+const mainStore = createStore<ClusterState>()(() => ({
   status: "starting",
   reached: 0,
   config: DEFAULT_CONFIG,
@@ -97,16 +97,16 @@ const theCluster = createStore<ClusterState>()(() => ({
 }));
 
 /** Lets a subtree show another cluster than the stage's, for comparison. */
-export const AnotherCluster = createContext<StoreApi<ClusterState>>(theCluster);
+export const ClusterStoreContext = createContext<StoreApi<ClusterState>>(mainStore);
 
-const useHere = <T>(selector: (state: ClusterState) => T): T =>
-  useStore(useContext(AnotherCluster), selector);
+const useContextStore = <T>(selector: (state: ClusterState) => T): T =>
+  useStore(useContext(ClusterStoreContext), selector);
 
-export const useCluster = Object.assign(useHere, theCluster);
+export const useCluster = Object.assign(useContextStore, mainStore);
 
-const EMPTY_LISTS = noLists();
+const EMPTY_LISTS = emptyLists();
 
-export const sceneOf = (state: ClusterState): LiveScene | null => state.folded?.scene ?? null;
+export const sceneOf = (state: ClusterState): MutableScene | null => state.folded?.scene ?? null;
 export const listsOf = (state: ClusterState): SceneLists => state.folded?.lists ?? EMPTY_LISTS;
 
 /** The lists right now, outside of React. */
@@ -120,8 +120,8 @@ export const isHeld = ({ clock, looking }: Pick<ClusterState, "clock" | "looking
   looking === null && clock.playing && clock.speed === 0 && clock.pace.mode === "director";
 
 /** Playback state of the stage, which is the recording's while the past is shown. */
-export const flowOf = ({ clock, looking }: ClusterState): Pick<ClockView, "playing" | "speed"> =>
+export const playbackOf = ({ clock, looking }: ClusterState): Pick<ClockView, "playing" | "speed"> =>
   looking ?? clock;
 
 /** The scene right now, outside of React; null before the first. */
-export const currentScene = (): LiveScene | null => sceneOf(useCluster.getState());
+export const currentScene = (): MutableScene | null => sceneOf(useCluster.getState());

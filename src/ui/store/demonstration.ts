@@ -1,20 +1,20 @@
 /** Passes the commands that a lesson demonstrates to the terminal. Buffers them until it has loaded. */
 
-export type Demonstrated =
+export type DemonstrationEvent =
   /** Starts a new group of lines. */
   { readonly t: "begin" } | { readonly t: "line" | "answer"; readonly text: string };
 
-let early: Demonstrated[] = [];
-let listener: ((news: Demonstrated) => void) | undefined;
+let buffered: DemonstrationEvent[] = [];
+let listener: ((event: DemonstrationEvent) => void) | undefined;
 
-export function demonstrate(news: Demonstrated): void {
-  if (listener) listener(news);
-  else if (news.t === "begin") early = [news];
-  else early.push(news);
+export function demonstrate(event: DemonstrationEvent): void {
+  if (listener) listener(event);
+  else if (event.t === "begin") buffered = [event];
+  else buffered.push(event);
 }
 
 /** Registers the terminal and flushes the buffer. */
-export function onDemonstration(show: (news: Demonstrated) => void): void {
+export function onDemonstration(show: (event: DemonstrationEvent) => void): void {
   listener = show;
-  for (const news of early.splice(0)) show(news);
+  for (const event of buffered.splice(0)) show(event);
 }

@@ -7,7 +7,7 @@
 import type { ClockView } from "../../worker/protocol/protocol";
 
 /** Caps the glide when frames are slow; otherwise the stage would lag visibly. */
-const LONGEST_GLIDE_MS = 120;
+const MAX_GLIDE_MS = 120;
 /** Duration of a step while paused, long enough to follow by eye. */
 const STEP_GLIDE_MS = 260;
 /** The lead-up to a beat is shown in slow motion: its virtual length (µs) and wall duration (ms). */
@@ -16,13 +16,13 @@ const LEAD_UP_MS = 1600;
 /** Weight of the newest interval in the running mean of frame intervals. */
 const SMOOTHING = 0.2;
 
-type Stand = Pick<ClockView, "time" | "playing">;
+type ClockState = Pick<ClockView, "time" | "playing">;
 
 export interface DisplayClock {
   /** Jumps to the time of a new scene. */
   readonly reset: (clock: Pick<ClockView, "time">, now: number) => void;
   /** Records a frame that arrived at wall time `now` (ms). */
-  readonly frame: (clock: Stand, now: number) => void;
+  readonly frame: (clock: ClockState, now: number) => void;
   /** Approaches a beat's time in slow motion, and stops there. */
   readonly lead: (to: number, now: number) => void;
   /** Virtual time (µs) to show at wall time `now` (ms). */
@@ -65,11 +65,11 @@ export function createDisplayClock(): DisplayClock {
       const shown = timeAt(now);
       const since = now - lastFrame;
       lastFrame = now;
-      if (since < 4 * LONGEST_GLIDE_MS) interval += (since - interval) * SMOOTHING;
+      if (since < 4 * MAX_GLIDE_MS) interval += (since - interval) * SMOOTHING;
       fromTime = Math.min(shown, clock.time);
       fromWall = now;
       toTime = clock.time;
-      glide = clock.playing ? Math.min(interval * 1.15, LONGEST_GLIDE_MS) : STEP_GLIDE_MS;
+      glide = clock.playing ? Math.min(interval * 1.15, MAX_GLIDE_MS) : STEP_GLIDE_MS;
     },
   };
 }

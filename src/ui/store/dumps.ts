@@ -7,7 +7,7 @@ import { openSession } from "./session";
 import { useUi } from "./ui-store";
 
 /** An import that is running or awaiting confirmation. */
-interface Reading {
+interface DumpImport {
   readonly name: string;
   readonly done: number;
   readonly of: number;
@@ -17,30 +17,30 @@ interface Reading {
   readonly stop: () => void;
 }
 
-export const useReading = create<{ readonly reading: Reading | null }>(() => ({ reading: null }));
+export const useDumpImport = create<{ readonly reading: DumpImport | null }>(() => ({ reading: null }));
 
 /** @returns true if the files need no further handling: they were a dump, or the user cancelled */
 export async function openDump(files: readonly ChosenFile[]): Promise<boolean> {
   const name = nameOfTwin(files.map(({ path }) => path.split("/", 1)[0] ?? ""));
-  const set = (changed: Partial<Reading>): void =>
-    useReading.setState(({ reading }) => ({ reading: reading && { ...reading, ...changed } }));
+  const set = (changed: Partial<DumpImport>): void =>
+    useDumpImport.setState(({ reading }) => ({ reading: reading && { ...reading, ...changed } }));
   let stopped = false;
-  const given = new Promise<boolean>((answer) => {
+  const confirmation = new Promise<boolean>((answer) => {
     const stop = (): void => {
       stopped = true;
       answer(false);
     };
-    useReading.setState({ reading: { name, done: 0, of: files.length, asks: false, answer, stop } });
+    useDumpImport.setState({ reading: { name, done: 0, of: files.length, asks: false, answer, stop } });
     useUi.setState({ reading: true });
   });
   const { outcome, stop } = readBeside({ name, files }, (done, of) => set({ done, of }));
   try {
-    const read = await Promise.race([outcome, given.then(() => undefined)]);
+    const read = await Promise.race([outcome, confirmation.then(() => undefined)]);
     if (stopped || read === undefined) return true;
     if (read.session === undefined) return false;
     if (read.verdict === "in doubt") {
       set({ asks: true });
-      const isCluster = await given;
+      const isCluster = await confirmation;
       if (stopped) return true;
       if (!isCluster) return false;
     }
@@ -48,7 +48,7 @@ export async function openDump(files: readonly ChosenFile[]): Promise<boolean> {
     return true;
   } finally {
     stop();
-    useReading.setState({ reading: null });
+    useDumpImport.setState({ reading: null });
     useUi.setState({ reading: false });
   }
 }

@@ -1,7 +1,7 @@
 import { fc } from "../../sim/testing/property";
 import { describe, expect, it } from "vitest";
 import type { HostView, PodView, Scene, SceneDelta } from "../../worker/protocol/protocol";
-import type { Folded } from "./fold";
+import type { IndexedScene } from "./fold";
 import { applyDelta, fromSnapshot } from "./fold";
 
 const host = (id: string, index: number): HostView =>
@@ -29,7 +29,7 @@ const delta = (upsert: SceneDelta["upsert"], remove: SceneDelta["remove"] = {}):
   remove,
 });
 
-const uidsOn = ({ lists }: Folded, node: string): string[] =>
+const uidsOn = ({ lists }: IndexedScene, node: string): string[] =>
   (lists.podsOf[node] ?? []).map(({ uid }) => uid);
 
 describe("the indexed scene", () => {

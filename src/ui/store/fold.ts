@@ -21,7 +21,7 @@ import { compareText } from "../../shared/compare";
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /** A scene whose records are updated in place. */
-export interface LiveScene extends Mutable<Scene> {
+export interface MutableScene extends Mutable<Scene> {
   hosts: Record<string, HostView>;
   pods: Record<string, PodView>;
   workloads: Record<string, WorkloadView>;
@@ -45,21 +45,21 @@ export interface SceneLists {
   volumes: readonly string[];
 }
 
-export interface Folded {
-  readonly scene: LiveScene;
+export interface IndexedScene {
+  readonly scene: MutableScene;
   readonly lists: SceneLists;
 }
 
 const NO_PODS: readonly PodView[] = [];
 
 /** Captions kept for the story; older ones scroll out. */
-const CAPTIONS_KEPT = 400;
+const MAX_CAPTIONS = 400;
 
-const drawn = (pod: PodView): boolean => !pod.system;
+const isDrawn = (pod: PodView): boolean => !pod.system;
 
 const bySlot = (a: PodView, b: PodView): number => a.slot - b.slot || compareText(a.uid, b.uid);
 
-export const noLists = (): SceneLists => ({
+export const emptyLists = (): SceneLists => ({
   masters: [],
   workers: [],
   podsOf: {},
@@ -72,8 +72,8 @@ export const noLists = (): SceneLists => ({
 });
 
 /** Builds the mutable scene and its lists from a snapshot. */
-export function fromSnapshot(snapshot: Scene): Folded {
-  const scene: LiveScene = {
+export function fromSnapshot(snapshot: Scene): IndexedScene {
+  const scene: MutableScene = {
     ...snapshot,
     hosts: { ...snapshot.hosts },
     pods: { ...snapshot.pods },
@@ -83,10 +83,10 @@ export function fromSnapshot(snapshot: Scene): Folded {
     links: { ...snapshot.links },
     volumes: { ...snapshot.volumes },
   };
-  const lists = noLists();
+  const lists = emptyLists();
   const groups = new Map<string, PodView[]>();
   for (const pod of Object.values(scene.pods)) {
-    if (!drawn(pod)) continue;
+    if (!isDrawn(pod)) continue;
     lists.podCount += 1;
     const group = groups.get(pod.node);
     if (group) group.push(pod);
@@ -102,7 +102,7 @@ export function fromSnapshot(snapshot: Scene): Folded {
   return { scene, lists };
 }
 
-function listHosts(scene: LiveScene, lists: SceneLists): void {
+function listHosts(scene: MutableScene, lists: SceneLists): void {
   const of = (kind: HostView["kind"]): string[] =>
     Object.values(scene.hosts)
       .filter((host) => host.kind === kind)
@@ -113,20 +113,20 @@ function listHosts(scene: LiveScene, lists: SceneLists): void {
 }
 
 /** System workloads (cluster DNS) follow the user's own. */
-function listWorkloads(scene: LiveScene, lists: SceneLists): void {
+function listWorkloads(scene: MutableScene, lists: SceneLists): void {
   lists.workloads = Object.values(scene.workloads)
     .toSorted((a, b) => Number(a.system) - Number(b.system) || compareText(a.id, b.id))
     .map((workload) => workload.id);
 }
 
-function listPolicies(scene: LiveScene, lists: SceneLists): void {
+function listPolicies(scene: MutableScene, lists: SceneLists): void {
   lists.policies = Object.keys(scene.policies).sort();
 }
 
 const LISTS = ["masters", "workers", "workloads", "services", "policies", "links", "volumes"] as const;
 
 /** Preserves the identity of unchanged lists, so the layout is not recomputed. */
-export function keepLists({ lists }: Folded, before: SceneLists): void {
+export function reuseEqualLists({ lists }: IndexedScene, before: SceneLists): void {
   for (const name of LISTS) {
     const [now, then] = [lists[name], before[name]];
     if (now.length === then.length && now.every((id, at) => id === then[at])) lists[name] = then;
@@ -134,14 +134,14 @@ export function keepLists({ lists }: Folded, before: SceneLists): void {
 }
 
 /** Applies what changed, in place; `lists` gets new arrays only where membership or members changed. */
-export function applyDelta({ scene, lists }: Folded, delta: SceneDelta): void {
+export function applyDelta({ scene, lists }: IndexedScene, delta: SceneDelta): void {
   scene.time = delta.time;
   if (delta.openedAt !== undefined) scene.openedAt = delta.openedAt;
   if (delta.health) scene.health = delta.health;
   if (delta.traffic) scene.traffic = delta.traffic;
   if (delta.cloud) scene.cloud = delta.cloud;
   if (delta.captions && delta.captions.length > 0) {
-    scene.captions = [...scene.captions, ...delta.captions].slice(-CAPTIONS_KEPT);
+    scene.captions = [...scene.captions, ...delta.captions].slice(-MAX_CAPTIONS);
   }
   if (delta.beat !== undefined) scene.beat = delta.beat;
   applyHosts(scene, lists, delta);
@@ -176,11 +176,11 @@ function applyTo<T extends { readonly id: string }>(
   return membership;
 }
 
-function applyHosts(scene: LiveScene, lists: SceneLists, delta: SceneDelta): void {
+function applyHosts(scene: MutableScene, lists: SceneLists, delta: SceneDelta): void {
   if (applyTo(scene.hosts, delta.upsert.hosts, delta.remove.hosts)) listHosts(scene, lists);
 }
 
-function applyPods(scene: LiveScene, lists: SceneLists, delta: SceneDelta): void {
+function applyPods(scene: MutableScene, lists: SceneLists, delta: SceneDelta): void {
   if (delta.upsert.pods === undefined && delta.remove.pods === undefined) return;
   const dirty = new Map<string, Map<string, PodView>>();
   const groupOf = (host: string): Map<string, PodView> => {
@@ -192,7 +192,7 @@ function applyPods(scene: LiveScene, lists: SceneLists, delta: SceneDelta): void
     return group;
   };
   const drop = (pod: PodView | undefined): void => {
-    if (!pod || !drawn(pod)) return;
+    if (!pod || !isDrawn(pod)) return;
     groupOf(pod.node).delete(pod.uid);
     lists.podCount -= 1;
   };
@@ -202,10 +202,10 @@ function applyPods(scene: LiveScene, lists: SceneLists, delta: SceneDelta): void
   }
   for (const pod of delta.upsert.pods ?? []) {
     const before = scene.pods[pod.uid];
-    if (before && (before.node !== pod.node || drawn(before) !== drawn(pod))) drop(before);
-    const isNew = !before || before.node !== pod.node || drawn(before) !== drawn(pod);
+    if (before && (before.node !== pod.node || isDrawn(before) !== isDrawn(pod))) drop(before);
+    const isNew = !before || before.node !== pod.node || isDrawn(before) !== isDrawn(pod);
     scene.pods[pod.uid] = pod;
-    if (!drawn(pod)) continue;
+    if (!isDrawn(pod)) continue;
     groupOf(pod.node).set(pod.uid, pod);
     if (isNew) lists.podCount += 1;
   }

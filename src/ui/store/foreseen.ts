@@ -4,11 +4,11 @@ import type { Foreseen } from "../../worker/client/client";
 import type { CaptionView } from "../../worker/protocol/protocol";
 
 /** Upcoming beats in order, and the time up to which they are known. */
-export const useForeseen = create<{ readonly beats: readonly CaptionView[]; readonly until: number }>()(
+export const useLookahead = create<{ readonly beats: readonly CaptionView[]; readonly until: number }>()(
   () => ({ beats: [], until: 0 }),
 );
 
 /** Call when the cluster is replaced. */
-export const forgetForeseen = (): void => useForeseen.setState(useForeseen.getInitialState());
+export const resetLookahead = (): void => useLookahead.setState(useLookahead.getInitialState());
 
-export const hearForeseen = ({ beats, until }: Foreseen): void => useForeseen.setState({ beats, until });
+export const setLookahead = ({ beats, until }: Foreseen): void => useLookahead.setState({ beats, until });

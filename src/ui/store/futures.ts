@@ -14,17 +14,17 @@ import { liveFutures, type Life, type Living } from "../../worker/client/futures
 import { useBoard } from "./board";
 import { currentScene, useCluster } from "./cluster-store";
 import { knownHistory, send } from "./session";
-import { enterFuture } from "./time-travel";
+import { enterScenarioBranch } from "./time-travel";
 import { select, useUi } from "./ui-store";
 
 /** Scenarios to run unless the user requests all. */
-const FIRST = 24;
-const MOST_WORKERS = 3;
+const INITIAL_BATCH_SIZE = 24;
+const MAX_WORKERS = 3;
 /** Additional seeds per scenario, to show the effect of randomness. */
-const CHANCES = 4;
+const EXTRA_SEEDS = 4;
 
 /** The instant from which the scenarios start. */
-interface Past {
+interface StartPoint {
   readonly done: number;
   readonly time: number;
   readonly text: string;
@@ -36,22 +36,22 @@ export type Subject = Question | Knob;
 export const isKnob = (subject: Subject): subject is Knob => KNOBS.some((knob) => knob === subject);
 
 /** A lesson's question about what to break. Each answer maps to a scenario, in order. */
-export interface Breaking {
+export interface BreakQuestion {
   /** Unique to each time that the question is posed. */
   readonly question: string;
   /** The scenario chosen by a learner without a class; undefined if none. */
   readonly own: string | undefined;
 }
 
-export interface Wondering {
+export interface WhatIfState {
   /** When set, no other subject is offered. */
-  readonly breaking: Breaking | null;
+  readonly breaking: BreakQuestion | null;
   readonly subject: Subject;
   /** The workload whose setting is varied; "" for none. */
   readonly workload: string;
   /** The user's guess of the recovery time (µs); null while prompting, undefined if there is no prompt. */
   readonly guess: number | null | undefined;
-  readonly past: Past | null;
+  readonly past: StartPoint | null;
   readonly variations: readonly Scenario[];
   readonly futures: readonly ScenarioResult[];
   /** Ids of the scenarios in the current batch, finished or not. */
@@ -69,7 +69,7 @@ export interface Wondering {
 
 const IDLE = { busy: false, batch: new Set<string>() };
 
-const NOTHING: Wondering = {
+const INITIAL_STATE: WhatIfState = {
   ...IDLE,
   breaking: null,
   subject: "lose worker",
@@ -85,7 +85,7 @@ const NOTHING: Wondering = {
   error: "",
 };
 
-export const useFutures = create<Wondering>()(() => NOTHING);
+export const useScenarios = create<WhatIfState>()(() => INITIAL_STATE);
 
 /** Progress by scenario id. A separate store, since it changes often and only the strips subscribe. */
 export const useProgress = create<Readonly<Record<string, ScenarioProgress>>>()(() => ({}));
@@ -93,200 +93,213 @@ export const useProgress = create<Readonly<Record<string, ScenarioProgress>>>()(
 const batchOf = (variations: readonly Scenario[]): ReadonlySet<string> =>
   new Set(variations.map(({ id }) => id));
 
-let living: Living | undefined;
+let currentRun: Living | undefined;
 /** The cluster was playing when "What if" opened. */
-let plays = false;
+let shouldResume = false;
 /** Incremented with each question, so stale results are ignored. */
-let asked = 0;
+let generation = 0;
 
 /** Above this size, one cluster takes the memory of several, so only one worker runs. */
 const MANY_PODS = 1000;
 
-const workers = (): number => {
+const workerCount = (): number => {
   const small = matchMedia("(width < 640px), (height < 480px)").matches;
   const large = Object.keys(currentScene()?.pods ?? {}).length > MANY_PODS;
-  return small || large ? 1 : Math.max(1, Math.min(MOST_WORKERS, navigator.hardwareConcurrency - 1));
+  return small || large ? 1 : Math.max(1, Math.min(MAX_WORKERS, navigator.hardwareConcurrency - 1));
 };
 
 /** Resolves the subject and builds its scenarios. */
-function begin(subject: Subject, workload: string | undefined): Partial<Wondering> {
+function stateFor(subject: Subject, workload: string | undefined): Partial<WhatIfState> {
   const scene = currentScene();
   if (scene === null) return { subject };
   if (!isKnob(subject)) {
     const question = applicableQuestion(subject, scene);
     return { subject: question, variations: scenariosFor(question, scene) };
   }
-  const whose = workload ?? workloadsWith(subject, scene.workloads)[0] ?? "";
-  const variations = knobScenarios(subject, whose, scene.workloads[whose]);
-  return { subject, workload: whose, guess: null, variations };
+  const target = workload ?? workloadsWith(subject, scene.workloads)[0] ?? "";
+  const variations = knobScenarios(subject, target, scene.workloads[target]);
+  return { subject, workload: target, guess: null, variations };
 }
 
 /** Shows "What if" in place of the stage, and pauses the cluster. */
-export const wonder = (subject: Subject, workload?: string): Promise<void> =>
-  consider(begin(subject, workload));
+export const openWhatIf = (subject: Subject, workload?: string): Promise<void> =>
+  startWhatIf(stateFor(subject, workload));
 
-async function consider(what: Partial<Wondering>): Promise<void> {
-  living?.stop();
-  const mine = ++asked;
+async function startWhatIf(what: Partial<WhatIfState>): Promise<void> {
+  currentRun?.stop();
+  const ownGeneration = ++generation;
   const { clock, looking } = useCluster.getState();
-  plays ||= looking === null && clock.playing;
+  shouldResume ||= looking === null && clock.playing;
   // Show the rows before the session has been saved.
-  const first = what.guess === null || what.breaking ? [] : (what.variations ?? []).slice(0, FIRST);
+  const first =
+    what.guess === null || what.breaking ? [] : (what.variations ?? []).slice(0, INITIAL_BATCH_SIZE);
   useProgress.setState({}, true);
-  useFutures.setState({ ...NOTHING, busy: true, batch: batchOf(first), wanted: first.length, ...what });
+  useScenarios.setState({
+    ...INITIAL_STATE,
+    busy: true,
+    batch: batchOf(first),
+    wanted: first.length,
+    ...what,
+  });
   useUi.setState({ wondering: true });
   try {
     await send({ t: "pause" });
     const text = await send({ t: "save", brief: true });
-    if (mine !== asked) return;
+    if (ownGeneration !== generation) return;
     const { clock: now } = useCluster.getState();
     // Start from the instant on the stage, even if it is in the past.
     const { done, time } = looking ?? now;
-    useFutures.setState({ past: { done, time: Math.floor(time), text } });
-    const { guess, breaking } = useFutures.getState();
-    if (guess === null) useFutures.setState(IDLE);
-    else if (breaking !== null) await liveChosen();
-    else await live(first);
+    useScenarios.setState({ past: { done, time: Math.floor(time), text } });
+    const { guess, breaking } = useScenarios.getState();
+    if (guess === null) useScenarios.setState(IDLE);
+    else if (breaking !== null) await runChosen();
+    else await runMissing(first);
   } catch (error) {
-    if (mine === asked)
-      useFutures.setState({ ...IDLE, error: error instanceof Error ? error.message : String(error) });
+    if (ownGeneration === generation)
+      useScenarios.setState({ ...IDLE, error: error instanceof Error ? error.message : String(error) });
   }
 }
 
 /** Cached so that the last question's results can be reopened. */
-let broken: { readonly session: number; readonly found: Wondering } | undefined;
+let lastBreakResults: { readonly session: number; readonly found: WhatIfState } | undefined;
 
 /** Shows the result of each answer to a lesson's question about what to break. */
-export async function breakEach(breaking: Breaking, variations: readonly Scenario[]): Promise<void> {
+export async function openBreakQuestion(
+  breaking: BreakQuestion,
+  variations: readonly Scenario[],
+): Promise<void> {
   const { session } = useCluster.getState();
   // The lesson was only waiting for the answer, so resume afterwards.
-  plays = true;
-  if (broken?.session !== session || broken.found.breaking?.question !== breaking.question)
-    return consider({ breaking, variations });
-  useFutures.setState(broken.found);
+  shouldResume = true;
+  if (
+    lastBreakResults?.session !== session ||
+    lastBreakResults.found.breaking?.question !== breaking.question
+  )
+    return startWhatIf({ breaking, variations });
+  useScenarios.setState(lastBreakResults.found);
   useUi.setState({ wondering: true });
   await send({ t: "pause" });
-  await liveChosen();
+  await runChosen();
 }
 
 /** The scenarios that the class voted for, or all of them if there are no votes. */
-export function chosenOf(variations: readonly Scenario[]): readonly Scenario[] {
+export function chosenScenarios(variations: readonly Scenario[]): readonly Scenario[] {
   const { tally } = useBoard.getState();
   const chosen = variations.filter((_, i) => (tally?.[i] ?? 0) > 0);
   return chosen.length > 0 ? chosen : variations;
 }
 
 /** Does not wait for votes, but also runs those that arrive meanwhile. */
-async function liveChosen(): Promise<void> {
-  const mine = asked;
+async function runChosen(): Promise<void> {
+  const ownGeneration = generation;
   const { tally } = useBoard.getState();
-  await live(chosenOf(useFutures.getState().variations));
-  if (mine === asked && tally !== useBoard.getState().tally) await liveChosen();
+  await runMissing(chosenScenarios(useScenarios.getState().variations));
+  if (ownGeneration === generation && tally !== useBoard.getState().tally) await runChosen();
 }
 
 useBoard.subscribe(({ tally }, before) => {
-  const { breaking, busy, past } = useFutures.getState();
+  const { breaking, busy, past } = useScenarios.getState();
   if (breaking === null || busy || past === null || tally === before.tally) return;
-  void liveChosen().catch((error: unknown) => useFutures.setState({ error: String(error) }));
+  void runChosen().catch((error: unknown) => useScenarios.setState({ error: String(error) }));
 });
 
 /** Stores the guess (undefined if skipped), then runs all scenarios. */
-export function guessEnd(guess: number | undefined): Promise<void> {
-  useFutures.setState({ guess });
-  return liveAll();
+export function submitRecoveryGuess(guess: number | undefined): Promise<void> {
+  useScenarios.setState({ guess });
+  return runAllScenarios();
 }
 
 /** Runs the scenarios that have no result yet. */
-async function live(wanted: readonly Scenario[]): Promise<void> {
-  const known = new Set(useFutures.getState().futures.map(({ id }) => id));
+async function runMissing(wanted: readonly Scenario[]): Promise<void> {
+  const known = new Set(useScenarios.getState().futures.map(({ id }) => id));
   const next = wanted.filter(({ id }) => !known.has(id));
 
-  await liveThose(
+  await runBatch(
     next.map((variation) => ({ variation })),
     "futures",
   );
 }
 
 /** @param list the list that receives the results */
-async function liveThose(lives: readonly Life[], list: "futures" | "others"): Promise<void> {
-  const { past, took } = useFutures.getState();
+async function runBatch(runs: readonly Life[], list: "futures" | "others"): Promise<void> {
+  const { past, took } = useScenarios.getState();
   if (past === null) return;
   const begun = performance.now();
-  const mine = asked;
+  const ownGeneration = generation;
   // Runs with other seeds have no strips.
-  const batch = batchOf(list === "futures" ? lives.map(({ variation }) => variation) : []);
+  const batch = batchOf(list === "futures" ? runs.map(({ variation }) => variation) : []);
   useProgress.setState({}, true);
-  useFutures.setState({ busy: true, batch, wanted: lives.length, done: 0 });
-  const hear = (future: ScenarioResult): void => {
-    if (mine !== asked) return;
-    useFutures.setState((known) => ({
-      [list]: [...known[list], future],
+  useScenarios.setState({ busy: true, batch, wanted: runs.length, done: 0 });
+  const onResult = (result: ScenarioResult): void => {
+    if (ownGeneration !== generation) return;
+    useScenarios.setState((known) => ({
+      [list]: [...known[list], result],
       done: known.done + 1,
       took: took + performance.now() - begun,
     }));
   };
   const { text, done, time } = past;
-  living = liveFutures(
+  currentRun = liveFutures(
     text,
-    lives.map((life) => ({ ...life, from: { done, time } })),
-    hear,
-    workers(),
+    runs.map((run) => ({ ...run, from: { done, time } })),
+    onResult,
+    workerCount(),
     (id, progress) => useProgress.setState({ [id]: progress }),
   );
   try {
-    await living.done;
+    await currentRun.done;
   } finally {
-    if (mine === asked) useFutures.setState(IDLE);
+    if (ownGeneration === generation) useScenarios.setState(IDLE);
   }
 }
 
 /** Reruns each completed scenario with other seeds. */
-export function tryChance(): Promise<void> {
-  const { variations, futures } = useFutures.getState();
+export function runWithOtherSeeds(): Promise<void> {
+  const { variations, futures } = useScenarios.getState();
   const { seed } = useCluster.getState().config;
-  const lived = new Set(futures.map(({ id }) => id));
-  useFutures.setState({ others: [] });
-  const lives = variations
-    .filter(({ id }) => lived.has(id))
+  const completed = new Set(futures.map(({ id }) => id));
+  useScenarios.setState({ others: [] });
+  const runs = variations
+    .filter(({ id }) => completed.has(id))
     .flatMap((variation) =>
-      Array.from({ length: CHANCES }, (_, i) => ({ variation, seed: (seed + i + 1) % 2 ** 32 })),
+      Array.from({ length: EXTRA_SEEDS }, (_, i) => ({ variation, seed: (seed + i + 1) % 2 ** 32 })),
     );
-  return liveThose(lives, "others");
+  return runBatch(runs, "others");
 }
 
-export const liveAll = (): Promise<void> => live(useFutures.getState().variations);
+export const runAllScenarios = (): Promise<void> => runMissing(useScenarios.getState().variations);
 
-export function stopLiving(): void {
-  living?.stop();
-  useFutures.setState(IDLE);
+export function stopScenarios(): void {
+  currentRun?.stop();
+  useScenarios.setState(IDLE);
 }
 
 /** Returns to the stage, and resumes playback if it was playing. */
-export function endWondering(): void {
-  const goesOn = plays;
+export function closeWhatIf(): void {
+  const goesOn = shouldResume;
   useUi.setState({ wondering: false });
   if (goesOn) void send({ t: "play" }).catch(() => undefined);
 }
 
 // Close on a user action, so its effect is visible. Ignore external clients, which may write constantly.
 useCluster.subscribe(({ clock: { marks } }, before) => {
-  if (useFutures.getState().past === null) return;
+  if (useScenarios.getState().past === null) return;
   const commands = marks.slice(before.clock.marks.length).map(({ done }) => knownHistory()[done]?.command);
   const acted = commands.some((command) => command?.type !== "http" || command.id.startsWith("request-"));
-  if (acted) queueMicrotask(endWondering);
+  if (acted) queueMicrotask(closeWhatIf);
 });
 
 // Clean up on any close, including when the session is replaced.
 useUi.subscribe(({ wondering }, before) => {
   if (wondering || !before.wondering) return;
-  asked++;
-  plays = false;
-  living?.stop();
-  living = undefined;
-  const found = useFutures.getState();
+  generation++;
+  shouldResume = false;
+  currentRun?.stop();
+  currentRun = undefined;
+  const found = useScenarios.getState();
   if (found.breaking !== null && found.past !== null)
-    broken = { session: useCluster.getState().session, found: { ...found, ...IDLE } };
-  useFutures.setState(NOTHING);
+    lastBreakResults = { session: useCluster.getState().session, found: { ...found, ...IDLE } };
+  useScenarios.setState(INITIAL_STATE);
 });
 
 /** The scenario's target host, if it has exactly one. */
@@ -296,15 +309,15 @@ function hostIn(what: ScenarioDescription | undefined): string | undefined {
 }
 
 /** Opens a scenario as a new branch, `after` µs from its start. */
-export async function enter(future: ScenarioResult, after: number): Promise<void> {
-  const { past, breaking, variations } = useFutures.getState();
+export async function enterScenario(result: ScenarioResult, after: number): Promise<void> {
+  const { past, breaking, variations } = useScenarios.getState();
   if (past === null) return;
-  const host = hostIn(variations.find(({ id }) => id === future.id)?.what);
-  plays = false;
-  endWondering();
+  const host = hostIn(variations.find(({ id }) => id === result.id)?.what);
+  shouldResume = false;
+  closeWhatIf();
   const { done, time } = past;
-  const moment = time + future.begins + Math.round(after);
-  await enterFuture({ done, time }, moment, future.entries);
+  const moment = time + result.begins + Math.round(after);
+  await enterScenarioBranch({ done, time }, moment, result.entries);
   // The focused strip is gone. Focus the stage, unless the user has started typing elsewhere.
   if (document.activeElement?.matches("body, button"))
     document.getElementById("stage")?.focus({ preventScroll: true });

@@ -7,10 +7,10 @@ interface Opening {
   readonly origin?: DOMRect | undefined;
 }
 
-const asked = new URLSearchParams(typeof location === "undefined" ? "" : location.search).get("inside");
+const initialPath = new URLSearchParams(typeof location === "undefined" ? "" : location.search).get("inside");
 
 export const useInside = create<InsideState & Opening>()(() => ({
-  place: placeOfPath(asked ?? ""),
+  place: placeOfPath(initialPath ?? ""),
   following: false,
   told: null,
 }));
@@ -36,8 +36,8 @@ type Stepper = (by: 1 | -1) => boolean;
 let stepper: Stepper | undefined;
 
 /** Registers the open view's step handler. @returns a function that unregisters it */
-export function takeSteps(taken: Stepper): () => void {
-  stepper = taken;
+export function registerStepper(handler: Stepper): () => void {
+  stepper = handler;
   return () => (stepper = undefined);
 }
 

@@ -3,20 +3,20 @@
 type Listener = (line: string) => void;
 
 /** Lines buffered until the terminal opens; the oldest are dropped. */
-const KEPT = 200;
+const MAX_BUFFERED = 200;
 
-const early: string[] = [];
+const buffered: string[] = [];
 let listener: Listener | null = null;
 
 /** Records the kubectl equivalent of a stage action. */
 export function noteKubectl(line: string): void {
   if (!line.startsWith("kubectl ")) return;
   if (listener) listener(line);
-  else if (early.push(line) > KEPT) early.shift();
+  else if (buffered.push(line) > MAX_BUFFERED) buffered.shift();
 }
 
 /** Sets the listener and flushes the buffer to it. */
-export function onKubectlNotes(tell: Listener): void {
-  listener = tell;
-  for (const line of early.splice(0)) tell(line);
+export function onKubectlNotes(onLine: Listener): void {
+  listener = onLine;
+  for (const line of buffered.splice(0)) onLine(line);
 }

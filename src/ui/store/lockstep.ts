@@ -5,12 +5,12 @@ import { LOG_FORMAT } from "../../class/entry";
 import { OTHER_ENGINE, type HistoryEntry, type Lead, type Stand } from "../../worker/protocol/protocol";
 import { sceneOf, useCluster, type ClusterState } from "./cluster-store";
 import { followSession, knownHistory, onHistoryChanged } from "./session";
-import { comeBack, lookAt } from "./time-travel";
-import { places } from "./picture";
-import { tell as ask } from "./wire";
+import { returnToPresent, lookAt } from "./time-travel";
+import { currentPodPlaces } from "./picture";
+import { sendToWorker as ask } from "./wire";
 
 /** Interval of time updates while time advances. */
-const EVERY_MS = 1000;
+const PUBLISH_INTERVAL_MS = 1000;
 
 interface Lockstep {
   /** The leader's engine if it differs from this build's, which prevents following; otherwise null. */
@@ -24,7 +24,7 @@ interface Lockstep {
 export const useLockstep = create<Lockstep>()(() => ({ otherEngine: null, error: null, keptBack: false }));
 
 /** A change in any of these values is published immediately. */
-const signsOf = (state: ClusterState): readonly unknown[] => [
+const watchedValues = (state: ClusterState): readonly unknown[] => [
   state.session,
   state.status,
   state.clock.playing,
@@ -37,75 +37,77 @@ const signsOf = (state: ClusterState): readonly unknown[] => [
  * Publishes this page's cluster from its start, as entries of a class log.
  * @returns a function that stops publishing
  */
-export function lead(tell: (entry: ClusterEntry) => void): () => void {
+export function startLeading(emit: (entry: ClusterEntry) => void): () => void {
   /** State known to followers: the session, its configuration and the length of its history. */
   let session = -1;
   let config: unknown;
   let kept = 0;
-  let told = 0;
-  let asking = false;
+  let publishedLength = 0;
+  let isPolling = false;
   let again = false;
   /** Wall time (ms) and virtual time of the last poll. */
-  let looked = 0;
-  let seen = 0;
+  let lastPollAt = 0;
+  let lastPolledTime = 0;
 
-  const look = async (): Promise<void> => {
-    again = asking;
-    if (asking || useCluster.getState().status !== "running") return;
-    asking = true;
-    looked = performance.now();
-    seen = useCluster.getState().clock.time;
+  const poll = async (): Promise<void> => {
+    again = isPolling;
+    if (isPolling || useCluster.getState().status !== "running") return;
+    isPolling = true;
+    lastPollAt = performance.now();
+    lastPolledTime = useCluster.getState().clock.time;
     try {
       // The worker reports all earlier history entries before it responds.
-      say(await ask({ t: "stand" }));
+      publish(await ask({ t: "stand" }));
     } catch {
       // The worker has exited. Its replacement is polled once it runs.
     }
-    asking = false;
-    if (again) await look();
+    isPolling = false;
+    if (again) await poll();
   };
 
-  const say = ({ engine, ...stand }: Stand & { readonly engine: string }): void => {
+  const publish = ({ engine, ...stand }: Stand & { readonly engine: string }): void => {
     const state = useCluster.getState();
     const entries = knownHistory();
     if (state.session !== session || state.config !== config) {
       ({ session, config } = state);
       kept = 0;
-      told = 0;
+      publishedLength = 0;
       // For a twin, not even machine names are shared.
       const { machines: _, ...bare } = state.config;
-      const isOwn = state.config.twin !== undefined;
-      tell({ t: "begin", format: LOG_FORMAT, engine, config: isOwn ? bare : state.config });
+      const isTwin = state.config.twin !== undefined;
+      emit({ t: "begin", format: LOG_FORMAT, engine, config: isTwin ? bare : state.config });
     }
     if (state.config.twin !== undefined) {
-      tell({ t: "stand", stand });
+      emit({ t: "stand", stand });
       return;
     }
-    if (kept < told || entries.length > told) tell({ t: "history", kept, entries: entries.slice(kept) });
+    if (kept < publishedLength || entries.length > publishedLength)
+      emit({ t: "history", kept, entries: entries.slice(kept) });
     kept = entries.length;
-    told = entries.length;
+    publishedLength = entries.length;
     const beat = sceneOf(state)?.beat ?? null;
-    tell({ t: "stand", stand, ...(state.looking && { looking: { time: state.looking.time, beat } }) });
+    emit({ t: "stand", stand, ...(state.looking && { looking: { time: state.looking.time, beat } }) });
   };
 
-  const tellTime = (): void => {
+  const publishTimeIfDue = (): void => {
     const { playing, time } = useCluster.getState().clock;
     // Steps and jumps advance a paused cluster too.
-    if ((playing || time !== seen) && performance.now() - looked >= EVERY_MS) void look();
+    if ((playing || time !== lastPolledTime) && performance.now() - lastPollAt >= PUBLISH_INTERVAL_MS)
+      void poll();
   };
 
   onHistoryChanged((holds) => {
     kept = Math.min(kept, holds);
-    void look();
+    void poll();
   });
   const stop = useCluster.subscribe((state, before) => {
-    const signs = signsOf(before);
-    if (signsOf(state).some((sign, i) => sign !== signs[i])) void look();
+    const signs = watchedValues(before);
+    if (watchedValues(state).some((sign, i) => sign !== signs[i])) void poll();
     // Browsers throttle a hidden page's timers for up to a minute, but not its worker's messages.
-    else tellTime();
+    else publishTimeIfDue();
   });
-  const timer = setInterval(tellTime, EVERY_MS);
-  void look();
+  const timer = setInterval(publishTimeIfDue, PUBLISH_INTERVAL_MS);
+  void poll();
   return () => {
     onHistoryChanged(() => undefined);
     stop();
@@ -116,23 +118,23 @@ export function lead(tell: (entry: ClusterEntry) => void): () => void {
 /** State received but not yet sent to the worker. */
 let beginning: Pick<Lead, "config" | "engine"> | null = null;
 let kept = 0;
-let heard: HistoryEntry[] = [];
+let pendingEntries: HistoryEntry[] = [];
 let length = 0;
 let stand: Stand | null = null;
 let looking: Extract<ClusterEntry, { t: "stand" }>["looking"];
 /** The stage mirrors the leader's view of the past. */
-let looks = false;
+let isViewingPast = false;
 let busy = false;
 
 /** Replays a class log. Call with each entry in order, starting at the latest `begin`. */
-export function follow(entry: ClusterEntry): void {
+export function followEntry(entry: ClusterEntry): void {
   switch (entry.t) {
     case "begin": {
       const { config, engine, format } = entry;
       useLockstep.setState({ keptBack: config.twin !== undefined });
       beginning = { config, engine: format === LOG_FORMAT ? engine : `format ${String(format)}` };
       kept = 0;
-      heard = [];
+      pendingEntries = [];
       length = 0;
       stand = null;
       return;
@@ -140,9 +142,9 @@ export function follow(entry: ClusterEntry): void {
     case "history":
       if (entry.kept < kept) {
         kept = entry.kept;
-        heard = [];
+        pendingEntries = [];
       }
-      heard.splice(entry.kept - kept, Infinity, ...entry.entries);
+      pendingEntries.splice(entry.kept - kept, Infinity, ...entry.entries);
       length = entry.kept + entry.entries.length;
       return;
     case "stand":
@@ -157,20 +159,20 @@ async function catchUp(): Promise<void> {
   if (busy) return;
   busy = true;
   while (stand !== null) {
-    const news = { kept, entries: heard, stand };
+    const news = { kept, entries: pendingEntries, stand };
     const anew = beginning;
     beginning = null;
     kept = length;
-    heard = [];
+    pendingEntries = [];
     stand = null;
     try {
-      if (looks && !looking) comeBack();
+      if (isViewingPast && !looking) returnToPresent();
       if (anew) await begin({ ...anew, ...news });
       else if (useLockstep.getState().otherEngine === null)
-        await ask({ t: "led", ...news, places: places(useCluster.getState().folded) });
+        await ask({ t: "led", ...news, places: currentPodPlaces(useCluster.getState().folded) });
       // Follow the leader into the past too.
       if (looking) lookAt({ time: looking.time, done: Infinity }, looking.beat ?? undefined);
-      looks = looking !== undefined;
+      isViewingPast = looking !== undefined;
     } catch (error) {
       useLockstep.setState({ error: error instanceof Error ? error.message : String(error) });
     }
@@ -179,7 +181,7 @@ async function catchUp(): Promise<void> {
 }
 
 async function begin(of: Lead): Promise<void> {
-  looks = false;
+  isViewingPast = false;
   useLockstep.setState({ otherEngine: null, error: null });
   try {
     await followSession(of);
@@ -192,5 +194,5 @@ async function begin(of: Lead): Promise<void> {
 /** Detaches from the leader, as any action on the cluster also does. */
 export const stopFollowing = (): Promise<unknown> => ask({ t: "alone" });
 
-/** Starts or stops the cluster that runs ahead for `useForeseen`. */
-export const foresee = (on: boolean): Promise<unknown> => ask({ t: "foresee", on });
+/** Starts or stops the cluster that runs ahead for `useLookahead`. */
+export const enableLookahead = (on: boolean): Promise<unknown> => ask({ t: "foresee", on });

@@ -1,8 +1,8 @@
 /** Encodes text for URLs with deflate and base64url. */
 
-const CUT_OFF = "This link is not whole: part of it got lost on the way.";
+const TRUNCATED_MESSAGE = "This link is not whole: part of it got lost on the way.";
 
-async function through(bytes: Uint8Array, by: TransformStream, most = Infinity): Promise<Uint8Array> {
+async function transform(bytes: Uint8Array, by: TransformStream, maxBytes = Infinity): Promise<Uint8Array> {
   const stream = new Blob([bytes as Uint8Array<ArrayBuffer>]).stream().pipeThrough(by);
   const reader = (stream as ReadableStream<Uint8Array>).getReader();
   const parts: Uint8Array[] = [];
@@ -11,9 +11,9 @@ async function through(bytes: Uint8Array, by: TransformStream, most = Infinity):
     const { done, value } = await reader.read();
     if (done) break;
     size += value.length;
-    if (size > most) {
+    if (size > maxBytes) {
       await reader.cancel();
-      throw new Error(`This link unpacks to more than ${most / 1024 / 1024} MB.`);
+      throw new Error(`This link unpacks to more than ${maxBytes / 1024 / 1024} MB.`);
     }
     parts.push(value);
   }
@@ -32,21 +32,21 @@ function fromBase64Url(text: string): Uint8Array {
 }
 
 export const pack = async (text: string): Promise<string> =>
-  toBase64Url(await through(new TextEncoder().encode(text), new CompressionStream("deflate-raw")));
+  toBase64Url(await transform(new TextEncoder().encode(text), new CompressionStream("deflate-raw")));
 
 /** Limits the output to `maxBytes`, since it can be far larger than the input. Rejects with a user-facing message. */
-export async function unpack(data: string, most: number): Promise<string> {
+export async function unpack(data: string, maxBytes: number): Promise<string> {
   let bytes: Uint8Array;
   try {
     bytes = fromBase64Url(data);
   } catch {
-    throw new Error(CUT_OFF);
+    throw new Error(TRUNCATED_MESSAGE);
   }
   try {
-    const unpacked = await through(bytes, new DecompressionStream("deflate-raw"), most);
+    const unpacked = await transform(bytes, new DecompressionStream("deflate-raw"), maxBytes);
     return new TextDecoder("utf-8", { fatal: true }).decode(unpacked);
   } catch (error) {
     if (error instanceof Error && error.message.startsWith("This link")) throw error;
-    throw new Error(CUT_OFF, { cause: error });
+    throw new Error(TRUNCATED_MESSAGE, { cause: error });
   }
 }

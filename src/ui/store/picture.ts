@@ -13,38 +13,38 @@ import type {
   Scene,
 } from "../../worker/protocol/protocol";
 import { isHeld, listsOf, useCluster } from "./cluster-store";
-import type { Looking } from "./cluster-store";
-import type { Folded, LiveScene } from "./fold";
-import { applyDelta, keepLists } from "./fold";
+import type { PastView } from "./cluster-store";
+import type { IndexedScene, MutableScene } from "./fold";
+import { applyDelta, reuseEqualLists } from "./fold";
 import { addMessages, clearMessages } from "./messages";
 import { Recording } from "./recording";
 import type { Instant } from "./recording";
-import { displayClock, wake, wakeSlowly } from "./ticker";
+import { displayClock, requestPaint, requestSlowPaint } from "./ticker";
 
 const recordings = new Map<number, Recording>();
 /** The current branch. */
 let branch = 0;
 
-type Look = (scene: LiveScene) => void;
-const witnesses = new Set<Look>();
+type SceneListener = (scene: MutableScene) => void;
+const sceneListeners = new Set<SceneListener>();
 /** Reports each new recorded instant, even those never drawn. @returns a function that unsubscribes */
-export function witness(look: Look): () => void {
-  witnesses.add(look);
-  return () => void witnesses.delete(look);
+export function onSceneRecorded(listener: SceneListener): () => void {
+  sceneListeners.add(listener);
+  return () => void sceneListeners.delete(listener);
 }
 
 function record(recording: Recording, moment: Moment): void {
   recording.add(moment);
-  for (const see of witnesses) see(recording.head.scene);
+  for (const listener of sceneListeners) listener(recording.head.scene);
 }
 
 /** The recording of the current branch. */
-export const recorded = (): Recording | undefined => recordings.get(branch);
+export const currentRecording = (): Recording | undefined => recordings.get(branch);
 
 export const isRecorded = (of: number): boolean => recordings.has(of);
 
 /** A branch's scene at a time, or at its end if that is earlier; undefined if it is not recorded. */
-export const pictureAt = (of: number, time: number): Folded | undefined =>
+export const recordedSceneAt = (of: number, time: number): IndexedScene | undefined =>
   recordings.get(of)?.at({ time, done: Infinity }).folded;
 
 /** Call when the session is replaced. */
@@ -74,7 +74,7 @@ export function onSnapshot(snapshot: Snapshot): void {
     useCluster.setState(({ clock: { playing } }) => ({ clock: { ...clock, playing } }));
     return;
   }
-  keepLists(recording.head, listsOf(useCluster.getState()));
+  reuseEqualLists(recording.head, listsOf(useCluster.getState()));
   clearMessages();
   displayClock.reset(clock, performance.now());
   useCluster.setState((state) => ({
@@ -92,7 +92,7 @@ export function onSnapshot(snapshot: Snapshot): void {
     config: isSameCluster(state.config, config) ? state.config : config,
     fatal: null,
   }));
-  wake();
+  requestPaint();
 }
 
 /** Preserves the identity of unchanged marks, so the track re-renders only for a new one. */
@@ -103,7 +103,7 @@ function keepMarks(before: ClockView, clock: ClockView): ClockView {
 }
 
 export function onFrame({ delta, clock, messages, passed }: Frame): void {
-  const recording = recorded();
+  const recording = currentRecording();
   if (!recording) return;
   for (const moment of passed ?? []) record(recording, moment);
   record(recording, { done: clock.done, delta, messages });
@@ -116,18 +116,18 @@ export function onFrame({ delta, clock, messages, passed }: Frame): void {
     useCluster.setState(known);
     return;
   }
-  const shown = held && delta.beat ? pictureOf(recording, delta.beat) : recording.head;
-  if (shown !== folded) keepLists(shown, listsOf(useCluster.getState()));
+  const shown = held && delta.beat ? sceneAtBeat(recording, delta.beat) : recording.head;
+  if (shown !== folded) reuseEqualLists(shown, listsOf(useCluster.getState()));
   if (held && delta.beat) displayClock.lead(delta.beat.at, performance.now());
   else displayClock.frame(clock, performance.now());
   addMessages(messages);
   useCluster.setState({ ...known, folded: shown, frame: frame + 1 });
-  if (messages.length > 0 || !clock.playing) wake();
-  else wakeSlowly();
+  if (messages.length > 0 || !clock.playing) requestPaint();
+  else requestSlowPaint();
 }
 
 /** The scene just after a beat; the cluster may be slightly ahead. */
-export function pictureOf(recording: Recording, beat: CaptionView): Folded {
+export function sceneAtBeat(recording: Recording, beat: CaptionView): IndexedScene {
   const { folded } = recording.at(recording.after(beat.until ?? beat.at));
   folded.scene.beat = beat;
   return folded;
@@ -135,12 +135,12 @@ export function pictureOf(recording: Recording, beat: CaptionView): Folded {
 
 /** An action at the opening instant precedes the first recorded frame, so it has no beat yet. */
 function firstBeat({ beat, captions, openedAt }: Scene): CaptionView | null {
-  const deed = captions.find(({ key, at }) => at >= openedAt && key.startsWith("you-"));
-  return beat ?? captions.findLast(({ id, weight }) => weight > 0 && id >= (deed?.id ?? Infinity)) ?? null;
+  const action = captions.find(({ key, at }) => at >= openedAt && key.startsWith("you-"));
+  return beat ?? captions.findLast(({ id, weight }) => weight > 0 && id >= (action?.id ?? Infinity)) ?? null;
 }
 
 /** Stores frames of a branch that ran elsewhere, or before the page knew of it. */
-export function onFilm({ branch: of, scene, moments }: FilmPart): void {
+export function onRecordedFrames({ branch: of, scene, moments }: FilmPart): void {
   if (scene) recordings.set(of, new Recording({ ...scene, beat: firstBeat(scene) }, 0));
   const recording = recordings.get(of);
   for (const moment of moments) recording?.add(moment);
@@ -153,41 +153,45 @@ export function onBranches(branches: BranchesView): void {
 }
 
 /** Shows a recorded instant instead of the present. */
-export function show(instant: Instant, looking: Looking | null, beat?: CaptionView): void {
-  const recording = recorded();
+export function showInstant(instant: Instant, looking: PastView | null, beat?: CaptionView): void {
+  const recording = currentRecording();
   if (!recording) return;
   const { folded, messages } = recording.at(instant);
   if (beat) folded.scene.beat = beat;
-  keepLists(folded, listsOf(useCluster.getState()));
+  reuseEqualLists(folded, listsOf(useCluster.getState()));
   clearMessages();
   displayClock.reset(instant, performance.now());
   addMessages(messages);
   useCluster.setState(({ frame }) => ({ folded, looking, frame: frame + 1 }));
-  wake();
+  requestPaint();
 }
 
-export function showNow(): void {
-  const recording = recorded();
+export function showPresent(): void {
+  const recording = currentRecording();
   if (!recording) return;
   clearMessages();
   displayClock.reset(useCluster.getState().clock, performance.now());
   useCluster.setState(({ frame }) => ({ folded: recording.head, looking: null, frame: frame + 1 }));
-  wake();
+  requestPaint();
 }
 
 /** Advances the displayed scene by recorded moments. */
-export function goOn(folded: Folded, moments: readonly Moment[], looking: Looking): void {
+export function applyRecordedMoments(
+  folded: IndexedScene,
+  moments: readonly Moment[],
+  looking: PastView,
+): void {
   for (const { delta, messages } of moments) {
     applyDelta(folded, delta);
     addMessages(messages);
   }
   displayClock.frame(looking, performance.now());
   useCluster.setState(({ frame }) => ({ looking, frame: frame + 1 }));
-  wake();
+  requestPaint();
 }
 
 /** Node and slot of each pod, so that pods keep their positions after a seek. */
-export function places(folded: Folded | null): Places {
+export function currentPodPlaces(folded: IndexedScene | null): Places {
   const found: Record<string, readonly [string, number]> = {};
   for (const { uid, node, slot } of Object.values(folded?.scene.pods ?? {})) found[uid] = [node, slot];
   return found;

@@ -2,7 +2,7 @@ import { fc } from "../../sim/testing/property";
 import { describe, expect, it } from "vitest";
 import type { CaptionView, Moment, PodView, Scene, SceneDelta } from "../../worker/protocol/protocol";
 import { applyDelta, fromSnapshot } from "./fold";
-import { merged, Recording } from "./recording";
+import { mergeDeltas, Recording } from "./recording";
 
 const SECOND = 1e6;
 
@@ -23,7 +23,7 @@ const scene = (pods: readonly PodView[] = [], time = 0): Scene =>
     beat: null,
   }) as unknown as Scene;
 
-const said = (id: number, at: number, weight: 0 | 1 | 2 = 1): CaptionView =>
+const caption = (id: number, at: number, weight: 0 | 1 | 2 = 1): CaptionView =>
   ({
     id,
     at,
@@ -56,8 +56,8 @@ describe("captions", () => {
   it("resolve to the instant that shows their effect, even if no time passed", () => {
     const recording = new Recording(scene([pod("a", "before")]), 0);
     recording.add(moment(1000, "before"));
-    recording.add(moment(1000, "after", { done: 1, captions: [said(7, 1000)] }));
-    const { time, done } = recording.said(said(7, 1000));
+    recording.add(moment(1000, "after", { done: 1, captions: [caption(7, 1000)] }));
+    const { time, done } = recording.instantOfCaption(caption(7, 1000));
     expect(wordAt(recording, time, done)).toBe("after");
   });
 
@@ -65,13 +65,13 @@ describe("captions", () => {
     const recording = new Recording(scene(), 0);
     for (const id of [3, 5]) {
       const { delta, ...rest } = moment(1000, `${id}`);
-      recording.add({ ...rest, delta: { ...delta, beat: said(id, 1000) } });
+      recording.add({ ...rest, delta: { ...delta, beat: caption(id, 1000) } });
     }
-    const [first, second] = [recording.beatBeside(null, 1), recording.beatBeside(said(3, 0), 1)];
+    const [first, second] = [recording.beatAtOffset(null, 1), recording.beatAtOffset(caption(3, 0), 1)];
     expect([first?.id, second?.id]).toEqual([3, 5]);
-    expect(recording.beatBeside(said(5, 0), -1)?.id).toBe(3);
-    expect(recording.beatBeside(said(3, 0), -1)).toBeUndefined();
-    expect(recording.beatBeside(said(5, 0), 1)).toBeUndefined();
+    expect(recording.beatAtOffset(caption(5, 0), -1)?.id).toBe(3);
+    expect(recording.beatAtOffset(caption(3, 0), -1)).toBeUndefined();
+    expect(recording.beatAtOffset(caption(5, 0), 1)).toBeUndefined();
   });
 });
 
@@ -109,7 +109,7 @@ describe("a recording", () => {
     const frames = 36_000;
     for (let i = 1; i <= frames; i++) {
       const done = i < 5000 ? 0 : 1;
-      const captions = i === 9000 ? [said(1, i * 100_000, 2)] : undefined;
+      const captions = i === 9000 ? [caption(1, i * 100_000, 2)] : undefined;
       recording.add(moment(i * 100_000, String(i), captions ? { done, captions } : { done }));
     }
     expect(recording.length).toBeLessThan(5000);
@@ -123,13 +123,13 @@ describe("a recording", () => {
   it("branches at an instant without changing the original", () => {
     const recording = new Recording(scene([pod("a", "0")]), 0);
     for (let i = 1; i <= 200; i++)
-      recording.add(moment(i * SECOND, String(i), { captions: [said(i, i * SECOND)] }));
+      recording.add(moment(i * SECOND, String(i), { captions: [caption(i, i * SECOND)] }));
     const other = recording.branch(
       { time: 100 * SECOND, done: 0 },
       scene([pod("a", "other")], 100 * SECOND),
       0,
     );
-    other.add(moment(101 * SECOND, "new", { captions: [said(101, 101 * SECOND)] }));
+    other.add(moment(101 * SECOND, "new", { captions: [caption(101, 101 * SECOND)] }));
     expect(wordAt(other, 50 * SECOND)).toBe("50");
     expect(wordAt(other, 100 * SECOND)).toBe("other");
     expect(wordAt(other, 500 * SECOND)).toBe("new");
@@ -139,10 +139,10 @@ describe("a recording", () => {
   });
 
   it("has no past or captions when branched before its beginning", () => {
-    const heard = { ...scene([pod("a", "late")], 50 * SECOND), captions: [said(7, 40 * SECOND)] };
+    const heard = { ...scene([pod("a", "late")], 50 * SECOND), captions: [caption(7, 40 * SECOND)] };
     const recording = new Recording(heard, 1);
     const { delta, ...rest } = moment(50 * SECOND, "late", { done: 1 });
-    recording.add({ ...rest, delta: { ...delta, beat: said(7, 40 * SECOND) } });
+    recording.add({ ...rest, delta: { ...delta, beat: caption(7, 40 * SECOND) } });
     const again = recording.branch({ time: 0, done: 0 }, scene([pod("a", "new")]), 0);
     expect(again.head.scene.beat).toBeNull();
     expect(again.captions).toEqual([]);
@@ -185,7 +185,7 @@ it("a merged delta equals its deltas applied in order", () => {
       const oneByOne = fromSnapshot(scene([pod("b", "first")]));
       for (const one of changes) applyDelta(oneByOne, one);
       const atOnce = fromSnapshot(scene([pod("b", "first")]));
-      applyDelta(atOnce, changes.reduce(merged));
+      applyDelta(atOnce, changes.reduce(mergeDeltas));
       expect(atOnce.scene.pods).toEqual(oneByOne.scene.pods);
     }),
   );

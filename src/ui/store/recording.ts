@@ -4,7 +4,7 @@
  */
 import type { CaptionView, MessageView, Moment, Scene, SceneDelta } from "../../worker/protocol/protocol";
 import { applyDelta, fromSnapshot } from "./fold";
-import type { Folded } from "./fold";
+import type { IndexedScene } from "./fold";
 
 /** An instant of a run: its time, and how many entries of the history came before. */
 export interface Instant {
@@ -18,7 +18,7 @@ interface Step extends Instant {
 }
 
 /** A full scene and the steps that follow it. */
-interface Part {
+interface Segment {
   /** Starts from a snapshot, so it cannot be derived from the previous segment. */
   readonly fresh: boolean;
   readonly start: Scene;
@@ -28,28 +28,28 @@ interface Part {
   spacing: number;
 }
 
-export interface Picture extends Instant {
-  readonly folded: Folded;
+export interface RecordedScene extends Instant {
+  readonly folded: IndexedScene;
   /** Messages in flight. */
   readonly messages: readonly MessageView[];
 }
 
-const PART = 64;
+const STEPS_PER_SEGMENT = 64;
 /** Step spacing is age divided by this ratio: about 7 s for an hour ago. */
-const FINENESS = 500;
+const AGE_TO_SPACING_RATIO = 500;
 /** Above this count, significant steps are thinned too. */
-const MOST_STEPS = 8000;
+const MAX_STEPS = 8000;
 /** Limit for the whole run. */
-const MOST_CAPTIONS = 5000;
-const MOST_BEATS = 1000;
+const MAX_CAPTIONS = 5000;
+const MAX_BEATS = 1000;
 /** Number of earlier steps to search for messages still in flight. */
-const FLIGHT = 40;
+const MESSAGE_LOOKBACK_STEPS = 40;
 
-const isUntil = (one: Instant, other: Instant): boolean =>
+const isAtOrBefore = (one: Instant, other: Instant): boolean =>
   one.time < other.time || (one.time === other.time && one.done <= other.done);
 
 /** Copies the records that are mutated in place. */
-const frozen = ({ scene }: Folded): Scene => ({
+const copyScene = ({ scene }: IndexedScene): Scene => ({
   ...scene,
   hosts: { ...scene.hosts },
   pods: { ...scene.pods },
@@ -62,7 +62,7 @@ const frozen = ({ scene }: Folded): Scene => ({
 
 /** State inherited from the parent recording. */
 interface Past {
-  readonly parts: Part[];
+  readonly parts: Segment[];
   readonly captions: readonly CaptionView[];
   readonly beats: CaptionView[];
   /** The beat shown at the branch point. */
@@ -71,9 +71,9 @@ interface Past {
 
 export class Recording {
   /** The latest scene, updated in place. */
-  readonly head: Folded;
+  readonly head: IndexedScene;
   #done: number;
-  #parts: Part[];
+  #parts: Segment[];
   #steps = 0;
   #captions: readonly CaptionView[];
   /** All beats, in order. */
@@ -91,7 +91,7 @@ export class Recording {
     this.#done = done;
     this.#parts = past?.parts ?? [];
     this.#steps = this.#parts.reduce((sum, { steps }) => sum + steps.length, 0);
-    this.#parts.push({ fresh: true, start: frozen(this.head), done, steps: [], spacing: 0 });
+    this.#parts.push({ fresh: true, start: copyScene(this.head), done, steps: [], spacing: 0 });
   }
 
   /** The newest instant. */
@@ -117,22 +117,22 @@ export class Recording {
   add({ delta, done, messages }: Moment): void {
     applyDelta(this.head, delta);
     if (delta.captions !== undefined && delta.captions.length > 0)
-      this.#captions = [...this.#captions, ...delta.captions].slice(-MOST_CAPTIONS);
+      this.#captions = [...this.#captions, ...delta.captions].slice(-MAX_CAPTIONS);
     // A beat with an updated count is already in the list.
     if (delta.beat && delta.beat.id !== this.#beats.at(-1)?.id) this.#beats.push(delta.beat);
-    if (this.#beats.length > MOST_BEATS) this.#beats.shift();
+    if (this.#beats.length > MAX_BEATS) this.#beats.shift();
     this.#done = done;
     this.#steps++;
-    const part = this.#parts.at(-1) as Part;
+    const part = this.#parts.at(-1) as Segment;
     part.steps.push({ time: delta.time, done, delta, messages: messages.filter(({ quiet }) => !quiet) });
-    if (part.steps.length < PART) return;
+    if (part.steps.length < STEPS_PER_SEGMENT) return;
     this.#thin();
-    this.#parts.push({ fresh: false, start: frozen(this.head), done, steps: [], spacing: 0 });
+    this.#parts.push({ fresh: false, start: copyScene(this.head), done, steps: [], spacing: 0 });
   }
 
   /** The newest recorded instant that is not after this one. */
   find(wanted: Instant): Instant {
-    const [part, step] = this.#place(wanted);
+    const [part, step] = this.#locate(wanted);
     const { time, done } = part.steps[step] ?? { time: part.start.time, done: part.done };
     return { time, done };
   }
@@ -154,7 +154,7 @@ export class Recording {
   }
 
   /** The first instant that includes a caption, and thus shows its effect. */
-  said({ id, at }: Pick<CaptionView, "id" | "at">): Instant {
+  instantOfCaption({ id, at }: Pick<CaptionView, "id" | "at">): Instant {
     for (const { steps } of this.#parts) {
       const step = steps.find(({ delta }) => delta.captions?.some((caption) => caption.id === id));
       if (step !== undefined) return { time: step.time, done: step.done };
@@ -163,7 +163,7 @@ export class Recording {
   }
 
   /** The beat `steps` positions from another; undefined if out of range. */
-  beatBeside(beat: CaptionView | null, steps: number): CaptionView | undefined {
+  beatAtOffset(beat: CaptionView | null, steps: number): CaptionView | undefined {
     const place = this.#beats.findLastIndex(({ id }) => id === beat?.id);
     return place + steps < 0 ? undefined : this.#beats[place + steps];
   }
@@ -173,19 +173,19 @@ export class Recording {
   }
 
   /** Reconstructs the scene at an instant. */
-  at(wanted: Instant): Picture {
-    const [part, step] = this.#place(wanted);
+  at(wanted: Instant): RecordedScene {
+    const [part, step] = this.#locate(wanted);
     const steps = part.steps.slice(0, step + 1);
     const folded = fromSnapshot(part.start);
     const [first, ...rest] = steps;
     if (first !== undefined)
       applyDelta(
         folded,
-        rest.reduce((sum, { delta }) => merged(sum, delta), first.delta),
+        rest.reduce((sum, { delta }) => mergeDeltas(sum, delta), first.delta),
       );
     const { time, done } = steps.at(-1) ?? { time: part.start.time, done: part.done };
     const messages = steps
-      .slice(-FLIGHT)
+      .slice(-MESSAGE_LOOKBACK_STEPS)
       .flatMap((one) => one.messages)
       .filter(({ sent, received }) => sent <= time && time < received);
     return { time, done, folded, messages };
@@ -194,10 +194,10 @@ export class Recording {
   /** The steps that follow an instant until a time. */
   between(from: Instant, until: number): Moment[] {
     const moments: Moment[] = [];
-    for (let at = this.#parts.indexOf(this.#place(from)[0]); at < this.#parts.length; at++) {
-      const { steps, start } = this.#parts[at] as Part;
+    for (let at = this.#parts.indexOf(this.#locate(from)[0]); at < this.#parts.length; at++) {
+      const { steps, start } = this.#parts[at] as Segment;
       if (start.time > until) break;
-      for (const step of steps) if (!isUntil(step, from) && step.time <= until) moments.push(step);
+      for (const step of steps) if (!isAtOrBefore(step, from) && step.time <= until) moments.push(step);
     }
     return moments;
   }
@@ -205,8 +205,8 @@ export class Recording {
   /** Creates a recording that shares the past up to `from`, and continues with `scene`. */
   branch(from: Instant, scene: Scene, done: number): Recording {
     // A page that joined later has recorded nothing before this instant.
-    if (!isUntil(this.beginning, from)) return new Recording(scene, done);
-    const [last, step] = this.#place(from);
+    if (!isAtOrBefore(this.beginning, from)) return new Recording(scene, done);
+    const [last, step] = this.#locate(from);
     const parts = this.#parts.slice(0, this.#parts.indexOf(last) + 1).map((part) => ({ ...part }));
     parts[parts.length - 1] = { ...last, steps: last.steps.slice(0, step + 1) };
     // Scan the deltas, since reconstructing the scene is expensive in a large cluster.
@@ -219,31 +219,33 @@ export class Recording {
     return new Recording(scene, done, { parts, captions, beats, beat });
   }
 
-  #first(): Part {
-    return this.#parts[0] as Part;
+  #first(): Segment {
+    return this.#parts[0] as Segment;
   }
 
   /** Returns an instant's segment and step index; -1 means the segment's initial scene. */
-  #place(wanted: Instant): [Part, number] {
-    const startsUntil = ({ start, done }: Part): boolean => isUntil({ time: start.time, done }, wanted);
+  #locate(wanted: Instant): [Segment, number] {
+    const startsUntil = ({ start, done }: Segment): boolean =>
+      isAtOrBefore({ time: start.time, done }, wanted);
     const part = this.#parts.findLast(startsUntil) ?? this.#first();
-    return [part, part.steps.findLastIndex((step) => isUntil(step, wanted))];
+    return [part, part.steps.findLastIndex((step) => isAtOrBefore(step, wanted))];
   }
 
   /** Merges old instants that are too close together. */
   #thin(): void {
     const now = this.head.scene.time;
-    const force = this.#steps > MOST_STEPS;
-    const parts: Part[] = [];
+    const force = this.#steps > MAX_STEPS;
+    const parts: Segment[] = [];
     for (const part of this.#parts) {
-      const spacing = (now - (part.steps.at(-1)?.time ?? part.start.time)) / FINENESS;
+      const spacing = (now - (part.steps.at(-1)?.time ?? part.start.time)) / AGE_TO_SPACING_RATIO;
       if (spacing > 1.4 * part.spacing || force) {
-        part.steps = thinned(part, spacing, force);
+        part.steps = thinSteps(part, spacing, force);
         part.spacing = spacing;
       }
       const before = parts.at(-1);
       // Full scenes are expensive, so join segments that follow from each other.
-      const joins = before !== undefined && !part.fresh && before.steps.length + part.steps.length < PART;
+      const joins =
+        before !== undefined && !part.fresh && before.steps.length + part.steps.length < STEPS_PER_SEGMENT;
       if (joins) before.steps = [...before.steps, ...part.steps];
       else parts.push(part);
     }
@@ -252,14 +254,14 @@ export class Recording {
   }
 }
 
-function thinned(part: Part, spacing: number, force: boolean): Step[] {
+function thinSteps(part: Segment, spacing: number, force: boolean): Step[] {
   const steps: Step[] = [];
   let from = part.start.time;
   for (const step of part.steps) {
     const last = steps.at(-1);
     const tooClose = last !== undefined && step.time - from < spacing;
-    if (tooClose && (force || !isTurn(last, step))) {
-      steps[steps.length - 1] = { ...step, delta: merged(last.delta, step.delta), messages: [] };
+    if (tooClose && (force || !isSignificant(last, step))) {
+      steps[steps.length - 1] = { ...step, delta: mergeDeltas(last.delta, step.delta), messages: [] };
     } else {
       from = last?.time ?? from;
       steps.push(step);
@@ -269,7 +271,7 @@ function thinned(part: Part, spacing: number, force: boolean): Step[] {
 }
 
 /** True for an action or important caption, whose before and after states are worth keeping. */
-const isTurn = (before: Step, step: Step): boolean =>
+const isSignificant = (before: Step, step: Step): boolean =>
   before.done !== step.done || (step.delta.captions?.some(({ weight }) => weight === 2) ?? false);
 
 type Section = keyof SceneDelta["upsert"];
@@ -286,7 +288,7 @@ const SECTIONS: readonly Section[] = [
 const idOf = (view: object): string =>
   "uid" in view && !("id" in view) ? (view.uid as string) : (view as { id: string }).id;
 
-export function merged(first: SceneDelta, second: SceneDelta): SceneDelta {
+export function mergeDeltas(first: SceneDelta, second: SceneDelta): SceneDelta {
   const upsert: Record<string, readonly object[]> = {};
   const remove: Record<string, readonly string[]> = {};
   for (const section of SECTIONS) {

@@ -1,15 +1,15 @@
 /** Preferences in `localStorage`. If storage is blocked, they last only as long as the page. */
 
-export function recall(what: string): string | null {
+export function loadPreference(key: string): string | null {
   try {
-    return localStorage.getItem(`kubarium.${what}`);
+    return localStorage.getItem(`kubarium.${key}`);
   } catch {
     return null;
   }
 }
 
-export function remember(what: string, choice: string): void {
+export function savePreference(key: string, choice: string): void {
   try {
-    localStorage.setItem(`kubarium.${what}`, choice);
+    localStorage.setItem(`kubarium.${key}`, choice);
   } catch {}
 }

@@ -4,12 +4,12 @@ import type { PageRequest } from "../../worker/protocol/protocol";
 import { DEFAULT_CONFIG, useCluster } from "./cluster-store";
 import { recoverSession, startSession } from "./session";
 
-const told: PageRequest[] = [];
+const sent: PageRequest[] = [];
 let worker: ClientHandlers;
 vi.mock("./wire", () => ({
-  connect: (handlers: ClientHandlers) => (worker = handlers),
-  disconnected: () => undefined,
-  tell: (request: PageRequest) => Promise.resolve(told.push(request)),
+  connectWorker: (handlers: ClientHandlers) => (worker = handlers),
+  markDisconnected: () => undefined,
+  sendToWorker: (request: PageRequest) => Promise.resolve(sent.push(request)),
 }));
 vi.mock("./bridge", () => ({ joinBridge: () => Promise.resolve() }));
 vi.stubGlobal("matchMedia", () => ({ matches: false }));
@@ -19,7 +19,7 @@ const LARGE = { ...DEFAULT_CONFIG, workers: 60 };
 const configNow = () => useCluster.getState().config;
 
 /** Simulates the worker finishing the cluster's startup. */
-function stands(config: typeof LARGE): void {
+function emitSnapshot(config: typeof LARGE): void {
   const scene = { time: 0, openedAt: 0, hosts: {}, pods: {}, workloads: {}, services: {}, policies: {} };
   const clock = { ...useCluster.getState().clock, playing: true };
   worker.snapshot({
@@ -33,13 +33,13 @@ function stands(config: typeof LARGE): void {
 
 beforeEach(async () => {
   await startSession(DEFAULT_CONFIG);
-  stands(DEFAULT_CONFIG);
+  emitSnapshot(DEFAULT_CONFIG);
 });
 
 it("keeps the old configuration until the new cluster is running", async () => {
   await startSession(LARGE);
   expect(configNow()).toBe(DEFAULT_CONFIG);
-  stands(LARGE);
+  emitSnapshot(LARGE);
   expect(configNow()).toEqual(LARGE);
 });
 
@@ -47,5 +47,5 @@ it("recovers with the new configuration if the worker fails during startup", asy
   await startSession(LARGE);
   worker.fatal({ t: "fatal", error: "" } as never);
   await recoverSession(false);
-  expect(told.at(-1)).toMatchObject({ t: "recover", config: LARGE });
+  expect(sent.at(-1)).toMatchObject({ t: "recover", config: LARGE });
 });

@@ -13,45 +13,45 @@ import type {
 } from "../../worker/protocol/protocol";
 import { joinBridge, offersBridge } from "./bridge";
 import { useCluster } from "./cluster-store";
-import { forgetForeseen, hearForeseen } from "./foreseen";
+import { resetLookahead, setLookahead } from "./foreseen";
 import { leaveInside } from "./inside";
-import { forgetRecordings, onBranches, onFilm, onFrame, onSnapshot } from "./picture";
-import { hearTerminal } from "./terminal-news";
-import { comeBack, forgetWaiting, settleHere } from "./time-travel";
+import { forgetRecordings, onBranches, onRecordedFrames, onFrame, onSnapshot } from "./picture";
+import { emitTerminalEvents } from "./terminal-news";
+import { returnToPresent, resetPlayback, branchAtViewedInstant } from "./time-travel";
 import { useUi } from "./ui-store";
 import { setView } from "./view";
-import { connect, disconnected, tell } from "./wire";
+import { connectWorker, markDisconnected, sendToWorker } from "./wire";
 
 /**
  * Mirror of the history, for recovery from a crashed or unresponsive worker. Only the current branch's entries grow.
  */
 let known: HistoryEntry[] = [];
 let branch = 0;
-const others = new Map<number, Pick<BranchRecord, "entries" | "engine" | "checkpoints">>();
+const otherBranches = new Map<number, Pick<BranchRecord, "entries" | "engine" | "checkpoints">>();
 
 /** The current branch's history, as mirrored on the page. */
 export const knownHistory = (): readonly HistoryEntry[] => known;
 
 /** Called on each history change with the number of entries that are still valid. */
-let overhear: (kept: number) => void = () => undefined;
+let historyListener: (kept: number) => void = () => undefined;
 export const onHistoryChanged = (tell: (kept: number) => void): void => {
-  overhear = tell;
+  historyListener = tell;
 };
 
 function onHistory({ branch: to, kept, entries }: HistoryNews): void {
   if (to !== branch) {
-    others.set(branch, { entries: [...known] });
-    others.delete(to);
+    otherBranches.set(branch, { entries: [...known] });
+    otherBranches.delete(to);
     branch = to;
   }
   known.splice(kept, Infinity, ...entries);
-  overhear(kept);
+  historyListener(kept);
 }
 
 function onBranchNews({ branches, records = [] }: BranchNews): void {
-  for (const record of records) others.set(record.id, record);
-  const there = new Set(branches.branches.map(({ id }) => id));
-  for (const id of others.keys()) if (!there.has(id)) others.delete(id);
+  for (const record of records) otherBranches.set(record.id, record);
+  const existing = new Set(branches.branches.map(({ id }) => id));
+  for (const id of otherBranches.keys()) if (!existing.has(id)) otherBranches.delete(id);
   onBranches(branches);
 }
 
@@ -60,7 +60,7 @@ function onSilent(silent: boolean): void {
 }
 
 function onFatal(fatal: Fatal): void {
-  disconnected();
+  markDisconnected();
   useCluster.setState({ status: "broken", fatal });
 }
 
@@ -74,7 +74,7 @@ export const beforeLeaving = (work: () => Promise<unknown>): void => {
   leave = work;
 };
 
-function anotherSession(given: number): void {
+function resetForSession(given: number): void {
   // Keep the view for the first session, since the URL may have selected it.
   if (useCluster.getState().session > 0) {
     leaveInside();
@@ -94,59 +94,59 @@ export async function openSession(text: string): Promise<void> {
   // Block actions on the old cluster until the new one is ready.
   useCluster.setState({ status: "starting" });
   try {
-    await tell({ t: "open", text });
+    await sendToWorker({ t: "open", text });
   } catch (error) {
     useCluster.setState({ status });
     throw error;
   }
-  forgetWaiting();
+  resetPlayback();
   const hash = useCluster.getState().config.twin;
   twin = hash === undefined ? undefined : { hash, text };
-  anotherSession(useCluster.getState().clock.done);
+  resetForSession(useCluster.getState().clock.done);
 }
 
 /** Phones lack the resources for a standby cluster. */
-const mayHaveSpare = (): boolean => !matchMedia("(width < 640px), (height < 480px)").matches;
+const allowsStandby = (): boolean => !matchMedia("(width < 640px), (height < 480px)").matches;
 
 /** Starts a cluster in a fresh worker. */
 export async function startSession(config: ClusterConfig): Promise<void> {
-  await startAnew({ t: "init", config, spare: mayHaveSpare() });
-  await tell({ t: "play" });
+  await startAnew({ t: "init", config, spare: allowsStandby() });
+  await sendToWorker({ t: "play" });
 }
 
 /** Like `startSession`, for a cluster that follows a leader. */
 export const followSession = (lead: Lead): Promise<void> =>
-  startAnew({ t: "follow", lead, spare: mayHaveSpare() });
+  startAnew({ t: "follow", lead, spare: allowsStandby() });
 
 async function startAnew(first: Extract<PageRequest, { t: "init" | "follow" }>): Promise<void> {
   await leave();
   forgetRecordings();
-  anotherSession(0);
+  resetForSession(0);
   known = [];
-  others.clear();
-  await begin(first);
+  otherBranches.clear();
+  await restartWorker(first);
 }
 
 /** Configuration of the cluster being started; the store still has the displayed one's. */
-let coming: ClusterConfig | null = null;
+let pendingConfig: ClusterConfig | null = null;
 
-function begin(first: Extract<PageRequest, { t: "init" | "recover" | "follow" }>): Promise<unknown> {
+function restartWorker(first: Extract<PageRequest, { t: "init" | "recover" | "follow" }>): Promise<unknown> {
   const config = first.t === "follow" ? first.lead.config : first.config;
-  coming = config;
-  forgetForeseen();
-  connect({
+  pendingConfig = config;
+  resetLookahead();
+  connectWorker({
     snapshot: (snapshot) => {
-      coming = null;
+      pendingConfig = null;
       onSnapshot(snapshot);
     },
     frame: onFrame,
-    terminal: hearTerminal,
+    terminal: emitTerminalEvents,
     history: onHistory,
     branches: onBranchNews,
-    film: onFilm,
+    film: onRecordedFrames,
     silent: onSilent,
     reached: (reached) => useCluster.setState({ reached }),
-    foreseen: hearForeseen,
+    foreseen: setLookahead,
     fatal: onFatal,
     bridge: onBridge,
   });
@@ -162,7 +162,7 @@ function begin(first: Extract<PageRequest, { t: "init" | "recover" | "follow" }>
   }));
   // Real clients connect to the leader's cluster, not to a follower's.
   if (first.t !== "follow") void joinBridge();
-  return tell(first);
+  return sendToWorker(first);
 }
 
 export const hasHistory = (): boolean => known.length > 0;
@@ -172,29 +172,29 @@ export const hasHistory = (): boolean => known.length > 0;
  * the last action, which may have been the cause.
  */
 export async function recoverSession(withoutLast: boolean): Promise<void> {
-  const { config: standing, branches: view } = useCluster.getState();
-  const config = coming ?? standing;
+  const { config: currentConfig, branches: view } = useCluster.getState();
+  const config = pendingConfig ?? currentConfig;
   const branches = view.branches.map(({ id, name, to }): BranchRecord => {
-    const record = id === branch ? { entries: known } : (others.get(id) ?? { entries: [] });
+    const record = id === branch ? { entries: known } : (otherBranches.get(id) ?? { entries: [] });
     return { id, name, time: to, ...record };
   });
-  await begin({
-    ...{ t: "recover", config, branch, branches, withoutLast, spare: mayHaveSpare() },
+  await restartWorker({
+    ...{ t: "recover", config, branch, branches, withoutLast, spare: allowsStandby() },
     ...(twin?.hash === config.twin && twin !== undefined && { twin: twin.text }),
   });
 }
 
 /** Makes the bridge route client requests to this tab. */
 export function claimClients(): void {
-  if (offersBridge()) void tell({ t: "focus" }).catch(() => undefined);
+  if (offersBridge()) void sendToWorker({ t: "focus" }).catch(() => undefined);
 }
 
 /** Sends a request to the worker. Mutations apply at the instant that the stage shows. */
 export function send<R extends PageRequest>(request: R): Promise<ReplyTo<R>> {
   const { t } = request;
-  if (t === "command" || t === "request" || t === "shell") settleHere();
-  if (t === "run-until" || t === "step") comeBack();
-  return tell(request);
+  if (t === "command" || t === "request" || t === "shell") branchAtViewedInstant();
+  if (t === "run-until" || t === "step") returnToPresent();
+  return sendToWorker(request);
 }
 
 /** Applies a command to the cluster. */

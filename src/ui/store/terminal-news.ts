@@ -5,12 +5,12 @@ type Listener = (news: TerminalNews) => void;
 
 const listeners = new Set<Listener>();
 
-export function hearTerminal(news: readonly TerminalNews[]): void {
+export function emitTerminalEvents(news: readonly TerminalNews[]): void {
   for (const item of news) for (const listener of listeners) listener(item);
 }
 
 /** @returns a function that unsubscribes */
-export function onTerminalNews(listener: Listener): () => void {
+export function onTerminalEvent(listener: Listener): () => void {
   listeners.add(listener);
   return () => void listeners.delete(listener);
 }

@@ -39,11 +39,11 @@ function loop(): void {
     if (request === 0) request = requestAnimationFrame(loop);
   } else if (busy || displayClock.gliding(now) || lastSlow !== now) {
     // The last change must reach the clocks and rings, too.
-    later();
+    scheduleSlowFrame();
   }
 }
 
-function later(): void {
+function scheduleSlowFrame(): void {
   if (timer !== undefined || request !== 0) return;
   timer = setTimeout(() => {
     timer = undefined;
@@ -51,26 +51,26 @@ function later(): void {
   }, SLOW_MS);
 }
 
-export function wake(): void {
+export function requestPaint(): void {
   if (request === 0) request = requestAnimationFrame(loop);
 }
 
 /** Use when only time has changed: clocks and rings can wait 100 ms. */
-export function wakeSlowly(): void {
-  later();
+export function requestSlowPaint(): void {
+  scheduleSlowFrame();
 }
 
-function join(group: Set<Painter>, paint: Painter): () => void {
+function addPainter(group: Set<Painter>, paint: Painter): () => void {
   group.add(paint);
-  wake();
+  requestPaint();
   return () => void group.delete(paint);
 }
 
 /** @returns a function that unsubscribes */
-export const onPaint = (paint: Painter): (() => void) => join(painters, paint);
+export const onPaint = (paint: Painter): (() => void) => addPainter(painters, paint);
 
 /** Registers a position update, which runs first in each frame. @returns a function that unsubscribes */
-export const onMove = (paint: Painter): (() => void) => join(movers, paint);
+export const onMove = (paint: Painter): (() => void) => addPainter(movers, paint);
 
 /** @returns a function that unsubscribes */
 export function onSlowPaint(paint: SlowPainter): () => void {

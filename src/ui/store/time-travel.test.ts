@@ -3,12 +3,20 @@ import type { Frame, Snapshot } from "../../worker/client/client";
 import type { ClockView, MarkView, PageRequest, PodView, Scene } from "../../worker/protocol/protocol";
 import { useCluster } from "./cluster-store";
 import { forgetRecordings, onFrame, onSnapshot } from "./picture";
-import { comeBack, enterFuture, goBack, lookAhead, lookAt, lookAtTime, settleHere } from "./time-travel";
+import {
+  returnToPresent,
+  enterScenarioBranch,
+  goBack,
+  lookAtNextCaption,
+  lookAt,
+  lookAtTime,
+  branchAtViewedInstant,
+} from "./time-travel";
 
-const told: PageRequest[] = [];
+const sent: PageRequest[] = [];
 vi.mock("./wire", () => ({
-  tell: (request: PageRequest) => {
-    told.push(request);
+  sendToWorker: (request: PageRequest) => {
+    sent.push(request);
     return Promise.resolve();
   },
 }));
@@ -49,7 +57,7 @@ const shownPod = (): string | undefined =>
 /** A run of 60 µs, with a frame every 10 µs. */
 beforeEach(() => {
   forgetRecordings();
-  told.length = 0;
+  sent.length = 0;
   onSnapshot({ scene: scene(0, "0"), clock: clock(0), branch: 1, config: {} } as unknown as Snapshot);
   for (let time = 10; time <= 60; time += 10) {
     const delta = { time, upsert: { pods: [pod(String(time))] }, remove: {} };
@@ -64,10 +72,10 @@ describe("viewing the past", () => {
     expect(shownPod()).toBe("20");
     lookAtTime(11);
     expect(shownPod()).toBe("10");
-    expect(told.map(({ t }) => t)).toEqual(["pause"]);
-    comeBack();
+    expect(sent.map(({ t }) => t)).toEqual(["pause"]);
+    returnToPresent();
     expect(shownPod()).toBe("60");
-    expect(told.map(({ t }) => t)).toEqual(["pause", "play"]);
+    expect(sent.map(({ t }) => t)).toEqual(["pause", "play"]);
   });
 
   it("leaves a paused cluster paused", () => {
@@ -77,8 +85,8 @@ describe("viewing the past", () => {
       messages: [],
     } as unknown as Frame);
     lookAtTime(25);
-    comeBack();
-    expect(told).toEqual([]);
+    returnToPresent();
+    expect(sent).toEqual([]);
   });
 
   it("ends when seeking to the present or later", () => {
@@ -88,7 +96,7 @@ describe("viewing the past", () => {
     lookAtTime(1e9);
     expect(useCluster.getState().looking).toBeNull();
     lookAtTime(25);
-    lookAhead();
+    lookAtNextCaption();
     expect(useCluster.getState().looking).toBeNull();
   });
 
@@ -99,15 +107,15 @@ describe("viewing the past", () => {
 
   it("rewinds the cluster when the user acts there", () => {
     lookAtTime(30);
-    settleHere();
-    expect(told).toEqual([
+    branchAtViewedInstant();
+    expect(sent).toEqual([
       { t: "pause" },
       { t: "go", branch: 1, at: { time: 30, done: 1 }, places: { a: ["w", 2] } },
       { t: "play" },
     ]);
     expect(shownPod()).toBe("30");
-    settleHere();
-    expect(told).toHaveLength(3);
+    branchAtViewedInstant();
+    expect(sent).toHaveLength(3);
   });
 });
 
@@ -130,34 +138,34 @@ describe("undo", () => {
     expect(shownPod()).toBe("20");
     void goBack("restart");
     expect(shownPod()).toBe("0");
-    expect(told.map(({ t }) => t)).toEqual(["undo", "undo", "restart"]);
+    expect(sent.map(({ t }) => t)).toEqual(["undo", "undo", "restart"]);
   });
 
   it("leaves an entered scenario in one step, unless the user has acted in it", async () => {
     const from = { done: 1, time: 30 };
-    await enterFuture(from, 60, []);
+    await enterScenarioBranch(from, 60, []);
     await goBack("undo");
     await goBack("undo");
-    await enterFuture(from, 60, []);
+    await enterScenarioBranch(from, 60, []);
     useCluster.setState({ clock: { ...clock(60), done: 3 } });
     await goBack("undo");
-    expect(told.map(({ t }) => t)).toEqual(["go", "go", "undo", "go", "undo"]);
+    expect(sent.map(({ t }) => t)).toEqual(["go", "go", "undo", "go", "undo"]);
     // The scenario's parent branch may be gone, so the request uses the current one.
-    expect(told[0]).toMatchObject({ branch: 1, at: { done: 0, time: 60, more: [] } });
-    expect(told[1]).toMatchObject({ at: from });
+    expect(sent[0]).toMatchObject({ branch: 1, at: { done: 0, time: 60, more: [] } });
+    expect(sent[1]).toMatchObject({ at: from });
   });
 
   it("leaves a scenario that is still being entered", async () => {
-    void enterFuture({ done: 1, time: 30 }, 60, []);
+    void enterScenarioBranch({ done: 1, time: 30 }, 60, []);
     await goBack("undo");
-    expect(told.map(({ t }) => t)).toEqual(["go", "go"]);
+    expect(sent.map(({ t }) => t)).toEqual(["go", "go"]);
   });
 
   it("ignores a scenario entered in another session", async () => {
-    await enterFuture({ done: 1, time: 30 }, 60, []);
+    await enterScenarioBranch({ done: 1, time: 30 }, 60, []);
     useCluster.setState(({ session }) => ({ session: session + 1 }));
     await goBack("undo");
-    expect(told.map(({ t }) => t)).toEqual(["go", "undo"]);
+    expect(sent.map(({ t }) => t)).toEqual(["go", "undo"]);
   });
 
   it("ignores snapshots from intermediate seeks", () => {

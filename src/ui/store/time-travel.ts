@@ -5,85 +5,92 @@
 import { Director } from "../../worker/pace/director";
 import type { CaptionView, HistoryEntry, Pace } from "../../worker/protocol/protocol";
 import { useCluster } from "./cluster-store";
-import { goOn, isRecorded, places, recorded, show, showNow } from "./picture";
+import {
+  applyRecordedMoments,
+  isRecorded,
+  currentPodPlaces,
+  currentRecording,
+  showInstant,
+  showPresent,
+} from "./picture";
 import type { Instant } from "./recording";
 import { useUi } from "./ui-store";
-import { tell } from "./wire";
+import { sendToWorker } from "./wire";
 
 const FRAME_MS = 16;
 /** Maximum wall time that one playback step catches up on. */
-const LONGEST_MS = 100;
+const MAX_STEP_MS = 100;
 /** Virtual seconds per wall second at the `max` pace. */
-const FASTEST = 1000;
+const MAX_SPEED = 1000;
 
 /** The cluster was playing when the user started viewing the past. */
-let waits = false;
-let film: ReturnType<typeof setTimeout> | undefined;
+let shouldResume = false;
+let playbackTimer: ReturnType<typeof setTimeout> | undefined;
 const director = new Director();
 
 /** Shows a recorded instant and pauses the cluster. The latest instant returns to the present. */
 export function lookAt(instant: Instant, beat?: CaptionView): void {
-  const recording = recorded();
+  const recording = currentRecording();
   const { clock, looking, rewinding } = useCluster.getState();
   // A pending seek takes precedence.
   if (!recording || rewinding > 0) return;
-  stopFilm();
+  stopPlayback();
   const found = recording.find(instant);
   if (!beat && found.time >= recording.end.time && found.done >= recording.end.done) {
-    comeBack();
+    returnToPresent();
     return;
   }
   if (looking === null) {
-    waits = clock.playing;
-    if (waits) void tell({ t: "pause" }).catch(() => undefined);
+    shouldResume = clock.playing;
+    if (shouldResume) void sendToWorker({ t: "pause" }).catch(() => undefined);
   }
-  show(found, { ...found, playing: false, speed: 0 }, beat);
+  showInstant(found, { ...found, playing: false, speed: 0 }, beat);
 }
 
 /** Also resumes the cluster if it was playing. */
-export function comeBack(): void {
-  stopFilm();
+export function returnToPresent(): void {
+  stopPlayback();
   if (useCluster.getState().looking === null) return;
-  showNow();
-  if (waits) {
-    void tell({ t: "play" }).catch(() => undefined);
+  showPresent();
+  if (shouldResume) {
+    void sendToWorker({ t: "play" }).catch(() => undefined);
     useCluster.setState(({ clock }) => ({ clock: { ...clock, playing: true } }));
   }
-  waits = false;
+  shouldResume = false;
 }
 
 /** Call when the session is replaced, so that the new one does not resume by itself. */
-export function forgetWaiting(): void {
-  stopFilm();
-  waits = false;
+export function resetPlayback(): void {
+  stopPlayback();
+  shouldResume = false;
 }
 
 /** Plays or pauses the recording. When playback reaches the present, the cluster resumes. */
-export function toggleFilm(): void {
+export function toggleRecordingPlayback(): void {
   const { looking, folded } = useCluster.getState();
   if (!looking || !folded) return;
   if (looking.playing) {
-    stopFilm();
+    stopPlayback();
     useCluster.setState({ looking: { ...looking, playing: false, speed: 0 } });
     return;
   }
   director.reset(looking.time);
-  waits = true;
+  shouldResume = true;
   let last = performance.now();
   const step = (): void => {
     const now = performance.now();
-    film = undefined;
-    if (playOn(Math.min(LONGEST_MS, now - last))) film = setTimeout(step, FRAME_MS);
+    playbackTimer = undefined;
+    if (advancePlayback(Math.min(MAX_STEP_MS, now - last))) playbackTimer = setTimeout(step, FRAME_MS);
     last = now;
   };
-  film = setTimeout(step, FRAME_MS);
+  playbackTimer = setTimeout(step, FRAME_MS);
   useCluster.setState({ looking: { ...looking, playing: true } });
 }
 
 /** @returns whether playback continues */
-function playOn(wallMs: number): boolean {
+function advancePlayback(wallMs: number): boolean {
   const { looking, folded, clock } = useCluster.getState();
-  const recording = recorded();
+  const recording = currentRecording();
   if (!looking || !folded || !recording) return false;
   const directed = clock.pace.mode === "director";
   if (directed) director.pass(wallMs);
@@ -91,106 +98,111 @@ function playOn(wallMs: number): boolean {
   const speed = speedOf(clock.pace, looking.time);
   const until = looking.time + speed * wallMs * 1000;
   if (until >= recording.end.time) {
-    comeBack();
+    returnToPresent();
     return false;
   }
   let moments = recording.between(looking, until);
   // Pause at a new beat so that it can be read.
   const known = folded.scene.beat?.id;
-  const told = directed ? moments.findIndex(({ delta: { beat } }) => beat && beat.id !== known) : -1;
-  if (told >= 0) moments = moments.slice(0, told + 1);
-  const time = told >= 0 ? (moments.at(-1)?.delta.time ?? until) : until;
-  if (told >= 0) director.hold(time);
-  goOn(folded, moments, { time, done: moments.at(-1)?.done ?? looking.done, playing: true, speed });
+  const beatIndex = directed ? moments.findIndex(({ delta: { beat } }) => beat && beat.id !== known) : -1;
+  if (beatIndex >= 0) moments = moments.slice(0, beatIndex + 1);
+  const time = beatIndex >= 0 ? (moments.at(-1)?.delta.time ?? until) : until;
+  if (beatIndex >= 0) director.hold(time);
+  applyRecordedMoments(folded, moments, {
+    time,
+    done: moments.at(-1)?.done ?? looking.done,
+    playing: true,
+    speed,
+  });
   return true;
 }
 
 function speedOf(pace: Pace, time: number): number {
-  if (pace.mode !== "director") return pace.mode === "max" ? FASTEST : pace.speed;
+  if (pace.mode !== "director") return pace.mode === "max" ? MAX_SPEED : pace.speed;
   const next = useCluster.getState().story.find(({ at, weight }) => weight > 0 && at > time);
   return director.speed(time, { until: next?.at, unsettled: false });
 }
 
 /** Holds the current beat for a reading time of `ms`. */
-export function linger(beat: number, ms: number): void {
+export function holdBeat(beat: number, ms: number): void {
   if (useCluster.getState().looking) director.linger(ms);
-  else void tell({ t: "linger", beat, ms }).catch(() => undefined);
+  else void sendToWorker({ t: "linger", beat, ms }).catch(() => undefined);
 }
 
-function stopFilm(): void {
-  clearTimeout(film);
-  film = undefined;
+function stopPlayback(): void {
+  clearTimeout(playbackTimer);
+  playbackTimer = undefined;
 }
 
 /** Shows the recording at `time`, or the present if `time` is not in the past. */
 export function lookAtTime(time: number): void {
-  const recording = recorded();
+  const recording = currentRecording();
   if (!recording) return;
-  if (time >= recording.end.time) comeBack();
+  if (time >= recording.end.time) returnToPresent();
   else lookAt({ time: Math.max(time, recording.beginning.time), done: Infinity });
 }
 
 /** Shows the instant at which a caption's effect is visible. */
 export function lookAtCaption(caption: Pick<CaptionView, "id" | "at">): void {
-  const recording = recorded();
-  if (recording) lookAt(recording.said(caption));
+  const recording = currentRecording();
+  if (recording) lookAt(recording.instantOfCaption(caption));
 }
 
 /** Returns to the present if there is no later caption. */
-export function lookAhead(): void {
+export function lookAtNextCaption(): void {
   const { looking, story } = useCluster.getState();
   const next = looking && story.find(({ at, weight }) => weight > 0 && at > looking.time);
   if (next) lookAtCaption(next);
-  else comeBack();
+  else returnToPresent();
 }
 
 export function lookAtBeat(beat: CaptionView): void {
-  const recording = recorded();
+  const recording = currentRecording();
   if (recording) lookAt(recording.after(beat.until ?? beat.at), beat);
 }
 
-const turn = (): void => useCluster.setState(({ turned }) => ({ turned: turned + 1 }));
+const countBeatChange = (): void => useCluster.setState(({ turned }) => ({ turned: turned + 1 }));
 
 /** Shows the previous beat, or the beginning if there is none. */
 export function previousBeat(): void {
-  turn();
-  const recording = recorded();
-  const found = recording?.beatBeside(useCluster.getState().folded?.scene.beat ?? null, -1);
+  countBeatChange();
+  const recording = currentRecording();
+  const found = recording?.beatAtOffset(useCluster.getState().folded?.scene.beat ?? null, -1);
   if (found) lookAtBeat(found);
   else if (recording) lookAt(recording.beginning);
 }
 
 /** Shows the next recorded beat, or plays on if in the present. */
 export function nextBeat(): void {
-  turn();
+  countBeatChange();
   const { looking, folded, clock } = useCluster.getState();
   const beat = folded?.scene.beat ?? null;
   if (!looking) {
-    linger(beat?.id ?? 0, 0);
-    if (!clock.playing) void tell({ t: "play" }).catch(() => undefined);
+    holdBeat(beat?.id ?? 0, 0);
+    if (!clock.playing) void sendToWorker({ t: "play" }).catch(() => undefined);
     return;
   }
-  const found = recorded()?.beatBeside(beat, 1);
+  const found = currentRecording()?.beatAtOffset(beat, 1);
   if (found) lookAtBeat(found);
-  else comeBack();
+  else returnToPresent();
 }
 
 /**
  * Call before an action. If the past is shown, rewinds the cluster to that instant and keeps the later history as a
  * branch.
  */
-export function settleHere(): void {
+export function branchAtViewedInstant(): void {
   const { looking, branches, folded } = useCluster.getState();
   if (!looking) return;
   const { time, done } = looking;
-  stopFilm();
+  stopPlayback();
   useCluster.setState({ looking: null });
-  const plays = waits;
-  waits = false;
+  const plays = shouldResume;
+  shouldResume = false;
   const at = { time: Math.floor(time), done };
   // No need to wait: the worker handles requests in order.
-  travel({ t: "go", branch: branches.current, at, places: places(folded) }).catch(() => undefined);
-  if (plays) void tell({ t: "play" }).catch(() => undefined);
+  seek({ t: "go", branch: branches.current, at, places: currentPodPlaces(folded) }).catch(() => undefined);
+  if (plays) void sendToWorker({ t: "play" }).catch(() => undefined);
 }
 
 /** State just after entering a scenario. Until the user acts, undo reverts the whole scenario to `from`, its start. */
@@ -214,19 +226,19 @@ function isAsEntered(): boolean {
 /** Rewinds to just before the last action, or to the opening. The stage updates at once; the cluster follows. */
 export async function goBack(how: "undo" | "restart"): Promise<void> {
   if (entering !== undefined) await entering.catch(() => undefined);
-  comeBack();
+  returnToPresent();
   const from = isAsEntered() ? entered?.from : undefined;
   entered = undefined;
   if (how === "undo" && from !== undefined) return goTo(from);
-  const recording = recorded();
+  const recording = currentRecording();
   const { clock, rewinding } = useCluster.getState();
   const action = clock.marks.at(-1 - rewinding);
   const to = how === "restart" ? recording?.beginning : action && recording?.before(action);
   // A restart leaves the cluster paused, so Space must mean "play" immediately.
   const playing = how === "undo" && clock.playing;
   useCluster.setState({ clock: { ...clock, playing } });
-  if (to) show(to, null);
-  await travel({ t: how, places: places(useCluster.getState().folded) });
+  if (to) showInstant(to, null);
+  await seek({ t: how, places: currentPodPlaces(useCluster.getState().folded) });
 }
 
 /** A number of history entries and a virtual time. */
@@ -237,43 +249,47 @@ interface Moment {
 
 /** Rewinds the cluster to an instant, where a new branch starts. */
 export async function goTo(at: Moment): Promise<void> {
-  comeBack();
+  returnToPresent();
   const { branches, folded } = useCluster.getState();
-  await travel({ t: "go", branch: branches.current, at, places: places(folded) });
+  await seek({ t: "go", branch: branches.current, at, places: currentPodPlaces(folded) });
 }
 
 /**
  * Opens a scenario that ran elsewhere as a new branch at `time`. The current branch is kept.
  * @param entries the scenario's full history, since its parent branch may no longer exist
  */
-export function enterFuture(from: Moment, time: number, entries: readonly HistoryEntry[]): Promise<void> {
+export function enterScenarioBranch(
+  from: Moment,
+  time: number,
+  entries: readonly HistoryEntry[],
+): Promise<void> {
   entering = enter(from, time, entries).finally(() => (entering = undefined));
   return entering;
 }
 
 async function enter(from: Moment, time: number, entries: readonly HistoryEntry[]): Promise<void> {
-  comeBack();
+  returnToPresent();
   const branch = useCluster.getState().branches.current;
   const at = { done: 0, time, more: entries };
-  await travel({ t: "go", branch, at, film: true, places: places(useCluster.getState().folded) });
+  await seek({ t: "go", branch, at, film: true, places: currentPodPlaces(useCluster.getState().folded) });
   const { session, branches, clock } = useCluster.getState();
   entered = { session, branch: branches.current, done: clock.done, from };
 }
 
 /** Continues at the end of another branch. */
-export async function switchTo(branch: number): Promise<void> {
-  comeBack();
-  await travel({ t: "go", branch, film: !isRecorded(branch) });
+export async function switchToBranch(branch: number): Promise<void> {
+  returnToPresent();
+  await seek({ t: "go", branch, film: !isRecorded(branch) });
 }
 
 /** Shows another branch beside the current one. */
 export async function compareWith(branch: number): Promise<void> {
-  if (!isRecorded(branch)) await tell({ t: "film", branch });
+  if (!isRecorded(branch)) await sendToWorker({ t: "film", branch });
   useUi.setState({ comparing: branch, list: false });
 }
 
 /** The worker sends the snapshot before the response. */
-async function travel(request: Parameters<typeof tell>[0]): Promise<void> {
+async function seek(request: Parameters<typeof sendToWorker>[0]): Promise<void> {
   useCluster.setState(({ rewinding }) => ({ rewinding: rewinding + 1 }));
   const arrive = (): number => {
     const rewinding = Math.max(0, useCluster.getState().rewinding - 1);
@@ -281,10 +297,10 @@ async function travel(request: Parameters<typeof tell>[0]): Promise<void> {
     return rewinding;
   };
   try {
-    await tell(request);
+    await sendToWorker(request);
     arrive();
   } catch (error) {
-    if (arrive() === 0) showNow();
+    if (arrive() === 0) showPresent();
     throw error;
   }
 }

@@ -4,10 +4,10 @@ import { useUi } from "./ui-store";
 let typed = "";
 let lines: readonly string[] = [];
 /** Accepts lines for the prompt. @returns whether they wait for a running command */
-type Taker = (lines: readonly string[]) => boolean;
-let take: Taker | undefined;
+type LinesHandler = (lines: readonly string[]) => boolean;
+let handleLines: LinesHandler | undefined;
 
-export function keepTyped(text: string): void {
+export function bufferTyped(text: string): void {
   typed += text.replaceAll("\n", "\r");
 }
 
@@ -17,12 +17,12 @@ let write: ((text: string) => void) | undefined;
 export function writeAtPrompt(text: string): void {
   const line = text.trim();
   useUi.setState({ dock: "kubectl" });
-  if (write === undefined) keepTyped(line);
+  if (write === undefined) bufferTyped(line);
   else write(line.replaceAll("\n", "\r"));
 }
 
 /** Registers the terminal. */
-export const onWritten = (taker: (text: string) => void): void => void (write = taker);
+export const onWritten = (handler: (text: string) => void): void => void (write = handler);
 
 /** Returns and clears the buffered text. */
 export function takeTyped(): string {
@@ -32,15 +32,15 @@ export function takeTyped(): string {
 }
 
 /** Enters lines at the prompt. @returns whether they wait for a running command */
-export function enterLines(given: readonly string[]): boolean {
-  if (take !== undefined) return take(given);
-  lines = [...lines, ...given];
+export function enterLines(input: readonly string[]): boolean {
+  if (handleLines !== undefined) return handleLines(input);
+  lines = [...lines, ...input];
   return false;
 }
 
 /** Registers the terminal and flushes the buffered lines. */
-export function onLines(taker: Taker): void {
-  take = taker;
-  if (lines.length > 0) taker(lines);
+export function onLines(handler: LinesHandler): void {
+  handleLines = handler;
+  if (lines.length > 0) handler(lines);
   lines = [];
 }

@@ -2,7 +2,7 @@
 import { create } from "zustand";
 import type { CaptionView, Verdict } from "../../worker/protocol/protocol";
 import type { Entity } from "./entity-mark";
-import { recall, remember } from "./remembered";
+import { loadPreference, savePreference } from "./remembered";
 
 export type Density = "follow" | "important" | "everything";
 export type Theme = "dark" | "light";
@@ -40,10 +40,10 @@ export interface Camera {
   readonly zoom: number;
 }
 
-const asked = new URLSearchParams(typeof location === "undefined" ? "" : location.search);
+const params = new URLSearchParams(typeof location === "undefined" ? "" : location.search);
 
 /** Embedded mode shows only the stage, the time controls and a link to the full page. */
-export const embedded = asked.has("embed");
+export const embedded = params.has("embed");
 
 /** True if a URL fragment contains a lesson or learning progress. */
 export const hasLesson = (hash: string): boolean => /[#&](?:lesson|done)=/.test(hash);
@@ -112,7 +112,7 @@ export interface UiState {
   readonly lesson: { readonly name: string; readonly content: string } | null;
 }
 
-const TOASTS_SHOWN = 3;
+const MAX_TOASTS = 3;
 
 const initialTheme = (): Theme =>
   typeof document !== "undefined" && document.documentElement.dataset["theme"] === "light" ? "light" : "dark";
@@ -140,11 +140,11 @@ export const useUi = create<UiState>()(() => ({
   cutting: false,
   connect: false,
   menu: null,
-  present: asked.get("present") === "1",
+  present: params.get("present") === "1",
   blackout: false,
   spotlight: false,
   theme: initialTheme(),
-  singleKeys: recall("keys") !== "off",
+  singleKeys: loadPreference("keys") !== "off",
   toasts: [],
   ownsCamera: false,
   camera: null,
@@ -152,7 +152,7 @@ export const useUi = create<UiState>()(() => ({
   wondering: false,
   sharing: false,
   reading: false,
-  learning: asked.has("lesson") || (typeof location !== "undefined" && hasLesson(location.hash)),
+  learning: params.has("lesson") || (typeof location !== "undefined" && hasLesson(location.hash)),
   stageHidden: false,
   lesson: null,
 }));
@@ -176,12 +176,12 @@ export const recentre = (): void => set({ ownsCamera: false, camera: null });
 
 export function setTheme(theme: Theme): void {
   document.documentElement.dataset["theme"] = theme;
-  remember("theme", theme);
+  savePreference("theme", theme);
   set({ theme });
 }
 
 export function setSingleKeys(singleKeys: boolean): void {
-  remember("keys", singleKeys ? "on" : "off");
+  savePreference("keys", singleKeys ? "on" : "off");
   set({ singleKeys });
 }
 
@@ -195,7 +195,7 @@ export function toast(tone: Toast["tone"], title: string, text: string): number 
   const added: Toast = { id: nextToast++, tone, title, text };
   set(({ toasts }) => {
     const others = toasts.filter((one) => one.title !== title || one.text !== text);
-    return { toasts: [...others, added].slice(-TOASTS_SHOWN) };
+    return { toasts: [...others, added].slice(-MAX_TOASTS) };
   });
   return added.id;
 }

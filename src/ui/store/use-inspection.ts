@@ -43,27 +43,27 @@ export function useInspection(entity: Entity): Inspection | null | undefined {
   useEffect(() => {
     const target = targetOf({ kind, id } as Entity);
     if (!target) return;
-    let over = false;
-    let askedAt = -1;
-    let asking = false;
-    const ask = async (): Promise<void> => {
+    let isCancelled = false;
+    let polledFrame = -1;
+    let isPolling = false;
+    const poll = async (): Promise<void> => {
       const { frame, looking } = useCluster.getState();
-      if (asking || frame === askedAt || isFollowed(looking?.time)) return;
-      asking = true;
-      askedAt = frame;
+      if (isPolling || frame === polledFrame || isFollowed(looking?.time)) return;
+      isPolling = true;
+      polledFrame = frame;
       try {
         const at = looking === null ? {} : { at: looking.time };
-        const answer = await send({ t: "inspect", target, ...at });
-        if (!over) setFound(answer);
+        const response = await send({ t: "inspect", target, ...at });
+        if (!isCancelled) setFound(response);
       } catch {
-        if (!over) setFound(null);
+        if (!isCancelled) setFound(null);
       }
-      asking = false;
+      isPolling = false;
     };
-    void ask();
-    const timer = setInterval(() => void ask(), REFRESH_MS);
+    void poll();
+    const timer = setInterval(() => void poll(), REFRESH_MS);
     return () => {
-      over = true;
+      isCancelled = true;
       clearInterval(timer);
     };
   }, [kind, id]);

@@ -9,33 +9,33 @@ const REFRESH_MS = 200;
  * @param query must be referentially stable. Receives the past time being viewed, if any, and may return null for
  * "unchanged".
  */
-export function useQuery<Answer>(
-  query: (at: number | undefined) => Promise<Answer | null>,
-): Answer | Error | undefined {
-  const [answer, setAnswer] = useState<Answer | Error>();
+export function useQuery<Result>(
+  query: (at: number | undefined) => Promise<Result | null>,
+): Result | Error | undefined {
+  const [result, setResult] = useState<Result | Error>();
   useEffect(() => {
-    let isOver = false;
-    let isAsking = false;
-    let askedAt = "";
-    const ask = async (): Promise<void> => {
+    let isCancelled = false;
+    let isPolling = false;
+    let polledAt = "";
+    const poll = async (): Promise<void> => {
       const { clock, epoch, looking, rewinding } = useCluster.getState();
       const now = `${epoch} ${clock.done} ${looking?.time ?? clock.time}`;
-      if (isAsking || now === askedAt || rewinding > 0) return;
-      [isAsking, askedAt] = [true, now];
+      if (isPolling || now === polledAt || rewinding > 0) return;
+      [isPolling, polledAt] = [true, now];
       try {
         const next = await query(looking?.time);
-        if (next !== null && !isOver) setAnswer(next);
+        if (next !== null && !isCancelled) setResult(next);
       } catch (error) {
-        if (error instanceof Error && !isOver) setAnswer((before) => before ?? error);
+        if (error instanceof Error && !isCancelled) setResult((before) => before ?? error);
       }
-      isAsking = false;
+      isPolling = false;
     };
-    void ask();
-    const timer = setInterval(() => void ask(), REFRESH_MS);
+    void poll();
+    const timer = setInterval(() => void poll(), REFRESH_MS);
     return () => {
-      isOver = true;
+      isCancelled = true;
       clearInterval(timer);
     };
   }, [query]);
-  return answer;
+  return result;
 }

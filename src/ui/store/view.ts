@@ -3,9 +3,9 @@ import { create } from "zustand";
 import { DEFAULT_VIEW, viewOfPath, type ViewState } from "../../shared/views";
 import { useUi } from "./ui-store";
 
-const asked = new URLSearchParams(typeof location === "undefined" ? "" : location.search).get("view");
+const initialPath = new URLSearchParams(typeof location === "undefined" ? "" : location.search).get("view");
 
-export const useViewState = create<ViewState>()(() => viewOfPath(asked ?? "") ?? DEFAULT_VIEW);
+export const useViewState = create<ViewState>()(() => viewOfPath(initialPath ?? "") ?? DEFAULT_VIEW);
 
 export const setView = (to: Partial<ViewState>): void => useViewState.setState(to);
 

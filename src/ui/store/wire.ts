@@ -6,17 +6,17 @@ import type { PageRequest } from "../../worker/protocol/protocol";
 let client: ClusterClient | null = null;
 
 /** Ends the worker, if there is one, and starts another. */
-export function connect(handlers: ClientHandlers): void {
+export function connectWorker(handlers: ClientHandlers): void {
   client?.close();
   client = startClient(handlers);
 }
 
-export function disconnected(): void {
+export function markDisconnected(): void {
   client = null;
 }
 
 /** Sends a request directly, regardless of the instant being viewed. */
-export function tell<R extends PageRequest>(request: R): Promise<ReplyTo<R>> {
+export function sendToWorker<R extends PageRequest>(request: R): Promise<ReplyTo<R>> {
   if (!client) return Promise.reject(new Error("no cluster is running"));
   return client.send(request);
 }

@@ -3,55 +3,55 @@ import { AnimatePresence, LazyMotion, MotionConfig, m } from "framer-motion";
 import { Fragment, lazy, Suspense, useEffect, useState } from "react";
 import type { CSSProperties, ReactNode } from "react";
 import { attempt } from "../actions/requests";
-import { once } from "../components/button";
-import { InTurn } from "../components/in-turn";
+import { ignoreDoubleClick } from "../components/button";
+import { Staggered } from "../components/in-turn";
 import { readingTime } from "../components/reading-time";
 import { styleVars } from "../components/style-vars";
 import { text } from "../i18n/text";
 import { withShortNames } from "../i18n/short-names";
 import { momentText } from "../i18n/units";
-import { tell } from "../i18n/tell";
-import type { Spoken } from "../i18n/tell";
+import { formatCaption } from "../i18n/tell";
+import type { CaptionText } from "../i18n/tell";
 import { useBoard } from "../store/board";
 import { isHeld, listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import { run } from "../store/session";
-import { linger } from "../store/time-travel";
+import { holdBeat } from "../store/time-travel";
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { CourseOffer } from "./course-offer";
-import { How } from "./how";
+import { HowButton } from "./how";
 import { ShowGap } from "./show-gap";
 
-let areLoaded = false;
+let featuresLoaded = false;
 /** Loads the animation features. If that fails, captions appear without animation. */
 const loadFeatures = () =>
   import("./motion-features").then(
     ({ features }) => {
-      areLoaded = true;
+      featuresLoaded = true;
       return features;
     },
     () => new Promise<never>(() => undefined),
   );
 
 /** Holds a beat as long as possible while one of its terms is explained. */
-const LONGER_MS = 60_000;
+const EXPLANATION_HOLD_MS = 60_000;
 
 /** Renders the text between names. */
-type Say = (words: string) => ReactNode;
+type TextRenderer = (words: string) => ReactNode;
 
 /** Prevents line breaks within machine names. */
-const whole = (words: string, say?: Say): ReactNode =>
+const withUnbrokenNames = (words: string, format?: TextRenderer): ReactNode =>
   words.split(/(\b[a-z]+-\d+\b)/).map((part, at) =>
     at % 2 === 0 ? (
-      <Fragment key={at}>{say ? say(part) : part}</Fragment>
+      <Fragment key={at}>{format ? format(part) : part}</Fragment>
     ) : (
-      <span key={at} className="whitespace-nowrap" aria-hidden={say && true}>
+      <span key={at} className="whitespace-nowrap" aria-hidden={format && true}>
         {part}
       </span>
     ),
   );
 
 /** Index of `name` as a whole word, or -1. */
-export function placeOf(name: string, sentence: string): number {
+export function indexOfWord(name: string, sentence: string): number {
   let at = name === "" ? -1 : sentence.indexOf(name);
   while (at >= 0 && /\w/.test(sentence.charAt(at - 1) + sentence.charAt(at + name.length))) {
     at = sentence.indexOf(name, at + 1);
@@ -60,27 +60,31 @@ export function placeOf(name: string, sentence: string): number {
 }
 
 /** A sentence with its subject marked where it occurs. */
-function Marked({ subject, sentence, say }: Spoken & { readonly say?: Say }): ReactNode {
-  const at = placeOf(subject, sentence);
-  if (at < 0) return whole(sentence, say);
+function MarkedSentence({
+  subject,
+  sentence,
+  say: format,
+}: CaptionText & { readonly say?: TextRenderer }): ReactNode {
+  const at = indexOfWord(subject, sentence);
+  if (at < 0) return withUnbrokenNames(sentence, format);
   return (
     <>
-      {whole(sentence.slice(0, at), say)}
-      <em aria-hidden={say && true}>{whole(subject)}</em>
-      {whole(sentence.slice(at + subject.length), say)}
+      {withUnbrokenNames(sentence.slice(0, at), format)}
+      <em aria-hidden={format && true}>{withUnbrokenNames(subject)}</em>
+      {withUnbrokenNames(sentence.slice(at + subject.length), format)}
     </>
   );
 }
 
 /** The caption's text, with short machine names. */
-function spokenOf(caption: CaptionView): Spoken {
-  const say = withShortNames(useCluster.getState().config);
-  const { subject, sentence, more } = tell(caption);
-  return { subject: say(subject), sentence: say(sentence), more: say(more) };
+function captionTextOf(caption: CaptionView): CaptionText {
+  const format = withShortNames(useCluster.getState().config);
+  const { subject, sentence, more } = formatCaption(caption);
+  return { subject: format(subject), sentence: format(sentence), more: format(more) };
 }
 
 export function Sentence({ caption }: { readonly caption: CaptionView }): ReactNode {
-  return <Marked {...spokenOf(caption)} />;
+  return <MarkedSentence {...captionTextOf(caption)} />;
 }
 
 /** Shown before the first action: describes the cluster and suggests an action. */
@@ -107,13 +111,13 @@ function Greeting(): ReactNode {
     <>
       <p
         className="said"
-        style={lettersOf(follows || learns ? welcome : `${welcome}${invitation}${text.story.course}`)}
+        style={lengthStyle(follows || learns ? welcome : `${welcome}${invitation}${text.story.course}`)}
       >
         {welcome}
       </p>
       <p
         className="more"
-        style={lettersOf(`${text.story.hint}${follows || learns ? "" : invitation + text.story.course}`)}
+        style={lengthStyle(`${text.story.hint}${follows || learns ? "" : invitation + text.story.course}`)}
       >
         {text.story.hint}
       </p>
@@ -127,7 +131,7 @@ function Greeting(): ReactNode {
       <button
         type="button"
         className="btn invitation"
-        onClick={once(() => attempt(text.menu.powerOff, run({ type: "power-off", host })))}
+        onClick={ignoreDoubleClick(() => attempt(text.menu.powerOff, run({ type: "power-off", host })))}
       >
         {invitation}
       </button>
@@ -140,25 +144,25 @@ function Greeting(): ReactNode {
 function Welcome(): ReactNode {
   const isTwin = useCluster((state) => state.twin !== null);
   return isTwin ? (
-    <InTurn>
+    <Staggered>
       <Greeting />
-    </InTurn>
+    </Staggered>
   ) : (
     <Greeting />
   );
 }
 
 /** Passes the text length to CSS, which sizes the font to fit one line (see `.caption`). */
-const lettersOf = (words: string): CSSProperties => styleVars({ "--letters": words.length });
+const lengthStyle = (words: string): CSSProperties => styleVars({ "--letters": words.length });
 
 /** Screen readers have already announced the sentence, so only its explainable terms are exposed. */
-const Unheard = ({ children }: { readonly children: string }): ReactNode => (
+const AriaHidden = ({ children }: { readonly children: string }): ReactNode => (
   <span aria-hidden>{children}</span>
 );
 const Explained = lazy(() =>
   import("../words/explained").then(
-    ({ Explained }) => ({ default: Explained }),
-    () => ({ default: Unheard }),
+    ({ GlossaryText }) => ({ default: GlossaryText }),
+    () => ({ default: AriaHidden }),
   ),
 );
 
@@ -170,30 +174,30 @@ interface BeatProps {
 }
 
 function Beat({ beat, asked, onAsk }: BeatProps): ReactNode {
-  const spoken = spokenOf(beat);
+  const spoken = captionTextOf(beat);
   const held = useCluster(isHeld);
   const ms = readingTime(spoken);
   useEffect(() => {
-    if (held) linger(beat.id, asked ? LONGER_MS : ms);
+    if (held) holdBeat(beat.id, asked ? EXPLANATION_HOLD_MS : ms);
   }, [held, beat.id, ms, asked]);
-  const say = (words: string, above = ""): ReactNode => (
-    <Suspense fallback={<Unheard>{words}</Unheard>}>
-      <Explained plain={Unheard} above={above} onAsk={onAsk}>
+  const format = (words: string, above = ""): ReactNode => (
+    <Suspense fallback={<AriaHidden>{words}</AriaHidden>}>
+      <Explained plain={AriaHidden} above={above} onAsk={onAsk}>
         {words}
       </Explained>
     </Suspense>
   );
   return (
     <>
-      <p className="said" style={lettersOf(spoken.sentence)}>
-        <Marked {...spoken} say={say} />
+      <p className="said" style={lengthStyle(spoken.sentence)}>
+        <MarkedSentence {...spoken} say={format} />
       </p>
       {spoken.more !== "" && (
-        <p className="more" style={lettersOf(spoken.more)}>
-          {say(spoken.more, spoken.sentence)}
+        <p className="more" style={lengthStyle(spoken.more)}>
+          {format(spoken.more, spoken.sentence)}
         </p>
       )}
-      <How caption={beat} />
+      <HowButton caption={beat} />
       {"wants" in beat.values && <ShowGap />}
       <i className="reading" data-held={held} style={{ animationDuration: `${ms}ms` }} />
     </>
@@ -207,7 +211,7 @@ export function Caption(): ReactNode {
   const [asked, setAsked] = useState<{ readonly beat: CaptionView; readonly turned: number } | null>(null);
   const isAsked = asked?.turned === turned;
   const beat = isAsked ? asked.beat : now;
-  const spoken = beat && spokenOf(beat);
+  const spoken = beat && captionTextOf(beat);
   return (
     <LazyMotion features={loadFeatures} strict>
       <MotionConfig reducedMotion="user">
@@ -219,7 +223,7 @@ export function Caption(): ReactNode {
             key={beat?.id ?? 0}
             className="caption"
             data-caption={beat?.key ?? ""}
-            initial={areLoaded && { opacity: 0, y: 6 }}
+            initial={featuresLoaded && { opacity: 0, y: 6 }}
             animate={{ opacity: 1, y: 0 }}
             exit={{ opacity: 0 }}
             transition={{ duration: 0.16 }}

@@ -1,7 +1,7 @@
 /** Buttons beside the caption that suggest the next action. */
 import type { ReactNode } from "react";
 import { attempt } from "../actions/requests";
-import { Button, once } from "../components/button";
+import { Button, ignoreDoubleClick } from "../components/button";
 import { lazyExtra } from "../components/lazy-extra";
 import { text } from "../i18n/text";
 import { useBoard } from "../store/board";
@@ -24,7 +24,7 @@ const powerOn = (host: string): Offer => ({
 const undo = (): Offer => ({ label: text.story.back, act: () => goBack("undo") });
 
 /** Encodes the beat and the powered-off hosts as a string, so the buttons re-render only when these change. */
-function situation(state: ClusterState): string {
+function situationKey(state: ClusterState): string {
   const scene = sceneOf(state);
   const { canUndo, led } = state.clock;
   if (!scene?.beat || state.looking || !canUndo || led) return "";
@@ -60,27 +60,27 @@ function offersIn(now: string): readonly Offer[] {
   }
 }
 
-const MendOffer = lazyExtra(async () => (await import("./mend-offer")).MendOffer);
+const RepairOffer = lazyExtra(async () => (await import("./mend-offer")).RepairOffer);
 
-function canMend(state: ClusterState): boolean {
+function canRepair(state: ClusterState): boolean {
   const scene = sceneOf(state);
   if (!scene || state.looking || state.clock.led) return false;
   return [scene.health, ...Object.values(scene.hosts)].some((one) => one.faults ?? "diskSlowdown" in one);
 }
 
 export function Offers(): ReactNode {
-  const offers = offersIn(useCluster(situation));
+  const offers = offersIn(useCluster(situationKey));
   // In presentation mode, the gap chart is shown with its caption only.
   const isCharted = useUi(({ present, dock }) => present && dock === "gap");
   // In a lesson, the learner must find the repair.
-  const learns = useBoard((state) => state.board !== null);
-  const mends = useCluster(canMend) && !learns;
-  if ((offers.length === 0 && !mends) || isCharted) return null;
+  const isInLesson = useBoard((state) => state.board !== null);
+  const showsRepair = useCluster(canRepair) && !isInLesson;
+  if ((offers.length === 0 && !showsRepair) || isCharted) return null;
   return (
     <div className="offers" role="group" aria-label={text.story.offers}>
-      {mends && <MendOffer />}
+      {showsRepair && <RepairOffer />}
       {offers.map(({ label, act }) => (
-        <Button key={label} onClick={once(() => attempt(label, act()))}>
+        <Button key={label} onClick={ignoreDoubleClick(() => attempt(label, act()))}>
           {label}
         </Button>
       ))}

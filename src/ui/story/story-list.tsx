@@ -10,19 +10,19 @@ import { lookAtCaption } from "../store/time-travel";
 import { select } from "../store/ui-store";
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { Sentence } from "./caption";
-import { How } from "./how";
+import { HowButton } from "./how";
 
-const SHOWN = 120;
+const MAX_ROWS = 120;
 /** Rows shown after the instant being viewed. */
-const AHEAD = 40;
-const DEEPEST = 6;
+const ROWS_AHEAD = 40;
+const MAX_DEPTH = 6;
 
 /** Indentation depth by caption id. */
-export function depths(captions: readonly CaptionView[]): ReadonlyMap<number, number> {
+export function causalDepths(captions: readonly CaptionView[]): ReadonlyMap<number, number> {
   const found = new Map<number, number>();
   for (const { id, cause } of captions) {
     const above = found.get(cause);
-    found.set(id, above === undefined ? 0 : Math.min(DEEPEST, above + 1));
+    found.set(id, above === undefined ? 0 : Math.min(MAX_DEPTH, above + 1));
   }
   return found;
 }
@@ -33,8 +33,8 @@ export function storyAround(
   last: number | undefined,
 ): { readonly rows: readonly CaptionView[]; readonly place: number } {
   const at = last === undefined ? story.length - 1 : story.findLastIndex(({ id }) => id <= last);
-  const end = last === undefined ? story.length : Math.min(story.length, at + 1 + AHEAD);
-  const start = Math.max(0, end - SHOWN);
+  const end = last === undefined ? story.length : Math.min(story.length, at + 1 + ROWS_AHEAD);
+  const start = Math.max(0, end - MAX_ROWS);
   return { rows: story.slice(start, end), place: at - start };
 }
 
@@ -60,9 +60,9 @@ export function StoryList(): ReactNode {
   const differsFrom = useCluster((state) => state.differsFrom);
   const mayDiffer = useCluster((state) => state.mayDiffer);
   const [boot, setBoot] = useState(false);
-  const lived = useMemo(() => (boot ? story : sinceOpened(story, opened)), [story, opened, boot]);
-  const { rows, place } = useMemo(() => storyAround(lived, last), [lived, last]);
-  const indents = useMemo(() => depths(rows), [rows]);
+  const visible = useMemo(() => (boot ? story : sinceOpened(story, opened)), [story, opened, boot]);
+  const { rows, place } = useMemo(() => storyAround(visible, last), [visible, last]);
+  const indents = useMemo(() => causalDepths(rows), [rows]);
   return (
     <section className="h-full overflow-y-auto px-4 py-2" aria-label={text.story.title} tabIndex={0}>
       {mayDiffer && <p className="m-0 mb-2 text-gold">{text.keep.mayDiffer}</p>}
@@ -72,7 +72,7 @@ export function StoryList(): ReactNode {
         </p>
       )}
       {rows.length === 0 && story.length === 0 && <p className="text-mut">{text.story.empty}</p>}
-      {rows[0]?.id === lived[0]?.id && sinceOpened(story, opened).length < story.length && (
+      {rows[0]?.id === visible[0]?.id && sinceOpened(story, opened).length < story.length && (
         <button type="button" className="story-row" aria-expanded={boot} onClick={() => setBoot(!boot)}>
           <span aria-hidden className="text-dim">
             {boot ? "▾" : "▸"}
@@ -106,7 +106,7 @@ export function StoryList(): ReactNode {
                 <Sentence caption={caption} />
               </span>
             </button>
-            <How caption={caption} />
+            <HowButton caption={caption} />
           </li>
         ))}
       </ol>

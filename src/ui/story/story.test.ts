@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { readingTime } from "../components/reading-time";
-import { placeOf } from "./caption";
-import { depths, sinceOpened } from "./story-list";
+import { indexOfWord } from "./caption";
+import { causalDepths, sinceOpened } from "./story-list";
 
 const caption = (id: number, weight: 0 | 1 | 2, at = id, cause = 0): CaptionView => ({
   id,
@@ -28,11 +28,11 @@ it.each([
   ["Nobody asked.", "k", -1],
   ["Nobody asked.", "", -1],
 ])("searches %j for the whole word %j", (sentence, subject, at) => {
-  expect(placeOf(subject, sentence)).toBe(at);
+  expect(indexOfWord(subject, sentence)).toBe(at);
 });
 
 it("indents a caption below its cause", () => {
-  const found = depths([caption(1, 1), caption(2, 1, 2, 1), caption(3, 1, 3, 2), caption(4, 1, 4, 99)]);
+  const found = causalDepths([caption(1, 1), caption(2, 1, 2, 1), caption(3, 1, 3, 2), caption(4, 1, 4, 99)]);
   expect([...found.values()]).toEqual([0, 1, 2, 0]);
 });
 

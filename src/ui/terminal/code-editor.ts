@@ -16,17 +16,17 @@ import { tags } from "@lezer/highlight";
 import { text } from "../i18n/text";
 
 /** Mixed with the text colour for enough contrast on the active line. */
-const KEY = "color-mix(in srgb, var(--pull) 85%, var(--ink))";
+const KEY_COLOUR = "color-mix(in srgb, var(--pull) 85%, var(--ink))";
 
 const colours = HighlightStyle.define([
-  { tag: [tags.propertyName, tags.definition(tags.propertyName)], color: KEY },
+  { tag: [tags.propertyName, tags.definition(tags.propertyName)], color: KEY_COLOUR },
   { tag: [tags.number, tags.bool, tags.null], color: "var(--gold)" },
   { tag: [tags.comment, tags.meta], color: "var(--dim)" },
   { tag: [tags.string, tags.content], color: "var(--ink)" },
   { tag: tags.punctuation, color: "var(--mut)" },
 ]);
 
-const look = EditorView.theme({
+const editorTheme = EditorView.theme({
   "&": { height: "100%", color: "var(--ink)", backgroundColor: "var(--bg2)", fontSize: "13px" },
   ".cm-scroller": { fontFamily: "var(--mono)", lineHeight: "1.45" },
   ".cm-gutters": { backgroundColor: "var(--bg2)", color: "var(--dim)", border: "0" },
@@ -38,7 +38,7 @@ const look = EditorView.theme({
   "&.cm-focused": { outline: "none" },
 });
 
-const searchLook = EditorView.theme({
+const searchTheme = EditorView.theme({
   ".cm-panels": { backgroundColor: "var(--card2)", color: "var(--ink)", borderColor: "var(--line)" },
   ".cm-panel.cm-search": { padding: "6px 28px 6px 12px" },
   ".cm-textfield, .cm-button": {
@@ -97,7 +97,7 @@ export function codeEditor(parent: HTMLElement, options: CodeEditorOptions): Cod
           { key: "Escape", run: act(options.onClose), preventDefault: true, stopPropagation: true },
         ]),
         search({ top: true }),
-        searchLook,
+        searchTheme,
         EditorState.phrases.of(text.editor.search),
         lineNumbers(),
         history(),
@@ -106,7 +106,7 @@ export function codeEditor(parent: HTMLElement, options: CodeEditorOptions): Cod
         indentUnit.of("  "),
         yaml(),
         syntaxHighlighting(colours),
-        look,
+        editorTheme,
         keymap.of([...defaultKeymap, ...historyKeymap, indentWithTab]),
         EditorView.contentAttributes.of({ "aria-label": options.label }),
         EditorView.updateListener.of((update) => {

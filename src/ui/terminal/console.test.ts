@@ -65,19 +65,19 @@ class FakeScreen {
 }
 
 /** A console with a fake shell. */
-class Desk {
+class ConsoleHarness {
   readonly screen: FakeScreen;
   readonly console: Console;
   readonly lines: string[] = [];
   readonly inputs: ShellInput[] = [];
-  asked = "";
+  completionInput = "";
   /** null makes completion fail. */
-  offer: readonly string[] | null = [];
+  completions: readonly string[] | null = [];
   history: string[] = [];
   /** Delays the shell's state response until it resolves. */
-  silent: Promise<void> | undefined;
+  stateGate: Promise<void> | undefined;
   /** The command has exited, but the console has not been notified yet. */
-  deaf = false;
+  hasExited = false;
   #end: ((end: LineEnd) => void) | undefined;
 
   constructor(width = 40) {
@@ -88,16 +88,16 @@ class Desk {
       {
         run: (line) => {
           this.lines.push(line);
-          this.console.hear({ t: "started", session: "1", id: `l${this.lines.length}` });
+          this.console.handleEvent({ t: "started", session: "1", id: `l${this.lines.length}` });
           return new Promise((resolve) => void (this.#end = resolve));
         },
         input: async (_, input) => {
-          if (this.deaf) throw new Error("that line has ended");
+          if (this.hasExited) throw new Error("that line has ended");
           this.inputs.push(input);
         },
         complete: async (asked) => {
-          const { offer } = this;
-          this.asked = asked;
+          const { completions: offer } = this;
+          this.completionInput = asked;
           if (offer === null) throw new Error("no cluster is running");
           const prefix = /\S*$/.exec(asked)?.[0] ?? "";
           return {
@@ -109,7 +109,7 @@ class Desk {
         },
         unfinished: async (line) => line.endsWith("\\") || /<<EOF(?![\s\S]*\nEOF)/.test(line),
         state: async () => {
-          await this.silent;
+          await this.stateGate;
           return { cwd: "/root", history: this.history };
         },
       },
@@ -123,8 +123,8 @@ class Desk {
     return this.screen.text;
   }
 
-  say(text: string): void {
-    this.console.hear({
+  emitOutput(text: string): void {
+    this.console.handleEvent({
       t: "output",
       session: "1",
       id: "l",
@@ -145,8 +145,8 @@ async function settle(): Promise<void> {
   for (let i = 0; i < 50; i++) await Promise.resolve();
 }
 
-async function desk(width = 40): Promise<Desk> {
-  const made = new Desk(width);
+async function harness(width = 40): Promise<ConsoleHarness> {
+  const made = new ConsoleHarness(width);
   await made.console.begin();
   made.screen.write("\u001B[9A\r\u001B[J");
   return made;
@@ -154,24 +154,24 @@ async function desk(width = 40): Promise<Desk> {
 
 describe("a console", () => {
   it("runs a command, prints its output, and prompts with the new directory", async () => {
-    const d = new Desk();
+    const d = new ConsoleHarness();
     await d.console.begin();
     expect(d.screen.rows.at(-1)?.trimEnd()).toBe("~ $");
     await d.type("ls\r");
-    d.say("a  b\n");
+    d.emitOutput("a  b\n");
     await d.end("/root/x");
     expect(d.lines).toEqual(["ls"]);
     expect(d.screen.rows.slice(-3).map((r) => r.trimEnd())).toEqual(["~ $ ls", "a  b", "~/x $"]);
   });
 
   it("prompts for continuation lines and runs them as one command", async () => {
-    const d = await desk();
+    const d = await harness();
     await d.type("cat <<EOF\rone\rEOF\r");
     expect(d.lines).toEqual(["cat <<EOF\none\nEOF"]);
   });
 
   it("preserves pasted tabs, at the prompt and in stdin", async () => {
-    const d = await desk();
+    const d = await harness();
     await d.type("echo \\\r\ta: b\r");
     expect(d.lines).toEqual(["echo \\\n\ta: b"]);
     await d.type("a\tb\r");
@@ -179,7 +179,7 @@ describe("a console", () => {
   });
 
   it("runs a paste of several lines one after another", async () => {
-    const d = await desk();
+    const d = await harness();
     await d.type("echo a\recho b\r\necho c");
     expect(d.lines).toEqual(["echo a"]);
     await d.end();
@@ -189,7 +189,7 @@ describe("a console", () => {
   });
 
   it("drops the rest of a paste on Ctrl+C", async () => {
-    const d = await desk();
+    const d = await harness();
     await d.type("echo a\recho b\r");
     await d.type("\u0003");
     await d.end();
@@ -197,7 +197,7 @@ describe("a console", () => {
   });
 
   it("sends lines, Ctrl+C and Ctrl+D to the running command", async () => {
-    const d = await desk();
+    const d = await harness();
     await d.type("cat\r");
     await d.type("hi\u0004");
     await d.type("\u0004");
@@ -210,7 +210,7 @@ describe("a console", () => {
   });
 
   it("sends a multi-line paste and then Ctrl+D to the running command", async () => {
-    const d = await desk();
+    const d = await harness();
     await d.type("cat > f\r");
     await d.type("a: 1\rb: 2\r");
     await d.type("\u0004");
@@ -222,7 +222,7 @@ describe("a console", () => {
   });
 
   it("replays unread input at the prompt, followed by the partly typed line", async () => {
-    const d = new Desk();
+    const d = new ConsoleHarness();
     await d.console.begin();
     await d.type("kubectl drain\r");
     await d.type("echo a\r");
@@ -239,9 +239,9 @@ describe("a console", () => {
   });
 
   it.each([false, true])("keeps a line typed just after a command exits (exit seen: %s)", async (known) => {
-    const d = await desk();
+    const d = await harness();
     await d.type("ls\r");
-    d.deaf = true;
+    d.hasExited = true;
     d.console.type("echo a\r");
     if (known) await d.end("/root", ["echo first"]);
     await settle();
@@ -251,7 +251,7 @@ describe("a console", () => {
   });
 
   it("edits input while a command runs, and discards it on Ctrl+C", async () => {
-    const d = new Desk();
+    const d = new ConsoleHarness();
     await d.console.begin();
     await d.type("wait\r");
     await d.type("\u007Fab\u007F\u001B[A\tc");
@@ -262,9 +262,9 @@ describe("a console", () => {
   });
 
   it("completes a word, lists alternatives, and escapes special characters", async () => {
-    const d = new Desk();
+    const d = new ConsoleHarness();
     await d.console.begin();
-    d.offer = ["pods", "podtemplates"];
+    d.completions = ["pods", "podtemplates"];
     await d.type("kubectl get p\t");
     expect(d.screen.rows.at(-1)?.trimEnd()).toBe("~ $ kubectl get pod");
     await d.type("\t");
@@ -273,20 +273,20 @@ describe("a console", () => {
       "~ $ kubectl get pod",
     ]);
     await d.type("s\t");
-    expect(d.asked).toBe("kubectl get pods");
+    expect(d.completionInput).toBe("kubectl get pods");
     expect(d.console.line.text).toBe("kubectl get pods ");
   });
 
   it("keeps working when completion fails", async () => {
-    const d = await desk();
-    d.offer = null;
+    const d = await harness();
+    d.completions = null;
     await d.type("l\t");
     await d.type("s\r");
     expect(d.lines).toEqual(["ls"]);
   });
 
   it("prints a stage action above the prompt and adds it to the history", async () => {
-    const d = new Desk(80);
+    const d = new ConsoleHarness(80);
     await d.console.begin();
     await d.type("kubectl g");
     d.console.note("kubectl scale deployment/web --replicas=4");
@@ -298,11 +298,11 @@ describe("a console", () => {
   });
 
   it("discards the running command and later history on rewind", async () => {
-    const d = new Desk(80);
+    const d = new ConsoleHarness(80);
     await d.console.begin();
     await d.type("kubectl get pods -w\r");
     d.history = ["ls"];
-    await d.console.rewound("01:02.0");
+    await d.console.handleRewind("01:02.0");
     expect(d.console.running).toBe(false);
     expect(d.screen.text).toContain("01:02.0");
     await d.type("\u001B[A");
@@ -312,33 +312,33 @@ describe("a console", () => {
   });
 
   it("discards partial stdin on rewind, but keeps the text at the prompt", async () => {
-    const d = new Desk(80);
+    const d = new ConsoleHarness(80);
     await d.console.begin();
     await d.type("ech");
-    await d.console.rewound("01:02.0");
+    await d.console.handleRewind("01:02.0");
     expect(d.screen.rows.at(-1)?.trimEnd()).toBe("~ $ ech");
     await d.type("o\r");
     await d.type("half");
-    await d.console.rewound("01:02.0");
+    await d.console.handleRewind("01:02.0");
     expect(d.screen.rows.at(-1)?.trimEnd()).toBe("~ $");
   });
 
   it("draws no prompt under a command entered while a rewind fetches the shell state", async () => {
-    const d = new Desk(80);
+    const d = new ConsoleHarness(80);
     await d.console.begin();
-    let tell = (): void => {};
-    d.silent = new Promise((resolve) => void (tell = resolve));
-    void d.console.rewound("01:02.0");
+    let release = (): void => {};
+    d.stateGate = new Promise((resolve) => void (release = resolve));
+    void d.console.handleRewind("01:02.0");
     await d.type("ls\r");
-    tell();
+    release();
     await settle();
-    d.say("a\n");
+    d.emitOutput("a\n");
     expect(d.lines).toEqual(["ls"]);
     expect(d.screen.rows.slice(-3).map((r) => r.trimEnd())).toEqual(["~ $ ls", "a", ""]);
   });
 
   it("searches the history with Ctrl+R", async () => {
-    const d = new Desk(80);
+    const d = new ConsoleHarness(80);
     d.history = ["kubectl get nodes", "ls"];
     await d.console.begin();
     await d.type("\u0012nod");
@@ -364,14 +364,14 @@ it.each([
 });
 
 it("runs queued lines in order once the prompt is free", async () => {
-  const desk = new Desk();
-  await desk.console.begin();
-  await desk.type("sleep 9\r");
-  expect(desk.console.enterLater(["head a", "kubectl apply -f a"])).toBe(true);
-  await desk.type("\u0003");
-  expect(desk.lines).toEqual(["sleep 9"]);
-  await desk.end();
-  expect(desk.lines).toEqual(["sleep 9", "head a"]);
-  await desk.end();
-  expect(desk.lines.at(-1)).toBe("kubectl apply -f a");
+  const harness = new ConsoleHarness();
+  await harness.console.begin();
+  await harness.type("sleep 9\r");
+  expect(harness.console.enqueueLines(["head a", "kubectl apply -f a"])).toBe(true);
+  await harness.type("\u0003");
+  expect(harness.lines).toEqual(["sleep 9"]);
+  await harness.end();
+  expect(harness.lines).toEqual(["sleep 9", "head a"]);
+  await harness.end();
+  expect(harness.lines.at(-1)).toBe("kubectl apply -f a");
 });

@@ -4,10 +4,10 @@
  */
 import type { Completion, LineEnd, ShellInput, TerminalNews } from "../../worker/protocol/protocol";
 import { text } from "../i18n/text";
-import { LineEditor, columns, commonStart, keysOf, TAB, type LineEvent } from "./line-editor";
+import { LineEditor, columns, commonPrefix, keysOf, TAB, type LineEvent } from "./line-editor";
 import { oneLine } from "./one-line";
 import { printable } from "./printable";
-import { redraw, type Drawn } from "./prompt-line";
+import { redraw, type DrawnLine } from "./prompt-line";
 
 export interface Screen {
   readonly columns: () => number;
@@ -16,7 +16,7 @@ export interface Screen {
 }
 
 /** The console's interface to the shell in the worker. */
-export interface Wire {
+export interface ShellConnection {
   readonly run: (line: string, width: number) => Promise<LineEnd>;
   readonly input: (id: string, input: ShellInput) => Promise<unknown>;
   readonly complete: (text: string, width: number) => Promise<Completion>;
@@ -30,10 +30,10 @@ const RED = "\u001B[31m";
 const PLAIN = "\u001B[0m";
 
 /** Control keys handled while a command runs. All others apply only at the prompt. */
-const WHILE_RUNNING = "\r\n\b\u0003\u0004";
+const KEYS_WHILE_RUNNING = "\r\n\b\u0003\u0004";
 
 const HOME = "/root";
-const shortened = (cwd: string): string =>
+const abbreviateHome = (cwd: string): string =>
   cwd === HOME ? "~" : cwd.startsWith(`${HOME}/`) ? `~${cwd.slice(HOME.length)}` : cwd;
 
 export class Console {
@@ -41,30 +41,30 @@ export class Console {
   /** Id of the running command; `""` if not known yet (or before `begin`), null at the prompt. */
   #running: string | null = "";
   #cwd = HOME;
-  #drawn: Drawn = { row: 0 };
+  #drawn: DrawnLine = { row: 0 };
   /** Earlier lines of an unfinished command (an open quote, a here-document). */
-  #above: string[] = [];
+  #continuedLines: string[] = [];
   /** Keys for the prompt, such as the rest of a multi-line paste, wait while a command runs. */
-  #waiting: { readonly key: string; readonly forPrompt: boolean }[] = [];
+  #keyQueue: { readonly key: string; readonly forPrompt: boolean }[] = [];
   /** Number of queued keys that the previous command left unread. */
   #unread = 0;
   /** Lines from elsewhere on the page, to run when the prompt is idle. */
-  #later: readonly string[] = [];
+  #queuedLines: readonly string[] = [];
   #busy = false;
   /** Incremented on rewind, so stale responses are ignored. */
   #epoch = 0;
   /** The last output ended in the middle of a line. */
   #midLine = false;
   /** The last command entered at the prompt, and the last input line sent to it. */
-  #entered = "";
-  #given = "";
+  #lastCommand = "";
+  #lastInput = "";
   readonly #screen: Screen;
-  readonly #wire: Wire;
+  readonly #shell: ShellConnection;
   readonly #changed: () => void;
 
-  constructor(screen: Screen, wire: Wire, changed: () => void) {
+  constructor(screen: Screen, shell: ShellConnection, changed: () => void) {
     this.#screen = screen;
-    this.#wire = wire;
+    this.#shell = shell;
     this.#changed = changed;
   }
 
@@ -75,16 +75,16 @@ export class Console {
   /** True if nothing is running or partly typed. */
   get idle(): boolean {
     const { text, search } = this.line;
-    return this.#running === null && text === "" && search === null && this.#above.length === 0;
+    return this.#running === null && text === "" && search === null && this.#continuedLines.length === 0;
   }
 
   /** Prints the greeting, loads the history and shows the prompt. */
   async begin(): Promise<void> {
     this.#screen.write(`${DIM}${text.terminal.greeting}${PLAIN}\r\n`);
-    await this.#learn();
+    await this.#loadShellState();
     this.#running = null;
     this.#prompt();
-    void this.#work();
+    void this.#drainKeys();
   }
 
   /** Handles typed or pasted input. */
@@ -93,35 +93,35 @@ export class Console {
     // Ctrl+C must reach the running command, not wait behind queued keys.
     if (data === "\u0003") this.#dropKeys();
     const forPrompt = this.#running === null && /\r./.test(data);
-    this.#waiting.push(...keys.map((key) => ({ key, forPrompt })));
-    void this.#work();
+    this.#keyQueue.push(...keys.map((key) => ({ key, forPrompt })));
+    void this.#drainKeys();
   }
 
   /** Enters lines when the prompt is free. @returns whether they wait for a running command */
-  enterLater(lines: readonly string[]): boolean {
-    this.#later = [...this.#later, ...lines];
-    void this.#work();
+  enqueueLines(lines: readonly string[]): boolean {
+    this.#queuedLines = [...this.#queuedLines, ...lines];
+    void this.#drainKeys();
     return this.running;
   }
 
   /** Handles a command's start and output events from the worker. */
-  hear(news: TerminalNews): void {
+  handleEvent(news: TerminalNews): void {
     if (news.t === "output") this.#print(news.text);
     if (news.t !== "started") return;
     this.#running = news.id;
     this.#changed();
-    void this.#work();
+    void this.#drainKeys();
   }
 
   /** Prints the kubectl equivalent of a stage action. */
   note(line: string): void {
-    this.line.remember(line);
+    this.line.addToHistory(line);
     this.#insert(`${DIM}$ ${printable(line)}   ${text.terminal.fromStage}`);
   }
 
   /** Prints a lesson's command, or complete lines of its output. */
-  show(what: "line" | "answer", said: string): void {
-    this.#insert((what === "line" ? `${BLUE}$${PLAIN} ` : "") + printable(said));
+  show(what: "line" | "answer", content: string): void {
+    this.#insert((what === "line" ? `${BLUE}$${PLAIN} ` : "") + printable(content));
   }
 
   /** Writes above the prompt. */
@@ -135,36 +135,36 @@ export class Console {
    * @returns a getter for the line that repeats the current operation: the last input of a shell in a pod or on a
    * machine while that shell runs, otherwise the last command
    */
-  again(): () => string {
-    const [running, entered, given] = [this.#running, this.#entered, this.#given];
-    return () => (this.#running === running && given !== "" ? given : entered);
+  captureRepeatCommand(): () => string {
+    const [running, entered, lastInput] = [this.#running, this.#lastCommand, this.#lastInput];
+    return () => (this.#running === running && lastInput !== "" ? lastInput : entered);
   }
 
   /** Sends the editor's result to the command that opened it. */
-  edited(id: string, saved: string | null): void {
-    void this.#wire.input(id, { kind: "edited", text: saved }).catch(() => {});
+  submitEdit(id: string, saved: string | null): void {
+    void this.#shell.input(id, { kind: "edited", text: saved }).catch(() => {});
   }
 
   interrupt(): void {
-    if (this.#running) void this.#wire.input(this.#running, { kind: "interrupt" }).catch(() => {});
+    if (this.#running) void this.#shell.input(this.#running, { kind: "interrupt" }).catch(() => {});
   }
 
   /** Discards the running command and later input after a rewind or a change of cluster, and prints `notice`. */
-  async rewound(word: string): Promise<void> {
+  async handleRewind(notice: string): Promise<void> {
     this.#epoch++;
     const wasRunning = this.#running !== null;
     this.#running = null;
     this.#busy = false;
     this.#dropKeys();
-    this.#above = [];
+    this.#continuedLines = [];
     if (!wasRunning) this.#erase();
     else if (this.#midLine) this.#screen.write("\r\n");
     this.#midLine = false;
     if (wasRunning) this.line.reset();
-    this.#screen.write(`${DIM}── ${word} ──${PLAIN}\r\n`);
+    this.#screen.write(`${DIM}── ${notice} ──${PLAIN}\r\n`);
     this.#changed();
     const epoch = this.#epoch;
-    await this.#learn();
+    await this.#loadShellState();
     // The user may have typed or even entered a command meanwhile.
     if (epoch === this.#epoch) this.refresh();
   }
@@ -174,22 +174,22 @@ export class Console {
     if (this.#running === null) this.#draw();
   }
 
-  async #learn(): Promise<void> {
-    const { cwd, history } = await this.#wire.state();
+  async #loadShellState(): Promise<void> {
+    const { cwd, history } = await this.#shell.state();
     this.#cwd = cwd;
     this.line.setHistory(history.map(oneLine));
   }
 
-  async #work(): Promise<void> {
+  async #drainKeys(): Promise<void> {
     if (this.#busy) return;
     this.#busy = true;
     const epoch = this.#epoch;
     try {
       while (epoch === this.#epoch) {
-        if (this.#waiting.length === 0 && this.#running === null) this.#takeLater();
-        const [next] = this.#waiting;
+        if (this.#keyQueue.length === 0 && this.#running === null) this.#dequeueLine();
+        const [next] = this.#keyQueue;
         if (next === undefined || this.#running === "" || (this.#running !== null && next.forPrompt)) return;
-        this.#waiting.shift();
+        this.#keyQueue.shift();
         this.#unread = Math.max(0, this.#unread - 1);
         await (this.#running === null
           ? this.#atPrompt(next.key)
@@ -200,19 +200,19 @@ export class Console {
     }
   }
 
-  #takeLater(): void {
-    const [line, ...others] = this.#later;
-    this.#later = others;
+  #dequeueLine(): void {
+    const [line, ...others] = this.#queuedLines;
+    this.#queuedLines = others;
     if (line !== undefined)
-      this.#waiting = keysOf(`\u0015${line}\r`).map((key) => ({ key, forPrompt: true }));
+      this.#keyQueue = keysOf(`\u0015${line}\r`).map((key) => ({ key, forPrompt: true }));
   }
 
   async #atPrompt(key: string): Promise<void> {
     const event = this.line.key(key);
-    if (event !== undefined) await this.#follow(event);
+    if (event !== undefined) await this.#handleLineEvent(event);
   }
 
-  async #follow(event: LineEvent): Promise<void> {
+  async #handleLineEvent(event: LineEvent): Promise<void> {
     switch (event.t) {
       case "changed":
         this.#draw();
@@ -228,7 +228,7 @@ export class Console {
         this.#draw();
         this.#screen.write("^C\r\n");
         this.line.reset();
-        this.#above = [];
+        this.#continuedLines = [];
         this.#prompt();
         return;
       case "end":
@@ -244,7 +244,7 @@ export class Console {
 
   async #enter(line: string): Promise<void> {
     this.#finishLine(line);
-    const whole = [...this.#above, line].join("\n");
+    const whole = [...this.#continuedLines, line].join("\n");
     if (whole.trim() === "") {
       this.#prompt();
       return;
@@ -252,18 +252,18 @@ export class Console {
     const epoch = this.#epoch;
     // From here on there is no prompt to redraw.
     this.#running = "";
-    const unfinished = await this.#wire.unfinished(whole).catch(() => false);
+    const unfinished = await this.#shell.unfinished(whole).catch(() => false);
     if (epoch !== this.#epoch) return;
     if (unfinished) {
       this.#running = null;
-      this.#above.push(line);
+      this.#continuedLines.push(line);
       this.#prompt();
       return;
     }
-    this.#above = [];
-    this.#entered = oneLine(whole);
-    this.#given = "";
-    this.line.remember(this.#entered);
+    this.#continuedLines = [];
+    this.#lastCommand = oneLine(whole);
+    this.#lastInput = "";
+    this.line.addToHistory(this.#lastCommand);
     this.#run(whole);
   }
 
@@ -278,24 +278,24 @@ export class Console {
   #run(line: string): void {
     this.#midLine = false;
     const epoch = this.#epoch;
-    this.#wire.run(line, this.#screen.columns()).then(
+    this.#shell.run(line, this.#screen.columns()).then(
       ({ cwd, unread }) => {
         if (epoch !== this.#epoch) return;
         this.#cwd = cwd;
-        this.#ended(unread);
+        this.#onExit(unread);
       },
       (error: unknown) => {
         if (epoch !== this.#epoch) return;
         this.#screen.write(
           `${RED}${printable(error instanceof Error ? error.message : String(error))}${PLAIN}\r\n`,
         );
-        this.#ended([]);
+        this.#onExit([]);
       },
     );
   }
 
   /** As in a real terminal, input that the command did not read goes to the prompt. */
-  #ended(unread: readonly string[]): void {
+  #onExit(unread: readonly string[]): void {
     this.#running = null;
     const typed = [...unread, this.line.text].join("\r");
     this.line.reset();
@@ -305,25 +305,25 @@ export class Console {
     this.#midLine = false;
     this.#prompt();
     this.#changed();
-    void this.#work();
+    void this.#drainKeys();
   }
 
   #dropKeys(): void {
-    this.#waiting = [];
+    this.#keyQueue = [];
     this.#unread = 0;
   }
 
   /** Inserts text for the prompt ahead of the queued keys. @returns the number of keys */
   #putBack(typed: string): number {
     const keys = keysOf(typed);
-    this.#waiting.splice(this.#unread, 0, ...keys.map((key) => ({ key, forPrompt: true })));
+    this.#keyQueue.splice(this.#unread, 0, ...keys.map((key) => ({ key, forPrompt: true })));
     return keys.length;
   }
 
   /** Input to a running command is line-buffered. */
   async #whileRunning(id: string, pressed: string): Promise<void> {
     const key = pressed === "\t" ? TAB : pressed;
-    if (key < " " && key !== TAB && !WHILE_RUNNING.includes(key)) return;
+    if (key < " " && key !== TAB && !KEYS_WHILE_RUNNING.includes(key)) return;
     const before = this.line.text;
     // Ctrl+D flushes pending text, and means EOF only on an empty line.
     const event = this.line.key(key === "\u0004" && before !== "" ? "\r" : key);
@@ -331,14 +331,14 @@ export class Console {
       this.line.reset();
       this.#screen.write("^C\r\n");
       this.#midLine = false;
-      await this.#wire.input(id, { kind: "interrupt", key: true }).catch(() => {});
-    } else if (event?.t === "end") await this.#wire.input(id, { kind: "end" }).catch(() => {});
+      await this.#shell.input(id, { kind: "interrupt", key: true }).catch(() => {});
+    } else if (event?.t === "end") await this.#shell.input(id, { kind: "end" }).catch(() => {});
     else if (event?.t === "line") {
       this.#screen.write("\r\n");
       this.#midLine = false;
-      this.#given = event.line || this.#given;
+      this.#lastInput = event.line || this.#lastInput;
       const epoch = this.#epoch;
-      await this.#wire.input(id, { kind: "text", text: event.line }).catch(() => {
+      await this.#shell.input(id, { kind: "text", text: event.line }).catch(() => {
         // The command exited before the input arrived.
         if (epoch === this.#epoch) this.#putBack(`${event.line}\r`);
       });
@@ -356,13 +356,13 @@ export class Console {
 
   async #complete(): Promise<void> {
     const { line } = this;
-    const before = [...this.#above, line.text.slice(0, line.cursor)].join("\n");
+    const before = [...this.#continuedLines, line.text.slice(0, line.cursor)].join("\n");
     const epoch = this.#epoch;
     // A failed completion, such as before the cluster exists, offers nothing.
-    const offer = await this.#wire.complete(before, this.#screen.columns()).catch(() => undefined);
+    const offer = await this.#shell.complete(before, this.#screen.columns()).catch(() => undefined);
     if (epoch !== this.#epoch || offer === undefined || offer.values.length === 0) return;
     const { prefix, values, noSpace, quote } = offer;
-    const start = commonStart(values);
+    const start = commonPrefix(values);
     if (start.length > prefix.length) {
       const added = start.slice(prefix.length);
       line.insert(quote === "" ? added.replace(/[ '"\\$&|;()<>*?]/g, "\\$&") : added);
@@ -387,8 +387,8 @@ export class Console {
   }
 
   #promptText(): { readonly prompt: string; readonly length: number } {
-    if (this.#above.length > 0) return { prompt: `${DIM}> ${PLAIN}`, length: 2 };
-    const where = shortened(this.#cwd);
+    if (this.#continuedLines.length > 0) return { prompt: `${DIM}> ${PLAIN}`, length: 2 };
+    const where = abbreviateHome(this.#cwd);
     return { prompt: `${DIM}${where}${PLAIN} ${BLUE}$${PLAIN} `, length: where.length + 3 };
   }
 

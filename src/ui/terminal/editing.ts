@@ -19,13 +19,13 @@ interface EditingState {
 export const useEditing = create<EditingState>()(() => ({ editing: null, lost: null }));
 
 /** Initial content for the next editor of this file. */
-let brought: { readonly name: string; readonly draft: string } | null = null;
+let restoredDraft: { readonly name: string; readonly draft: string } | null = null;
 
 /** The restored draft if there is one, otherwise the file's text. */
-export function firstText({ name, text }: Editing): string {
-  if (brought === null || !sameFile(brought.name, name)) return text;
-  const { draft } = brought;
-  brought = null;
+export function initialText({ name, text }: Editing): string {
+  if (restoredDraft === null || !sameFile(restoredDraft.name, name)) return text;
+  const { draft } = restoredDraft;
+  restoredDraft = null;
   return draft;
 }
 
@@ -34,7 +34,7 @@ const sameFile = (a: string, b: string): boolean => a.replace(/\d+/g, "") === b.
 
 /** Preserves the draft across a remount of the editor. */
 export function keepDraft({ name }: Editing, draft: string): void {
-  if (useEditing.getState().editing?.name === name) brought = { name, draft };
+  if (useEditing.getState().editing?.name === name) restoredDraft = { name, draft };
 }
 
 export const openEditor = (editing: Editing): void => useEditing.setState({ editing, lost: null });
@@ -55,9 +55,9 @@ export function closeUnsaved(draft: string, changed: boolean): void {
 /** Closes the editor when the command that opened it has exited. */
 export const dropEditor = (): void => useEditing.setState({ editing: null });
 
-export function bringBack(): void {
-  brought = useEditing.getState().lost;
+export function restoreDraft(): void {
+  restoredDraft = useEditing.getState().lost;
   useEditing.setState({ lost: null });
 }
 
-export const forgetLost = (): void => useEditing.setState({ lost: null });
+export const discardDraft = (): void => useEditing.setState({ lost: null });

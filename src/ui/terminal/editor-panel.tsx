@@ -8,7 +8,7 @@ import { createPortal } from "react-dom";
 import { Button } from "../components/button";
 import { text } from "../i18n/text";
 import { codeEditor, type CodeEditor } from "./code-editor";
-import { closeUnsaved, firstText, keepDraft, save, type Editing } from "./editing";
+import { closeUnsaved, initialText, keepDraft, save, type Editing } from "./editing";
 
 export function EditorPanel({
   editing,
@@ -23,7 +23,7 @@ export function EditorPanel({
   const label = text.editor.label(editing.name);
   useEffect(() => {
     if (place.current === null) return;
-    const first = firstText(editing);
+    const first = initialText(editing);
     setChanged(first !== editing.text);
     const made = codeEditor(place.current, {
       text: first,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { LineEditor, columns, commonStart, keysOf, TAB } from "./line-editor";
+import { LineEditor, columns, commonPrefix, keysOf, TAB } from "./line-editor";
 
 function typed(keys: string, history: readonly string[] = []): LineEditor {
   const line = new LineEditor();
@@ -62,7 +62,7 @@ describe("LineEditor", () => {
 
   it("omits blank lines and consecutive duplicates from the history", () => {
     const line = new LineEditor();
-    for (const l of ["a", "a", " ", "b"]) line.remember(l);
+    for (const l of ["a", "a", " ", "b"]) line.addToHistory(l);
     expect(line.history).toEqual(["a", "b"]);
   });
 });
@@ -73,7 +73,7 @@ it("splits a paste into keys", () => {
 });
 
 it("finds the common prefix of words, and lists them in columns", () => {
-  expect(commonStart(["pods", "podtemplates", "pod"])).toBe("pod");
-  expect(commonStart([])).toBe("");
+  expect(commonPrefix(["pods", "podtemplates", "pod"])).toBe("pod");
+  expect(commonPrefix([])).toBe("");
   expect(columns(["a", "bb", "ccc", "d"], 10)).toEqual(["a    ccc", "bb   d"]);
 });

@@ -26,7 +26,7 @@ export class LineEditor {
   search: Search | null = null;
   #history: string[] = [];
   /** Equals the history's length while a new line is edited. */
-  #place = 0;
+  #historyIndex = 0;
   #draft = "";
   #killed = "";
 
@@ -36,13 +36,13 @@ export class LineEditor {
 
   setHistory(lines: readonly string[]): void {
     this.#history = [...lines];
-    this.#place = this.#history.length;
+    this.#historyIndex = this.#history.length;
   }
 
   /** Skips blank lines and consecutive duplicates. */
-  remember(line: string): void {
+  addToHistory(line: string): void {
     if (line.trim() !== "" && this.#history.at(-1) !== line) this.#history.push(line);
-    this.#place = this.#history.length;
+    this.#historyIndex = this.#history.length;
   }
 
   /** Empties the line. */
@@ -50,7 +50,7 @@ export class LineEditor {
     this.text = "";
     this.cursor = 0;
     this.search = null;
-    this.#place = this.#history.length;
+    this.#historyIndex = this.#history.length;
     this.#draft = "";
   }
 
@@ -70,7 +70,7 @@ export class LineEditor {
    */
   key(key: string): LineEvent | undefined {
     if (this.search !== null) {
-      const event = this.#searching(key);
+      const event = this.#handleSearchKey(key);
       if (event !== "leave") return event;
     }
     const act = KEYS[key];
@@ -91,7 +91,7 @@ export class LineEditor {
     return { t: "line", line };
   }
 
-  #searching(key: string): LineEvent | undefined | "leave" {
+  #handleSearchKey(key: string): LineEvent | undefined | "leave" {
     const { wanted, at } = this.search as Search;
     if (key === "\u0012") return this.#find(wanted, at - 1);
     if (key === "\u007F" || key === "\b") return this.#find(wanted.slice(0, -1), this.#history.length - 1);
@@ -122,11 +122,11 @@ export class LineEditor {
   }
 
   /** One line up or down in the history. */
-  walk(by: number): void {
-    const place = this.#place + by;
+  stepHistory(by: number): void {
+    const place = this.#historyIndex + by;
     if (place < 0 || place > this.#history.length) return;
-    if (this.#place === this.#history.length) this.#draft = this.text;
-    this.#place = place;
+    if (this.#historyIndex === this.#history.length) this.#draft = this.text;
+    this.#historyIndex = place;
     this.#show(this.#history[place] ?? this.#draft);
   }
 
@@ -165,27 +165,27 @@ export class LineEditor {
   }
 }
 
-type Act = (line: LineEditor) => LineEvent | undefined | void;
+type KeyHandler = (line: LineEditor) => LineEvent | undefined | void;
 
-const back: Act = (line) => {
+const back: KeyHandler = (line) => {
   if (line.cursor > 0) line.remove(line.cursor - 1, line.cursor);
 };
-const left: Act = (line) => line.moveTo(line.cursor - 1);
-const right: Act = (line) => line.moveTo(line.cursor + 1);
-const home: Act = (line) => line.moveTo(0);
-const end: Act = (line) => line.moveTo(line.text.length);
-const up: Act = (line) => line.walk(-1);
-const down: Act = (line) => line.walk(1);
-const erase: Act = (line) => {
+const left: KeyHandler = (line) => line.moveTo(line.cursor - 1);
+const right: KeyHandler = (line) => line.moveTo(line.cursor + 1);
+const home: KeyHandler = (line) => line.moveTo(0);
+const end: KeyHandler = (line) => line.moveTo(line.text.length);
+const up: KeyHandler = (line) => line.stepHistory(-1);
+const down: KeyHandler = (line) => line.stepHistory(1);
+const erase: KeyHandler = (line) => {
   const { cursor } = line;
   if (cursor < line.text.length) line.remove(cursor, cursor + 1);
 };
-const eraseWord: Act = (line) => line.remove(line.wordBefore(), line.cursor, true);
-const wordLeft: Act = (line) => line.moveTo(line.wordBefore());
-const wordRight: Act = (line) => line.moveTo(line.wordAfter());
+const eraseWord: KeyHandler = (line) => line.remove(line.wordBefore(), line.cursor, true);
+const wordLeft: KeyHandler = (line) => line.moveTo(line.wordBefore());
+const wordRight: KeyHandler = (line) => line.moveTo(line.wordAfter());
 
 /** Keys as a terminal sends them. */
-const KEYS: Readonly<Record<string, Act | undefined>> = {
+const KEYS: Readonly<Record<string, KeyHandler | undefined>> = {
   "\t": () => ({ t: "complete" }),
   "\u0001": home,
   "\u0002": left,
@@ -235,7 +235,7 @@ export function keysOf(data: string): string[] {
   return keys.map((key, i) => (key === "\t" && i < keys.length - 1 ? TAB : key));
 }
 
-export function commonStart(words: readonly string[]): string {
+export function commonPrefix(words: readonly string[]): string {
   let start = words[0] ?? "";
   for (const word of words) while (!word.startsWith(start)) start = start.slice(0, -1);
   return start;

@@ -1,7 +1,7 @@
 /** Maps lines of terminal output to entities on the stage. */
 import type { ObjectRef } from "../../worker/protocol/protocol";
 import type { Entity } from "../store/entity-mark";
-import type { LiveScene } from "../store/fold";
+import type { MutableScene } from "../store/fold";
 
 /** Kinds that the ledger may have a row for, by their plural. */
 const WORKLOADS: Readonly<Record<string, string>> = {
@@ -15,22 +15,22 @@ const WORKLOADS: Readonly<Record<string, string>> = {
 };
 
 /** Kinds that lead to Services from outside. */
-const WAYS: Readonly<Record<string, string>> = { ingresses: "Ingress", gateways: "Gateway" };
+const INGRESS_KINDS: Readonly<Record<string, string>> = { ingresses: "Ingress", gateways: "Gateway" };
 
-const here = (object: ObjectRef) => (view: { readonly namespace: string; readonly name: string }) =>
+const matchesRef = (object: ObjectRef) => (view: { readonly namespace: string; readonly name: string }) =>
   view.namespace === object.namespace && view.name === object.name;
 
 /** Returns null if the object is not drawn. */
-export function entityOf(object: ObjectRef, scene: LiveScene | null): Entity | null {
+export function entityOf(object: ObjectRef, scene: MutableScene | null): Entity | null {
   if (!scene) return null;
   const { resource, name, namespace } = object;
   if (resource === "nodes") return scene.hosts[name] ? { kind: "host", id: name } : null;
   if (resource === "pods") {
-    const [uid] = Object.entries(scene.pods).find(([, pod]) => here(object)(pod)) ?? [];
+    const [uid] = Object.entries(scene.pods).find(([, pod]) => matchesRef(object)(pod)) ?? [];
     return uid === undefined ? null : { kind: "pod", id: uid };
   }
-  const way = `${WAYS[resource] ?? ""}/${namespace}/${name}`;
-  if (scene.services[way]) return { kind: "service", id: way };
+  const ingressId = `${INGRESS_KINDS[resource] ?? ""}/${namespace}/${name}`;
+  if (scene.services[ingressId]) return { kind: "service", id: ingressId };
   if (resource === "services" || resource === "endpoints") {
     const id = `${namespace}/${name}`;
     return scene.services[id] ? { kind: "service", id } : null;
@@ -40,7 +40,7 @@ export function entityOf(object: ObjectRef, scene: LiveScene | null): Entity | n
     return policy ? { kind: "policy", id: policy.id } : null;
   }
   if (resource === "persistentvolumeclaims") {
-    const volume = Object.values(scene.volumes).find(here(object));
+    const volume = Object.values(scene.volumes).find(matchesRef(object));
     return volume ? { kind: "volume", id: volume.id } : null;
   }
   const id = `${WORKLOADS[resource] ?? ""}/${namespace}/${name}`;
@@ -53,10 +53,10 @@ export function entityOf(object: ObjectRef, scene: LiveScene | null): Entity | n
 }
 
 /** The oldest lines are evicted first. */
-const KEPT = 20_000;
+const MAX_LINES = 20_000;
 
 /** Maps a line's text to its object. The latest entry wins. */
-export class RowMemory {
+export class LineRefIndex {
   readonly #refs = new Map<string, ObjectRef>();
 
   note(text: string, ref: ObjectRef): void {
@@ -67,7 +67,7 @@ export class RowMemory {
       this.#refs.set(key, ref);
     }
     for (const key of this.#refs.keys()) {
-      if (this.#refs.size <= KEPT) break;
+      if (this.#refs.size <= MAX_LINES) break;
       this.#refs.delete(key);
     }
   }

@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
-import { patientWriter } from "./patient-writer";
+import { createBufferedWriter } from "./patient-writer";
 
 it("buffers text until the previous write completes", () => {
   const written: unknown[] = [];
   let done: (() => void) | undefined;
-  const write = patientWriter({
-    write(text, tell) {
+  const write = createBufferedWriter({
+    write(text, callback) {
       written.push(text);
-      done = tell;
+      done = callback;
     },
   });
   write("a");
@@ -23,10 +23,10 @@ it("buffers text until the previous write completes", () => {
 
 it("writes each chunk once if writes complete synchronously", () => {
   const written: unknown[] = [];
-  const write = patientWriter({
-    write(text, tell) {
+  const write = createBufferedWriter({
+    write(text, callback) {
       written.push(text);
-      tell?.();
+      callback?.();
     },
   });
   write("a");

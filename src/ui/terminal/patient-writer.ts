@@ -1,7 +1,7 @@
 import type { Terminal } from "@xterm/xterm";
 
 /** Waits for each write to complete, since xterm discards data once 50 MB are pending. */
-export function patientWriter(terminal: Pick<Terminal, "write">): (text: string) => void {
+export function createBufferedWriter(terminal: Pick<Terminal, "write">): (text: string) => void {
   let waiting = "";
   let busy = false;
   const next = (): void => {

@@ -5,7 +5,7 @@ import { redraw } from "./prompt-line";
 const COLUMNS = 10;
 
 /** The row and column of xterm's cursor after these writes. */
-async function placeAfter(...writes: readonly string[]): Promise<readonly [number, number]> {
+async function cursorAfter(...writes: readonly string[]): Promise<readonly [number, number]> {
   const terminal = new Terminal({ cols: COLUMNS, rows: 10, allowProposedApi: true });
   await new Promise<void>((done) => terminal.write(writes.join(""), done));
   const { cursorX, cursorY } = terminal.buffer.active;
@@ -24,8 +24,8 @@ it.each([
   ["e\u0301x", 3, [0, 4]],
 ])("positions xterm's cursor correctly in %s at index %i", async (text, cursor, place) => {
   const first = redraw({ row: 0 }, "$ ", 2, text, cursor, COLUMNS);
-  expect(await placeAfter(first.write)).toEqual(place);
+  expect(await cursorAfter(first.write)).toEqual(place);
   // A redraw replaces all rows of the previous line.
   const second = redraw(first.drawn, "$ ", 2, "x", 1, COLUMNS);
-  expect(await placeAfter(first.write, second.write)).toEqual([0, 3]);
+  expect(await cursorAfter(first.write, second.write)).toEqual([0, 3]);
 });

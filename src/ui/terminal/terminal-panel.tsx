@@ -9,7 +9,7 @@ import { text } from "../i18n/text";
 import { togglePlay } from "../actions/global-actions";
 import { useCluster } from "../store/cluster-store";
 import { useUi } from "../store/ui-store";
-import { bringBack, dropEditor, forgetLost, useEditing } from "./editing";
+import { restoreDraft, dropEditor, discardDraft, useEditing } from "./editing";
 import { terminalScreen } from "./terminal-screen";
 
 const EditorPanel = lazy(() => import("./editor-panel").then((m) => ({ default: m.EditorPanel })));
@@ -20,18 +20,18 @@ function useRunning(): boolean {
 }
 
 /** Offers to restore unsaved changes. */
-function Lost(): ReactNode {
+function UnsavedDraftNote(): ReactNode {
   const lost = useEditing((state) => state.lost);
   if (!lost) return null;
   const reopen = (): void => {
-    bringBack();
+    restoreDraft();
     terminalScreen().enter(lost.line());
   };
   return (
     <div className="terminal-note" role="status">
       {text.editor.unsaved(lost.name)}
       <Button onClick={reopen}>{text.editor.reopen}</Button>
-      <Button tone="plain" onClick={forgetLost}>
+      <Button tone="plain" onClick={discardDraft}>
         {text.editor.dismiss}
       </Button>
     </div>
@@ -39,7 +39,7 @@ function Lost(): ReactNode {
 }
 
 /** Explains that a command has no output because the simulation is paused. */
-function Paused(): ReactNode {
+function PausedNote(): ReactNode {
   const running = useRunning();
   const editing = useEditing((state) => state.editing !== null);
   const playing = useCluster((state) => state.clock.playing);
@@ -90,8 +90,8 @@ export function TerminalPanel({
   return (
     <div className="terminal">
       <div ref={place} className="terminal-place" role="group" aria-label={text.terminal.label} />
-      <Lost />
-      <Paused />
+      <UnsavedDraftNote />
+      <PausedNote />
       {editing && (
         <Suspense fallback={<p className="terminal-note over">{text.editor.loading}</p>}>
           <EditorPanel editing={editing} shown={shown} />

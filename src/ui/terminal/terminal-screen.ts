@@ -9,14 +9,14 @@ import { onDemonstration } from "../store/demonstration";
 import { focusEntity } from "../store/entity-mark";
 import { onKubectlNotes } from "../store/kubectl-log";
 import { send } from "../store/session";
-import { onTerminalNews } from "../store/terminal-news";
+import { onTerminalEvent } from "../store/terminal-news";
 import { browse, select, useUi } from "../store/ui-store";
-import { followAnswer } from "./answer-height";
+import { trackOutputHeight } from "./answer-height";
 import { Console } from "./console";
 import { openEditor } from "./editing";
-import { RowMemory, entityOf } from "./object-refs";
-import { patientWriter } from "./patient-writer";
-import { remarkOn } from "./remark";
+import { LineRefIndex, entityOf } from "./object-refs";
+import { createBufferedWriter } from "./patient-writer";
+import { nameHintFor } from "./remark";
 
 const SESSION = "1";
 const SCROLLBACK = 5000;
@@ -29,7 +29,7 @@ export interface TerminalScreen {
   readonly focus: () => void;
   readonly setReader: (on: boolean) => void;
   readonly setFontSize: (size: number) => void;
-  readonly onChange: (tell: () => void) => () => void;
+  readonly onChange: (listener: () => void) => () => void;
   /** Types a line as if it came from the keyboard. */
   readonly enter: (line: string) => void;
 }
@@ -96,13 +96,13 @@ function lineAt(
 }
 
 /** Makes lines about an object highlight it on hover and select it on click. */
-function linkRows(terminal: Terminal, rows: RowMemory): void {
+function linkRows(terminal: Terminal, rows: LineRefIndex): void {
   terminal.registerLinkProvider({
-    provideLinks(y, give) {
+    provideLinks(y, callback) {
       const { text, from, to } = lineAt(terminal, y - 1);
       const ref = rows.find(text);
       if (ref === undefined) {
-        give(undefined);
+        callback(undefined);
         return;
       }
       const entity = () => entityOf(ref, currentScene());
@@ -114,7 +114,7 @@ function linkRows(terminal: Terminal, rows: RowMemory): void {
         hover: () => useUi.setState({ pointed: entity() }),
         leave: () => useUi.setState({ pointed: null }),
       };
-      give([link]);
+      callback([link]);
     },
   });
 }
@@ -125,7 +125,7 @@ const ADDRESS = /https?:\/\/[^\s"'<>|]*[\w/]|\b127\.0\.0\.1:\d+/g;
 /** A click on an address opens it in the workstation's browser. */
 function linkAddresses(terminal: Terminal): void {
   terminal.registerLinkProvider({
-    provideLinks(y, give) {
+    provideLinks(y, callback) {
       const { text, from } = lineAt(terminal, y - 1);
       const cell = (at: number): IBufferCellPosition => ({
         x: (at % terminal.cols) + 1,
@@ -135,19 +135,20 @@ function linkAddresses(terminal: Terminal): void {
         const range = { start: cell(index), end: cell(index + url.length - 1) };
         return { text: url, range, activate: () => browse(url) };
       });
-      give(links);
+      callback(links);
     },
   });
 }
 
 /** Only the start of a long output is searched for hints. */
-const REMARKED = 4000;
+const MAX_HINT_SCAN_LENGTH = 4000;
 
-function newConsole(terminal: Terminal, beginAnswer: () => void, changed: () => void): Console {
-  const write = patientWriter(terminal);
+function newConsole(terminal: Terminal, beginOutput: () => void, changed: () => void): Console {
+  const write = createBufferedWriter(terminal);
   let printed = "";
-  onTerminalNews((news) => {
-    if (news.session === SESSION && news.t === "output" && printed.length < REMARKED) printed += news.text;
+  onTerminalEvent((news) => {
+    if (news.session === SESSION && news.t === "output" && printed.length < MAX_HINT_SCAN_LENGTH)
+      printed += news.text;
   });
   return new Console(
     {
@@ -157,10 +158,10 @@ function newConsole(terminal: Terminal, beginAnswer: () => void, changed: () => 
     },
     {
       async run(line, width) {
-        beginAnswer();
+        beginOutput();
         printed = "";
         const end = await send({ t: "shell", session: SESSION, line, width });
-        const remark = remarkOn(printed);
+        const remark = nameHintFor(printed);
         if (remark !== "") write(`\u001B[90m${remark}\u001B[0m\r\n`);
         return end;
       },
@@ -174,7 +175,7 @@ function newConsole(terminal: Terminal, beginAnswer: () => void, changed: () => 
 }
 
 /** Notifies the console when the cluster is rewound or replaced. */
-function followTime(console: Console): void {
+function watchRewinds(console: Console): void {
   let { epoch, session } = useCluster.getState();
   useCluster.subscribe((state) => {
     if (state.epoch === epoch || state.status !== "running") return;
@@ -184,31 +185,31 @@ function followTime(console: Console): void {
     const opened = sceneOf(state)?.openedAt ?? 0;
     const { rewound, another: anew } = text.terminal;
     const word = another ? anew : rewound(clockText(state.clock.time - opened));
-    void console.rewound(word).catch(() => {});
+    void console.handleRewind(word).catch(() => {});
   });
 }
 
 /** Prints stage actions and lesson commands among the user's own. */
-function showOthers(console: Console, beginAnswer: (isDemonstrated: boolean) => void): void {
+function echoExternalCommands(console: Console, beginOutput: (isDemonstrated: boolean) => void): void {
   onKubectlNotes((line) => console.note(line));
-  onDemonstration((news) => (news.t === "begin" ? beginAnswer(true) : console.show(news.t, news.text)));
+  onDemonstration((news) => (news.t === "begin" ? beginOutput(true) : console.show(news.t, news.text)));
 }
 
-let made: TerminalScreen | undefined;
+let instance: TerminalScreen | undefined;
 
 /** Returns the terminal, creating it on first use. */
 export function terminalScreen(): TerminalScreen {
-  return (made ??= make());
+  return (instance ??= createTerminalScreen());
 }
 
-function make(): TerminalScreen {
+function createTerminalScreen(): TerminalScreen {
   const terminal = newTerminal();
   const fitter = new FitAddon();
   terminal.loadAddon(fitter);
-  const rows = new RowMemory();
+  const rows = new LineRefIndex();
   const listeners = new Set<() => void>();
-  const beginAnswer = followAnswer(terminal);
-  const console = newConsole(terminal, beginAnswer, () => listeners.forEach((tell) => tell()));
+  const beginOutput = trackOutputHeight(terminal);
+  const console = newConsole(terminal, beginOutput, () => listeners.forEach((listener) => listener()));
   const home = document.createElement("div");
   home.className = "terminal-home";
   home.addEventListener("focusin", () => useUi.setState({ demonstrating: false }));
@@ -216,15 +217,15 @@ function make(): TerminalScreen {
   terminal.onData((data) => console.type(data));
   // Resizing rewraps all lines, including the prompt.
   terminal.onResize(() => console.refresh());
-  terminal.attachCustomKeyEventHandler((event) => ownKey(event, terminal, console));
+  terminal.attachCustomKeyEventHandler((event) => handlePageKey(event, terminal, console));
   linkRows(terminal, rows);
   linkAddresses(terminal);
-  onTerminalNews((news: TerminalNews) => {
+  onTerminalEvent((news: TerminalNews) => {
     if (news.session !== SESSION) return;
     if (news.t === "edit") edit(news, console);
     if (news.t === "browse") browse(news.url);
     if (news.t === "output" && news.ref) rows.note(news.text, news.ref);
-    console.hear(news);
+    console.handleEvent(news);
   });
   useUi.subscribe((state, before) => {
     if (state.theme !== before.theme) terminal.options.theme = themeOf(document.documentElement);
@@ -246,10 +247,10 @@ function make(): TerminalScreen {
       opened = true;
       terminal.open(home);
       fit();
-      followTime(console);
+      watchRewinds(console);
       const early = takeTyped();
       if (early !== "") console.type(early);
-      onLines((lines) => console.enterLater(lines));
+      onLines((lines) => console.enqueueLines(lines));
       onWritten((text) => {
         // Ctrl+U clears partly typed input.
         console.type(`\u0015${text}`);
@@ -257,7 +258,7 @@ function make(): TerminalScreen {
       });
       void console
         .begin()
-        .then(() => showOthers(console, beginAnswer))
+        .then(() => echoExternalCommands(console, beginOutput))
         .catch(() => {});
     },
     focus: () => terminal.focus(),
@@ -267,20 +268,25 @@ function make(): TerminalScreen {
       terminal.options.fontSize = size;
       fit();
     },
-    onChange(tell) {
-      listeners.add(tell);
-      return () => void listeners.delete(tell);
+    onChange(listener) {
+      listeners.add(listener);
+      return () => void listeners.delete(listener);
     },
     enter: (line) => console.type(`\u0015${line}\r`),
   };
 }
 
 function edit({ id, name, text }: Extract<TerminalNews, { t: "edit" }>, console: Console): void {
-  openEditor({ name, text, line: console.again(), done: (saved) => console.edited(id, saved) });
+  openEditor({
+    name,
+    text,
+    line: console.captureRepeatCommand(),
+    done: (saved) => console.submitEdit(id, saved),
+  });
 }
 
 /** Blurs explicitly instead of waiting for the browser, so the next key reaches the stage. */
-function putAway(terminal: Terminal): void {
+function closeTerminal(terminal: Terminal): void {
   terminal.blur();
   const { selected } = useUi.getState();
   if (selected) focusEntity(selected);
@@ -292,13 +298,13 @@ function putAway(terminal: Terminal): void {
  * tab, which explains the next press.
  * @returns whether xterm should handle the key
  */
-function ownKey(event: KeyboardEvent, terminal: Terminal, console: Console): boolean {
+function handlePageKey(event: KeyboardEvent, terminal: Terminal, console: Console): boolean {
   if (event.type !== "keydown") return true;
   const control = event.ctrlKey || event.metaKey;
   if (event.key === "Escape" || (event.key === "Tab" && event.shiftKey) || (control && event.key === "`")) {
     event.preventDefault();
     event.stopPropagation();
-    if (event.key === "Escape" && console.idle) putAway(terminal);
+    if (event.key === "Escape" && console.idle) closeTerminal(terminal);
     else document.getElementById("dock-tab-kubectl")?.focus();
     return false;
   }

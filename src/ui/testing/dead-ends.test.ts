@@ -6,7 +6,7 @@ import { openLesson, predict, showMe, toStep } from "../lessons/player";
 import { allLessons } from "../lessons/shelf";
 import { DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
 import { onDemonstration } from "../store/demonstration";
-import { wonder } from "../store/futures";
+import { openWhatIf } from "../store/futures";
 import { openSession, run, send, startSession } from "../store/session";
 import { useUi } from "../store/ui-store";
 
@@ -41,7 +41,7 @@ it.each([
   ["a typed line", () => type("kubectl scale deployment web --replicas=2")],
   ["a fault", () => run({ type: "power-off", host: "worker-1" })],
 ])("closes What if and resumes after %s, but not after a read-only command", async (_, act) => {
-  await wonder("replicas");
+  await openWhatIf("replicas");
   await type("kubectl get pods");
   expect(useUi.getState().wondering).toBe(true);
   await act();

@@ -11,17 +11,17 @@ import { SECOND } from "../../sim/kernel/time";
 import { ClusterHarness } from "../../sim/testing/world";
 import { deedOf } from "../../worker/host/deeds";
 import type { Command } from "../../worker/protocol/protocol";
-import { faultActions, mendActions } from "../actions/fault-actions";
+import { faultActions, recoveryActions } from "../actions/fault-actions";
 import { FAULT_SIGNS } from "../components/fault-signs";
-import { faults, type FaultWords } from "../i18n/en/faults";
-import { tellText } from "../i18n/tell";
+import { faults, type FaultMessages } from "../i18n/en/faults";
+import { captionToString } from "../i18n/tell";
 import { reasonText } from "../i18n/why";
-import { podWord } from "../stage/pod-cell";
+import { podStatusLabel } from "../stage/pod-cell";
 
 const sent = vi.hoisted((): Command[] => []);
 vi.mock("../store/session", () => ({ run: (command: Command) => Promise.resolve(sent.push(command)) }));
 
-class Watched {
+class FaultHarness {
   readonly world: ClusterHarness;
   readonly builder: SceneBuilder;
 
@@ -35,16 +35,17 @@ class Watched {
   }
 
   /** @returns the beats of that period, one per line */
-  live(seconds: number): string {
-    const told: string[] = [];
+  runFor(seconds: number): string {
+    const captions: string[] = [];
     this.builder.onUserAction();
     for (const command of sent.splice(0)) this.world.do(command);
     for (let second = 0; second < seconds; second++) {
       this.builder.delta();
-      while (this.builder.showNextBeat() && this.builder.beat) told.push(tellText(this.builder.beat));
+      while (this.builder.showNextBeat() && this.builder.beat)
+        captions.push(captionToString(this.builder.beat));
       this.world.run(SECOND);
     }
-    return told.join("\n");
+    return captions.join("\n");
   }
 
   break(fault: string, id: string, seconds: number): string {
@@ -55,12 +56,12 @@ class Watched {
     faultActions(context)
       .find((one) => one.id === fault)
       ?.perform(context);
-    return this.live(seconds);
+    return this.runFor(seconds);
   }
 
-  mend(seconds: number): string {
-    mendActions(this.scene)[0]?.perform({ scene: null, entity: null });
-    return this.live(seconds);
+  repair(seconds: number): string {
+    recoveryActions(this.scene)[0]?.perform({ scene: null, entity: null });
+    return this.runFor(seconds);
   }
 
   why(id: string): string {
@@ -71,7 +72,7 @@ class Watched {
 
 type Story = readonly [host: string, seconds: number, told: RegExp, why: string, mended: string];
 
-const STORIES: Readonly<Record<keyof FaultWords, Story>> = {
+const STORIES: Readonly<Record<keyof FaultMessages, Story>> = {
   "process-frozen": [
     "worker-1",
     210,
@@ -106,16 +107,16 @@ it("has messages for each fault, and an icon for each machine fault", () => {
 });
 
 it.each(Object.entries(STORIES))("%s is injected, captioned, explained and repaired", (fault, story) => {
-  const [host, seconds, told, why, mended] = story;
-  const watched = new Watched();
-  expect(watched.break(fault, host, seconds)).toMatch(told);
-  expect(watched.scene.hosts[host]?.faults ?? []).toEqual(
+  const [host, seconds, captions, why, repaired] = story;
+  const harness = new FaultHarness();
+  expect(harness.break(fault, host, seconds)).toMatch(captions);
+  expect(harness.scene.hosts[host]?.faults ?? []).toEqual(
     FAULT_SIGNS.flatMap(([one]) => (one === fault ? one : [])),
   );
-  expect(watched.scene.hosts["worker-2"]?.faults).toBeUndefined();
-  expect(watched.why(fault === "registry-outage" ? "cloud" : host)).toContain(why);
-  expect(watched.mend(fault === "shutdown" ? 45 : 15)).toContain(mended);
-  expect(mendActions(watched.scene)).toEqual([]);
+  expect(harness.scene.hosts["worker-2"]?.faults).toBeUndefined();
+  expect(harness.why(fault === "registry-outage" ? "cloud" : host)).toContain(why);
+  expect(harness.repair(fault === "shutdown" ? 45 : 15)).toContain(repaired);
+  expect(recoveryActions(harness.scene)).toEqual([]);
 });
 
 it.each([
@@ -125,20 +126,20 @@ it.each([
   ["certificate-expired", "master-1", { apiUp: 0, writes: "no-api" }],
   ["etcd-full", "master-1", { writes: "no-space" }],
 ])("cluster health reports %s at %s", (fault, id, health) => {
-  const watched = new Watched(1);
-  watched.break(fault, id, 10);
-  expect(watched.scene.health).toMatchObject(health);
+  const harness = new FaultHarness(1);
+  harness.break(fault, id, 10);
+  expect(harness.scene.health).toMatchObject(health);
 });
 
 it("a frozen machine opens a gap and a sequence, and is awaited despite clock skew", () => {
-  const watched = new Watched();
-  const { cluster } = watched.world;
-  watched.break("clock-skew", "worker-1", 15);
-  watched.break("machine-frozen", "worker-1", 1);
+  const harness = new FaultHarness();
+  const { cluster } = harness.world;
+  harness.break("clock-skew", "worker-1", 15);
+  harness.break("machine-frozen", "worker-1", 1);
   const point = gapLogOf(cluster).series.get("Deployment/default/web")?.points.at(-1);
   expect(point).toMatchObject({ believed: 3, actual: 2 });
-  expect(watched.builder.outlook().until).toBeLessThan(watched.world.now + 60 * SECOND);
-  watched.live(60);
+  expect(harness.builder.outlook().until).toBeLessThan(harness.world.now + 60 * SECOND);
+  harness.runFor(60);
   const actions = cluster.history.entries.map(({ at, command }, done) => ({
     at,
     deed: deedOf(command),
@@ -148,38 +149,38 @@ it("a frozen machine opens a gap and a sequence, and is awaited despite clock sk
 });
 
 it("does not draw the pods of a frozen machine as Ready until it resumes", () => {
-  const watched = new Watched(1);
+  const harness = new FaultHarness(1);
   const words = (truth: boolean): string[] =>
-    Object.values(watched.scene.pods)
+    Object.values(harness.scene.pods)
       .filter(({ node, namespace }) => node === "worker-1" && namespace === "default")
-      .map((pod) => podWord(pod, truth));
-  watched.break("machine-frozen", "worker-1", 1);
+      .map((pod) => podStatusLabel(pod, truth));
+  harness.break("machine-frozen", "worker-1", 1);
   expect([words(true), words(false)]).toEqual([["no answer"], ["Ready"]]);
-  watched.mend(1);
+  harness.repair(1);
   expect(words(true)).toEqual(["Ready"]);
 });
 
 it("does not caption a shutdown as power loss, or its pods as completed or crashed", () => {
-  const told = new Watched().break("shutdown", "worker-1", 45);
-  expect(told).toMatch(/for the shutdown.*is off now/s);
-  expect(told).not.toMatch(/lost its power|done its work|exit code/);
+  const captions = new FaultHarness().break("shutdown", "worker-1", 45);
+  expect(captions).toMatch(/for the shutdown.*is off now/s);
+  expect(captions).not.toMatch(/lost its power|done its work|exit code/);
 });
 
 it("captions a leader that resumes after losing leadership", () => {
-  const watched = new Watched();
-  const leader = Object.values(watched.scene.hosts)
+  const harness = new FaultHarness();
+  const leader = Object.values(harness.scene.hosts)
     .flatMap(({ processes }) => processes)
     .find(({ name, role }) => name === "kube-scheduler" && role === "leading");
-  expect(watched.break("process-frozen", leader?.id ?? "", 25)).toContain("leads now");
-  expect(watched.mend(20)).toContain("woke up too late");
+  expect(harness.break("process-frozen", leader?.id ?? "", 25)).toContain("leads now");
+  expect(harness.repair(20)).toContain("woke up too late");
 });
 
 it.each([
   ["certificate-expired", "certificate is not valid"],
   ["etcd-full", "cannot save that"],
 ])("explains why a request fails: %s", (fault, words) => {
-  const watched = new Watched(1);
-  watched.break(fault, "master-1", 30);
-  watched.world.request({ method: "POST", path: "/api/v1/namespaces", body: { metadata: { name: "a" } } });
-  expect(watched.scene.captions.map((one) => tellText(one)).join()).toContain(words);
+  const harness = new FaultHarness(1);
+  harness.break(fault, "master-1", 30);
+  harness.world.request({ method: "POST", path: "/api/v1/namespaces", body: { metadata: { name: "a" } } });
+  expect(harness.scene.captions.map((one) => captionToString(one)).join()).toContain(words);
 });

@@ -4,10 +4,10 @@ import type { Step } from "../../lessons/format/lesson";
 import template from "../../lessons/template.md?raw";
 import { cacheRun } from "../../lessons/testing/kept-runs";
 import { RecordedRun } from "../../sim/testing/told-run";
-import { carryOut } from "../lessons/moves";
-import { giveUp, openLesson, predict, showMe, takeUp, toStep } from "../lessons/player";
+import { runMoves } from "../lessons/moves";
+import { giveUp, openLesson, predict, showMe, restoreLearnerBranch, toStep } from "../lessons/player";
 import { usePlayer } from "../lessons/player-state";
-import { allLessons, readOwn, type Shelved } from "../lessons/shelf";
+import { allLessons, parseCustomLesson, type CatalogLesson } from "../lessons/shelf";
 import { currentScene, useCluster } from "../store/cluster-store";
 import { send, startSession } from "../store/session";
 import { clusterNow } from "./same-thread";
@@ -48,12 +48,12 @@ async function solved(seconds = 20 * 60, run?: RecordedRun): Promise<boolean> {
   return true;
 }
 
-async function play(shelved: Shelved): Promise<void> {
-  const { cluster, steps } = shelved.lesson;
-  const run = new RecordedRun(`${shelved.id}.md`, cluster);
-  vi.mocked(carryOut).mockClear();
+async function play(entry: CatalogLesson): Promise<void> {
+  const { cluster, steps } = entry.lesson;
+  const run = new RecordedRun(`${entry.id}.md`, cluster);
+  vi.mocked(runMoves).mockClear();
   await startSession(cluster);
-  await openLesson(shelved);
+  await openLesson(entry);
   const slips = new Set<unknown>();
   onTestFinished(usePlayer.subscribe(({ slip }) => slip && slips.add(slip)));
   for (const [at, { title, question, moves, checks, wait }] of steps.entries()) {
@@ -69,22 +69,22 @@ async function play(shelved: Shelved): Promise<void> {
     expect(isSolved, title).toBe(true);
   }
   // Check the spy, not the player's state: the player rewinds and retries a failed move.
-  expect(vi.mocked(carryOut).mock.settledResults.flatMap(({ value }) => value.mishaps)).toEqual([]);
+  expect(vi.mocked(runMoves).mock.settledResults.flatMap(({ value }) => value.mishaps)).toEqual([]);
   cacheRun(run);
 }
 
 it.each(allLessons())("$id is solved by its own solution, and not by waiting", play);
 
 it("solves the lesson template", async () => {
-  const own = readOwn("template.md", template);
+  const own = parseCustomLesson("template.md", template);
   expect(own).toMatchObject({ id: "template" });
   if ("lesson" in own) await play(own);
 });
 
 it("reveals no solution after a mistake in an incident, and ends it on giving up", async () => {
-  const shelved = allLessons().find(({ id }) => id === "51-the-repair-cannot-begin")!;
-  await startSession(shelved.lesson.cluster);
-  await openLesson(shelved);
+  const entry = allLessons().find(({ id }) => id === "51-the-repair-cannot-begin")!;
+  await startSession(entry.lesson.cluster);
+  await openLesson(entry);
   await type("kubectl drain worker-1 --ignore-daemonsets --timeout=5s");
   expect(await solved(10)).toBe(false);
   expect(usePlayer.getState().slip).toBeNull();
@@ -105,9 +105,9 @@ it.each([
   ["49-kube-proxy", 0, "kubectl scale deployment web --replicas=4"],
   ["08-taints-repel", 0, "kubectl create deployment a --image=nginx --replicas=6"],
 ])("does not accept a wrong action in %s, step %i: %s", async (lesson, step, line) => {
-  const shelved = allLessons().find(({ id }) => id === lesson)!;
-  await startSession(shelved.lesson.cluster);
-  await openLesson(shelved);
+  const entry = allLessons().find(({ id }) => id === lesson)!;
+  await startSession(entry.lesson.cluster);
+  await openLesson(entry);
   if (step > 0) await toStep(step);
   predict(0);
   await type(line);
@@ -115,23 +115,23 @@ it.each([
 });
 
 it("preserves the learner's earlier actions", async () => {
-  const shelved = allLessons().find(({ id }) => id === "03-who-told-whom")!;
-  await startSession(shelved.lesson.cluster);
-  await openLesson(shelved);
+  const entry = allLessons().find(({ id }) => id === "03-who-told-whom")!;
+  await startSession(entry.lesson.cluster);
+  await openLesson(entry);
   predict(0);
   await type("kubectl create deployment hello --image=ngnix");
   await showMe();
   expect(await solved()).toBe(true);
-  await takeUp();
+  await restoreLearnerBranch();
   expect(usePlayer.getState()).toMatchObject({ phase: "work", astray: false });
   const hello = Object.values(currentScene()?.workloads ?? {}).find(({ name }) => name === "hello");
   expect(hello?.images).toEqual(["ngnix"]);
 });
 
-it.each(allLessons())("$id is solved by Show me after mistakes", async (shelved) => {
-  const { cluster, steps } = shelved.lesson;
+it.each(allLessons())("$id is solved by Show me after mistakes", async (entry) => {
+  const { cluster, steps } = entry.lesson;
   await startSession(cluster);
-  await openLesson(shelved);
+  await openLesson(entry);
   for (const [at, step] of steps.entries()) {
     if (at > 0) await toStep(at);
     if (step.question !== undefined) predict(0);

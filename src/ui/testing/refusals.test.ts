@@ -4,7 +4,7 @@ import { SceneBuilder } from "../../scene/scene-builder";
 import type { CaptionView } from "../../scene/types";
 import { SECOND } from "../../sim/kernel/time";
 import { ClusterHarness } from "../../sim/testing/world";
-import { tell } from "../i18n/tell";
+import { formatCaption } from "../i18n/tell";
 
 function failures(act: (world: ClusterHarness) => unknown, seconds = 3): CaptionView[] {
   const world = new ClusterHarness();
@@ -28,9 +28,9 @@ it.each([
   ["quota", typing("kubectl create quota q --hard=pods=1; sleep 1; kubectl run a --image=nginx")],
   ["not valid", (world: ClusterHarness) => world.scale("web", -1)],
 ])("captions a rejection, with a path that ends at the API server: %s", (words, act) => {
-  const told = failures(act);
-  expect(told.map((one) => tell(one).sentence)).toEqual([expect.stringContaining(words)]);
-  expect(told[0]?.path?.join(" ")).toMatch(/^workstation\/kubectl master-\d\/kube-apiserver$/);
+  const captions = failures(act);
+  expect(captions.map((one) => formatCaption(one).sentence)).toEqual([expect.stringContaining(words)]);
+  expect(captions[0]?.path?.join(" ")).toMatch(/^workstation\/kubectl master-\d\/kube-apiserver$/);
 });
 
 it("does not caption a NotFound that kubectl expects", () => {
@@ -40,12 +40,14 @@ it("does not caption a NotFound that kubectl expects", () => {
 it.each([typing("kubectl create ns a"), (world: ClusterHarness) => world.scale("web", 4)])(
   "names the lost etcd quorum %#",
   (act) => {
-    const told = failures((world) => {
+    const captions = failures((world) => {
       for (const host of ["master-1", "master-2"]) world.do({ type: "power-off", host });
       world.run(20 * SECOND);
       act(world);
     }, 70);
-    expect(told.map((one) => tell(one).sentence)).toEqual(["Your request failed: etcd has no majority."]);
+    expect(captions.map((one) => formatCaption(one).sentence)).toEqual([
+      "Your request failed: etcd has no majority.",
+    ]);
   },
 );
 
@@ -58,7 +60,7 @@ it("immediately explains why a request hangs", () => {
   typing("kubectl get pods")(world);
   world.run(SECOND);
   const typed = builder.snapshot().captions.filter(({ key }) => key === "you-typed");
-  expect(JSON.stringify(typed.map((one) => tell(one)))).toContain("etcd has no majority");
+  expect(JSON.stringify(typed.map((one) => formatCaption(one)))).toContain("etcd has no majority");
 });
 
 it("captions a manual binding and the kubelet's rejection of the pod", () => {
@@ -78,6 +80,6 @@ it("captions a manual binding and the kubelet's rejection of the pod", () => {
     builder
       .snapshot()
       .captions.slice(-2)
-      .map((one) => tell(one).sentence),
+      .map((one) => formatCaption(one).sentence),
   ).toEqual(["You chose worker-1 for huge.", "The kubelet of worker-1 refuses huge."]);
 });

@@ -1,6 +1,6 @@
 /** A reloaded page resumes its lesson. */
 import { expect, it, vi } from "vitest";
-import { openLesson, predict, rememberWay, reopenLesson, toStep } from "../lessons/player";
+import { openLesson, predict, startSavingResumeState, reopenLesson, toStep } from "../lessons/player";
 import { usePlayer } from "../lessons/player-state";
 import { allLessons } from "../lessons/shelf";
 import { useCluster } from "../store/cluster-store";
@@ -33,7 +33,7 @@ const pass = (seconds: number): Promise<unknown> =>
 
 it("resumes in the middle of a step, with its actions and check results", async () => {
   const shelved = allLessons().find(({ id }) => id === "21-two-of-three-masters-die")!;
-  const forget = rememberWay();
+  const forget = startSavingResumeState();
   await startSession(shelved.lesson.cluster);
   await openLesson(shelved);
   predict(1);

@@ -7,20 +7,20 @@ import { deliver, Rewound, type ClientHandlers, type ReplyTo } from "../../worke
 import { Session } from "../../worker/host/session";
 import type { PageRequest } from "../../worker/protocol/protocol";
 
-const BEAT_MS = 16;
+const TICK_MS = 16;
 
 let handlers: ClientHandlers | undefined;
 let session: Session | undefined;
 let wall = 0;
 let seq = 0;
 let waiting = 0;
-let isBeating = false;
+let isTicking = false;
 
 function post(message: Parameters<typeof deliver>[1]): void {
   if (handlers !== undefined) deliver(handlers, message);
 }
 
-function show(): void {
+function postUpdates(): void {
   const frame = session?.frame(seq + 1);
   if (frame?.t === "snapshot" || frame?.t === "frame") {
     seq += 1;
@@ -30,44 +30,44 @@ function show(): void {
   if (news.length > 0) post({ t: "terminal", news });
 }
 
-async function beat(): Promise<void> {
-  if (isBeating) return;
-  isBeating = true;
+async function tickWhilePending(): Promise<void> {
+  if (isTicking) return;
+  isTicking = true;
   while (waiting > 0) {
-    wall += BEAT_MS;
-    session?.tick(BEAT_MS);
-    show();
+    wall += TICK_MS;
+    session?.tick(TICK_MS);
+    postUpdates();
     await new Promise((resolve) => setImmediate(resolve));
   }
-  isBeating = false;
+  isTicking = false;
 }
 
 export const clusterNow = (): Session["cluster"] => session?.cluster;
 
-export function connect(given: ClientHandlers): void {
-  handlers = given;
+export function connectWorker(newHandlers: ClientHandlers): void {
+  handlers = newHandlers;
   session = new Session(() => wall, post);
 }
 
-export function disconnected(): void {
+export function markDisconnected(): void {
   session = undefined;
 }
 
-export async function tell<R extends PageRequest>(request: R): Promise<ReplyTo<R>> {
-  const asked = session;
-  if (asked === undefined || request.t === "bridge" || request.t === "focus")
+export async function sendToWorker<R extends PageRequest>(request: R): Promise<ReplyTo<R>> {
+  const target = session;
+  if (target === undefined || request.t === "bridge" || request.t === "focus")
     throw new Error("no cluster is running");
   waiting += 1;
   try {
     return await new Promise<ReplyTo<R>>((resolve, reject) => {
       const reply = (value: unknown): void => {
-        show();
+        postUpdates();
         // The worker responds to each request with its `ReplyTo` type.
         resolve(value as ReplyTo<R>);
-        asked.answerLeftBehind();
+        target.answerLeftBehind();
       };
-      asked.handle(request, reply, (error) => reject(new Rewound(error)));
-      void beat();
+      target.handle(request, reply, (error) => reject(new Rewound(error)));
+      void tickWhilePending();
     });
   } finally {
     waiting -= 1;

@@ -1,8 +1,8 @@
 /** Warnings shown before a session is shared. */
 import { beforeEach, expect, it, vi } from "vitest";
-import { go } from "../browser/browsing";
+import { navigateTo } from "../browser/browsing";
 import type { Visit } from "../browser/visit";
-import { insideOf, openWithConsent } from "../keep/inside";
+import { findSensitiveContent, openWithConsent } from "../keep/inside";
 import { useClasses } from "../store/classes";
 import { DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
 import { send, startSession } from "../store/session";
@@ -23,17 +23,17 @@ it.each<[Visit, string[]]>([
   [{ url, sends: "pwd=1" }, ["passwords"]],
   [{ url: "http://anna:1@localhost/" }, ["passwords"]],
 ])("after visiting %j, warns of %j", async (visit, inside) => {
-  await go(visit);
-  expect(insideOf(await send({ t: "save", brief: true }))).toEqual(inside);
+  await navigateTo(visit);
+  expect(findSensitiveContent(await send({ t: "save", brief: true }))).toEqual(inside);
 });
 
 it("warns about a twin even without any actions", async () => {
   const saved = await send({ t: "save" });
-  expect(insideOf(saved.replace('"config":{', '$&"twin":"0123456789abcdef",'))).toEqual(["twin"]);
+  expect(findSensitiveContent(saved.replace('"config":{', '$&"twin":"0123456789abcdef",'))).toEqual(["twin"]);
 });
 
 it("requires confirmation before a saved password is sent to the class", async () => {
-  await go({ url, sends: "q=1", hasPassword: true });
+  await navigateTo({ url, sends: "q=1", hasPassword: true });
   const saved = await send({ t: "save" });
   vi.stubGlobal("window", { confirm: () => false });
   await openWithConsent(saved);

@@ -8,7 +8,7 @@ import { SECOND } from "../../sim/kernel/time";
 import { performRandomAction } from "../../sim/testing/swarm/deeds";
 import { Session } from "../../worker/host/session";
 import type { CaptionView, ClusterConfig, Pace, Scene } from "../../worker/protocol/protocol";
-import { tellText } from "../i18n/tell";
+import { captionToString } from "../i18n/tell";
 import { useCluster } from "../store/cluster-store";
 import { forgetRecordings, onFrame, onSnapshot } from "../store/picture";
 
@@ -16,7 +16,7 @@ vi.stubGlobal("matchMedia", () => ({ matches: false }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 
 const SEEDS = 4;
-const DEEDS = 13;
+const ACTIONS = 13;
 const FRAME_MS = 16;
 /** Frames between two actions. */
 const PAUSE = 70;
@@ -40,7 +40,7 @@ function seenIn(scene: Scene): VisibleState {
 }
 
 /** @returns all captions, and those that the scene contradicted */
-function live(seed: number): { told: string[]; lies: string[] } {
+function runRandomSession(seed: number): { told: string[]; lies: string[] } {
   const rng = new Rng(seed, "truths");
   const config: ClusterConfig = {
     seed,
@@ -60,7 +60,7 @@ function live(seed: number): { told: string[]; lies: string[] } {
   const lies: string[] = [];
   let last: CaptionView | null = null;
   let trueAt = 0;
-  for (let frame = 1; frame < DEEDS * PAUSE; frame++) {
+  for (let frame = 1; frame < ACTIONS * PAUSE; frame++) {
     if (frame % PAUSE === 0 && session.cluster !== undefined) {
       session.acted();
       performRandomAction(session.cluster, rng);
@@ -80,15 +80,15 @@ function live(seed: number): { told: string[]; lies: string[] } {
     }
     if ((!begins && !describesState(beat)) || beatHolds(beat, seenIn(scene))) trueAt = scene.time;
     else if (begins || scene.time - trueAt > SOON)
-      lies.push(`${seed} at ${scene.time / SECOND} s: ${tellText(beat)}`);
+      lies.push(`${seed} at ${scene.time / SECOND} s: ${captionToString(beat)}`);
   }
   return { told, lies };
 }
 
 it("never shows a caption while the scene contradicts it", () => {
-  const lives = Array.from({ length: SEEDS }, (_, at) => live(at + 1));
-  expect(lives.flatMap(({ lies }) => lies)).toEqual([]);
-  const told = lives.flatMap((one) => one.told);
+  const runs = Array.from({ length: SEEDS }, (_, at) => runRandomSession(at + 1));
+  expect(runs.flatMap(({ lies }) => lies)).toEqual([]);
+  const told = runs.flatMap((one) => one.told);
   expect(told.length).toBeGreaterThan(60);
   expect(new Set(told).size).toBeGreaterThan(20);
 });

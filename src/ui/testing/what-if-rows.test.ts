@@ -2,7 +2,14 @@ import { beforeEach, expect, it, vi } from "vitest";
 import { liveFutures } from "../../worker/client/futures";
 import type { ScenarioResult } from "../../worker/protocol/protocol";
 import { DEFAULT_CONFIG } from "../store/cluster-store";
-import { guessEnd, liveAll, stopLiving, tryChance, useFutures, wonder } from "../store/futures";
+import {
+  submitRecoveryGuess,
+  runAllScenarios,
+  stopScenarios,
+  runWithOtherSeeds,
+  useScenarios,
+  openWhatIf,
+} from "../store/futures";
 import { startSession } from "../store/session";
 import { rowsOf } from "../futures/row-order";
 
@@ -19,10 +26,11 @@ const REST = { begins: 0, length: 1, strip: [], grounds: [], least: {}, worstAt:
 
 let end = (): void => undefined;
 const workers = vi.mocked(liveFutures);
-const hear = (id: string, finding: Finding): void => workers.mock.lastCall?.[2]({ ...REST, id, finding });
+const emitResult = (id: string, finding: Finding): void =>
+  workers.mock.lastCall?.[2]({ ...REST, id, finding });
 /** The last character of each id, and "?" while it has no verdict. */
 const rows = (): string =>
-  rowsOf(useFutures.getState())
+  rowsOf(useScenarios.getState())
     .map(({ variation, future }) => `${variation.id.at(-1)}${future ? "" : "?"}`)
     .join(" ");
 
@@ -35,35 +43,35 @@ beforeEach(async () => {
 });
 
 it("shows all rows at once, and ranks them only when their batch has ended or is stopped", async () => {
-  const first = wonder("drain worker");
+  const first = openWhatIf("drain worker");
   expect(rows()).toBe("1? 2? 3?");
   await vi.waitFor(() => expect(workers).toHaveBeenCalled());
-  hear("drain worker-3", BAD);
-  hear("drain worker-1", FINE);
+  emitResult("drain worker-3", BAD);
+  emitResult("drain worker-1", FINE);
   expect(rows()).toBe("1 2? 3");
-  stopLiving();
+  stopScenarios();
   await first;
   expect(rows()).toBe("3 1");
 
-  const rest = liveAll();
-  hear("drain worker-2", BAD);
+  const rest = runAllScenarios();
+  emitResult("drain worker-2", BAD);
   expect(rows()).toBe("3 1 2");
   end();
   await rest;
   expect(rows()).toBe("2 3 1");
 
-  void tryChance();
+  void runWithOtherSeeds();
   expect(rows()).toBe("2 3 1");
 });
 
 it("shows a setting's values after the guess, and keeps their order", async () => {
-  await wonder("replicas");
+  await openWhatIf("replicas");
   expect(rows()).toBe("");
-  const all = guessEnd(undefined);
-  const { variations } = useFutures.getState();
-  const shown = (): unknown => rowsOf(useFutures.getState()).map(({ variation }) => variation);
+  const all = submitRecoveryGuess(undefined);
+  const { variations } = useScenarios.getState();
+  const shown = (): unknown => rowsOf(useScenarios.getState()).map(({ variation }) => variation);
   expect(shown()).toEqual(variations);
-  for (const [at, { id }] of variations.entries()) hear(id, at === 2 ? BAD : FINE);
+  for (const [at, { id }] of variations.entries()) emitResult(id, at === 2 ? BAD : FINE);
   end();
   await all;
   expect(shown()).toEqual(variations);

@@ -24,7 +24,7 @@ type Matrix = readonly [Linear, Linear, Linear];
 export type Vision = "normal" | "protan" | "deutan" | "tritan";
 
 /** Machado, Oliveira and Fernandes 2009, severity 1, on linear RGB. */
-const SEEN_AS: Readonly<Record<Vision, Matrix>> = {
+const VISION_MATRICES: Readonly<Record<Vision, Matrix>> = {
   normal: [
     [1, 0, 0],
     [0, 1, 0],
@@ -61,7 +61,7 @@ function toLab([r, g, b]: Linear): Linear {
 
 /** CIE76 distance of two colours as seen with this kind of vision. */
 export function distance(a: string, b: string, vision: Vision): number {
-  const matrix = SEEN_AS[vision];
+  const matrix = VISION_MATRICES[vision];
   const seen = (hex: string): Linear => {
     const colour = parseHex(hex);
     return toLab([dot(matrix[0], colour), dot(matrix[1], colour), dot(matrix[2], colour)]);

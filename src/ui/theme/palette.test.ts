@@ -44,7 +44,7 @@ const CLOSE_IN_TRITAN = new Set([
 const TEXTS = ["ink", "mut", "dim", "gold", "ready-text", "bad-text"];
 const SURFACES = ["bg", "bg2", "card", "card2"];
 
-describe.each(THEMES)("the $name theme", ({ rules, apart: least, words, outlines }) => {
+describe.each(THEMES)("the $name theme", ({ rules, apart: minDistance, words, outlines }) => {
   const tokens = tokensOf(...rules);
   const colour = (name: string): string => tokens[name] ?? "#000000";
 
@@ -52,7 +52,7 @@ describe.each(THEMES)("the $name theme", ({ rules, apart: least, words, outlines
     for (const [at, one] of STATES.entries()) {
       for (const other of STATES.slice(at + 1)) {
         const apart = distance(colour(one), colour(other), vision);
-        expect(apart, `${one} and ${other}`).toBeGreaterThanOrEqual(least);
+        expect(apart, `${one} and ${other}`).toBeGreaterThanOrEqual(minDistance);
       }
     }
   });
@@ -61,7 +61,7 @@ describe.each(THEMES)("the $name theme", ({ rules, apart: least, words, outlines
     const close: string[] = [];
     for (const [at, one] of STATES.entries()) {
       for (const other of STATES.slice(at + 1)) {
-        if (distance(colour(one), colour(other), "tritan") < least) close.push(`${one} ${other}`);
+        if (distance(colour(one), colour(other), "tritan") < minDistance) close.push(`${one} ${other}`);
       }
     }
     expect(close.filter((pair) => !CLOSE_IN_TRITAN.has(pair))).toEqual([]);

@@ -8,8 +8,8 @@ import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { clockText, text } from "../i18n/text";
 import { sceneOf, useCluster } from "../store/cluster-store";
-import { tell } from "../store/wire";
-import { compareWith, switchTo } from "../store/time-travel";
+import { sendToWorker } from "../store/wire";
+import { compareWith, switchToBranch } from "../store/time-travel";
 import type { BranchView } from "../../worker/protocol/protocol";
 import { branchName } from "../i18n/branch-name";
 
@@ -17,7 +17,7 @@ function rename(branch: BranchView): void {
   void prompt({ title: text.branches.ask, value: branchName(branch), type: "text" }).then((answer) => {
     if (answer === null) return;
     const name = answer.trim().slice(0, 100);
-    attempt(text.branches.rename(name), tell({ t: "name-branch", branch: branch.id, name }));
+    attempt(text.branches.rename(name), sendToWorker({ t: "name-branch", branch: branch.id, name }));
   });
 }
 
@@ -40,7 +40,7 @@ function Row(props: {
         aria-label={current ? `${name}, ${text.branches.current}` : text.branches.switchTo(name)}
         onClick={() => {
           close();
-          attempt(text.branches.switchTo(name), switchTo(branch.id));
+          attempt(text.branches.switchTo(name), switchToBranch(branch.id));
         }}
       >
         <span className="truncate">{name}</span>
@@ -78,7 +78,9 @@ function Row(props: {
         tone="plain"
         label={text.branches.drop(name)}
         disabled={current}
-        onClick={() => attempt(text.branches.drop(name), tell({ t: "drop-branch", branch: branch.id }))}
+        onClick={() =>
+          attempt(text.branches.drop(name), sendToWorker({ t: "drop-branch", branch: branch.id }))
+        }
       >
         <Trash2 size={14} />
       </Button>

@@ -3,7 +3,7 @@ import { ChevronDown, Gauge } from "lucide-react";
 import type { ComponentProps, ReactNode } from "react";
 import { setPace } from "../actions/global-actions";
 import { Button } from "../components/button";
-import { Choice, Drop } from "../components/menu";
+import { Choice, MenuButton } from "../components/menu";
 import { speedText, text } from "../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import type { Pace } from "../../worker/protocol/protocol";
@@ -43,8 +43,8 @@ export function PaceMenu(): ReactNode {
     </Button>
   );
   return (
-    <Drop trigger={trigger} side="top">
+    <MenuButton trigger={trigger} side="top">
       <Choice value={keyOf(pace)} options={options()} onChoose={(key) => setPace(paceOf(key))} />
-    </Drop>
+    </MenuButton>
   );
 }

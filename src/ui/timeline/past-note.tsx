@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { clockText, text } from "../i18n/text";
 import { sceneOf, useCluster } from "../store/cluster-store";
-import { comeBack } from "../store/time-travel";
+import { returnToPresent } from "../store/time-travel";
 
 export function PastNote(): ReactNode {
   const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
@@ -15,7 +15,7 @@ export function PastNote(): ReactNode {
         <strong>{text.past.title(clockText(time - opened))}</strong>
         <small>{text.past.hint}</small>
       </p>
-      <Button tone="primary" onClick={comeBack}>
+      <Button tone="primary" onClick={returnToPresent}>
         {text.past.now}
       </Button>
     </div>

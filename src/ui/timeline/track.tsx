@@ -5,11 +5,11 @@
 import { memo, useEffect, useRef } from "react";
 import type { KeyboardEvent, PointerEvent, ReactNode } from "react";
 import { clockText, text } from "../i18n/text";
-import { deedText } from "../i18n/views";
+import { userActionText } from "../i18n/views";
 import { sceneOf, useCluster } from "../store/cluster-store";
-import { recorded } from "../store/picture";
+import { currentRecording } from "../store/picture";
 import { onSlowPaint } from "../store/ticker";
-import { lookAt, lookAtTime, switchTo } from "../store/time-travel";
+import { lookAt, lookAtTime, switchToBranch } from "../store/time-travel";
 import { useUi } from "../store/ui-store";
 import { attempt } from "../actions/requests";
 import type { BranchView, MarkView } from "../../worker/protocol/protocol";
@@ -18,12 +18,12 @@ import { branchName } from "../i18n/branch-name";
 const MINUTE = 60e6;
 const SECOND = 1e6;
 const BARS = 95;
-const LANES = 3;
+const MAX_BRANCH_LANES = 3;
 const LANE_HEIGHT = 5;
 const FIRST_LANE = 9;
 const RAIL = 17.5;
 /** Clicks within this many pixels snap to a mark. */
-const NEAR = 7;
+const SNAP_DISTANCE = 7;
 
 /** Span of the track (µs): doubles as time goes on, so that marks seldom move. */
 export function spanFor(elapsed: number): number {
@@ -100,14 +100,14 @@ function Branch({
         pointerEvents: comparing ? "none" : "auto",
       }}
       onPointerDown={(event) => event.stopPropagation()}
-      onClick={() => attempt(text.branches.switchTo(name), switchTo(branch.id))}
+      onClick={() => attempt(text.branches.switchTo(name), switchToBranch(branch.id))}
     />
   );
 }
 
 const Branches = memo(function Branches({ opened, span }: Scale): ReactNode {
   const { current, branches } = useCluster((state) => state.branches);
-  const others = branches.filter(({ id }) => id !== current).slice(-LANES);
+  const others = branches.filter(({ id }) => id !== current).slice(-MAX_BRANCH_LANES);
   return others.map((branch, lane) => (
     <Branch key={branch.id} branch={branch} lane={lane} scale={{ opened, span }} />
   ));
@@ -142,7 +142,7 @@ function timeFor(
 
 /** Shows a time, or the instant just before an action. */
 function goTo(to: number | MarkView): void {
-  const recording = recorded();
+  const recording = currentRecording();
   if (typeof to === "number") lookAtTime(to);
   else if (recording) lookAt(recording.before(to));
 }
@@ -158,7 +158,7 @@ function Rail({ opened, span }: Scale): ReactNode {
     const box = event.currentTarget.getBoundingClientRect();
     const x = event.clientX - box.left;
     const near = marks.find(
-      ({ at }) => Math.abs((percent({ opened, span }, at) / 100) * box.width - x) < NEAR,
+      ({ at }) => Math.abs((percent({ opened, span }, at) / 100) * box.width - x) < SNAP_DISTANCE,
     );
     wanted.current = near && event.type === "pointerdown" ? near : opened + (x / box.width) * span;
     if (frame.current !== 0) return;
@@ -223,12 +223,12 @@ export function Track(): ReactNode {
       <div className="rail" />
       {looking && <div className="ahead" style={{ width: `${percent({ opened, span }, end)}%` }} />}
       <div ref={done} className="done" />
-      {marks.map(({ at, deed }, number) => (
+      {marks.map(({ at, deed: action }, number) => (
         <span
           key={`${at} ${number}`}
           className="mark"
           style={{ left: `${percent({ opened, span }, at)}%` }}
-          title={text.transport.mark(deedText(deed), clockText(at - opened))}
+          title={text.transport.mark(userActionText(action), clockText(at - opened))}
         />
       ))}
       {looking && <div className="end" style={{ left: `${percent({ opened, span }, end)}%` }} />}

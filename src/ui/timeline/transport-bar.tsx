@@ -30,7 +30,7 @@ import { perform } from "../actions/registry";
 import type { Action } from "../actions/types";
 import { Button, RoundButton } from "../components/button";
 import { clockText, text } from "../i18n/text";
-import { flowOf, sceneOf, useCluster } from "../store/cluster-store";
+import { playbackOf, sceneOf, useCluster } from "../store/cluster-store";
 import { onSlowPaint } from "../store/ticker";
 import { embedded, useUi } from "../store/ui-store";
 import type { DockTab } from "../store/ui-store";
@@ -59,7 +59,7 @@ function Clock(): ReactNode {
 }
 
 /** Link to this session without embedding. */
-async function wholePage(): Promise<string> {
+async function fullPageUrl(): Promise<string> {
   const link = new URL(await window.kubarium.link());
   link.searchParams.delete("embed");
   return link.href;
@@ -101,7 +101,7 @@ function DockButton(props: {
 
 /** `children` render beside the clock. */
 export function TransportBar({ children }: { readonly children?: ReactNode }): ReactNode {
-  const playing = useCluster((state) => flowOf(state).playing);
+  const playing = useCluster((state) => playbackOf(state).playing);
   const canUndo = useCluster((state) => state.clock.canUndo);
   const hasActed = useCluster((state) => state.clock.done > 0);
   const undoWords = useCluster(undoLabel);
@@ -154,7 +154,7 @@ export function TransportBar({ children }: { readonly children?: ReactNode }): R
           onClick={() => {
             // Open synchronously to avoid the popup blocker.
             const page = window.open("about:blank", "_blank");
-            wholePage().then(
+            fullPageUrl().then(
               (link) => page?.location.replace(link),
               () => page?.close(),
             );

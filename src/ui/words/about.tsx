@@ -5,7 +5,7 @@ import { titleText } from "../i18n/views";
 import { lastActText, reasonText } from "../i18n/why";
 import type { Entity } from "../store/entity-mark";
 import { useDictionary } from "./dictionary";
-import { useEntityWords } from "./entity-words";
+import { useEntityTerms } from "./entity-words";
 import { useInspection } from "../store/use-inspection";
 import "./about.css";
 
@@ -18,7 +18,7 @@ interface Props {
 
 export function About({ entity, found, named = false }: Props): ReactNode {
   const dictionary = useDictionary();
-  const [word] = useEntityWords(entity);
+  const [word] = useEntityTerms(entity);
   const { state = [], last } = found.activity ?? {};
   // A Service has no activity, so show where it currently routes requests.
   const [now] = entity.kind === "service" ? found.why.reasons : state;

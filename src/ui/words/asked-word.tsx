@@ -12,7 +12,7 @@ interface Props {
   /** The term as it appears in the text. */
   readonly children: string;
   /** Called when the popover opens or closes. */
-  readonly onAsk?: ((asked: boolean) => void) | undefined;
+  readonly onAsk?: ((isOpen: boolean) => void) | undefined;
 }
 
 /** Distance between the term and its popover. */
@@ -24,10 +24,10 @@ function gapFor(word: HTMLElement): number {
   return caption ? word.getBoundingClientRect().top - caption.getBoundingClientRect().top + GAP : GAP;
 }
 
-export function AskedWord({ glossary, word, children, onAsk }: Props): ReactNode {
+export function GlossaryTermButton({ glossary, word, children, onAsk }: Props): ReactNode {
   const id = useId();
-  const [{ gap, byMouse }, setAsked] = useState({ gap: GAP, byMouse: false });
-  const { name, says } = glossary[word];
+  const [{ gap, byMouse }, setTrigger] = useState({ gap: GAP, byMouse: false });
+  const { name, says: definition } = glossary[word];
   return (
     <Popover.Root {...(onAsk ? { onOpenChange: onAsk } : {})}>
       {/* Keeps a following full stop on the same line. */}
@@ -36,7 +36,7 @@ export function AskedWord({ glossary, word, children, onAsk }: Props): ReactNode
           className="asked-word"
           data-word={word}
           onClick={({ currentTarget, detail }) =>
-            setAsked({ gap: gapFor(currentTarget), byMouse: detail > 0 })
+            setTrigger({ gap: gapFor(currentTarget), byMouse: detail > 0 })
           }
         >
           {children}
@@ -59,7 +59,7 @@ export function AskedWord({ glossary, word, children, onAsk }: Props): ReactNode
           onCloseAutoFocus={(event) => byMouse && event.preventDefault()}
         >
           <b id={`${id}name`}>{name}</b>
-          <p id={`${id}says`}>{says}</p>
+          <p id={`${id}says`}>{definition}</p>
           <LessonLink word={word} name={name} />
           <Popover.Close className="sr-only">{text.help.close}</Popover.Close>
         </Popover.Content>

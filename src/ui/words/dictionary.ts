@@ -4,11 +4,11 @@ import { create } from "zustand";
 import { useLanguage } from "../actions/language";
 import type { Glossary } from "../i18n/en/glossary";
 import type { Language } from "../i18n/text";
-import { finderOf, type Find } from "./find";
+import { createTermFinder, type TermFinder } from "./find";
 
 export interface Dictionary {
   readonly glossary: Glossary;
-  readonly find: Find;
+  readonly find: TermFinder;
 }
 
 const FILES: Readonly<Record<Language, () => Promise<{ readonly glossary: Glossary }>>> = {
@@ -18,16 +18,16 @@ const FILES: Readonly<Record<Language, () => Promise<{ readonly glossary: Glossa
 
 const useFetched = create<{ readonly [L in Language]?: Dictionary }>()(() => ({}));
 
-async function fetchWords(language: Language): Promise<void> {
+async function loadGlossary(language: Language): Promise<void> {
   const { glossary } = await FILES[language]();
   if (!useFetched.getState()[language])
-    useFetched.setState({ [language]: { glossary, find: finderOf(glossary) } });
+    useFetched.setState({ [language]: { glossary, find: createTermFinder(glossary) } });
 }
 
 /** Undefined until loaded. If loading fails, texts render without glossary terms. */
 export function useDictionary(): Dictionary | undefined {
   const language = useLanguage((state) => state.language);
   const fetched = useFetched((state) => state[language]);
-  useEffect(() => void fetchWords(language).catch(() => undefined), [language]);
+  useEffect(() => void loadGlossary(language).catch(() => undefined), [language]);
   return fetched;
 }

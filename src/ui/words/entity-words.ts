@@ -5,7 +5,7 @@ import { sceneOf, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 
 /** By the kind of a machine or an object, or the name of a process. */
-const WORDS: Readonly<Record<string, readonly Word[]>> = {
+const TERMS: Readonly<Record<string, readonly Word[]>> = {
   master: ["master", "controlPlane", "kubelet", "staticPod", "taint"],
   worker: ["worker", "lease", "kubelet", "containerd", "kubeProxy", "requests"],
   "kube-apiserver": ["apiServer", "watch", "revision"],
@@ -38,7 +38,7 @@ const WORDS: Readonly<Record<string, readonly Word[]>> = {
   volume: ["claim", "volume", "storageClass", "csi"],
 };
 
-function sortOf({ kind, id }: Entity, hostKind: string | undefined): string {
+function categoryOf({ kind, id }: Entity, hostKind: string | undefined): string {
   switch (kind) {
     case "host":
       return hostKind ?? id;
@@ -54,7 +54,7 @@ function sortOf({ kind, id }: Entity, hostKind: string | undefined): string {
   }
 }
 
-export function useEntityWords(entity: Entity): readonly Word[] {
+export function useEntityTerms(entity: Entity): readonly Word[] {
   const hostKind = useCluster((state) => sceneOf(state)?.hosts[entity.id]?.kind);
-  return WORDS[sortOf(entity, hostKind)] ?? [];
+  return TERMS[categoryOf(entity, hostKind)] ?? [];
 }

@@ -1,52 +1,55 @@
 /** Renders text with the first occurrence of each glossary term clickable. */
 import { Fragment, useMemo, type ComponentType, type ReactNode } from "react";
-import type { Pen } from "../components/markdown";
+import type { TextRenderer } from "../components/markdown";
 import type { Word } from "../i18n/en/glossary";
-import { AskedWord } from "./asked-word";
+import { GlossaryTermButton } from "./asked-word";
 import { useDictionary, type Dictionary } from "./dictionary";
 
-interface Manner {
+interface GlossaryTextOptions {
   /** Preceding text, whose terms are not marked again. */
   readonly above?: string;
   /** Renders the text between terms. */
   readonly plain?: ComponentType<{ readonly children: string }>;
   /** Called when a definition opens or closes. */
-  readonly onAsk?: (asked: boolean) => void;
+  readonly onAsk?: (isOpen: boolean) => void;
 }
 
-const drawn = (
+const renderWithTerms = (
   { glossary, find }: Dictionary,
   text: string,
-  met: Set<Word>,
-  { plain: Plain = Fragment, onAsk }: Manner = {},
+  seen: Set<Word>,
+  { plain: Plain = Fragment, onAsk }: GlossaryTextOptions = {},
 ): ReactNode =>
-  find(text, met).map((piece, at) =>
+  find(text, seen).map((piece, at) =>
     typeof piece === "string" ? (
       <Plain key={at}>{piece}</Plain>
     ) : (
-      <AskedWord key={at} glossary={glossary} word={piece.word} onAsk={onAsk}>
+      <GlossaryTermButton key={at} glossary={glossary} word={piece.word} onAsk={onAsk}>
         {piece.text}
-      </AskedWord>
+      </GlossaryTermButton>
     ),
   );
 
 /** Returns a factory of renderers, one for each Markdown text. */
-export function usePens(): (() => Pen) | undefined {
+export function useGlossaryRenderers(): (() => TextRenderer) | undefined {
   const dictionary = useDictionary();
   return useMemo(() => {
     if (dictionary === undefined) return undefined;
     return () => {
-      const met = new Set<Word>();
-      return (text) => drawn(dictionary, text, met);
+      const seen = new Set<Word>();
+      return (text) => renderWithTerms(dictionary, text, seen);
     };
   }, [dictionary]);
 }
 
-export function Explained({ children, ...manner }: Manner & { readonly children: string }): ReactNode {
-  const { plain: Plain = Fragment, above = "" } = manner;
+export function GlossaryText({
+  children,
+  ...options
+}: GlossaryTextOptions & { readonly children: string }): ReactNode {
+  const { plain: Plain = Fragment, above = "" } = options;
   const dictionary = useDictionary();
   if (dictionary === undefined) return <Plain>{children}</Plain>;
-  const met = new Set<Word>();
-  dictionary.find(above, met);
-  return drawn(dictionary, children, met, manner);
+  const seen = new Set<Word>();
+  dictionary.find(above, seen);
+  return renderWithTerms(dictionary, children, seen, options);
 }

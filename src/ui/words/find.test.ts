@@ -2,14 +2,14 @@ import { readdirSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { glossary as german } from "../i18n/de/glossary";
 import { glossary as english, type Word } from "../i18n/en/glossary";
-import { finderOf } from "./find";
-import { metIn } from "./met-in";
+import { createTermFinder } from "./find";
+import { lessonByTerm } from "./met-in";
 
 const LANGUAGES = { en: english, de: german };
 
 /** Returns the text with each match in brackets. */
-function marked(language: keyof typeof LANGUAGES, text: string, met = new Set<Word>()): string {
-  const pieces = finderOf(LANGUAGES[language])(text, met);
+function marked(language: keyof typeof LANGUAGES, text: string, seen = new Set<Word>()): string {
+  const pieces = createTermFinder(LANGUAGES[language])(text, seen);
   expect(pieces.map((piece) => (typeof piece === "string" ? piece : piece.text)).join("")).toBe(text);
   return pieces.map((piece) => (typeof piece === "string" ? piece : `[${piece.text}]`)).join("");
 }
@@ -36,9 +36,9 @@ it.each([
 ] as const)("%s: %s", (language, text, wanted) => expect(marked(language, text)).toBe(wanted));
 
 it("skips terms that were already seen", () => {
-  const met = new Set<Word>();
-  expect(marked("en", "A pod waits.", met)).toBe("A [pod] waits.");
-  expect(marked("en", "The pod gets a node.", met)).toBe("The pod gets a [node].");
+  const seen = new Set<Word>();
+  expect(marked("en", "A pod waits.", seen)).toBe("A [pod] waits.");
+  expect(marked("en", "The pod gets a node.", seen)).toBe("The pod gets a [node].");
 });
 
 describe.each(Object.entries(LANGUAGES))("the glossary, %s", (_, glossary) => {
@@ -51,5 +51,5 @@ describe.each(Object.entries(LANGUAGES))("the glossary, %s", (_, glossary) => {
 
 it("refers only to existing lessons", () => {
   const lessons = readdirSync(`${import.meta.dirname}/../../lessons`);
-  expect(Object.values(metIn).filter((lesson) => !lessons.includes(`${lesson}.md`))).toEqual([]);
+  expect(Object.values(lessonByTerm).filter((lesson) => !lessons.includes(`${lesson}.md`))).toEqual([]);
 });

@@ -2,10 +2,10 @@
 import type { Entry, Glossary, Word } from "../i18n/en/glossary";
 
 /** Plain text, or a match with its term. */
-export type Piece = string | { readonly text: string; readonly word: Word };
+export type TextSegment = string | { readonly text: string; readonly word: Word };
 
 /** Skips the terms in `seen` and adds new matches to it. The segments concatenate to the input. */
-export type Find = (text: string, met: Set<Word>) => readonly Piece[];
+export type TermFinder = (text: string, seen: Set<Word>) => readonly TextSegment[];
 
 /**
  * Term boundaries. They exclude parts of names or paths (`worker-1`) and menu labels ("Image…").
@@ -22,7 +22,7 @@ function patternOf(form: string): string {
 
 const formsOf = ({ name, as = name }: Entry): readonly string[] => as.split("|").filter(Boolean);
 
-export function finderOf(glossary: Glossary): Find {
+export function createTermFinder(glossary: Glossary): TermFinder {
   const forms = (Object.keys(glossary) as Word[])
     .flatMap((word) => formsOf(glossary[word]).map((form) => ({ word, form })))
     // Longest first, so "static pod" wins over "pod".
@@ -31,14 +31,14 @@ export function finderOf(glossary: Glossary): Find {
     `${BEFORE}(?:${forms.map(({ form }) => `(${patternOf(form)})`).join("|")})${AFTER}`,
     "gu",
   );
-  return (text, met) => {
-    const pieces: Piece[] = [];
+  return (text, seen) => {
+    const pieces: TextSegment[] = [];
     let end = 0;
     for (const match of text.matchAll(pattern)) {
       const [found, ...groups] = match;
       const word = forms[groups.findIndex((group) => group !== undefined)]?.word;
-      if (word === undefined || met.has(word)) continue;
-      met.add(word);
+      if (word === undefined || seen.has(word)) continue;
+      seen.add(word);
       if (match.index > end) pieces.push(text.slice(end, match.index));
       pieces.push({ text: found, word });
       end = match.index + found.length;

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import type { Word } from "../i18n/en/glossary";
 import { text } from "../i18n/text";
 import { followsClass } from "../store/classes";
-import { metIn } from "./met-in";
+import { lessonByTerm } from "./met-in";
 
 interface Props {
   readonly word: Word;
@@ -12,7 +12,7 @@ interface Props {
 
 /** Opens a new tab, since a lesson would replace the current cluster. */
 export function LessonLink({ word, name }: Props): ReactNode {
-  const lesson = metIn[word];
+  const lesson = lessonByTerm[word];
   const isPlayed = new URLSearchParams(location.search).get("lesson") === lesson;
   if (lesson === undefined || isPlayed || followsClass()) return null;
   return (

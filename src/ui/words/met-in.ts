@@ -1,7 +1,7 @@
 /** File name of the lesson that demonstrates each glossary term. */
 import type { Word } from "../i18n/en/glossary";
 
-export const metIn: { readonly [W in Word]?: string } = {
+export const lessonByTerm: { readonly [W in Word]?: string } = {
   apiServer: "03-who-told-whom",
   autoscaler: "15-the-autoscaler-is-late-twice",
   believed: "16-five-minutes-of-nothing",

@@ -1,7 +1,7 @@
 /** German messages for the workstation's browser. */
-import type { BrowserWords } from "../en/browser";
+import type { BrowserMessages } from "../en/browser";
 
-export const browser: BrowserWords = {
+export const browser: BrowserMessages = {
   label: "Browser der Workstation",
   page: "Die Seite",
   address: "Adresse",

@@ -1,8 +1,8 @@
-import type { ClassroomWords } from "../en/classroom";
+import type { ClassroomMessages } from "../en/classroom";
 
 const devices = (count: number): string => `${count} ${count === 1 ? "Gerät" : "Geräte"}`;
 
-export const classroom: ClassroomWords = {
+export const classroom: ClassroomMessages = {
   follow: (count) => `${count} ${count === 1 ? "folgt" : "folgen"}`,
   invite: "So kommt die Klasse dazu",
   join: "Auf dem eigenen Gerät folgen",

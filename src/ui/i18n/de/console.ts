@@ -1,6 +1,6 @@
-import type { DeskWords } from "../en/console";
+import type { TeacherConsoleMessages } from "../en/console";
 
-export const desk: DeskWords = {
+export const teacherConsole: TeacherConsoleMessages = {
   title: "Pult",
   place: (step, steps) => `Schritt ${step} von ${steps}`,
   phases: {

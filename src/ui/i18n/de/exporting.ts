@@ -1,6 +1,6 @@
-import type { ExportWords } from "../en/exporting";
+import type { ExportMessages } from "../en/exporting";
 
-export const exporting: ExportWords = {
+export const exporting: ExportMessages = {
   savePicture: "Bild speichern",
   copyPicture: "Bild kopieren",
   saveMermaid: "Als Mermaid-Text speichern",

@@ -1,7 +1,7 @@
 /** German messages for the "Break…" menu and fault indicators. */
-import type { FaultWords } from "../en/faults";
+import type { FaultMessages } from "../en/faults";
 
-export const faults: FaultWords = {
+export const faults: FaultMessages = {
   "process-frozen": {
     make: "% einfrieren",
     means: "Der Prozess bleibt, antwortet aber niemandem.",

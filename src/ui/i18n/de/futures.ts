@@ -1,6 +1,6 @@
 /** German messages for "What if" scenarios. */
 import { exactSpanText as span } from "../units";
-import type { FutureWords } from "../en/futures";
+import type { ScenarioMessages } from "../en/futures";
 
 const who = (names: readonly string[]): string => {
   const first = names[0]?.split("/").at(-1) ?? "";
@@ -11,7 +11,7 @@ const one = (names: readonly string[], single: string, several: string): string 
   names.length === 1 ? single : several;
 const short = (missing: number): string => (missing === 1 ? "eine Replica" : `bis zu ${missing} Replicas`);
 
-export const futures: FutureWords = {
+export const scenarios: ScenarioMessages = {
   title: "Was wäre, wenn…",
   whatIf: "Was wäre, wenn",
   questions: {

@@ -1,6 +1,6 @@
-import type { GapWords } from "../en/gap";
+import type { GapMessages } from "../en/gap";
 
-export const gap: GapWords = {
+export const gap: GapMessages = {
   stretches: {
     unnoticed: (took) => [`${took} unbemerkt`, "unbemerkt"],
     toleration: (_, seconds) => [

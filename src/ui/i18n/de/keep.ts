@@ -1,7 +1,11 @@
 /** German messages for "Keep and share" and the starting situations. */
-import type { compare as englishCompare, keep as english, situations as englishSituations } from "../en/keep";
+import type {
+  compare as englishCompare,
+  sharing as english,
+  situations as englishSituations,
+} from "../en/keep";
 
-export const keep: typeof english = {
+export const sharing: typeof english = {
   title: "Speichern und teilen",
   sendFile: "Schicke anderen die Datei.",
   onlyHere: "Er öffnet sich nur auf diesem Computer.",

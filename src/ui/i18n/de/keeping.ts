@@ -1,8 +1,8 @@
 /** German messages for saving, opening and sharing sessions. */
-import type { KeepWords } from "../en/keeping";
+import type { PersistenceMessages } from "../en/keeping";
 import { plural } from "./plural";
 
-export const keeping: KeepWords = {
+export const persistence: PersistenceMessages = {
   nameOf: (name) => `Name der Sitzung ${name}`,
   unnamed: "noch ohne Namen",
   link: "Ein Link zu diesem Moment",

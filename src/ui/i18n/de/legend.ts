@@ -1,7 +1,7 @@
 /** German messages for the stage legend. */
-import type { LegendWords } from "../en/legend";
+import type { LegendMessages } from "../en/legend";
 
-export const legend: LegendWords = {
+export const legend: LegendMessages = {
   title: "Legende",
   close: "Schließen",
   groups: {

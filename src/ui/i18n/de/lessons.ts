@@ -1,9 +1,9 @@
-import type { LessonWords } from "../en/lessons";
+import type { LessonMessages } from "../en/lessons";
 
-const meant = (near: string, known = ""): string =>
+const suggestion = (near: string, known = ""): string =>
   near === "" ? known && `es gibt ${known}` : `ist „${near}“ gemeint?`;
 
-export const lessons: LessonWords = {
+export const lessons: LessonMessages = {
   title: "Lektionen",
   intro: "Jede dauert ein paar Minuten. Du rätst zuerst, probierst es selbst und siehst, warum es so kommt.",
   courses: "Kurs",
@@ -127,7 +127,7 @@ export const lessons: LessonWords = {
     "Zu lang für einen Link. Speichere die Lektion und schick die Datei: Wer sie auf die Seite zieht, spielt sie.",
   file: "Datei speichern",
   nothing: "nichts",
-  absent: (name, near) => `„${name}“ gibt es jetzt nicht${near && `; ${meant(near)}`}`,
+  absent: (name, near) => `„${name}“ gibt es jetzt nicht${near && `; ${suggestion(near)}`}`,
   begins: "gefragt, wenn der Schritt gespielt wird",
   problem: (line) => `Zeile ${line}: `,
   problems: {
@@ -136,9 +136,9 @@ export const lessons: LessonWords = {
     "other-format": ({ format }) => `Format ${format} ist hier nicht bekannt; diese Seite spielt Format 1`,
     "missing-field": ({ field }) => `„${field}:“ fehlt zwischen den Zeilen ---`,
     "wrong-field": ({ field, takes }) => `„${field}“ nimmt ${takes}`,
-    "unknown-field": ({ field, near, known }) => `„${field}“ ist nicht bekannt; ${meant(near, known)}`,
+    "unknown-field": ({ field, near, known }) => `„${field}“ ist nicht bekannt; ${suggestion(near, known)}`,
     "unknown-block": ({ block, near, known }) =>
-      `ein Block „${block}“ ist nicht bekannt; ${meant(near, known)}`,
+      `ein Block „${block}“ ist nicht bekannt; ${suggestion(near, known)}`,
     "open-block": ({ block }) => `der Block „${block}“ hat kein Ende: danach fehlt eine Zeile \`\`\``,
     "second-block": ({ block }) =>
       `der Schritt hat schon einen Block „${block}“; ein neuer Schritt beginnt mit ##`,
@@ -148,9 +148,9 @@ export const lessons: LessonWords = {
     "no-condition": ({ text }) =>
       `„${text.slice(0, 60)}“ braucht am Ende eine Bedingung in Code, wie \`web.ready is 3\``,
     "wrong-condition": ({ text, at, near }) =>
-      `„${text}“ ist bei „${at}“ nicht zu lesen; ${meant(near) || "so geht es: web.ready is 3"}`,
+      `„${text}“ ist bei „${at}“ nicht zu lesen; ${suggestion(near) || "so geht es: web.ready is 3"}`,
     "unknown-property": ({ text, property, near, known }) =>
-      `„${text}“: „${property}“ gibt es nicht; ${meant(near, known)}`,
+      `„${text}“: „${property}“ gibt es nicht; ${suggestion(near, known)}`,
     "wrong-value": ({ text, value, takes }) =>
       `„${text}“ kann nie so sein: ${
         {
@@ -161,7 +161,7 @@ export const lessons: LessonWords = {
         }[takes]
       }`,
     "unknown-move": ({ text, near }) =>
-      `„${text}“ ist kein Zug; ${meant(near) || "was am Terminal getippt wird, beginnt mit $"}`,
+      `„${text}“ ist kein Zug; ${suggestion(near) || "was am Terminal getippt wird, beginnt mit $"}`,
     "wrong-wait": ({ text }) => `„${text}“ ist keine Zeit; schreib 10 min oder up to 10 min`,
     "incident-shape": () => "ein Störfall hat genau einen Schritt, und darin einen Block „check“",
     "no-steps": () => "nach dem zweiten --- steht kein Text",

@@ -1,7 +1,7 @@
-import type { ObjectsWords } from "../en/objects";
+import type { ObjectsMessages } from "../en/objects";
 import { plural } from "./plural";
 
-export const objects: ObjectsWords = {
+export const objects: ObjectsMessages = {
   graph: (namespace) => `Objekte im Namespace ${namespace}`,
   namespace: "Namespace",
   owning: "Wer besitzt wen",

@@ -1,6 +1,6 @@
 /** German phrases for controllers' comparisons and actions. */
 import type { Noun } from "../../../scene/phrases";
-import type { Words } from "../text";
+import type { Translations } from "../text";
 import { plural } from "./plural";
 
 const NOUNS: Readonly<Record<Noun, readonly [one: string, many: string]>> = {
@@ -19,7 +19,7 @@ const NOUNS: Readonly<Record<Noun, readonly [one: string, many: string]>> = {
 
 const counted = (count: number, noun: Noun): string => `${count} ${NOUNS[noun][count === 1 ? 0 : 1]}`;
 
-export const phrases: Words["phrases"] = {
+export const phrases: Translations["phrases"] = {
   sayings: {
     nothing: "nichts",
     "nothing: suspended": "nichts: ausgesetzt",

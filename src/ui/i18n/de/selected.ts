@@ -1,7 +1,7 @@
 /** German messages for the selection and inspector. */
-import type { Words } from "../text";
+import type { Translations } from "../text";
 
-export const selected: Pick<Words["text"], "selection" | "inspector"> = {
+export const selected: Pick<Translations["text"], "selection" | "inspector"> = {
   selection: {
     label: "Was sich tun lässt",
     hint: "Wähle eine Maschine, einen Pod oder einen Workload aus, um etwas damit zu tun.",

@@ -1,6 +1,6 @@
-import type { SequenceWords } from "../en/sequence";
+import type { SequenceMessages } from "../en/sequence";
 
-export const sequence: SequenceWords = {
+export const sequence: SequenceMessages = {
   labels: {
     create: (name) => `${name} anlegen`,
     change: (name) => `${name} ändern`,

@@ -2,9 +2,9 @@
 import { describeSettings } from "../../../shared/simulated-settings";
 import { IGNORED_API_FIELD_NAMES } from "../../../shared/unheeded";
 import { KINDS } from "../kinds";
-import type { Words } from "../text";
+import type { Translations } from "../text";
 
-export const simulated: Words["simulated"] = {
+export const simulated: Translations["simulated"] = {
   tab: "Was simuliert ist",
   intro:
     "Kubarium verhält sich wie Kubernetes v1.36. Nichts auf der Bühne folgt einem Drehbuch: Jede Komponente ist " +

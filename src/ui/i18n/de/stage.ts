@@ -1,5 +1,5 @@
 /** German messages for the stage and ledger. */
-import type { Words } from "../text";
+import type { Translations } from "../text";
 import { plural } from "./plural";
 
 const ROLES: Readonly<Record<string, string>> = {
@@ -9,7 +9,7 @@ const ROLES: Readonly<Record<string, string>> = {
   learner: "Learner",
 };
 
-export const stage: Pick<Words["text"], "volume" | "stage" | "pocket" | "pod" | "ledger"> = {
+export const stage: Pick<Translations["text"], "volume" | "stage" | "pocket" | "pod" | "ledger"> = {
   volume: {
     title: "Volumes",
     size: "Größe",

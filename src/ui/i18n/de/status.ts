@@ -1,7 +1,7 @@
 /** German messages for the health summary and story bar. */
-import type { Words } from "../text";
+import type { Translations } from "../text";
 
-export const status: Pick<Words["text"], "health" | "story"> = {
+export const status: Pick<Translations["text"], "health" | "story"> = {
   health: {
     users: "Nutzer sehen Fehler",
     shutOut: (policies) => `Nutzer ausgesperrt durch Policy: ${policies}`,

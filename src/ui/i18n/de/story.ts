@@ -1,8 +1,8 @@
 /** German story captions. */
 import type { CaptionMessages } from "../../../scene/tellings";
 import { controllerName } from "../controllers";
-import type { Story, Words } from "../en/story";
-import { deedIn } from "../deed-words";
+import type { StoryMessages, CaptionLines } from "../en/story";
+import { formatUserAction } from "../deed-words";
 import { refusalReason, schedulerReasons, type RefusalReason } from "../refusal";
 import { exactSpanText } from "../units";
 import { faultCaptions } from "./faults";
@@ -22,7 +22,11 @@ function all(names: readonly string[]): string {
   return each.length < 2 ? (each[0] ?? "") : `${each.slice(0, -1).join(", ")} und ${each.at(-1)}`;
 }
 
-const settled = ({ names, wants: [want = 0], gaps = [] }: CaptionMessages["deployments-done"]): Words => {
+const settled = ({
+  names,
+  wants: [want = 0],
+  gaps = [],
+}: CaptionMessages["deployments-done"]): CaptionLines => {
   const [name, gap] = [all(names), gaps[0]];
   const after = gap ? `, nach ${exactSpanText(Math.max(1e5, ...gaps.map(({ took }) => took)))}.` : ".";
   if (names.length > 1) return `${name} sind wie gewünscht${gap ? after : ": Alle ihre Pods sind bereit."}`;
@@ -38,7 +42,7 @@ const settled = ({ names, wants: [want = 0], gaps = [] }: CaptionMessages["deplo
 };
 
 /** Wessen Fehler es war, wenn nicht der des Clusters. */
-const blamed = (sentence: string, isFault = false): Words =>
+const blamed = (sentence: string, isFault = false): CaptionLines =>
   isFault
     ? [
         sentence,
@@ -46,7 +50,7 @@ const blamed = (sentence: string, isFault = false): Words =>
       ]
     : sentence;
 
-const patience = (seconds: number): string =>
+const formatWait = (seconds: number): string =>
   seconds > 0 && seconds % 60 === 0
     ? `${seconds / 60} ${seconds === 60 ? "Minute" : "Minuten"}`
     : `${seconds} s`;
@@ -77,7 +81,7 @@ const waiting = (said: string, noMajority = false): string | [string, string] =>
 const ofFault = ({ fault, target }: CaptionMessages["fault-began"], phase: "began" | "ended"): string =>
   faultCaptions[fault][phase].replace("%", target.replace(/(.*?)\/(.*)/, "$2 auf $1"));
 
-const tellings: Story["tellings"] = {
+const captionMessages: StoryMessages["tellings"] = {
   "you-cut-power": ({ host }) => `Du hast den Stecker von ${host} gezogen.`,
   "you-gave-power": ({ host }) => `Du hast ${host} wieder Strom gegeben.`,
   "you-killed-process": ({ host, process }) => `Du hast ${process} auf ${host} beendet.`,
@@ -103,7 +107,7 @@ const tellings: Story["tellings"] = {
   "you-sent": ({ client, method, path, deed, noMajority }) =>
     waiting(
       deed
-        ? `Du hast gewählt: ${deedIn(deed, views)}`
+        ? `Du hast gewählt: ${formatUserAction(deed, views)}`
         : client
           ? `${client} hat ${method} ${path} gesendet`
           : `Du hast ${method} ${path} gesendet`,
@@ -234,7 +238,7 @@ const tellings: Story["tellings"] = {
   "node-tainted": ({ host, seconds }) => [
     `${host} hat einen Taint: NoExecute.`,
     `Seine Pods werden entfernt, wenn ihre Toleration ` +
-      `abläuft${seconds === undefined ? "" : `, die ersten nach ${patience(seconds)}`}. ` +
+      `abläuft${seconds === undefined ? "" : `, die ersten nach ${formatWait(seconds)}`}. ` +
       "Bis dahin kann der Node zurückkommen.",
   ],
   "node-untainted": ({ host }) => `${host} hat den Taint NoExecute nicht mehr: Die Pods dürfen bleiben.`,
@@ -303,7 +307,7 @@ const tellings: Story["tellings"] = {
   ],
   "pods-done": ({ pods }) => `${these(pods)} ${by(pods, "hat", "haben")} die Arbeit erledigt.`,
   "pods-evicted": ({ pods, host, seconds }) => [
-    `${host} ist seit ${patience(seconds)} NotReady: ${these(pods)} ${by(pods, "wird", "werden")} entfernt.`,
+    `${host} ist seit ${formatWait(seconds)} NotReady: ${these(pods)} ${by(pods, "wird", "werden")} entfernt.`,
     by(
       pods,
       "Der Taint-Eviction-Controller löscht ihn über die API. " +
@@ -404,8 +408,8 @@ const tellings: Story["tellings"] = {
   ],
 };
 
-export const story: Story = {
-  tellings,
+export const story: StoryMessages = {
+  tellings: captionMessages,
   who: /^(?:Du|Nutzer|Einige Nutzer|Die Lektion|Die Cloud)\b/,
   standIn: (old, now) => `${old} gibt es in diesem Cluster nicht; ${now} steht dafür.`,
 };

@@ -1,13 +1,13 @@
 /** Core German UI messages. */
-import type { Words } from "../text";
-import { compare, keep, situations } from "./keep";
+import type { Translations } from "../text";
+import { compare, sharing, situations } from "./keep";
 import { panels } from "./panels";
 import { plural } from "./plural";
 import { status } from "./status";
 import { selected } from "./selected";
 import { stage } from "./stage";
 
-export const text: Words["text"] = {
+export const text: Translations["text"] = {
   ...panels,
   ...status,
   ...selected,
@@ -45,7 +45,7 @@ export const text: Words["text"] = {
   },
 
   compare,
-  keep,
+  keep: sharing,
   situations,
 
   top: {

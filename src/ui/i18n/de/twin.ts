@@ -1,7 +1,7 @@
 /** German messages for imported clusters. */
-import type { TwinWords } from "../en/twin";
+import type { TwinMessages } from "../en/twin";
 
-export const twin: TwinWords = {
+export const twin: TwinMessages = {
   own: "Dein eigener Cluster",
   how: "Dieser Befehl schreibt ihn in eine Datei. Zieh sie hierher. Nichts verlässt diesen Tab.",
   copy: "Kopieren",

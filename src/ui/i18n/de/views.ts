@@ -1,10 +1,10 @@
 /** German descriptions of user actions and entity states. */
-import type { Words } from "../text";
+import type { Translations } from "../text";
 import { faultCaptions } from "./faults";
 
 const other = (host: string): string => (host === "*" ? "alle anderen" : host);
 
-const deeds: Words["views"]["deeds"] = {
+const actionMessages: Translations["views"]["deeds"] = {
   "power-off": ({ host }) => `${host} ausschalten`,
   "power-on": ({ host }) => `${host} einschalten`,
   crash: ({ what, hangs }) => (hangs ? `${what} zum Hängen bringen` : `${what} abstürzen lassen`),
@@ -39,8 +39,8 @@ const deeds: Words["views"]["deeds"] = {
 };
 
 /** Formatters for the scene's message keys and values. */
-export const views: Words["views"] = {
-  deeds,
+export const views: Translations["views"] = {
+  deeds: actionMessages,
   detail: {
     watches: (watches, revision) => `${watches} ${watches === 1 ? "Watch" : "Watches"} · Rev ${revision}`,
     queue: (length) => `Warteschlange ${length}`,

@@ -1,7 +1,7 @@
 /** German messages for the "Why" view. */
 import type { PolicyPeerView } from "../../../scene/why/reasons";
 import { story } from "./story";
-import type { WhyWords } from "../en/why";
+import type { WhyMessages } from "../en/why";
 import { bytesText, coresText, spanText } from "../units";
 import { plural } from "./plural";
 
@@ -23,7 +23,7 @@ function peerText({ pods, namespaces, block, except = [] }: PolicyPeerView): str
   return namespaces === "" ? `${who} aus jedem Namespace` : `${who} aus Namespaces mit ${namespaces}`;
 }
 
-const reasons: WhyWords["reasons"] = {
+const reasons: WhyMessages["reasons"] = {
   "no-power": ({ host }) => `${host} hat keinen Strom.`,
   "cut-off": ({ host }) => `${host} ist von allen anderen abgeschnitten.`,
   barred: ({ host }) => `Die Firewall von ${host} lässt die Maschine nicht zur API.`,
@@ -199,7 +199,7 @@ const reasons: WhyWords["reasons"] = {
   "users-served": () => "Alle Anfragen werden beantwortet.",
 };
 
-const acts: WhyWords["acts"] = {
+const acts: WhyMessages["acts"] = {
   started: () => "Ist gestartet.",
   elected: () => "Hat die Führung übernommen.",
   resigned: () => "Hat die Führung abgegeben.",
@@ -221,7 +221,7 @@ const acts: WhyWords["acts"] = {
   endpoints: () => "Die Liste seiner Pods hat sich geändert.",
 };
 
-export const why: WhyWords = {
+export const why: WhyMessages = {
   acts,
   last: (ago) => `Zuletzt, vor ${ago}:`,
   relations: {

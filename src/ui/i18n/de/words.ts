@@ -1,15 +1,15 @@
 /** The complete German translation. */
-import type { Words } from "../text";
+import type { Translations } from "../text";
 import { browser } from "./browser";
 import { classroom } from "./classroom";
-import { desk } from "./console";
+import { teacherConsole } from "./console";
 import { exporting } from "./exporting";
 import { faults } from "./faults";
-import { futures } from "./futures";
+import { scenarios } from "./futures";
 import { gap } from "./gap";
 import { inside } from "./inside/words";
 import { lessonFiles } from "./lesson-files";
-import { keeping } from "./keeping";
+import { persistence } from "./keeping";
 import { legend } from "./legend";
 import { lessons } from "./lessons";
 import { objects } from "./objects";
@@ -23,7 +23,7 @@ import { twin } from "./twin";
 import { views } from "./views";
 import { why } from "./why";
 
-export const german: Words = {
+export const german: Translations = {
   text,
   views,
   phrases,
@@ -41,9 +41,9 @@ export const german: Words = {
   faults,
   gap,
   exporting,
-  desk,
+  desk: teacherConsole,
   twin,
   browser,
-  keeping,
-  futures,
+  keeping: persistence,
+  futures: scenarios,
 };

@@ -26,4 +26,4 @@ export const browser = {
   logIn: "Log in",
 };
 
-export type BrowserWords = typeof browser;
+export type BrowserMessages = typeof browser;

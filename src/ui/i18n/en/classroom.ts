@@ -1,5 +1,5 @@
 /** English messages for classroom mode, loaded with that feature. */
-const people = (count: number): string => `${count} ${count === 1 ? "device" : "devices"}`;
+const deviceCount = (count: number): string => `${count} ${count === 1 ? "device" : "devices"}`;
 
 export const classroom = {
   /** On the stage of the teacher. */
@@ -9,7 +9,9 @@ export const classroom = {
   browser: "In any browser, without an account",
   close: "Close",
   there: (follow: number, alone: number) =>
-    alone === 0 ? `${people(follow)} here` : `${people(follow + alone)} here, ${alone} trying it alone`,
+    alone === 0
+      ? `${deviceCount(follow)} here`
+      : `${deviceCount(follow + alone)} here, ${alone} trying it alone`,
   show: (answered: number) => `Show the answers (${answered})`,
   bringBack: "Bring all back",
   elsewhere: "Another window leads the class.",
@@ -65,4 +67,4 @@ export const classroom = {
   asked: "A question:",
   answeredNews: "The class has answered.",
 };
-export type ClassroomWords = typeof classroom;
+export type ClassroomMessages = typeof classroom;

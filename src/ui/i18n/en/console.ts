@@ -1,5 +1,5 @@
 /** English messages for the teacher's console, loaded with it. */
-export const desk = {
+export const teacherConsole = {
   title: "Teacher's console",
   place: (step: number, steps: number) => `step ${step} of ${steps}`,
   phases: {
@@ -53,4 +53,4 @@ export const desk = {
     "The stage shows your own cluster. It stays on that machine: neither the class nor this console can see it.",
   reload: "Reload",
 };
-export type DeskWords = typeof desk;
+export type TeacherConsoleMessages = typeof teacherConsole;

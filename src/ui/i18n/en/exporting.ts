@@ -17,4 +17,4 @@ export const exporting = {
   saved: "The handout is saved. Open the file to print it.",
 };
 
-export type ExportWords = typeof exporting;
+export type ExportMessages = typeof exporting;

@@ -1,6 +1,6 @@
 /** English messages for the "Break…" menu and fault indicators. % is the target. */
 
-export type FaultWords = typeof faults;
+export type FaultMessages = typeof faults;
 
 export const faults = {
   "process-frozen": {

@@ -10,7 +10,7 @@ import type { Question } from "../../../futures/questions";
 import { exactSpanText as span } from "../units";
 import { plural } from "./plural";
 
-type Words<T> = { readonly [K in keyof T]: (values: T[K]) => string };
+type Formatters<T> = { readonly [K in keyof T]: (values: T[K]) => string };
 
 /** "velero"; "velero and 2 others". */
 const who = (names: readonly string[]): string => {
@@ -21,7 +21,7 @@ const who = (names: readonly string[]): string => {
 const is = (names: readonly string[]): string => (names.length === 1 ? "is" : "are");
 const short = (missing: number): string => (missing === 1 ? "one replica" : `up to ${missing} replicas`);
 
-export const futures = {
+export const scenarios = {
   title: "What if…",
   /** Stands before the questions. */
   whatIf: "What if",
@@ -156,7 +156,7 @@ export const futures = {
     "no-verdict": () => "No verdict",
     "not-run": () => "Not tried",
     nothing: () => "No workload is affected",
-  } satisfies Words<Findings>,
+  } satisfies Formatters<Findings>,
   grounds: {
     "one-copy": () => "It has one replica.",
     together: ({ copies }) =>
@@ -208,7 +208,7 @@ export const futures = {
     cordoned: ({ hosts }) =>
       `Tried with ${hosts.join(", ")} cordoned, as a new pod may land on another machine.`,
     said: ({ text }) => text,
-  } satisfies Words<Omit<FindingReasons, "why">>,
+  } satisfies Formatters<Omit<FindingReasons, "why">>,
 };
 
-export type FutureWords = typeof futures;
+export type ScenarioMessages = typeof scenarios;

@@ -3,9 +3,9 @@ import type { Stretch } from "../../../scene/gap/types";
 import type { CaptionKey } from "../../../scene/tellings";
 
 /** Long and short labels. `took` is the elapsed time; `seconds` is a toleration's duration. */
-type StretchWords = (took: string, seconds: number) => readonly [long: string, short: string];
+type StretchLabels = (took: string, seconds: number) => readonly [long: string, short: string];
 
-const stretches: Readonly<Record<Stretch["key"], StretchWords>> = {
+const stretches: Readonly<Record<Stretch["key"], StretchLabels>> = {
   unnoticed: (took) => [`unnoticed ${took}`, "unnoticed"],
   toleration: (_, seconds) => [
     `Kubernetes waits ${seconds} s: the machine may come back`,
@@ -85,4 +85,4 @@ export const gap = {
   forgotten: "earlier changes are forgotten",
 };
 
-export type GapWords = typeof gap;
+export type GapMessages = typeof gap;

@@ -1,6 +1,6 @@
 /** English messages for "Keep and share" and the starting situations. */
 
-export const keep = {
+export const sharing = {
   title: "Keep and share",
   sendFile: "Send others the file.",
   onlyHere: "It opens on this computer only.",

@@ -1,7 +1,7 @@
 /** English messages for saving, opening and sharing sessions. */
 import { plural } from "./plural";
 
-export const keeping = {
+export const persistence = {
   nameOf: (name: string) => `Name of the session ${name}`,
   unnamed: "no name yet",
   link: "A link to this moment",
@@ -57,4 +57,4 @@ export const keeping = {
   noPicture: "The browser could not draw a picture.",
 };
 
-export type KeepWords = typeof keeping;
+export type PersistenceMessages = typeof persistence;

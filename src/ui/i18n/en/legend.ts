@@ -74,4 +74,4 @@ export const legend = {
   },
 };
 
-export type LegendWords = typeof legend;
+export type LegendMessages = typeof legend;

@@ -2,10 +2,10 @@
 import type { Problems } from "../../../lessons/format/problem";
 import { plural } from "./plural";
 
-type ProblemWords = { readonly [K in keyof Problems]: (values: Problems[K]) => string };
+type ProblemMessages = { readonly [K in keyof Problems]: (values: Problems[K]) => string };
 
 /** Suggests the closest name, or lists the valid ones. */
-const meant = (near: string, known = ""): string =>
+const suggestion = (near: string, known = ""): string =>
   near === "" ? known && `there are ${known}` : `did you mean "${near}"?`;
 
 /** What there is, and what there should be. */
@@ -137,7 +137,7 @@ export const lessons = {
   file: "Save as a file",
   nothing: "nothing",
   /** `near`: a name that is like it, or "". */
-  absent: (name: string, near: string) => `there is no "${name}" now${near && `; ${meant(near)}`}`,
+  absent: (name: string, near: string) => `there is no "${name}" now${near && `; ${suggestion(near)}`}`,
   begins: "checked when you are at this step",
   problem: (line: number) => `line ${line}: `,
   problems: {
@@ -146,8 +146,9 @@ export const lessons = {
     "other-format": ({ format }) => `format ${format} is not known here; this page plays format 1`,
     "missing-field": ({ field }) => `"${field}:" is missing between the lines ---`,
     "wrong-field": ({ field, takes }) => `"${field}" takes ${takes}`,
-    "unknown-field": ({ field, near, known }) => `"${field}" is not known; ${meant(near, known)}`,
-    "unknown-block": ({ block, near, known }) => `a block "${block}" is not known; ${meant(near, known)}`,
+    "unknown-field": ({ field, near, known }) => `"${field}" is not known; ${suggestion(near, known)}`,
+    "unknown-block": ({ block, near, known }) =>
+      `a block "${block}" is not known; ${suggestion(near, known)}`,
     "open-block": ({ block }) => `the block "${block}" has no end: put a line \`\`\` after it`,
     "second-block": ({ block }) => `the step has a block "${block}" already; a new step begins with ##`,
     "no-answers": () => "a question needs at least two answers, each as: - [ ] text",
@@ -156,9 +157,9 @@ export const lessons = {
     "no-condition": ({ text }) =>
       `"${text.slice(0, 60)}" needs a condition in code at its end, as \`web.ready is 3\``,
     "wrong-condition": ({ text, at, near }) =>
-      `"${text}" cannot be read at "${at}"; ${meant(near) || "it should be like: web.ready is 3"}`,
+      `"${text}" cannot be read at "${at}"; ${suggestion(near) || "it should be like: web.ready is 3"}`,
     "unknown-property": ({ text, property, near, known }) =>
-      `"${text}": there is no "${property}"; ${meant(near, known)}`,
+      `"${text}": there is no "${property}"; ${suggestion(near, known)}`,
     "wrong-value": ({ text, value, takes }) =>
       `"${text}" can never be so: ${
         {
@@ -169,7 +170,7 @@ export const lessons = {
         }[takes]
       }`,
     "unknown-move": ({ text, near }) =>
-      `"${text}" is no move; ${meant(near) || "what is typed at the terminal begins with $"}`,
+      `"${text}" is no move; ${suggestion(near) || "what is typed at the terminal begins with $"}`,
     "wrong-wait": ({ text }) => `"${text}" is no time; write 10 min, or up to 10 min`,
     "incident-shape": () => 'an incident has exactly one step, and a block "check" in it',
     "no-steps": () => "there is no text after the second ---",
@@ -177,8 +178,8 @@ export const lessons = {
       `the file has ${length} characters, and a lesson at most ${most}: is it the right file?`,
     "long-text": ({ length, most }) =>
       `this text has ${length} characters, and can have ${most}: make several steps of it`,
-  } satisfies ProblemWords as ProblemWords,
+  } satisfies ProblemMessages as ProblemMessages,
   yes: "yes",
   no: "no",
 };
-export type LessonWords = typeof lessons;
+export type LessonMessages = typeof lessons;

@@ -46,4 +46,4 @@ export const objects = {
   orphan: "Delete, but keep what it owns",
 };
 
-export type ObjectsWords = typeof objects;
+export type ObjectsMessages = typeof objects;

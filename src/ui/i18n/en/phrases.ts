@@ -2,7 +2,7 @@
 import type { Noun, Phrases, FixedPhrase } from "../../../scene/phrases";
 import { plural } from "./plural";
 
-export interface PhraseWords {
+export interface PhraseMessages {
   /** Short ones are their own key in English. */
   readonly sayings: Readonly<Record<FixedPhrase, string>> | null;
   readonly phrases: { readonly [K in keyof Phrases]: (...values: Phrases[K]) => string };
@@ -15,7 +15,7 @@ const counted = (count: number, noun: Noun): string => {
   return noun === "address" ? `${count} addresses` : `${count} ${noun}s`;
 };
 
-export const phrases: PhraseWords = {
+export const phrases: PhraseMessages = {
   sayings: null,
   phrases: {
     data: (text) => text,

@@ -10,8 +10,8 @@ interface Arrow {
 }
 
 /** The sentence, and the smaller line. */
-type Saying = (arrow: Arrow) => readonly [string, string];
-type SaidKey =
+type ArrowCaption = (arrow: Arrow) => readonly [string, string];
+type ArrowCaptionKey =
   | RaftKey
   | WaitKey
   | "unbound"
@@ -74,7 +74,7 @@ const labels: Readonly<Record<Exclude<LabelKey, "raw" | "told">, (name: string, 
   time: () => "time passes",
 };
 
-const byKind: Readonly<Record<RowKind, Saying>> = {
+const byKind: Readonly<Record<RowKind, ArrowCaption>> = {
   write: ({ from, what }) => [`${from} writes: ${what}.`, "The API server stores it in etcd."],
   request: ({ from, to, what }) => [`${from} asks ${to}.`, what],
   answer: ({ from, to, what }) => [`${from} answers ${to}.`, what],
@@ -84,7 +84,7 @@ const byKind: Readonly<Record<RowKind, Saying>> = {
 };
 
 /** Of a wait, `value` is its length. */
-const byLabel: Readonly<Record<SaidKey, Saying> & Partial<Record<LabelKey, Saying>>> = {
+const byLabel: Readonly<Record<ArrowCaptionKey, ArrowCaption> & Partial<Record<LabelKey, ArrowCaption>>> = {
   unbound: ({ to }) => [
     `${to} finds a pod without a node.`,
     "It watches all pods, and places those that have none.",
@@ -204,4 +204,4 @@ export const sequence = {
   next: "Next row",
 };
 
-export type SequenceWords = typeof sequence;
+export type SequenceMessages = typeof sequence;

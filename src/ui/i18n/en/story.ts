@@ -1,22 +1,22 @@
 /** English story captions: a sentence for the stage, and an optional detail line. */
 import type { CaptionKey, CaptionMessages } from "../../../scene/tellings";
 import { controllerName } from "../controllers";
-import { deedIn } from "../deed-words";
+import { formatUserAction } from "../deed-words";
 import { refusalReason, schedulerReasons, type RefusalReason } from "../refusal";
 import { exactSpanText } from "../units";
 import { faultCaptions } from "./fault-captions";
 import { plural } from "./plural";
 import { views } from "./views";
 
-export type Words = string | readonly [sentence: string, more: string];
+export type CaptionLines = string | readonly [sentence: string, more: string];
 
-export type Wording<K extends CaptionKey, Said> = (
+export type CaptionFormatter<K extends CaptionKey, Output> = (
   values: CaptionMessages[K],
   byAutoscaler?: boolean,
-) => Said;
+) => Output;
 
-export interface Story {
-  readonly tellings: { readonly [K in CaptionKey]: Wording<K, Words> };
+export interface StoryMessages {
+  readonly tellings: { readonly [K in CaptionKey]: CaptionFormatter<K, CaptionLines> };
   /** Who has no name in the values, and stands at the beginning. */
   readonly who: RegExp;
   /** Shown when a command's target has a different name in this run. */
@@ -36,7 +36,7 @@ function all(names: readonly string[]): string {
   return each.length < 2 ? (each[0] ?? "") : `${each.slice(0, -1).join(", ")} and ${each.at(-1)}`;
 }
 
-function settled({ names, wants: [want = 0], gaps = [] }: CaptionMessages["deployments-done"]): Words {
+function settled({ names, wants: [want = 0], gaps = [] }: CaptionMessages["deployments-done"]): CaptionLines {
   const [name, gap] = [all(names), gaps[0]];
   const after = gap ? `, after ${exactSpanText(Math.max(1e5, ...gaps.map(({ took }) => took)))}.` : ".";
   if (names.length > 1) return `${name} are as desired${gap ? after : ": all their pods are ready."}`;
@@ -51,7 +51,7 @@ function settled({ names, wants: [want = 0], gaps = [] }: CaptionMessages["deplo
 }
 
 /** Whose fault it was that a program ended, if it was not the cluster's. */
-const blamed = (sentence: string, isFault = false): Words =>
+const blamed = (sentence: string, isFault = false): CaptionLines =>
   isFault
     ? [
         sentence,
@@ -60,7 +60,7 @@ const blamed = (sentence: string, isFault = false): Words =>
     : sentence;
 
 /** 300: "5 minutes"; 45: "45 s". */
-const patience = (seconds: number): string =>
+const formatWait = (seconds: number): string =>
   seconds > 0 && seconds % 60 === 0 ? `${seconds / 60} minute${seconds === 60 ? "" : "s"}` : `${seconds} s`;
 
 const deleter = (by: string): string => (by === "" ? "cluster" : `${controllerName(by)} controller`);
@@ -91,7 +91,7 @@ const waiting = (said: string, noMajority = false): string | [string, string] =>
 const ofFault = ({ fault, target }: CaptionMessages["fault-began"], phase: "began" | "ended"): string =>
   faultCaptions[fault][phase].replace("%", target.replace(/(.*?)\/(.*)/, "$2 on $1"));
 
-const tellings: Story["tellings"] = {
+const captionMessages: StoryMessages["tellings"] = {
   "you-cut-power": ({ host }) => `You pulled the plug of ${host}.`,
   "you-gave-power": ({ host }) => `You gave ${host} its power back.`,
   "you-killed-process": ({ host, process }) => `You killed ${process} on ${host}.`,
@@ -108,7 +108,7 @@ const tellings: Story["tellings"] = {
     waiting(`${byLesson ? "The lesson" : "You"} typed: ${line}`, noMajority),
   "you-sent": ({ client, method, path, deed, noMajority }) =>
     waiting(
-      deed ? `You chose: ${deedIn(deed, views)}` : `${client || "You"} sent ${method} ${path}`,
+      deed ? `You chose: ${formatUserAction(deed, views)}` : `${client || "You"} sent ${method} ${path}`,
       noMajority,
     ),
   "you-did": () => "You repeated an earlier action.",
@@ -225,7 +225,7 @@ const tellings: Story["tellings"] = {
   "node-tainted": ({ host, seconds }) => [
     `${host} is tainted: NoExecute.`,
     `Its pods are evicted when their toleration ` +
-      `ends${seconds === undefined ? "" : `, the first after ${patience(seconds)}`}.`,
+      `ends${seconds === undefined ? "" : `, the first after ${formatWait(seconds)}`}.`,
   ],
   "node-untainted": ({ host }) => `${host} lost its NoExecute taint: its pods may stay.`,
 
@@ -289,7 +289,7 @@ const tellings: Story["tellings"] = {
   ],
   "pods-done": ({ pods }) => `${these(pods)} ${it(pods, "has done its", "have done their")} work.`,
   "pods-evicted": ({ pods, host, seconds }) => [
-    `${host} has been NotReady for ${patience(seconds)}: ${it(pods, "", "its ")}${these(pods)} ${are(pods)} evicted.`,
+    `${host} has been NotReady for ${formatWait(seconds)}: ${it(pods, "", "its ")}${these(pods)} ${are(pods)} evicted.`,
     "The taint eviction controller deletes " +
       it(
         pods,
@@ -388,8 +388,8 @@ const tellings: Story["tellings"] = {
   ],
 };
 
-export const story: Story = {
-  tellings,
+export const story: StoryMessages = {
+  tellings: captionMessages,
   who: /^(?:You|Users|Some users|The lesson|The cloud)\b/,
   standIn: (old, now) => `${old} is not in this cluster; ${now} stands in for it.`,
 };

@@ -1,6 +1,6 @@
 /** Core English UI messages. */
 
-import { compare, keep, situations } from "./keep";
+import { compare, sharing, situations } from "./keep";
 import { panels } from "./panels";
 import { plural } from "./plural";
 import { status } from "./status";
@@ -44,7 +44,7 @@ export const text = {
   },
 
   compare,
-  keep,
+  keep: sharing,
   situations,
 
   top: {

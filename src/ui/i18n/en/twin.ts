@@ -50,4 +50,4 @@ export const twin = {
   } satisfies Record<Guess["key"], string>,
 };
 
-export type TwinWords = typeof twin;
+export type TwinMessages = typeof twin;

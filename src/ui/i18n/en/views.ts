@@ -4,11 +4,11 @@ import type { RowKey } from "../../../scene/inspect-types";
 import type { ActualPod, RolloutBlocker, ProcessRole } from "../../../scene/types";
 import { faultCaptions } from "./fault-captions";
 
-type DeedWords = { readonly [K in keyof UserActionValues]: (values: UserActionValues[K]) => string };
+type ActionMessages = { readonly [K in keyof UserActionValues]: (values: UserActionValues[K]) => string };
 
 const other = (host: string): string => (host === "*" ? "everything" : host);
 
-const deeds: DeedWords = {
+const actionMessages: ActionMessages = {
   "power-off": ({ host }) => `power off ${host}`,
   "power-on": ({ host }) => `power on ${host}`,
   crash: ({ what, hangs }) => `${hangs ? "hang" : "crash"} ${what}`,
@@ -44,7 +44,7 @@ const deeds: DeedWords = {
 
 /** Formatters for the scene's message keys and values. */
 export const views = {
-  deeds,
+  deeds: actionMessages,
   detail: {
     watches: (watches: number, revision: number) => `${watches} watches · rev ${revision}`,
     queue: (length: number) => `queue ${length}`,

@@ -4,9 +4,9 @@ import type { PolicyPeerView, Reasons } from "../../../scene/why/reasons";
 import type { CaptionKey } from "../../../scene/tellings";
 import { bytesText, coresText, spanText } from "../units";
 import { plural } from "./plural";
-import { story, type Wording } from "./story";
+import { story, type CaptionFormatter } from "./story";
 
-export interface WhyWords {
+export interface WhyMessages {
   readonly acts: Readonly<Record<ActKey, (first: string, second: string) => string>>;
   /** What stands before something that is over. */
   readonly last: (ago: string) => string;
@@ -18,7 +18,7 @@ export interface WhyWords {
   /** Replaces "it" in a reason with the pod's name. */
   readonly ofPod: (sentence: string, pod: string) => string;
   /** Root cause clauses for `because`. Only captions that can explain a pod have one. */
-  readonly beginnings: { readonly [K in CaptionKey]?: Wording<K, string> };
+  readonly beginnings: { readonly [K in CaptionKey]?: CaptionFormatter<K, string> };
   /** "Because you pulled the plug of worker-2, 6 min ago." */
   readonly because: (beginning: string, ago: string) => string;
   readonly nothing: string;
@@ -54,7 +54,7 @@ function peerText({ pods, namespaces, block, except = [] }: PolicyPeerView): str
 
 const peersText = (peers: readonly PolicyPeerView[]): string => and(peers.map(peerText));
 
-const reasons: WhyWords["reasons"] = {
+const reasons: WhyMessages["reasons"] = {
   "no-power": ({ host }) => `${host} has no power.`,
   "cut-off": ({ host }) => `${host} is cut off from all others.`,
   barred: ({ host }) => `The firewall of ${host} does not let it reach the API.`,
@@ -222,7 +222,7 @@ const reasons: WhyWords["reasons"] = {
   "users-served": () => "All requests are answered.",
 };
 
-const beginnings: WhyWords["beginnings"] = {
+const beginnings: WhyMessages["beginnings"] = {
   "you-cut-power": ({ host }) => `you pulled the plug of ${host}`,
   "you-removed-worker": ({ host }) => `you removed ${host}`,
   "power-lost": ({ host }) => `${host} lost its power`,
@@ -235,7 +235,7 @@ const beginnings: WhyWords["beginnings"] = {
   "pods-deleted": ({ pods, byYou }) => `${byYou ? "you" : "the cluster"} deleted ${pods.join(", ")}`,
 };
 
-const acts: WhyWords["acts"] = {
+const acts: WhyMessages["acts"] = {
   started: () => "It started.",
   elected: () => "It became the leader.",
   resigned: () => "It stopped leading.",
@@ -257,7 +257,7 @@ const acts: WhyWords["acts"] = {
   endpoints: () => "Its list of pods changed.",
 };
 
-export const why: WhyWords = {
+export const why: WhyMessages = {
   acts,
   last: (ago) => `Last, ${ago} ago:`,
   relations: {

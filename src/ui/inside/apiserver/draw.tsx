@@ -5,7 +5,7 @@
 import type { ReactNode } from "react";
 import type { ApiserverPicture, RequestBrief } from "../../../scene/inside/apiserver-types";
 import type { InsideView } from "../../../scene/inside/types";
-import { insideWords } from "../../i18n/inside";
+import { insideMessages } from "../../i18n/inside";
 import type { Drawing } from "../drawing";
 import { RoundChips, showRound } from "../lists";
 import { Heading, useStation } from "../station";
@@ -15,7 +15,7 @@ import { stationsOf, type GateStation } from "./stations";
 
 const SIGNS = { done: "✓", failed: "✕", waiting: "…", ahead: "", skipped: "" };
 
-const senderOf = ({ client }: RequestBrief): string => client || insideWords().apiserver.you;
+const senderOf = ({ client }: RequestBrief): string => client || insideMessages().apiserver.you;
 const lineOf = ({ verb, resource, name }: RequestBrief): string => `${verb} ${resource} ${name}`;
 const isRefused = ({ status = 0 }: RequestBrief): boolean => status >= 400;
 
@@ -39,8 +39,8 @@ function Gate({ id, outcome, status }: GateStation & Pick<RequestBrief, "status"
   );
 }
 
-function Newest({ view }: { readonly view: InsideView<ApiserverPicture> }): ReactNode {
-  const words = insideWords().apiserver;
+function RecentRequests({ view }: { readonly view: InsideView<ApiserverPicture> }): ReactNode {
+  const words = insideMessages().apiserver;
   return (
     <div className="box newest-requests">
       <Heading title={words.newest} term={words.leftOut} />
@@ -73,7 +73,7 @@ function Newest({ view }: { readonly view: InsideView<ApiserverPicture> }): Reac
 
 export function drawApiserver(view: InsideView<ApiserverPicture>): Drawing {
   const { request, requests } = view.picture;
-  const words = insideWords().apiserver;
+  const words = insideMessages().apiserver;
   const stations = stationsOf(request);
   const chips = requests.map((one) => ({
     ...one,
@@ -92,7 +92,7 @@ export function drawApiserver(view: InsideView<ApiserverPicture>): Drawing {
           <Gate key={station.id} {...station} status={request?.status} />
         ))}
       </div>
-      <Newest view={view} />
+      <RecentRequests view={view} />
       <RoundChips view={view} title={words.requests} rounds={chips} />
     </div>
   );

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { SAMPLE_REQUESTS } from "../../../shared/sample-requests";
 import { attempt } from "../../actions/requests";
-import { insideWords } from "../../i18n/inside";
+import { insideMessages } from "../../i18n/inside";
 import { followAction } from "../../store/inside";
 import { send } from "../../store/session";
 
@@ -9,11 +9,11 @@ import { send } from "../../store/session";
 function sendSample(chosen: string): void {
   const [name, line] = SAMPLE_REQUESTS.find(([one]) => one === chosen) ?? SAMPLE_REQUESTS[0];
   const typed = send({ t: "shell", session: `sample-${name}`, line, width: 80 });
-  attempt(insideWords().apiserver.send, Promise.all([typed, send({ t: "play" }).then(followAction)]));
+  attempt(insideMessages().apiserver.send, Promise.all([typed, send({ t: "play" }).then(followAction)]));
 }
 
 export function SendRequest(): ReactNode {
-  const words = insideWords().apiserver;
+  const words = insideMessages().apiserver;
   return (
     <select
       className="btn"

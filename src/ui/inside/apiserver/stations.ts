@@ -1,7 +1,7 @@
 /** The gates of a request, each with its outcome and caption. */
 import type { GateView, RequestView } from "../../../scene/inside/apiserver-types";
-import { insideWords } from "../../i18n/inside";
-import type { Spoken } from "../../i18n/tell";
+import { insideMessages } from "../../i18n/inside";
+import type { CaptionText } from "../../i18n/tell";
 import type { Station } from "../drawing";
 
 export interface GateStation extends Station {
@@ -18,25 +18,25 @@ const TERMS: readonly (readonly [GateView["id"], string])[] = [
   ["watch", "watch"],
 ];
 
-const NAMED = 4;
+const MAX_NAMES = 4;
 
-const few = (names: readonly string[]): string =>
-  (names.length > NAMED
-    ? [...names.slice(0, NAMED), insideWords().frame.more(names.length - NAMED)]
+const truncatedList = (names: readonly string[]): string =>
+  (names.length > MAX_NAMES
+    ? [...names.slice(0, MAX_NAMES), insideMessages().frame.more(names.length - MAX_NAMES)]
     : names
   ).join(", ");
 
-type Told = readonly [outcome: string, said?: Spoken];
+type GateText = readonly [outcome: string, said?: CaptionText];
 
-function storageOf({ storage, revision, items }: RequestView): Told {
-  const words = insideWords().apiserver;
+function storageOf({ storage, revision, items }: RequestView): GateText {
+  const words = insideMessages().apiserver;
   const source = storage === "written" ? words.stored(revision) : words.sources[storage];
   return [items === undefined ? source : `${words.items(items)}, ${source}`, words.storage[storage]];
 }
 
-function passed(request: RequestView): Record<GateView["id"], Told> {
+function passedGateTexts(request: RequestView): Record<GateView["id"], GateText> {
   const { sender, user, proof, grant, verb, resource, added, watchers, watcherCount } = request;
-  const { said, ...words } = insideWords().apiserver;
+  const { said, ...words } = insideMessages().apiserver;
   return {
     authentication: [
       sender === user ? words.known(user, proof) : words.actsAs(sender, user),
@@ -46,18 +46,18 @@ function passed(request: RequestView): Record<GateView["id"], Told> {
       grant ? words.grants[grant.by](grant.name) : words.yes,
       said.authorization(verb, resource),
     ],
-    mutation: [words.added(few(added)), said.mutation(added.length)],
+    mutation: [words.added(truncatedList(added)), said.mutation(added.length)],
     validation: [words.yes, said.validation],
     admission: [words.yes, said.admission],
     storage: storageOf(request),
-    watch: [few(watchers) || words.nobody, said.watch(watcherCount)],
+    watch: [truncatedList(watchers) || words.nobody, said.watch(watcherCount)],
   };
 }
 
-function toldAt({ id, state }: GateView, request: RequestView): Told {
+function gateText({ id, state }: GateView, request: RequestView): GateText {
   const { hindrance: why = "other", plugin, message } = request;
-  const words = insideWords().apiserver;
-  if (state === "done") return passed(request)[id];
+  const words = insideMessages().apiserver;
+  if (state === "done") return passedGateTexts(request)[id];
   // The line above the gates names the object already.
   const reason = message.replace(/^\S+ (?:"[^"]*" )?is (?:forbidden|invalid): /, "");
   if (state === "failed") return [reason, why === "plugin" ? words.byPlugin(plugin) : words.refused[why]];
@@ -66,10 +66,10 @@ function toldAt({ id, state }: GateView, request: RequestView): Told {
 }
 
 export function stationsOf(request: RequestView | undefined): GateStation[] {
-  const words = insideWords().apiserver;
+  const words = insideMessages().apiserver;
   return TERMS.map(([id, term]) => {
     const gate = request?.gates.find((one) => one.id === id) ?? { id, state: "ahead" };
-    const [outcome = "", said] = request ? toldAt(gate, request) : [];
+    const [outcome = "", said] = request ? gateText(gate, request) : [];
     const heading =
       id === "storage" && request?.isRead
         ? { title: words.lookUp, term: "watch cache, etcd" }

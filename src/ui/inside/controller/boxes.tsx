@@ -2,9 +2,9 @@
 import type { ReactNode } from "react";
 import type { ControllerPicture, SyncView } from "../../../scene/inside/controller-types";
 import type { AddressDiff } from "../../../shared/address-diff";
-import { insideWords } from "../../i18n/inside";
+import { insideMessages } from "../../i18n/inside";
 import { phraseText } from "../../i18n/views";
-import { Few } from "../lists";
+import { TruncatedList } from "../lists";
 import { useStation } from "../station";
 import { hasFailed } from "./stations";
 
@@ -12,30 +12,30 @@ interface SyncProps {
   readonly sync: SyncView;
 }
 
-const MOST_SQUARES = 24;
+const MAX_SQUARES = 24;
 
-type Look = "wanted" | "ready" | "unready" | "missing" | "surplus";
+type SquareStyle = "wanted" | "ready" | "unready" | "missing" | "surplus";
 
 function Squares({
   count,
   lookOf,
 }: {
   readonly count: number;
-  readonly lookOf: (at: number) => Look;
+  readonly lookOf: (at: number) => SquareStyle;
 }): ReactNode {
   return (
     <div className="tally" data-many={count > 5} aria-hidden>
-      <Few most={MOST_SQUARES} total={count}>
-        {Array.from({ length: Math.min(count, MOST_SQUARES) }, (_, at) => (
+      <TruncatedList most={MAX_SQUARES} total={count}>
+        {Array.from({ length: Math.min(count, MAX_SQUARES) }, (_, at) => (
           <i key={at} data-tally={lookOf(at)} />
         ))}
-      </Few>
+      </TruncatedList>
     </div>
   );
 }
 
-export function OwnCopy({ sync: { copies, members, memberCount, revision } }: SyncProps): ReactNode {
-  const words = insideWords().controller;
+export function CacheBox({ sync: { copies, members, memberCount, revision } }: SyncProps): ReactNode {
+  const words = insideMessages().controller;
   const sets = members
     .filter(({ replicas }) => replicas !== undefined)
     .toSorted((a, b) => (b.replicas ?? 0) - (a.replicas ?? 0));
@@ -80,12 +80,12 @@ export function OwnCopy({ sync: { copies, members, memberCount, revision } }: Sy
   );
 }
 
-export function ToDo({
+export function QueueBox({
   picture: { sync, waiting, backoff },
 }: {
   readonly picture: ControllerPicture;
 }): ReactNode {
-  const words = insideWords().controller;
+  const words = insideMessages().controller;
   return (
     <>
       {sync?.queue && (
@@ -103,13 +103,13 @@ export function ToDo({
         </small>
       )}
       {waiting > 0 && <em>{words.waiting(waiting)}</em>}
-      <Few most={1}>
+      <TruncatedList most={1}>
         {backoff.map(({ name, after }) => (
           <small key={name} className="bad">
             {words.backoff(name, after)}
           </small>
         ))}
-      </Few>
+      </TruncatedList>
     </>
   );
 }
@@ -117,7 +117,7 @@ export function ToDo({
 const CHANGE_SIGNS = { added: "+", removed: "−", kept: "\u00a0" };
 
 function Addresses({ diff: { want, have, total, sample } }: { readonly diff: AddressDiff }): ReactNode {
-  const words = insideWords().controller;
+  const words = insideMessages().controller;
   return (
     <>
       <b>
@@ -125,20 +125,20 @@ function Addresses({ diff: { want, have, total, sample } }: { readonly diff: Add
       </b>
       <div className="object">
         <small>{words.readyAddresses}</small>
-        <Few most={total > sample.length ? sample.length - 1 : total} total={total}>
+        <TruncatedList most={total > sample.length ? sample.length - 1 : total} total={total}>
           {sample.map(({ ip, change }) => (
             <span key={ip} data-address={change}>
               {CHANGE_SIGNS[change]} {ip}
             </span>
           ))}
-        </Few>
+        </TruncatedList>
       </div>
     </>
   );
 }
 
-export function Compare({ sync: { addresses, silence, counts, compared, acts } }: SyncProps): ReactNode {
-  const words = insideWords().controller;
+export function CompareBox({ sync: { addresses, silence, counts, compared, acts } }: SyncProps): ReactNode {
+  const words = insideMessages().controller;
   if (!useStation("compare").isReached) return null;
   if (addresses) return <Addresses diff={addresses} />;
   if (silence) {
@@ -193,13 +193,13 @@ export function Compare({ sync: { addresses, silence, counts, compared, acts } }
   );
 }
 
-export function Act({ sync: { compared, acts, unlisted } }: SyncProps): ReactNode {
-  const words = insideWords().controller;
+export function ActBox({ sync: { compared, acts, unlisted } }: SyncProps): ReactNode {
+  const words = insideMessages().controller;
   if (!useStation("act").isReached) return null;
   return (
     <>
       {(compared ?? acts.length === 0) && <span>{phraseText(compared?.action ?? "nothing")}</span>}
-      <Few most={2} total={acts.length + unlisted}>
+      <TruncatedList most={2} total={acts.length + unlisted}>
         {acts.map((act) => (
           <small
             key={`${act.line} ${act.status}`}
@@ -210,7 +210,7 @@ export function Act({ sync: { compared, acts, unlisted } }: SyncProps): ReactNod
             {act.count > 1 && ` ×${act.count}`} → {act.status === 0 ? words.noAnswer : (act.status ?? "…")}
           </small>
         ))}
-      </Few>
+      </TruncatedList>
     </>
   );
 }

@@ -2,19 +2,19 @@
 import type { ReactNode } from "react";
 import type { ControllerPicture, SyncBrief } from "../../../scene/inside/controller-types";
 import type { InsideView } from "../../../scene/inside/types";
-import { insideWords } from "../../i18n/inside";
+import { insideMessages } from "../../i18n/inside";
 import { phraseText } from "../../i18n/views";
 import type { Drawing } from "../drawing";
 import { RoundChips } from "../lists";
-import { Loop, stalledWatch } from "../loop";
+import { Loop, stalledWatchLabel } from "../loop";
 import { Arrow, StationBox, useStation } from "../station";
-import { Act, Compare, OwnCopy, ToDo } from "./boxes";
+import { ActBox, CompareBox, CacheBox, QueueBox } from "./boxes";
 import "./controller.css";
-import { GiveWork, loopName, LoopTabs } from "./loops";
+import { TriggerButton, loopName, LoopTabs } from "./loops";
 import { mainAct, stationsOf } from "./stations";
 
 function labelOf({ name, counts, silence, compared, hasFailed }: SyncBrief): string {
-  const words = insideWords().controller;
+  const words = insideMessages().controller;
   const counted = counts && `${words.want} ${counts.want}, ${words.have} ${counts.have}`;
   const did = silence ? `${silence.age} s` : compared && phraseText(compared.action);
   return `${hasFailed ? "✕ " : ""}${counted ? `${counted}: ${name}` : did ? `${name}: ${did}` : name}`;
@@ -23,7 +23,7 @@ function labelOf({ name, counts, silence, compared, hasFailed }: SyncBrief): str
 function ControllerLoop({ view }: { readonly view: InsideView<ControllerPicture> }): ReactNode {
   const { picture, component, stale } = view;
   const { sync, rounds } = picture;
-  const words = insideWords().controller;
+  const words = insideMessages().controller;
   const main = sync && mainAct(sync);
   const { isReached } = useStation("act");
   const watched = sync?.change
@@ -35,24 +35,28 @@ function ControllerLoop({ view }: { readonly view: InsideView<ControllerPicture>
     <>
       <LoopTabs view={view} />
       <Loop
-        watch={{ station: "watch", label: stale ? stalledWatch(view) : watched, isCut: stale !== undefined }}
+        watch={{
+          station: "watch",
+          label: stale ? stalledWatchLabel(view) : watched,
+          isCut: stale !== undefined,
+        }}
         write={{ station: "act", label: isReached && main?.line }}
         other={(main?.isCloud ?? component === "cloud-controller-manager") ? words.cloudApi : undefined}
       >
         <StationBox id="copy" className="sync">
-          {sync && <OwnCopy sync={sync} />}
+          {sync && <CacheBox sync={sync} />}
         </StationBox>
         <Arrow to="queue" />
         <StationBox id="queue" className="sync">
-          <ToDo picture={picture} />
+          <QueueBox picture={picture} />
         </StationBox>
         <Arrow to="compare" />
         <StationBox id="compare" className="sync">
-          {sync && <Compare sync={sync} />}
+          {sync && <CompareBox sync={sync} />}
         </StationBox>
         <Arrow to="act" />
         <StationBox id="act" className="sync">
-          {sync && <Act sync={sync} />}
+          {sync && <ActBox sync={sync} />}
         </StationBox>
       </Loop>
       <RoundChips
@@ -60,14 +64,14 @@ function ControllerLoop({ view }: { readonly view: InsideView<ControllerPicture>
         title={words.rounds}
         rounds={rounds.map((round) => ({ ...round, label: labelOf(round) }))}
       >
-        <GiveWork view={view} />
+        <TriggerButton view={view} />
       </RoundChips>
     </>
   );
 }
 
 export function drawController(view: InsideView<ControllerPicture>): Drawing {
-  const { said } = insideWords().controller;
+  const { said } = insideMessages().controller;
   const who = loopName(view.loop);
   const [failing] = view.picture.backoff;
   return {

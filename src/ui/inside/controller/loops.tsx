@@ -3,9 +3,9 @@ import type { ReactNode } from "react";
 import type { ControllerPicture } from "../../../scene/inside/controller-types";
 import type { InsideView } from "../../../scene/inside/types";
 import type { HttpRequestSpec } from "../../../worker/protocol/protocol";
-import { ask, attempt } from "../../actions/requests";
+import { requestOrToast, attempt } from "../../actions/requests";
 import { Button } from "../../components/button";
-import { insideWords } from "../../i18n/inside";
+import { insideMessages } from "../../i18n/inside";
 import { text } from "../../i18n/text";
 import { lookInside } from "../../store/inside";
 import { run, send } from "../../store/session";
@@ -32,7 +32,7 @@ export function LoopTabs({ view }: { readonly view: InsideView<ControllerPicture
     loop,
     picture: { loops },
   } = view;
-  const { controller: words, frame } = insideWords();
+  const { controller: words, frame } = insideMessages();
   const others = loops.filter(({ name }) => !WELL_KNOWN.has(name));
   const first = [...WELL_KNOWN.keys()].flatMap((name) => loops.filter((one) => one.name === name));
   const open = (name: string): void => lookInside({ component, host, loop: name });
@@ -88,8 +88,8 @@ const TOKEN_SECRET: HttpRequestSpec = {
 };
 
 /** Triggers a controller that no stage action would wake. */
-export function GiveWork({ view: { component, loop } }: { readonly view: InsideView }): ReactNode {
-  const { makeNamespace, makeSecret } = insideWords().controller;
+export function TriggerButton({ view: { component, loop } }: { readonly view: InsideView }): ReactNode {
+  const { makeNamespace, makeSecret } = insideMessages().controller;
   const button = (label: string, work: () => Promise<unknown>): ReactNode => (
     <Button
       onClick={() =>
@@ -104,8 +104,10 @@ export function GiveWork({ view: { component, loop } }: { readonly view: InsideV
   );
   if (component === "cloud-controller-manager")
     return button(text.menu.addWorker, () => run({ type: "add-worker" }));
-  if (loop === "serviceaccount-controller") return button(makeNamespace, () => ask(makeNamespace, NAMESPACE));
+  if (loop === "serviceaccount-controller")
+    return button(makeNamespace, () => requestOrToast(makeNamespace, NAMESPACE));
   return (
-    loop === "serviceaccount-token-controller" && button(makeSecret, () => ask(makeSecret, TOKEN_SECRET))
+    loop === "serviceaccount-token-controller" &&
+    button(makeSecret, () => requestOrToast(makeSecret, TOKEN_SECRET))
   );
 }

@@ -1,7 +1,7 @@
 /** The five stations of a controller's round, each with its caption. */
 import type { RequestGroupView, SyncView } from "../../../scene/inside/controller-types";
-import { insideWords } from "../../i18n/inside";
-import type { Spoken } from "../../i18n/tell";
+import { insideMessages } from "../../i18n/inside";
+import type { CaptionText } from "../../i18n/tell";
 import { phraseText } from "../../i18n/views";
 import type { Station } from "../drawing";
 
@@ -13,23 +13,26 @@ export const hasFailed = ({ status, line }: RequestGroupView): boolean =>
 export const mainAct = ({ acts }: SyncView): RequestGroupView | undefined =>
   acts.find(({ isCloud }) => isCloud) ?? acts.find(({ line }) => !line.endsWith("/status")) ?? acts[0];
 
-function saidOfCompare({ name, silence, counts, compared, acts }: SyncView, who: string): Spoken {
-  const { said } = insideWords().controller;
+function compareCaption(
+  { name, silence, counts, compared, acts }: SyncView,
+  controllerName: string,
+): CaptionText {
+  const { said } = insideMessages().controller;
   if (silence) return said.silence(name, silence.age, silence.limit, acts.length > 0);
   if (counts && (counts.of !== "replicas" || counts.want !== counts.have))
-    return said[counts.of](who, counts.want, counts.have);
+    return said[counts.of](controllerName, counts.want, counts.have);
   if (compared) return said.compared(phraseText(compared.want), phraseText(compared.have));
   return acts.length > 0 ? said.differs(name) : said.agrees(name);
 }
 
 /** Expands vague actions such as "write it" for use in a headline. */
-function deedOf({ want, action }: NonNullable<SyncView["compared"]>): string {
+function actionSummary({ want, action }: NonNullable<SyncView["compared"]>): string {
   const isVague = typeof action === "string" && /^(?:create|write) (?:it|them)\b/.test(action);
-  return isVague ? insideWords().controller.provide(phraseText(want)) : phraseText(action);
+  return isVague ? insideMessages().controller.provide(phraseText(want)) : phraseText(action);
 }
 
 function actOf(sync: SyncView, isOpen: boolean): Pick<Station, "state" | "said"> {
-  const { said } = insideWords().controller;
+  const { said } = insideMessages().controller;
   const { compared, silence, name, retryAfter, acts } = sync;
   const main = mainAct(sync);
   if (!main) return { state: isOpen ? "ahead" : "skipped" };
@@ -47,13 +50,13 @@ function actOf(sync: SyncView, isOpen: boolean): Pick<Station, "state" | "said">
   if (silence && main.line === "PUT /nodes/status") return { state: "done", said: said.marks(name) };
   if (main.line.endsWith("/status")) return { state: "done", said: said.reports };
   if (sync.counts?.of === "addresses" && /^P(?:UT|ATCH)/.test(main.line))
-    return { state: "done", said: said.acts(insideWords().controller.rewrite, false) };
-  return { state: "done", said: said.acts(compared ? deedOf(compared) : main.line, main.isCloud) };
+    return { state: "done", said: said.acts(insideMessages().controller.rewrite, false) };
+  return { state: "done", said: said.acts(compared ? actionSummary(compared) : main.line, main.isCloud) };
 }
 
-export function stationsOf(sync: SyncView | undefined, who: string, isOpen: boolean): Station[] {
-  const { stations, said } = insideWords().controller;
-  const station = (id: keyof typeof stations, of: (round: SyncView) => Spoken | undefined): Station => {
+export function stationsOf(sync: SyncView | undefined, controllerName: string, isOpen: boolean): Station[] {
+  const { stations, said } = insideMessages().controller;
+  const station = (id: keyof typeof stations, of: (round: SyncView) => CaptionText | undefined): Station => {
     const sentence = sync && of(sync);
     return { id, ...stations[id], state: !sync ? "ahead" : sentence ? "done" : "skipped", said: sentence };
   };
@@ -72,7 +75,7 @@ export function stationsOf(sync: SyncView | undefined, who: string, isOpen: bool
       ({ copies: [copy] }) => copy && said.copy(copy.kind, copy.name, copy.fields !== undefined),
     ),
     station("queue", ({ queue, name }) => queue && said.queue(name)),
-    station("compare", (round) => saidOfCompare(round, who)),
+    station("compare", (round) => compareCaption(round, controllerName)),
     { ...station("act", () => undefined), ...(sync && actOf(sync, isOpen)) },
   ];
 }

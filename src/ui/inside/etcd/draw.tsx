@@ -1,7 +1,7 @@
 /** Inside view of etcd: one entry in every member's log, and the key space of one member. */
 import type { EtcdPicture } from "../../../scene/inside/etcd-types";
 import type { InsideView } from "../../../scene/inside/types";
-import { insideWords } from "../../i18n/inside";
+import { insideMessages } from "../../i18n/inside";
 import type { Drawing } from "../drawing";
 import { RoundChips } from "../lists";
 import { StationBox } from "../station";
@@ -12,7 +12,7 @@ import { labelOf, stationsOf } from "./stations";
 
 export function drawEtcd(view: InsideView<EtcdPicture>): Drawing {
   const { members, rounds, keys, entries } = view.picture;
-  const words = insideWords().etcd;
+  const words = insideMessages().etcd;
   const stations = stationsOf({ ...view.picture, entries: view.round ? entries : [] });
   const isLeaderless = !view.isPast && members.every(({ role }) => role !== "leader");
   const picture = (

@@ -2,9 +2,9 @@
 import type { MouseEvent, ReactNode } from "react";
 import type { KeysView } from "../../../scene/inside/etcd-types";
 import { Button } from "../../components/button";
-import { insideWords } from "../../i18n/inside";
+import { insideMessages } from "../../i18n/inside";
 import { chooseDetail, useInside } from "../../store/inside";
-import { Few } from "../lists";
+import { TruncatedList } from "../lists";
 import { Heading, useStation } from "../station";
 
 /** Opening a folder unmounts its button, so move focus to the list first. */
@@ -19,7 +19,7 @@ function reveal(chosen: HTMLElement | null): void {
 }
 
 function Folder({ folder, children, childCount, value }: KeysView): ReactNode {
-  const words = insideWords().etcd;
+  const words = insideMessages().etcd;
   return (
     <>
       <button
@@ -31,7 +31,7 @@ function Folder({ folder, children, childCount, value }: KeysView): ReactNode {
         ‹&nbsp;{folder.replaceAll(/(?<=.)\//g, "/\u200b")}
       </button>
       <div className="key-list" tabIndex={-1}>
-        <Few most={children.length} total={childCount}>
+        <TruncatedList most={children.length} total={childCount}>
           {children.map(({ name, keys }) => {
             const path = folder + name;
             const isChosen = path === value?.key;
@@ -47,7 +47,7 @@ function Folder({ folder, children, childCount, value }: KeysView): ReactNode {
               </button>
             );
           })}
-        </Few>
+        </TruncatedList>
       </div>
       {value && (
         <>
@@ -68,7 +68,7 @@ function Folder({ folder, children, childCount, value }: KeysView): ReactNode {
 }
 
 export function Keys({ keys }: { readonly keys: KeysView | undefined }): ReactNode {
-  const words = insideWords().etcd;
+  const words = insideMessages().etcd;
   const isBrowsed = useInside(({ place }) => (place?.detail ?? "") !== "");
   const { isReached } = useStation("apply");
   return (

@@ -1,30 +1,30 @@
 /** Table of the Raft logs, one row per member. */
 import type { ReactNode } from "react";
 import type { EntryView, EtcdPicture } from "../../../scene/inside/etcd-types";
-import { insideWords } from "../../i18n/inside";
+import { insideMessages } from "../../i18n/inside";
 import { useStation } from "../station";
 import { isOnDisk, labelOf, majorityOf } from "./stations";
 
 /** Shows the last entry's state only up to the station being narrated. */
 function useEntries({ entries, members }: EtcdPicture): readonly EntryView[] {
-  const isTold = useStation("append").isReached;
-  const isCopied = useStation("replicate").isReached;
-  const isCounted = useStation("commit").isReached;
+  const isAppended = useStation("append").isReached;
+  const isReplicated = useStation("replicate").isReached;
+  const isCommitted = useStation("commit").isReached;
   const isApplied = useStation("apply").isReached;
   const last = entries.at(-1);
-  if (!last || !isTold) return entries;
+  if (!last || !isAppended) return entries;
   const shown = isApplied ? last.copies : (last.copiesAtQuorum ?? last.copies);
   const copies = shown.map((copy, at) => {
-    if (!isCopied && members[at]?.host !== last.leader) return "missing";
+    if (!isReplicated && members[at]?.host !== last.leader) return "missing";
     return copy === "applied" && !isApplied ? "stored" : copy;
   });
-  return [...entries.slice(0, -1), { ...last, copies, state: isCounted ? last.state : "waiting" }];
+  return [...entries.slice(0, -1), { ...last, copies, state: isCommitted ? last.state : "waiting" }];
 }
 
 export function Logs({ picture }: { readonly picture: EtcdPicture }): ReactNode {
   const { members } = picture;
   const entries = useEntries(picture);
-  const words = insideWords().etcd;
+  const words = insideMessages().etcd;
   return (
     <table className="raft-logs" data-dense={members.length > 4} aria-label={words.title(members.length)}>
       <thead>

@@ -4,16 +4,16 @@ import type { ReactNode } from "react";
 import type { KubeletPicture, PodSyncView, StepId, StepView } from "../../../scene/inside/kubelet-types";
 import type { InsideView } from "../../../scene/inside/types";
 import { styleVars } from "../../components/style-vars";
-import { insideWords } from "../../i18n/inside";
-import { span } from "../../i18n/span";
-import { Few, showRound } from "../lists";
+import { insideMessages } from "../../i18n/inside";
+import { formatShortDuration } from "../../i18n/span";
+import { TruncatedList, showRound } from "../lists";
 import { Heading, StationBox, StationContext, useStation } from "../station";
 
 export interface KubeletProps {
   readonly view: InsideView<KubeletPicture>;
 }
 
-export function ShouldRun({ view }: KubeletProps): ReactNode {
+export function DesiredPodsBox({ view }: KubeletProps): ReactNode {
   const { sync, wanted } = view.picture;
   return (
     <StationBox id="should" className="pod-sync">
@@ -22,7 +22,7 @@ export function ShouldRun({ view }: KubeletProps): ReactNode {
           {sync.why === "deleted" || sync.why === "ended" ? <s>{sync.name}</s> : sync.name}
         </span>
       )}
-      <Few most={5}>
+      <TruncatedList most={5}>
         {wanted.map(({ uid, name, isSystem, round }) => (
           <button
             key={uid}
@@ -36,7 +36,7 @@ export function ShouldRun({ view }: KubeletProps): ReactNode {
             {name}
           </button>
         ))}
-      </Few>
+      </TruncatedList>
     </StationBox>
   );
 }
@@ -50,19 +50,19 @@ function Step({ step: { id, reason, left } }: { readonly step: StepView }): Reac
       <span aria-hidden>{SIGNS[state]}</span>
       {title}
       <small title={term}>
-        {isReached && left !== undefined && `${span(left)} `}
+        {isReached && left !== undefined && `${formatShortDuration(left)} `}
         {(isReached && reason) || term}
       </small>
     </li>
   );
 }
 
-export function CloseGap({
+export function SyncStepsBox({
   view: {
     picture: { sync },
   },
 }: KubeletProps): ReactNode {
-  const { gap, noGap } = insideWords().kubelet;
+  const { gap, noGap } = insideMessages().kubelet;
   return (
     <div className="box pod-sync">
       <Heading {...gap} />
@@ -78,11 +78,11 @@ export function CloseGap({
 
 /** Shows the sandbox as of the step being narrated. */
 function Sandbox({ sync: { name, before, after } }: { readonly sync: PodSyncView }): ReactNode {
-  const words = insideWords().kubelet;
+  const words = insideMessages().kubelet;
   const { stations, current } = useContext(StationContext);
-  const untold = current ? stations.slice(stations.indexOf(current) + 1).filter(({ said }) => said) : [];
+  const remaining = current ? stations.slice(stations.indexOf(current) + 1).filter(({ said }) => said) : [];
   const asOf = (...steps: StepId[]): typeof after =>
-    untold.some(({ id }) => steps.some((step) => step === id)) ? before : after;
+    remaining.some(({ id }) => steps.some((step) => step === id)) ? before : after;
   const { ip } = asOf("sandbox", "teardown");
   return (
     <div className="sandbox" data-exists={ip !== undefined}>
@@ -93,7 +93,7 @@ function Sandbox({ sync: { name, before, after } }: { readonly sync: PodSyncView
           <span className="tag" data-minor>
             pause
           </span>
-          <Few most={3}>
+          <TruncatedList most={3}>
             {asOf("image", "container", "signal").containers.map(({ name: own, state, pulled, exitCode }) => (
               <span
                 key={own}
@@ -107,25 +107,25 @@ function Sandbox({ sync: { name, before, after } }: { readonly sync: PodSyncView
                   : `↓ ${pulled} % ${own}`}
               </span>
             ))}
-          </Few>
+          </TruncatedList>
         </div>
       )}
     </div>
   );
 }
 
-export function RunsHere({
+export function RunningPodsBox({
   view: {
     component,
     picture: { sync, running, isRuntimeDown },
   },
 }: KubeletProps): ReactNode {
-  const words = insideWords().kubelet;
+  const words = insideMessages().kubelet;
   return (
     <StationBox id="runs" className={component === "containerd" ? "pod-sync is-visited" : "pod-sync"}>
       {isRuntimeDown && <strong>{words.down}</strong>}
       {sync && <Sandbox sync={sync} />}
-      <Few most={Math.max(1, 5 - (sync?.after.containers.length ?? 0) - Number(isRuntimeDown))}>
+      <TruncatedList most={Math.max(1, 5 - (sync?.after.containers.length ?? 0) - Number(isRuntimeDown))}>
         {running.map(({ uid, name, isSystem, containers }) => (
           <p
             key={uid}
@@ -137,18 +137,18 @@ export function RunsHere({
             {containers > 0 ? words.running : words.empty}
           </p>
         ))}
-      </Few>
+      </TruncatedList>
     </StationBox>
   );
 }
 
-export function Report({
+export function StatusReportBox({
   view: {
     host,
     picture: { sync, lease },
   },
 }: KubeletProps): ReactNode {
-  const words = insideWords().kubelet;
+  const words = insideMessages().kubelet;
   const { current } = useContext(StationContext);
   // The kubelet also reports status while a step is waiting.
   const isShown = useStation("report").isReached || !current || current.state === "waiting";

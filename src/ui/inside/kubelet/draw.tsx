@@ -2,17 +2,17 @@
 import type { ReactNode } from "react";
 import type { KubeletPicture } from "../../../scene/inside/kubelet-types";
 import type { InsideView } from "../../../scene/inside/types";
-import { insideWords } from "../../i18n/inside";
+import { insideMessages } from "../../i18n/inside";
 import type { Drawing } from "../drawing";
 import { RoundChips } from "../lists";
-import { Loop, stalledWatch } from "../loop";
+import { Loop, stalledWatchLabel } from "../loop";
 import { Arrow } from "../station";
-import { CloseGap, Report, RunsHere, ShouldRun, type KubeletProps } from "./boxes";
+import { SyncStepsBox, StatusReportBox, RunningPodsBox, DesiredPodsBox, type KubeletProps } from "./boxes";
 import "./kubelet.css";
 import { stationsOf } from "./stations";
 
 function KubeletLoop({ view }: KubeletProps): ReactNode {
-  const { kubelet: words, controller } = insideWords();
+  const { kubelet: words, controller } = insideMessages();
   const { stale, host } = view;
   const { sync, rounds, lease } = view.picture;
   return (
@@ -20,7 +20,7 @@ function KubeletLoop({ view }: KubeletProps): ReactNode {
       <Loop
         watch={{
           station: "should",
-          label: stale ? stalledWatch(view) : words.watch(host),
+          label: stale ? stalledWatchLabel(view) : words.watch(host),
           isCut: stale !== undefined,
         }}
         write={{
@@ -29,13 +29,13 @@ function KubeletLoop({ view }: KubeletProps): ReactNode {
           isCut: lease?.isLate === true,
         }}
       >
-        <ShouldRun view={view} />
+        <DesiredPodsBox view={view} />
         <Arrow to={sync?.steps[0]?.id ?? "runs"} />
-        <CloseGap view={view} />
+        <SyncStepsBox view={view} />
         <Arrow to={sync?.steps[1]?.id ?? "runs"} />
-        <RunsHere view={view} />
+        <RunningPodsBox view={view} />
         <Arrow to="report" />
-        <Report view={view} />
+        <StatusReportBox view={view} />
       </Loop>
       <RoundChips
         view={view}
@@ -47,7 +47,7 @@ function KubeletLoop({ view }: KubeletProps): ReactNode {
 }
 
 export function drawKubelet(view: InsideView<KubeletPicture>): Drawing {
-  const { idle, runtimeDown, leaseLate } = insideWords().kubelet;
+  const { idle, runtimeDown, leaseLate } = insideMessages().kubelet;
   const { sync, isRuntimeDown, lease } = view.picture;
   const stations = stationsOf(sync);
   const failure = stations.findLast(({ state }) => state === "failed")?.said;

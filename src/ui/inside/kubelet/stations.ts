@@ -1,7 +1,7 @@
 /** The stations of a kubelet's round, each with its caption. */
 import type { PodSyncView, StepId, StepView } from "../../../scene/inside/kubelet-types";
-import { insideWords } from "../../i18n/inside";
-import type { Spoken } from "../../i18n/tell";
+import { insideMessages } from "../../i18n/inside";
+import type { CaptionText } from "../../i18n/tell";
 import type { Station } from "../drawing";
 
 /** Upstream terms. Other steps show their subject instead. */
@@ -17,8 +17,8 @@ const TERMS: Readonly<Partial<Record<StepId, string>>> = {
   teardown: "StopPodSandbox",
 };
 
-function saidOf({ id, state, what, reason, message, left, hasWaited }: StepView): Spoken {
-  const { said, runtimeDown } = insideWords().kubelet;
+function stepCaption({ id, state, what, reason, message, left, hasWaited }: StepView): CaptionText {
+  const { said, runtimeDown } = insideMessages().kubelet;
   if (id === "admit") return said.refused(reason, message);
   if (state === "failed") return said.failed(reason, left, message);
   switch (id) {
@@ -42,42 +42,42 @@ function saidOf({ id, state, what, reason, message, left, hasWaited }: StepView)
 }
 
 function stationOf(step: StepView): Station {
-  const { steps, none } = insideWords().kubelet;
+  const { steps, none } = insideMessages().kubelet;
   const { id, state, what, hasWaited } = step;
   const term = TERMS[id] ?? (id === "image" && hasWaited ? `PullImage ${what}` : what || none);
-  return { id, state, title: steps[id], term, said: state === "ahead" ? undefined : saidOf(step) };
+  return { id, state, title: steps[id], term, said: state === "ahead" ? undefined : stepCaption(step) };
 }
 
-type Outcome = Pick<Station, "state" | "said">;
+type StationStatus = Pick<Station, "state" | "said">;
 
-const AHEAD: Outcome = { state: "ahead" };
+const AHEAD: StationStatus = { state: "ahead" };
 
-function runsOf({ name, after: { ip, containers } }: PodSyncView): Outcome {
-  const { said } = insideWords().kubelet;
+function runsOf({ name, after: { ip, containers } }: PodSyncView): StationStatus {
+  const { said } = insideMessages().kubelet;
   const runs = ip !== undefined && containers.some(({ state }) => state === "running");
   return { state: "done", said: runs ? said.runs(name, ip) : said.runsNot(name) };
 }
 
-function reportOf({ name, report: { state, status, isReady } }: PodSyncView): Outcome {
-  const { said, ready, unready } = insideWords().kubelet;
+function reportOf({ name, report: { state, status, isReady } }: PodSyncView): StationStatus {
+  const { said, ready, unready } = insideMessages().kubelet;
   if (state === "ahead" || state === "gone") return { state: "skipped" };
   if (state === "deleted") return { state: "done", said: said.deleted(name) };
-  const told = status === "Running" ? `${status}, ${isReady ? ready : unready}` : status;
-  return { state, said: state === "failed" ? said.unsent : said.reports(name, told) };
+  const statusText = status === "Running" ? `${status}, ${isReady ? ready : unready}` : status;
+  return { state, said: state === "failed" ? said.unsent : said.reports(name, statusText) };
 }
 
 export function stationsOf(sync: PodSyncView | undefined): Station[] {
-  const { stations, should } = insideWords().kubelet;
-  const station = (id: keyof typeof stations, outcome: Outcome): Station => ({
+  const { stations, should } = insideMessages().kubelet;
+  const station = (id: keyof typeof stations, outcome: StationStatus): Station => ({
     id,
     ...stations[id],
     ...outcome,
   });
-  const isThrough = sync !== undefined && sync.steps.every(({ state }) => state !== "waiting");
+  const isFinished = sync !== undefined && sync.steps.every(({ state }) => state !== "waiting");
   return [
     station("should", sync ? { state: "done", said: should[sync.why](sync.name, sync.cause) } : AHEAD),
     ...(sync?.steps.map(stationOf) ?? []),
-    station("runs", isThrough ? runsOf(sync) : AHEAD),
-    station("report", isThrough ? reportOf(sync) : AHEAD),
+    station("runs", isFinished ? runsOf(sync) : AHEAD),
+    station("report", isFinished ? reportOf(sync) : AHEAD),
   ];
 }

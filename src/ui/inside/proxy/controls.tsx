@@ -4,10 +4,10 @@ import type { ProxyPicture } from "../../../scene/inside/proxy-types";
 import type { InsideView } from "../../../scene/inside/types";
 import { attempt } from "../../actions/requests";
 import { Button } from "../../components/button";
-import { insideWords } from "../../i18n/inside";
+import { insideMessages } from "../../i18n/inside";
 import { lookInside } from "../../store/inside";
 import { run, send } from "../../store/session";
-import { tell } from "../../store/wire";
+import { sendToWorker } from "../../store/wire";
 
 export interface ProxyProps {
   readonly view: InsideView<ProxyPicture>;
@@ -39,12 +39,12 @@ export function ServiceChoice({
 
 export function SendRequest({ view: { component, host, picture, stale } }: ProxyProps): ReactNode {
   const { namespace, service, now, chosen, isOrphaned } = picture;
-  const label = insideWords().proxy.send;
+  const label = insideMessages().proxy.send;
   const sendTo = async (port: number): Promise<void> => {
     await run({ type: "send-request", host, namespace, service, port });
     const query = { component, host, detail: chosen };
     // An unhealthy component's round is narrated only if it is requested by id.
-    const view = isOrphaned || stale ? await tell({ t: "inside", query }) : undefined;
+    const view = isOrphaned || stale ? await sendToWorker({ t: "inside", query }) : undefined;
     lookInside({ ...query, round: view?.round?.id });
     await send({ t: "play" });
   };

@@ -3,43 +3,43 @@ import { useContext } from "react";
 import type { ReactNode } from "react";
 import type { ProxyPicture } from "../../../scene/inside/proxy-types";
 import type { InsideView } from "../../../scene/inside/types";
-import { insideWords } from "../../i18n/inside";
+import { insideMessages } from "../../i18n/inside";
 import type { Drawing } from "../drawing";
 import { RoundChips } from "../lists";
-import { Loop, stalledWatch } from "../loop";
+import { Loop, stalledWatchLabel } from "../loop";
 import { Heading, StationContext, useStation } from "../station";
 import { SendRequest, ServiceChoice, type ProxyProps } from "./controls";
 import "./proxy.css";
 import { Rules } from "./rules";
 import { stationsOf } from "./stations";
 
-const MOST_SQUARES = 5;
+const MAX_SQUARES = 5;
 
 function ProxyLoop({ view }: ProxyProps): ReactNode {
-  const { proxy: words, controller } = insideWords();
+  const { proxy: words, controller } = insideMessages();
   const { picture, stale } = view;
   const { service, believed, isOrphaned, rounds } = picture;
   // After the round has been narrated, show the current rules.
   const isOfRound = useContext(StationContext).current !== undefined || !picture.hasChangedSince;
   const [round, rules] = isOfRound ? [picture.round, picture.ofRound] : [undefined, picture.now];
-  const copy = useStation("copy");
+  const cache = useStation("copy");
   const written = useStation("rules");
   return (
     <>
       <Loop
         watch={{
           station: "watch",
-          label: stale ? stalledWatch(view) : words.stations.watch.term,
+          label: stale ? stalledWatchLabel(view) : words.stations.watch.term,
           isCut: stale !== undefined,
         }}
       >
         <div className="proxier">
-          <div className="box own-copy" {...(round?.kind === "change" && copy.marks)}>
+          <div className="box own-copy" {...(round?.kind === "change" && cache.marks)}>
             <Heading {...words.stations.copy} />
             <ServiceChoice view={view} />
-            {rules && (!isOrphaned || copy.isCurrent) && (
+            {rules && (!isOrphaned || cache.isCurrent) && (
               <>
-                {rules.known <= MOST_SQUARES &&
+                {rules.known <= MAX_SQUARES &&
                   Array.from({ length: rules.known }, (_, at) => (
                     <i key={at} data-target={at < rules.ready ? "up" : "unknown"} />
                   ))}
@@ -74,7 +74,7 @@ function ProxyLoop({ view }: ProxyProps): ReactNode {
 }
 
 export function drawProxy(view: InsideView<ProxyPicture>): Drawing {
-  const { idle, dead, since } = insideWords().proxy;
+  const { idle, dead, since } = insideMessages().proxy;
   const { now, round, service, hasChangedSince } = view.picture;
   const change = round && hasChangedSince ? since(service, now?.total ?? 0) : undefined;
   return {

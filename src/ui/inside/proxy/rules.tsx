@@ -1,7 +1,7 @@
 /** The path of a request: a Service's address, its rules and their backends. */
 import type { ReactNode } from "react";
 import type { ProxyPicture, RulesView, RuleView } from "../../../scene/inside/proxy-types";
-import { insideWords } from "../../i18n/inside";
+import { insideMessages } from "../../i18n/inside";
 import { Heading, useStation } from "../station";
 
 function Rule({
@@ -13,7 +13,7 @@ function Rule({
   readonly total: number;
   readonly round: ProxyPicture["round"];
 }): ReactNode {
-  const words = insideWords().proxy;
+  const words = insideMessages().proxy;
   const { ip, pod, node, state, isDead, isLit } = rule;
   const isRequest = round?.kind === "request";
   const { isReached } = useStation(isRequest ? "rule" : "rules");
@@ -42,7 +42,7 @@ interface RulesProps {
 }
 
 export function Rules({ service, rules, round }: RulesProps): ReactNode {
-  const { proxy: words, frame } = insideWords();
+  const { proxy: words, frame } = insideMessages();
   const request = round?.kind === "request" ? round : undefined;
   const address = useStation("address");
   const kernel = useStation(request ? "rule" : "rules");

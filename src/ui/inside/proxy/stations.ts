@@ -1,24 +1,24 @@
 /** The stations of a rule change and of a request, each with its caption. */
 import type { ProxyPicture, RequestView, RulesChange, RulesView } from "../../../scene/inside/proxy-types";
-import type { InsideWords } from "../../i18n/en/inside/words";
-import { insideWords } from "../../i18n/inside";
-import type { Spoken } from "../../i18n/tell";
+import type { InsideMessages } from "../../i18n/en/inside/words";
+import { insideMessages } from "../../i18n/inside";
+import type { CaptionText } from "../../i18n/tell";
 import type { Station } from "../drawing";
 
 function station(
-  id: keyof InsideWords["proxy"]["stations"],
-  said?: Spoken,
+  id: keyof InsideMessages["proxy"]["stations"],
+  said?: CaptionText,
   state: Station["state"] = "done",
 ): Station {
-  return { id, ...insideWords().proxy.stations[id], said, state: said ? state : "ahead" };
+  return { id, ...insideMessages().proxy.stations[id], said, state: said ? state : "ahead" };
 }
 
-function ofChange(
+function changeStations(
   { watched, before }: RulesChange,
   service: string,
   rules: RulesView | undefined,
 ): Station[] {
-  const { said } = insideWords().proxy;
+  const { said } = insideMessages().proxy;
   const { ready = 0, total = 0, isLocal = false } = rules ?? {};
   const none = before > 0 ? said.removed(service) : said.noRule(isLocal);
   return [
@@ -30,17 +30,17 @@ function ofChange(
 
 const STATES = { waiting: "waiting", answered: "done", refused: "failed", silent: "failed" } as const;
 
-function ofRequest({ hasArrived, outcome, status }: RequestView, rules: RulesView): Station[] {
-  const { said } = insideWords().proxy;
-  const isOnItsWay = !hasArrived && outcome === "waiting";
+function requestStations({ hasArrived, outcome, status }: RequestView, rules: RulesView): Station[] {
+  const { said } = insideMessages().proxy;
+  const isInFlight = !hasArrived && outcome === "waiting";
   const address = station(
     "address",
     said.address(rules.address, rules.isNodePort),
-    isOnItsWay ? "waiting" : "done",
+    isInFlight ? "waiting" : "done",
   );
   const taken = rules.rules.find(({ isLit }) => isLit);
   const why = hasArrived ? said.noRule(rules.isLocal) : said.lost;
-  if (!taken) return [address, station("rule", isOnItsWay ? undefined : why, "failed"), station("pod")];
+  if (!taken) return [address, station("rule", isInFlight ? undefined : why, "failed"), station("pod")];
   return [
     address,
     station("rule", said.rule(taken.ip, rules.total, rules.isSticky)),
@@ -49,6 +49,8 @@ function ofRequest({ hasArrived, outcome, status }: RequestView, rules: RulesVie
 }
 
 export function stationsOf({ round, ofRound, service }: ProxyPicture): Station[] {
-  if (round?.kind === "change") return ofChange(round, service, ofRound);
-  return round && ofRound ? ofRequest(round, ofRound) : [station("watch"), station("copy"), station("rules")];
+  if (round?.kind === "change") return changeStations(round, service, ofRound);
+  return round && ofRound
+    ? requestStations(round, ofRound)
+    : [station("watch"), station("copy"), station("rules")];
 }

@@ -3,9 +3,9 @@ import { useContext } from "react";
 import type { ReactNode } from "react";
 import type { AttemptView, QueuesView, SchedulerPicture } from "../../../scene/inside/scheduler-types";
 import type { InsideView } from "../../../scene/inside/types";
-import { insideWords } from "../../i18n/inside";
+import { insideMessages } from "../../i18n/inside";
 import type { Drawing } from "../drawing";
-import { Few, RoundChips } from "../lists";
+import { TruncatedList, RoundChips } from "../lists";
 import { Arrow, Heading, StationBox, StationContext, useStation } from "../station";
 import { amountText, NodeRows, pluginName } from "./rows";
 import "./scheduler.css";
@@ -13,29 +13,29 @@ import { stationsOf } from "./stations";
 
 const Pods = ({ queue }: { readonly queue: QueuesView["active"] | undefined }): ReactNode =>
   queue && (
-    <Few most={queue.count > 2 ? 1 : 2} total={queue.count}>
+    <TruncatedList most={queue.count > 2 ? 1 : 2} total={queue.count}>
       {queue.names.map((name, i) => (
         <span key={i} className="tag" title={name}>
           {name}
         </span>
       ))}
-    </Few>
+    </TruncatedList>
   );
 
 function Queues({ picture: { attempt, queues: now } }: { readonly picture: SchedulerPicture }): ReactNode {
-  const words = insideWords().scheduler;
+  const words = insideMessages().scheduler;
   // While narrating a round, show the queues as they were then.
-  const isTold = useContext(StationContext).current !== undefined;
-  const queues = isTold ? attempt?.queues : now;
+  const isNarrating = useContext(StationContext).current !== undefined;
+  const queues = isNarrating ? attempt?.queues : now;
   return (
     <StationBox id="queue" className="queues">
-      {isTold && (
+      {isNarrating && (
         <span className="tag" data-lit>
           {attempt?.pod}
         </span>
       )}
       <Pods queue={queues?.active} />
-      {!isTold && queues?.active.count === 0 && <small>{words.empty}</small>}
+      {!isNarrating && queues?.active.count === 0 && <small>{words.empty}</small>}
       {(["backoff", "unschedulable"] as const).map((name) => (
         <div key={name} data-queue={name} data-empty={!queues?.[name].count}>
           <Heading {...words.queues[name]} />
@@ -56,8 +56,8 @@ function Column({ id, children }: { readonly id: string; readonly children?: Rea
 }
 
 function Table({ attempt }: { readonly attempt: AttemptView | undefined }): ReactNode {
-  const words = insideWords().scheduler;
-  const asked = (["cpu", "memory"] as const).flatMap((of) =>
+  const words = insideMessages().scheduler;
+  const requests = (["cpu", "memory"] as const).flatMap((of) =>
     attempt?.asks[of] ? amountText(of, attempt.asks[of]) : [],
   );
   const plugins = attempt?.plugins ?? [];
@@ -68,7 +68,7 @@ function Table({ attempt }: { readonly attempt: AttemptView | undefined }): Reac
           <b className="tag" data-lit>
             {attempt.pod}
           </b>{" "}
-          {words.asks(asked.join(", "))}
+          {words.asks(requests.join(", "))}
         </p>
       )}
       <div className="columns">
@@ -90,7 +90,7 @@ function Table({ attempt }: { readonly attempt: AttemptView | undefined }): Reac
 }
 
 export function drawScheduler(view: InsideView<SchedulerPicture>): Drawing {
-  const words = insideWords().scheduler;
+  const words = insideMessages().scheduler;
   const { attempt, rounds } = view.picture;
   return {
     stations: stationsOf(attempt, view.round?.state === "broken"),

@@ -1,7 +1,7 @@
 /** The nodes of one scheduling attempt, with their filter results and scores. */
 import type { ReactNode } from "react";
 import type { AttemptView, DroppedRow, FeasibleNode } from "../../../scene/inside/scheduler-types";
-import { insideWords } from "../../i18n/inside";
+import { insideMessages } from "../../i18n/inside";
 import { withShortNames } from "../../i18n/short-names";
 import { bytesText } from "../../i18n/units";
 import { useCluster } from "../../store/cluster-store";
@@ -11,7 +11,7 @@ import { useStation } from "../station";
 export const amountText = (of: "cpu" | "memory", amount: number): string =>
   of === "cpu" ? `${amount / 1000}\u00a0CPU` : bytesText(amount).replace(" ", "\u00a0");
 
-export const pluginName = (name: string): string => insideWords().scheduler.scores[name]?.[0] ?? name;
+export const pluginName = (name: string): string => insideMessages().scheduler.scores[name]?.[0] ?? name;
 
 const percent = (part: number, all: number): string => `${(100 * part) / all}%`;
 
@@ -19,17 +19,17 @@ function NodeName({ name }: { readonly name: string }): ReactNode {
   return <b title={name}>{useCluster(({ config }) => withShortNames(config)(name))}</b>;
 }
 
-function Feasible({
+function FeasibleNodeRow({
   node,
   attempt,
 }: {
   readonly node: FeasibleNode;
   readonly attempt: AttemptView;
 }): ReactNode {
-  const words = insideWords().scheduler;
+  const words = insideMessages().scheduler;
   const [filter, score, bind] = [useStation("filter"), useStation("score"), useStation("bind")];
   const { plugins, chosen, feasibleCount, binding } = attempt;
-  const most = Math.max(...attempt.feasible.map(({ total }) => total));
+  const maxTotal = Math.max(...attempt.feasible.map(({ total }) => total));
   const isChosen = node.name === chosen && score.isReached;
   return (
     <li data-node={node.name} data-chosen={isChosen}>
@@ -46,9 +46,9 @@ function Feasible({
                   <i
                     key={name}
                     title={`${pluginName(name)} (${name}): ${points}`}
-                    style={{ width: percent(points, most) }}
+                    style={{ width: percent(points, maxTotal) }}
                   >
-                    {points > most / 11 && points}
+                    {points > maxTotal / 11 && points}
                   </i>
                 );
               })}
@@ -75,13 +75,19 @@ function Reason({ row, attempt }: { readonly row: DroppedRow; readonly attempt: 
         <i style={{ width: percent(used, needed) }} />
         <i style={{ left: percent(used, needed) }} />
       </span>
-      <small>{insideWords().scheduler.free(free, amountText(of, all), count === 1)}</small>
+      <small>{insideMessages().scheduler.free(free, amountText(of, all), count === 1)}</small>
     </>
   );
 }
 
-function Dropped({ row, attempt }: { readonly row: DroppedRow; readonly attempt: AttemptView }): ReactNode {
-  const words = insideWords().scheduler;
+function FilteredNodeRow({
+  row,
+  attempt,
+}: {
+  readonly row: DroppedRow;
+  readonly attempt: AttemptView;
+}): ReactNode {
+  const words = insideMessages().scheduler;
   const { name, count, areMasters, plugin, short } = row;
   const { isReached } = useStation("filter");
   const isNominated = useStation("bind").isReached && count === 1 && attempt.preemption?.node === name;
@@ -104,13 +110,13 @@ export function NodeRows({ attempt }: { readonly attempt: AttemptView }): ReactN
     <>
       <ul>
         {feasible.map((node) => (
-          <Feasible key={node.name} node={node} attempt={attempt} />
+          <FeasibleNodeRow key={node.name} node={node} attempt={attempt} />
         ))}
         {dropped.map((row) => (
-          <Dropped key={row.name} row={row} attempt={attempt} />
+          <FilteredNodeRow key={row.name} row={row} attempt={attempt} />
         ))}
       </ul>
-      {more > 0 && <small>{insideWords().scheduler.moreNodes(more)}</small>}
+      {more > 0 && <small>{insideMessages().scheduler.moreNodes(more)}</small>}
     </>
   );
 }

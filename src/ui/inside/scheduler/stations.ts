@@ -1,20 +1,20 @@
 /** The four stations of a scheduling attempt, each with its caption. */
 import type { AttemptView } from "../../../scene/inside/scheduler-types";
-import { insideWords } from "../../i18n/inside";
+import { insideMessages } from "../../i18n/inside";
 import type { Station } from "../drawing";
 
-type Outcome = Pick<Station, "state" | "said">;
+type StationStatus = Pick<Station, "state" | "said">;
 
-function filtered({ feasibleCount, nodeCount, dropped }: AttemptView): Outcome {
-  const { said } = insideWords().scheduler;
+function filterStatus({ feasibleCount, nodeCount, dropped }: AttemptView): StationStatus {
+  const { said } = insideMessages().scheduler;
   const isMastersOnly =
     dropped.length > 0 && dropped.every(({ reason }) => reason === "control-plane:NoSchedule");
   const hint = dropped.some(({ short }) => short) ? "requests" : isMastersOnly ? "masters" : "other";
   return { state: "done", said: said.filter(feasibleCount, nodeCount, said.hints[hint]) };
 }
 
-function scored({ feasibleCount, chosen, decisive }: AttemptView): Outcome {
-  const { said, scores } = insideWords().scheduler;
+function scoreStatus({ feasibleCount, chosen, decisive }: AttemptView): StationStatus {
+  const { said, scores } = insideMessages().scheduler;
   if (feasibleCount < 2) return { state: "skipped" };
   return {
     state: "done",
@@ -22,8 +22,11 @@ function scored({ feasibleCount, chosen, decisive }: AttemptView): Outcome {
   };
 }
 
-function bound({ binding, preemption, pod, chosen, error }: AttemptView, isBroken: boolean): Outcome {
-  const { scheduler, controller } = insideWords();
+function bindStatus(
+  { binding, preemption, pod, chosen, error }: AttemptView,
+  isBroken: boolean,
+): StationStatus {
+  const { scheduler, controller } = insideMessages();
   const { said } = scheduler;
   if (preemption) {
     const { node, victims } = preemption;
@@ -38,16 +41,16 @@ function bound({ binding, preemption, pod, chosen, error }: AttemptView, isBroke
 }
 
 export function stationsOf(attempt: AttemptView | undefined, isBroken: boolean): Station[] {
-  const { stations, said } = insideWords().scheduler;
-  const station = (id: keyof typeof stations, of: (one: AttemptView) => Outcome): Station => ({
+  const { stations, said } = insideMessages().scheduler;
+  const station = (id: keyof typeof stations, of: (one: AttemptView) => StationStatus): Station => ({
     id,
     ...stations[id],
     ...(attempt ? of(attempt) : { state: "ahead" }),
   });
   return [
     station("queue", ({ pod, number }) => ({ state: "done", said: said.queue(pod, number) })),
-    station("filter", filtered),
-    station("score", scored),
-    station("bind", (one) => bound(one, isBroken)),
+    station("filter", filterStatus),
+    station("score", scoreStatus),
+    station("bind", (one) => bindStatus(one, isBroken)),
   ];
 }

@@ -20,15 +20,16 @@ function cellOf({ workers, workerMode }: StageLayout): readonly [number, number,
 
 function linkMap(layout: StageLayout): Places {
   const { masters, workers } = layout;
-  const [w, h, gap, least] = cellOf(layout);
+  const [w, h, gap, minColumns] = cellOf(layout);
   const fit = (columns: number): number =>
     Math.min(
       1084 / (Math.max(BAND + 20, Math.min(columns, workers.length) * (w + 20)) + LEFT),
       566 / (TOP + Math.ceil(workers.length / columns) * (h + gap) - gap + 6),
     );
-  let columns = least;
-  for (let more = least + 1; more <= workers.length; more++) if (fit(more) > fit(columns)) columns = more;
-  const band = columns > least ? columns * (w + 20) : BAND + 20;
+  let columns = minColumns;
+  for (let more = minColumns + 1; more <= workers.length; more++)
+    if (fit(more) > fit(columns)) columns = more;
+  const band = columns > minColumns ? columns * (w + 20) : BAND + 20;
   const step = Math.min(440, band / Math.max(3, masters.length));
   const map = new Map<string, Rect>();
   for (const [at, id] of masters.entries())

@@ -33,12 +33,12 @@ export interface CardPlan extends Size {
 export const PAD = 8;
 /** Minimum card widths for two components side by side, with large and with small text. */
 const WIDE = 250;
-const TWO_PARTS = { master: 228, worker: 190 };
-export const NARROWEST = { master: 104, worker: 140, small: 96 };
+const TWO_COLUMN_WIDTH = { master: 228, worker: 190 };
+export const MIN_CARD_WIDTH = { master: 104, worker: 140, small: 96 };
 /** Fits containerd with one row of named pods. */
-export const LEAST_RUNTIME = 58;
+export const MIN_RUNTIME_HEIGHT = 58;
 /** Width for a master's components when pods are placed beside them. */
-const BESIDE_PODS = 300;
+const MASTER_PARTS_WIDTH = 300;
 
 type Parts = readonly (readonly [PartName, Rect])[];
 
@@ -69,7 +69,7 @@ function controlPlane(w: number, detail: Detail, cloud: boolean): ControlPlane {
   const names = MASTER_PARTS.slice(0, cloud ? undefined : -1);
   const placed = (...rects: readonly Rect[]): Parts =>
     names.flatMap((name, at) => (rects[at] ? [[name, rects[at]]] : []));
-  if (w < TWO_PARTS.master) {
+  if (w < TWO_COLUMN_WIDTH.master) {
     const head = rect(0, 0, w, 30);
     if (detail === "tight") return { form: "signs", head, parts: signsIn(names, rect(5, 30, w - 10, 24)) };
     return { form: "small", head, parts: names.map((name, at) => [name, rect(5, 30 + at * 28, w - 10, 24)]) };
@@ -99,17 +99,20 @@ function controlPlane(w: number, detail: Detail, cloud: boolean): ControlPlane {
 
 /** `forPods` is the extra height for user pods, or 0 if masters run none. */
 export function masterPlan(w: number, detail: Detail, cloud: boolean, forPods: number): CardPlan {
-  const isBeside = forPods > 0 && w >= 2 * BESIDE_PODS;
-  const { form, head, parts } = controlPlane(isBeside ? BESIDE_PODS : w, detail, cloud);
+  const isBeside = forPods > 0 && w >= 2 * MASTER_PARTS_WIDTH;
+  const { form, head, parts } = controlPlane(isBeside ? MASTER_PARTS_WIDTH : w, detail, cloud);
   const end = Math.max(...parts.map(([, part]) => bottom(part))) + PAD;
-  const h = forPods === 0 ? end : end + forPods + (isBeside ? -LEAST_RUNTIME : PAD);
+  const h = forPods === 0 ? end : end + forPods + (isBeside ? -MIN_RUNTIME_HEIGHT : PAD);
   const plan = { form, w, h, head, parts: new Map(parts) };
   // System pods can run on any master. They sit on its top edge and take no space.
   if (forPods === 0)
     return { ...plan, pods: rect(Math.max(PAD, w - 124), -23, Math.min(116, w - 2 * PAD), 28) };
   const below = rect(PAD, end, w - 2 * PAD, forPods);
-  if (w < NARROWEST.worker || form === "signs") return { ...plan, pods: below };
-  return withRuntime(plan, isBeside ? rect(BESIDE_PODS, PAD, w - BESIDE_PODS - PAD, h - 2 * PAD) : below);
+  if (w < MIN_CARD_WIDTH.worker || form === "signs") return { ...plan, pods: below };
+  return withRuntime(
+    plan,
+    isBeside ? rect(MASTER_PARTS_WIDTH, PAD, w - MASTER_PARTS_WIDTH - PAD, h - 2 * PAD) : below,
+  );
 }
 
 /** Plan for a worker with named components, or undefined if they do not fit. `sized` adds the machine's capacity. */
@@ -121,14 +124,15 @@ export function workerPlan({ w, h }: Size, detail: Detail, sized: boolean): Card
   const resources = form === "figures" || (sized && !isTight) ? rect(PAD, head.h - 3, inner, 24) : undefined;
   const top = bottom(resources ?? head);
   const line = form === "small" ? 26 : 32;
-  const isColumn = w < TWO_PARTS.worker;
+  const isColumn = w < TWO_COLUMN_WIDTH.worker;
   const first = isColumn ? inner : (inner - 6) * (w < WIDE ? 0.42 : 0.5);
   const kubelet = rect(PAD, top, first, line);
   const proxy = isColumn
     ? { ...kubelet, y: top + line + 4 }
     : rect(right(kubelet) + 6, top, inner - first - 6, line);
   const box = rect(PAD, bottom(proxy) + 6, inner, h - bottom(proxy) - 13);
-  if (w < NARROWEST.worker || box.h < (isTight ? LEAST_RUNTIME : LEAST_RUNTIME + 26)) return undefined;
+  if (w < MIN_CARD_WIDTH.worker || box.h < (isTight ? MIN_RUNTIME_HEIGHT : MIN_RUNTIME_HEIGHT + 26))
+    return undefined;
   const parts = new Map([
     ["kubelet", kubelet],
     ["kube-proxy", proxy],
@@ -138,7 +142,7 @@ export function workerPlan({ w, h }: Size, detail: Detail, sized: boolean): Card
 
 /** Compact worker plan: name, component icons if they fit, and pods. */
 export function smallPlan({ w, h }: Size): CardPlan | undefined {
-  if (w < NARROWEST.small || h < 44) return undefined;
+  if (w < MIN_CARD_WIDTH.small || h < 44) return undefined;
   const isBeside = w >= 170;
   const isBelow = !isBeside && h >= 66;
   const signs = isBeside ? rect(w - 76, 4, 70, 20) : rect(6, 24, 70, 20);

@@ -21,7 +21,7 @@ export const centreY = ({ y, h }: Rect): number => y + h / 2;
 /** Converts card coordinates to stage coordinates. */
 export const onCard = (card: Rect, { x, y, w, h }: Rect): Rect => rect(card.x + x, card.y + y, w, h);
 
-export const grown = ({ x, y, w, h }: Rect, sides: number, above: number, below: number): Rect =>
+export const expandRect = ({ x, y, w, h }: Rect, sides: number, above: number, below: number): Rect =>
   rect(x - sides, y - above, w + 2 * sides, h + above + below);
 
 /** Rectangles that only touch do not overlap. */
@@ -29,7 +29,7 @@ export const overlap = (a: Rect, b: Rect): boolean =>
   a.x + 0.5 < right(b) && b.x + 0.5 < right(a) && a.y + 0.5 < bottom(b) && b.y + 0.5 < bottom(a);
 
 /** True if an axis-aligned polyline passes through the box. */
-export const passes = (points: readonly Point[], box: Rect): boolean =>
+export const crossesRect = (points: readonly Point[], box: Rect): boolean =>
   points.some(([x, y], at) => {
     const [x0, y0] = points[at - 1] ?? [x, y];
     return overlap(rect(Math.min(x, x0), Math.min(y, y0), Math.abs(x - x0), Math.abs(y - y0)), box);

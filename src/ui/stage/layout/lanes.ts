@@ -1,7 +1,7 @@
 /**
  * Lanes between the cards, shared by wires and messages. Control traffic enters from above, user traffic from below.
  */
-import { bottom, centreX, centreY, line, passes, right, type Point, type Rect } from "./geometry";
+import { bottom, centreX, centreY, line, crossesRect, right, type Point, type Rect } from "./geometry";
 import { processRect, type StageLayout } from "./layout";
 import { hasName, POD_GAP, slotRect, type StagePlaces } from "./pod-places";
 import { ROW_GAP } from "./worker-grid";
@@ -60,9 +60,9 @@ export function belowPod(layout: StagePlaces, host: string, slot: number | undef
     ...parts,
     ...[...(layout.pods.get(host)?.keys() ?? [])].map((other) => slotRect(layout, host, other)),
   ];
-  const ways = [
+  const routes = [
     line([centreX(pod), bottom(pod)], bottom(card)),
     line([pod.x, centreY(pod)], centreY(pod), pod.x - POD_GAP / 2, bottom(card)).slice(1),
   ];
-  return ways.find((way) => !others.some((other) => other && passes(way, other))) ?? edge;
+  return routes.find((route) => !others.some((other) => other && crossesRect(route, other))) ?? edge;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { ServiceView, TrafficView } from "../../../worker/protocol/protocol";
 import { DEFAULT_CONFIG } from "../../store/cluster-store";
-import { machines, PROJECTOR, stagePicture } from "../testing/stage-picture";
+import { machines, PROJECTOR, testStageGeometry } from "../testing/stage-picture";
 import { cameraInLink, cameraOnStage } from "./camera";
 import { MASTER_PARTS, NODE_PARTS } from "./card-plans";
 import { bottom, centreX, centreY, overlap, right, type Rect } from "./geometry";
@@ -21,7 +21,7 @@ const SCREENS = {
 };
 
 /** Lists the boxes that overlap or leave their bounds. */
-function faults(boxes: Iterable<readonly [unknown, Rect]>, room: Rect): string[] {
+function violations(boxes: Iterable<readonly [unknown, Rect]>, room: Rect): string[] {
   const all = [...boxes];
   return all.flatMap(([name, box], at) => [
     ...(box.w > 0 &&
@@ -44,7 +44,7 @@ describe.each(Object.entries(SCREENS))("on a %s", (_, screen) => {
     (count) => {
       for (const workers of [0, 1, 3, 4, 5, 6, 12, 20, 60, 61, 500])
         for (const podsOnMasters of [false, true]) {
-          const layout = stagePicture({
+          const layout = testStageGeometry({
             ...screen,
             workers,
             podsOnMasters,
@@ -55,12 +55,12 @@ describe.each(Object.entries(SCREENS))("on a %s", (_, screen) => {
           const cards = new Map([...hosts].filter(([id]) => !rackOf.has(id)))
             .set("waiting", waiting)
             .set("services", services);
-          expect(faults(cards, { x: 0, y: 0, ...size }), `${workers} workers`).toEqual([]);
+          expect(violations(cards, { x: 0, y: 0, ...size }), `${workers} workers`).toEqual([]);
           expect(machines("worker", workers).every((id) => hosts.has(id))).toBe(true);
           for (const plan of new Set(plans.values())) {
             const parts = new Map(plan.parts).set("head", plan.head);
             if (plan.pods.y > 0) parts.set("pods", plan.pods);
-            expect(faults(parts, { x: 0, y: 0, ...plan }), `${workers} workers`).toEqual([]);
+            expect(violations(parts, { x: 0, y: 0, ...plan }), `${workers} workers`).toEqual([]);
           }
           expect([...plans.get("master-1")!.parts.keys()].slice(0, 5)).toEqual(MASTER_PARTS);
         }
@@ -77,7 +77,7 @@ it.each([
   [TERMINAL, 3, 4, "small", "small"],
   [TERMINAL, 5, 3, "signs", "small"],
 ])("keeps the text size in %o with %i masters and %i workers", (room, count, workers, master, worker) => {
-  const { zoom, plans } = stagePicture({ room, workers, masters: machines("master", count) });
+  const { zoom, plans } = testStageGeometry({ room, workers, masters: machines("master", count) });
   expect([zoom, plans.get("master-1")?.form, plans.get("worker-1")?.form]).toEqual([1, master, worker]);
   expect([...plans.get("worker-1")!.parts.keys()]).toEqual(NODE_PARTS);
 });
@@ -85,7 +85,7 @@ it.each([
 describe("pods", () => {
   const needs = { letters: 9, volumes: false, folded: [100_000], opened: [], named: [] };
   const planIn = (room: typeof PROJECTOR, workers = 3) =>
-    stagePicture({ room, workers }).plans.get("worker-1")!;
+    testStageGeometry({ room, workers }).plans.get("worker-1")!;
 
   it.each([
     [1, "card"],
@@ -101,7 +101,7 @@ describe("pods", () => {
       level,
       "dot",
     ]);
-    expect(faults(places, plan.runtime!)).toEqual([]);
+    expect(violations(places, plan.runtime!)).toEqual([]);
   });
 
   it("keep their positions when one is added", () => {
@@ -113,7 +113,7 @@ describe("pods", () => {
     const plan = planIn(TERMINAL, 4);
     const places = placePods(plan, { ...needs, slots: 4, named: [2] });
     expect([...places].filter(([, place]) => hasName(place)).map(([slot]) => slot)).toEqual([2]);
-    expect(faults(places, plan.runtime!)).toEqual([]);
+    expect(violations(places, plan.runtime!)).toEqual([]);
   });
 
   it("show their full names if they fit", () => {
@@ -126,14 +126,16 @@ it("gives each named zone its own columns, including for workers added later", (
   const workers = ["b", "a", "b", "a", "elsewhere"].map((zone, at) => ({ id: `m${at}`, zone }));
   const named = workers.slice(0, 3).map(({ id, zone }) => ({ name: id, zone, role: "worker" as const }));
   expect(zonesOf(DEFAULT_CONFIG, workers).map(({ name }) => name)).toEqual([""]);
-  const { zones, hosts } = stagePicture({ zones: zonesOf({ ...DEFAULT_CONFIG, machines: named }, workers) });
+  const { zones, hosts } = testStageGeometry({
+    zones: zonesOf({ ...DEFAULT_CONFIG, machines: named }, workers),
+  });
   const around = (id: string) =>
     [...zones].flatMap(([name, frame]) => (overlap(frame, hosts.get(id)!) ? name : []));
   expect(workers.map(({ id }) => around(id))).toEqual([["b"], ["a"], ["b"], ["a"], []]);
 });
 
 it.each(Object.entries(SCREENS))("maps a link's camera to the same machine on a %s", (_, screen) => {
-  const layout = stagePicture(screen);
+  const layout = testStageGeometry(screen);
   const card = layout.hosts.get("worker-2")!;
   const middleOfWorker2 = { x: 601, y: 440, zoom: 2 };
   const camera = cameraOnStage(layout, middleOfWorker2);
@@ -155,10 +157,10 @@ describe("Service row", () => {
     ["a.example", "shop", ["users>in", "in>web", "in>shop"]],
   ])("with site '%s' and '%s' selected, shows %o", (site, selected, expected) => {
     expect(shown(site, selected).map(({ from, id }) => `${from}>${id}`)).toEqual(expected);
-    const layout = stagePicture();
+    const layout = testStageGeometry();
     const places = placeServices(layout, shown(site, selected));
     expect(
-      faults(
+      violations(
         places.map(({ id, rect }) => [id, rect]),
         layout.services,
       ),

@@ -1,7 +1,14 @@
 /** Lays out the machines. Depends only on the available space and the machines, never on the story. */
-import { LEAST_RUNTIME, masterPlan, NARROWEST, rackPlan, smallPlan, workerPlan } from "./card-plans";
+import {
+  MIN_RUNTIME_HEIGHT,
+  masterPlan,
+  MIN_CARD_WIDTH,
+  rackPlan,
+  smallPlan,
+  workerPlan,
+} from "./card-plans";
 import type { CardPlan, Detail } from "./card-plans";
-import { bottom, grown, onCard, rect, right, type Rect, type Size } from "./geometry";
+import { bottom, expandRect, onCard, rect, right, type Rect, type Size } from "./geometry";
 import { COLUMN_GAP, workerGrid, type Zone } from "./worker-grid";
 
 export interface LayoutInput {
@@ -49,12 +56,12 @@ export interface StageLayout {
 }
 
 export const RACK_SIZE = 100;
-const MOST = { card: 20, small: 60 };
+const MAX_WORKERS = { card: 20, small: 60 };
 /** Up to this many workers keep their component names, even at the cost of smaller text. */
-const FEW = 5;
+const FEW_WORKERS = 5;
 /** A wider master would only be emptier. */
-const WIDEST_MASTER = 480;
-const ZONE_NAME = 22;
+const MAX_MASTER_WIDTH = 480;
+const ZONE_LABEL_HEIGHT = 22;
 
 function racksOf(zones: readonly Zone[]): Map<string, readonly string[]> {
   const all = zones.flatMap(({ workers }) => workers);
@@ -79,18 +86,18 @@ function placeMasters(
 ): { plan: CardPlan; row: Rect } {
   const { masters, cloud, podsOnMasters } = input;
   const each = Math.floor((band.w + COLUMN_GAP) / Math.max(1, masters.length)) - COLUMN_GAP;
-  const w = podsOnMasters ? each : Math.min(WIDEST_MASTER, each);
+  const w = podsOnMasters ? each : Math.min(MAX_MASTER_WIDTH, each);
   const bare = masterPlan(w, detail, cloud, 0);
   const top = detail === "tight" && bare.form !== "signs" ? 8 : 26;
-  const spare = band.h - top - bare.h - below;
-  const share = countOf(input) === 0 ? spare - 60 : (spare - 110) / 2.5;
+  const freeHeight = band.h - top - bare.h - below;
+  const share = countOf(input) === 0 ? freeHeight - 60 : (freeHeight - 110) / 2.5;
   const plan = podsOnMasters
-    ? masterPlan(w, detail, cloud, Math.max(LEAST_RUNTIME, Math.floor(share)))
+    ? masterPlan(w, detail, cloud, Math.max(MIN_RUNTIME_HEIGHT, Math.floor(share)))
     : bare;
   return { plan, row: { ...band, y: top, h: plan.h } };
 }
 
-function attempt(
+function tryLayout(
   input: LayoutInput,
   workerMode: WorkerMode,
   detail: Detail,
@@ -103,7 +110,7 @@ function attempt(
   const band = rect(left, 0, size.w - left - 22, size.h);
   const racks = racksOf(workerMode === "rack" ? input.zones : []);
   const zones = workerMode === "rack" ? [{ name: "", workers: [...racks.keys()] }] : input.zones;
-  const named = zones.some(({ name }) => name !== "") ? ZONE_NAME : 0;
+  const named = zones.some(({ name }) => name !== "") ? ZONE_LABEL_HEIGHT : 0;
   const [between, under] = isFramed ? [74, 56 + named] : [52, 42 + named];
   const { plan, row } = placeMasters(input, band, detail, between + under);
   const area = { ...band, y: bottom(row) + between, h: size.h - bottom(row) - between - under };
@@ -113,7 +120,7 @@ function attempt(
     rack: rackPlan,
   };
   const grid = workerGrid(zones, area, countOf(input) === 0 ? smallPlan : planFor[workerMode]);
-  if (!grid || plan.w < NARROWEST.master) return undefined;
+  if (!grid || plan.w < MIN_CARD_WIDTH.master) return undefined;
 
   const hosts = new Map(grid.cards);
   const plans = new Map([...grid.cards.keys()].map((id) => [id, grid.plan]));
@@ -152,29 +159,36 @@ function attempt(
     workers: [...grid.cards.keys()],
     rows: { masters: row, workers: area },
     frames: {
-      masters: !isTight || plan.form === "signs" ? grown(row, 11, 14, 9) : undefined,
-      workers: isFramed ? grown(area, 11, 14, 8 + named) : undefined,
+      masters: !isTight || plan.form === "signs" ? expandRect(row, 11, 14, 9) : undefined,
+      workers: isFramed ? expandRect(area, 11, 14, 8 + named) : undefined,
     },
-    zones: new Map([...grid.zones].map(([name, zone]) => [name, grown(zone, 4, 4, ZONE_NAME + 2)])),
+    zones: new Map(
+      [...grid.zones].map(([name, zone]) => [name, expandRect(zone, 4, 4, ZONE_LABEL_HEIGHT + 2)]),
+    ),
     waiting: rect(right(balancer) + 30, lineY + 3, right(band) - right(balancer) - 30, 28),
   };
 }
 
 /** Drops detail in a fixed order (metrics, spacing, the workers' component names) before scaling down. */
-export function stageLayout(given: LayoutInput): StageLayout {
-  const input = { ...given, room: { w: Math.max(80, given.room.w), h: Math.max(80, given.room.h) } };
+export function stageLayout(requested: LayoutInput): StageLayout {
+  const input = {
+    ...requested,
+    room: { w: Math.max(80, requested.room.w), h: Math.max(80, requested.room.h) },
+  };
   const count = countOf(input);
   // A user sits close to a large screen, so imported and larger clusters can be drawn smaller.
   const near = !input.figures ? 1 : input.sized ? 0.65 : count > 4 ? 0.8 : 1;
   const fit = (mode: WorkerMode, share: number): StageLayout | undefined => {
     const at = (detail: Detail): StageLayout | undefined =>
-      attempt(input, mode, detail, input.zoom * near * share);
+      tryLayout(input, mode, detail, input.zoom * near * share);
     return (input.figures ? at("figures") : undefined) ?? at("names") ?? at("tight");
   };
-  const shares = count > MOST.card ? [] : count <= FEW || input.figures ? [1, 0.9, 0.8, 0.7] : [1];
+  const shares =
+    count > MAX_WORKERS.card ? [] : count <= FEW_WORKERS || input.figures ? [1, 0.9, 0.8, 0.7] : [1];
   let layout: StageLayout | undefined;
   for (const share of shares) layout ??= fit("card", share);
-  for (let share = 1; !layout; share *= 0.92) layout = fit(count <= MOST.small ? "small" : "rack", share);
+  for (let share = 1; !layout; share *= 0.92)
+    layout = fit(count <= MAX_WORKERS.small ? "small" : "rack", share);
   return layout;
 }
 

@@ -36,23 +36,23 @@ export interface StagePlaces extends StageLayout {
 export const POD_GAP = 6;
 export const VOLUME_HEIGHT = 21;
 const HEIGHT = { card: 47, name: 28 };
-const LETTER = 10.8;
-const FRAME = 12;
+const CHAR_WIDTH = 10.8;
+const NAME_PADDING = 12;
 /** Length of a name such as `web-x7k2p`. */
-const LEAST_LETTERS = 9;
-const MOST_LETTERS = 28;
-const SIDES = [26, 20, 14, 10, 7];
+const MIN_CHARS = 9;
+const MAX_CHARS = 28;
+const SQUARE_SIZES = [26, 20, 14, 10, 7];
 /** Distance between dots in the system badge. */
-const DOT = 13;
+const DOT_PITCH = 13;
 
-export const lettersIn = (w: number): number => Math.floor((w - FRAME) / LETTER + 0.01);
+export const lettersIn = (w: number): number => Math.floor((w - NAME_PADDING) / CHAR_WIDTH + 0.01);
 const widthOf = (letters: number): number =>
-  Math.min(MOST_LETTERS, Math.max(LEAST_LETTERS, letters)) * LETTER + FRAME;
+  Math.min(MAX_CHARS, Math.max(MIN_CHARS, letters)) * CHAR_WIDTH + NAME_PADDING;
 
 /** The system badge's button, which has a label if that fits. */
-export function systemButton(mark: Rect): Rect {
-  const w = mark.w >= 96 ? 62 : 16;
-  return { ...mark, x: right(mark) - w, w };
+export function systemButton(badge: Rect): Rect {
+  const w = badge.w >= 96 ? 62 : 16;
+  return { ...badge, x: right(badge) - w, w };
 }
 
 /** Places pods with full names if they fit, otherwise in more and narrower columns. */
@@ -94,7 +94,7 @@ function asSquares(
   let high = side;
   for (const slot of slots) {
     const isNamed = needs.named.includes(slot);
-    const own = slot >= needs.slots && !needs.opened.includes(slot) ? Math.min(side, DOT - 3) : side;
+    const own = slot >= needs.slots && !needs.opened.includes(slot) ? Math.min(side, DOT_PITCH - 3) : side;
     const [w, h] = isNamed ? [Math.min(area.w, widthOf(needs.letters)), HEIGHT.name] : [own, own];
     if (x + w > right(area)) [x, y, high] = [area.x, y + high + gap, side];
     high = Math.max(high, h);
@@ -108,7 +108,7 @@ function asSquares(
 
 function inArea(area: Rect, slots: readonly number[], needs: PodNeeds): PodPlaces | undefined {
   for (let names = area.w >= widthOf(0) ? needs.named.length : 0; ; names = Math.floor(names / 2)) {
-    for (const side of SIDES) {
+    for (const side of SQUARE_SIZES) {
       const places = asSquares(area, slots, side, { ...needs, named: needs.named.slice(0, names) });
       if (places) return places;
     }
@@ -117,13 +117,13 @@ function inArea(area: Rect, slots: readonly number[], needs: PodNeeds): PodPlace
 }
 
 /** Places dots leftwards from the button, in one or two rows. Pods that do not fit are only counted. */
-function inMark(mark: Rect, slots: readonly number[]): (readonly [number, PodPlace])[] {
-  const end = systemButton(mark).x;
-  const columns = Math.max(0, Math.floor((end - mark.x) / DOT));
+function inBadge(badge: Rect, slots: readonly number[]): (readonly [number, PodPlace])[] {
+  const end = systemButton(badge).x;
+  const columns = Math.max(0, Math.floor((end - badge.x) / DOT_PITCH));
   const rows = slots.length > columns ? 2 : 1;
   return slots.slice(0, rows * columns).map((slot, at) => {
-    const y = centreY(mark) + 1 + ((at % rows) - rows / 2) * 11;
-    return [slot, { ...rect(end - (Math.floor(at / rows) + 1) * DOT, y, 10, 10), level: "dot" }];
+    const y = centreY(badge) + 1 + ((at % rows) - rows / 2) * 11;
+    return [slot, { ...rect(end - (Math.floor(at / rows) + 1) * DOT_PITCH, y, 10, 10), level: "dot" }];
   });
 }
 
@@ -134,7 +134,7 @@ export function placePods({ pods: area, system }: CardPlan, needs: PodNeeds): Po
     withNames(area, slots, needs) ??
     withNames(area, slots, { ...needs, volumes: false }) ??
     inArea(area, slots, needs);
-  return new Map(places && [...places, ...inMark(system, needs.folded)]);
+  return new Map(places && [...places, ...inBadge(system, needs.folded)]);
 }
 
 /** A pod's rectangle on the stage, or undefined if it is not drawn individually. */

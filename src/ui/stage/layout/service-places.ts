@@ -31,15 +31,15 @@ export function shownServices(
       shown.set(id, { id, from, letters: view.name.length + (view.backends ? 8 : 15) });
     return view ? id : from;
   };
-  const wayTo = (id: string): string =>
+  const frontendOf = (id: string): string =>
     Object.values(services).find(({ backends }) => backends?.includes(id))?.id ?? "";
-  const asked = traffic.service ?? "";
+  const target = traffic.service ?? "";
   // An Ingress without an address carries no traffic.
-  show(asked, traffic.site === "" ? "users" : show(wayTo(asked), "users"));
+  show(target, traffic.site === "" ? "users" : show(frontendOf(target), "users"));
   const other = wanted.find((id) => services[id] && !shown.has(id)) ?? "";
   const backends = services[other]?.backends;
   if (backends) show(backends[0] ?? "", show(other, ""));
-  else show(other, show(wayTo(other), ""));
+  else show(other, show(frontendOf(other), ""));
   return [...shown.values()];
 }
 
@@ -50,11 +50,11 @@ export function placeServices(
   { services: row }: StageLayout,
   shown: readonly ShownService[],
 ): ServicePlace[] {
-  const most = (row.w + GAP) / Math.max(2, shown.length) - GAP;
+  const maxWidth = (row.w + GAP) / Math.max(2, shown.length) - GAP;
   let { x } = row;
   let lanes = 0;
   return shown.map((service) => {
-    const rect = { ...row, x, w: Math.min(most, 44 + service.letters * 10.4) };
+    const rect = { ...row, x, w: Math.min(maxWidth, 44 + service.letters * 10.4) };
     x += rect.w + GAP;
     const isLast = !shown.some(({ from }) => from === service.id);
     return {

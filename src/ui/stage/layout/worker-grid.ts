@@ -15,13 +15,13 @@ export function zonesOf(
   { machines = [] }: ClusterConfig,
   workers: readonly Pick<HostView, "id" | "zone">[],
 ): Zone[] {
-  const given = new Map(
+  const configured = new Map(
     machines.flatMap(({ name, role, zone = "" }) => (role === "worker" ? [[name, zone]] : [])),
   );
-  const names = new Set(given.values());
+  const names = new Set(configured.values());
   const zones = new Map<string, string[]>();
   for (const { id, zone } of workers) {
-    const name = given.get(id) ?? (names.has(zone) ? zone : "");
+    const name = configured.get(id) ?? (names.has(zone) ? zone : "");
     if (!zones.get(name)?.push(id)) zones.set(name, [id]);
   }
   return [...zones]
@@ -39,7 +39,7 @@ export interface WorkerGrid {
 export const COLUMN_GAP = 12;
 /** Two wires run between rows: the users' and the control plane's. */
 export const ROW_GAP = 22;
-const SHAPE = 1.6;
+const IDEAL_ASPECT_RATIO = 1.6;
 
 /** The grid with the largest cards and the fewest empty cells, or undefined if no card fits. */
 export function workerGrid(
@@ -54,7 +54,7 @@ export function workerGrid(
     const w = Math.floor((area.w + COLUMN_GAP) / columns) - COLUMN_GAP;
     const h = Math.floor((area.h + ROW_GAP) / rows) - ROW_GAP;
     const plan = planFor({ w, h });
-    const score = (Math.min(w / SHAPE, h) * count) / (rows * columns);
+    const score = (Math.min(w / IDEAL_ASPECT_RATIO, h) * count) / (rows * columns);
     if (plan && score > (best?.score ?? -1)) best = { plan, rows, score };
   }
   if (!best) return undefined;

@@ -1,7 +1,7 @@
 import type { KeyboardEvent } from "react";
 import { useUi } from "../../store/ui-store";
 
-const WAYS: Readonly<Record<string, readonly [number, number]>> = {
+const DIRECTIONS: Readonly<Record<string, readonly [number, number]>> = {
   ArrowLeft: [-1, 0],
   ArrowRight: [1, 0],
   ArrowUp: [0, -1],
@@ -11,8 +11,8 @@ const WAYS: Readonly<Record<string, readonly [number, number]>> = {
 /** Focuses the nearest card in a direction. Presenter mode requires Shift, because clickers send plain arrows. */
 export function onArrowKey(event: KeyboardEvent): void {
   const { key, target, currentTarget, shiftKey, altKey, ctrlKey, metaKey } = event;
-  const way = WAYS[key];
-  if (!way || !(target instanceof HTMLButtonElement) || altKey || ctrlKey || metaKey) return;
+  const direction = DIRECTIONS[key];
+  if (!direction || !(target instanceof HTMLButtonElement) || altKey || ctrlKey || metaKey) return;
   if (shiftKey !== useUi.getState().present) return;
   event.preventDefault();
   const from = target.getBoundingClientRect();
@@ -22,8 +22,8 @@ export function onArrowKey(event: KeyboardEvent): void {
       to.left + to.right - from.left - from.right,
       to.top + to.bottom - from.top - from.bottom,
     ];
-    const ahead = dx * way[0] + dy * way[1];
-    return ahead > 2 ? { button, distance: ahead + Math.abs(way[0] === 0 ? 4 * dx : 1.5 * dy) } : [];
+    const ahead = dx * direction[0] + dy * direction[1];
+    return ahead > 2 ? { button, distance: ahead + Math.abs(direction[0] === 0 ? 4 * dx : 1.5 * dy) } : [];
   });
   others.sort((a, b) => a.distance - b.distance)[0]?.button.focus();
 }

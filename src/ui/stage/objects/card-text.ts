@@ -1,9 +1,9 @@
 /** Card text, shared by the stage, screen readers and the Mermaid export. */
 import type { Card, Missing, ObjectEdge, Summary } from "../../../scene/objects/types";
-import { objectsWords } from "../../i18n/objects";
+import { objectsMessages } from "../../i18n/objects";
 
 export function headOf({ kind, note, missing, folded }: Card): string {
-  const words = objectsWords();
+  const words = objectsMessages();
   if (folded?.as === "squares") return words.pods(folded.count);
   if (folded) return (kind === "ReplicaSet" ? words.oldSets : words.revisions)(folded.count);
   if (missing?.key === "no-pod") return words.selector;
@@ -11,13 +11,13 @@ export function headOf({ kind, note, missing, folded }: Card): string {
 }
 
 const missingText = (missing: Missing): string =>
-  objectsWords().missing[missing.key](
+  objectsMessages().missing[missing.key](
     "near" in missing ? missing.near : "part" in missing ? missing.part : "",
   );
 
 /** The text before and after the replica count. */
 export function aroundCount({ key, image }: Extract<Summary, { want: number }>): readonly [string, string] {
-  const words = objectsWords();
+  const words = objectsMessages();
   return key === "keeps" ? [`${image} · `, ""] : [`${words.wants} `, image && ` ${words.of} ${image}`];
 }
 
@@ -28,13 +28,13 @@ export function linesOf({ summary, missing }: Card): readonly string[] {
   if (summary.key !== "endpoints") return [aroundCount(summary).join(String(summary.want))];
   return (["ready", "unready", "ending"] as const)
     .filter((state) => state === "ready" || summary[state] > 0)
-    .map((state) => `${summary[state]} ${objectsWords().states[state]}`);
+    .map((state) => `${summary[state]} ${objectsMessages().states[state]}`);
 }
 
 export const cardText = (card: Card): readonly string[] =>
   [headOf(card), card.name, ...linesOf(card)].filter(Boolean);
 
 export function edgeText({ type, state }: ObjectEdge): string {
-  const { edges, states } = objectsWords();
+  const { edges, states } = objectsMessages();
   return state ? `${edges[type]} (${states[state]})` : edges[type];
 }

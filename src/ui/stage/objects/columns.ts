@@ -17,33 +17,34 @@ export interface Columns {
 
 /** Margin for edges within a column, which run along its outer side. */
 export const BRACKET = 20;
-const LEAST = { owner: 168, set: 146, pod: 192, finder: 138, gap: 28 };
-const MOST_STRETCH = 1.4;
+const MIN_WIDTH = { owner: 168, set: 146, pod: 192, finder: 138, gap: 28 };
+const MAX_STRETCH = 1.4;
 
 const sum = (all: readonly number[]): number => all.reduce((a, b) => a + b, 0);
 
 const widthsOf = (owners: number, finders: number): number[] => [
-  ...Array.from({ length: owners }, (_, at) => (at === 0 ? LEAST.owner : LEAST.set)),
-  LEAST.pod,
-  ...Array.from({ length: finders }, () => (finders === 1 ? LEAST.set : LEAST.finder)),
+  ...Array.from({ length: owners }, (_, at) => (at === 0 ? MIN_WIDTH.owner : MIN_WIDTH.set)),
+  MIN_WIDTH.pod,
+  ...Array.from({ length: finders }, () => (finders === 1 ? MIN_WIDTH.set : MIN_WIDTH.finder)),
 ];
 
-const needOf = (widths: readonly number[]): number => sum(widths) + (widths.length - 1) * LEAST.gap;
+const requiredWidth = (widths: readonly number[]): number =>
+  sum(widths) + (widths.length - 1) * MIN_WIDTH.gap;
 
 /** @param depth of the longest chain of owners above a pod */
 export function columnsOf(cards: readonly Card[], depth: number, width: number): Columns {
-  const room = width - 2 * (BRACKET + 2);
+  const available = width - 2 * (BRACKET + 2);
   let owners = Math.max(2, depth);
   let finders = cards.some(({ role }) => role === "route") ? 3 : 2;
-  while (needOf(widthsOf(owners, finders)) > room && owners + finders > 2) {
+  while (requiredWidth(widthsOf(owners, finders)) > available && owners + finders > 2) {
     if (finders > 1) finders--;
     else owners--;
   }
   const widths = widthsOf(owners, finders);
-  const share = room / needOf(widths);
+  const share = available / requiredWidth(widths);
   // Part of any extra width goes to the gaps that edges run through.
-  const stretch = Math.min(MOST_STRETCH, share > 1 ? 1 + (share - 1) * 0.7 : share);
-  const gap = (room - sum(widths) * stretch) / (widths.length - 1);
+  const stretch = Math.min(MAX_STRETCH, share > 1 ? 1 + (share - 1) * 0.7 : share);
+  const gap = (available - sum(widths) * stretch) / (widths.length - 1);
   const columnAt = (at: number): Column => ({
     x: Math.round(BRACKET + 2 + sum(widths.slice(0, at)) * stretch + at * gap),
     w: Math.round((widths[at] ?? 0) * stretch),

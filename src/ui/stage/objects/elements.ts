@@ -17,14 +17,18 @@ export interface Elements {
 const isAbout = ({ about }: CaptionView, { id, mark }: ObjectNode): boolean =>
   about.includes(id) || about.includes(entityOfMark(mark)?.id ?? id);
 
-function countBefore(card: Card, told: readonly CaptionView[]): number | undefined {
-  const last = told.findLast((caption) => caption.key.endsWith("-scaled") && isAbout(caption, card));
+function countBefore(card: Card, captions: readonly CaptionView[]): number | undefined {
+  const last = captions.findLast((caption) => caption.key.endsWith("-scaled") && isAbout(caption, card));
   return last?.key === "replicaset-scaled" || last?.key === "deployment-scaled"
     ? last.values.before
     : undefined;
 }
 
-function nodesOf(view: ObjectsView, { places, isCompact }: Layout, told: readonly CaptionView[]): CardNode[] {
+function nodesOf(
+  view: ObjectsView,
+  { places, isCompact }: Layout,
+  captions: readonly CaptionView[],
+): CardNode[] {
   const cards = new Map(view.cards.map((card) => [card.id, card]));
   const outOf = groupBy(view.edges, ({ from }) => from);
   const named = (card: Card | undefined): string =>
@@ -37,7 +41,7 @@ function nodesOf(view: ObjectsView, { places, isCompact }: Layout, told: readonl
     const card = cards.get(id);
     if (card === undefined) return [];
     const lit = (card.folded?.members ?? [card]).filter((one) =>
-      told.some((caption) => isAbout(caption, one)),
+      captions.some((caption) => isAbout(caption, one)),
     );
     const description = (outOf.get(id) ?? [])
       .map((edge) => `${edgeText(edge)} ${named(cards.get(edge.to))}`)
@@ -46,7 +50,7 @@ function nodesOf(view: ObjectsView, { places, isCompact }: Layout, told: readonl
       card,
       isCompact,
       lit: lit.map((one) => one.id),
-      before: countBefore(card, told),
+      before: countBefore(card, captions),
       description,
     };
     // Supplying sizes and handles lets edges render before the cards are measured.
@@ -94,7 +98,10 @@ function edgesOf(view: ObjectsView, { columns }: Layout, all: readonly CardNode[
 }
 
 /** Preserves the identity of unchanged elements, so that they do not re-render. */
-function reusing<T extends { readonly id: string }>(next: readonly T[], before: readonly T[] = []): T[] {
+function reuseUnchanged<T extends { readonly id: string }>(
+  next: readonly T[],
+  before: readonly T[] = [],
+): T[] {
   const known = new Map(before.map((one) => [one.id, one]));
   return next.map((one) => {
     const was = known.get(one.id);
@@ -105,9 +112,9 @@ function reusing<T extends { readonly id: string }>(next: readonly T[], before: 
 export function elementsOf(
   view: ObjectsView,
   layout: Layout,
-  told: readonly CaptionView[],
+  captions: readonly CaptionView[],
   before?: Elements,
 ): Elements {
-  const nodes = reusing(nodesOf(view, layout, told), before?.nodes);
-  return { nodes, edges: reusing(edgesOf(view, layout, nodes), before?.edges) };
+  const nodes = reuseUnchanged(nodesOf(view, layout, captions), before?.nodes);
+  return { nodes, edges: reuseUnchanged(edgesOf(view, layout, nodes), before?.edges) };
 }

@@ -4,42 +4,46 @@ import { useEffect, useMemo, useRef, useState } from "react";
 import type { ReactNode, RefObject } from "react";
 import type { ObjectsView } from "../../../scene/objects/types";
 import type { CaptionView } from "../../../scene/types";
-import { objectsWords } from "../../i18n/objects";
+import { objectsMessages } from "../../i18n/objects";
 import { clearSelection } from "../entity";
-import { usePortions } from "../use-portions";
-import { wakeSlowly } from "../../store/ticker";
+import { useBatches } from "../use-portions";
+import { requestSlowPaint } from "../../store/ticker";
 import { onArrowKey } from "./arrow-keys";
 import { NODE_TYPES } from "./card-node";
 import { elementsOf, type Elements } from "./elements";
-import { layoutOf, type Layout, type Room } from "./layout";
+import { layoutOf, type Layout, type LayoutArea } from "./layout";
 import { EDGE_TYPES } from "./relation-edge";
 
 /** A larger container scales the graph up, as long as all of it fits. */
-const AMPLE = { w: 1120, h: 480 };
-const HEADINGS = 30;
+const ENLARGE_ABOVE = { w: 1120, h: 480 };
+const HEADINGS_HEIGHT = 30;
 
-interface ZoomedRoom extends Room {
+interface ZoomedArea extends LayoutArea {
   /** Pixels per layout unit. */
   readonly zoom: number;
   /** The same area at a higher zoom. */
-  readonly enlarged?: ZoomedRoom;
+  readonly enlarged?: ZoomedArea;
 }
 
-function useRoom(around: RefObject<HTMLElement | null>): ZoomedRoom | undefined {
-  const [room, setRoom] = useState<ZoomedRoom>();
+function useAvailableArea(container: RefObject<HTMLElement | null>): ZoomedArea | undefined {
+  const [area, setArea] = useState<ZoomedArea>();
   useEffect(() => {
     const observer = new ResizeObserver(([entry]) => {
       if (!entry || entry.contentRect.width === 0) return;
       const { width, height } = entry.contentRect;
-      const least = parseFloat(getComputedStyle(entry.target).fontSize) / 16;
-      const most = Math.min(width / AMPLE.w, height / AMPLE.h);
-      const roomAt = (zoom: number): ZoomedRoom => ({ w: width / zoom, h: height / zoom - HEADINGS, zoom });
-      setRoom({ ...roomAt(least), ...(most > least && { enlarged: roomAt(most) }) });
+      const minZoom = parseFloat(getComputedStyle(entry.target).fontSize) / 16;
+      const maxZoom = Math.min(width / ENLARGE_ABOVE.w, height / ENLARGE_ABOVE.h);
+      const areaAt = (zoom: number): ZoomedArea => ({
+        w: width / zoom,
+        h: height / zoom - HEADINGS_HEIGHT,
+        zoom,
+      });
+      setArea({ ...areaAt(minZoom), ...(maxZoom > minZoom && { enlarged: areaAt(maxZoom) }) });
     });
-    if (around.current) observer.observe(around.current);
+    if (container.current) observer.observe(container.current);
     return () => observer.disconnect();
-  }, [around]);
-  return room;
+  }, [container]);
+  return area;
 }
 
 interface GraphProps {
@@ -47,16 +51,16 @@ interface GraphProps {
   readonly told: readonly CaptionView[];
 }
 
-type FlowProps = GraphProps & { readonly room: ZoomedRoom };
-type Picture = FlowProps & Elements & { readonly layout: Layout; readonly taken: ZoomedRoom };
+type FlowProps = GraphProps & { readonly room: ZoomedArea };
+type Picture = FlowProps & Elements & { readonly layout: Layout; readonly taken: ZoomedArea };
 
 function pictureOf(props: FlowProps, before?: Picture): Picture {
-  const { view, room, told } = props;
-  const { enlarged } = room;
+  const { view, room: area, told } = props;
+  const { enlarged } = area;
   // Hysteresis: enlarge again only with ample space, so that the size does not flip with each pod.
-  const share = before?.taken === room ? 0.6 : 1;
+  const share = before?.taken === area ? 0.6 : 1;
   const fits = enlarged && layoutOf(view, { ...enlarged, h: Infinity }).height <= enlarged.h * share;
-  const taken = fits ? enlarged : room;
+  const taken = fits ? enlarged : area;
   const layout = layoutOf(view, taken, before?.taken.zoom === taken.zoom ? before.layout : undefined);
   return { ...props, layout, taken, ...elementsOf(view, layout, told, before) };
 }
@@ -70,13 +74,13 @@ function usePicture(props: FlowProps): Picture {
 }
 
 function Flow(props: FlowProps): ReactNode {
-  const { layout, taken: room, ...all } = usePicture(props);
-  const nodes = usePortions(all.nodes);
+  const { layout, taken: area, ...all } = usePicture(props);
+  const nodes = useBatches(all.nodes);
   const edges = useMemo(() => {
     const ids = new Set(nodes.map(({ id }) => id));
     return all.edges.filter(({ source, target }) => ids.has(source) && ids.has(target));
   }, [nodes, all.edges]);
-  const { zoom } = room;
+  const { zoom } = area;
   const viewport = useMemo(() => ({ x: 0, y: 0, zoom }), [zoom]);
   const flow = useRef<HTMLDivElement>(null);
   const lit = nodes.find(({ data }) => data.lit.length > 0)?.id;
@@ -86,21 +90,21 @@ function Flow(props: FlowProps): ReactNode {
   }, [lit]);
   // Reposition the action bar when its card moves.
   useEffect(() => {
-    if (nodes.length > 0) wakeSlowly();
+    if (nodes.length > 0) requestSlowPaint();
   }, [nodes]);
-  const words = objectsWords();
+  const words = objectsMessages();
   const { finders } = layout.columns;
   return (
     <>
-      <div className="objects-headings" style={{ fontSize: 16 * zoom, height: HEADINGS * zoom }}>
+      <div className="objects-headings" style={{ fontSize: 16 * zoom, height: HEADINGS_HEIGHT * zoom }}>
         <p>
           <b>{words.owning}</b> <span>ownerReferences</span>
         </p>
-        <p style={{ minWidth: (room.w - (finders[0]?.x ?? 0)) * zoom }}>
+        <p style={{ minWidth: (area.w - (finders[0]?.x ?? 0)) * zoom }}>
           <b>{words.finding}</b> {finders.length > 1 && <span>{words.labels}</span>}
         </p>
       </div>
-      <div style={{ height: Math.floor(Math.max(layout.height, room.h) * zoom) }}>
+      <div style={{ height: Math.floor(Math.max(layout.height, area.h) * zoom) }}>
         <ReactFlow
           ref={flow}
           aria-label={words.graph(props.view.namespace)}
@@ -112,7 +116,7 @@ function Flow(props: FlowProps): ReactNode {
           viewport={viewport}
           onPaneClick={clearSelection}
           onKeyDownCapture={onArrowKey}
-          onTransitionEnd={wakeSlowly}
+          onTransitionEnd={requestSlowPaint}
           {...READ_ONLY}
         />
       </div>
@@ -143,11 +147,11 @@ const READ_ONLY = {
 };
 
 export function Graph(props: GraphProps): ReactNode {
-  const around = useRef<HTMLDivElement>(null);
-  const room = useRoom(around);
+  const container = useRef<HTMLDivElement>(null);
+  const area = useAvailableArea(container);
   return (
-    <div ref={around} className="objects" onScroll={wakeSlowly}>
-      {room && <Flow {...props} room={room} />}
+    <div ref={container} className="objects" onScroll={requestSlowPaint}>
+      {area && <Flow {...props} room={area} />}
     </div>
   );
 }

@@ -35,14 +35,14 @@ function graphOf(sets: readonly string[], more: readonly Card[] = []): Pick<Obje
 }
 
 it("moves nothing during a rolling update beside a lesson", () => {
-  const room = { w: 940, h: 450 };
-  let before = layoutOf(graphOf(["abc"]), room);
+  const area = { w: 940, h: 450 };
+  let before = layoutOf(graphOf(["abc"]), area);
   expect(new Set([...before.places.values()].map(({ x }) => x)).size).toBe(5);
   for (const step of ["abc/", "abc/d", "ac/de", "c/def", "/def"]) {
-    const next = layoutOf(graphOf(step.split("/")), room, before);
+    const next = layoutOf(graphOf(step.split("/")), area, before);
     for (const [id, place] of next.places)
       expect(place, `${id} at ${step}`).toEqual(before.places.get(id) ?? place);
-    expect(next.height).toBeLessThanOrEqual(room.h);
+    expect(next.height).toBeLessThanOrEqual(area.h);
     before = next;
   }
 });

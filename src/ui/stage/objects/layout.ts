@@ -13,7 +13,7 @@ export interface Place extends Column {
   readonly top: number;
 }
 
-export interface Room {
+export interface LayoutArea {
   readonly w: number;
   readonly h: number;
 }
@@ -35,9 +35,9 @@ const GAP = 10;
 /** Includes the gap to the next square. */
 const SQUARE = 24;
 /** Maximum vertical distance from its related objects at which a card keeps its position. */
-const SLACK = 300;
+const MAX_DRIFT = 300;
 /** Average. */
-const LETTER = 9;
+const CHAR_WIDTH = 9;
 
 function heightOf({ role, folded, summary, missing }: Card, width: number, isCompact: boolean): number {
   const lines = (count: number): number => count * LINE + PADDING;
@@ -54,7 +54,7 @@ function heightOf({ role, folded, summary, missing }: Card, width: number, isCom
           ? 12
           : 19
         : 32 + detail.length;
-    return lines(2 + Math.min(4, Math.ceil((letters * LETTER) / (width - 20))));
+    return lines(2 + Math.min(4, Math.ceil((letters * CHAR_WIDTH) / (width - 20))));
   }
   if (role === "pod") return isCompact ? LINE + 8 : lines(2);
   if (summary?.key === "endpoints") return lines(3 + Math.sign(summary.unready) + Math.sign(summary.ending));
@@ -64,7 +64,7 @@ function heightOf({ role, folded, summary, missing }: Card, width: number, isCom
 const isInTree = ({ role, missing }: Card): boolean =>
   role === "pod" ? missing?.key !== "no-object" : role === "owner" || role === "set" || role === "rule";
 
-class Placer {
+class CardPlacer {
   readonly places = new Map<string, Place>();
   readonly columns: Columns;
   readonly #children: ReadonlyMap<string | undefined, readonly Card[]>;
@@ -79,7 +79,7 @@ class Placer {
     this.#isCompact = isCompact;
     this.columns = columnsOf(graph.cards, this.#depthBelow(undefined), width);
     this.#stack(this.#children.get(undefined) ?? [], 0, GAP);
-    this.#besides(graph);
+    this.#placeRelatedCards(graph);
   }
 
   #depthBelow(id: string | undefined): number {
@@ -88,9 +88,9 @@ class Placer {
   }
 
   /** Infinity for new cards, and for piles, which can fill any gap. */
-  #topBefore({ id, folded }: Card): number {
+  #previousTop({ id, folded }: Card): number {
     const own = folded?.as === "pile" ? undefined : this.#before?.get(id)?.top;
-    return own ?? Math.min(...(this.#children.get(id) ?? []).map((child) => this.#topBefore(child)));
+    return own ?? Math.min(...(this.#children.get(id) ?? []).map((child) => this.#previousTop(child)));
   }
 
   /**
@@ -98,25 +98,25 @@ class Placer {
    * @returns the next free y coordinate
    */
   #stack(cards: readonly Card[], depth: number, top: number): number {
-    const all = cards.map((card) => ({ card, was: this.#topBefore(card) }));
+    const all = cards.map((card) => ({ card, was: this.#previousTop(card) }));
     const known = all.filter(({ was }) => was < Infinity).sort((a, b) => a.was - b.was);
     const fresh = all.filter(({ was }) => was === Infinity).map(({ card }) => card);
     fresh.sort((a, b) => Number(a.folded?.as === "pile") - Number(b.folded?.as === "pile"));
     let next = top;
     for (const { card, was } of known) {
       while (fresh[0] !== undefined && next < was) {
-        const end = this.#tree(fresh[0], depth, next);
+        const end = this.#placeTree(fresh[0], depth, next);
         if (end > was) break;
         next = end;
         fresh.shift();
       }
-      next = this.#tree(card, depth, Math.max(next, was));
+      next = this.#placeTree(card, depth, Math.max(next, was));
     }
-    for (const card of fresh) next = this.#tree(card, depth, next);
+    for (const card of fresh) next = this.#placeTree(card, depth, next);
     return next;
   }
 
-  #tree(card: Card, depth: number, top: number): number {
+  #placeTree(card: Card, depth: number, top: number): number {
     const column = columnOf(this.columns, card, depth);
     const h = heightOf(card, column.w, this.#isCompact);
     const children = this.#children.get(card.id) ?? [];
@@ -142,7 +142,7 @@ class Placer {
   }
 
   /** Places the cards outside the trees, outwards from the pods. Claims go first, then previously placed cards. */
-  #besides({ cards, edges }: Graph): void {
+  #placeRelatedCards({ cards, edges }: Graph): void {
     // Align a Service with its EndpointSlice, not with a pod that the slice does not list yet.
     const listing = new Set(edges.flatMap(({ from, type }) => (type === "lists" ? from : [])));
     const served = new Set(edges.flatMap(({ from, to }) => (listing.has(to) ? from : [])));
@@ -174,7 +174,7 @@ class Placer {
       if (card === undefined) continue;
       const follows = card.role === "claim" || neighbours.get(card.id)?.some(hasMoved);
       const crosses = ["slice", "claim", "config"].includes(card.role);
-      this.#beside(
+      this.#placeBeside(
         card,
         levels(card),
         follows ? undefined : this.#before?.get(card.id)?.y,
@@ -183,11 +183,16 @@ class Placer {
     }
   }
 
-  #beside(card: Card, levels: readonly number[], was: number | undefined, lanes: readonly number[]): void {
+  #placeBeside(
+    card: Card,
+    levels: readonly number[],
+    was: number | undefined,
+    lanes: readonly number[],
+  ): void {
     const column = columnOf(this.columns, card, 0);
     const h = heightOf(card, column.w, this.#isCompact);
     const level = levels.length === 0 ? undefined : (Math.min(...levels) + Math.max(...levels) - h) / 2;
-    const stays = was !== undefined && Math.abs(was - (level ?? was)) < SLACK;
+    const stays = was !== undefined && Math.abs(was - (level ?? was)) < MAX_DRIFT;
     const wanted = Math.max(GAP, stays ? was : (level ?? bottomOf(this.places)));
     const others = [
       ...[...this.places.values()].filter(({ x }) => x === column.x),
@@ -205,18 +210,18 @@ const bottomOf = (places: ReadonlyMap<string, Place>): number =>
   Math.max(0, ...[...places.values()].map(({ y, h }) => y + h)) + GAP;
 
 /** If no layout fits, keep the gaps until they make it this many times taller than a fresh one. */
-const LOOSEST = 1.4;
+const MAX_HEIGHT_RATIO = 1.4;
 
-export function layoutOf(graph: Graph, room: Room, before?: Layout): Layout {
+export function layoutOf(graph: Graph, area: LayoutArea, before?: Layout): Layout {
   const placed = (isCompact: boolean, from?: Layout): Layout => {
-    const { places, columns } = new Placer(graph, room.w, isCompact, from);
+    const { places, columns } = new CardPlacer(graph, area.w, isCompact, from);
     return { places, columns, height: bottomOf(places), isCompact };
   };
   const roomy = placed(false);
-  const compact = roomy.height > room.h ? placed(true) : roomy;
+  const compact = roomy.height > area.h ? placed(true) : roomy;
   const fresh = compact.height < roomy.height ? compact : roomy;
   if (before === undefined || before.columns.owners.length !== fresh.columns.owners.length) return fresh;
-  if (before.isCompact && roomy.height < room.h * 0.75) return fresh;
+  if (before.isCompact && roomy.height < area.h * 0.75) return fresh;
   const kept = placed(before.isCompact, before);
-  return kept.height <= (fresh.height <= room.h ? room.h : fresh.height * LOOSEST) ? kept : fresh;
+  return kept.height <= (fresh.height <= area.h ? area.h : fresh.height * MAX_HEIGHT_RATIO) ? kept : fresh;
 }

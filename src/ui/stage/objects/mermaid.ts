@@ -1,6 +1,6 @@
 import type { ObjectsView } from "../../../scene/objects/types";
 import { mermaidText, withinLimits } from "../../../shared/mermaid";
-import { objectsWords } from "../../i18n/objects";
+import { objectsMessages } from "../../i18n/objects";
 import { cardText, edgeText } from "./card-text";
 
 type Drawn = Pick<ObjectsView, "cards" | "edges" | "omitted">;
@@ -23,7 +23,7 @@ function flowchart({ cards, edges, omitted }: Drawn): string {
       const arrow = edge.type === "owns" ? "-->" : `-.->|"${mermaidText(edgeText(edge))}"|`;
       return `${ids.get(edge.from)} ${arrow} ${ids.get(edge.to)}`;
     }),
-    ...(omitted > 0 ? [`omitted["${mermaidText(objectsWords().omitted(omitted))}"]`] : []),
+    ...(omitted > 0 ? [`omitted["${mermaidText(objectsMessages().omitted(omitted))}"]`] : []),
     "classDef missing fill:none,stroke:red,stroke-dasharray:5 5",
   ];
   return `flowchart LR\n${lines.map((line) => `  ${line}\n`).join("")}`;

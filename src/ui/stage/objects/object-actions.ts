@@ -1,9 +1,9 @@
 /** Delete actions for objects in the graph, either cascading or orphaning their dependents. */
 import type { ObjectNode, ObjectsView } from "../../../scene/objects/types";
-import { objectWords } from "../../actions/kubectl-words";
-import { ask } from "../../actions/requests";
+import { objectArgs } from "../../actions/kubectl-words";
+import { requestOrToast } from "../../actions/requests";
 import type { Action, ActionContext } from "../../actions/types";
-import { objectsWords } from "../../i18n/objects";
+import { objectsMessages } from "../../i18n/objects";
 import { entityMark } from "../../store/entity-mark";
 import { noteKubectl } from "../../store/kubectl-log";
 
@@ -19,9 +19,9 @@ function deleteAction(nodes: readonly ObjectNode[], propagationPolicy: "Backgrou
   const nodeOf = ({ entity }: ActionContext): ObjectNode | undefined =>
     nodes.find(({ mark }) => entity !== null && mark === entityMark(entity.kind, entity.id));
   const label = (context: ActionContext): string =>
-    orphans ? objectsWords().orphan : objectsWords().delete(nodeOf(context)?.kind ?? "");
+    orphans ? objectsMessages().orphan : objectsMessages().delete(nodeOf(context)?.kind ?? "");
   const kubectl = (context: ActionContext): string =>
-    `kubectl delete ${objectWords(nodeOf(context)?.subject ?? "")}${orphans ? " --cascade=orphan" : ""}`;
+    `kubectl delete ${objectArgs(nodeOf(context)?.subject ?? "")}${orphans ? " --cascade=orphan" : ""}`;
   return {
     id: orphans ? "orphan-object" : "delete-object",
     group: "selected",
@@ -33,7 +33,11 @@ function deleteAction(nodes: readonly ObjectNode[], propagationPolicy: "Backgrou
       const node = nodeOf(context);
       if (!node) return;
       noteKubectl(kubectl(context));
-      void ask(label(context), { method: "DELETE", path: pathOf(node), body: { propagationPolicy } });
+      void requestOrToast(label(context), {
+        method: "DELETE",
+        path: pathOf(node),
+        body: { propagationPolicy },
+      });
     },
   };
 }

@@ -2,14 +2,14 @@ import type { ReactNode } from "react";
 
 const TAIL = 5;
 /** In em. */
-const LETTER = 0.6;
+const CHAR_WIDTH = 0.6;
 
 /** Shrinks a long name, then truncates it in the middle, because its suffix distinguishes it. */
 export function ObjectName({ name }: { readonly name: string }): ReactNode {
   return (
     <b
       className="object-name"
-      style={{ fontSize: `clamp(1em, (100cqw - var(--inset, 22px)) / ${name.length * LETTER}, 1.25em)` }}
+      style={{ fontSize: `clamp(1em, (100cqw - var(--inset, 22px)) / ${name.length * CHAR_WIDTH}, 1.25em)` }}
     >
       <span>{name.slice(0, -TAIL)}</span>
       {name.slice(-TAIL)}

@@ -3,21 +3,21 @@ import { useEffect } from "react";
 import type { ReactNode } from "react";
 import type { ObjectsView } from "../../../scene/objects/types";
 import { lazyActions } from "../../actions/registry";
-import { objectsWords } from "../../i18n/objects";
-import { TheUsers } from "../outside-card";
+import { objectsMessages } from "../../i18n/objects";
+import { UsersSummary } from "../outside-card";
 import { SelectionBar } from "../selection-bar";
 import { setView, useMermaid } from "../../store/view";
 import { Graph } from "./graph";
 import { objectsMermaid } from "./mermaid";
 import { objectActions } from "./object-actions";
 import { useObjects } from "./use-objects";
-import { useTold } from "./use-told";
+import { useHighlightedCaptions } from "./use-told";
 import { openWorkload, WorkloadList } from "./workload-list";
 import "./objects.css";
 
 function Tools({ view }: { readonly view: ObjectsView }): ReactNode {
   const { namespace, namespaces, workloads, cards, omitted } = view;
-  const words = objectsWords();
+  const words = objectsMessages();
   return (
     <div className="view-tools objects-tools">
       <label>
@@ -37,7 +37,7 @@ function Tools({ view }: { readonly view: ObjectsView }): ReactNode {
         </button>
       )}
       <span className="objects-users">
-        <TheUsers />
+        <UsersSummary />
       </span>
       {omitted > 0 && <span>{words.omitted(omitted)}</span>}
     </div>
@@ -45,7 +45,7 @@ function Tools({ view }: { readonly view: ObjectsView }): ReactNode {
 }
 
 /** Registers the graph's actions and its Mermaid export with the rest of the page. */
-function useOffers(view: ObjectsView | undefined): void {
+function useRegisterActions(view: ObjectsView | undefined): void {
   useEffect(() => {
     if (!view || view.cards.length === 0) return;
     const actions = objectActions(view);
@@ -59,17 +59,17 @@ function useOffers(view: ObjectsView | undefined): void {
 }
 
 export function Objects(): ReactNode {
-  const told = useTold();
-  const view = useObjects(told);
-  useOffers(view instanceof Error ? undefined : view);
+  const captions = useHighlightedCaptions();
+  const view = useObjects(captions);
+  useRegisterActions(view instanceof Error ? undefined : view);
   if (view === undefined) return null;
   if (view instanceof Error) return <p className="objects-note">{view.message}</p>;
-  const words = objectsWords();
+  const words = objectsMessages();
   return (
     <>
       <Tools view={view} />
       {view.cards.length > 0 ? (
-        <Graph key={view.namespace} view={view} told={told} />
+        <Graph key={view.namespace} view={view} told={captions} />
       ) : view.workloads.length > 0 ? (
         <WorkloadList rows={view.workloads} />
       ) : (

@@ -3,9 +3,9 @@ import { clsx } from "clsx";
 import { memo } from "react";
 import type { ReactNode } from "react";
 import type { Card, ObjectNode } from "../../../scene/objects/types";
-import { LookSign } from "../../components/glyphs";
-import { objectsWords } from "../../i18n/objects";
-import { podTitle, podWord } from "../pod-cell";
+import { PodStateIcon } from "../../components/glyphs";
+import { objectsMessages } from "../../i18n/objects";
+import { podTitle, podStatusLabel } from "../pod-cell";
 import { fillOf, isGhost, lookOf } from "../pod-level";
 import { useSelected, useTruth } from "../use-scene";
 import { sceneOf, useCluster } from "../../store/cluster-store";
@@ -30,7 +30,7 @@ export const PodButton = memo(function PodButton(props: PodProps): ReactNode {
   const selected = useSelected("pod", uid);
   const look = pod ? lookOf(pod, truth) : "terminating";
   const title = pod ? podTitle(pod, truth) : name;
-  const word = pod && (look === "terminating" ? objectsWords().notes.ending : podWord(pod, truth));
+  const word = pod && (look === "terminating" ? objectsMessages().notes.ending : podStatusLabel(pod, truth));
   return (
     <button
       type="button"
@@ -49,11 +49,13 @@ export const PodButton = memo(function PodButton(props: PodProps): ReactNode {
       aria-label={title}
       aria-describedby={describedBy}
     >
-      {(level === "name" || (level === "square" && look !== "ready")) && <LookSign look={look} size={12} />}
+      {(level === "name" || (level === "square" && look !== "ready")) && (
+        <PodStateIcon look={look} size={12} />
+      )}
       {level !== "square" && <ObjectName name={name} />}
       {level === "card" && pod && (
         <span className="object-line">
-          <LookSign look={look} size={12} /> {[word, labels || pod.node].filter(Boolean).join(" · ")}
+          <PodStateIcon look={look} size={12} /> {[word, labels || pod.node].filter(Boolean).join(" · ")}
         </span>
       )}
     </button>
@@ -90,7 +92,7 @@ export function Squares({ card, members, lit, describedBy }: SquaresProps): Reac
           />
         ))}
       </div>
-      {more > 0 && <span className="object-kind">{objectsWords().more(more)}</span>}
+      {more > 0 && <span className="object-kind">{objectsMessages().more(more)}</span>}
     </fieldset>
   );
 }

@@ -24,14 +24,14 @@ function Relation({ data, ...ends }: EdgeProps<RelationEdge>): ReactNode {
   // Within a column, ownership edges get their own lane, and incoming edges are offset from outgoing ones.
   const offset = edge.type === "owns" ? TIP + 3 : BRACKET - 1;
   const targetY = ends.targetY + (isBracket ? TIP * Math.sign(sourceY - ends.targetY) : 0);
-  const way = targetPosition === Position.Left ? 1 : -1;
-  const base = targetX - way * TIP;
+  const direction = targetPosition === Position.Left ? 1 : -1;
+  const base = targetX - direction * TIP;
   const path = isBracket
     ? getSmoothStepPath({ ...ends, targetY, offset, borderRadius: 8 })[0]
-    : `${getBezierPath({ ...ends, targetX: sourceX + way * (gap - TIP) })[0]} L${base},${targetY}`;
+    : `${getBezierPath({ ...ends, targetX: sourceX + direction * (gap - TIP) })[0]} L${base},${targetY}`;
   // No request goes to an endpoint that is not ready: its edge ends in a bar.
   const tip = edge.state
-    ? `M${base},${targetY - 8} h${way * 3} v16 h${way * -3}z`
+    ? `M${base},${targetY - 8} h${direction * 3} v16 h${direction * -3}z`
     : `M${base},${targetY - 6} L${targetX},${targetY} L${base},${targetY + 6}z`;
   return (
     <g

@@ -7,7 +7,7 @@ import { entityMark } from "../../store/entity-mark";
 import { useUi } from "../../store/ui-store";
 import { useQuery } from "../../store/use-query";
 import { useViewState } from "../../store/view";
-import { tell } from "../../store/wire";
+import { sendToWorker } from "../../store/wire";
 
 export function useObjects(captions: readonly CaptionView[]): ObjectsView | Error | undefined {
   const namespace = useViewState((state) => state.namespace);
@@ -34,7 +34,7 @@ export function useObjects(captions: readonly CaptionView[]): ObjectsView | Erro
           known,
           lastNamespace: before?.view.namespace,
         };
-        const view = (await tell({ t: "objects", query })) ?? before?.view;
+        const view = (await sendToWorker({ t: "objects", query })) ?? before?.view;
         if (view) last.current = { view, epoch: state.epoch };
         return view ?? null;
       },

@@ -1,18 +1,18 @@
 /** A namespace with many workloads opens as a list of them. */
 import type { ReactNode } from "react";
 import type { WorkloadRow } from "../../../scene/objects/types";
-import { objectsWords } from "../../i18n/objects";
-import { usePortions } from "../use-portions";
+import { objectsMessages } from "../../i18n/objects";
+import { useBatches } from "../use-portions";
 import { setView } from "../../store/view";
 import { ObjectName } from "./object-name";
 
 export function WorkloadList({ rows }: { readonly rows: readonly WorkloadRow[] }): ReactNode {
-  const words = objectsWords();
+  const words = objectsMessages();
   return (
     <div className="objects-list">
       <p>{words.many(rows.filter(({ id }) => id !== "rest").length)}</p>
       <ul>
-        {usePortions(rows).map(({ id, pods, deadEnds }) => {
+        {useBatches(rows).map(({ id, pods, deadEnds }) => {
           const [kind, name] = id.split("/");
           return (
             <li key={id}>

@@ -2,17 +2,17 @@
 import { stageLayout, type LayoutInput } from "../layout/layout";
 import { placePods, type PodNeeds } from "../layout/pod-places";
 import { placeServices } from "../layout/service-places";
-import type { Picture } from "../routes";
+import type { StageGeometry } from "../routes";
 
 export const machines = (kind: string, count: number): string[] =>
   Array.from({ length: count }, (_, at) => `${kind}-${at + 1}`);
 
 export const PROJECTOR = { w: 960, h: 541 };
 
-export function stagePicture(
-  { workers = 3, ...given }: Partial<LayoutInput> & { readonly workers?: number } = {},
+export function testStageGeometry(
+  { workers = 3, ...overrides }: Partial<LayoutInput> & { readonly workers?: number } = {},
   needs: Partial<PodNeeds> = {},
-): Picture {
+): StageGeometry {
   const layout = stageLayout({
     room: PROJECTOR,
     zoom: 1,
@@ -22,7 +22,7 @@ export function stagePicture(
     cloud: true,
     podsOnMasters: false,
     sized: false,
-    ...given,
+    ...overrides,
   });
   const all = { slots: 4, letters: 9, volumes: false, folded: [], opened: [], named: [], ...needs };
   const pods = new Map([...layout.plans].map(([id, plan]) => [id, placePods(plan, all)]));

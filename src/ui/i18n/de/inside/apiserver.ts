@@ -1,11 +1,11 @@
-import type { InsideWords } from "../../en/inside/words";
-import { spoken } from "../../spoken";
+import type { InsideMessages } from "../../en/inside/words";
+import { markedCaption } from "../../spoken";
 import { plural } from "../plural";
 
 const PROOFS = { certificate: "laut Zertifikat", token: "laut Token", nothing: "ohne Nachweis" };
 
-export const apiserver: InsideWords["apiserver"] = {
-  idle: spoken(
+export const apiserver: InsideMessages["apiserver"] = {
+  idle: markedCaption(
     "Hier kam zuletzt *keine Anfrage* an.",
     "Heartbeats sind ausgelassen. Sende eine Anfrage, um ihren Weg zu sehen.",
   ),
@@ -56,122 +56,129 @@ export const apiserver: InsideWords["apiserver"] = {
   nobody: "niemand",
   said: {
     authentication: (user) =>
-      spoken(
+      markedCaption(
         `Die Anfrage kommt von *${user}*.`,
         "Der API-Server prüft zuerst, wer fragt. Das gilt auch für Komponenten.",
       ),
     authorization: (verb, resource) =>
-      spoken(`Dieser Benutzer darf *${verb} ${resource}*.`, "Was keine Regel erlaubt, ist verboten."),
+      markedCaption(`Dieser Benutzer darf *${verb} ${resource}*.`, "Was keine Regel erlaubt, ist verboten."),
     mutation: (count) =>
-      spoken(
+      markedCaption(
         count === 0
           ? "Es gibt *nichts zu ergänzen*."
           : `Der API-Server ergänzt *${plural(count, "Feld", "Felder")}*.`,
         "Fehlende Felder bekommen Standardwerte. Dann dürfen Plugins und Webhooks das Objekt ändern.",
       ),
-    validation: spoken(
+    validation: markedCaption(
       "Die *Form stimmt*.",
       "Namen, Zahlen und Pflichtfelder folgen den Regeln dieser Art von Objekt.",
     ),
-    admission: spoken(
+    admission: markedCaption(
       "*Keine Regel dieses Clusters* spricht dagegen.",
       "Quotas, Pod Security, Policies und Webhooks könnten hier ablehnen.",
     ),
     watch: (count) =>
-      spoken(
+      markedCaption(
         count === 0 ? "*Kein Beobachter* hat davon gehört." : `Die Änderung geht an *${count} Beobachter*.`,
         "API-Server befehlen nichts. Jede Komponente beobachtet und entscheidet selbst.",
       ),
   },
   storage: {
-    written: spoken(
+    written: markedCaption(
       "*etcd* hat die Änderung gespeichert.",
       "Die Mehrheit der Mitglieder hat sie auf der Platte. Erst jetzt kommt die Antwort.",
     ),
-    unwritten: spoken(
+    unwritten: markedCaption(
       "In etcd wird *nichts geschrieben*.",
       "Ein Probelauf, eine Frage oder ein Schreiben ohne Änderung bekommt nur eine Antwort.",
     ),
-    read: spoken(
+    read: markedCaption(
       "Die Antwort wird *aus etcd* gelesen.",
       "Lesen ändert nichts. Es braucht weder Admission noch Validierung.",
     ),
-    cache: spoken(
+    cache: markedCaption(
       "Die Antwort kommt *aus dem Cache*.",
       "etcd wird nicht gefragt. Die Antwort kann also etwas älter sein.",
     ),
-    checked: spoken(
+    checked: markedCaption(
       "Die Antwort kommt *aus dem Cache*.",
       "etcd nennt nur seine neueste Revision. So steht fest, dass der Cache aktuell ist.",
     ),
-    itself: spoken(
+    itself: markedCaption(
       "Diese Antwort kommt *nicht aus etcd*.",
       "Der API-Server kennt sie selbst oder reicht die Anfrage weiter.",
     ),
   },
   waits: {
-    busy: spoken("Die Anfrage *wartet, bis sie dran ist*.", "Der API-Server bearbeitet zu viele andere."),
-    webhook: spoken("Die Anfrage *wartet auf einen Webhook*.", "Erst muss ein anderes Programm antworten."),
-    etcd: spoken(
+    busy: markedCaption(
+      "Die Anfrage *wartet, bis sie dran ist*.",
+      "Der API-Server bearbeitet zu viele andere.",
+    ),
+    webhook: markedCaption(
+      "Die Anfrage *wartet auf einen Webhook*.",
+      "Erst muss ein anderes Programm antworten.",
+    ),
+    etcd: markedCaption(
       "Die Anfrage *wartet auf etcd*.",
       "etcd antwortet erst, wenn die Mehrheit seiner Mitglieder zustimmt.",
     ),
-    other: spoken("Der API-Server *arbeitet noch daran*."),
+    other: markedCaption("Der API-Server *arbeitet noch daran*."),
   },
-  byPlugin: (plugin) => spoken(`Abgelehnt vom Plugin *${plugin}*.`, "Das Objekt wurde nicht geschrieben."),
+  byPlugin: (plugin) =>
+    markedCaption(`Abgelehnt vom Plugin *${plugin}*.`, "Das Objekt wurde nicht geschrieben."),
   refused: {
-    stranger: spoken(
+    stranger: markedCaption(
       "Abgelehnt: Der API-Server *weiß nicht, wer fragt*.",
       "Es fehlt ein gültiges Token oder Zertifikat. Mehr wird nicht geprüft.",
     ),
-    forbidden: spoken(
+    forbidden: markedCaption(
       "Abgelehnt: Dieser Benutzer *darf das nicht*.",
       "Der API-Server weiß, wer fragt. Aber keine Rolle erlaubt es.",
     ),
-    busy: spoken(
+    busy: markedCaption(
       "Abgelehnt: Der API-Server *kann gerade nicht*.",
       "Der Absender soll es gleich noch einmal versuchen.",
     ),
-    invalid: spoken(
+    invalid: markedCaption(
       "Abgelehnt: Die *Form stimmt nicht*.",
       "Nichts wurde geschrieben. Für den übrigen Cluster ist nichts geschehen.",
     ),
-    quota: spoken(
+    quota: markedCaption(
       "Abgelehnt: *Eine Quota* erlaubt es nicht.",
       "Nichts wurde geschrieben. Für den übrigen Cluster ist nichts geschehen.",
     ),
-    webhook: spoken(
+    webhook: markedCaption(
       "Abgelehnt: *Ein Webhook* hat nicht zugestimmt.",
       "Er hat Nein gesagt oder nicht geantwortet. Nichts wurde geschrieben.",
     ),
-    budget: spoken(
+    budget: markedCaption(
       "Abgelehnt: *Ein Disruption Budget* schützt den Pod.",
       "Das prüft die Eviction selbst. Der Absender kann es später wieder versuchen.",
     ),
-    missing: spoken(
+    missing: markedCaption(
       "Dieses Objekt *gibt es nicht*.",
       "Die Anfrage war erlaubt, aber nichts trägt diesen Namen.",
     ),
-    exists: spoken(
+    exists: markedCaption(
       "Abgelehnt: *Der Name ist vergeben*.",
       "etcd hat diesen Schlüssel schon. Das Objekt dort bleibt, wie es ist.",
     ),
-    owned: spoken(
+    owned: markedCaption(
       "Abgelehnt: *Das Feld gehört einem anderen Manager*.",
       "Lass das Feld weg, oder übernimm es mit --force-conflicts.",
     ),
-    conflict: spoken(
+    conflict: markedCaption(
       "Abgelehnt: *Jemand hat es vorher geändert*.",
       "Der Absender muss das Objekt neu lesen und es noch einmal versuchen.",
     ),
-    etcd: spoken(
+    etcd: markedCaption(
       "Die Anfrage scheitert: *etcd bestätigt sie nicht*.",
       "etcd hat keine Mehrheit, ist zu langsam oder nicht erreichbar. Eine Änderung kann später noch gelten.",
     ),
-    died: spoken(
+    died: markedCaption(
       "Der API-Server *endete vor seiner Antwort*.",
       "Der Absender weiß nicht, was aus seiner Anfrage wurde.",
     ),
-    other: spoken("Hier *scheitert* die Anfrage."),
+    other: markedCaption("Hier *scheitert* die Anfrage."),
   },
 };

@@ -1,11 +1,11 @@
-import type { InsideWords } from "../../en/inside/words";
-import { spoken } from "../../spoken";
-import { span } from "../../span";
+import type { InsideMessages } from "../../en/inside/words";
+import { markedCaption } from "../../spoken";
+import { formatShortDuration } from "../../span";
 import { plural } from "../plural";
 
 const CHANGES = { added: "ist neu", changed: "ist geändert", deleted: "ist weg" };
 
-export const controller: InsideWords["controller"] = {
+export const controller: InsideMessages["controller"] = {
   stations: {
     watch: { title: "Von Änderungen hören", term: "Watch" },
     copy: { title: "Eigene Kopie", term: "Informer" },
@@ -30,7 +30,7 @@ export const controller: InsideWords["controller"] = {
   noQueue: "Diese Arbeit geht nach der Uhr, ohne Queue.",
   attempt: (count) => `${count}. Versuch`,
   waiting: (count) => `wartend: ${count}`,
-  backoff: (name, after) => `${name} kommt in ${span(after)} wieder`,
+  backoff: (name, after) => `${name} kommt in ${formatShortDuration(after)} wieder`,
   want: "Soll",
   have: "Ist",
   readyAddresses: "bereite Adressen",
@@ -44,83 +44,87 @@ export const controller: InsideWords["controller"] = {
   noAnswer: "keine Antwort",
   said: {
     idle: (who) =>
-      spoken(`Der ${who}-Controller hat *nichts zu tun*.`, "Er wartet, bis sein Watch eine Änderung bringt."),
-    tokens: spoken(
+      markedCaption(
+        `Der ${who}-Controller hat *nichts zu tun*.`,
+        "Er wartet, bis sein Watch eine Änderung bringt.",
+      ),
+    tokens: markedCaption(
       "Der Token-Controller füllt nur *Secrets, die für ihn angelegt sind*.",
       "Pods bekommen ihre Tokens vom API-Server, über ihr kubelet.",
     ),
     watch: (kind, name, change) =>
-      spoken(
+      markedCaption(
         `Sein Watch meldet: ${kind} *${name}* ${CHANGES[change]}.`,
         "Niemand gibt einem Controller Befehle. Er hört nur, was sich geändert hat.",
       ),
-    monitors: spoken(
+    monitors: markedCaption(
       "Alle 5 s prüft er den *Heartbeat* jedes Nodes.",
       "Eine tote Maschine schickt keine Nachricht. Nur ihr Schweigen fällt auf.",
     ),
-    again: spoken(
+    again: markedCaption(
       "Der letzte Versuch schlug fehl. Er *versucht es wieder*.",
       "Jeder Fehlschlag verdoppelt die Wartezeit.",
     ),
-    timer: spoken(
+    timer: markedCaption(
       "Sein *Timer* ist abgelaufen.",
       "Manche Arbeit ist zu einer Zeit fällig, nicht nach einer Änderung.",
     ),
     copy: (kind, name, isThere) =>
-      spoken(
+      markedCaption(
         `In seiner Kopie ${isThere ? "steht" : "fehlt"} ${kind} *${name}*.`,
         "Der Watch hält die Kopie aktuell. Ein Controller liest nie in etcd.",
       ),
     queue: (name) =>
-      spoken(
+      markedCaption(
         `Er setzt den Namen *${name}* in seine Warteschlange.`,
         "Ein Name steht dort nur einmal, wie oft sich das Objekt auch ändert.",
       ),
     pods: (who, want, have) => {
       const gap = `${plural(Math.abs(want - have), "Pod", "Pods")} zu ${want > have ? "wenig" : "viel"}`;
-      return spoken(
+      return markedCaption(
         `Der ${who}-Controller zählt: *${want === have ? "Alle Pods sind da" : gap}*.`,
         "Er zählt in seiner Kopie. Eine Maschine hat er nie gesehen.",
       );
     },
     replicas: (_who, want, have) =>
-      spoken(
+      markedCaption(
         `Das Deployment will ${want}. *Seine ReplicaSets wollen ${have}*.`,
         "Dieser Controller legt keine Pods an, nur ReplicaSets, und setzt deren Größe.",
       ),
     addresses: (_who, want, have) =>
-      spoken(
+      markedCaption(
         `Der Service hat *${plural(want, "bereiten Pod", "bereite Pods")}*. Seine Liste hat ${have}.`,
         "Der Controller findet die Pods an ihren Labels und listet ihre Adressen.",
       ),
     silence: (node, age, limit, acts) =>
       age > limit || (acts && age === limit)
-        ? spoken(
+        ? markedCaption(
             `${node} *schweigt zu lange*.`,
             `Die Grenze ist ${limit} s. Ob die Maschine tot oder abgeschnitten ist, weiß er nicht.`,
           )
-        : spoken(
+        : markedCaption(
             `Den letzten Heartbeat von ${node} sah er *vor ${age} s*.`,
             `Das liegt innerhalb der Grenze von ${limit} s.`,
           ),
-    compared: (want, have) => spoken(`Soll: *${want}*.`, `Ist: ${have}.`),
-    differs: (name) => spoken(`Was über *${name}* gespeichert ist, ist veraltet.`),
-    agrees: (name) => spoken(`Für ${name} ist *nichts zu tun*.`, "So enden die meisten Runden."),
+    compared: (want, have) => markedCaption(`Soll: *${want}*.`, `Ist: ${have}.`),
+    differs: (name) => markedCaption(`Was über *${name}* gespeichert ist, ist veraltet.`),
+    agrees: (name) => markedCaption(`Für ${name} ist *nichts zu tun*.`, "So enden die meisten Runden."),
     acts: (action, isCloud) =>
-      spoken(
+      markedCaption(
         `Er handelt: *${action}*.`,
         isCloud
           ? "Dazu ruft er die API der Cloud. Kubernetes selbst kennt keine Cloud."
           : "Er schreibt nur an den API-Server. Andere erfahren es durch ihren Watch.",
       ),
     marks: (node) =>
-      spoken(
+      markedCaption(
         `Er markiert ${node} als *NotReady*.`,
         "Er schreibt das nur auf. Andere Controller reagieren darauf.",
       ),
-    reports: spoken("Er *meldet* nur, wie es steht.", "Das ist der Status, den kubectl zeigt."),
-    waits: (isCloud) => spoken(`Er *wartet* auf die Antwort ${isCloud ? "der Cloud" : "des API-Servers"}.`),
-    broken: spoken(
+    reports: markedCaption("Er *meldet* nur, wie es steht.", "Das ist der Status, den kubectl zeigt."),
+    waits: (isCloud) =>
+      markedCaption(`Er *wartet* auf die Antwort ${isCloud ? "der Cloud" : "des API-Servers"}.`),
+    broken: markedCaption(
       "Er endete, *bevor die Antwort kam*.",
       "Der nächste Leader vergleicht neu. So geht keine Arbeit verloren.",
     ),
@@ -130,10 +134,13 @@ export const controller: InsideWords["controller"] = {
         status === 409
           ? "*Jemand anderes schrieb zuerst*"
           : `${who} *${status === 0 ? "antwortet nicht" : "lehnt ab"}*`;
-      return spoken(`${why}.${retry === undefined ? "" : ` Nächster Versuch in ${span(retry)}.`}`, message);
+      return markedCaption(
+        `${why}.${retry === undefined ? "" : ` Nächster Versuch in ${formatShortDuration(retry)}.`}`,
+        message,
+      );
     },
     backsOff: (name) =>
-      spoken(
+      markedCaption(
         `${name} schlug fehl und *wartet auf den nächsten Versuch*.`,
         "Jeder Fehlschlag verdoppelt die Wartezeit.",
       ),

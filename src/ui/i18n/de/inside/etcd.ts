@@ -1,9 +1,9 @@
-import type { InsideWords } from "../../en/inside/words";
-import { spoken } from "../../spoken";
+import type { InsideMessages } from "../../en/inside/words";
+import { markedCaption } from "../../spoken";
 import { plural } from "../plural";
 
-export const etcd: InsideWords["etcd"] = {
-  idle: spoken(
+export const etcd: InsideMessages["etcd"] = {
+  idle: markedCaption(
     "Zuletzt wurde *nichts Neues* geschrieben.",
     "Heartbeats und Events sind ausgelassen. Ändere etwas, um den Eintrag zu sehen.",
   ),
@@ -34,58 +34,58 @@ export const etcd: InsideWords["etcd"] = {
   encrypted: "verschlüsselt",
   plain: "unverschlüsselt; als YAML gezeigt, ohne managedFields",
   said: {
-    seeksLeader: spoken(
+    seeksLeader: markedCaption(
       "Die Änderung *wartet auf einen Leader*.",
       "Nur ein Leader trägt ins Log ein. Seine Wahl braucht eine Mehrheit.",
     ),
-    noLeader: spoken(
+    noLeader: markedCaption(
       "*Kein Leader* hat die Änderung angenommen.",
       "Sie steht in keinem Log. Ohne Mehrheit gibt es keinen Leader, und nichts ändert sich.",
     ),
     append: (leader, index, what) =>
-      spoken(
+      markedCaption(
         `Der Leader ${leader} schreibt *Eintrag ${index}* in sein Log.`,
         `${what}. Der Eintrag gilt noch nicht.`,
       ),
-    sends: spoken(
+    sends: markedCaption(
       "Der Leader *sendet den Eintrag* an die anderen.",
       "Noch hat ihn keiner von ihnen auf der Platte. Der Absender wartet.",
     ),
     copied: (count, lacking) =>
-      spoken(
+      markedCaption(
         `*${plural(count, "weiteres Mitglied hat", "weitere Mitglieder haben")}* ihn kopiert.`,
         lacking === ""
           ? "Jedes schreibt ihn auf seine Platte und meldet es dem Leader."
           : `Noch nicht auf der Platte: ${lacking}.`,
       ),
     committed: (have, all, needed) =>
-      spoken(
+      markedCaption(
         `Er steht auf ${have} von ${plural(all, "Platte", "Platten")}: *Der Eintrag gilt*.`,
         `Die Mehrheit ist ${needed}. Auf mehr wartet niemand.`,
       ),
     waiting: (needed, all) =>
-      spoken(
+      markedCaption(
         "Der Eintrag *wartet auf seine Mehrheit*.",
         `Er gilt, sobald der Leader weiß, dass ihn ${needed} von ${all} auf der Platte haben.`,
       ),
-    late: spoken(
+    late: markedCaption(
       "*Keine Mehrheit* hat den Eintrag bestätigt.",
       "Der Absender bekam einen Fehler. Ein späterer Leader kann den Eintrag behalten oder verwerfen.",
     ),
-    lost: spoken(
+    lost: markedCaption(
       "Der Eintrag wurde *verworfen*.",
       "Er hat nie gegolten. Ein neuer Leader hat ihn durch einen anderen ersetzt.",
     ),
     applied: (name, revision) =>
-      spoken(
+      markedCaption(
         `etcd wendet die Änderung von *${name}* an: Revision ${revision}.`,
         "Alle wenden dieselben Einträge in derselben Reihenfolge an. Jetzt erfahren es die API-Server.",
       ),
-    inVain: spoken(
+    inVain: markedCaption(
       "Der Eintrag *ändert keinen Schlüssel*.",
       "Der Schlüssel war anders, als der Absender erwartet hat. Jemand war schneller.",
     ),
-    leaderless: spoken(
+    leaderless: markedCaption(
       "etcd hat jetzt *keinen Leader*.",
       "Nichts lässt sich schreiben, bis eine Mehrheit einen wählt.",
     ),

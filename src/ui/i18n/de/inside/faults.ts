@@ -1,8 +1,8 @@
-import type { InsideWords } from "../../en/inside/words";
-import { spoken } from "../../spoken";
+import type { InsideMessages } from "../../en/inside/words";
+import { markedCaption } from "../../spoken";
 import { plural } from "../plural";
 
-export const faults: InsideWords["faults"] = {
+export const faults: InsideMessages["faults"] = {
   frozenFor: (name, seconds) => `${name}: seit ${seconds} s eingefroren`,
   oldCopy: (seconds, missed) =>
     `Die eigene Kopie ist seit ${seconds} s veraltet, um ${plural(missed, "Änderung", "Änderungen")}.`,
@@ -10,47 +10,47 @@ export const faults: InsideWords["faults"] = {
   unread: (count) => `${plural(count, "Nachricht", "Nachrichten")} ungelesen`,
   nothingArrives: "Nichts erreicht diese Maschine. Für die anderen wirkt sie wie vom Netz getrennt.",
   frozen: (name) =>
-    spoken(
+    markedCaption(
       `${name} *ist eingefroren*.`,
       "Der Prozess liest nichts und antwortet nicht. Später macht er mit altem Wissen weiter.",
     ),
   watchWaits: "Watch: Niemand liest ihn",
   partner: (name) =>
-    spoken(`*${name}* auf dieser Maschine ist eingefroren.`, "Alles, was davon abhängt, muss warten."),
+    markedCaption(`*${name}* auf dieser Maschine ist eingefroren.`, "Alles, was davon abhängt, muss warten."),
   felt: {
-    shutdown: spoken(
+    shutdown: markedCaption(
       "Die Maschine fährt herunter.",
       "Hat das kubelet eine Frist, beendet es vorher seine Pods.",
     ),
-    "disk-full": spoken(
+    "disk-full": markedCaption(
       "Auf der Festplatte fehlt Platz.",
       "Das kubelet löscht ungenutzte Images und räumt dann Pods.",
     ),
-    "registry-outage": spoken(
+    "registry-outage": markedCaption(
       "Die Registry ist ausgefallen.",
       "Pulls scheitern. Pods ohne Pull starten wie sonst.",
     ),
-    "etcd-full": spoken(
+    "etcd-full": markedCaption(
       "etcd ist voll (NOSPACE).",
       "Es liest und löscht noch Schlüssel, schreibt aber keine.",
     ),
-    "slow-disk": spoken(
+    "slow-disk": markedCaption(
       "Die Festplatte von etcd ist hier langsam.",
       "Dieses Mitglied wartet bei jedem Schreiben auf sie.",
     ),
-    "certificate-expired": spoken(
+    "certificate-expired": markedCaption(
       "Sein Zertifikat ist abgelaufen.",
       "Clients, die es prüfen, legen vor der Anfrage auf.",
     ),
-    "clock-skew": spoken(
+    "clock-skew": markedCaption(
       "Die Uhr dieser Maschine geht falsch.",
       "Sie gilt für Tokens und Zertifikate. Timer laufen wie sonst.",
     ),
-    "slow-link": spoken(
+    "slow-link": markedCaption(
       "Das Netz dieser Maschine ist langsam.",
       "Nachrichten von ihr und an sie kommen spät.",
     ),
-    "lossy-link": spoken(
+    "lossy-link": markedCaption(
       "Das Netz dieser Maschine verliert Pakete.",
       "Sie werden neu gesendet. Das kostet Zeit.",
     ),

@@ -1,8 +1,8 @@
-import type { InsideWords } from "../../en/inside/words";
-import { spoken } from "../../spoken";
+import type { InsideMessages } from "../../en/inside/words";
+import { markedCaption } from "../../spoken";
 import { plural } from "../plural";
 
-export const frame: InsideWords["frame"] = {
+export const frame: InsideMessages["frame"] = {
   label: "In einer Komponente",
   machines: "Maschinen",
   map: "Dieselbe Komponente auf anderen Maschinen",
@@ -18,46 +18,47 @@ export const frame: InsideWords["frame"] = {
   stop: (at, all, isOpen) => (isOpen ? `Teil ${at}` : `Teil ${at} von ${all}`),
   allFromHere: "alles Wissen über den Cluster kommt von hier",
   standby: (leader) =>
-    spoken(
+    markedCaption(
       "Dieser ist im *Standby*. Er fragt nur nach dem Lease.",
       leader === ""
         ? "Niemand führt. Wer das Lease zuerst bekommt, beginnt zu arbeiten."
         : `Im Lease steht ${leader}. Nur wer es hält, arbeitet.`,
     ),
-  stopped: (component) => spoken(`${component} *läuft nicht*.`, "Das Bild zeigt, was hier zuletzt geschah."),
+  stopped: (component) =>
+    markedCaption(`${component} *läuft nicht*.`, "Das Bild zeigt, was hier zuletzt geschah."),
   "no-power": (_component, host) =>
-    spoken(`${host} hat *keinen Strom*.`, "Das Bild zeigt, was hier zuletzt geschah."),
-  frozen: (component) => spoken(`${component} *hängt*.`, "Der Prozess ist da und tut nichts."),
-  absent: (component, host) => spoken(`Auf ${host} gibt es *${component} nicht*.`),
+    markedCaption(`${host} hat *keinen Strom*.`, "Das Bild zeigt, was hier zuletzt geschah."),
+  frozen: (component) => markedCaption(`${component} *hängt*.`, "Der Prozess ist da und tut nichts."),
+  absent: (component, host) => markedCaption(`Auf ${host} gibt es *${component} nicht*.`),
   stale: (seconds, missed) =>
-    spoken(
+    markedCaption(
       `Die eigene Kopie ist *seit ${seconds} s veraltet*.`,
       `Vom Watch verpasst: ${plural(missed, "Änderung", "Änderungen")}. Es gilt, was zuletzt ankam.`,
     ),
-  forgotten: spoken(
+  forgotten: markedCaption(
     "Diese Runde ist *nicht mehr gespeichert*.",
     "Jede Schleife behält ihre 64 neuesten Runden. Geh zu dem Moment, um sie zu sehen.",
   ),
-  trailWaits: spoken(
+  trailWaits: markedCaption(
     "Jetzt *muss Zeit vergehen*.",
     "Die nächste Komponente öffnet sich, sobald sie handelt.",
   ),
-  trailEnds: spoken("Das war *der ganze Weg*.", "Keine weitere Komponente hat darauf reagiert."),
-  trailIsCut: spoken(
+  trailEnds: markedCaption("Das war *der ganze Weg*.", "Keine weitere Komponente hat darauf reagiert."),
+  trailIsCut: markedCaption(
     "Das war *der Anfang des Wegs*.",
     "Es folgte mehr. Jede Komponente zeigt ihre eigenen Runden.",
   ),
   awaits: (component) =>
-    spoken(
+    markedCaption(
       `Das ist *${component}* von innen.`,
       "Die Schritte füllen sich, sobald deine Aktion hier ankommt.",
     ),
   meanwhile: "Hier ist die Arbeit getan. Jetzt sind die anderen Komponenten dran…",
-  noRound: spoken(
+  noRound: markedCaption(
     "Hinter dem Satz steht *keine einzelne Runde*.",
     "Er sagt, was um die Schleifen herum geschah. Ihre Arbeit steht in der Liste.",
   ),
-  noTrail: spoken(
+  noTrail: markedCaption(
     "*Keine Komponente* hat darauf reagiert.",
     "Skaliere, tippe einen Befehl oder schalte eine Maschine aus. Folge dann dem.",
   ),

@@ -1,8 +1,8 @@
-import type { InsideWords } from "../../en/inside/words";
-import { span } from "../../span";
-import { spoken } from "../../spoken";
+import type { InsideMessages } from "../../en/inside/words";
+import { formatShortDuration } from "../../span";
+import { markedCaption } from "../../spoken";
 
-export const kubelet: InsideWords["kubelet"] = {
+export const kubelet: InsideMessages["kubelet"] = {
   stations: {
     should: { title: "Soll hier laufen", term: "gebundene Pods" },
     runs: { title: "Läuft hier", term: "containerd" },
@@ -47,149 +47,158 @@ export const kubelet: InsideWords["kubelet"] = {
   unsent: "kommt nicht durch",
   alive: "„Ich lebe“",
   ago: (seconds) => `vor ${seconds} s`,
-  idle: spoken(
+  idle: markedCaption(
     "Das kubelet *wartet* auf Arbeit.",
     "Es handelt, wenn ein Pod seiner Maschine kommt, geht oder ausfällt.",
   ),
-  runtimeDown: spoken(
+  runtimeDown: markedCaption(
     "*containerd* antwortet nicht. Seine Container laufen weiter.",
     "Bis es zurück ist, kann das kubelet nichts starten oder stoppen.",
   ),
   leaseLate: (seconds) =>
-    spoken(
+    markedCaption(
       `Sein Heartbeat kommt seit *${seconds} s* nicht durch.`,
       "Die Pods hier laufen weiter. Die Control Plane kann das nicht wissen.",
     ),
   should: {
     bound: (pod) =>
-      spoken(
+      markedCaption(
         `Sein Watch meldet: *${pod}* soll hier laufen.`,
         "Niemand befiehlt den Start. Das kubelet sieht den Namen seiner Maschine im Pod.",
       ),
     static: (pod) =>
-      spoken(
+      markedCaption(
         `Eine Datei sagt: *${pod}* soll hier laufen.`,
         "Ein statischer Pod braucht weder API-Server noch Scheduler.",
       ),
     found: (pod) =>
-      spoken(
+      markedCaption(
         `*${pod}* soll hier laufen und läuft schon.`,
         "Container laufen weiter, während das kubelet fehlt.",
       ),
     refuse: (pod) =>
-      spoken(
+      markedCaption(
         `*${pod}* wurde an diese Maschine gebunden.`,
         "Das kubelet prüft jeden neuen Pod, egal wer ihn gebunden hat.",
       ),
     exit: (pod, cause) =>
-      spoken(
+      markedCaption(
         `Ein Container von *${pod}* ist beendet.`,
         `containerd sagt: ${cause}. Die restartPolicy des Pods bestimmt, was folgt.`,
       ),
-    kill: (pod, cause) => spoken(`Ein Container von *${pod}* muss stoppen.`, cause),
+    kill: (pod, cause) => markedCaption(`Ein Container von *${pod}* muss stoppen.`, cause),
     deleted: (pod) =>
-      spoken(
+      markedCaption(
         `*${pod}* soll hier nicht mehr laufen.`,
         "Er wurde gelöscht. Er ist Terminating, bis das kubelet ihn gestoppt hat.",
       ),
     ended: (pod, cause) =>
-      spoken(
+      markedCaption(
         `*${pod}* soll hier nicht mehr laufen.`,
         cause || "Er ist zu Ende gelaufen oder wurde entfernt.",
       ),
     status: (pod) =>
-      spoken(
+      markedCaption(
         `Der Status von *${pod}* hat sich geändert.`,
         "Das kubelet prüft jeden laufenden Pod immer wieder.",
       ),
   },
   said: {
-    refused: (reason, message) => spoken(`Das kubelet lehnt den Pod ab: *${reason}*.`, message),
+    refused: (reason, message) => markedCaption(`Das kubelet lehnt den Pod ab: *${reason}*.`, message),
     failed: (reason, left, message) =>
-      spoken(
-        `Das schlägt fehl: *${reason}*. Neuer Versuch ${left === undefined ? "folgt" : `in ${span(left)}`}.`,
+      markedCaption(
+        `Das schlägt fehl: *${reason}*. Neuer Versuch ${left === undefined ? "folgt" : `in ${formatShortDuration(left)}`}.`,
         message,
       ),
-    network: spoken(
+    network: markedCaption(
       "Diese Maschine hat noch *kein Netz für Pods*.",
       "Ohne Netz bekommt eine Sandbox keine Adresse.",
     ),
     volumes: (has) =>
-      spoken(
+      markedCaption(
         has ? "Es stellt die *Volumes* des Pods bereit." : "Dieser Pod hat *keine Volumes*.",
         "Dateien und Festplatten müssen da sein, bevor ein Container startet.",
       ),
     volumeWaits: (message) =>
-      spoken("Es wartet auf ein *Volume*.", message || "Kein Container startet, bevor alle eingehängt sind."),
-    sandbox: spoken(
+      markedCaption(
+        "Es wartet auf ein *Volume*.",
+        message || "Kein Container startet, bevor alle eingehängt sind.",
+      ),
+    sandbox: markedCaption(
       "Es bittet containerd um eine *Sandbox*.",
       "Ein kleiner pause-Container hält eine Adresse für alle Container des Pods.",
     ),
     backoff: (left) =>
-      spoken(
-        `Der Container endet immer wieder. Er muss *${left === undefined ? "" : `noch ${span(left)} `}warten*.`,
+      markedCaption(
+        `Der Container endet immer wieder. Er muss *${left === undefined ? "" : `noch ${formatShortDuration(left)} `}warten*.`,
         "Das ist CrashLoopBackOff. Die Wartezeit verdoppelt sich jedes Mal, bis zu 5 Minuten.",
       ),
-    noBackoff: spoken(
+    noBackoff: markedCaption(
       "Er darf *sofort* neu starten.",
       "Warten muss nur ein Container, der immer wieder endet.",
     ),
     pull: (image) =>
-      spoken(
+      markedCaption(
         `Es lässt containerd das Image *${image}* holen.`,
         "Das Image kommt aus einer Registry und bleibt dann auf dieser Maschine.",
       ),
     present: (image) =>
-      spoken(`Das Image *${image}* liegt schon auf dieser Maschine.`, "containerd muss nichts holen."),
+      markedCaption(`Das Image *${image}* liegt schon auf dieser Maschine.`, "containerd muss nichts holen."),
     container: (name) =>
-      spoken(
+      markedCaption(
         `Es lässt containerd den Container *${name}* starten.`,
         "Das kubelet startet nichts selbst. Es sagt der Runtime, was fehlt.",
       ),
     init: (name) =>
-      spoken(`Es wartet auf den Init-Container *${name}*.`, "Die anderen Container starten nach ihm."),
+      markedCaption(`Es wartet auf den Init-Container *${name}*.`, "Die anderen Container starten nach ihm."),
     probing: (complaint) =>
-      spoken(
+      markedCaption(
         "Es fragt den Container immer wieder: *Bist du bereit?*",
         complaint || "Bis dahin schickt ihm ein Service keine Anfragen.",
       ),
-    probed: spoken(
+    probed: markedCaption(
       "Es fragt den Container, und die Antwort ist: *bereit*.",
       "Das ist eine Probe. Ein Container kann laufen, ohne bereit zu sein.",
     ),
-    noProbe: spoken(
+    noProbe: markedCaption(
       "Dieser Pod hat *keine Readiness-Probe*.",
       "Er gilt als bereit, sobald das kubelet ihn laufen sieht.",
     ),
-    hook: spoken(
+    hook: markedCaption(
       "Zuerst führt es den *preStop-Hook* des Containers aus.",
       "Diese Zeit zählt zur Frist für das Beenden.",
     ),
     signal: (name, left) =>
-      spoken(
+      markedCaption(
         `Es lässt containerd den Container *${name}* stoppen.`,
         `Zuerst kommt SIGTERM. Endet er nicht, folgt SIGKILL ` +
-          `${left === undefined ? "nach der Frist" : `in ${span(left)}`}.`,
+          `${left === undefined ? "nach der Frist" : `in ${formatShortDuration(left)}`}.`,
       ),
-    teardown: spoken("Es lässt containerd *die Sandbox stoppen*.", "Damit wird die Adresse des Pods frei."),
+    teardown: markedCaption(
+      "Es lässt containerd *die Sandbox stoppen*.",
+      "Damit wird die Adresse des Pods frei.",
+    ),
     runs: (pod, ip) =>
-      spoken(
+      markedCaption(
         `*${pod}* läuft, unter ${ip}.`,
         "Ein Pod ist eine Sandbox mit Containern darin. containerd hält sie.",
       ),
     runsNot: (pod) =>
-      spoken(`*Kein Container* von ${pod} läuft hier.`, "Was läuft, erfährt das kubelet von containerd."),
+      markedCaption(
+        `*Kein Container* von ${pod} läuft hier.`,
+        "Was läuft, erfährt das kubelet von containerd.",
+      ),
     reports: (pod, status) =>
-      spoken(
+      markedCaption(
         `Es meldet ${pod}: *${status}*.`,
         "Nur durch diese Meldung erfährt der Cluster, was hier läuft.",
       ),
-    unsent: spoken(
+    unsent: markedCaption(
       "Seine Meldung *kommt nicht durch*.",
       "Der API-Server behält den alten Status. Die Pods hier hängen nicht davon ab.",
     ),
     deleted: (pod) =>
-      spoken(
+      markedCaption(
         `Es meldet das Ende und *löscht ${pod}* endgültig.`,
         "Bis jetzt stand der Pod noch in der Liste.",
       ),

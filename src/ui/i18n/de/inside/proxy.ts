@@ -1,10 +1,10 @@
-import type { InsideWords } from "../../en/inside/words";
-import { spoken } from "../../spoken";
+import type { InsideMessages } from "../../en/inside/words";
+import { markedCaption } from "../../spoken";
 import { plural } from "../plural";
 
 const count = (rules: number): string => plural(rules, "Regel", "Regeln");
 
-export const proxy: InsideWords["proxy"] = {
+export const proxy: InsideMessages["proxy"] = {
   stations: {
     watch: { title: "Von Änderungen hören", term: "Watch" },
     copy: { title: "Eigene Kopie", term: "Service, EndpointSlice" },
@@ -33,33 +33,33 @@ export const proxy: InsideWords["proxy"] = {
     hangs: () => "er hängt",
   },
   outcomes: { waiting: "wartet …", answered: "beantwortet", refused: "abgewiesen", silent: "keine Antwort" },
-  idle: spoken(
+  idle: markedCaption(
     "Auf jeder Maschine ist ein Service *eine Liste von Regeln*.",
     "kube-proxy ändert sie, wenn sein Watch Neues bringt.",
   ),
   dead: (dead, total) =>
-    spoken(
+    markedCaption(
       `${dead} von ${count(total)} ${dead === 1 ? "führt" : "führen"} zu *einem Pod, der nicht antworten kann*.`,
       "Die Regeln folgen dem, was der Cluster glaubt, nicht dem, was läuft.",
     ),
   since: (service, total) =>
-    spoken(
+    markedCaption(
       `Inzwischen hat ${service} hier *${count(total)}*.`,
       "Die Regeln haben sich seit dieser Runde geändert.",
     ),
   said: {
     watch: (kind, service) =>
-      spoken(
+      markedCaption(
         `Sein Watch bringt Neues zum *${kind}* ${kind === "Service" ? "" : "von "}${service}.`,
         "Der kube-proxy jeder Maschine beobachtet dieselben Objekte.",
       ),
     copy: (service, ready) =>
-      spoken(
+      markedCaption(
         `In seiner Kopie hat ${service} *${plural(ready, "bereite Adresse", "bereite Adressen")}*.`,
         "Er prüft keinen Pod selbst. Er glaubt dem EndpointSlice.",
       ),
     rules: (total, before, isLocal) =>
-      spoken(
+      markedCaption(
         `Er schreibt *${count(total)}* in den Kernel` +
           `${before === total || before === 0 ? "" : `, statt bisher ${before}`}.`,
         isLocal
@@ -67,18 +67,21 @@ export const proxy: InsideWords["proxy"] = {
           : "Jede Regel macht aus der Adresse des Service die Adresse eines Pods.",
       ),
     removed: (service) =>
-      spoken(
+      markedCaption(
         `Er *entfernt die Regeln*, die zu Pods von ${service} führten.`,
         "Neue Anfragen an diese Adresse schlagen fehl.",
       ),
     address: (address, isUser) =>
-      spoken(
+      markedCaption(
         `${isUser ? "Ein Nutzer" : "Diese Maschine"} schickt eine Anfrage an *${address}*.`,
         "An der Adresse eines Service lauscht kein Programm. Es gibt nur Regeln.",
       ),
-    lost: spoken("Die Anfrage *erreicht diese Regeln nicht*.", "Sie wird auf dem Weg dorthin aufgehalten."),
+    lost: markedCaption(
+      "Die Anfrage *erreicht diese Regeln nicht*.",
+      "Sie wird auf dem Weg dorthin aufgehalten.",
+    ),
     rule: (ip, total, isSticky) =>
-      spoken(
+      markedCaption(
         `Eine Regel ändert ihre Adresse in *${ip}*.`,
         isSticky
           ? "Session Affinity hält jeden Client bei dem Pod, den er zuerst bekam."
@@ -86,18 +89,19 @@ export const proxy: InsideWords["proxy"] = {
               "kube-proxy ist nicht beteiligt.",
       ),
     noRule: (isLocal) =>
-      spoken(
+      markedCaption(
         "*Keine Regel* führt zu einem Pod.",
         `Der Service hat${isLocal ? " auf dieser Maschine" : ""} keinen bereiten Pod. Anfragen schlagen fehl.`,
       ),
-    waiting: (pod) => spoken(`Die Anfrage *wartet* auf ${pod}.`, "Ihr Absender gibt nach 2 s auf."),
+    waiting: (pod) => markedCaption(`Die Anfrage *wartet* auf ${pod}.`, "Ihr Absender gibt nach 2 s auf."),
     answered: (pod, status) =>
-      spoken(
+      markedCaption(
         `*${pod}* antwortet${status > 0 ? ` mit ${status}` : ""}.`,
         "Der Absender sieht nur die Adresse des Service.",
       ),
     refused: (pod) =>
-      spoken(`Bei ${pod} wird die Anfrage *abgewiesen*.`, "Eine Regel versucht keinen anderen Pod."),
-    silent: (pod) => spoken(`Von ${pod} kommt *keine Antwort*.`, "Eine Regel prüft nicht, ob ihr Pod lebt."),
+      markedCaption(`Bei ${pod} wird die Anfrage *abgewiesen*.`, "Eine Regel versucht keinen anderen Pod."),
+    silent: (pod) =>
+      markedCaption(`Von ${pod} kommt *keine Antwort*.`, "Eine Regel prüft nicht, ob ihr Pod lebt."),
   },
 };

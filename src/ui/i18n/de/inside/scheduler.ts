@@ -1,7 +1,7 @@
-import type { InsideWords } from "../../en/inside/words";
-import { spoken } from "../../spoken";
+import type { InsideMessages } from "../../en/inside/words";
+import { markedCaption } from "../../spoken";
 
-export const scheduler: InsideWords["scheduler"] = {
+export const scheduler: InsideMessages["scheduler"] = {
   stations: {
     queue: { title: "Wartet", term: "Active Queue" },
     filter: { title: "Filtern", term: "passt er?" },
@@ -50,19 +50,19 @@ export const scheduler: InsideWords["scheduler"] = {
   rounds: "Entscheidungen",
   none: "kein Node",
   said: {
-    idle: spoken(
+    idle: markedCaption(
       "Der Scheduler *wartet auf einen Pod* ohne Node.",
       "Skaliere einen Workload hoch, dann bekommt er einen.",
     ),
     queue: (pod, attempt) =>
-      spoken(
+      markedCaption(
         attempt === 1
           ? `*${pod}* hat noch keinen Node.`
           : `*${pod}* hat noch immer keinen Node: Versuch ${attempt}.`,
         "Der Scheduler nimmt einen Pod nach dem anderen, die höchste Priorität zuerst.",
       ),
     filter: (fit, all, hint) =>
-      spoken(
+      markedCaption(
         fit === 0
           ? "Der Pod passt auf *keinen Node*."
           : `Er findet *${fit} von ${all} Nodes*, auf die der Pod passt.`,
@@ -74,33 +74,33 @@ export const scheduler: InsideWords["scheduler"] = {
       other: "Ein Node scheidet aus, sobald ein Filter Nein sagt.",
     },
     wins: (node, why) =>
-      spoken(
+      markedCaption(
         `*${node}* gewinnt: ${why}.`,
         "Jede Regel gibt bis zu 100 Punkte. Manche zählen doppelt oder dreifach.",
       ),
     tie: (node) =>
-      spoken(
+      markedCaption(
         `Die besten Nodes sind gleichauf. Der Zufall wählt *${node}*.`,
         "Sie haben gleich viele Punkte.",
       ),
-    volumes: spoken("Der Pod *wartet auf seine Volumes*.", "Er wird gebunden, sobald sie da sind."),
-    sent: spoken(
+    volumes: markedCaption("Der Pod *wartet auf seine Volumes*.", "Er wird gebunden, sobald sie da sind."),
+    sent: markedCaption(
       "Das Binding *wartet auf den API-Server*.",
       "Der Scheduler zählt den Pod schon auf diesem Node.",
     ),
     written: (node) =>
-      spoken(
+      markedCaption(
         `Er trägt *${node}* im Pod ein und ist fertig.`,
         "Der Scheduler startet nichts. Das tut das kubelet dieses Nodes.",
       ),
-    failed: (error) => spoken("Das Binding ist *gescheitert*. Der Pod hat noch keinen Node.", error),
+    failed: (error) => markedCaption("Das Binding ist *gescheitert*. Der Pod hat noch keinen Node.", error),
     preempts: (node, victims, names) =>
-      spoken(
+      markedCaption(
         `Er *schafft Platz* auf ${node}: ${victims === 1 ? "1 Pod muss" : `${victims} Pods müssen`} gehen.`,
         `Niedrigere Priorität: ${names}. Das heißt Preemption.`,
       ),
     waits: (pod) =>
-      spoken(
+      markedCaption(
         `${pod} bleibt *Pending*.`,
         "Er kommt wieder dran, wenn sich etwas ändert, das helfen kann: etwa ein neuer Node.",
       ),

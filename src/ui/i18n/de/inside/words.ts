@@ -1,4 +1,4 @@
-import type { InsideWords } from "../../en/inside/words";
+import type { InsideMessages } from "../../en/inside/words";
 import { apiserver } from "./apiserver";
 import { controller } from "./controller";
 import { etcd } from "./etcd";
@@ -8,4 +8,13 @@ import { kubelet } from "./kubelet";
 import { proxy } from "./proxy";
 import { scheduler } from "./scheduler";
 
-export const inside: InsideWords = { apiserver, controller, etcd, frame, faults, kubelet, proxy, scheduler };
+export const inside: InsideMessages = {
+  apiserver,
+  controller,
+  etcd,
+  frame,
+  faults,
+  kubelet,
+  proxy,
+  scheduler,
+};

@@ -1,11 +1,11 @@
 /** English messages for the API server's inside view. */
-import { spoken } from "../../spoken";
+import { markedCaption } from "../../spoken";
 import { plural } from "../plural";
 
 const PROOFS = { certificate: "by its certificate", token: "by its token", nothing: "with no proof" };
 
 export const apiserver = {
-  idle: spoken(
+  idle: markedCaption(
     "*No request* has come here lately.",
     "Heartbeats are left out. Send a request to see its way.",
   ),
@@ -56,113 +56,120 @@ export const apiserver = {
   nobody: "nobody",
   said: {
     authentication: (user: string) =>
-      spoken(
+      markedCaption(
         `The request comes from *${user}*.`,
         "The API server first checks who sends it. It does so for components, too.",
       ),
     authorization: (verb: string, resource: string) =>
-      spoken(`This user *may ${verb} ${resource}*.`, "What no rule allows is forbidden."),
+      markedCaption(`This user *may ${verb} ${resource}*.`, "What no rule allows is forbidden."),
     mutation: (count: number) =>
-      spoken(
+      markedCaption(
         count === 0
           ? "There is *nothing to fill in*."
           : `The API server fills in *${plural(count, "field")}*.`,
         "Missing fields get their defaults. Then plugins and webhooks may change the object.",
       ),
-    validation: spoken(
+    validation: markedCaption(
       "The object is *well formed*.",
       "Its names, numbers and required fields follow the rules of its kind.",
     ),
-    admission: spoken(
+    admission: markedCaption(
       "*No rule of this cluster* is against it.",
       "Quotas, Pod Security, policies and webhooks could say no here.",
     ),
     watch: (count: number) =>
-      spoken(
+      markedCaption(
         count === 0 ? "*No watcher* has been told." : `The change goes out to *${plural(count, "watcher")}*.`,
         "API servers give no orders. Each component watches, and decides what to do.",
       ),
   },
   storage: {
-    written: spoken(
+    written: markedCaption(
       "*etcd* has stored the change.",
       "A majority of its members has it on disk. Only now does the sender get its answer.",
     ),
-    unwritten: spoken(
+    unwritten: markedCaption(
       "*Nothing is written* to etcd.",
       "A dry run, a question or a write that changes nothing only gets an answer.",
     ),
-    read: spoken(
+    read: markedCaption(
       "The answer is read *from etcd*.",
       "A read changes nothing, so it needs no admission and no validation.",
     ),
-    cache: spoken(
+    cache: markedCaption(
       "The answer comes *from the cache*.",
       "etcd is not asked. So the answer may be a little old.",
     ),
-    checked: spoken(
+    checked: markedCaption(
       "The answer comes *from the cache*.",
       "etcd only tells its newest revision, so that the cache is known to be up to date.",
     ),
-    itself: spoken(
+    itself: markedCaption(
       "This answer *does not come from etcd*.",
       "The API server knows it, or passes the request on.",
     ),
   },
   waits: {
-    busy: spoken("The request *waits for its turn*.", "The API server works on too many others."),
-    webhook: spoken("The request *waits for a webhook*.", "Another program has to answer first."),
-    etcd: spoken("The request *waits for etcd*.", "etcd answers only when a majority of its members agrees."),
-    other: spoken("The API server *still works on it*."),
+    busy: markedCaption("The request *waits for its turn*.", "The API server works on too many others."),
+    webhook: markedCaption("The request *waits for a webhook*.", "Another program has to answer first."),
+    etcd: markedCaption(
+      "The request *waits for etcd*.",
+      "etcd answers only when a majority of its members agrees.",
+    ),
+    other: markedCaption("The API server *still works on it*."),
   },
-  byPlugin: (plugin: string) => spoken(`Refused by the plugin *${plugin}*.`, "The object was not written."),
+  byPlugin: (plugin: string) =>
+    markedCaption(`Refused by the plugin *${plugin}*.`, "The object was not written."),
   refused: {
-    stranger: spoken(
+    stranger: markedCaption(
       "Refused: the API server *does not know who asks*.",
       "The sender has no valid token or certificate. Nothing else is checked.",
     ),
-    forbidden: spoken(
+    forbidden: markedCaption(
       "Refused: this user *may not do that*.",
       "The API server knows who asks, but no role allows it.",
     ),
-    busy: spoken("Refused: the API server *cannot take it now*.", "The sender should try again soon."),
-    invalid: spoken(
+    busy: markedCaption("Refused: the API server *cannot take it now*.", "The sender should try again soon."),
+    invalid: markedCaption(
       "Refused: the request is *not well formed*.",
       "Nothing was written. For the rest of the cluster it never happened.",
     ),
-    quota: spoken(
+    quota: markedCaption(
       "Refused: *a quota* does not allow it.",
       "Nothing was written. For the rest of the cluster it never happened.",
     ),
-    webhook: spoken(
+    webhook: markedCaption(
       "Refused: *a webhook* has not agreed.",
       "It said no, or it gave no answer. Nothing was written.",
     ),
-    budget: spoken(
+    budget: markedCaption(
       "Refused: *a disruption budget* protects this pod.",
       "The eviction itself checks this. The sender may try again later.",
     ),
-    missing: spoken("There is *no such object*.", "The request was allowed, but nothing has this name."),
-    exists: spoken(
+    missing: markedCaption(
+      "There is *no such object*.",
+      "The request was allowed, but nothing has this name.",
+    ),
+    exists: markedCaption(
       "Refused: *the name is taken*.",
       "etcd has this key already. The object there stays as it is.",
     ),
-    owned: spoken(
+    owned: markedCaption(
       "Refused: *another manager owns this field*.",
       "Leave the field out, or take it over with --force-conflicts.",
     ),
-    conflict: spoken(
+    conflict: markedCaption(
       "Refused: *somebody else changed it first*.",
       "The sender has to read the object again, and try once more.",
     ),
-    etcd: spoken(
+    etcd: markedCaption(
       "The request fails: *etcd has not confirmed it*.",
       "etcd has no majority, is too slow or cannot be reached. A write may still count later.",
     ),
-    died: spoken(
+    died: markedCaption(
       "The API server *ended before it answered*.",
       "The sender cannot know what became of its request.",
     ),
-    other: spoken("The request *fails* here."),
+    other: markedCaption("The request *fails* here."),
   },
 };

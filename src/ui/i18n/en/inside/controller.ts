@@ -1,6 +1,6 @@
 /** English messages for the controller manager's inside view. */
-import { span } from "../../span";
-import { spoken } from "../../spoken";
+import { formatShortDuration } from "../../span";
+import { markedCaption } from "../../spoken";
 import { plural } from "../plural";
 
 const CHANGES = { added: "is new", changed: "has changed", deleted: "is gone" };
@@ -33,7 +33,7 @@ export const controller = {
   noQueue: "This work goes by the clock, without a queue.",
   attempt: (count: number) => `try number ${count}`,
   waiting: (count: number) => `${count} waiting`,
-  backoff: (name: string, after: number) => `${name} comes back in ${span(after)}`,
+  backoff: (name: string, after: number) => `${name} comes back in ${formatShortDuration(after)}`,
   want: "want",
   have: "have",
   readyAddresses: "ready addresses",
@@ -47,75 +47,82 @@ export const controller = {
   noAnswer: "no answer",
   said: {
     idle: (who: string) =>
-      spoken(`The ${who} controller has *nothing to do*.`, "It waits until its watch brings a change."),
-    tokens: spoken(
+      markedCaption(
+        `The ${who} controller has *nothing to do*.`,
+        "It waits until its watch brings a change.",
+      ),
+    tokens: markedCaption(
       "The Token controller only fills *Secrets made for it*.",
       "Pods get their tokens from the API server, through their kubelet.",
     ),
     watch: (kind: string, name: string, change: Change) =>
-      spoken(
+      markedCaption(
         `Its watch brings news: ${kind} *${name}* ${CHANGES[change]}.`,
         "Nobody gives a controller orders. It only hears what has changed.",
       ),
-    monitors: spoken(
+    monitors: markedCaption(
       "Every 5 s it checks the *heartbeat* of each node.",
       "A dead machine sends no message. Only its silence shows.",
     ),
-    again: spoken("The last try failed, so it *tries again*.", "Each failure doubles the wait."),
-    timer: spoken("Its *timer* has run out.", "Some work is due at a time, and not after a change."),
+    again: markedCaption("The last try failed, so it *tries again*.", "Each failure doubles the wait."),
+    timer: markedCaption("Its *timer* has run out.", "Some work is due at a time, and not after a change."),
     copy: (kind: string, name: string, isThere: boolean) =>
-      spoken(
+      markedCaption(
         `Its own copy has ${isThere ? "" : "no "}${kind} *${name}*.`,
         "The watch keeps that copy up to date. A controller never reads etcd.",
       ),
     queue: (name: string) =>
-      spoken(
+      markedCaption(
         `It puts the name *${name}* into its queue.`,
         "A name stands there once, however often the object changes.",
       ),
     pods: (who: string, want: number, have: number) => {
       const gap =
         want > have ? `${plural(want - have, "pod")} too few` : `${plural(have - want, "pod")} too many`;
-      return spoken(
+      return markedCaption(
         `The ${who} controller counts: *${want === have ? "all pods are there" : gap}*.`,
         "It counts in its own copy. It has never seen a machine.",
       );
     },
     replicas: (_who: string, want: number, have: number) =>
-      spoken(
+      markedCaption(
         `The Deployment wants ${want}. *Its ReplicaSets ask for ${have}*.`,
         "This controller makes no pods. It only makes and sizes ReplicaSets.",
       ),
     addresses: (_who: string, want: number, have: number) =>
-      spoken(
+      markedCaption(
         `The Service has *${plural(want, "ready pod")}*. Its list has ${have}.`,
         "It finds the pods by their labels, and lists their addresses.",
       ),
     silence: (node: string, age: number, limit: number, acts: boolean) =>
       age > limit || (acts && age === limit)
-        ? spoken(
+        ? markedCaption(
             `${node} has been *silent for too long*.`,
             `The limit is ${limit} s. It cannot know whether the machine is dead or cut off.`,
           )
-        : spoken(
+        : markedCaption(
             `It last saw a heartbeat of ${node} *${age} s ago*.`,
             `That is within the limit of ${limit} s.`,
           ),
-    compared: (want: string, have: string) => spoken(`It wants *${want}*.`, `It has: ${have}.`),
-    differs: (name: string) => spoken(`What is written about *${name}* is out of date.`),
-    agrees: (name: string) => spoken(`For ${name} there is *nothing to do*.`, "Most rounds end like this."),
+    compared: (want: string, have: string) => markedCaption(`It wants *${want}*.`, `It has: ${have}.`),
+    differs: (name: string) => markedCaption(`What is written about *${name}* is out of date.`),
+    agrees: (name: string) =>
+      markedCaption(`For ${name} there is *nothing to do*.`, "Most rounds end like this."),
     acts: (action: string, isCloud: boolean) =>
-      spoken(
+      markedCaption(
         `It acts: *${action}*.`,
         isCloud
           ? "For that it calls the cloud's API. Kubernetes itself knows no cloud."
           : "It only writes to the API server. Others hear of that by their own watch.",
       ),
     marks: (node: string) =>
-      spoken(`It marks ${node} as *NotReady*.`, "It only writes that down. Other controllers react to it."),
-    reports: spoken("It only *reports* how things stand.", "That is the status which kubectl shows."),
-    waits: (isCloud: boolean) => spoken(`It *waits* for the ${server(isCloud)}'s answer.`),
-    broken: spoken(
+      markedCaption(
+        `It marks ${node} as *NotReady*.`,
+        "It only writes that down. Other controllers react to it.",
+      ),
+    reports: markedCaption("It only *reports* how things stand.", "That is the status which kubectl shows."),
+    waits: (isCloud: boolean) => markedCaption(`It *waits* for the ${server(isCloud)}'s answer.`),
+    broken: markedCaption(
       "It stopped *before the answer came*.",
       "The next leader compares anew, so no work is lost.",
     ),
@@ -124,9 +131,12 @@ export const controller = {
         status === 409
           ? "*Somebody else wrote first*"
           : `The ${server(isCloud)} *${status === 0 ? "does not answer" : "refuses"}*`;
-      return spoken(`${why}.${retry === undefined ? "" : ` It tries again in ${span(retry)}.`}`, message);
+      return markedCaption(
+        `${why}.${retry === undefined ? "" : ` It tries again in ${formatShortDuration(retry)}.`}`,
+        message,
+      );
     },
     backsOff: (name: string) =>
-      spoken(`${name} has failed, and *waits for its next try*.`, "Each failure doubles the wait."),
+      markedCaption(`${name} has failed, and *waits for its next try*.`, "Each failure doubles the wait."),
   },
 };

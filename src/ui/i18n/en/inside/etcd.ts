@@ -1,9 +1,9 @@
 /** English messages for etcd's inside view. */
-import { spoken } from "../../spoken";
+import { markedCaption } from "../../spoken";
 import { plural } from "../plural";
 
 export const etcd = {
-  idle: spoken(
+  idle: markedCaption(
     "*Nothing new* was written lately.",
     "Heartbeats and Events are left out. Change something to see its entry.",
   ),
@@ -34,51 +34,60 @@ export const etcd = {
   encrypted: "encrypted",
   plain: "not encrypted; shown as YAML, without managedFields",
   said: {
-    seeksLeader: spoken(
+    seeksLeader: markedCaption(
       "The write *waits for a leader* to take it.",
       "Only a leader adds to the log. To elect one takes a majority.",
     ),
-    noLeader: spoken(
+    noLeader: markedCaption(
       "*No leader* has taken this write.",
       "It is in no log. Without a majority there is no leader, and nothing can change.",
     ),
     append: (leader: string, index: number, what: string) =>
-      spoken(`The leader ${leader} adds *entry ${index}* to its log.`, `${what}. It does not count yet.`),
-    sends: spoken(
+      markedCaption(
+        `The leader ${leader} adds *entry ${index}* to its log.`,
+        `${what}. It does not count yet.`,
+      ),
+    sends: markedCaption(
       "The leader *sends the entry* to the others.",
       "None of them has it on disk yet. The writer waits.",
     ),
     copied: (count: number, lacking: string) =>
-      spoken(
+      markedCaption(
         `*${plural(count, "other member has", "other members have")}* copied it.`,
         lacking === ""
           ? "Each writes it to its disk, then tells the leader."
           : `Not on disk yet: ${lacking}.`,
       ),
     committed: (have: number, all: number, needed: number) =>
-      spoken(
+      markedCaption(
         `It is on ${have} of ${plural(all, "disk")}: *the entry counts*.`,
         `The majority is ${needed}. Nobody waits for more.`,
       ),
     waiting: (needed: number, all: number) =>
-      spoken(
+      markedCaption(
         "The entry *waits for its majority*.",
         `It counts when the leader knows that ${needed} of ${all} have it on disk.`,
       ),
-    late: spoken(
+    late: markedCaption(
       "*No majority* has confirmed the entry.",
       "The writer got an error. A later leader may still keep the entry, or drop it.",
     ),
-    lost: spoken("The entry was *dropped*.", "It never counted. A new leader has put another in its place."),
+    lost: markedCaption(
+      "The entry was *dropped*.",
+      "It never counted. A new leader has put another in its place.",
+    ),
     applied: (name: string, revision: number) =>
-      spoken(
+      markedCaption(
         `etcd applies the change of *${name}*: revision ${revision}.`,
         "All members apply the same entries in the same order. Now the API servers hear of it.",
       ),
-    inVain: spoken(
+    inVain: markedCaption(
       "The entry *changes no key*.",
       "The key was not as its writer expected. Somebody else was first.",
     ),
-    leaderless: spoken("etcd has *no leader* now.", "Nothing can be written until a majority elects one."),
+    leaderless: markedCaption(
+      "etcd has *no leader* now.",
+      "Nothing can be written until a majority elects one.",
+    ),
   },
 };

@@ -1,5 +1,5 @@
 /** English messages for a fault's effects on a component. */
-import { spoken } from "../../spoken";
+import { markedCaption } from "../../spoken";
 import { plural } from "../plural";
 
 export const faults = {
@@ -10,31 +10,43 @@ export const faults = {
   unread: (count: number) => plural(count, "unread message"),
   nothingArrives: "Nothing reaches this machine. To the others it looks like a cut.",
   frozen: (name: string) =>
-    spoken(
+    markedCaption(
       `${name} *is frozen*.`,
       "It reads nothing and answers nobody. When it goes on, it starts from what it knew.",
     ),
   watchWaits: "watch: nobody reads it",
   partner: (name: string) =>
-    spoken(`*${name}* on this machine is frozen.`, "All work that needs it has to wait."),
+    markedCaption(`*${name}* on this machine is frozen.`, "All work that needs it has to wait."),
   felt: {
-    shutdown: spoken("The machine shuts down.", "If it has a grace period, the kubelet ends its pods first."),
-    "disk-full": spoken(
+    shutdown: markedCaption(
+      "The machine shuts down.",
+      "If it has a grace period, the kubelet ends its pods first.",
+    ),
+    "disk-full": markedCaption(
       "The disk is short of space.",
       "The kubelet removes unused images, and then evicts pods.",
     ),
-    "registry-outage": spoken("The registry is down.", "Pulls fail. Pods that need no pull start as usual."),
-    "etcd-full": spoken("etcd is full (NOSPACE).", "It still reads and deletes keys, but writes none."),
-    "slow-disk": spoken("etcd's disk is slow here.", "This member waits for it with every write."),
-    "certificate-expired": spoken(
+    "registry-outage": markedCaption(
+      "The registry is down.",
+      "Pulls fail. Pods that need no pull start as usual.",
+    ),
+    "etcd-full": markedCaption(
+      "etcd is full (NOSPACE).",
+      "It still reads and deletes keys, but writes none.",
+    ),
+    "slow-disk": markedCaption("etcd's disk is slow here.", "This member waits for it with every write."),
+    "certificate-expired": markedCaption(
       "Its certificate has expired.",
       "Clients that check it hang up before they ask.",
     ),
-    "clock-skew": spoken(
+    "clock-skew": markedCaption(
       "This machine's clock is wrong.",
       "Tokens and certificates are checked by it. Timers run as usual.",
     ),
-    "slow-link": spoken("This machine's network is slow.", "Messages to and from it come late."),
-    "lossy-link": spoken("This machine's network loses packets.", "They are sent again, which takes time."),
+    "slow-link": markedCaption("This machine's network is slow.", "Messages to and from it come late."),
+    "lossy-link": markedCaption(
+      "This machine's network loses packets.",
+      "They are sent again, which takes time.",
+    ),
   },
 };

@@ -1,5 +1,5 @@
 /** English messages shared by all inside views. */
-import { spoken } from "../../spoken";
+import { markedCaption } from "../../spoken";
 import { plural } from "../plural";
 
 export const frame = {
@@ -18,42 +18,45 @@ export const frame = {
   stop: (at: number, all: number, isOpen: boolean) => (isOpen ? `part ${at}` : `part ${at} of ${all}`),
   allFromHere: "all that it knows of the cluster comes from here",
   standby: (leader: string) =>
-    spoken(
+    markedCaption(
       "This one is a *standby*. It only asks for the lease.",
       leader === ""
         ? "Nobody leads now. The first to get the lease starts to work."
         : `The lease names ${leader}. Only its holder works.`,
     ),
   stopped: (component: string, _host: string) =>
-    spoken(`${component} *does not run*.`, "The picture shows what it did last."),
+    markedCaption(`${component} *does not run*.`, "The picture shows what it did last."),
   "no-power": (_component: string, host: string) =>
-    spoken(`${host} has *no power*.`, "The picture shows what happened here last."),
+    markedCaption(`${host} has *no power*.`, "The picture shows what happened here last."),
   frozen: (component: string, _host: string) =>
-    spoken(`${component} *hangs*.`, "Its process is there, and does nothing."),
-  absent: (component: string, host: string) => spoken(`There is *no ${component}* on ${host}.`),
+    markedCaption(`${component} *hangs*.`, "Its process is there, and does nothing."),
+  absent: (component: string, host: string) => markedCaption(`There is *no ${component}* on ${host}.`),
   stale: (seconds: number, missed: number) =>
-    spoken(
+    markedCaption(
       `Its own copy of the cluster is *${seconds} s out of date*.`,
       `Its watch has missed ${plural(missed, "change")} since then. It goes on with what it heard last.`,
     ),
-  forgotten: spoken(
+  forgotten: markedCaption(
     "This round is *not kept* any more.",
     "Each loop keeps its newest 64 rounds. Go to that moment to see it again.",
   ),
-  trailWaits: spoken("Now *time has to pass*.", "The next component opens as soon as it acts."),
-  trailEnds: spoken("That was *the whole way*.", "No other component has acted on it."),
-  trailIsCut: spoken(
+  trailWaits: markedCaption("Now *time has to pass*.", "The next component opens as soon as it acts."),
+  trailEnds: markedCaption("That was *the whole way*.", "No other component has acted on it."),
+  trailIsCut: markedCaption(
     "That was *the beginning of the way*.",
     "More followed. Each component shows its own rounds.",
   ),
   awaits: (component: string) =>
-    spoken(`This is *${component}* from the inside.`, "Its steps fill in as soon as your action reaches it."),
+    markedCaption(
+      `This is *${component}* from the inside.`,
+      "Its steps fill in as soon as your action reaches it.",
+    ),
   meanwhile: "Its work is done. Now the other components do theirs…",
-  noRound: spoken(
+  noRound: markedCaption(
     "*No single round* is behind that sentence.",
     "It tells what happened around the loops. Their own work is in the list.",
   ),
-  noTrail: spoken(
+  noTrail: markedCaption(
     "*No component* has acted on it.",
     "Scale a workload, type a command or power off a machine. Then follow that.",
   ),

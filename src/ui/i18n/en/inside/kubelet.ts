@@ -1,6 +1,6 @@
 /** English messages for the inside views of the kubelet and containerd. */
-import { span } from "../../span";
-import { spoken } from "../../spoken";
+import { formatShortDuration } from "../../span";
+import { markedCaption } from "../../spoken";
 
 export const kubelet = {
   stations: {
@@ -47,116 +47,152 @@ export const kubelet = {
   unsent: "does not get through",
   alive: "“I am alive”",
   ago: (seconds: number) => `${seconds} s ago`,
-  idle: spoken("The kubelet *waits* for work.", "It acts when a pod of its machine comes, goes or fails."),
-  runtimeDown: spoken(
+  idle: markedCaption(
+    "The kubelet *waits* for work.",
+    "It acts when a pod of its machine comes, goes or fails.",
+  ),
+  runtimeDown: markedCaption(
     "*containerd* does not answer. Its containers go on.",
     "The kubelet can start and stop nothing until it is back.",
   ),
   leaseLate: (seconds: number) =>
-    spoken(
+    markedCaption(
       `Its heartbeat has not got through for *${seconds} s*.`,
       "The pods here go on. The control plane cannot know that.",
     ),
   should: {
     bound: (pod: string) =>
-      spoken(
+      markedCaption(
         `Its watch says: *${pod}* should run here.`,
         "Nobody orders the start. The kubelet sees its machine's name in the pod.",
       ),
     static: (pod: string) =>
-      spoken(`A file says: *${pod}* should run here.`, "A static pod needs no API server and no scheduler."),
+      markedCaption(
+        `A file says: *${pod}* should run here.`,
+        "A static pod needs no API server and no scheduler.",
+      ),
     found: (pod: string) =>
-      spoken(`*${pod}* should run here, and runs already.`, "Containers go on while the kubelet is away."),
+      markedCaption(
+        `*${pod}* should run here, and runs already.`,
+        "Containers go on while the kubelet is away.",
+      ),
     refuse: (pod: string) =>
-      spoken(`*${pod}* was bound to this machine.`, "The kubelet checks each new pod, whoever bound it."),
+      markedCaption(
+        `*${pod}* was bound to this machine.`,
+        "The kubelet checks each new pod, whoever bound it.",
+      ),
     exit: (pod: string, cause: string) =>
-      spoken(
+      markedCaption(
         `A container of *${pod}* has ended.`,
         `containerd says: ${cause}. The pod's restartPolicy decides what follows.`,
       ),
-    kill: (pod: string, cause: string) => spoken(`A container of *${pod}* has to stop.`, cause),
+    kill: (pod: string, cause: string) => markedCaption(`A container of *${pod}* has to stop.`, cause),
     deleted: (pod: string) =>
-      spoken(
+      markedCaption(
         `*${pod}* should not run here any more.`,
         "It was deleted. It is Terminating until the kubelet has stopped it.",
       ),
     ended: (pod: string, cause: string) =>
-      spoken(`*${pod}* should not run here any more.`, cause || "It has run to its end, or was taken away."),
+      markedCaption(
+        `*${pod}* should not run here any more.`,
+        cause || "It has run to its end, or was taken away.",
+      ),
     status: (pod: string) =>
-      spoken(`The status of *${pod}* has changed.`, "The kubelet keeps checking each pod that runs."),
+      markedCaption(`The status of *${pod}* has changed.`, "The kubelet keeps checking each pod that runs."),
   },
   said: {
     refused: (reason: string, message: string) =>
-      spoken(`The kubelet refuses the pod: *${reason}*.`, message),
+      markedCaption(`The kubelet refuses the pod: *${reason}*.`, message),
     failed: (reason: string, left: number | undefined, message: string) =>
-      spoken(
-        `That fails: *${reason}*. It tries again${left === undefined ? "" : ` in ${span(left)}`}.`,
+      markedCaption(
+        `That fails: *${reason}*. It tries again${left === undefined ? "" : ` in ${formatShortDuration(left)}`}.`,
         message,
       ),
-    network: spoken("This machine has *no network for pods* yet.", "Without it a sandbox gets no address."),
+    network: markedCaption(
+      "This machine has *no network for pods* yet.",
+      "Without it a sandbox gets no address.",
+    ),
     volumes: (has: boolean) =>
-      spoken(
+      markedCaption(
         has ? "It gets the pod's *volumes* ready." : "This pod has *no volumes*.",
         "Files and disks must be there before a container starts.",
       ),
     volumeWaits: (message: string) =>
-      spoken("It waits for a *volume*.", message || "No container starts until all are mounted."),
-    sandbox: spoken(
+      markedCaption("It waits for a *volume*.", message || "No container starts until all are mounted."),
+    sandbox: markedCaption(
       "It asks containerd for a *sandbox*.",
       "A small pause container holds one address for all containers of the pod.",
     ),
     backoff: (left: number | undefined) =>
-      spoken(
-        `The container keeps ending. It has to *wait${left === undefined ? "" : ` ${span(left)} more`}*.`,
+      markedCaption(
+        `The container keeps ending. It has to *wait${left === undefined ? "" : ` ${formatShortDuration(left)} more`}*.`,
         "That is CrashLoopBackOff. The wait doubles each time, up to 5 minutes.",
       ),
-    noBackoff: spoken("It may start again *at once*.", "Only a container that keeps ending has to wait."),
+    noBackoff: markedCaption(
+      "It may start again *at once*.",
+      "Only a container that keeps ending has to wait.",
+    ),
     pull: (image: string) =>
-      spoken(
+      markedCaption(
         `It asks containerd to fetch the image *${image}*.`,
         "The image comes from a registry, and then stays on this machine.",
       ),
     present: (image: string) =>
-      spoken(`The image *${image}* is on this machine already.`, "containerd has nothing to fetch."),
+      markedCaption(`The image *${image}* is on this machine already.`, "containerd has nothing to fetch."),
     container: (name: string) =>
-      spoken(
+      markedCaption(
         `It asks containerd to start the container *${name}*.`,
         "The kubelet starts nothing itself. It tells the runtime what is missing.",
       ),
     init: (name: string) =>
-      spoken(`It waits for the init container *${name}*.`, "The other containers start after it."),
+      markedCaption(`It waits for the init container *${name}*.`, "The other containers start after it."),
     probing: (complaint: string) =>
-      spoken(
+      markedCaption(
         "It keeps asking the container: *are you ready?*",
         complaint || "Until it is, a Service sends it no requests.",
       ),
-    probed: spoken(
+    probed: markedCaption(
       "It asks the container, and the answer is: *ready*.",
       "That is a probe. A container can run and not be ready.",
     ),
-    noProbe: spoken(
+    noProbe: markedCaption(
       "This pod has *no readiness probe*.",
       "It counts as ready as soon as the kubelet sees it run.",
     ),
-    hook: spoken("First it runs the container's *preStop hook*.", "That time is part of the grace period."),
+    hook: markedCaption(
+      "First it runs the container's *preStop hook*.",
+      "That time is part of the grace period.",
+    ),
     signal: (name: string, left: number | undefined) =>
-      spoken(
+      markedCaption(
         `It asks containerd to stop the container *${name}*.`,
         `First comes SIGTERM. If it does not end, SIGKILL follows ` +
-          `${left === undefined ? "after the grace period" : `in ${span(left)}`}.`,
+          `${left === undefined ? "after the grace period" : `in ${formatShortDuration(left)}`}.`,
       ),
-    teardown: spoken("It asks containerd to *stop the sandbox*.", "That frees the pod's address."),
+    teardown: markedCaption("It asks containerd to *stop the sandbox*.", "That frees the pod's address."),
     runs: (pod: string, ip: string) =>
-      spoken(`*${pod}* runs, at ${ip}.`, "A pod is a sandbox with containers in it. containerd holds them."),
+      markedCaption(
+        `*${pod}* runs, at ${ip}.`,
+        "A pod is a sandbox with containers in it. containerd holds them.",
+      ),
     runsNot: (pod: string) =>
-      spoken(`*No container* of ${pod} runs here.`, "The kubelet learns what runs by asking containerd."),
+      markedCaption(
+        `*No container* of ${pod} runs here.`,
+        "The kubelet learns what runs by asking containerd.",
+      ),
     reports: (pod: string, status: string) =>
-      spoken(`It reports ${pod}: *${status}*.`, "Only by this report does the cluster learn what runs here."),
-    unsent: spoken(
+      markedCaption(
+        `It reports ${pod}: *${status}*.`,
+        "Only by this report does the cluster learn what runs here.",
+      ),
+    unsent: markedCaption(
       "Its report *does not get through*.",
       "The API server keeps the old status. The pods here do not depend on it.",
     ),
     deleted: (pod: string) =>
-      spoken(`It reports the end, and *deletes ${pod}* for good.`, "Until now, the pod was still listed."),
+      markedCaption(
+        `It reports the end, and *deletes ${pod}* for good.`,
+        "Until now, the pod was still listed.",
+      ),
   },
 };

@@ -1,5 +1,5 @@
 /** English messages for kube-proxy's inside view. */
-import { spoken } from "../../spoken";
+import { markedCaption } from "../../spoken";
 import { plural } from "../plural";
 
 export const proxy = {
@@ -31,33 +31,33 @@ export const proxy = {
     hangs: () => "it hangs",
   },
   outcomes: { waiting: "waits…", answered: "answered", refused: "refused", silent: "no answer" },
-  idle: spoken(
+  idle: markedCaption(
     "On each machine, a Service is *a list of rules*.",
     "kube-proxy changes them when its watch brings news.",
   ),
   dead: (dead: number, total: number) =>
-    spoken(
+    markedCaption(
       `${dead} of ${plural(total, "rule")} ${dead === 1 ? "leads" : "lead"} to *a pod that cannot answer*.`,
       "The rules follow what the cluster believes, not what runs.",
     ),
   since: (service: string, total: number) =>
-    spoken(
+    markedCaption(
       `By now ${service} has *${plural(total, "rule")}* here.`,
       "The rules have changed since that round.",
     ),
   said: {
     watch: (kind: string, service: string) =>
-      spoken(
+      markedCaption(
         `Its watch brings news of the *${kind}* ${kind === "Service" ? "" : "of "}${service}.`,
         "The kube-proxy of every machine watches the same objects.",
       ),
     copy: (service: string, ready: number) =>
-      spoken(
+      markedCaption(
         `In its own copy, ${service} has *${plural(ready, "ready address", "ready addresses")}*.`,
         "It checks no pod itself. It believes the EndpointSlice.",
       ),
     rules: (total: number, before: number, isLocal: boolean) =>
-      spoken(
+      markedCaption(
         `It writes *${plural(total, "rule")}* into the kernel` +
           `${before === total || before === 0 ? "" : `, in place of ${before}`}.`,
         isLocal
@@ -65,15 +65,18 @@ export const proxy = {
           : "Each rule turns the address of the Service into the address of one pod.",
       ),
     removed: (service: string) =>
-      spoken(`It *removes the rules* that led to pods of ${service}.`, "New requests to that address fail."),
+      markedCaption(
+        `It *removes the rules* that led to pods of ${service}.`,
+        "New requests to that address fail.",
+      ),
     address: (address: string, isUser: boolean) =>
-      spoken(
+      markedCaption(
         `${isUser ? "A user" : "This machine"} sends a request to *${address}*.`,
         "No program listens at the address of a Service. There are only rules.",
       ),
-    lost: spoken("The request *does not reach* these rules.", "It is stopped on its way to them."),
+    lost: markedCaption("The request *does not reach* these rules.", "It is stopped on its way to them."),
     rule: (ip: string, total: number, isSticky: boolean) =>
-      spoken(
+      markedCaption(
         `A rule changes its address to *${ip}*.`,
         isSticky
           ? "Session affinity keeps each client with the pod that it got first."
@@ -81,19 +84,20 @@ export const proxy = {
               "kube-proxy takes no part.",
       ),
     noRule: (isLocal: boolean) =>
-      spoken(
+      markedCaption(
         "*No rule* leads to a pod.",
         `The Service has no ready pod${isLocal ? " on this machine" : ""}, so requests fail.`,
       ),
-    waiting: (pod: string) => spoken(`The request *waits* for ${pod}.`, "Its sender gives up after 2 s."),
+    waiting: (pod: string) =>
+      markedCaption(`The request *waits* for ${pod}.`, "Its sender gives up after 2 s."),
     answered: (pod: string, status: number) =>
-      spoken(
+      markedCaption(
         `*${pod}* answers${status > 0 ? ` with ${status}` : ""}.`,
         "The sender sees only the address of the Service.",
       ),
     refused: (pod: string) =>
-      spoken(`At ${pod} the request is *refused*.`, "A rule does not try another pod."),
+      markedCaption(`At ${pod} the request is *refused*.`, "A rule does not try another pod."),
     silent: (pod: string) =>
-      spoken(`*No answer* comes from ${pod}.`, "A rule does not check whether its pod is alive."),
+      markedCaption(`*No answer* comes from ${pod}.`, "A rule does not check whether its pod is alive."),
   },
 };

@@ -1,5 +1,5 @@
 /** English messages for the scheduler's inside view. */
-import { spoken } from "../../spoken";
+import { markedCaption } from "../../spoken";
 import { plural } from "../plural";
 
 type ByPlugin<T> = Readonly<Record<string, T>>;
@@ -59,14 +59,17 @@ export const scheduler = {
   rounds: "Decisions",
   none: "no node",
   said: {
-    idle: spoken("The scheduler *waits for a pod* without a node.", "Scale a workload up to give it one."),
+    idle: markedCaption(
+      "The scheduler *waits for a pod* without a node.",
+      "Scale a workload up to give it one.",
+    ),
     queue: (pod: string, attempt: number) =>
-      spoken(
+      markedCaption(
         attempt === 1 ? `*${pod}* has no node yet.` : `*${pod}* still has no node. This is try ${attempt}.`,
         "The scheduler takes one pod at a time, the highest priority first.",
       ),
     filter: (fit: number, all: number, hint: string) =>
-      spoken(
+      markedCaption(
         fit === 0
           ? "The pod fits *no node*."
           : `It finds *${fit} of ${plural(all, "node")}* where the pod fits.`,
@@ -78,27 +81,30 @@ export const scheduler = {
       other: "A node is out as soon as one filter says no.",
     },
     wins: (node: string, why: string) =>
-      spoken(`*${node}* wins: ${why}.`, "Each rule gives up to 100 points, and some count double or triple."),
+      markedCaption(
+        `*${node}* wins: ${why}.`,
+        "Each rule gives up to 100 points, and some count double or triple.",
+      ),
     tie: (node: string) =>
-      spoken(`The best nodes are equal. Chance picks *${node}*.`, "They have the same points."),
-    volumes: spoken("The pod *waits for its volumes*.", "It is bound once they are there."),
-    sent: spoken(
+      markedCaption(`The best nodes are equal. Chance picks *${node}*.`, "They have the same points."),
+    volumes: markedCaption("The pod *waits for its volumes*.", "It is bound once they are there."),
+    sent: markedCaption(
       "The binding *waits for the API server*.",
       "The scheduler already counts the pod on that node.",
     ),
     written: (node: string) =>
-      spoken(
+      markedCaption(
         `It writes *${node}* into the pod, and is done.`,
         "The scheduler starts nothing. That node's kubelet does.",
       ),
-    failed: (error: string) => spoken("The binding *failed*. The pod has no node yet.", error),
+    failed: (error: string) => markedCaption("The binding *failed*. The pod has no node yet.", error),
     preempts: (node: string, victims: number, names: string) =>
-      spoken(
+      markedCaption(
         `It *makes room* on ${node}: ${plural(victims, "pod")} must go.`,
         `Lower priority: ${names}. This is preemption.`,
       ),
     waits: (pod: string) =>
-      spoken(
+      markedCaption(
         `${pod} stays *Pending*.`,
         "It is tried again when something changes that may help, such as a new node.",
       ),

@@ -9,4 +9,4 @@ import { scheduler } from "./scheduler";
 
 export const inside = { apiserver, controller, etcd, frame, faults, kubelet, proxy, scheduler };
 
-export type InsideWords = typeof inside;
+export type InsideMessages = typeof inside;
