@@ -13,7 +13,7 @@ import { sites } from "./.ci/sites.mjs";
 /** Packages whose code is in the bundles. */
 const libraries = new Set<string>();
 /** Packages whose content reaches the page other than through imports. */
-const OTHERS = [
+const INDIRECT_PACKAGES = [
   "@fontsource-variable/inter",
   "@fontsource-variable/jetbrains-mono",
   "@kubernetes/client-node",
@@ -44,7 +44,11 @@ const V8_FLAGS = [
  * A project of tests that run clusters. Clusters share no state, so test files can share the loaded simulation,
  * which is large and slow until the JIT has warmed up.
  */
-function simulated(name: string, include: string[], exclude: string[] = []): TestProjectConfiguration {
+function simulationProject(
+  name: string,
+  include: string[],
+  exclude: string[] = [],
+): TestProjectConfiguration {
   const setupFiles = [include === CORE ? "src/late/base.ts" : "src/late/whole.ts"];
   return { extends: true, test: { name, include, exclude, isolate: false, setupFiles } };
 }
@@ -60,7 +64,7 @@ export default defineConfig({
     sites(),
     engine(),
     collectLibraries(libraries),
-    notices(libraries, OTHERS),
+    notices(libraries, INDIRECT_PACKAGES),
     offline(),
     prebuiltSimulation(),
   ],
@@ -93,10 +97,10 @@ export default defineConfig({
     execArgv: V8_FLAGS,
     sequence: { sequencer: LongestFirst },
     projects: [
-      simulated("core", CORE),
-      simulated("simulation", SIMULATION, CLIENTS),
-      simulated("clients", CLIENTS),
-      simulated("lessons", LESSONS),
+      simulationProject("core", CORE),
+      simulationProject("simulation", SIMULATION, CLIENTS),
+      simulationProject("clients", CLIENTS),
+      simulationProject("lessons", LESSONS),
       // Isolated per file, since the page keeps state in modules and tests mock them.
       {
         extends: true,
