@@ -4,7 +4,7 @@ import { request, type IncomingMessage } from "node:http";
 import { json } from "node:stream/consumers";
 import { expect, test } from "@playwright/test";
 import type { Page } from "@playwright/test";
-import type { HistoryAnswer } from "../src/worker/protocol/protocol";
+import type { HistoryResponse } from "../src/worker/protocol/protocol";
 import { startBridgeServer, type BridgeServer } from "./fixtures/bridge-server";
 import { faults } from "./fixtures/faults";
 import { hang } from "./fixtures/hang";
@@ -144,7 +144,7 @@ test("serves the cluster of the tab, paused too, and the session can be lived th
   expect((await call("DELETE", `${MAPS}/from-outside`)).status).toBe(200);
   await until("DELETED from-outside");
 
-  const live: HistoryAnswer = await page.evaluate(() => kubarium.history());
+  const live: HistoryResponse = await page.evaluate(() => kubarium.history());
   expect(await replayInNode(live)).toBe(live.hash);
 
   // Back to before the deletion: the watch ends as when a server closes, and the object is there again.

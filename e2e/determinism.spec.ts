@@ -1,6 +1,6 @@
 /** The same seed, configuration and commands give the same history, to the byte, in Chromium and in Node. */
 import { expect } from "@playwright/test";
-import type { Command, HistoryAnswer } from "../src/worker/protocol/protocol";
+import type { Command, HistoryResponse } from "../src/worker/protocol/protocol";
 import { replayInNode } from "./fixtures/replay";
 import { test } from "./fixtures/tab";
 
@@ -11,7 +11,7 @@ interface Handle {
   runUntil(time: number): Promise<unknown>;
   pause(): Promise<unknown>;
   undo(): Promise<unknown>;
-  history(): Promise<HistoryAnswer>;
+  history(): Promise<HistoryResponse>;
 }
 
 declare global {

@@ -2,7 +2,7 @@
 import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
 import { onHost, open, runFor } from "./fixtures/page";
-import type { ApiAnswer, HistoryAnswer } from "../src/worker/protocol/protocol";
+import type { WorkerApiResponse, HistoryResponse } from "../src/worker/protocol/protocol";
 import { test } from "./fixtures/tab";
 
 const card = (page: Page, host: string): Locator => page.locator(`section[data-host=${host}]`);
@@ -11,7 +11,7 @@ const readyWeb = (page: Page): Locator => page.locator('[data-pod^="default/web-
 
 /** Reads an object from the simulated API server, advancing the clock until the response arrives. */
 async function get<T>(page: Page, path: string): Promise<T> {
-  const answer: ApiAnswer = await page.evaluate(
+  const answer: WorkerApiResponse = await page.evaluate(
     (asked) => window.kubarium.request({ method: "GET", path: asked }),
     path,
   );
@@ -231,7 +231,7 @@ test("the network is cut and healed", async ({ page }) => {
   await expect(card(page, "worker-3")).toHaveAttribute("data-believed", "Ready");
 });
 
-const history = (page: Page): Promise<HistoryAnswer> => page.evaluate(() => window.kubarium.history());
+const history = (page: Page): Promise<HistoryResponse> => page.evaluate(() => window.kubarium.history());
 
 test("time steps, and goes back to the byte", async ({ page }) => {
   await open(page);

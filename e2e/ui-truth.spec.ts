@@ -1,7 +1,7 @@
 /** At random instants of random runs, the stage matches the API objects (believed) and the machines (actual). */
 import { expect } from "@playwright/test";
 import type { Page } from "@playwright/test";
-import type { ApiAnswer, Command } from "../src/worker/protocol/protocol";
+import type { WorkerApiResponse, Command } from "../src/worker/protocol/protocol";
 import { test } from "./fixtures/tab";
 
 /** Small and seeded, so that a failure can be had again. */
@@ -55,7 +55,7 @@ function statusOf({ metadata, status }: PodObject): string {
 }
 
 async function list<T>(page: Page, path: string): Promise<readonly T[]> {
-  const answer: ApiAnswer = await page.evaluate((asked) => {
+  const answer: WorkerApiResponse = await page.evaluate((asked) => {
     const { kubarium } = window;
     return kubarium.request({ method: "GET", path: asked });
   }, path);

@@ -4,7 +4,7 @@
  */
 import type { InsideState } from "../shared/components";
 import type { ViewState } from "../shared/views";
-import type { CaptionView, ClusterConfig, HistoryEntry, Stand } from "../worker/protocol/protocol";
+import type { CaptionView, ClusterConfig, HistoryEntry, LeaderPosition } from "../worker/protocol/protocol";
 import type { Board } from "./board";
 
 /** Version of the entry format. Devices with another version report the mismatch. */
@@ -28,7 +28,7 @@ export type ClusterEntry =
    */
   | {
       readonly t: "stand";
-      readonly stand: Stand;
+      readonly stand: LeaderPosition;
       readonly looking?: { readonly time: number; readonly beat: CaptionView | null };
     };
 

@@ -6,7 +6,7 @@ import { DEFAULT_CONFIG } from "../sim/cluster/config";
 import { SECOND } from "../sim/kernel/time";
 import { loadLazyModules } from "./load";
 
-/** The command types that `mayNeedParts` selects. */
+/** The command types that `mayNeedLazyModules` selects. */
 type LazyCommandType = "fault" | `${"http" | "shell"}${string}`;
 
 /** One of each command that needs no request or shell line, and the commands that undo them. */

@@ -3,9 +3,9 @@ import type { Command } from "../sim/cluster/commands";
 import { DEFAULT_CONFIG as config } from "../sim/cluster/config";
 import { ENGINE } from "../sim/cluster/engine";
 import { SECOND } from "../sim/kernel/time";
-import { mayNeedParts } from "../worker/host/late";
+import { mayNeedLazyModules } from "../worker/host/late";
 import { Session } from "../worker/host/session";
-import type { HistoryEntry, PageRequest, Stand } from "../worker/protocol/protocol";
+import type { HistoryEntry, PageRequest, LeaderPosition } from "../worker/protocol/protocol";
 import "./units";
 
 type Asked = Parameters<Session["handle"]>[0];
@@ -21,7 +21,7 @@ const branch = 2;
 /** Requests of each type, in a valid order. `lazy-loading.test.ts` covers the other commands. */
 function examples(now: number): Examples {
   const time = now + 5 * SECOND;
-  const stand: Stand = { time, hash: "", playing: false, speed: 0, beat: null };
+  const stand: LeaderPosition = { time, hash: "", playing: false, speed: 0, beat: null };
   const done = (command: Command): HistoryEntry[] => [{ at: now, command }];
   return {
     init: [{ t: "init", config: { ...config, twin: "a" } }],
@@ -89,6 +89,6 @@ it("needs no lazy module for requests that do not wait for them", () => {
   };
   send({ t: "init", config, spare: true });
   for (const request of Object.values(examples(session.now ?? 0)).flat())
-    if (!mayNeedParts(request)) send(request);
+    if (!mayNeedLazyModules(request)) send(request);
   expect(faults).not.toHaveBeenCalled();
 });

@@ -2,13 +2,13 @@
 declare const console: { error(...data: readonly unknown[]): void };
 
 /** Deduplicates reports, since crash loops and replays repeat the same fault. */
-const told = new Set<string>();
+const reported = new Set<string>();
 
 /** Logs a bug in a simulated program's model. The rest of the simulation keeps running. */
 export function reportFault(error: Error, program: string): void {
-  const what = `${program}: ${error.message}`;
-  if (told.has(what)) return;
-  told.add(what);
+  const key = `${program}: ${error.message}`;
+  if (reported.has(key)) return;
+  reported.add(key);
   // oxlint-disable-next-line eslint/no-console -- for developers, and for who reports it; a cluster knows nothing of it
   console.error(
     `A bug in Kubarium ended ${program}; the simulation goes on. To report it, save the session as a file (Share) ` +

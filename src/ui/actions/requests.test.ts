@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import type { ApiAnswer } from "../../worker/protocol/protocol";
+import type { WorkerApiResponse } from "../../worker/protocol/protocol";
 import { cordonRequest, deletePodRequest, failureOf, isScalable, scaleRequest } from "./requests";
 
-const response = (status: number, body: unknown = null, error = ""): ApiAnswer => ({
+const response = (status: number, body: unknown = null, error = ""): WorkerApiResponse => ({
   status,
   headers: {},
   body,

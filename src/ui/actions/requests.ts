@@ -1,6 +1,6 @@
 /** Builds the API requests for stage actions as kubectl would, and reports their failures. */
-import { Rewound } from "../../worker/client/client";
-import type { ApiAnswer, HttpRequestSpec } from "../../worker/protocol/protocol";
+import { RewoundError } from "../../worker/client/client";
+import type { WorkerApiResponse, HttpRequestSpec } from "../../worker/protocol/protocol";
 import { text } from "../i18n/text";
 import { requestApi } from "../store/session";
 import { toast } from "../store/ui-store";
@@ -52,7 +52,7 @@ interface StatusBody {
 }
 
 /** The API's error message; undefined on success. */
-export function failureOf(response: ApiAnswer): string | undefined {
+export function failureOf(response: WorkerApiResponse): string | undefined {
   if (response.status >= 200 && response.status < 300) return undefined;
   if (response.status === 0) return response.error || text.toast.noAnswer;
   const { message, reason } = (response.body ?? {}) as StatusBody;
@@ -63,14 +63,14 @@ const reasonOf = (error: unknown): string => (error instanceof Error ? error.mes
 
 /** Requests cancelled by a rewind are expected to fail, and get no toast. */
 function toastFailure(label: string, error: unknown): void {
-  if (!(error instanceof Rewound)) toast("bad", text.toast.failed(label), reasonOf(error));
+  if (!(error instanceof RewoundError)) toast("bad", text.toast.failed(label), reasonOf(error));
 }
 
 /** Sends a request and shows a toast on failure. Resolves to the response, or undefined if there was none. */
 export async function requestOrToast(
   label: string,
   request: HttpRequestSpec,
-): Promise<ApiAnswer | undefined> {
+): Promise<WorkerApiResponse | undefined> {
   try {
     const response = await requestApi(request);
     const failure = failureOf(response);

@@ -3,9 +3,9 @@
  * All times are virtual microseconds since boot.
  */
 import type {
-  ApiAnswer,
+  WorkerApiResponse,
   Command,
-  HistoryAnswer,
+  HistoryResponse,
   HttpRequestSpec,
   Pace,
   StepKind,
@@ -47,13 +47,13 @@ export interface Kubarium {
    * Sends a request to the simulated API server as cluster admin. Simulated time must run for the response to
    * arrive.
    */
-  request(request: HttpRequestSpec): Promise<ApiAnswer>;
+  request(request: HttpRequestSpec): Promise<WorkerApiResponse>;
   /** Back to just before the last command. */
   undo(): Promise<unknown>;
   /** Back to the moment when the stage opened. */
   restart(): Promise<unknown>;
   /** Seed, configuration and commands, with the hash of everything that happened. */
-  history(): Promise<HistoryAnswer>;
+  history(): Promise<HistoryResponse>;
   /** Serializes the whole session, with all branches. */
   save(): Promise<string>;
   /**

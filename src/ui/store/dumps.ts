@@ -1,7 +1,7 @@
 /** Replaces the cluster with a dump of a real one, which is parsed off the main thread. */
 import { create } from "zustand";
 import { nameOfTwin } from "../../shared/twin";
-import { readBeside } from "../../worker/client/reading";
+import { readDumpInWorker } from "../../worker/client/reading";
 import type { ChosenFile } from "../../worker/protocol/reading";
 import { openSession } from "./session";
 import { useUi } from "./ui-store";
@@ -33,7 +33,7 @@ export async function openDump(files: readonly ChosenFile[]): Promise<boolean> {
     useDumpImport.setState({ reading: { name, done: 0, of: files.length, asks: false, answer, stop } });
     useUi.setState({ reading: true });
   });
-  const { outcome, stop } = readBeside({ name, files }, (done, of) => set({ done, of }));
+  const { outcome, stop } = readDumpInWorker({ name, files }, (done, of) => set({ done, of }));
   try {
     const read = await Promise.race([outcome, confirmation.then(() => undefined)]);
     if (stopped || read === undefined) return true;

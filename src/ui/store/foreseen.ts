@@ -1,6 +1,6 @@
 /** The upcoming beats if the user does nothing, computed by a cluster that runs ahead. */
 import { create } from "zustand";
-import type { Foreseen } from "../../worker/client/client";
+import type { LookaheadUpdate } from "../../worker/client/client";
 import type { CaptionView } from "../../worker/protocol/protocol";
 
 /** Upcoming beats in order, and the time up to which they are known. */
@@ -11,4 +11,5 @@ export const useLookahead = create<{ readonly beats: readonly CaptionView[]; rea
 /** Call when the cluster is replaced. */
 export const resetLookahead = (): void => useLookahead.setState(useLookahead.getInitialState());
 
-export const setLookahead = ({ beats, until }: Foreseen): void => useLookahead.setState({ beats, until });
+export const setLookahead = ({ beats, until }: LookaheadUpdate): void =>
+  useLookahead.setState({ beats, until });

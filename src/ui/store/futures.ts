@@ -10,7 +10,7 @@ import {
 } from "../../futures/experiment";
 import { knobScenarios, workloadsWith } from "../../futures/knobs";
 import { applicableQuestion, scenariosFor, type Question } from "../../futures/questions";
-import { liveFutures, type Life, type Living } from "../../worker/client/futures";
+import { runScenariosInWorkers, type ScenarioJob, type ScenarioBatch } from "../../worker/client/futures";
 import { useBoard } from "./board";
 import { currentScene, useCluster } from "./cluster-store";
 import { knownHistory, send } from "./session";
@@ -93,7 +93,7 @@ export const useProgress = create<Readonly<Record<string, ScenarioProgress>>>()(
 const batchOf = (variations: readonly Scenario[]): ReadonlySet<string> =>
   new Set(variations.map(({ id }) => id));
 
-let currentRun: Living | undefined;
+let currentRun: ScenarioBatch | undefined;
 /** The cluster was playing when "What if" opened. */
 let shouldResume = false;
 /** Incremented with each question, so stale results are ignored. */
@@ -221,7 +221,7 @@ async function runMissing(wanted: readonly Scenario[]): Promise<void> {
 }
 
 /** @param list the list that receives the results */
-async function runBatch(runs: readonly Life[], list: "futures" | "others"): Promise<void> {
+async function runBatch(runs: readonly ScenarioJob[], list: "futures" | "others"): Promise<void> {
   const { past, took } = useScenarios.getState();
   if (past === null) return;
   const begun = performance.now();
@@ -239,7 +239,7 @@ async function runBatch(runs: readonly Life[], list: "futures" | "others"): Prom
     }));
   };
   const { text, done, time } = past;
-  currentRun = liveFutures(
+  currentRun = runScenariosInWorkers(
     text,
     runs.map((run) => ({ ...run, from: { done, time } })),
     onResult,

@@ -2,7 +2,12 @@
 import { create } from "zustand";
 import type { ClusterEntry } from "../../class/entry";
 import { LOG_FORMAT } from "../../class/entry";
-import { OTHER_ENGINE, type HistoryEntry, type Lead, type Stand } from "../../worker/protocol/protocol";
+import {
+  OTHER_ENGINE,
+  type HistoryEntry,
+  type LeaderState,
+  type LeaderPosition,
+} from "../../worker/protocol/protocol";
 import { sceneOf, useCluster, type ClusterState } from "./cluster-store";
 import { followSession, knownHistory, onHistoryChanged } from "./session";
 import { returnToPresent, lookAt } from "./time-travel";
@@ -65,7 +70,7 @@ export function startLeading(emit: (entry: ClusterEntry) => void): () => void {
     if (again) await poll();
   };
 
-  const publish = ({ engine, ...stand }: Stand & { readonly engine: string }): void => {
+  const publish = ({ engine, ...stand }: LeaderPosition & { readonly engine: string }): void => {
     const state = useCluster.getState();
     const entries = knownHistory();
     if (state.session !== session || state.config !== config) {
@@ -116,11 +121,11 @@ export function startLeading(emit: (entry: ClusterEntry) => void): () => void {
 }
 
 /** State received but not yet sent to the worker. */
-let beginning: Pick<Lead, "config" | "engine"> | null = null;
+let beginning: Pick<LeaderState, "config" | "engine"> | null = null;
 let kept = 0;
 let pendingEntries: HistoryEntry[] = [];
 let length = 0;
-let stand: Stand | null = null;
+let stand: LeaderPosition | null = null;
 let looking: Extract<ClusterEntry, { t: "stand" }>["looking"];
 /** The stage mirrors the leader's view of the past. */
 let isViewingPast = false;
@@ -180,7 +185,7 @@ async function catchUp(): Promise<void> {
   busy = false;
 }
 
-async function begin(of: Lead): Promise<void> {
+async function begin(of: LeaderState): Promise<void> {
   isViewingPast = false;
   useLockstep.setState({ otherEngine: null, error: null });
   try {

@@ -2,7 +2,7 @@
  * Controls which scene the stage shows. That is usually the present, but each branch is recorded, so any instant can
  * be shown without moving the cluster.
  */
-import type { FilmPart, Frame, Snapshot } from "../../worker/client/client";
+import type { RecordingChunk, Frame, Snapshot } from "../../worker/client/client";
 import type {
   BranchesView,
   CaptionView,
@@ -140,7 +140,7 @@ function firstBeat({ beat, captions, openedAt }: Scene): CaptionView | null {
 }
 
 /** Stores frames of a branch that ran elsewhere, or before the page knew of it. */
-export function onRecordedFrames({ branch: of, scene, moments }: FilmPart): void {
+export function onRecordedFrames({ branch: of, scene, moments }: RecordingChunk): void {
   if (scene) recordings.set(of, new Recording({ ...scene, beat: firstBeat(scene) }, 0));
   const recording = recordings.get(of);
   for (const moment of moments) recording?.add(moment);

@@ -1,14 +1,14 @@
 /** Manages the session and its worker: starts it, mirrors its history and sends it requests. */
-import type { BranchNews, Fatal, HistoryNews, ReplyTo } from "../../worker/client/client";
+import type { BranchesUpdate, Fatal, HistoryUpdate, ReplyTo } from "../../worker/client/client";
 import type {
-  ApiAnswer,
+  WorkerApiResponse,
   BranchRecord,
   BridgeState,
   ClusterConfig,
   Command,
   HistoryEntry,
   HttpRequestSpec,
-  Lead,
+  LeaderState,
   PageRequest,
 } from "../../worker/protocol/protocol";
 import { joinBridge, offersBridge } from "./bridge";
@@ -38,7 +38,7 @@ export const onHistoryChanged = (tell: (kept: number) => void): void => {
   historyListener = tell;
 };
 
-function onHistory({ branch: to, kept, entries }: HistoryNews): void {
+function onHistory({ branch: to, kept, entries }: HistoryUpdate): void {
   if (to !== branch) {
     otherBranches.set(branch, { entries: [...known] });
     otherBranches.delete(to);
@@ -48,7 +48,7 @@ function onHistory({ branch: to, kept, entries }: HistoryNews): void {
   historyListener(kept);
 }
 
-function onBranchNews({ branches, records = [] }: BranchNews): void {
+function onBranchNews({ branches, records = [] }: BranchesUpdate): void {
   for (const record of records) otherBranches.set(record.id, record);
   const existing = new Set(branches.branches.map(({ id }) => id));
   for (const id of otherBranches.keys()) if (!existing.has(id)) otherBranches.delete(id);
@@ -115,7 +115,7 @@ export async function startSession(config: ClusterConfig): Promise<void> {
 }
 
 /** Like `startSession`, for a cluster that follows a leader. */
-export const followSession = (lead: Lead): Promise<void> =>
+export const followSession = (lead: LeaderState): Promise<void> =>
   startAnew({ t: "follow", lead, spare: allowsStandby() });
 
 async function startAnew(first: Extract<PageRequest, { t: "init" | "follow" }>): Promise<void> {
@@ -201,4 +201,5 @@ export function send<R extends PageRequest>(request: R): Promise<ReplyTo<R>> {
 export const run = (command: Command): Promise<unknown> => send({ t: "command", command });
 
 /** Sends an API request from the workstation. Resolves when the response arrives in simulated time. */
-export const requestApi = (request: HttpRequestSpec): Promise<ApiAnswer> => send({ t: "request", request });
+export const requestApi = (request: HttpRequestSpec): Promise<WorkerApiResponse> =>
+  send({ t: "request", request });

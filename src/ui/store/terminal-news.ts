@@ -1,11 +1,11 @@
 /** Dispatches terminal events from the worker to the terminals on the page. */
-import type { TerminalNews } from "../../worker/protocol/protocol";
+import type { TerminalEvent } from "../../worker/protocol/protocol";
 
-type Listener = (news: TerminalNews) => void;
+type Listener = (news: TerminalEvent) => void;
 
 const listeners = new Set<Listener>();
 
-export function emitTerminalEvents(news: readonly TerminalNews[]): void {
+export function emitTerminalEvents(news: readonly TerminalEvent[]): void {
   for (const item of news) for (const listener of listeners) listener(item);
 }
 

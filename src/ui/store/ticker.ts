@@ -2,7 +2,7 @@
  * The page's only animation loop. Runs at the refresh rate while something moves, at 10 Hz while only clocks and
  * rings change, and not at all when idle.
  */
-import { isStill } from "../../worker/client/stillness";
+import { prefersReducedMotion } from "../../worker/client/stillness";
 import { createDisplayClock } from "./display-clock";
 
 /** Draws at wall time `now` (ms) and virtual time `time` (µs). Returns true to request another frame. */
@@ -35,7 +35,7 @@ function loop(): void {
     lastSlow = now;
     for (const paint of slowPainters) paint(time);
   }
-  if (busy && !isStill()) {
+  if (busy && !prefersReducedMotion()) {
     if (request === 0) request = requestAnimationFrame(loop);
   } else if (busy || displayClock.gliding(now) || lastSlow !== now) {
     // The last change must reach the clocks and rings, too.

@@ -93,7 +93,7 @@ function advancePlayback(wallMs: number): boolean {
   const recording = currentRecording();
   if (!looking || !folded || !recording) return false;
   const directed = clock.pace.mode === "director";
-  if (directed) director.pass(wallMs);
+  if (directed) director.elapse(wallMs);
   if (directed && director.holding) return true;
   const speed = speedOf(clock.pace, looking.time);
   const until = looking.time + speed * wallMs * 1000;
@@ -125,7 +125,7 @@ function speedOf(pace: Pace, time: number): number {
 
 /** Holds the current beat for a reading time of `ms`. */
 export function holdBeat(beat: number, ms: number): void {
-  if (useCluster.getState().looking) director.linger(ms);
+  if (useCluster.getState().looking) director.setReadingTime(ms);
   else void sendToWorker({ t: "linger", beat, ms }).catch(() => undefined);
 }
 

@@ -2,7 +2,7 @@
  * A workstation terminal: connects the screen, the line editor and the shell in the worker. Outlasts the panel that
  * shows it.
  */
-import type { Completion, LineEnd, ShellInput, TerminalNews } from "../../worker/protocol/protocol";
+import type { Completion, LineEnd, ShellInput, TerminalEvent } from "../../worker/protocol/protocol";
 import { text } from "../i18n/text";
 import { LineEditor, columns, commonPrefix, keysOf, TAB, type LineEvent } from "./line-editor";
 import { oneLine } from "./one-line";
@@ -105,7 +105,7 @@ export class Console {
   }
 
   /** Handles a command's start and output events from the worker. */
-  handleEvent(news: TerminalNews): void {
+  handleEvent(news: TerminalEvent): void {
     if (news.t === "output") this.#print(news.text);
     if (news.t !== "started") return;
     this.#running = news.id;

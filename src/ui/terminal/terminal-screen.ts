@@ -1,7 +1,7 @@
 /** The page's single terminal: xterm plus a `Console`. It outlasts the panel, which only provides its mount point. */
 import { FitAddon } from "@xterm/addon-fit";
 import { Terminal, type IBufferCellPosition, type ILink, type ITheme } from "@xterm/xterm";
-import type { TerminalNews } from "../../worker/protocol/protocol";
+import type { TerminalEvent } from "../../worker/protocol/protocol";
 import { clockText, text } from "../i18n/text";
 import { currentScene, sceneOf, useCluster } from "../store/cluster-store";
 import { onLines, onWritten, takeTyped } from "../store/typing";
@@ -220,7 +220,7 @@ function createTerminalScreen(): TerminalScreen {
   terminal.attachCustomKeyEventHandler((event) => handlePageKey(event, terminal, console));
   linkRows(terminal, rows);
   linkAddresses(terminal);
-  onTerminalEvent((news: TerminalNews) => {
+  onTerminalEvent((news: TerminalEvent) => {
     if (news.session !== SESSION) return;
     if (news.t === "edit") edit(news, console);
     if (news.t === "browse") browse(news.url);
@@ -276,7 +276,7 @@ function createTerminalScreen(): TerminalScreen {
   };
 }
 
-function edit({ id, name, text }: Extract<TerminalNews, { t: "edit" }>, console: Console): void {
+function edit({ id, name, text }: Extract<TerminalEvent, { t: "edit" }>, console: Console): void {
   openEditor({
     name,
     text,

@@ -9,7 +9,7 @@ import type { Scene } from "../../scene/types";
 import { FAULT_TARGETS } from "../../shared/faults";
 import { SECOND } from "../../sim/kernel/time";
 import { ClusterHarness } from "../../sim/testing/world";
-import { deedOf } from "../../worker/host/deeds";
+import { userActionOf } from "../../worker/host/deeds";
 import type { Command } from "../../worker/protocol/protocol";
 import { faultActions, recoveryActions } from "../actions/fault-actions";
 import { FAULT_SIGNS } from "../components/fault-signs";
@@ -142,7 +142,7 @@ it("a frozen machine opens a gap and a sequence, and is awaited despite clock sk
   harness.runFor(60);
   const actions = cluster.history.entries.map(({ at, command }, done) => ({
     at,
-    deed: deedOf(command),
+    deed: userActionOf(command),
     done,
   }));
   expect(JSON.stringify(sequenceOf(cluster, {}, actions)?.rows)).toMatch(/machine-frozen.*silent/);

@@ -3,7 +3,7 @@
  * no browser. Wall time advances only while a request is pending.
  */
 import "../../late/whole";
-import { deliver, Rewound, type ClientHandlers, type ReplyTo } from "../../worker/client/client";
+import { deliver, RewoundError, type ClientHandlers, type ReplyTo } from "../../worker/client/client";
 import { Session } from "../../worker/host/session";
 import type { PageRequest } from "../../worker/protocol/protocol";
 
@@ -26,7 +26,7 @@ function postUpdates(): void {
     seq += 1;
     post(frame);
   }
-  const news = session?.terminalNews() ?? [];
+  const news = session?.takeTerminalEvents() ?? [];
   if (news.length > 0) post({ t: "terminal", news });
 }
 
@@ -64,9 +64,9 @@ export async function sendToWorker<R extends PageRequest>(request: R): Promise<R
         postUpdates();
         // The worker responds to each request with its `ReplyTo` type.
         resolve(value as ReplyTo<R>);
-        target.answerLeftBehind();
+        target.rejectStaleRequests();
       };
-      target.handle(request, reply, (error) => reject(new Rewound(error)));
+      target.handle(request, reply, (error) => reject(new RewoundError(error)));
       void tickWhilePending();
     });
   } finally {

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, vi } from "vitest";
-import { liveFutures } from "../../worker/client/futures";
+import { runScenariosInWorkers } from "../../worker/client/futures";
 import type { ScenarioResult } from "../../worker/protocol/protocol";
 import { DEFAULT_CONFIG } from "../store/cluster-store";
 import {
@@ -25,7 +25,7 @@ const BAD: Finding = { key: "stuck", values: {} };
 const REST = { begins: 0, length: 1, strip: [], grounds: [], least: {}, worstAt: 0, entries: [], hash: "" };
 
 let end = (): void => undefined;
-const workers = vi.mocked(liveFutures);
+const workers = vi.mocked(runScenariosInWorkers);
 const emitResult = (id: string, finding: Finding): void =>
   workers.mock.lastCall?.[2]({ ...REST, id, finding });
 /** The last character of each id, and "?" while it has no verdict. */

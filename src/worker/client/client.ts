@@ -3,14 +3,14 @@
  * store, and acknowledges each once it could be drawn. Reports an unresponsive worker.
  */
 import { REDUCED_MOTION_FRAME_MS } from "../../shared/stillness";
-import { isStill } from "./stillness";
+import { prefersReducedMotion } from "./stillness";
 import type {
   Ack,
-  ApiAnswer,
+  WorkerApiResponse,
   Completion,
   BridgeState,
   FromWorker,
-  HistoryAnswer,
+  HistoryResponse,
   InsideView,
   GapView,
   SequenceView,
@@ -19,57 +19,57 @@ import type {
   LineEnd,
   PageRequest,
   Ping,
-  ShellStateAnswer,
-  StandAnswer,
-  TerminalNews,
+  ShellStateResponse,
+  PositionResponse,
+  TerminalEvent,
   ToWorker,
 } from "../protocol/protocol";
-import { joinPieces } from "../protocol/pieces";
+import { createChunkAssembler } from "../protocol/pieces";
 import { startWorker } from "./start-worker";
 import { createWatchdog } from "./watchdog";
 
 /** Response types by request. The page ignores the responses to other requests. */
 interface ReplyValues {
-  readonly request: ApiAnswer;
+  readonly request: WorkerApiResponse;
   readonly inspect: Inspection | null;
   readonly inside: InsideView | null;
   readonly objects: ObjectsView | null;
   readonly sequence: SequenceView | null;
   readonly gap: GapView | null;
-  readonly history: HistoryAnswer;
+  readonly history: HistoryResponse;
   readonly save: string;
   /** Time waited (µs) if the step timed out. */
   readonly step: number | undefined;
   readonly shell: LineEnd;
   readonly complete: Completion;
   readonly unfinished: boolean;
-  readonly "shell-state": ShellStateAnswer;
-  readonly stand: StandAnswer;
+  readonly "shell-state": ShellStateResponse;
+  readonly stand: PositionResponse;
 }
 
 /** The request was cancelled by a rewind. The user caused that, so it need not be reported. */
-export class Rewound extends Error {}
+export class RewoundError extends Error {}
 
 export type ReplyTo<R extends PageRequest> = R["t"] extends keyof ReplyValues ? ReplyValues[R["t"]] : unknown;
 
 export type Snapshot = Extract<FromWorker, { t: "snapshot" }>;
 export type Frame = Extract<FromWorker, { t: "frame" }>;
-export type HistoryNews = Extract<FromWorker, { t: "history" }>;
-export type BranchNews = Extract<FromWorker, { t: "branches" }>;
-export type FilmPart = Extract<FromWorker, { t: "film" }>;
-export type Foreseen = Extract<FromWorker, { t: "foreseen" }>;
+export type HistoryUpdate = Extract<FromWorker, { t: "history" }>;
+export type BranchesUpdate = Extract<FromWorker, { t: "branches" }>;
+export type RecordingChunk = Extract<FromWorker, { t: "film" }>;
+export type LookaheadUpdate = Extract<FromWorker, { t: "foreseen" }>;
 export type Fatal = Extract<FromWorker, { t: "fatal" }>;
 
 export interface ClientHandlers {
   readonly snapshot: (snapshot: Snapshot) => void;
   readonly frame: (frame: Frame) => void;
-  readonly terminal: (news: readonly TerminalNews[]) => void;
-  readonly history: (news: HistoryNews) => void;
-  readonly branches: (news: BranchNews) => void;
-  readonly film: (part: FilmPart) => void;
+  readonly terminal: (news: readonly TerminalEvent[]) => void;
+  readonly history: (news: HistoryUpdate) => void;
+  readonly branches: (news: BranchesUpdate) => void;
+  readonly film: (part: RecordingChunk) => void;
   /** Reports the virtual time that a replay has reached. */
   readonly reached: (time: number) => void;
-  readonly foreseen: (news: Foreseen) => void;
+  readonly foreseen: (news: LookaheadUpdate) => void;
   readonly fatal: (fatal: Fatal) => void;
   /** Called when the worker becomes unresponsive, and when it recovers. */
   readonly silent: (silent: boolean) => void;
@@ -84,9 +84,9 @@ export interface ClusterClient {
 }
 
 /** Requests that, if valid, move the cluster to another instant. */
-const LEAVES: ReadonlySet<PageRequest["t"]> = new Set(["undo", "restart", "go"]);
+const SEEK_REQUESTS: ReadonlySet<PageRequest["t"]> = new Set(["undo", "restart", "go"]);
 
-interface Waiting {
+interface PendingRequest {
   readonly t: PageRequest["t"];
   readonly resolve: (value: never) => void;
   readonly reject: (error: Error) => void;
@@ -96,19 +96,19 @@ type Reply = Extract<FromWorker, { t: "reply" }>;
 type Piece = Extract<FromWorker, { t: "part" }>;
 
 /** Rejects pending API requests as soon as a seek starts, so later requests do not wait for them. */
-function leaveTime(waiting: Map<number, Waiting>): void {
-  for (const [id, { t, reject }] of waiting) {
+function rejectApiRequests(pending: Map<number, PendingRequest>): void {
+  for (const [id, { t, reject }] of pending) {
     if (t !== "request") continue;
-    waiting.delete(id);
-    reject(new Rewound("time goes back to before this was asked"));
+    pending.delete(id);
+    reject(new RewoundError("time goes back to before this was asked"));
   }
 }
 
-function settle(waiting: Map<number, Waiting>, reply: Reply): void {
-  const entry = waiting.get(reply.id);
-  waiting.delete(reply.id);
+function settle(pending: Map<number, PendingRequest>, reply: Reply): void {
+  const entry = pending.get(reply.id);
+  pending.delete(reply.id);
   if (reply.ok) entry?.resolve(reply.value as never);
-  else entry?.reject(reply.rewound === true ? new Rewound(reply.error) : new Error(reply.error));
+  else entry?.reject(reply.rewound === true ? new RewoundError(reply.error) : new Error(reply.error));
 }
 
 export function deliver(handlers: ClientHandlers, message: Exclude<FromWorker, Reply | Fatal | Piece>): void {
@@ -146,11 +146,11 @@ export function deliver(handlers: ClientHandlers, message: Exclude<FromWorker, R
 }
 
 /** Reports the page's visibility now and on every change. @returns a function that unsubscribes */
-function onLook(tell: (visible: boolean) => void): () => void {
-  const look = (): void => tell(!document.hidden);
-  look();
-  document.addEventListener("visibilitychange", look);
-  return () => document.removeEventListener("visibilitychange", look);
+function onVisibilityChange(listener: (visible: boolean) => void): () => void {
+  const notify = (): void => listener(!document.hidden);
+  notify();
+  document.addEventListener("visibilitychange", notify);
+  return () => document.removeEventListener("visibilitychange", notify);
 }
 
 /** A hidden tab draws no frames; it acknowledges at this interval (ms) so that the store stays roughly fresh. */
@@ -158,17 +158,17 @@ const HIDDEN_ACK_MS = 250;
 
 function whenDrawn(then: () => void): void {
   if (document.hidden) setTimeout(then, HIDDEN_ACK_MS);
-  else if (isStill()) setTimeout(then, REDUCED_MOTION_FRAME_MS);
+  else if (prefersReducedMotion()) setTimeout(then, REDUCED_MOTION_FRAME_MS);
   else requestAnimationFrame(then);
 }
 
 /** Starts a worker that waits for `init`. */
 export function startClient(handlers: ClientHandlers): ClusterClient {
   const worker = startWorker("cluster");
-  const waiting = new Map<number, Waiting>();
+  const pending = new Map<number, PendingRequest>();
   let nextId = 1;
   let closed = false;
-  let flows = false;
+  let isPlaying = false;
 
   const post = (message: ToWorker | Ack | Ping): void => {
     if (closed) return;
@@ -176,16 +176,16 @@ export function startClient(handlers: ClientHandlers): ClusterClient {
     watchdog.sent();
   };
   const watchdog = createWatchdog(() => post({ ping: true }), handlers.silent);
-  const lookAway = onLook(watchdog.looked);
+  const unsubscribeVisibility = onVisibilityChange(watchdog.looked);
 
   const close = (reason: string): void => {
     if (closed) return;
     closed = true;
     worker.terminate();
     watchdog.stop();
-    lookAway();
-    for (const { reject } of waiting.values()) reject(new Error(reason));
-    waiting.clear();
+    unsubscribeVisibility();
+    for (const { reject } of pending.values()) reject(new Error(reason));
+    pending.clear();
   };
 
   const fail = (fatal: Fatal): void => {
@@ -194,17 +194,17 @@ export function startClient(handlers: ClientHandlers): ClusterClient {
     handlers.fatal(fatal);
   };
 
-  const join = joinPieces();
+  const join = createChunkAssembler();
   worker.onmessage = ({ data: piece }: MessageEvent<FromWorker>) => {
     // Ignore messages that were in flight when the worker was terminated.
     if (closed) return;
     const data = join(piece);
     if (data === undefined) return;
-    if ("clock" in data) flows = data.clock.playing;
+    if ("clock" in data) isPlaying = data.clock.playing;
     const isPong = data.t === "alive" && data.at === undefined;
-    watchdog.heard(isPong && !flows && waiting.size === 0 ? "rest" : "more");
+    watchdog.heard(isPong && !isPlaying && pending.size === 0 ? "rest" : "more");
     if (data.t === "fatal") fail(data);
-    else if (data.t === "reply") settle(waiting, data);
+    else if (data.t === "reply") settle(pending, data);
     else deliver(handlers, data);
     if ("seq" in data) whenDrawn(() => post({ ack: data.seq }));
   };
@@ -217,9 +217,9 @@ export function startClient(handlers: ClientHandlers): ClusterClient {
       if (closed) return Promise.reject(new Error("the worker is not running"));
       const id = nextId++;
       const { t } = request;
-      if (LEAVES.has(t)) leaveTime(waiting);
+      if (SEEK_REQUESTS.has(t)) rejectApiRequests(pending);
       return new Promise((resolve, reject) => {
-        waiting.set(id, { t, resolve: resolve as Waiting["resolve"], reject });
+        pending.set(id, { t, resolve: resolve as PendingRequest["resolve"], reject });
         post({ id, request });
       });
     },

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { liveFutures, type Life } from "./futures";
+import { runScenariosInWorkers, type ScenarioJob } from "./futures";
 
 /** Workers that were started, and those that were terminated. */
 const started: FakeWorker[] = [];
@@ -30,27 +30,27 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-const LIVES = Array.from({ length: 5 }, () => ({}) as Life);
+const RUNS = Array.from({ length: 5 }, () => ({}) as ScenarioJob);
 
-async function ask(most: number): Promise<number> {
+async function runWithWorkers(most: number): Promise<number> {
   let heard = 0;
-  await liveFutures("", LIVES, () => heard++, most).done;
+  await runScenariosInWorkers("", RUNS, () => heard++, most).done;
   return heard;
 }
 
 it("reuses idle workers, and terminates them after a timeout", async () => {
-  expect(await ask(2)).toBe(5);
-  expect(await ask(3)).toBe(5);
+  expect(await runWithWorkers(2)).toBe(5);
+  expect(await runWithWorkers(3)).toBe(5);
   expect(started).toHaveLength(3);
   expect(ended).toHaveLength(0);
   vi.advanceTimersByTime(60_000);
   expect(ended).toHaveLength(3);
-  expect(await ask(1)).toBe(5);
+  expect(await runWithWorkers(1)).toBe(5);
   expect(started).toHaveLength(4);
 });
 
 it("terminates running workers immediately on stop", () => {
-  liveFutures("", LIVES, () => undefined, 2).stop();
+  runScenariosInWorkers("", RUNS, () => undefined, 2).stop();
   expect(ended).toEqual(started);
   expect(started).toHaveLength(2);
 });

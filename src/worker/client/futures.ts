@@ -9,25 +9,25 @@ import type {
 import { startWorker } from "./start-worker";
 
 /** A scenario request without the session text. */
-export type Life = Omit<Extract<PageRequest, { t: "future" }>, "t" | "text">;
+export type ScenarioJob = Omit<Extract<PageRequest, { t: "future" }>, "t" | "text">;
 
-export interface Living {
+export interface ScenarioBatch {
   /** Settles when all scenarios have finished or the batch is stopped. */
   readonly done: Promise<void>;
   readonly stop: () => void;
 }
 
 /** Idle workers are kept for reuse, since their code is already JIT-compiled. */
-const REST = 60_000;
-const resting: Worker[] = [];
-let ending: ReturnType<typeof setTimeout> | undefined;
+const IDLE_TIMEOUT_MS = 60_000;
+const idleWorkers: Worker[] = [];
+let idleTimer: ReturnType<typeof setTimeout> | undefined;
 
-function rest(worker: Worker): void {
-  resting.push(worker);
-  clearTimeout(ending);
-  ending = setTimeout(() => {
-    for (const idle of resting.splice(0)) idle.terminate();
-  }, REST);
+function release(worker: Worker): void {
+  idleWorkers.push(worker);
+  clearTimeout(idleTimer);
+  idleTimer = setTimeout(() => {
+    for (const idle of idleWorkers.splice(0)) idle.terminate();
+  }, IDLE_TIMEOUT_MS);
 }
 
 /**
@@ -35,17 +35,17 @@ function rest(worker: Worker): void {
  * @param onResult called as each scenario finishes, in any order
  * @param onProgress called periodically with a scenario's id and progress
  */
-export function liveFutures(
+export function runScenariosInWorkers(
   text: string,
-  lives: readonly Life[],
-  hear: (future: ScenarioResult) => void,
-  most: number,
+  jobs: readonly ScenarioJob[],
+  onResult: (result: ScenarioResult) => void,
+  maxWorkers: number,
   onProgress?: (id: string, progress: ScenarioProgress) => void,
-): Living {
-  const left = [...lives];
+): ScenarioBatch {
+  const queue = [...jobs];
   const workers = new Set<Worker>();
   const stop = (): void => {
-    left.length = 0;
+    queue.length = 0;
     for (const worker of workers) worker.terminate();
     workers.clear();
     end();
@@ -54,22 +54,22 @@ export function liveFutures(
   const done = new Promise<void>((resolve, reject) => {
     end = resolve;
     const next = (worker: Worker): void => {
-      const life = left.shift();
-      if (life !== undefined) {
-        worker.postMessage({ id: 1, request: { t: "future", text, ...life } } satisfies ToWorker);
+      const job = queue.shift();
+      if (job !== undefined) {
+        worker.postMessage({ id: 1, request: { t: "future", text, ...job } } satisfies ToWorker);
         return;
       }
       workers.delete(worker);
-      rest(worker);
+      release(worker);
       if (workers.size === 0) resolve();
     };
     const fail = (error: string): void => {
       reject(new Error(error));
       stop();
     };
-    if (left.length === 0) resolve();
-    for (let i = 0; i < Math.min(most, lives.length); i++) {
-      const worker = resting.pop() ?? startWorker("future");
+    if (queue.length === 0) resolve();
+    for (let i = 0; i < Math.min(maxWorkers, jobs.length); i++) {
+      const worker = idleWorkers.pop() ?? startWorker("future");
       workers.add(worker);
       worker.onerror = ({ message }) => fail(message || "the worker could not start");
       worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
@@ -79,7 +79,7 @@ export function liveFutures(
         if (data.t === "fatal" || (data.t === "reply" && !data.ok)) fail(data.error);
         if (data.t !== "reply" || !data.ok) return;
         // The response to a scenario request has this type.
-        hear(data.value as ScenarioResult);
+        onResult(data.value as ScenarioResult);
         next(worker);
       };
       next(worker);

@@ -1,4 +1,4 @@
 import { REDUCED_MOTION_QUERY } from "../../shared/stillness";
 
-export const isStill = (): boolean =>
+export const prefersReducedMotion = (): boolean =>
   typeof matchMedia === "function" && matchMedia(REDUCED_MOTION_QUERY).matches;

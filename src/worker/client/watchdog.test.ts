@@ -2,20 +2,20 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { createWatchdog, type Watchdog } from "./watchdog";
 
 let dog: Watchdog;
-let asked: number;
+let pings: number;
 /** Reported values of `silent`, in order. */
-let told: boolean[];
+let reports: boolean[];
 
 beforeEach(() => {
   vi.useFakeTimers();
-  asked = 0;
-  told = [];
+  pings = 0;
+  reports = [];
   dog = createWatchdog(
     () => {
-      asked++;
+      pings++;
       dog.sent();
     },
-    (silent) => told.push(silent),
+    (silent) => reports.push(silent),
   );
 });
 afterEach(() => vi.useRealTimers());
@@ -27,17 +27,17 @@ describe("the watchdog", () => {
     dog.heard("rest");
     dog.sent();
     pass(2);
-    expect([asked, told]).toEqual([1, []]);
+    expect([pings, reports]).toEqual([1, []]);
     pass(7);
-    expect(told).toEqual([]);
+    expect(reports).toEqual([]);
     pass(1);
-    expect([asked, told]).toEqual([1, [true]]);
+    expect([pings, reports]).toEqual([1, [true]]);
     expect(vi.getTimerCount()).toBe(0);
     dog.heard("rest");
-    expect(told).toEqual([true, false]);
+    expect(reports).toEqual([true, false]);
     dog.sent();
     pass(10);
-    expect(told).toEqual([true, false, true]);
+    expect(reports).toEqual([true, false, true]);
   });
 
   it("tolerates long work that sends heartbeats", () => {
@@ -48,7 +48,7 @@ describe("the watchdog", () => {
       dog.heard("rest");
       dog.sent();
     }
-    expect(told).toEqual([]);
+    expect(reports).toEqual([]);
   });
 
   it("never pings a responsive worker, and stops its timer when idle", () => {
@@ -58,7 +58,7 @@ describe("the watchdog", () => {
       pass(1 / 60);
       dog.heard("rest");
     }
-    expect(asked).toBe(0);
+    expect(pings).toBe(0);
     pass(1);
     expect(vi.getTimerCount()).toBe(0);
   });
@@ -66,14 +66,14 @@ describe("the watchdog", () => {
   it("detects silence after a message even if nothing was sent", () => {
     dog.heard("more");
     pass(2);
-    expect([asked, told]).toEqual([1, []]);
+    expect([pings, reports]).toEqual([1, []]);
     pass(8);
-    expect(told).toEqual([true]);
+    expect(reports).toEqual([true]);
     dog.heard("more");
     pass(2);
     dog.heard("rest");
     pass(60);
-    expect([asked, told, vi.getTimerCount()]).toEqual([2, [true, false], 0]);
+    expect([pings, reports, vi.getTimerCount()]).toEqual([2, [true, false], 0]);
   });
 
   it("pings once after a message that needs no response", () => {
@@ -82,17 +82,17 @@ describe("the watchdog", () => {
     pass(2);
     dog.heard("rest");
     pass(60);
-    expect([asked, told, vi.getTimerCount()]).toEqual([1, [], 0]);
+    expect([pings, reports, vi.getTimerCount()]).toEqual([1, [], 0]);
   });
 
   it("waits indefinitely for the worker to load", () => {
     dog.sent();
     pass(600);
-    expect([asked, told]).toEqual([0, []]);
+    expect([pings, reports]).toEqual([0, []]);
     dog.heard("rest");
     dog.sent();
     pass(10);
-    expect(told).toEqual([true]);
+    expect(reports).toEqual([true]);
   });
 
   it("ignores time during which the page was suspended", () => {
@@ -102,10 +102,10 @@ describe("the watchdog", () => {
     // The clock jumps, and overdue timers fire once.
     vi.setSystemTime(Date.now() + 3_600_000);
     pass(1);
-    expect(told).toEqual([]);
+    expect(reports).toEqual([]);
     dog.heard("rest");
     pass(60);
-    expect(told).toEqual([]);
+    expect(reports).toEqual([]);
   });
 
   it("counts only while the page is visible, restarting each time", () => {
@@ -116,13 +116,13 @@ describe("the watchdog", () => {
     pass(600);
     dog.looked(true);
     pass(9);
-    expect(told).toEqual([]);
+    expect(reports).toEqual([]);
     dog.looked(false);
     dog.looked(true);
     pass(9);
-    expect(told).toEqual([]);
+    expect(reports).toEqual([]);
     pass(1);
-    expect(told).toEqual([true]);
+    expect(reports).toEqual([true]);
   });
 
   it("does nothing after it is stopped", () => {
@@ -130,6 +130,6 @@ describe("the watchdog", () => {
     dog.sent();
     dog.stop();
     pass(600);
-    expect([asked, told]).toEqual([0, []]);
+    expect([pings, reports]).toEqual([0, []]);
   });
 });

@@ -1,12 +1,12 @@
 /** Detects an unresponsive worker. */
 
 const TICK_MS = 1000;
-const ASK_AFTER = 2;
+const PING_AFTER_TICKS = 2;
 /**
  * The longest a worker computes without a message is one event or one scene: about a second with 5,000 nodes, and
  * several times that on a busy machine.
  */
-const TELL_AFTER = 10;
+const REPORT_AFTER_TICKS = 10;
 
 export interface Watchdog {
   /** Call after sending to the worker; a message from it is then expected. */
@@ -26,7 +26,7 @@ export interface Watchdog {
  *
  * @param onSilent called when the worker becomes unresponsive, and when it recovers
  */
-export function createWatchdog(ask: () => void, tell: (silent: boolean) => void): Watchdog {
+export function createWatchdog(ping: () => void, onSilent: (silent: boolean) => void): Watchdog {
   let started = false;
   let due = false;
   let visible = true;
@@ -34,10 +34,10 @@ export function createWatchdog(ask: () => void, tell: (silent: boolean) => void)
   let silent = false;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
-  const wind = (): void => {
+  const scheduleTick = (): void => {
     if (timer === undefined && started && due && visible && !silent) timer = setTimeout(tick, TICK_MS);
   };
-  const rest = (): void => {
+  const cancelTick = (): void => {
     clearTimeout(timer);
     timer = undefined;
   };
@@ -45,18 +45,18 @@ export function createWatchdog(ask: () => void, tell: (silent: boolean) => void)
     timer = undefined;
     if (!due) return;
     ticks++;
-    if (ticks === ASK_AFTER) ask();
-    if (ticks === TELL_AFTER) {
+    if (ticks === PING_AFTER_TICKS) ping();
+    if (ticks === REPORT_AFTER_TICKS) {
       silent = true;
-      tell(true);
+      onSilent(true);
     }
-    wind();
+    scheduleTick();
   };
 
   return {
     sent() {
       due = true;
-      wind();
+      scheduleTick();
     },
     heard(next) {
       started = true;
@@ -64,18 +64,18 @@ export function createWatchdog(ask: () => void, tell: (silent: boolean) => void)
       ticks = 0;
       if (silent) {
         silent = false;
-        tell(false);
+        onSilent(false);
       }
-      wind();
+      scheduleTick();
     },
     looked(now) {
       visible = now;
       ticks = 0;
-      if (visible) wind();
-      else rest();
+      if (visible) scheduleTick();
+      else cancelTick();
     },
     stop() {
-      rest();
+      cancelTick();
       started = false;
       due = false;
     },

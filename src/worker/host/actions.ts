@@ -2,7 +2,7 @@ import { lines } from "../../sim/terminal/lines";
 import type { HistoryEntry, HttpRequestSpec } from "../protocol/protocol";
 
 /** Requests that store nothing: access reviews and tokens. */
-const ASKS_ONLY =
+const READ_ONLY_POST =
   /^\/apis\/(?:authentication|authorization)\.k8s\.io\/|\/serviceaccounts\/[^/]+\/token(?:\?|$)/;
 const EVICTION = /\/pods\/[^/]+\/eviction(?:\?|$)/;
 const DRY_RUN = /[?&]dryRun=All(?:&|$)/;
@@ -11,7 +11,7 @@ const DRY_RUN = /[?&]dryRun=All(?:&|$)/;
 export function isAction({ command }: Pick<HistoryEntry, "command">): boolean {
   switch (command.type) {
     case "http":
-      return changesSomething(command.request);
+      return isMutating(command.request);
     case "http-input":
     case "http-cancel":
     case "shell-input":
@@ -23,18 +23,18 @@ export function isAction({ command }: Pick<HistoryEntry, "command">): boolean {
   }
 }
 
-function changesSomething(request: HttpRequestSpec): boolean {
+function isMutating(request: HttpRequestSpec): boolean {
   const { method, path, headers } = request;
   // A command in a container may do anything.
   if (method === "GET") return headers?.["upgrade"] !== undefined;
-  return !DRY_RUN.test(path) && !isDryRun(request) && !(method === "POST" && ASKS_ONLY.test(path));
+  return !DRY_RUN.test(path) && !isDryRun(request) && !(method === "POST" && READ_ONLY_POST.test(path));
 }
 
 /** Deletions and evictions specify `dryRun` in the body. */
 function isDryRun({ method, path, body }: HttpRequestSpec): boolean {
   const { dryRun, deleteOptions } = (body ?? {}) as DryRunBody;
-  const given = method === "DELETE" ? dryRun : EVICTION.test(path) ? deleteOptions?.dryRun : undefined;
-  return Array.isArray(given) && given.includes("All");
+  const dryRunValues = method === "DELETE" ? dryRun : EVICTION.test(path) ? deleteOptions?.dryRun : undefined;
+  return Array.isArray(dryRunValues) && dryRunValues.includes("All");
 }
 
 interface DryRunBody {

@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
 import type { HistoryEntry } from "../protocol/protocol";
-import { Branches, MOST_BRANCHES, shared, type Reach } from "./branches";
+import { Branches, MAX_BRANCHES, commonEntryCount, type BranchState } from "./branches";
 
 const off = (at: number, host = "worker-1"): HistoryEntry => ({ at, command: { type: "power-off", host } });
 const looked = (at: number): HistoryEntry => ({
   at,
   command: { type: "http", id: `l${at}`, request: { method: "GET", path: "/api/v1/nodes" } },
 });
-const reach = (time: number, ...entries: HistoryEntry[]): Reach => ({ time, entries });
+const reach = (time: number, ...entries: HistoryEntry[]): BranchState => ({ time, entries });
 
-const names = (branches: Branches, current: Reach): string[] =>
+const names = (branches: Branches, current: BranchState): string[] =>
   branches.view(current).branches.map(({ id, deed, from, to }) => {
     const done = deed ? [deed.key, ...Object.values(deed.values)].join(" ") : "";
     return `${id} ${done} ${from}-${to}`;
@@ -23,7 +23,7 @@ describe("Branches", () => {
   it("keeps a branch that was left, from its divergence to its end", () => {
     const branches = new Branches();
     branches.leave(reach(50, a, b));
-    branches.tidy(reach(20, a));
+    branches.prune(reach(20, a));
     expect(names(branches, reach(20, a))).toEqual(["1 power-off worker-2 20-50", "2  0-20"]);
     expect(names(branches, reach(40, a, c))).toEqual([
       "1 power-off worker-2 20-50",
@@ -52,24 +52,24 @@ describe("Branches", () => {
     const branches = new Branches();
     branches.leave(reach(15, a));
     branches.leave(reach(15, a, looked(12)));
-    branches.tidy(reach(30, a, b));
+    branches.prune(reach(30, a, b));
     expect(branches.others).toEqual([]);
     branches.rename(branches.current, "mine");
     branches.leave(reach(15, a));
-    branches.tidy(reach(30, a, b));
+    branches.prune(reach(30, a, b));
     expect(branches.others.map(({ name }) => name)).toEqual(["mine"]);
     // This branch ran past the current one's next action, so it is not a prefix.
     branches.leave(reach(35, a));
-    branches.tidy(reach(30, a, b));
+    branches.prune(reach(30, a, b));
     expect(branches.others).toHaveLength(2);
   });
 
   it("evicts the oldest unnamed branch at the limit", () => {
     const branches = new Branches();
     branches.rename(1, "kept");
-    for (let i = 0; i < MOST_BRANCHES + 2; i++) branches.leave(reach(100 + i, off(i)));
-    branches.tidy(reach(5));
-    expect(branches.others).toHaveLength(MOST_BRANCHES);
+    for (let i = 0; i < MAX_BRANCHES + 2; i++) branches.leave(reach(100 + i, off(i)));
+    branches.prune(reach(5));
+    expect(branches.others).toHaveLength(MAX_BRANCHES);
     expect(branches.others.map(({ id }) => id).slice(0, 3)).toEqual([1, 4, 5]);
   });
 
@@ -85,8 +85,8 @@ describe("commonEntryCount", () => {
   it("matches entries by time and command, not by identity", () => {
     const one = [off(1), looked(2), off(3)];
     const again = one.map((entry) => ({ ...entry }));
-    expect(shared(one, again)).toBe(3);
-    expect(shared(one, [...again.slice(0, 2), off(3)])).toBe(2);
-    expect(shared(one, [])).toBe(0);
+    expect(commonEntryCount(one, again)).toBe(3);
+    expect(commonEntryCount(one, [...again.slice(0, 2), off(3)])).toBe(2);
+    expect(commonEntryCount(one, [])).toBe(0);
   });
 });

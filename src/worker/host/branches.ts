@@ -1,30 +1,30 @@
 import type { BranchesView, BranchRecord, BranchView, HistoryEntry } from "../protocol/protocol";
 import { isAction } from "./actions";
-import { deedOf } from "./deeds";
+import { userActionOf } from "./deeds";
 import type { UserAction } from "../../scene/deeds";
 
 /** Excludes the current branch. The oldest unnamed branch is evicted first. */
-export const MOST_BRANCHES = 12;
+export const MAX_BRANCHES = 12;
 
 type Entries = readonly HistoryEntry[];
 
 /** A branch's history and the time that it has reached. */
-export type Reach = Omit<BranchRecord, "id" | "name">;
+export type BranchState = Omit<BranchRecord, "id" | "name">;
 
 /** Compares time and command, since a replay creates new entry objects. */
 const isSame = (a: HistoryEntry | undefined, b: HistoryEntry | undefined): boolean =>
   a !== undefined && b !== undefined && a.at === b.at && a.command === b.command;
 
 /** Length of the common prefix of two histories. */
-export function shared(a: Entries, b: Entries): number {
-  const most = Math.min(a.length, b.length);
+export function commonEntryCount(a: Entries, b: Entries): number {
+  const max = Math.min(a.length, b.length);
   let count = 0;
-  while (count < most && isSame(a[count], b[count])) count++;
+  while (count < max && isSame(a[count], b[count])) count++;
   return count;
 }
 
 /** Two branches diverge at their first differing entry, or when either ends. */
-function parting(one: Reach, other: Reach, common: number): number {
+function divergenceTime(one: BranchState, other: BranchState, common: number): number {
   const done = [one.entries[common]?.at, other.entries[common]?.at].filter((at) => at !== undefined);
   return Math.min(...done, one.time, other.time);
 }
@@ -69,7 +69,7 @@ export class Branches {
   }
 
   /** Stores the current branch, and switches to branch `to` or to a new one. */
-  leave(reach: Reach, to?: number): void {
+  leave(reach: BranchState, to?: number): void {
     this.#others.push({ id: this.#current, name: this.#name, ...reach });
     const known = to === undefined ? undefined : this.get(to);
     this.#others = this.#others.filter((one) => one !== known);
@@ -78,12 +78,12 @@ export class Branches {
   }
 
   /** Drops unnamed branches that are a prefix of another, and the oldest above the limit. */
-  tidy(current: Reach): void {
+  prune(current: BranchState): void {
     this.#others = this.#others.filter((one) => {
       const rest = [current, ...this.#others.filter((other) => other !== one)];
-      return one.name !== "" || !rest.some((other) => isWithin(one, other));
+      return one.name !== "" || !rest.some((other) => isPrefixOf(one, other));
     });
-    while (this.#others.length > MOST_BRANCHES) {
+    while (this.#others.length > MAX_BRANCHES) {
       const oldest = this.#others.find(({ name }) => name === "") ?? this.#others[0];
       this.#others = this.#others.filter((one) => one !== oldest);
     }
@@ -104,15 +104,15 @@ export class Branches {
     return this.#others.length < before;
   }
 
-  view(current: Reach): BranchesView {
+  view(current: BranchState): BranchesView {
     const all: BranchRecord[] = [{ id: this.#current, name: this.#name, ...current }, ...this.#others];
     const branches = all.map((one): BranchView => {
-      const common = shared(one.entries, current.entries);
+      const common = commonEntryCount(one.entries, current.entries);
       return {
         id: one.id,
         name: one.name,
-        deed: deedIn(one, all),
-        from: one.id === this.#current ? 0 : parting(one, current, common),
+        deed: firstDistinctAction(one, all),
+        from: one.id === this.#current ? 0 : divergenceTime(one, current, common),
         to: one.time,
       };
     });
@@ -123,32 +123,35 @@ export class Branches {
     return {
       current: this.#current,
       branches: branches.sort((a, b) => a.id - b.id),
-      done: doneIn(all),
-      last: last ? deedOf(last.command) : null,
+      done: countActions(all),
+      last: last ? userActionOf(last.command) : null,
     };
   }
 }
 
 /** True if `one` lies entirely in the past of `other`, in actions and in time. Read-only entries are ignored. */
-function isWithin(one: Reach, other: Reach): boolean {
+function isPrefixOf(one: BranchState, other: BranchState): boolean {
   const mine = one.entries.filter(isAction);
   const theirs = other.entries.filter(isAction);
-  const common = shared(mine, theirs);
+  const common = commonEntryCount(mine, theirs);
   return common === mine.length && one.time <= (theirs[common]?.at ?? other.time);
 }
 
 /** Actions shared by several branches count once. */
-function doneIn(branches: readonly BranchRecord[]): number {
+function countActions(branches: readonly BranchRecord[]): number {
   const own = branches.map(({ entries }, at) => {
-    const known = branches.slice(0, at).map((before) => shared(entries, before.entries));
+    const known = branches.slice(0, at).map((before) => commonEntryCount(entries, before.entries));
     return entries.slice(Math.max(0, ...known)).filter(isAction).length;
   });
   return own.reduce((sum, count) => sum + count, 0);
 }
 
 /** The first action after the branch diverged from the most similar one. */
-function deedIn(one: BranchRecord, all: readonly BranchRecord[]): UserAction | null {
-  const common = Math.max(0, ...all.map((other) => (other === one ? 0 : shared(one.entries, other.entries))));
+function firstDistinctAction(one: BranchRecord, all: readonly BranchRecord[]): UserAction | null {
+  const common = Math.max(
+    0,
+    ...all.map((other) => (other === one ? 0 : commonEntryCount(one.entries, other.entries))),
+  );
   const first = one.entries.slice(common).find(isAction);
-  return first === undefined ? null : deedOf(first.command);
+  return first === undefined ? null : userActionOf(first.command);
 }

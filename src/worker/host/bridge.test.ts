@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { BridgeState, ToTab } from "../protocol/bridge";
 import { startBridge, type Bridge } from "./bridge";
-import type { Clients } from "./clients";
+import type { ExternalClients } from "./clients";
 
 const OFFER = { token: "t1", proof: "p1", commands: { sh: "a", powershell: "b" } };
 
@@ -28,15 +28,15 @@ class FakeSocket {
     this.onclose();
   }
 
-  say(message: ToTab): void {
+  receive(message: ToTab): void {
     this.onmessage({ data: JSON.stringify(message) });
   }
 }
 
 let sockets: FakeSocket[];
-let told: BridgeState[];
-let asked: number;
-let isThere: boolean;
+let states: BridgeState[];
+let requestCount: number;
+let isServerUp: boolean;
 let bridge: Bridge;
 
 const last = (): FakeSocket => sockets.at(-1) as FakeSocket;
@@ -44,15 +44,15 @@ const last = (): FakeSocket => sockets.at(-1) as FakeSocket;
 beforeEach(() => {
   vi.useFakeTimers();
   vi.stubGlobal("WebSocket", FakeSocket);
-  vi.stubGlobal("fetch", () => (isThere ? Promise.resolve({}) : Promise.reject(new Error("refused"))));
+  vi.stubGlobal("fetch", () => (isServerUp ? Promise.resolve({}) : Promise.reject(new Error("refused"))));
   sockets = [];
-  told = [];
-  asked = 0;
-  isThere = true;
-  const clients = { open: () => void asked++, hangUpAll() {} } as unknown as Clients;
+  states = [];
+  requestCount = 0;
+  isServerUp = true;
+  const clients = { open: () => void requestCount++, hangUpAll() {} } as unknown as ExternalClients;
   bridge = startBridge("http://127.0.0.1:1", OFFER, {
     act: (work) => work(clients),
-    tell: (state) => told.push(state),
+    tell: (state) => states.push(state),
   });
 });
 afterEach(() => {
@@ -62,32 +62,35 @@ afterEach(() => {
 
 it("accepts requests from a server that sends the proof", () => {
   expect(last().url.href).toBe("ws://127.0.0.1:1/bridge/tab?token=t1");
-  last().say({ t: "hello", proof: "p1" });
-  last().say({ t: "active", active: true });
-  last().say({ t: "open", id: 1, request: { method: "GET", path: "/api" } });
-  expect([told, asked]).toEqual([[{ status: "connected", commands: OFFER.commands, active: true }], 1]);
+  last().receive({ t: "hello", proof: "p1" });
+  last().receive({ t: "active", active: true });
+  last().receive({ t: "open", id: 1, request: { method: "GET", path: "/api" } });
+  expect([states, requestCount]).toEqual([
+    [{ status: "connected", commands: OFFER.commands, active: true }],
+    1,
+  ]);
 });
 
 it.each<[string, ToTab]>([
   ["knows no proof", { t: "hello", proof: "x" }],
   ["does not say who it is", { t: "open", id: 1, request: { method: "GET", path: "/api" } }],
 ])("sends nothing to a server that %s", async (_what, message) => {
-  last().say(message);
-  last().say({ t: "open", id: 2, request: { method: "GET", path: "/api" } });
+  last().receive(message);
+  last().receive({ t: "open", id: 2, request: { method: "GET", path: "/api" } });
   bridge.focus();
   await vi.advanceTimersByTimeAsync(100);
-  expect([asked, last().sent, last().closed, told]).toEqual([0, [], true, [{ status: "locked" }]]);
+  expect([requestCount, last().sent, last().closed, states]).toEqual([0, [], true, [{ status: "locked" }]]);
 });
 
 it("reconnects, and accepts a new server's offer", async () => {
-  isThere = false;
+  isServerUp = false;
   last().close();
   await vi.advanceTimersByTimeAsync(600);
-  expect([told, sockets.length]).toEqual([[{ status: "connecting" }], 2]);
+  expect([states, sockets.length]).toEqual([[{ status: "connecting" }], 2]);
   bridge.accept({ ...OFFER, token: "t2", proof: "p2" });
   expect([sockets.length, last().url.search, sockets[1]?.closed]).toEqual([3, "?token=t2", true]);
-  last().say({ t: "hello", proof: "p2" });
-  last().say({ t: "active", active: false });
+  last().receive({ t: "hello", proof: "p2" });
+  last().receive({ t: "active", active: false });
   await vi.advanceTimersByTimeAsync(60_000);
-  expect([told.at(-1)?.status, sockets.length]).toEqual(["connected", 3]);
+  expect([states.at(-1)?.status, sockets.length]).toEqual(["connected", 3]);
 });

@@ -8,7 +8,7 @@ import {
   type PayloadForm,
   type ToTab,
 } from "../protocol/bridge";
-import type { Clients } from "./clients";
+import type { ExternalClients } from "./clients";
 
 /** Initial and maximum reconnect delay. */
 const RETRY_MS = 500;
@@ -18,7 +18,7 @@ const MAX_BACKLOG_BYTES = 256 * 1024 * 1024;
 
 export interface BridgeHandlers {
   /** Runs `work` in the session and publishes its effects. */
-  readonly act: (work: (clients: Clients) => void) => void;
+  readonly act: (work: (clients: ExternalClients) => void) => void;
   readonly tell: (state: BridgeState) => void;
 }
 
@@ -30,21 +30,25 @@ export interface Bridge {
 }
 
 /** Connects to the bridge of the page's server, and reconnects automatically. */
-export function startBridge(origin: string, first: BridgeOffer, { act, tell }: BridgeHandlers): Bridge {
+export function startBridge(
+  origin: string,
+  first: BridgeOffer,
+  { act, tell: onState }: BridgeHandlers,
+): Bridge {
   let offer = first;
   /** The open or pending connection. */
   let socket: WebSocket | undefined;
   /** The server has sent the offer's proof. */
-  let known = false;
+  let isVerified = false;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let pause = RETRY_MS;
+  let retryDelay = RETRY_MS;
 
   const retry = async (): Promise<void> => {
-    timer = setTimeout(connect, pause);
-    pause = Math.min(pause * 2, RETRY_MAX_MS);
+    timer = setTimeout(connect, retryDelay);
+    retryDelay = Math.min(retryDelay * 2, RETRY_MAX_MS);
     // A server that is up but rejects the tab is a different instance.
-    const isThere = await fetch(origin, { method: "HEAD", cache: "no-store" }).catch(() => undefined);
-    if (!known) tell({ status: isThere === undefined ? "connecting" : "locked" });
+    const probe = await fetch(origin, { method: "HEAD", cache: "no-store" }).catch(() => undefined);
+    if (!isVerified) onState({ status: probe === undefined ? "connecting" : "locked" });
   };
 
   const connect = (): void => {
@@ -57,30 +61,30 @@ export function startBridge(origin: string, first: BridgeOffer, { act, tell }: B
     socket = opened;
     opened.onclose = () => {
       if (socket !== opened) return;
-      if (known) act((clients) => clients.hangUpAll());
-      known = false;
+      if (isVerified) act((clients) => clients.cancelAll());
+      isVerified = false;
       void retry();
     };
     opened.onmessage = (event: MessageEvent<string>) => {
       const message = JSON.parse(event.data) as ToTab;
       if (message.t === "hello") {
-        known = message.proof === proof;
-        pause = RETRY_MS;
+        isVerified = message.proof === proof;
+        retryDelay = RETRY_MS;
       }
-      if (!known) opened.close();
-      else if (message.t === "active") tell({ status: "connected", commands, active: message.active });
-      else if (message.t !== "hello") act((clients) => carryOut(message, clients, opened));
+      if (!isVerified) opened.close();
+      else if (message.t === "active") onState({ status: "connected", commands, active: message.active });
+      else if (message.t !== "hello") act((clients) => handleMessage(message, clients, opened));
     };
   };
 
   connect();
   return {
     focus: () => {
-      if (known) socket?.send(encodeFromTab({ t: "focus" }));
+      if (isVerified) socket?.send(encodeFromTab({ t: "focus" }));
     },
     accept(next) {
       offer = next;
-      if (known) return;
+      if (isVerified) return;
       const attempt = socket;
       connect();
       attempt?.close();
@@ -88,9 +92,9 @@ export function startBridge(origin: string, first: BridgeOffer, { act, tell }: B
   };
 }
 
-function carryOut(
+function handleMessage(
   message: Exclude<ToTab, { t: "active" | "hello" }>,
-  clients: Clients,
+  clients: ExternalClients,
   socket: WebSocket,
 ): void {
   const { id } = message;
@@ -114,10 +118,10 @@ function carryOut(
       });
       return;
     case "input":
-      clients.say(id, message.input);
+      clients.sendInput(id, message.input);
       return;
     case "cancel":
-      clients.hangUp(id);
+      clients.cancel(id);
   }
 }
 

@@ -1,27 +1,27 @@
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { FromWorker, HistoryEntry, MarkView } from "../protocol/protocol";
 import { isAction } from "./actions";
-import { shared } from "./branches";
-import { deedOf } from "./deeds";
-import type { Arrival, Travel } from "./travel";
+import { commonEntryCount } from "./branches";
+import { userActionOf } from "./deeds";
+import type { NavigationResult, HistoryNavigator } from "./travel";
 
-const FILM_PART = 100;
+const MOMENTS_PER_CHUNK = 100;
 
-type News = Extract<FromWorker, { t: "history" | "branches" | "film" }>;
+type HistoryMessage = Extract<FromWorker, { t: "history" | "branches" | "film" }>;
 
 /** Publishes the session's history to the page: entries, action marks, branches and their recordings. */
-export class Chronicle {
-  readonly #travel: Travel;
-  readonly #post: (news: News) => void;
+export class HistoryPublisher {
+  readonly #navigator: HistoryNavigator;
+  readonly #post: (news: HistoryMessage) => void;
   /** The history as the page knows it. */
-  #told: readonly HistoryEntry[] = [];
+  #published: readonly HistoryEntry[] = [];
   #marks: readonly MarkView[] = [];
   /** Number of history entries already scanned for actions. */
-  #seen = 0;
+  #scanned = 0;
   #branchesChanged = false;
 
-  constructor(travel: Travel, post: (news: News) => void) {
-    this.#travel = travel;
+  constructor(navigator: HistoryNavigator, post: (news: HistoryMessage) => void) {
+    this.#navigator = navigator;
     this.#post = post;
   }
 
@@ -31,70 +31,71 @@ export class Chronicle {
 
   /** Number of history entries. */
   get done(): number {
-    return this.#seen;
+    return this.#scanned;
   }
 
   /** Sets the entries that the page already has. */
   recover(entries: readonly HistoryEntry[]): void {
-    this.#told = entries;
+    this.#published = entries;
   }
 
   /** Publishes a new cluster's history, then each new entry, for which it also calls `onEntry`. */
-  begin({ cluster, past, records }: Arrival, entered: () => void): void {
+  begin({ cluster, past, records }: NavigationResult, onEntry: () => void): void {
     const { entries } = cluster.history;
-    const { branch } = this.#travel;
-    const kept = shared(this.#told, entries);
+    const { branch } = this.#navigator;
+    const kept = commonEntryCount(this.#published, entries);
     this.#post({ t: "history", branch, kept, entries: entries.slice(kept) });
-    this.#told = entries;
+    this.#published = entries;
     cluster.onEntry((entry) => {
-      entered();
+      onEntry();
       const place = cluster.history.entries.length - 1;
       this.#post({ t: "history", branch, kept: place, entries: [entry] });
-      if (isAction(entry)) this.#travel.noteAction(place, entry);
+      if (isAction(entry)) this.#navigator.noteAction(place, entry);
     });
-    if (past !== undefined) this.#tellPast(past, branch);
-    if (records !== undefined) this.#post({ t: "branches", branches: this.#travel.view, records });
+    if (past !== undefined) this.#postRecording(past, branch);
+    if (records !== undefined) this.#post({ t: "branches", branches: this.#navigator.view, records });
     this.#marks = [];
-    this.#seen = 0;
+    this.#scanned = 0;
     this.#branchesChanged = true;
   }
 
   /** Scans incrementally: most entries of a long history are reads, and most frames add none. */
-  lookForActions({ history: { entries } }: Cluster): void {
+  updateMarks({ history: { entries } }: Cluster): void {
     const news: MarkView[] = [];
-    for (const [at, entry] of entries.slice(this.#seen).entries())
-      if (isAction(entry)) news.push({ at: entry.at, deed: deedOf(entry.command), done: this.#seen + at });
-    this.#seen = entries.length;
+    for (const [at, entry] of entries.slice(this.#scanned).entries())
+      if (isAction(entry))
+        news.push({ at: entry.at, deed: userActionOf(entry.command), done: this.#scanned + at });
+    this.#scanned = entries.length;
     if (news.length === 0) return;
     this.#marks = [...this.#marks, ...news];
     this.#branchesChanged = true;
   }
 
   renameBranch(branch: number, name: string): void {
-    this.#travel.rename(branch, name);
+    this.#navigator.rename(branch, name);
     this.#branchesChanged = true;
   }
 
   dropBranch(branch: number): void {
-    this.#travel.drop(branch);
+    this.#navigator.drop(branch);
     this.#branchesChanged = true;
   }
 
-  tellBranches(): void {
+  publishBranches(): void {
     if (!this.#branchesChanged) return;
     this.#branchesChanged = false;
-    this.#post({ t: "branches", branches: this.#travel.view });
+    this.#post({ t: "branches", branches: this.#navigator.view });
   }
 
   /** Records another branch and sends it to the page. */
-  tellFilm(branch: number): void {
-    const past = this.#travel.filmOf(branch);
-    if (past !== undefined) this.#tellPast(past, branch);
+  publishRecording(branch: number): void {
+    const past = this.#navigator.recordBranch(branch);
+    if (past !== undefined) this.#postRecording(past, branch);
   }
 
-  #tellPast({ scene, moments }: NonNullable<Arrival["past"]>, branch: number): void {
-    this.#post({ t: "film", branch, scene, moments: moments.slice(0, FILM_PART) });
-    for (let at = FILM_PART; at < moments.length; at += FILM_PART)
-      this.#post({ t: "film", branch, moments: moments.slice(at, at + FILM_PART) });
+  #postRecording({ scene, moments }: NonNullable<NavigationResult["past"]>, branch: number): void {
+    this.#post({ t: "film", branch, scene, moments: moments.slice(0, MOMENTS_PER_CHUNK) });
+    for (let at = MOMENTS_PER_CHUNK; at < moments.length; at += MOMENTS_PER_CHUNK)
+      this.#post({ t: "film", branch, moments: moments.slice(at, at + MOMENTS_PER_CHUNK) });
   }
 }

@@ -40,7 +40,7 @@ const create = (name: string): HttpRequestSpec => ({
 let session: Session;
 let keys = 0;
 
-function ask(request: HttpRequestSpec): { key: number; heard: Heard } {
+function openCall(request: HttpRequestSpec): { key: number; heard: Heard } {
   const heard = listener();
   const key = ++keys;
   session.clients.open(key, request, heard);
@@ -58,7 +58,7 @@ beforeAll(() => {
 describe("external clients, while the cluster is paused", () => {
   it("get a response, with time advancing only as far as needed", () => {
     const before = now();
-    const { heard } = ask(get("/api/v1/nodes"));
+    const { heard } = openCall(get("/api/v1/nodes"));
     expect(heard.answers.map((a) => a.status)).toEqual([200]);
     expect(now()).toBeGreaterThan(before);
     expect(now() - before).toBeLessThan(100_000);
@@ -66,33 +66,33 @@ describe("external clients, while the cluster is paused", () => {
   });
 
   it("keep their watches open and see other clients' changes", () => {
-    const watch = ask(get(`${MAPS}?watch=true&fieldSelector=metadata.name%3Dseen`));
+    const watch = openCall(get(`${MAPS}?watch=true&fieldSelector=metadata.name%3Dseen`));
     expect(watch.heard.answers.map((a) => a.status)).toEqual([200]);
-    expect(ask(create("seen")).heard.answers.map((a) => a.status)).toEqual([201]);
-    ask(get(`${MAPS}/seen`));
+    expect(openCall(create("seen")).heard.answers.map((a) => a.status)).toEqual([201]);
+    openCall(get(`${MAPS}/seen`));
     expect(names(watch.heard)).toEqual(["ADDED seen"]);
     expect(session.cluster?.calls.open).toHaveLength(1);
-    session.clients.hangUp(watch.key);
+    session.clients.cancel(watch.key);
     expect(session.cluster?.calls.open).toEqual([]);
-    ask({ method: "DELETE", path: `${MAPS}/seen` });
+    openCall({ method: "DELETE", path: `${MAPS}/seen` });
     expect(watch.heard.items).toHaveLength(1);
     expect(watch.heard.ends).toEqual([]);
   });
 
   it("get an error for an invalid request, which stays out of the history", () => {
     const entries = session.cluster?.history.entries.length;
-    const { heard } = ask({ method: "BREW" as "GET", path: "/pot" });
+    const { heard } = openCall({ method: "BREW" as "GET", path: "/pot" });
     expect(heard.answers).toMatchObject([{ status: 0, error: "unknown method BREW" }]);
     expect(session.cluster?.history.entries).toHaveLength(entries ?? -1);
   });
 
   it("are recorded in the history and replay identically, including disconnects", () => {
-    const watch = ask(get(`${MAPS}?watch=true`));
-    ask(create("again"));
-    session.clients.say(watch.key, { channel: 0, data: "a watch does not listen" });
-    session.clients.hangUp(watch.key);
-    session.clients.hangUp(watch.key);
-    ask(get("/api"));
+    const watch = openCall(get(`${MAPS}?watch=true`));
+    openCall(create("again"));
+    session.clients.sendInput(watch.key, { channel: 0, data: "a watch does not listen" });
+    session.clients.cancel(watch.key);
+    session.clients.cancel(watch.key);
+    openCall(get("/api"));
     const cluster = session.cluster as Cluster;
     const kinds = cluster.history.entries.slice(-5).map((e) => e.command.type);
     expect(kinds).toEqual(["http", "http", "http-input", "http-cancel", "http"]);
@@ -101,19 +101,19 @@ describe("external clients, while the cluster is paused", () => {
   });
 
   it("have their streams closed on undo, leaving no open calls", () => {
-    const { heard: watch } = ask(get(`${MAPS}?watch=true`));
-    ask(create("undone"));
+    const { heard: watch } = openCall(get(`${MAPS}?watch=true`));
+    openCall(create("undone"));
     session.handle({ t: "undo" }, () => undefined);
     expect(watch.ends).toEqual([""]);
     expect(session.cluster?.calls.open).toEqual([]);
-    expect(ask(get(`${MAPS}/undone`)).heard.answers.map((a) => a.status)).toEqual([404]);
+    expect(openCall(get(`${MAPS}/undone`)).heard.answers.map((a) => a.status)).toEqual([404]);
     const cluster = session.cluster as Cluster;
     expect(Cluster.replay(cluster.history, cluster.kernel.now).hash()).toBe(cluster.hash());
   });
 
   it("get a transport error if the API server is down", () => {
     session.handle({ t: "command", command: { type: "power-off", host: "master-1" } }, () => undefined);
-    const { heard } = ask(get("/api/v1/nodes"));
+    const { heard } = openCall(get("/api/v1/nodes"));
     expect(heard.answers).toMatchObject([{ status: 0 }]);
     expect(heard.answers[0]?.error).toMatch(/10\.0\.0\.\d+:6443/);
     session.handle({ t: "undo" }, () => undefined);
@@ -124,20 +124,20 @@ describe("external clients, while the cluster is playing", () => {
   it("wait for the response, and fail if the cluster is replaced", () => {
     session.handle({ t: "pace", pace: { mode: "speed", speed: 1 } }, () => undefined);
     session.handle({ t: "play" }, () => undefined);
-    const { heard: answered } = ask(get("/api/v1/nodes"));
+    const { heard: answered } = openCall(get("/api/v1/nodes"));
     expect(answered.answers).toEqual([]);
     for (let i = 0; i < 5; i++) session.tick(16);
     expect(answered.answers.map((a) => a.status)).toEqual([200]);
-    const { heard: lost } = ask(get("/api/v1/nodes"));
+    const { heard: lost } = openCall(get("/api/v1/nodes"));
     session.handle({ t: "restart" }, () => undefined);
     expect(lost.answers).toMatchObject([{ status: 0 }]);
   });
 
   it("are all cancelled when the bridge disconnects", () => {
-    ask(get(`${MAPS}?watch=true`));
-    ask(get("/api/v1/nodes?watch=true"));
+    openCall(get(`${MAPS}?watch=true`));
+    openCall(get("/api/v1/nodes?watch=true"));
     expect(session.cluster?.calls.open).toHaveLength(2);
-    session.clients.hangUpAll();
+    session.clients.cancelAll();
     expect(session.cluster?.calls.open).toEqual([]);
   });
 });

@@ -6,9 +6,9 @@ import type { Command, HttpRequestSpec } from "../protocol/protocol";
 import { isAction } from "./actions";
 
 /** A request may take this much simulated time while the cluster is otherwise paused. */
-const ANSWER_LIMIT = 70 * SECOND;
+const RESPONSE_TIMEOUT = 70 * SECOND;
 /** A stream counts as drained after this much silence. */
-const QUIET = 100 * MS;
+const STREAM_IDLE_TIME = 100 * MS;
 
 type Input = Extract<Command, { type: "http-input" }>["input"];
 
@@ -34,7 +34,7 @@ export interface ClientsHost {
  * Serves external clients. Their requests, stream input and disconnects are ordinary commands in the history, so
  * such a session replays like any other.
  */
-export class Clients {
+export class ExternalClients {
   readonly #host: ClientsHost;
   readonly #calls = new Map<number, ClientCall>();
   /** Interned, so a long history stores each repeated header set once. */
@@ -53,7 +53,7 @@ export class Clients {
   }
 
   /** Marks ids up to this number as used. */
-  countFrom(number: number): void {
+  reserveIds(number: number): void {
     this.#count = Math.max(this.#count, number);
   }
 
@@ -75,7 +75,7 @@ export class Clients {
       return;
     }
     const name = `client-${++this.#count}`;
-    const shared = { ...request, headers: this.#shared(request.headers ?? {}) };
+    const shared = { ...request, headers: this.#internHeaders(request.headers ?? {}) };
     const command: Command = { type: "http", id: name, request: shared, stream: true };
     const wrong = commandError(command);
     if (wrong !== undefined) {
@@ -87,10 +87,10 @@ export class Clients {
     cluster.calls.subscribe(name, this.#listener(cluster, key, call));
     if (isAction({ command })) this.#host.acted();
     cluster.apply(command);
-    this.#settle(cluster, call);
+    this.#advanceIfPaused(cluster, call);
   }
 
-  say(key: number, input: Input): void {
+  sendInput(key: number, input: Input): void {
     const call = this.#calls.get(key);
     const { cluster } = this.#host;
     if (call === undefined || cluster === undefined) return;
@@ -98,10 +98,10 @@ export class Clients {
     // Input to a stream that has just ended is dropped.
     if (commandError(command) !== undefined || !cluster.apply(command).ok) return;
     call.heard = cluster.kernel.now;
-    this.#settle(cluster, call);
+    this.#advanceIfPaused(cluster, call);
   }
 
-  hangUp(key: number): void {
+  cancel(key: number): void {
     const call = this.#calls.get(key);
     if (call === undefined) return;
     this.#calls.delete(key);
@@ -110,7 +110,7 @@ export class Clients {
   }
 
   /** Ends all calls as a closing server would, after the cluster was replaced or rewound. */
-  forget(why: string): void {
+  abortAll(why: string): void {
     for (const call of this.#calls.values()) {
       if (call.over) continue;
       call.over = true;
@@ -121,49 +121,49 @@ export class Clients {
   }
 
   /** Call when the bridge disconnects. */
-  hangUpAll(): void {
-    for (const key of [...this.#calls.keys()]) this.hangUp(key);
+  cancelAll(): void {
+    for (const key of [...this.#calls.keys()]) this.cancel(key);
   }
 
   #listener(cluster: Cluster, key: number, call: ClientCall): StreamSink {
-    const heard = (): void => void (call.heard = cluster.kernel.now);
-    const over = (): void => {
+    const touch = (): void => void (call.heard = cluster.kernel.now);
+    const finish = (): void => {
       call.over = true;
       this.#calls.delete(key);
     };
     return {
-      onResponse(answer, more) {
+      onResponse(response, more) {
         if (call.over) return;
         call.answered = true;
-        heard();
-        if (!more) over();
-        call.sink.onResponse(answer, more);
+        touch();
+        if (!more) finish();
+        call.sink.onResponse(response, more);
       },
       onItem(item) {
         if (call.over) return;
-        heard();
+        touch();
         call.sink.onItem(item);
       },
       onEnd(error) {
         if (call.over) return;
-        over();
+        finish();
         call.sink.onEnd(error);
       },
     };
   }
 
   /** While paused, advances time only until the response and any items that directly follow it. */
-  #settle({ kernel }: Cluster, call: ClientCall): void {
+  #advanceIfPaused({ kernel }: Cluster, call: ClientCall): void {
     if (this.#host.flowing) return;
-    const limit = kernel.now + ANSWER_LIMIT;
+    const limit = kernel.now + RESPONSE_TIMEOUT;
     while (!call.over) {
       const next = kernel.nextTime() ?? limit;
-      if (next >= limit || (call.answered && next > call.heard + QUIET)) return;
+      if (next >= limit || (call.answered && next > call.heard + STREAM_IDLE_TIME)) return;
       kernel.step();
     }
   }
 
-  #shared(headers: NonNullable<HttpRequestSpec["headers"]>): NonNullable<HttpRequestSpec["headers"]> {
+  #internHeaders(headers: NonNullable<HttpRequestSpec["headers"]>): NonNullable<HttpRequestSpec["headers"]> {
     const key = JSON.stringify(headers);
     const known = this.#headers.get(key);
     if (known !== undefined) return known;

@@ -9,7 +9,7 @@ import type {
   FromWorker,
   HistoryEntry,
   PageRequest,
-  StandAnswer,
+  PositionResponse,
 } from "../protocol/protocol";
 import { Session } from "./session";
 
@@ -17,7 +17,7 @@ const CONFIG: ClusterConfig = { seed: 3, masters: 1, workers: 2, cloud: false, w
 const FRAME_MS = 16;
 
 /** A session with a fake page that sends requests and collects messages. */
-class Desk {
+class TestPage {
   entries: HistoryEntry[] = [];
   /** Number of published history entries that are still valid. */
   kept = 0;
@@ -45,7 +45,7 @@ class Desk {
     this.kept = Math.min(this.kept, news.kept);
   }
 
-  ask(request: Exclude<PageRequest, { t: "bridge" | "focus" }>): unknown {
+  request(request: Exclude<PageRequest, { t: "bridge" | "focus" }>): unknown {
     let answer: unknown;
     this.#session.handle(request, (value) => (answer = value));
     this.#look();
@@ -83,29 +83,29 @@ class Desk {
 }
 
 /** The update for a follower: the leader's new entries and position. */
-function news(of: Desk): Pick<Extract<PageRequest, { t: "led" }>, "kept" | "entries" | "stand"> {
-  const { engine: _, ...stand } = of.ask({ t: "stand" }) as StandAnswer;
+function news(of: TestPage): Pick<Extract<PageRequest, { t: "led" }>, "kept" | "entries" | "stand"> {
+  const { engine: _, ...stand } = of.request({ t: "stand" }) as PositionResponse;
   const { kept } = of;
   of.kept = of.entries.length;
   return { kept, entries: of.entries.slice(kept), stand };
 }
 
-function pair(): { teacher: Desk; student: Desk } {
-  const teacher = new Desk();
-  teacher.ask({ t: "init", config: CONFIG });
-  teacher.ask({ t: "play" });
-  const student = new Desk();
+function pair(): { teacher: TestPage; student: TestPage } {
+  const teacher = new TestPage();
+  teacher.request({ t: "init", config: CONFIG });
+  teacher.request({ t: "play" });
+  const student = new TestPage();
   join(teacher, student);
   return { teacher, student };
 }
 
-function join(teacher: Desk, student: Desk): void {
-  const { engine, ...stand } = teacher.ask({ t: "stand" }) as StandAnswer;
-  student.ask({ t: "follow", lead: { config: CONFIG, engine, entries: [...teacher.entries], stand } });
+function join(teacher: TestPage, student: TestPage): void {
+  const { engine, ...stand } = teacher.request({ t: "stand" }) as PositionResponse;
+  student.request({ t: "follow", lead: { config: CONFIG, engine, entries: [...teacher.entries], stand } });
   teacher.kept = teacher.entries.length;
 }
 
-const DEEDS: readonly Command[] = [
+const ACTIONS: readonly Command[] = [
   { type: "power-off", host: "worker-1" },
   { type: "power-on", host: "worker-1" },
   { type: "cut", a: "worker-2", b: "*", direction: "both" },
@@ -123,23 +123,24 @@ const line = (id: number, text: string): Command => ({
 
 describe("a cluster that follows another", () => {
   it("matches the leader at every compared instant, for any actions", () => {
-    const deed = fc.oneof(
+    const action = fc.oneof(
       fc.constantFrom<PageRequest["t"] | number>("undo", "pause", "play", "restart"),
-      fc.nat(DEEDS.length + 1),
+      fc.nat(ACTIONS.length + 1),
     );
-    const steps = fc.array(fc.tuple(deed, fc.integer({ min: 50, max: 3000 })), {
+    const steps = fc.array(fc.tuple(action, fc.integer({ min: 50, max: 3000 })), {
       minLength: 4,
       maxLength: 10,
     });
     fc.assert(
-      fc.property(steps, (doings) => {
+      fc.property(steps, (sequence) => {
         const { teacher, student } = pair();
-        for (const [i, [what, ms]] of doings.entries()) {
+        for (const [i, [what, ms]] of sequence.entries()) {
           try {
-            if (typeof what !== "number") teacher.ask({ t: what } as { t: "undo" });
-            else if (what < DEEDS.length) teacher.ask({ t: "command", command: DEEDS[what] as Command });
+            if (typeof what !== "number") teacher.request({ t: what } as { t: "undo" });
+            else if (what < ACTIONS.length)
+              teacher.request({ t: "command", command: ACTIONS[what] as Command });
             else
-              teacher.ask({
+              teacher.request({
                 t: "command",
                 command: line(i, `kubectl scale deployment/web --replicas=${what}`),
               });
@@ -147,11 +148,11 @@ describe("a cluster that follows another", () => {
             // An impossible action is rejected and changes nothing.
           }
           teacher.run(ms);
-          student.ask({ t: "led", ...news(teacher) });
+          student.request({ t: "led", ...news(teacher) });
           student.run(ms / 2);
         }
-        teacher.ask({ t: "pause" });
-        student.ask({ t: "led", ...news(teacher) });
+        teacher.request({ t: "pause" });
+        student.request({ t: "led", ...news(teacher) });
         student.run(3000);
         expect(student.clock).toMatchObject({
           time: teacher.clock.time,
@@ -166,15 +167,15 @@ describe("a cluster that follows another", () => {
 
   it("never runs ahead, and shows the leader's beat", () => {
     const { teacher, student } = pair();
-    teacher.ask({ t: "command", command: DEEDS[0] as Command });
+    teacher.request({ t: "command", command: ACTIONS[0] as Command });
     for (let i = 0; i < 12; i++) {
       teacher.run(1000);
-      student.ask({ t: "led", ...news(teacher) });
+      student.request({ t: "led", ...news(teacher) });
       student.run(1000);
       expect(student.clock.time).toBeLessThanOrEqual(teacher.clock.time);
     }
-    teacher.ask({ t: "pause" });
-    student.ask({ t: "led", ...news(teacher) });
+    teacher.request({ t: "pause" });
+    student.request({ t: "led", ...news(teacher) });
     student.run(2000);
     expect(teacher.beats.length).toBeGreaterThan(0);
     expect(student.beats.at(-1)).toEqual(teacher.beats.at(-1));
@@ -183,15 +184,15 @@ describe("a cluster that follows another", () => {
   it("has a frame for the instant of each beat, not only a later one", () => {
     const { teacher, student } = pair();
     teacher.run(1000);
-    teacher.ask({ t: "command", command: line(1, "kubectl scale deployment/web --replicas=5") });
-    let told = -1;
+    teacher.request({ t: "command", command: line(1, "kubectl scale deployment/web --replicas=5") });
+    let beatCount = -1;
     for (let i = 0; i < 1500; i++) {
-      if (teacher.beats.length !== told || i % 60 === 0) student.ask({ t: "led", ...news(teacher) });
-      told = teacher.beats.length;
+      if (teacher.beats.length !== beatCount || i % 60 === 0) student.request({ t: "led", ...news(teacher) });
+      beatCount = teacher.beats.length;
       teacher.run(FRAME_MS);
       student.run(FRAME_MS);
     }
-    const late = ({ pictures, beats }: Desk) =>
+    const late = ({ pictures, beats }: TestPage) =>
       beats.map(({ key, at, until = at }) => {
         const seen = pictures.find((time) => time >= until) ?? Infinity;
         return `${key} ${seen - until < 5 * MS}`;
@@ -207,14 +208,14 @@ describe("a cluster that follows another", () => {
       teacher.run(1000);
       const back = { done: 0, time: teacher.clock.time };
       teacher.run(2000);
-      student.ask({ t: "led", ...news(teacher) });
+      student.request({ t: "led", ...news(teacher) });
       student.run(caughtUp);
-      teacher.ask({ t: "go", branch: teacher.branch, at: back });
-      teacher.ask({ t: "command", command: DEEDS[0] as Command });
-      teacher.ask({ t: "play" });
+      teacher.request({ t: "go", branch: teacher.branch, at: back });
+      teacher.request({ t: "command", command: ACTIONS[0] as Command });
+      teacher.request({ t: "play" });
       teacher.run(6000);
-      teacher.ask({ t: "pause" });
-      student.ask({ t: "led", ...news(teacher) });
+      teacher.request({ t: "pause" });
+      student.request({ t: "led", ...news(teacher) });
       student.run(6000);
       expect(student.clock).toMatchObject({ time: teacher.clock.time, led: { behind: 0, differs: false } });
       expect(student.hash).toBe(teacher.hash);
@@ -224,10 +225,10 @@ describe("a cluster that follows another", () => {
   it("detaches on a local action, and rejoins from the beginning", () => {
     const { teacher, student } = pair();
     teacher.run(500);
-    student.ask({ t: "command", command: DEEDS[4] as Command });
+    student.request({ t: "command", command: ACTIONS[4] as Command });
     expect(student.clock.led).toBeUndefined();
     const { time } = student.clock;
-    student.ask({ t: "led", ...news(teacher) });
+    student.request({ t: "led", ...news(teacher) });
     student.run(6000);
     expect(student.clock.time).toBeGreaterThan(time);
     join(teacher, student);
@@ -237,53 +238,53 @@ describe("a cluster that follows another", () => {
 
   it("rejects another build's history and invalid entries", () => {
     const { teacher, student } = pair();
-    const { engine, ...stand } = teacher.ask({ t: "stand" }) as StandAnswer;
+    const { engine, ...stand } = teacher.request({ t: "stand" }) as PositionResponse;
     const lead = { config: CONFIG, entries: [], stand };
-    expect(() => student.ask({ t: "follow", lead: { ...lead, engine: `${engine}0` } })).toThrow(
+    expect(() => student.request({ t: "follow", lead: { ...lead, engine: `${engine}0` } })).toThrow(
       /another build/,
     );
     const entries = [{ at: 5, command: { type: "blow-up" } }] as unknown as HistoryEntry[];
-    expect(() => student.ask({ t: "led", kept: 0, entries, stand })).toThrow(/blow-up/);
+    expect(() => student.request({ t: "led", kept: 0, entries, stand })).toThrow(/blow-up/);
     expect(student.clock.led).toBeDefined();
   });
 });
 
 it("predicts the beats that follow", () => {
-  const desk = new Desk();
-  desk.ask({ t: "init", config: CONFIG });
-  desk.ask({ t: "play" });
-  desk.ask({ t: "command", command: DEEDS[0] as Command });
-  desk.ask({ t: "pause" });
-  desk.ask({ t: "foresee", on: true });
+  const page = new TestPage();
+  page.request({ t: "init", config: CONFIG });
+  page.request({ t: "play" });
+  page.request({ t: "command", command: ACTIONS[0] as Command });
+  page.request({ t: "pause" });
+  page.request({ t: "foresee", on: true });
   // The lookahead's budget uses this clock, which is frozen while it works.
-  desk.run(3000);
-  const foreseen = desk.foreseen.slice(0, 3).map(({ key, at }) => ({ key, at }));
+  page.run(3000);
+  const foreseen = page.foreseen.slice(0, 3).map(({ key, at }) => ({ key, at }));
   expect(foreseen).toHaveLength(3);
-  desk.ask({ t: "play" });
-  desk.beats = [];
-  for (let i = 0; i < 60 && desk.beats.length < 3; i++) desk.run(1000);
-  expect(desk.beats.slice(0, 3).map(({ key, at }) => ({ key, at }))).toEqual(foreseen);
-  expect((desk.foreseen[0]?.at ?? Infinity) - desk.clock.time).toBeGreaterThan(-SECOND);
+  page.request({ t: "play" });
+  page.beats = [];
+  for (let i = 0; i < 60 && page.beats.length < 3; i++) page.run(1000);
+  expect(page.beats.slice(0, 3).map(({ key, at }) => ({ key, at }))).toEqual(foreseen);
+  expect((page.foreseen[0]?.at ?? Infinity) - page.clock.time).toBeGreaterThan(-SECOND);
 });
 
 it("discards its predictions immediately after an action", () => {
-  const desk = new Desk();
-  desk.ask({ t: "init", config: CONFIG, spare: true });
-  desk.ask({ t: "foresee", on: true });
+  const page = new TestPage();
+  page.request({ t: "init", config: CONFIG, spare: true });
+  page.request({ t: "foresee", on: true });
   // Being busy lets the lookahead start even while paused.
-  expect(desk.busy).toBe(true);
-  desk.run(3000);
-  expect(desk.foreseenUntil - desk.clock.time).toBeGreaterThan(10 * 60 * SECOND);
-  desk.ask({ t: "command", command: DEEDS[0] as Command });
-  desk.run(FRAME_MS);
-  expect(desk.foreseenUntil).toBe(desk.clock.time);
+  expect(page.busy).toBe(true);
+  page.run(3000);
+  expect(page.foreseenUntil - page.clock.time).toBeGreaterThan(10 * 60 * SECOND);
+  page.request({ t: "command", command: ACTIONS[0] as Command });
+  page.run(FRAME_MS);
+  expect(page.foreseenUntil).toBe(page.clock.time);
 });
 
 it("predicts no beats for an idle cluster", () => {
-  const desk = new Desk();
-  desk.ask({ t: "init", config: CONFIG });
-  desk.ask({ t: "foresee", on: true });
-  desk.run(3000);
-  expect(desk.foreseen).toEqual([]);
-  expect(desk.foreseenUntil - desk.clock.time).toBeGreaterThan(10 * 60 * SECOND);
+  const page = new TestPage();
+  page.request({ t: "init", config: CONFIG });
+  page.request({ t: "foresee", on: true });
+  page.run(3000);
+  expect(page.foreseen).toEqual([]);
+  expect(page.foreseenUntil - page.clock.time).toBeGreaterThan(10 * 60 * SECOND);
 });

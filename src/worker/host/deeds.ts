@@ -3,7 +3,7 @@ import type { Command } from "../protocol/protocol";
 import { requestAction } from "../../scene/request-deed";
 
 /** Summarizes a command as a key and a few values. */
-export function deedOf(command: Command): UserAction {
+export function userActionOf(command: Command): UserAction {
   switch (command.type) {
     case "power-off":
     case "power-on":
@@ -37,7 +37,7 @@ export function deedOf(command: Command): UserAction {
     case "cloud-outage":
       return { key: command.on ? "cloud-out" : "cloud-back", values: {} };
     case "shell":
-      return { key: "typed", values: { line: shortened(command.line) } };
+      return { key: "typed", values: { line: truncateLine(command.line) } };
     case "shell-input":
       return { key: "input", values: {} };
     case "write-file":
@@ -53,7 +53,7 @@ export function deedOf(command: Command): UserAction {
 }
 
 /** The first line, truncated to 60 characters. */
-function shortened(line: string): string {
+function truncateLine(line: string): string {
   const [first = ""] = line.split("\n");
   return first.length > 60 ? `${first.slice(0, 59)}…` : first;
 }

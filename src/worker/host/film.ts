@@ -4,17 +4,17 @@ import { updateArchive } from "../../scene/archive";
 import { SceneBuilder } from "../../scene/scene-builder";
 import type { Outlook } from "../pace/director";
 import type { CaptionView, MessageView, Moment, Places, Scene, SceneDelta } from "../protocol/protocol";
-import type { Audience } from "./pacer";
+import type { PlaybackObserver } from "./pacer";
 
 /** Minimum time between intermediate frames if something happened. */
-const BUSY: Micros = 250 * MS;
+const BUSY_INTERVAL: Micros = 250 * MS;
 /** Minimum time between intermediate frames otherwise. */
-const IDLE: Micros = 5 * SECOND;
+const IDLE_INTERVAL: Micros = 5 * SECOND;
 
 /** Minimum time between frames around a beat. */
-export const CLOSE: Micros = 2 * MS;
+export const BEAT_CAPTURE_INTERVAL: Micros = 2 * MS;
 
-export interface Picture {
+export interface FrameData {
   readonly delta: SceneDelta;
   readonly messages: readonly MessageView[];
   readonly skipped: number;
@@ -23,7 +23,7 @@ export interface Picture {
 }
 
 /** Captures a cluster's scene over time, without affecting the cluster. */
-export class Film implements Audience {
+export class FrameRecorder implements PlaybackObserver {
   /** If true, the director releases beats one by one. Otherwise each frame has the latest. */
   directed = false;
   /** The user is waiting for a terminal command to finish. */
@@ -43,7 +43,7 @@ export class Film implements Audience {
   /** The whole scene as of now. */
   begin(): Scene {
     const scene = this.#builder.snapshot();
-    this.#seen();
+    this.#markCaptured();
     return scene;
   }
 
@@ -53,16 +53,16 @@ export class Film implements Audience {
   }
 
   /** Shows the leader's beat. @returns whether the beat changed */
-  repeat(beat: CaptionView | null): boolean {
+  mirrorBeat(beat: CaptionView | null): boolean {
     return this.#builder.syncBeat(beat);
   }
 
-  listen(): boolean {
+  pollBeats(): boolean {
     return this.#builder.poll();
   }
 
-  tell(): boolean {
-    if (this.#builder.needsFrame) this.take();
+  showNextBeat(): boolean {
+    if (this.#builder.needsFrame) this.capture();
     return this.#builder.showNextBeat();
   }
 
@@ -76,31 +76,31 @@ export class Film implements Audience {
   }
 
   /** Returns the changes since the last frame. */
-  next(): Picture {
+  next(): FrameData {
     const delta = this.#builder.delta(!this.directed);
     const { messages, skipped } = this.#builder.messages();
-    this.#seen();
+    this.#markCaptured();
     return { delta, messages, skipped, passed: this.takePassed() };
   }
 
   /** Call frequently while time advances quickly. */
-  look(): void {
+  captureIfDue(): void {
     const { now, trace } = this.#cluster.kernel;
     const passed = now - this.#last;
-    if (passed < BUSY || (passed < IDLE && trace.lastFact === this.#lastFact)) return;
-    this.take();
+    if (passed < BUSY_INTERVAL || (passed < IDLE_INTERVAL && trace.lastFact === this.#lastFact)) return;
+    this.capture();
   }
 
-  note(): void {
+  captureForBeat(): void {
     const { now } = this.#cluster.kernel;
-    if (now - this.#last >= CLOSE || this.#passed.length === 0) this.take();
+    if (now - this.#last >= BEAT_CAPTURE_INTERVAL || this.#passed.length === 0) this.capture();
   }
 
-  take(): void {
+  capture(): void {
     const delta = this.#builder.delta(!this.directed);
     const messages = this.#builder.messages().messages.filter(({ quiet }) => !quiet);
     this.#passed.push({ done: this.#cluster.history.entries.length, delta, messages });
-    this.#seen();
+    this.#markCaptured();
   }
 
   takePassed(): readonly Moment[] {
@@ -109,7 +109,7 @@ export class Film implements Audience {
     return passed;
   }
 
-  #seen(): void {
+  #markCaptured(): void {
     updateArchive(this.#cluster);
     this.#last = this.#cluster.kernel.now;
     this.#lastFact = this.#cluster.kernel.trace.lastFact;

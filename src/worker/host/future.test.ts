@@ -3,7 +3,7 @@ import { DEFAULT_CONFIG } from "../../sim/cluster/config";
 import { SECOND } from "../../sim/kernel/time";
 import type {
   ScenarioResult,
-  HistoryAnswer,
+  HistoryResponse,
   PageRequest,
   ScenarioProgress,
   Scenario,
@@ -20,38 +20,38 @@ const variation: Scenario = {
 
 it("runs a scenario of a saved session, which the cluster can enter at any time and leave", () => {
   let wall = 0;
-  const told: ScenarioProgress[] = [];
+  const progressReports: ScenarioProgress[] = [];
   const session = new Session(
     () => (wall += 10),
-    (news) => news.t === "progress" && told.push(news.progress),
+    (news) => news.t === "progress" && progressReports.push(news.progress),
   );
-  const ask = (request: Parameters<Session["handle"]>[0]): any => {
-    let answer: unknown;
-    session.handle(request, (value) => (answer = value));
-    return answer;
+  const send = (request: Parameters<Session["handle"]>[0]): any => {
+    let response: unknown;
+    session.handle(request, (value) => (response = value));
+    return response;
   };
   const config = { ...DEFAULT_CONFIG, masters: 1, workers: 2 };
-  ask({ t: "init", config });
-  const before: HistoryAnswer = ask({ t: "history" });
-  const text: string = ask({ t: "save", brief: true });
-  const future: ScenarioResult = ask({ t: "future", text, variation, length: LENGTH });
-  expect(future.strip.length).toBeGreaterThan(1);
+  send({ t: "init", config });
+  const before: HistoryResponse = send({ t: "history" });
+  const text: string = send({ t: "save", brief: true });
+  const result: ScenarioResult = send({ t: "future", text, variation, length: LENGTH });
+  expect(result.strip.length).toBeGreaterThan(1);
   // Progress is throttled, and each report is a prefix of the final strip.
-  expect(told.length).toBeGreaterThan(2);
-  expect(told.length).toBeLessThan(20);
-  for (const { lived, strip } of told)
-    expect(strip).toEqual(future.strip.filter(({ from }) => from <= lived));
+  expect(progressReports.length).toBeGreaterThan(2);
+  expect(progressReports.length).toBeLessThan(20);
+  for (const { lived, strip } of progressReports)
+    expect(strip).toEqual(result.strip.filter(({ from }) => from <= lived));
 
   const branch = session.frame(1);
   if (branch?.t !== "snapshot") throw new Error("there is no cluster");
-  const at = { done: 0, time: before.time + (future.restsFrom ?? LENGTH), more: future.entries };
-  ask({ t: "go", branch: branch.branch, at, film: true } satisfies PageRequest);
-  expect(ask({ t: "history" }).hash).toBe(future.hash);
+  const at = { done: 0, time: before.time + (result.restsFrom ?? LENGTH), more: result.entries };
+  send({ t: "go", branch: branch.branch, at, film: true } satisfies PageRequest);
+  expect(send({ t: "history" }).hash).toBe(result.hash);
 
-  ask({ t: "undo" });
-  expect(ask({ t: "history" }).hash).toBe(before.hash);
+  send({ t: "undo" });
+  expect(send({ t: "history" }).hash).toBe(before.hash);
 
   // Another seed gives a different run, in which other machines may matter.
-  const chance: ScenarioResult = ask({ t: "future", text, variation, length: LENGTH, seed: 7 });
-  expect(chance.hash).not.toBe(future.hash);
+  const reseeded: ScenarioResult = send({ t: "future", text, variation, length: LENGTH, seed: 7 });
+  expect(reseeded.hash).not.toBe(result.hash);
 });

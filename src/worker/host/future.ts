@@ -4,14 +4,14 @@ import { reportFault } from "../report-fault";
 import type { FromWorker, ScenarioResult, PageRequest } from "../protocol/protocol";
 import { RequestError } from "./request-error";
 
-export type FutureRequest = Extract<PageRequest, { t: "future" }>;
+export type ScenarioRequest = Extract<PageRequest, { t: "future" }>;
 
 /** Minimum wall time between progress messages. */
 const PROGRESS_MS = 100;
 
 /** Runs a scenario to completion synchronously, posting its progress. */
-export function liveWhole(
-  { text, from, variation, length, seed }: FutureRequest,
+export function runScenarioRequest(
+  { text, from, variation, length, seed }: ScenarioRequest,
   clock: () => number,
   post: (news: Extract<FromWorker, { t: "progress" }>) => void,
 ): ScenarioResult {
@@ -26,17 +26,17 @@ export function liveWhole(
     history: { ...history, ...other, entries: entries.slice(0, from?.done) },
     time: from?.time ?? lines[current]?.time ?? 0,
   };
-  let told = -Infinity;
-  const life = lazyScenarioRunner.get()(past, variation, length, {
+  let lastReportAt = -Infinity;
+  const run = lazyScenarioRunner.get()(past, variation, length, {
     onFault: reportFault,
     onProgress: (lived, strip) => {
-      if (clock() - told < PROGRESS_MS) return;
-      told = clock();
+      if (clock() - lastReportAt < PROGRESS_MS) return;
+      lastReportAt = clock();
       post({ t: "progress", id: variation.id, progress: { lived, strip: strip() } });
     },
   });
   for (;;) {
-    const { done, value } = life.next();
+    const { done, value } = run.next();
     if (done === true) return value;
   }
 }

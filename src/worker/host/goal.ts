@@ -1,5 +1,5 @@
 import type { Cluster } from "../../sim/cluster/cluster";
-import type { Film } from "./film";
+import type { FrameRecorder } from "./film";
 import type { Pacer } from "./pacer";
 
 /** Wall time of work before the worker handles messages again. */
@@ -8,10 +8,10 @@ export const SLICE_MS = 30;
 const STRIDE = 20_000;
 
 /** Runs the cluster to a target time at full speed, then pauses. */
-export class Goal {
+export class FastForward {
   readonly #clock: () => number;
   readonly #pacer: Pacer;
-  #aim: { readonly time: number; readonly done: () => void } | undefined;
+  #target: { readonly time: number; readonly done: () => void } | undefined;
 
   constructor(clock: () => number, pacer: Pacer) {
     this.#clock = clock;
@@ -19,33 +19,33 @@ export class Goal {
   }
 
   get isSet(): boolean {
-    return this.#aim !== undefined;
+    return this.#target !== undefined;
   }
 
   /** Finishes any previous target on `cluster` first. */
   set(time: number, done: () => void, cluster: Cluster | undefined): void {
     this.finish(cluster);
-    this.#aim = { time, done };
+    this.#target = { time, done };
   }
 
-  chase(cluster: Cluster, film: Film): void {
-    const aim = this.#aim;
-    if (aim === undefined) return;
+  advance(cluster: Cluster, recorder: FrameRecorder): void {
+    const target = this.#target;
+    if (target === undefined) return;
     const deadline = this.#clock() + SLICE_MS;
-    while (cluster.kernel.now < aim.time && this.#clock() < deadline) {
-      cluster.kernel.runUntil(Math.min(aim.time, cluster.kernel.now + STRIDE));
-      film.look();
+    while (cluster.kernel.now < target.time && this.#clock() < deadline) {
+      cluster.kernel.runUntil(Math.min(target.time, cluster.kernel.now + STRIDE));
+      recorder.captureIfDue();
     }
-    if (cluster.kernel.now >= aim.time) this.finish(cluster);
+    if (cluster.kernel.now >= target.time) this.finish(cluster);
   }
 
   /** Pauses and calls `done`, whether the target was reached or abandoned. */
   finish(cluster: Cluster | undefined): void {
-    const aim = this.#aim;
-    this.#aim = undefined;
-    if (aim === undefined) return;
+    const target = this.#target;
+    this.#target = undefined;
+    if (target === undefined) return;
     this.#pacer.playing = false;
     if (cluster !== undefined) this.#pacer.reset(cluster);
-    aim.done();
+    target.done();
   }
 }

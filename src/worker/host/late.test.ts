@@ -1,23 +1,23 @@
 import { describe, expect, it } from "vitest";
 import type { PageRequest } from "../protocol/protocol";
-import { LateParts, mayNeedParts } from "./late";
+import { LazyModuleLoader, mayNeedLazyModules } from "./late";
 
 const LINE: PageRequest = { t: "shell", session: "1", line: "ls", width: 80 };
 const PLAY: PageRequest = { t: "play" };
-const LOOK: PageRequest = { t: "inspect", target: { kind: "host", host: "worker-1" } };
+const INSPECT: PageRequest = { t: "inspect", target: { kind: "host", host: "worker-1" } };
 
 /** Mimics the worker's request handler, and records the requests that it handles. */
-function door() {
+function createHarness() {
   let arrive = (_lost: readonly string[]): void => {};
   let asked = 0;
-  const parts = new LateParts(() => {
+  const parts = new LazyModuleLoader(() => {
     asked++;
     return new Promise((resolve) => (arrive = resolve));
   });
   const done: string[] = [];
   const ask = (request: PageRequest): void => {
     const work = (): void => void done.push(request.t);
-    if (parts.keeps(request)) parts.whenThere(work, request.t === "inspect");
+    if (parts.mustWait(request)) parts.whenLoaded(work, request.t === "inspect");
     else work();
   };
   return { parts, done, ask, asked: () => asked, arrive: (...lost: string[]) => arrive(lost) };
@@ -25,7 +25,7 @@ function door() {
 
 describe("a request that may need a lazy module", () => {
   it("waits for all modules, and queues later requests behind it", async () => {
-    const { parts, done, ask, asked, arrive } = door();
+    const { parts, done, ask, asked, arrive } = createHarness();
     ask(PLAY);
     for (const request of [LINE, PLAY, LINE]) ask(request);
     expect(done).toEqual(["play"]);
@@ -40,8 +40,8 @@ describe("a request that may need a lazy module", () => {
   });
 
   it("does not block later requests if it is read-only", async () => {
-    const { parts, done, ask, arrive } = door();
-    for (const request of [LOOK, PLAY]) ask(request);
+    const { parts, done, ask, arrive } = createHarness();
+    for (const request of [INSPECT, PLAY]) ask(request);
     expect(done).toEqual(["play"]);
     arrive();
     await parts.fetch();
@@ -49,7 +49,7 @@ describe("a request that may need a lazy module", () => {
   });
 
   it("gets an error that names the modules that failed to load", async () => {
-    const { parts, arrive } = door();
+    const { parts, arrive } = createHarness();
     const fetched = parts.fetch();
     arrive("images", "sites");
     await fetched;
@@ -63,5 +63,5 @@ describe("a request that may need a lazy module", () => {
     [{ t: "command", command: { type: "http", id: "a", request: { method: "GET", path: "/" } } }, true],
     [{ t: "undo" }, false],
     [{ t: "open", text: "" }, true],
-  ])("%j", (request, may) => expect(mayNeedParts(request)).toBe(may));
+  ])("%j", (request, may) => expect(mayNeedLazyModules(request)).toBe(may));
 });

@@ -4,11 +4,11 @@
  */
 import type { Command, PageRequest } from "../protocol/protocol";
 
-export class LateParts {
+export class LazyModuleLoader {
   readonly #load: () => Promise<readonly string[]>;
   #loading: Promise<void> | undefined;
   /** Modules that failed to load; undefined until loading ends. */
-  #lost: readonly string[] | undefined;
+  #failed: readonly string[] | undefined;
   #queued = false;
 
   /** @param load loads all modules, and resolves to the names of those that failed */
@@ -18,29 +18,29 @@ export class LateParts {
 
   /** Starts loading, unless already started. */
   fetch(): Promise<void> {
-    this.#loading ??= this.#load().then((lost) => void (this.#lost = lost));
+    this.#loading ??= this.#load().then((failed) => void (this.#failed = failed));
     return this.#loading;
   }
 
   /** Once one request waits, all later ones queue behind it to preserve their order. */
-  keeps(request: PageRequest): boolean {
-    return this.#lost === undefined && (this.#queued || mayNeedParts(request));
+  mustWait(request: PageRequest): boolean {
+    return this.#failed === undefined && (this.#queued || mayNeedLazyModules(request));
   }
 
   /** Runs `work` now, or in order once loading ends. Read-only work does not block later requests. */
-  whenThere(work: () => void, isLook = false): void {
-    if (this.#lost !== undefined) {
+  whenLoaded(work: () => void, isReadOnly = false): void {
+    if (this.#failed !== undefined) {
       work();
       return;
     }
-    this.#queued ||= !isLook;
+    this.#queued ||= !isReadOnly;
     void this.fetch().then(work);
   }
 
   /** The error message if any module failed to load. */
   get problem(): string | undefined {
-    if (this.#lost === undefined || this.#lost.length === 0) return undefined;
-    return `a part of the simulation could not be loaded (${this.#lost.join(", ")}): reload the page`;
+    if (this.#failed === undefined || this.#failed.length === 0) return undefined;
+    return `a part of the simulation could not be loaded (${this.#failed.join(", ")}): reload the page`;
   }
 }
 
@@ -48,7 +48,7 @@ export class LateParts {
  * True if a request may reach code beyond a cluster's basic operation. The switch is exhaustive, so a new request
  * type does not compile until it is classified. `lazy/requests.test.ts` checks all that return false.
  */
-export function mayNeedParts(request: PageRequest): boolean {
+export function mayNeedLazyModules(request: PageRequest): boolean {
   switch (request.t) {
     case "request":
     case "shell":
@@ -69,9 +69,9 @@ export function mayNeedParts(request: PageRequest): boolean {
     case "init":
       return request.config.twin !== undefined;
     case "command":
-      return isLate(request.command);
+      return commandNeedsLazyModules(request.command);
     case "go":
-      return request.at?.more?.some(({ command }) => isLate(command)) ?? false;
+      return request.at?.more?.some(({ command }) => commandNeedsLazyModules(command)) ?? false;
     case "play":
     case "pause":
     case "pace":
@@ -99,5 +99,5 @@ export function mayNeedParts(request: PageRequest): boolean {
 }
 
 /** Faults, API requests and shell commands. A test in `src/lazy` runs every other command without lazy modules. */
-const isLate = ({ type }: Command): boolean =>
+const commandNeedsLazyModules = ({ type }: Command): boolean =>
   type === "fault" || type.startsWith("http") || type.startsWith("shell");

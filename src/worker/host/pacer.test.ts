@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { Kernel } from "../../sim/kernel/kernel";
-import { Pacer, type Audience } from "./pacer";
+import { Pacer, type PlaybackObserver } from "./pacer";
 
 /** A fake cluster: just a kernel that ticks every millisecond. */
 function ticking(): { cluster: Cluster; ticks: () => number } {
@@ -16,11 +16,11 @@ function ticking(): { cluster: Cluster; ticks: () => number } {
 }
 
 /** An observer without beats. */
-const SILENT: Audience = {
-  look: () => undefined,
-  note: () => undefined,
-  listen: () => false,
-  tell: () => false,
+const SILENT: PlaybackObserver = {
+  captureIfDue: () => undefined,
+  captureForBeat: () => undefined,
+  pollBeats: () => false,
+  showNextBeat: () => false,
   outlook: () => ({ until: undefined, unsettled: false }),
 };
 

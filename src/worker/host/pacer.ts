@@ -6,18 +6,18 @@ import { Director, type Outlook } from "../pace/director";
 /** Maximum wall time that one frame catches up on, so time does not jump after a stall. */
 const MAX_FRAME_MS = 100;
 /** Events this soon after a beat belong to it, or are narrated right after it. */
-export const MOMENT: Micros = 400 * MS;
+export const BEAT_WINDOW: Micros = 400 * MS;
 
 /** Captures frames and supplies beats while time advances. */
-export interface Audience {
+export interface PlaybackObserver {
   /** Call frequently; captures a frame if one is due. */
-  look(): void;
+  captureIfDue(): void;
   /** Captures an event within a beat's window. */
-  note(): void;
+  captureForBeat(): void;
   /** @returns whether a beat is waiting to be shown */
-  listen(): boolean;
+  pollBeats(): boolean;
   /** Shows the next beat. @returns whether there was one */
-  tell(): boolean;
+  showNextBeat(): boolean;
   outlook(): Outlook;
 }
 
@@ -33,7 +33,7 @@ export class Pacer {
   #debt = 0;
   #speed = 0;
   /** Events up to this time belong to the next beats. */
-  #moment: Micros | undefined;
+  #beatWindowEnd: Micros | undefined;
 
   /** `clock` gives wall time in milliseconds. */
   constructor(clock: () => number) {
@@ -53,58 +53,58 @@ export class Pacer {
   /** Call after the cluster was replaced or advanced by other means. */
   reset(cluster: Cluster): void {
     this.#debt = 0;
-    this.#moment = undefined;
+    this.#beatWindowEnd = undefined;
     this.director.reset(cluster.kernel.now);
   }
 
   /** Runs the cluster for `wallMs` of wall time, using at most `budgetMs` of it for work. */
-  advance(cluster: Cluster, wallMs: number, budgetMs: number, audience: Audience): void {
+  advance(cluster: Cluster, wallMs: number, budgetMs: number, observer: PlaybackObserver): void {
     if (!this.playing) return;
     const frame = Math.min(wallMs, MAX_FRAME_MS);
     const deadline = this.#clock() + budgetMs;
     switch (this.pace.mode) {
       case "max":
-        this.#race(cluster, frame, deadline, audience);
+        this.#runAtMaxSpeed(cluster, frame, deadline, observer);
         return;
       case "speed":
         this.#speed = this.pace.speed;
-        this.#run(cluster, this.#due(cluster, frame), deadline, audience);
+        this.#run(cluster, this.#targetTime(cluster, frame), deadline, observer);
         return;
       case "director":
-        this.#direct(cluster, frame, deadline, audience);
+        this.#runDirected(cluster, frame, deadline, observer);
     }
   }
 
-  #race({ kernel }: Cluster, frame: number, deadline: number, audience: Audience): void {
+  #runAtMaxSpeed({ kernel }: Cluster, frame: number, deadline: number, observer: PlaybackObserver): void {
     const before = kernel.now;
     while (this.#clock() < deadline) {
       kernel.runUntil(kernel.now + 20_000);
-      audience.look();
+      observer.captureIfDue();
     }
     this.#speed = (kernel.now - before) / 1000 / Math.max(1, frame);
   }
 
-  #direct(cluster: Cluster, frame: number, deadline: number, audience: Audience): void {
+  #runDirected(cluster: Cluster, frame: number, deadline: number, observer: PlaybackObserver): void {
     const { director } = this;
     const { kernel } = cluster;
-    if (!this.held || director.holding) director.pass(frame);
+    if (!this.held || director.holding) director.elapse(frame);
     if (this.held) this.#speed = 0;
     if (this.holding) return;
-    if (this.#moment === undefined) {
-      if (audience.tell()) {
+    if (this.#beatWindowEnd === undefined) {
+      if (observer.showNextBeat()) {
         this.#hold(kernel.now);
         return;
       }
-      this.#speed = director.speed(kernel.now, audience.outlook());
-      if (!this.#run(cluster, this.#due(cluster, frame), deadline, audience, "beat")) return;
-      this.#moment = kernel.now + MOMENT;
-      audience.note();
+      this.#speed = director.speed(kernel.now, observer.outlook());
+      if (!this.#run(cluster, this.#targetTime(cluster, frame), deadline, observer, "beat")) return;
+      this.#beatWindowEnd = kernel.now + BEAT_WINDOW;
+      observer.captureForBeat();
     }
     // Finish and narrate the beat's whole window before moving on, however slow the machine is.
-    this.#run(cluster, this.#moment, deadline, audience, "moment");
-    if (kernel.now < this.#moment) return;
-    this.#moment = undefined;
-    if (audience.tell()) this.#hold(kernel.now);
+    this.#run(cluster, this.#beatWindowEnd, deadline, observer, "moment");
+    if (kernel.now < this.#beatWindowEnd) return;
+    this.#beatWindowEnd = undefined;
+    if (observer.showNextBeat()) this.#hold(kernel.now);
   }
 
   #hold(now: Micros): void {
@@ -114,7 +114,7 @@ export class Pacer {
   }
 
   /** The virtual time to reach in this frame. */
-  #due({ kernel }: Cluster, frame: number): Micros {
+  #targetTime({ kernel }: Cluster, frame: number): Micros {
     this.#debt += this.#speed * frame * 1000;
     const whole = Math.floor(this.#debt);
     this.#debt -= whole;
@@ -130,7 +130,7 @@ export class Pacer {
     { kernel }: Cluster,
     until: Micros,
     deadline: number,
-    audience: Audience,
+    observer: PlaybackObserver,
     watch?: "beat" | "moment",
   ): boolean {
     let steps = 0;
@@ -140,12 +140,12 @@ export class Pacer {
       const { lastFact } = kernel.trace;
       kernel.step();
       if (watch !== undefined && kernel.trace.lastFact !== lastFact) {
-        if (watch === "moment") audience.note();
-        else if (audience.listen()) return true;
+        if (watch === "moment") observer.captureForBeat();
+        else if (observer.pollBeats()) return true;
       }
       // Checks are expensive, so skip most steps, but not too many: one event can take milliseconds.
       if ((++steps & 7) !== 0) continue;
-      if ((steps & 63) === 0) audience.look();
+      if ((steps & 63) === 0) observer.captureIfDue();
       if (this.#clock() > deadline) return false;
     }
     kernel.runUntil(until);

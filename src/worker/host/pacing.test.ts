@@ -7,31 +7,35 @@ import { Session } from "./session";
 const CONFIG: ClusterConfig = { seed: 1, masters: 3, workers: 3, cloud: true, workload: "web", traffic: 10 };
 const FRAME_MS = 16;
 /** The reading time that the page reports. */
-const READS_MS = 4000;
+const READING_TIME_MS = 4000;
 
-interface Told {
+interface ShownBeat {
   readonly beat: CaptionView;
   /** Wall time at which the beat appeared, in milliseconds. */
   readonly at: number;
 }
 
 /** Applies a command and collects timed beats until `last` is satisfied. */
-function storyOf(session: Session, command: Command, last: (told: readonly Told[]) => boolean): Told[] {
-  const told: Told[] = [];
+function storyOf(
+  session: Session,
+  command: Command,
+  last: (shownBeats: readonly ShownBeat[]) => boolean,
+): ShownBeat[] {
+  const shownBeats: ShownBeat[] = [];
   let wall = 0;
   session.handle({ t: "command", command }, () => undefined);
-  while (!last(told) || session.pacer.holding) {
+  while (!last(shownBeats) || session.pacer.holding) {
     if (wall > 120_000)
-      throw new Error(`not told within two minutes: ${told.map(({ beat }) => beat.key).join()}`);
+      throw new Error(`not told within two minutes: ${shownBeats.map(({ beat }) => beat.key).join()}`);
     session.tick(FRAME_MS);
     wall += FRAME_MS;
     const frame = session.frame(0);
     const beat = frame?.t === "frame" ? frame.delta.beat : undefined;
     if (!beat) continue;
-    told.push({ beat, at: wall });
-    session.handle({ t: "linger", beat: beat.id, ms: READS_MS }, () => undefined);
+    shownBeats.push({ beat, at: wall });
+    session.handle({ t: "linger", beat: beat.id, ms: READING_TIME_MS }, () => undefined);
   }
-  return [...told, { beat: told.at(-1)?.beat as CaptionView, at: wall }];
+  return [...shownBeats, { beat: shownBeats.at(-1)?.beat as CaptionView, at: wall }];
 }
 
 function playing(): Session {
@@ -42,16 +46,17 @@ function playing(): Session {
   return session;
 }
 
-const keysOf = (told: readonly Told[]): string[] => told.slice(0, -1).map(({ beat }) => beat.key);
-const standing = (told: readonly Told[]): number[] =>
-  told.slice(1).map(({ at }, i) => at - (told[i]?.at ?? 0));
+const keysOf = (shownBeats: readonly ShownBeat[]): string[] =>
+  shownBeats.slice(0, -1).map(({ beat }) => beat.key);
+const durations = (shownBeats: readonly ShownBeat[]): number[] =>
+  shownBeats.slice(1).map(({ at }, i) => at - (shownBeats[i]?.at ?? 0));
 
 describe("the director", () => {
   it("gives each caption of a worker failure its reading time, and the story about a minute", () => {
-    const isOver = (told: readonly Told[]): boolean =>
-      told.some(({ beat }) => beat.key === "deployments-done" && beat.values.names.includes("web"));
-    const told = storyOf(playing(), { type: "power-off", host: "worker-2" }, isOver);
-    const keys = keysOf(told);
+    const isOver = (shownBeats: readonly ShownBeat[]): boolean =>
+      shownBeats.some(({ beat }) => beat.key === "deployments-done" && beat.values.names.includes("web"));
+    const shownBeats = storyOf(playing(), { type: "power-off", host: "worker-2" }, isOver);
+    const keys = keysOf(shownBeats);
     expect(keys.slice(0, 7)).toEqual([
       "power-lost",
       "users-fail",
@@ -63,23 +68,23 @@ describe("the director", () => {
     ]);
     // coredns gets its own closing beat only if it finishes first.
     expect(new Set(keys.slice(7))).toEqual(new Set(["deployments-done"]));
-    expect(told.at(-1)?.beat.values).toMatchObject({ names: ["web"], gaps: [{ isAgain: true }] });
-    expect(Math.min(...standing(told))).toBeGreaterThanOrEqual(2500);
-    const whole = told.at(-1)?.at ?? 0;
+    expect(shownBeats.at(-1)?.beat.values).toMatchObject({ names: ["web"], gaps: [{ isAgain: true }] });
+    expect(Math.min(...durations(shownBeats))).toBeGreaterThanOrEqual(2500);
+    const whole = shownBeats.at(-1)?.at ?? 0;
     expect(whole).toBeGreaterThan(25_000);
     expect(whole).toBeLessThan(60_000);
   });
 
   it("narrates the loss of the leader and of quorum, then returns to real time", () => {
     const session = playing();
-    const elected = storyOf(session, { type: "power-off", host: "master-3" }, (told) =>
-      told.some(({ beat }) => beat.key === "leases-taken"),
+    const elected = storyOf(session, { type: "power-off", host: "master-3" }, (shownBeats) =>
+      shownBeats.some(({ beat }) => beat.key === "leases-taken"),
     );
     expect(keysOf(elected)).toEqual(expect.arrayContaining(["power-lost", "etcd-leads", "leases-taken"]));
     const lead = elected.find(({ beat }) => beat.key === "etcd-leads");
     expect(lead?.beat.values).toMatchObject({ votes: 2, members: 3 });
-    const lost = storyOf(session, { type: "power-off", host: "master-2" }, (told) =>
-      told.some(({ beat }) => beat.key === "quorum-lost"),
+    const lost = storyOf(session, { type: "power-off", host: "master-2" }, (shownBeats) =>
+      shownBeats.some(({ beat }) => beat.key === "quorum-lost"),
     );
     expect(keysOf(lost).slice(0, 2)).toEqual(["power-lost", "quorum-lost"]);
     session.tick(FRAME_MS);

@@ -1,30 +1,31 @@
 import { expect, it } from "vitest";
 import { Cluster } from "../../sim/cluster/cluster";
 import type { FromWorker } from "../protocol/protocol";
-import { createPulse } from "./pulse";
+import { createHeartbeat } from "./pulse";
 import { Session } from "./session";
 
 it("sends one heartbeat per second while virtual time advances, and none otherwise", () => {
   let wall = 0;
-  let signs = 0;
-  const pulse = createPulse(
+  let heartbeats = 0;
+  const pulse = createHeartbeat(
     () => wall,
-    () => signs++,
+    () => heartbeats++,
   );
   for (wall = 0; wall < 3000; wall += 100) pulse(wall);
-  expect(signs).toBe(3);
+  expect(heartbeats).toBe(3);
   for (; wall < 9000; wall += 100) pulse(7);
-  expect(signs).toBe(4);
+  expect(heartbeats).toBe(4);
 });
 
 it("publishes new history entries, and sends heartbeats during a replay", () => {
-  const told: FromWorker[] = [];
+  const messages: FromWorker[] = [];
   let wall = 0;
   const session = new Session(
     () => (wall += 100),
-    (news) => told.push(news),
+    (news) => messages.push(news),
   );
-  const heard = (t: FromWorker["t"]): FromWorker[] => told.splice(0).filter((news) => news.t === t);
+  const takeMessages = (t: FromWorker["t"]): FromWorker[] =>
+    messages.splice(0).filter((news) => news.t === t);
   const config = {
     seed: 7,
     masters: 1,
@@ -36,7 +37,7 @@ it("publishes new history entries, and sends heartbeats during a replay", () => 
   const reply = (): void => {};
   session.handle({ t: "init", config }, reply);
   const branch = 2;
-  expect(heard("history")).toEqual([{ t: "history", branch, kept: 0, entries: [] }]);
+  expect(takeMessages("history")).toEqual([{ t: "history", branch, kept: 0, entries: [] }]);
 
   const off = { type: "power-off", host: "worker-1" } as const;
   const on = { type: "power-on", host: "worker-1" } as const;
@@ -45,7 +46,7 @@ it("publishes new history entries, and sends heartbeats during a replay", () => 
   session.handle({ t: "command", command: on }, reply);
   const history = session.cluster?.history;
   const [first, second] = history?.entries ?? [];
-  expect(heard("history")).toEqual([
+  expect(takeMessages("history")).toEqual([
     { t: "history", branch, kept: 0, entries: [first] },
     { t: "history", branch, kept: 1, entries: [second] },
   ]);
@@ -53,12 +54,12 @@ it("publishes new history entries, and sends heartbeats during a replay", () => 
   // A fresh worker recovers to just before the last command.
   const fresh = new Session(
     () => (wall += 100),
-    (news) => told.push(news),
+    (news) => messages.push(news),
   );
   if (history === undefined) throw new Error("no history");
   const branches = [{ id: branch, name: "", time: 60_000_000, entries: history.entries }];
   fresh.handle({ t: "recover", config, branch, branches, withoutLast: true }, reply);
-  expect(told.map(({ t }) => t)).toContain("alive");
-  expect(heard("history")).toEqual([{ t: "history", branch, kept: 1, entries: [] }]);
+  expect(messages.map(({ t }) => t)).toContain("alive");
+  expect(takeMessages("history")).toEqual([{ t: "history", branch, kept: 1, entries: [] }]);
   expect(fresh.cluster?.hash()).toBe(Cluster.replay({ ...history, entries: [first!] }, second!.at).hash());
 });

@@ -2,7 +2,7 @@
 export class RequestError extends Error {}
 
 /** Returns the cluster or its recorder. @throws RequestError if there is none yet */
-export function needed<T>(cluster: T | undefined): T {
+export function requireStarted<T>(cluster: T | undefined): T {
   if (cluster === undefined) throw new RequestError("there is no cluster yet");
   return cluster;
 }

@@ -1,6 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../sim/kernel/time";
-import type { ApiAnswer, ClusterConfig, Command, HistoryEntry, PageRequest } from "../protocol/protocol";
+import type {
+  WorkerApiResponse,
+  ClusterConfig,
+  Command,
+  HistoryEntry,
+  PageRequest,
+} from "../protocol/protocol";
 import { RequestError } from "./request-error";
 import { Session } from "./session";
 
@@ -60,30 +66,30 @@ describe("rewinding", () => {
 
   it.each<PageRequest["t"]>(["undo", "restart", "open"])("rejects pending requests: %s", (t) => {
     const session = playing();
-    const heard: string[] = [];
+    const events: string[] = [];
     session.handle(
       create("lost"),
-      () => heard.push("answered"),
-      (error) => heard.push(error),
+      () => events.push("answered"),
+      (error) => events.push(error),
     );
     session.handle(
       { t: "run-until", time: 1e12 },
-      () => heard.push("reached"),
-      (error) => heard.push(error),
+      () => events.push("reached"),
+      (error) => events.push(error),
     );
     let text = "";
     session.handle({ t: "save" }, (value) => (text = value as string));
     const request = t === "open" ? ({ t, text } as const) : ({ t } as { t: "undo" });
-    session.handle(request, () => heard.push("there"));
+    session.handle(request, () => events.push("there"));
     // A pending `run-until` resolves at the time it has reached.
-    expect(heard).toEqual(["reached", "there"]);
+    expect(events).toEqual(["reached", "there"]);
     expect(session.frame(1)?.t).toBe("snapshot");
-    session.answerLeftBehind();
+    session.rejectStaleRequests();
     const rewound = "time went back to before this was asked";
-    expect(heard).toEqual(["reached", "there", rewound]);
+    expect(events).toEqual(["reached", "there", rewound]);
     session.handle({ t: "pause" }, () => undefined);
-    session.handle(create("kept"), (value) => heard.push(String((value as ApiAnswer).status)));
-    expect(heard.at(-1)).toBe("201");
+    session.handle(create("kept"), (value) => events.push(String((value as WorkerApiResponse).status)));
+    expect(events.at(-1)).toBe("201");
   });
 
   it("matches responses correctly in a session saved with pending requests", () => {
@@ -98,7 +104,7 @@ describe("rewinding", () => {
     const request = { method: "GET", path: "/api/v1/nodes" } as const;
     opened.handle(
       { t: "request", request },
-      (answer) => ({ kind } = (answer as ApiAnswer).body as { kind: string }),
+      (response) => ({ kind } = (response as WorkerApiResponse).body as { kind: string }),
     );
     expect(kind).toBe("NodeList");
   });

@@ -11,47 +11,50 @@ import { reportFault } from "../report-fault";
 import { lazyLookInside } from "../../scene/inside/visitor";
 import { inspector } from "../../scene/inspector";
 import { isAction } from "./actions";
-import { Chronicle } from "./chronicle";
-import { Clients } from "./clients";
-import { Company } from "./company";
-import type { Film } from "./film";
-import { liveWhole, type FutureRequest } from "./future";
-import { Goal, SLICE_MS } from "./goal";
+import { HistoryPublisher } from "./chronicle";
+import { ExternalClients } from "./clients";
+import { ClassSync } from "./company";
+import type { FrameRecorder } from "./film";
+import { runScenarioRequest, type ScenarioRequest } from "./future";
+import { FastForward, SLICE_MS } from "./goal";
 import type {
-  ApiAnswer,
+  WorkerApiResponse,
   ClockView,
   Command,
   FromWorker,
-  HistoryAnswer,
+  HistoryResponse,
   HistoryEntry,
   PageRequest,
-  TerminalNews,
+  TerminalEvent,
   TwinView,
 } from "../protocol/protocol";
 import { Pacer } from "./pacer";
-import { createPulse } from "./pulse";
-import { needed, RequestError } from "./request-error";
+import { createHeartbeat } from "./pulse";
+import { requireStarted, RequestError } from "./request-error";
 import { stepTo } from "./step";
-import { shellState, TerminalDesk } from "./terminal-desk";
-import { Travel, type Arrival } from "./travel";
-import { Waiting, type Refuse, type Reply } from "./waiting";
+import { shellState, TerminalManager } from "./terminal-desk";
+import { HistoryNavigator, type NavigationResult } from "./travel";
+import { PendingRequests, type Refuse, type Reply } from "./waiting";
 
 /** A request may take this much simulated time while the cluster is otherwise paused. */
-const REQUEST_LIMIT = 70 * SECOND;
+const REQUEST_TIMEOUT = 70 * SECOND;
 /** Wall time per tick for the standby cluster, while the main cluster plays and while it is paused. */
-const BESIDE_MS = 5;
-const ALONE_MS = 14;
+const PLAYING_BUDGET_MS = 5;
+const PAUSED_BUDGET_MS = 14;
 /** Returned by a handler that responds later through `reply`. */
-const LATER = Symbol("later");
+const DEFERRED = Symbol("later");
 
 /** Requests that the session handles; the bridge handles the rest. */
 type SessionRequest = Exclude<PageRequest, { t: "bridge" | "focus" }>;
 /** One handler per request type. Each returns the response or `DEFERRED`. */
-type Answers = {
+type RequestHandlers = {
   readonly [T in SessionRequest["t"]]: (request: Extract<SessionRequest, { t: T }>, reply: Reply) => unknown;
 };
 /** Unsolicited messages, posted immediately so that they precede later ones. */
-type News = Extract<FromWorker, { t: "alive" | "history" | "branches" | "film" | "foreseen" | "progress" }>;
+type SessionNotification = Extract<
+  FromWorker,
+  { t: "alive" | "history" | "branches" | "film" | "foreseen" | "progress" }
+>;
 
 /** The highest numeric suffix among command ids, as in `request-12`. */
 function highestNumber(entries: readonly HistoryEntry[]): number {
@@ -67,34 +70,34 @@ function highestNumber(entries: readonly HistoryEntry[]): number {
 export class Session {
   readonly pacer: Pacer;
   #cluster: Cluster | undefined;
-  #film: Film | undefined;
+  #recorder: FrameRecorder | undefined;
   #requests = 0;
   /** A new cluster whose snapshot has not been sent to the page yet. */
-  #arrival: Arrival | undefined;
-  readonly #goal: Goal;
-  readonly #desk: TerminalDesk;
-  readonly clients: Clients;
-  readonly #waiting = new Waiting();
-  readonly #chronicle: Chronicle;
-  readonly #travel: Travel;
-  readonly #company: Company;
-  readonly #live: (request: FutureRequest) => unknown;
+  #arrival: NavigationResult | undefined;
+  readonly #fastForward: FastForward;
+  readonly #terminals: TerminalManager;
+  readonly clients: ExternalClients;
+  readonly #pending = new PendingRequests();
+  readonly #publisher: HistoryPublisher;
+  readonly #navigator: HistoryNavigator;
+  readonly #classSync: ClassSync;
+  readonly #runScenario: (request: ScenarioRequest) => unknown;
 
-  constructor(clock: () => number, post: (news: News) => void = () => {}) {
-    this.#desk = new TerminalDesk({
+  constructor(clock: () => number, post: (news: SessionNotification) => void = () => {}) {
+    this.#terminals = new TerminalManager({
       clock,
       playing: () => this.flowing,
-      carryOut: (command, noted) => this.#command(command, noted && isAction({ command })),
+      carryOut: (command, narrate) => this.#command(command, narrate && isAction({ command })),
     });
-    const pulse = createPulse(clock, (at) => post({ t: "alive", at }));
-    this.#travel = new Travel(clock, { pulse, onFault: reportFault, rounds: true });
-    this.clients = new Clients(this);
-    this.#chronicle = new Chronicle(this.#travel, post);
+    const pulse = createHeartbeat(clock, (at) => post({ t: "alive", at }));
+    this.#navigator = new HistoryNavigator(clock, { pulse, onFault: reportFault, rounds: true });
+    this.clients = new ExternalClients(this);
+    this.#publisher = new HistoryPublisher(this.#navigator, post);
     this.pacer = new Pacer(clock);
-    this.#goal = new Goal(clock, this.pacer);
+    this.#fastForward = new FastForward(clock, this.pacer);
     const acted = (): void => this.acted();
-    this.#company = new Company(this.#travel, { pacer: this.pacer, clock, post, acted });
-    this.#live = (request) => liveWhole(request, clock, post);
+    this.#classSync = new ClassSync(this.#navigator, { pacer: this.pacer, clock, post, acted });
+    this.#runScenario = (request) => runScenarioRequest(request, clock, post);
   }
 
   /** Virtual time of the cluster; undefined while there is none. */
@@ -104,7 +107,7 @@ export class Session {
 
   /** True if `tick` has work to do. */
   get busy(): boolean {
-    const others = this.#travel.busy || this.#company.busy || this.#desk.busy;
+    const others = this.#navigator.busy || this.#classSync.busy || this.#terminals.busy;
     return this.#cluster !== undefined && (this.moving || others);
   }
 
@@ -115,7 +118,7 @@ export class Session {
 
   /** True if the cluster is playing or fast-forwarding, and not waiting for a leader. */
   get moving(): boolean {
-    return this.#goal.isSet || (this.pacer.playing && !this.#company.waits);
+    return this.#fastForward.isSet || (this.pacer.playing && !this.#classSync.isCaughtUp);
   }
 
   /** True if time advances by itself. While a beat is held, requests are served as if paused. */
@@ -125,49 +128,52 @@ export class Session {
 
   /** Call before a user action, so that its effects are narrated. */
   acted(): void {
-    this.#film?.acted();
-    this.pacer.director.action(this.now ?? 0);
+    this.#recorder?.acted();
+    this.pacer.director.onAction(this.now ?? 0);
   }
 
   /** Handles a request, or throws a `RequestError`. Calls `refuse` if a rewind cancels the request. */
   handle(request: SessionRequest, reply: Reply, refuse: Refuse = () => {}): void {
-    const once = this.#waiting.add(reply, refuse);
+    const once = this.#pending.add(reply, refuse);
     try {
-      this.#company.asked(request.t, this.#cluster);
+      this.#classSync.onRequest(request.t, this.#cluster);
       // The compiler cannot correlate a handler with its request type.
-      const answer = this.#answers[request.t] as (asked: SessionRequest, reply: Reply) => unknown;
+      const answer = this.#handlers[request.t] as (current: SessionRequest, reply: Reply) => unknown;
       const value = answer(request, once);
-      if (value !== LATER) once(value);
+      if (value !== DEFERRED) once(value);
     } catch (error) {
-      this.#waiting.drop(once);
+      this.#pending.drop(once);
       throw error;
     }
   }
 
   /** Rejects requests cancelled by a rewind. Call after the page has received the new snapshot. */
-  answerLeftBehind(): void {
-    this.#waiting.answerLeftBehind();
+  rejectStaleRequests(): void {
+    this.#pending.rejectStale();
   }
 
-  readonly #answers: Answers = {
+  readonly #handlers: RequestHandlers = {
     // Replacing the cluster.
     init: ({ config, spare }, reply) => {
       const wrong = configError(config);
       if (wrong !== undefined) throw new RequestError(wrong);
-      this.#show(this.#travel.begin({ t: "init", config, ...(spare !== undefined && { spare }) }), reply);
+      this.#activate(
+        this.#navigator.begin({ t: "init", config, ...(spare !== undefined && { spare }) }),
+        reply,
+      );
     },
     recover: (request, reply) => {
-      this.#chronicle.recover(request.branches.find(({ id }) => id === request.branch)?.entries ?? []);
-      this.#show(this.#travel.recover(request), reply);
+      this.#publisher.recover(request.branches.find(({ id }) => id === request.branch)?.entries ?? []);
+      this.#activate(this.#navigator.recover(request), reply);
     },
     open: ({ text }, reply) => {
-      this.#show(this.#travel.open(text), reply);
+      this.#activate(this.#navigator.open(text), reply);
       this.pacer.playing = false;
     },
-    go: (request, reply) => this.#show(this.#travel.go(request), reply),
-    undo: (request, reply) => this.#show(this.#travel.undo(request), reply),
+    go: (request, reply) => this.#activate(this.#navigator.go(request), reply),
+    undo: (request, reply) => this.#activate(this.#navigator.undo(request), reply),
     restart: (request, reply) => {
-      this.#show(this.#travel.restart(request), reply);
+      this.#activate(this.#navigator.restart(request), reply);
       this.pacer.playing = false;
     },
 
@@ -177,117 +183,119 @@ export class Session {
     pace: ({ pace }) => void (this.pacer.pace = pace),
     step: ({ kind, patient = false }) => {
       this.pacer.playing = false;
-      const cluster = this.#need();
+      const cluster = this.#requireCluster();
       return stepTo(cluster, kind, {
-        ...needed(this.#film).outlook(),
-        awaited: patient || this.#desk.isAwaited(cluster),
+        ...requireStarted(this.#recorder).outlook(),
+        awaited: patient || this.#terminals.isAwaited(cluster),
       });
     },
     linger: ({ beat, ms }) => {
-      if (beat === this.#film?.beat?.id) this.pacer.director.linger(ms);
+      if (beat === this.#recorder?.beat?.id) this.pacer.director.setReadingTime(ms);
     },
     hold: ({ on }) => void (this.pacer.held = on),
     "run-until": ({ time }, reply) => {
-      this.#goal.set(time, () => reply(undefined), this.#cluster);
-      return LATER;
+      this.#fastForward.set(time, () => reply(undefined), this.#cluster);
+      return DEFERRED;
     },
 
     // Commands and queries.
     command: ({ command }) => this.#command(command),
     request: ({ request }, reply) => this.#request(request, reply),
     shell: ({ session, line, width }, reply) => {
-      this.#desk.run(this.#need(), session, line, width, reply);
-      return LATER;
+      this.#terminals.run(this.#requireCluster(), session, line, width, reply);
+      return DEFERRED;
     },
-    "shell-input": ({ id, input }) => this.#desk.input(this.#need(), id, input),
-    complete: ({ session, text, width }) => this.#desk.complete(this.#need(), session, text, width),
-    "shell-state": ({ session }) => shellState(this.#need(), session),
-    unfinished: ({ line }) => this.#desk.unfinished(line),
-    inspect: ({ target, at }) => inspector.get()(this.#need(), target, at),
-    objects: ({ query }) => diagrams.get().objectsOf(this.#need(), query),
-    sequence: ({ query }) => diagrams.get().sequenceOf(this.#need(), query, this.#chronicle.marks),
-    gap: ({ query }) => diagrams.get().gapOf(this.#need(), query, this.#travel.otherGap(query.other)),
+    "shell-input": ({ id, input }) => this.#terminals.input(this.#requireCluster(), id, input),
+    complete: ({ session, text, width }) =>
+      this.#terminals.complete(this.#requireCluster(), session, text, width),
+    "shell-state": ({ session }) => shellState(this.#requireCluster(), session),
+    unfinished: ({ line }) => this.#terminals.unfinished(line),
+    inspect: ({ target, at }) => inspector.get()(this.#requireCluster(), target, at),
+    objects: ({ query }) => diagrams.get().objectsOf(this.#requireCluster(), query),
+    sequence: ({ query }) => diagrams.get().sequenceOf(this.#requireCluster(), query, this.#publisher.marks),
+    gap: ({ query }) =>
+      diagrams.get().gapOf(this.#requireCluster(), query, this.#navigator.otherGap(query.other)),
     inside: ({ query }) => {
-      const cluster = this.#need();
+      const cluster = this.#requireCluster();
       if (cluster.kernel.rounds) cluster.kernel.rounds.watched = "";
-      const { until, unsettled } = needed(this.#film).outlook();
+      const { until, unsettled } = requireStarted(this.#recorder).outlook();
       return (
         query &&
         lazyLookInside.get()(
           cluster,
           query,
-          unsettled || until !== undefined || this.#desk.isAwaited(cluster),
+          unsettled || until !== undefined || this.#terminals.isAwaited(cluster),
         )
       );
     },
 
     // History and branches.
-    history: () => this.#historyAnswer(),
-    save: ({ brief }) => this.#travel.save(brief),
-    film: ({ branch }) => this.#chronicle.tellFilm(branch),
-    "name-branch": ({ branch, name }) => this.#chronicle.renameBranch(branch, name),
-    "drop-branch": ({ branch }) => this.#chronicle.dropBranch(branch),
+    history: () => this.#historyResponse(),
+    save: ({ brief }) => this.#navigator.save(brief),
+    film: ({ branch }) => this.#publisher.publishRecording(branch),
+    "name-branch": ({ branch, name }) => this.#publisher.renameBranch(branch, name),
+    "drop-branch": ({ branch }) => this.#publisher.dropBranch(branch),
 
     // Following and lookahead.
     follow: (request, reply) => {
-      this.#show(this.#company.follow(request), reply);
+      this.#activate(this.#classSync.follow(request), reply);
       this.pacer.playing = true;
     },
     led: (request, reply) => {
-      const arrival = this.#company.hear(request, this.#need());
+      const arrival = this.#classSync.applyUpdate(request, this.#requireCluster());
       if (arrival === undefined) return;
-      this.#show(arrival, reply);
+      this.#activate(arrival, reply);
       this.pacer.playing = true;
     },
-    stand: () => this.#company.stand(this.#need(), this.#film, this.moving),
-    foresee: ({ on }) => this.#company.foresee(on),
+    stand: () => this.#classSync.position(this.#requireCluster(), this.#recorder, this.moving),
+    foresee: ({ on }) => this.#classSync.enableLookahead(on),
     // `handle` has already detached from the leader.
     alone: () => undefined,
 
     // Sent only to scenario workers.
-    future: (request) => this.#live(request),
+    future: (request) => this.#runScenario(request),
   };
 
   /** Lets `wallMs` of wall time pass. @returns whether the cluster's time passed, too */
   tick(wallMs: number): boolean {
     const cluster = this.#cluster;
-    const film = this.#film;
-    if (cluster === undefined || film === undefined) return false;
+    const recorder = this.#recorder;
+    if (cluster === undefined || recorder === undefined) return false;
     const { moving } = this;
-    film.directed = this.#isDirected;
-    film.awaited = this.#desk.isAwaited(cluster);
-    if (this.#goal.isSet) this.#goal.chase(cluster, film);
-    else if (this.#company.follows) this.#company.advance(cluster, wallMs, film);
-    else this.pacer.advance(cluster, wallMs, SLICE_MS / 2, film);
-    const hasPassed = this.#desk.busy && this.#desk.work(cluster);
-    const budget = this.flowing ? BESIDE_MS : ALONE_MS;
-    const isTaken = this.#travel.busy;
-    if (isTaken) this.#travel.work(budget);
-    this.#chronicle.lookForActions(cluster);
+    recorder.directed = this.#isDirected;
+    recorder.awaited = this.#terminals.isAwaited(cluster);
+    if (this.#fastForward.isSet) this.#fastForward.advance(cluster, recorder);
+    else if (this.#classSync.isFollowing) this.#classSync.advance(cluster, wallMs, recorder);
+    else this.pacer.advance(cluster, wallMs, SLICE_MS / 2, recorder);
+    const hasPassed = this.#terminals.busy && this.#terminals.work(cluster);
+    const budget = this.flowing ? PLAYING_BUDGET_MS : PAUSED_BUDGET_MS;
+    const isStandbyBusy = this.#navigator.busy;
+    if (isStandbyBusy) this.#navigator.work(budget);
+    this.#publisher.updateMarks(cluster);
     // Notify the lookahead of new actions immediately, even if it gets no budget in this tick.
-    this.#company.lookAhead(cluster, this.#chronicle.marks.length, isTaken ? 0 : budget);
+    this.#classSync.runLookahead(cluster, this.#publisher.marks.length, isStandbyBusy ? 0 : budget);
     return moving || hasPassed;
   }
 
   /** True if beats are shown one at a time. */
   get #isDirected(): boolean {
     // The leader supplies the beats.
-    if (this.#company.follows) return true;
+    if (this.#classSync.isFollowing) return true;
     const { playing, pace } = this.pacer;
-    return !this.#goal.isSet && playing && pace.mode === "director";
+    return !this.#fastForward.isSet && playing && pace.mode === "director";
   }
 
   /** Builds the next snapshot or frame for the page; undefined if there is no cluster. */
   frame(seq: number): FromWorker | undefined {
-    const film = this.#film;
-    if (film === undefined) return undefined;
-    film.directed = this.#isDirected;
+    const recorder = this.#recorder;
+    if (recorder === undefined) return undefined;
+    recorder.directed = this.#isDirected;
     const clock = this.clockView();
-    this.#chronicle.tellBranches();
+    this.#publisher.publishBranches();
     if (this.#arrival !== undefined) {
       const { parent, cluster, mayDiffer } = this.#arrival;
       this.#arrival = undefined;
-      const { branch } = this.#travel;
+      const { branch } = this.#navigator;
       const { config, differsFrom } = cluster;
       const twin = config.twin === undefined ? undefined : twinByHash(config.twin);
       const from = {
@@ -296,27 +304,27 @@ export class Session {
         ...(twin && { twin: viewOf(twin, cluster) }),
         ...(mayDiffer === true && { mayDiffer }),
       };
-      return { t: "snapshot", scene: film.begin(), clock, seq, config, branch, ...from };
+      return { t: "snapshot", scene: recorder.begin(), clock, seq, config, branch, ...from };
     }
-    const { passed, ...picture } = film.next();
+    const { passed, ...picture } = recorder.next();
     return { t: "frame", seq, clock, ...picture, ...(passed.length > 0 ? { passed } : {}) };
   }
 
   /** Returns the terminal events since the last call. */
-  terminalNews(): readonly TerminalNews[] {
-    return this.#desk.takeNews();
+  takeTerminalEvents(): readonly TerminalEvent[] {
+    return this.#terminals.takeEvents();
   }
 
   clockView(): ClockView {
-    const cluster = this.#need();
-    this.#chronicle.lookForActions(cluster);
-    const { marks, done } = this.#chronicle;
+    const cluster = this.#requireCluster();
+    this.#publisher.updateMarks(cluster);
+    const { marks, done } = this.#publisher;
     return {
       time: cluster.kernel.now,
       playing: this.pacer.playing,
       pace: this.pacer.pace,
       speed: this.pacer.speed,
-      ...this.#company.clock,
+      ...this.#classSync.clock,
       canUndo: marks.length > 0,
       done,
       marks,
@@ -324,62 +332,62 @@ export class Session {
   }
 
   /** Makes a cluster the displayed one. `current` is the reply to the request that caused this. */
-  #show(arrival: Arrival, asked: Reply): void {
-    const { cluster, film } = arrival;
-    this.#goal.finish(this.#cluster);
-    this.#waiting.leaveBehindAllBut(asked);
-    this.clients.forget("the cluster went back in time, or another one took its place");
+  #activate(arrival: NavigationResult, current: Reply): void {
+    const { cluster, film: recorder } = arrival;
+    this.#fastForward.finish(this.#cluster);
+    this.#pending.markStaleExcept(current);
+    this.clients.abortAll("the cluster went back in time, or another one took its place");
     // Avoid the ids that its history already uses.
-    const named = highestNumber(cluster.history.entries);
-    this.#requests = Math.max(this.#requests, named);
-    this.clients.countFrom(named);
-    this.#desk.countFrom(named);
-    this.#chronicle.begin(arrival, () => this.#company.done(cluster));
+    const highestId = highestNumber(cluster.history.entries);
+    this.#requests = Math.max(this.#requests, highestId);
+    this.clients.reserveIds(highestId);
+    this.#terminals.reserveIds(highestId);
+    this.#publisher.begin(arrival, () => this.#classSync.onHistoryEntry(cluster));
     // The callers of replayed requests are gone, so cancel their calls. A leader's callers are still connected.
-    if (!this.#company.follows)
+    if (!this.#classSync.isFollowing)
       for (const id of cluster.calls.open) cluster.apply({ type: "http-cancel", id });
     this.#cluster = cluster;
-    this.#film = film;
+    this.#recorder = recorder;
     this.#arrival = arrival;
-    this.#desk.forget();
+    this.#terminals.reset();
     this.pacer.reset(cluster);
   }
 
   /** `narrate`: treat the command as a user action. */
-  #command(command: Command, noted = true): void {
+  #command(command: Command, narrate = true): void {
     const wrong = commandError(command);
     if (wrong !== undefined) throw new RequestError(wrong);
-    const cluster = this.#need();
-    if (noted) this.acted();
+    const cluster = this.#requireCluster();
+    if (narrate) this.acted();
     const outcome = cluster.apply(command);
     if (!outcome.ok) throw new RequestError(outcome.error);
   }
 
   #request(spec: Extract<PageRequest, { t: "request" }>["request"], reply: Reply): symbol {
-    const cluster = this.#need();
+    const cluster = this.#requireCluster();
     const command: Command = { type: "http", id: `request-${++this.#requests}`, request: spec };
     const wrong = commandError(command);
     if (wrong !== undefined) throw new RequestError(wrong);
-    let answered = false;
+    let hasResponse = false;
     cluster.onResponse(command.id, (answer: WorkstationResponse) => {
-      answered = true;
-      reply(answer satisfies ApiAnswer);
+      hasResponse = true;
+      reply(answer satisfies WorkerApiResponse);
     });
     this.#command(command, isAction({ command }));
-    if (this.flowing) return LATER;
+    if (this.flowing) return DEFERRED;
     // While paused, advance time only until the response arrives.
-    const limit = cluster.kernel.now + REQUEST_LIMIT;
-    while (!answered && (cluster.kernel.nextTime() ?? limit) < limit) cluster.kernel.step();
-    return LATER;
+    const limit = cluster.kernel.now + REQUEST_TIMEOUT;
+    while (!hasResponse && (cluster.kernel.nextTime() ?? limit) < limit) cluster.kernel.step();
+    return DEFERRED;
   }
 
-  #historyAnswer(): HistoryAnswer {
-    const cluster = this.#need();
+  #historyResponse(): HistoryResponse {
+    const cluster = this.#requireCluster();
     return { history: cluster.history, hash: cluster.hash(), time: cluster.kernel.now };
   }
 
-  #need(): Cluster {
-    return needed(this.#cluster);
+  #requireCluster(): Cluster {
+    return requireStarted(this.#cluster);
   }
 }
 

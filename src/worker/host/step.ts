@@ -1,18 +1,18 @@
 import type { Cluster } from "../../sim/cluster/cluster";
 import { SECOND, type Micros } from "../../sim/kernel/time";
 import { captionOf } from "../../scene/captions";
-import { PATIENCE, type Outlook } from "../pace/director";
+import { UNSETTLED_TIMEOUT, type Outlook } from "../pace/director";
 import type { StepKind } from "../protocol/protocol";
 
 /** A step never takes longer than this much virtual time. */
-const LIMIT = 600 * SECOND;
+const MAX_STEP_DURATION = 600 * SECOND;
 /** Time to wait when no message is expected. Each kubelet sends a heartbeat within it. */
-const QUIET = 10 * SECOND;
+const IDLE_TIMEOUT = 10 * SECOND;
 
 /** The time at which to stop waiting for the next message. */
-function patience(now: Micros, { until = now, unsettled, awaited }: Outlook): Micros {
+function messageDeadline(now: Micros, { until = now, unsettled, awaited }: Outlook): Micros {
   if (awaited === true) return Infinity;
-  return Math.max(until + QUIET, now + (unsettled ? PATIENCE : QUIET));
+  return Math.max(until + IDLE_TIMEOUT, now + (unsettled ? UNSETTLED_TIMEOUT : IDLE_TIMEOUT));
 }
 
 /**
@@ -22,7 +22,10 @@ function patience(now: Micros, { until = now, unsettled, awaited }: Outlook): Mi
 export function stepTo(cluster: Cluster, kind: StepKind, outlook: Outlook): Micros | undefined {
   const { kernel } = cluster;
   const from = kernel.now;
-  const until = Math.min(from + LIMIT, kind === "message" ? patience(from, outlook) : Infinity);
+  const until = Math.min(
+    from + MAX_STEP_DURATION,
+    kind === "message" ? messageDeadline(from, outlook) : Infinity,
+  );
   let fact = kernel.trace.lastFact;
   for (;;) {
     const next = kernel.nextTime();

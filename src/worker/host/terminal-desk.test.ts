@@ -1,6 +1,6 @@
 /** Terminals as the page drives them: through a session, paused and playing. */
 import { beforeEach, expect, it } from "vitest";
-import type { LineEnd, ShellInput, TerminalNews } from "../protocol/protocol";
+import type { LineEnd, ShellInput, TerminalEvent } from "../protocol/protocol";
 import { RequestError } from "./request-error";
 import { Session } from "./session";
 
@@ -9,22 +9,22 @@ const CONFIG = { seed: 5, masters: 1, workers: 1, cloud: false, workload: "web",
 /** A fake page that sends requests and collects replies and terminal events. */
 class Page {
   readonly session = new Session(() => 0);
-  news: TerminalNews[] = [];
+  news: TerminalEvent[] = [];
 
   constructor() {
-    this.ask({ t: "init", config: CONFIG });
+    this.request({ t: "init", config: CONFIG });
   }
 
-  ask(request: Parameters<Session["handle"]>[0]): unknown {
-    let answer: unknown;
-    this.session.handle(request, (value) => (answer = value));
-    this.news.push(...this.session.terminalNews());
-    return answer;
+  request(request: Parameters<Session["handle"]>[0]): unknown {
+    let response: unknown;
+    this.session.handle(request, (value) => (response = value));
+    this.news.push(...this.session.takeTerminalEvents());
+    return response;
   }
 
   run(line: string): LineEnd | undefined {
     this.news = [];
-    return this.ask({ t: "shell", session: "1", line, width: 80 }) as LineEnd | undefined;
+    return this.request({ t: "shell", session: "1", line, width: 80 }) as LineEnd | undefined;
   }
 
   get output(): string {
@@ -40,7 +40,7 @@ class Page {
   }
 
   get history(): readonly string[] {
-    return (this.ask({ t: "shell-state", session: "1" }) as { history: readonly string[] }).history;
+    return (this.request({ t: "shell-state", session: "1" }) as { history: readonly string[] }).history;
   }
 }
 
@@ -64,7 +64,7 @@ it("prints a watch's initial output, then stops advancing time", () => {
   expect(page.run("kubectl get pods -w")).toBeUndefined();
   expect(page.output).toContain("web-");
   expect(page.time - from).toBeLessThan(2_000_000);
-  page.ask({ t: "shell-input", id: page.id, input: { kind: "interrupt" } });
+  page.request({ t: "shell-input", id: page.id, input: { kind: "interrupt" } });
   expect(page.run("echo $?")?.code).toBe(0);
   expect(page.output).toBe("130\n");
 });
@@ -72,7 +72,7 @@ it("prints a watch's initial output, then stops advancing time", () => {
 it("waits for the editor and continues with the saved text", () => {
   expect(page.run("vi pod.yaml")).toBeUndefined();
   expect(page.news.find((item) => item.t === "edit")).toMatchObject({ name: "pod.yaml" });
-  page.ask({ t: "shell-input", id: page.id, input: { kind: "edited", text: "changed\n" } });
+  page.request({ t: "shell-input", id: page.id, input: { kind: "edited", text: "changed\n" } });
   page.run("cat pod.yaml");
   expect(page.output).toBe("changed\n");
 });
@@ -80,15 +80,15 @@ it("waits for the editor and continues with the saved text", () => {
 it("returns input that the command did not read", () => {
   let end: unknown;
   const line = { t: "shell", session: "1", line: "vi pod.yaml; head -1 > f", width: 80 } as const;
-  page.session.handle(line, (answer) => (end = answer));
-  page.news.push(...page.session.terminalNews());
+  page.session.handle(line, (response) => (end = response));
+  page.news.push(...page.session.takeTerminalEvents());
   const inputs: readonly ShellInput[] = [
     { kind: "text", text: "one" },
     { kind: "text", text: "echo a" },
     { kind: "text", text: "echo b" },
     { kind: "edited", text: null },
   ];
-  for (const input of inputs) page.ask({ t: "shell-input", id: page.id, input });
+  for (const input of inputs) page.request({ t: "shell-input", id: page.id, input });
   expect(end).toEqual({ code: 0, cwd: "/root", unread: ["echo a", "echo b"] });
 });
 
@@ -98,15 +98,15 @@ it("counts as actions only lines that may change something", () => {
   page.run("echo one > f");
   page.run("echo two > f");
   page.run("cat f");
-  expect(page.session.clockView().marks.map(({ deed }) => deed.values)).toEqual([
+  expect(page.session.clockView().marks.map(({ deed: action }) => action.values)).toEqual([
     { line: "echo one > f" },
     { line: "echo two > f" },
   ]);
-  page.ask({ t: "undo" });
+  page.request({ t: "undo" });
   expect(page.history).toEqual(["kubectl get pods | grep web", "echo one > f"]);
   page.run("cat f");
   expect(page.output).toBe("one\n");
-  page.ask({ t: "restart" });
+  page.request({ t: "restart" });
   page.run("ls f");
   expect([page.output, page.history]).toEqual([
     "ls: cannot access 'f': No such file or directory\n",
@@ -117,19 +117,19 @@ it("counts as actions only lines that may change something", () => {
 it("interrupts a command left running by a rewind before starting the next", () => {
   page.run("kubectl get pods -w");
   page.run("x; echo later > f");
-  page.ask({ t: "undo" });
+  page.request({ t: "undo" });
   expect(page.run("echo here")).toMatchObject({ code: 0, cwd: "/root" });
   expect(page.output).toBe("here\n");
 });
 
 it("completes through kubectl without adding actions or shell history", () => {
   page.run("false");
-  const offer = page.ask({ t: "complete", session: "1", text: "k get deploym", width: 80 }) as {
+  const offer = page.request({ t: "complete", session: "1", text: "k get deploym", width: 80 }) as {
     values: string[];
   };
   expect(offer.values.length).toBeGreaterThan(0);
   expect(offer.values[0]).toMatch(/^deployments/);
-  expect(page.ask({ t: "complete", session: "1", text: "cat po", width: 80 })).toMatchObject({
+  expect(page.request({ t: "complete", session: "1", text: "cat po", width: 80 })).toMatchObject({
     values: ["pod.yaml"],
   });
   expect(page.session.clockView().marks).toEqual([]);
@@ -139,13 +139,15 @@ it("completes through kubectl without adding actions or shell history", () => {
 });
 
 it("detects unfinished commands", () => {
-  expect(page.ask({ t: "unfinished", line: "cat <<EOF" })).toBe(true);
-  expect(page.ask({ t: "unfinished", line: "cat f" })).toBe(false);
+  expect(page.request({ t: "unfinished", line: "cat <<EOF" })).toBe(true);
+  expect(page.request({ t: "unfinished", line: "cat f" })).toBe(false);
 });
 
 it("rejects an unknown command id and an invalid session name", () => {
-  expect(() => page.ask({ t: "shell-input", id: "nothing", input: { kind: "end" } })).toThrow(RequestError);
-  expect(() => page.ask({ t: "shell", session: "no name", line: "ls", width: 80 })).toThrow(RequestError);
+  expect(() => page.request({ t: "shell-input", id: "nothing", input: { kind: "end" } })).toThrow(
+    RequestError,
+  );
+  expect(() => page.request({ t: "shell", session: "no name", line: "ls", width: 80 })).toThrow(RequestError);
 });
 
 it("drives a remote shell while paused: prompt, input, Ctrl+C, editor and exit", () => {
@@ -154,7 +156,7 @@ it("drives a remote shell while paused: prompt, input, Ctrl+C, editor and exit",
   expect(page.output).toBe("root@master-1:~# ");
   const give = (input: ShellInput): string => {
     page.news = [];
-    page.ask({ t: "shell-input", id, input });
+    page.request({ t: "shell-input", id, input });
     return page.output;
   };
   expect(give({ kind: "text", text: "kubectl get nodes -o name" })).toBe(
@@ -182,7 +184,7 @@ it("stays responsive during an endless command while paused", () => {
   expect([end, session.busy, session.moving]).toEqual([undefined, true, false]);
   expect(session.tick(0)).toBe(true);
   expect(session.clockView().time).toBeGreaterThan(time);
-  const news = session.terminalNews();
+  const news = session.takeTerminalEvents();
   const id = news.find((item) => item.t === "started")?.id ?? "";
   session.handle({ t: "shell-input", id, input: { kind: "interrupt" } }, () => {});
   expect([end?.code, session.busy]).toEqual([130, false]);

@@ -8,54 +8,54 @@ import type {
   Completion,
   LineEnd,
   ShellInput,
-  ShellStateAnswer,
-  TerminalNews,
+  ShellStateResponse,
+  TerminalEvent,
 } from "../protocol/protocol";
 
 /** Maximum simulated time that a command may advance a paused cluster. */
-const LINE_LIMIT = 70 * SECOND;
-const TAB_LIMIT = 3 * SECOND;
+const COMMAND_TIMEOUT = 70 * SECOND;
+const COMPLETION_TIMEOUT = 3 * SECOND;
 /** Wall time of work before the worker handles messages again. */
 const SLICE_MS = 200;
 /** Small, since one event may take milliseconds. */
-const EVENTS = 8;
+const EVENTS_PER_CLOCK_CHECK = 8;
 
-export interface DeskOwner {
+export interface TerminalManagerHost {
   /** Wall time in milliseconds. */
   readonly clock: () => number;
   /** True if time advances by itself. */
   readonly playing: () => boolean;
   /** Applies a command, and throws if it is rejected. `narrate`: treat it as a user action. */
-  readonly carryOut: (command: Command, noted: boolean) => void;
+  readonly carryOut: (command: Command, narrate: boolean) => void;
 }
 
 /**
  * Runs the page's terminal commands on the workstation and buffers their output. Advances a paused cluster as far as
  * they need.
  */
-export class TerminalDesk {
-  readonly #owner: DeskOwner;
-  #news: TerminalNews[] = [];
+export class TerminalManager {
+  readonly #owner: TerminalManagerHost;
+  #events: TerminalEvent[] = [];
   #lines = 0;
   /** Ids of running commands that are expected to finish by themselves. */
   readonly #awaited = new Set<string>();
   /** Each advances a paused cluster to `until`, or until `enough` returns true. */
-  #needs: readonly { readonly until: Micros; readonly enough: () => boolean }[] = [];
+  #pendingAdvances: readonly { readonly until: Micros; readonly enough: () => boolean }[] = [];
 
-  constructor(owner: DeskOwner) {
+  constructor(owner: TerminalManagerHost) {
     this.#owner = owner;
   }
 
   /** Returns the events since the last call. */
-  takeNews(): readonly TerminalNews[] {
-    if (this.#news.length === 0) return [];
-    const news = this.#news;
-    this.#news = [];
+  takeEvents(): readonly TerminalEvent[] {
+    if (this.#events.length === 0) return [];
+    const news = this.#events;
+    this.#events = [];
     return news;
   }
 
   /** Marks ids up to this number as used. */
-  countFrom(number: number): void {
+  reserveIds(number: number): void {
     this.#lines = Math.max(this.#lines, number);
   }
 
@@ -67,39 +67,43 @@ export class TerminalDesk {
 
   /** True if a command needs the paused cluster to advance. */
   get busy(): boolean {
-    return this.#needs.length > 0;
+    return this.#pendingAdvances.length > 0;
   }
 
   /** Call when the cluster is replaced or rewound. */
-  forget(): void {
-    this.#needs = [];
+  reset(): void {
+    this.#pendingAdvances = [];
     this.#awaited.clear();
-    this.#news = [];
+    this.#events = [];
   }
 
   run(cluster: Cluster, session: string, line: string, width: number, reply: (end: LineEnd) => void): void {
-    this.#free(cluster, session);
+    this.#interruptRunning(cluster, session);
     const id = this.#nextId();
     let ended = false;
-    let heard = false;
+    let hasOutput = false;
     cluster.machines.terminals.listen(id, {
       output: (stream, text, ref) => {
-        heard = true;
+        hasOutput = true;
         this.#output(session, id, stream, text, ref);
       },
-      edit: (name, text) => void this.#news.push({ t: "edit", session, id, name, text }),
-      browse: (url) => void this.#news.push({ t: "browse", session, url }),
+      edit: (name, text) => void this.#events.push({ t: "edit", session, id, name, text }),
+      browse: (url) => void this.#events.push({ t: "browse", session, url }),
       exit: (code, cwd, unread) => {
         ended = true;
         this.#awaited.delete(id);
         reply({ code, cwd, unread });
       },
     });
-    this.#news.push({ t: "started", session, id });
+    this.#events.push({ t: "started", session, id });
     this.#owner.carryOut({ type: "shell", id, session, line, width }, true);
     const waits = lines.get().goesOn(line);
     if (!waits && !ended) this.#awaited.add(id);
-    this.#pass(cluster, LINE_LIMIT, () => ended || (waits && heard) || this.#isWaiting(cluster, id));
+    this.#advanceUntil(
+      cluster,
+      COMMAND_TIMEOUT,
+      () => ended || (waits && hasOutput) || this.#isWaiting(cluster, id),
+    );
   }
 
   input(cluster: Cluster, id: string, input: ShellInput): void {
@@ -108,7 +112,7 @@ export class TerminalDesk {
     this.#owner.carryOut({ type: "shell-input", id, input }, input.kind === "edited");
     // Type-ahead input does not advance time.
     if (!waited && (input.kind === "text" || input.kind === "end")) return;
-    this.#pass(cluster, LINE_LIMIT, () => terminals.state(id) !== "running");
+    this.#advanceUntil(cluster, COMMAND_TIMEOUT, () => terminals.state(id) !== "running");
   }
 
   /** Returns completions for `text`, the line up to the cursor. */
@@ -130,10 +134,10 @@ export class TerminalDesk {
       if (prefix.includes("/")) return files();
       return { ...none, values: completePrograms(prefix, [...builtins.keys(), ...known.keys()], state) };
     }
-    const meant = withoutAlias(words, state);
-    if (meant[0] !== "kubectl" || !known.has("kubectl")) return files();
-    const line = ["kubectl", "__complete", ...meant.slice(1).map(shellWord), shellWord(prefix)];
-    const offer = readOffer(this.#ask(cluster, session, `${line.join(" ")} 2>/dev/null`, width));
+    const resolved = withoutAlias(words, state);
+    if (resolved[0] !== "kubectl" || !known.has("kubectl")) return files();
+    const line = ["kubectl", "__complete", ...resolved.slice(1).map(shellWord), shellWord(prefix)];
+    const offer = readOffer(this.#runHidden(cluster, session, `${line.join(" ")} 2>/dev/null`, width));
     if (offer.files) return files();
     return { ...none, values: offer.values.filter((v) => v.startsWith(prefix)), noSpace: offer.noSpace };
   }
@@ -144,7 +148,7 @@ export class TerminalDesk {
   }
 
   /** Runs an internal command synchronously, advancing time as needed. */
-  #ask(cluster: Cluster, session: string, line: string, width: number): string {
+  #runHidden(cluster: Cluster, session: string, line: string, width: number): string {
     const id = this.#nextId();
     let output = "";
     let ended = false;
@@ -154,31 +158,31 @@ export class TerminalDesk {
       exit: () => (ended = true),
     });
     this.#owner.carryOut({ type: "shell", id, session, line, width, hidden: true }, false);
-    step(cluster, TAB_LIMIT, () => ended);
+    step(cluster, COMPLETION_TIMEOUT, () => ended);
     if (!ended) this.#owner.carryOut({ type: "shell-input", id, input: { kind: "interrupt" } }, false);
     return output;
   }
 
   /** Interrupts a command left running by a rewind. */
-  #free(cluster: Cluster, session: string): void {
+  #interruptRunning(cluster: Cluster, session: string): void {
     const { busy } = cluster.machines.terminals.session(session);
     if (busy === undefined) return;
     this.#owner.carryOut({ type: "shell-input", id: busy, input: { kind: "interrupt" } }, false);
   }
 
   #output(session: string, id: string, stream: "out" | "err", text: string, ref: TerminalRef): void {
-    const last = this.#news.at(-1);
+    const last = this.#events.at(-1);
     if (ref === undefined && last?.t === "output" && last.id === id && last.stream === stream && !last.ref)
-      this.#news[this.#news.length - 1] = { ...last, text: last.text + text };
-    else this.#news.push({ t: "output", session, id, stream, text, ...(ref === undefined ? {} : { ref }) });
+      this.#events[this.#events.length - 1] = { ...last, text: last.text + text };
+    else this.#events.push({ t: "output", session, id, stream, text, ...(ref === undefined ? {} : { ref }) });
   }
 
   #isWaiting(cluster: Cluster, id: string): boolean {
     return cluster.machines.terminals.state(id) === "waiting";
   }
 
-  #pass(cluster: Cluster, limit: number, enough: () => boolean): void {
-    this.#needs = [...this.#needs, { until: cluster.kernel.now + limit, enough }];
+  #advanceUntil(cluster: Cluster, limit: number, enough: () => boolean): void {
+    this.#pendingAdvances = [...this.#pendingAdvances, { until: cluster.kernel.now + limit, enough }];
     this.work(cluster);
   }
 
@@ -190,8 +194,10 @@ export class TerminalDesk {
     for (let n = 1; ; n++) {
       const next = kernel.nextTime() ?? Number.POSITIVE_INFINITY;
       // No extra steps are needed while playing.
-      this.#needs = this.#needs.filter(({ until, enough }) => !playing() && next < until && !enough());
-      if (!this.busy || (n % EVENTS === 0 && clock() > deadline)) return kernel.now > before;
+      this.#pendingAdvances = this.#pendingAdvances.filter(
+        ({ until, enough }) => !playing() && next < until && !enough(),
+      );
+      if (!this.busy || (n % EVENTS_PER_CLOCK_CHECK === 0 && clock() > deadline)) return kernel.now > before;
       kernel.step();
     }
   }
@@ -202,12 +208,12 @@ export class TerminalDesk {
 }
 
 /** A terminal's working directory and command history. */
-export function shellState(cluster: Cluster, session: string): ShellStateAnswer {
+export function shellState(cluster: Cluster, session: string): ShellStateResponse {
   const { cwd, history } = cluster.machines.terminals.session(session).shell.state;
   return { cwd, history: [...history] };
 }
 
-type TerminalRef = Extract<TerminalNews, { t: "output" }>["ref"];
+type TerminalRef = Extract<TerminalEvent, { t: "output" }>["ref"];
 
 function step(cluster: Cluster, span: number, enough: () => boolean): void {
   const { kernel } = cluster;

@@ -10,14 +10,14 @@ const CONFIG: ClusterConfig = { seed: 7, masters: 1, workers: 1, cloud: false, w
 /** The wall clock is frozen, so work never runs out of budget. */
 const newSession = (): Session => new Session(() => 0);
 
-function ask(session: Session, request: Exclude<PageRequest, { t: "bridge" | "focus" }>): unknown {
-  let answer: unknown;
-  session.handle(request, (value) => (answer = value));
-  return answer;
+function sendRequest(session: Session, request: Exclude<PageRequest, { t: "bridge" | "focus" }>): unknown {
+  let response: unknown;
+  session.handle(request, (value) => (response = value));
+  return response;
 }
 
 function wait(session: Session, time: number): void {
-  ask(session, { t: "run-until", time: session.clockView().time + time });
+  sendRequest(session, { t: "run-until", time: session.clockView().time + time });
   session.tick(1);
 }
 
@@ -71,11 +71,11 @@ describe("random sessions", () => {
     const act = (command: Command): void => {
       // Earlier commands may make this one invalid.
       try {
-        ask(session, { t: "command", command });
+        sendRequest(session, { t: "command", command });
       } catch {}
     };
     const run = ({ seed, spare, steps, back, other }: Story): void => {
-      ask(session, { t: "init", config: { ...CONFIG, seed }, spare });
+      sendRequest(session, { t: "init", config: { ...CONFIG, seed }, spare });
       const from = session.clockView().time;
       for (const { wait: time, command } of steps) {
         wait(session, time);
@@ -87,17 +87,17 @@ describe("random sessions", () => {
 
       const time = from + Math.floor(((first.time - from) * back) / 100);
       const done = entries.filter(({ at }) => at <= time).length;
-      ask(session, { t: "go", branch: first.branch, at: { time, done } });
+      sendRequest(session, { t: "go", branch: first.branch, at: { time, done } });
       act(other);
       wait(session, SECOND);
       const second = standOf(session);
 
-      ask(session, { t: "go", branch: first.branch });
+      sendRequest(session, { t: "go", branch: first.branch });
       expect(standOf(session)).toEqual(first);
 
-      const text = ask(session, { t: "save" }) as string;
-      ask(opened, { t: "open", text });
-      expect(ask(opened, { t: "save" })).toBe(text);
+      const text = sendRequest(session, { t: "save" }) as string;
+      sendRequest(opened, { t: "open", text });
+      expect(sendRequest(opened, { t: "save" })).toBe(text);
       expect(opened.cluster?.hash()).toBe(first.hash);
       expect(second.branch).not.toBe(first.branch);
     };

@@ -17,17 +17,17 @@ import type {
   Scene,
 } from "../protocol/protocol";
 import { isAction } from "./actions";
-import { Branches, type Reach } from "./branches";
-import { Film } from "./film";
-import { needed, RequestError } from "./request-error";
-import { Spare } from "./spare";
+import { Branches, type BranchState } from "./branches";
+import { FrameRecorder } from "./film";
+import { requireStarted, RequestError } from "./request-error";
+import { StandbyCluster } from "./spare";
 
 const NO_BRANCH = "there is no such branch any more";
 
 /** The cluster that replaces the displayed one. */
-export interface Arrival {
+export interface NavigationResult {
   readonly cluster: Cluster;
-  readonly film: Film;
+  readonly film: FrameRecorder;
   /** The parent branch, and the number of entries shared with it. */
   readonly parent?: { readonly branch: number; readonly done: number };
   /** The opening scene and the frames since, if a recording was requested. */
@@ -44,18 +44,18 @@ type Request<T extends PageRequest["t"]> = Extract<PageRequest, { t: T }>;
  * Moves a session through time by replaying its history into a replacement cluster. The history left behind is kept
  * as a branch.
  */
-export class Travel {
+export class HistoryNavigator {
   readonly #options: ClusterOptions;
   readonly #branches = new Branches();
-  readonly #spare: Spare;
+  readonly #standby: StandbyCluster;
   /** By branch id; kept after their clusters are discarded. */
   readonly #gapLogs = new Map<number, GapLog>();
-  #hasSpare = false;
+  #hasStandby = false;
   #cluster: Cluster | undefined;
 
   constructor(clock: () => number, options: ClusterOptions) {
     this.#options = { ...options, onOpen: gapLogOf };
-    this.#spare = new Spare(clock, this.#options);
+    this.#standby = new StandbyCluster(clock, this.#options);
   }
 
   get branch(): number {
@@ -63,19 +63,19 @@ export class Travel {
   }
 
   get view(): BranchesView {
-    return this.#branches.view(this.#reach());
+    return this.#branches.view(this.#currentState());
   }
 
   /** True if the standby cluster has background work. */
   get busy(): boolean {
-    return this.#spare.busy;
+    return this.#standby.busy;
   }
 
   /** Starts a new session. */
-  begin({ config, spare }: Request<"init">): Arrival {
-    const arrival = this.#relive(config, { entries: [], time: undefined });
+  begin({ config, spare: withStandby }: Request<"init">): NavigationResult {
+    const arrival = this.#replay(config, { entries: [], time: undefined });
     this.#branches.reset();
-    return this.#arrived(arrival, spare);
+    return this.#activate(arrival, withStandby);
   }
 
   /**
@@ -83,7 +83,14 @@ export class Travel {
    * one may have caused the crash. Cancellations are skipped: each recovery adds them again, so it would never get
    * past them.
    */
-  recover({ config, branch, branches, withoutLast, spare, twin }: Request<"recover">): Arrival {
+  recover({
+    config,
+    branch,
+    branches,
+    withoutLast,
+    spare: withStandby,
+    twin,
+  }: Request<"recover">): NavigationResult {
     // Parsing the text registers its twin.
     if (twin !== undefined) sessionReader.get()(twin);
     const current = branches.find(({ id }) => id === branch);
@@ -91,38 +98,38 @@ export class Travel {
     const { entries } = current;
     const last = withoutLast ? entries.findLastIndex(({ command }) => command.type !== "http-cancel") : -1;
     const until = last < 0 ? entries : entries.slice(0, last);
-    const arrival = this.#relive(config, { ...current, entries: until, time: entries[last]?.at });
+    const arrival = this.#replay(config, { ...current, entries: until, time: entries[last]?.at });
     this.#branches.reset(
       current,
       branches.filter((one) => one !== current),
     );
-    return this.#arrived(arrival, spare);
+    return this.#activate(arrival, withStandby);
   }
 
   /** Replays a leader's run up to its current position. */
-  follow({ lead: { config, entries, stand }, spare }: Request<"follow">): Arrival {
-    const arrival = this.#relived(config, { entries, time: stand.time }, false);
+  follow({ lead: { config, entries, stand }, spare: withStandby }: Request<"follow">): NavigationResult {
+    const arrival = this.#replayUntrusted(config, { entries, time: stand.time }, false);
     this.#branches.reset();
-    return this.#arrived(arrival, spare);
+    return this.#activate(arrival, withStandby);
   }
 
   /** Replaces the session with a serialized one. Nothing changes unless the replay succeeds. */
-  open(text: string): Arrival {
+  open(text: string): NavigationResult {
     const read = sessionReader.get()(text);
     if (!read.ok) throw new RequestError(read.error);
     const { config, lines, current } = read.value;
     const records = lines.map((line): BranchRecord => ({ ...line, id: this.#branches.newId() }));
     const chosen = records[current] as BranchRecord;
-    const arrival = this.#relived(config, chosen);
+    const arrival = this.#replayUntrusted(config, chosen);
     const others = records.filter((one) => one !== chosen);
     this.#branches.reset(chosen, others);
-    return { ...this.#arrived(arrival), records: others };
+    return { ...this.#activate(arrival), records: others };
   }
 
   /** An external history may contain commands that are impossible in this build. */
-  #relived(config: ClusterConfig, chosen: Life, recorded = true): Arrival {
+  #replayUntrusted(config: ClusterConfig, chosen: ReplayTarget, recorded = true): NavigationResult {
     try {
-      return this.#relive(config, chosen, recorded);
+      return this.#replay(config, chosen, recorded);
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
       throw new RequestError(`this session cannot be replayed: ${why}`);
@@ -134,8 +141,8 @@ export class Travel {
    * build.
    */
   save(brief = false): string {
-    const { config } = this.#need();
-    const reach = this.#reach();
+    const { config } = this.#requireCluster();
+    const reach = this.#currentState();
     const all = [{ id: this.branch, name: this.#branches.name, ...reach }, ...this.#branches.others];
     all.sort((a, b) => a.id - b.id);
     const lines = all.map(({ name, time, engine = ENGINE, entries, checkpoints = [] }): SavedBranch => ({
@@ -150,42 +157,42 @@ export class Travel {
   }
 
   /** Rewinds to just before the last action. Read-only commands do not count. */
-  undo({ places }: Request<"undo">): Arrival {
-    const { entries } = this.#need().history;
+  undo({ places }: Request<"undo">): NavigationResult {
+    const { entries } = this.#requireCluster().history;
     const last = entries.findLastIndex(isAction);
     const action = entries[last];
     if (action === undefined) throw new RequestError("there is nothing to undo");
-    return this.#goBack({ entries: entries.slice(0, last), time: action.at }, places);
+    return this.#branchAt({ entries: entries.slice(0, last), time: action.at }, places);
   }
 
   /** Rewinds to the moment when the stage opened. */
-  restart({ places }: Request<"restart">): Arrival {
-    return this.#goBack({ entries: [], time: this.#need().openedAt }, places);
+  restart({ places }: Request<"restart">): NavigationResult {
+    return this.#branchAt({ entries: [], time: this.#requireCluster().openedAt }, places);
   }
 
   /** Starts a new branch at an instant of `branch`. Without `at`, resumes that branch at its end. */
-  go({ branch, at, film, places }: Request<"go">): Arrival {
-    const known = branch === this.branch ? this.#reach() : this.#branches.get(branch);
+  go({ branch, at, film, places }: Request<"go">): NavigationResult {
+    const known = branch === this.branch ? this.#currentState() : this.#branches.get(branch);
     if (known === undefined) throw new RequestError(NO_BRANCH);
     if (at !== undefined) {
       const { done, time, more } = at;
       if (time > known.time && more === undefined) throw new RequestError("that has not happened yet");
       const entries = [...known.entries.slice(0, done), ...(more ?? [])];
       // The original branch's checkpoints do not apply to different entries.
-      const aim = { ...known, entries, time, ...(more && { checkpoints: [] }) };
-      return this.#goBack(aim, places, branch, film);
+      const target = { ...known, entries, time, ...(more && { checkpoints: [] }) };
+      return this.#branchAt(target, places, branch, film);
     }
-    const from = this.#reach();
-    const arrival = this.#live(known, film, places);
+    const from = this.#currentState();
+    const arrival = this.#clusterAt(known, film, places);
     this.#branches.leave(from, branch);
-    return this.#arrived(arrival);
+    return this.#activate(arrival);
   }
 
   /** Replays another branch only to record its frames. */
-  filmOf(branch: number): Arrival["past"] {
+  recordBranch(branch: number): NavigationResult["past"] {
     const known = this.#branches.get(branch);
     if (known === undefined) throw new RequestError(NO_BRANCH);
-    const { cluster, past } = this.#relive(this.#need().config, known, true);
+    const { cluster, past } = this.#replay(this.#requireCluster().config, known, true);
     this.#gapLogs.set(branch, gapLogOf(cluster));
     return past;
   }
@@ -194,7 +201,8 @@ export class Travel {
   otherGap(branch = 0): { readonly log: GapLog; readonly end: number } | undefined {
     const known = this.#branches.get(branch);
     if (known === undefined) return undefined;
-    const log = this.#gapLogs.get(branch) ?? gapLogOf(this.#relive(this.#need().config, known).cluster);
+    const log =
+      this.#gapLogs.get(branch) ?? gapLogOf(this.#replay(this.#requireCluster().config, known).cluster);
     this.#gapLogs.set(branch, log);
     return { log, end: known.time };
   }
@@ -209,64 +217,69 @@ export class Travel {
 
   /** Moves the standby cluster's target to just before this action. */
   noteAction(place: number, action: HistoryEntry): void {
-    if (!this.#hasSpare || this.#cluster === undefined) return;
+    if (!this.#hasStandby || this.#cluster === undefined) return;
     const { entries } = this.#cluster.history;
-    this.#spare.aim(this.#cluster, { entries: entries.slice(0, place), time: action.at });
+    this.#standby.setTarget(this.#cluster, { entries: entries.slice(0, place), time: action.at });
   }
 
   /** Gives the standby cluster `ms` of idle time. */
   work(ms: number): void {
-    this.#spare.work(ms);
+    this.#standby.work(ms);
   }
 
   /** Starts a new branch at a past instant. */
-  #goBack(aim: Reach, places: Places | undefined, branch = this.branch, film = false): Arrival {
-    const from = this.#reach();
-    const arrival = this.#live(aim, film, places);
+  #branchAt(
+    target: BranchState,
+    places: Places | undefined,
+    branch = this.branch,
+    film = false,
+  ): NavigationResult {
+    const from = this.#currentState();
+    const arrival = this.#clusterAt(target, film, places);
     this.#branches.leave(from);
     // Without its own recording, the branch inherits its parent's.
-    const parent = { branch, done: aim.entries.length };
-    return { ...this.#arrived(arrival), ...(arrival.past === undefined && { parent }) };
+    const parent = { branch, done: target.entries.length };
+    return { ...this.#activate(arrival), ...(arrival.past === undefined && { parent }) };
   }
 
   /** Uses the standby cluster if possible, and otherwise replays the history. */
-  #live(aim: Reach, film?: boolean, places?: Places): Arrival {
-    const { config } = this.#need();
+  #clusterAt(target: BranchState, film?: boolean, places?: Places): NavigationResult {
+    const { config } = this.#requireCluster();
     // Another build's history needs a full replay, since names may have to be remapped.
-    const isOurs = (aim.engine ?? ENGINE) === ENGINE;
-    const ready = film === true || !isOurs ? undefined : this.#spare.take(config, aim);
-    if (ready !== undefined) return { cluster: ready, film: new Film(ready, places) };
-    return this.#relive(config, aim, film, places);
+    const isSameEngine = (target.engine ?? ENGINE) === ENGINE;
+    const ready = film === true || !isSameEngine ? undefined : this.#standby.take(config, target);
+    if (ready !== undefined) return { cluster: ready, film: new FrameRecorder(ready, places) };
+    return this.#replay(config, target, film, places);
   }
 
-  #relive(config: ClusterConfig, aim: Life, recorded = false, places?: Places): Arrival {
-    const { entries, time, engine = ENGINE, checkpoints = [] } = aim;
+  #replay(config: ClusterConfig, target: ReplayTarget, recorded = false, places?: Places): NavigationResult {
+    const { entries, time, engine = ENGINE, checkpoints = [] } = target;
     const history: History = { version: HISTORY_VERSION, config, engine, entries, checkpoints };
-    const life = Cluster.replayInSteps(history, time, this.#options);
+    const replay = Cluster.replayInSteps(history, time, this.#options);
     const mayDiffer = isUncomparable(history);
-    let film: Film | undefined;
+    let film: FrameRecorder | undefined;
     let scene: Scene | undefined;
     for (;;) {
-      const { done, value: cluster } = life.next();
+      const { done, value: cluster } = replay.next();
       updateArchive(cluster);
       if (recorded && film === undefined && cluster.openedAt > 0) {
-        film = new Film(cluster);
+        film = new FrameRecorder(cluster);
         scene = film.begin();
       }
-      film?.look();
+      film?.captureIfDue();
       if (done !== true) continue;
       if (film === undefined || scene === undefined)
-        return { cluster, mayDiffer, film: new Film(cluster, places) };
+        return { cluster, mayDiffer, film: new FrameRecorder(cluster, places) };
       return { cluster, mayDiffer, film, past: { scene, moments: film.takePassed() } };
     }
   }
 
-  #arrived(arrival: Arrival, spare = this.#hasSpare): Arrival {
-    if (this.#cluster?.config !== arrival.cluster.config) this.#spare.forget();
-    this.#hasSpare = spare;
+  #activate(arrival: NavigationResult, withStandby = this.#hasStandby): NavigationResult {
+    if (this.#cluster?.config !== arrival.cluster.config) this.#standby.discard();
+    this.#hasStandby = withStandby;
     this.#cluster = arrival.cluster;
     forgetTwinsExcept(arrival.cluster.config.twin);
-    this.#branches.tidy(this.#reach());
+    this.#branches.prune(this.#currentState());
     for (const id of this.#gapLogs.keys()) if (!this.#branches.get(id)) this.#gapLogs.delete(id);
     this.#gapLogs.set(this.branch, gapLogOf(arrival.cluster));
     const { entries } = arrival.cluster.history;
@@ -276,16 +289,16 @@ export class Travel {
     return arrival;
   }
 
-  #reach(): Reach {
-    const { history, kernel } = this.#need();
+  #currentState(): BranchState {
+    const { history, kernel } = this.#requireCluster();
     const { entries, checkpoints } = history;
     return { entries, checkpoints, time: kernel.now };
   }
 
-  #need(): Cluster {
-    return needed(this.#cluster);
+  #requireCluster(): Cluster {
+    return requireStarted(this.#cluster);
   }
 }
 
 /** Without `time`, the replay ends at the last entry. */
-type Life = Omit<Reach, "time"> & { readonly time: number | undefined };
+type ReplayTarget = Omit<BranchState, "time"> & { readonly time: number | undefined };

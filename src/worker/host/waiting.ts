@@ -1,12 +1,12 @@
 export type Reply = (value: unknown) => void;
 export type Refuse = (error: string) => void;
 
-const REWOUND = "time went back to before this was asked";
+const REWOUND_MESSAGE = "time went back to before this was asked";
 
 /** Tracks the page's pending requests, and those that a rewind has made stale. */
-export class Waiting {
+export class PendingRequests {
   readonly #open = new Map<Reply, Refuse>();
-  #leftBehind: Refuse[] = [];
+  #stale: Refuse[] = [];
 
   /** @returns a reply function that works at most once, and not after a rewind */
   add(reply: Reply, refuse: Refuse): Reply {
@@ -23,18 +23,18 @@ export class Waiting {
   }
 
   /** Call when the cluster is replaced. Only the request that caused it stays pending. */
-  leaveBehindAllBut(asked: Reply): void {
+  markStaleExcept(current: Reply): void {
     for (const [reply, refuse] of this.#open) {
-      if (reply === asked) continue;
+      if (reply === current) continue;
       this.#open.delete(reply);
-      this.#leftBehind.push(refuse);
+      this.#stale.push(refuse);
     }
   }
 
   /** Call after the page has received the new snapshot. */
-  answerLeftBehind(): void {
-    const refused = this.#leftBehind;
-    this.#leftBehind = [];
-    for (const refuse of refused) refuse(REWOUND);
+  rejectStale(): void {
+    const refused = this.#stale;
+    this.#stale = [];
+    for (const refuse of refused) refuse(REWOUND_MESSAGE);
   }
 }

@@ -3,20 +3,20 @@
  * cluster is paused and no request is pending.
  */
 import { loadLazyModules } from "../../late/load";
-import { inPieces } from "../protocol/pieces";
+import { splitIntoChunks } from "../protocol/pieces";
 import type { Ack, FromWorker, PageRequest, Ping, ToWorker } from "../protocol/protocol";
 import { startBridge, type Bridge } from "./bridge";
-import type { Clients } from "./clients";
-import { LateParts, mayNeedParts } from "./late";
+import type { ExternalClients } from "./clients";
+import { LazyModuleLoader, mayNeedLazyModules } from "./late";
 import { RequestError } from "./request-error";
 import { Session } from "./session";
 
 const FRAME_MS = 16;
 
-const begin = (): Session => new Session(() => performance.now(), post);
+const createSession = (): Session => new Session(() => performance.now(), post);
 
-let session = begin();
-const parts = new LateParts(loadLazyModules);
+let session = createSession();
+const lazyModules = new LazyModuleLoader(loadLazyModules);
 let seq = 0;
 let acked = 0;
 let last = performance.now();
@@ -27,7 +27,7 @@ let broken = false;
 let bridge: Bridge | undefined;
 
 function post(message: FromWorker): void {
-  for (const piece of inPieces(message)) self.postMessage(piece);
+  for (const piece of splitIntoChunks(message)) self.postMessage(piece);
 }
 
 function fatal(error: unknown): void {
@@ -39,8 +39,8 @@ function fatal(error: unknown): void {
 }
 
 /** Separate from frames, so output is not delayed when the page is not drawing. */
-function postNews(): void {
-  const news = session.terminalNews();
+function postTerminalEvents(): void {
+  const news = session.takeTerminalEvents();
   if (news.length > 0) post({ t: "terminal", news });
 }
 
@@ -54,40 +54,40 @@ function postFrame(force = false): void {
   post(frame);
 }
 
-function beat(): void {
+function tick(): void {
   timer = undefined;
   const now = performance.now();
   try {
     if (session.tick(now - last)) dirty = true;
     last = now;
     postFrame();
-    postNews();
+    postTerminalEvents();
   } catch (error) {
     fatal(error);
     return;
   }
-  wind();
+  scheduleTick();
 }
 
 /** Keeps ticking while the session has work. */
-function wind(): void {
+function scheduleTick(): void {
   if (!session.busy || timer !== undefined) return;
-  timer = setTimeout(beat, session.moving ? FRAME_MS : 0);
+  timer = setTimeout(tick, session.moving ? FRAME_MS : 0);
 }
 
 function receive(message: ToWorker): void {
   const { id, request } = message;
   // Discard the old session, including its pace and pending requests.
-  if (request.t === "init") session = begin();
+  if (request.t === "init") session = createSession();
   const reply = (value: unknown): void => {
     // A simulated program may be the caller, and must not be blamed for errors here.
     try {
       // Post the changes before the reply.
       dirty = true;
       postFrame(true);
-      postNews();
+      postTerminalEvents();
       post({ t: "reply", id, ok: true, value });
-      session.answerLeftBehind();
+      session.rejectStaleRequests();
     } catch (error) {
       fatal(error);
     }
@@ -96,8 +96,9 @@ function receive(message: ToWorker): void {
   const wasBusy = session.busy;
   const before = session.now;
   try {
-    if (parts.problem !== undefined && mayNeedParts(request)) throw new RequestError(parts.problem);
-    if (request.t === "bridge" || request.t === "focus") reply(minded(request));
+    if (lazyModules.problem !== undefined && mayNeedLazyModules(request))
+      throw new RequestError(lazyModules.problem);
+    if (request.t === "bridge" || request.t === "focus") reply(handleBridgeRequest(request));
     else session.handle(request, reply, refuse);
   } catch (error) {
     if (!(error instanceof RequestError)) fatal(error);
@@ -108,39 +109,39 @@ function receive(message: ToWorker): void {
     dirty = true;
     postFrame();
   }
-  postNews();
+  postTerminalEvents();
   if (!wasBusy) last = performance.now();
-  wind();
+  scheduleTick();
 }
 
-function minded(request: Extract<PageRequest, { t: "bridge" | "focus" }>): void {
+function handleBridgeRequest(request: Extract<PageRequest, { t: "bridge" | "focus" }>): void {
   if (request.t === "focus") bridge?.focus();
   else if (bridge !== undefined) bridge.accept(request.offer);
   else {
     bridge = startBridge(request.origin, request.offer, {
-      act: (work) => parts.whenThere(() => actForClients(work)),
+      act: (work) => lazyModules.whenLoaded(() => actForClients(work)),
       tell: (state) => post({ t: "bridge", state }),
     });
   }
 }
 
 /** Runs an external client's operation and posts its effects. */
-function actForClients(work: (clients: Clients) => void): void {
+function actForClients(work: (clients: ExternalClients) => void): void {
   if (broken) return;
   try {
-    session.clients.problem = parts.problem;
+    session.clients.problem = lazyModules.problem;
     work(session.clients);
     dirty = true;
     postFrame();
-    postNews();
+    postTerminalEvents();
   } catch (error) {
     fatal(error);
   }
 }
 
 /** Leaves the network to the page and its first frame. */
-const ALONE_MS = 3000;
-let later: ReturnType<typeof setTimeout> | undefined;
+const PREFETCH_DELAY_MS = 3000;
+let prefetchTimer: ReturnType<typeof setTimeout> | undefined;
 
 self.onmessage = (event: MessageEvent<ToWorker | Ack | Ping>) => {
   const { data } = event;
@@ -148,14 +149,14 @@ self.onmessage = (event: MessageEvent<ToWorker | Ack | Ping>) => {
     acked = data.ack;
     if (dirty) postFrame();
   } else if ("ping" in data) post({ t: "alive" });
-  else if (parts.keeps(data.request))
-    parts.whenThere(
+  else if (lazyModules.mustWait(data.request))
+    lazyModules.whenLoaded(
       () => receive(data),
       ["inspect", "inside", "objects", "sequence", "gap"].includes(data.request.t),
     );
   else {
     receive(data);
-    later ??= setTimeout(() => void parts.fetch(), ALONE_MS);
+    prefetchTimer ??= setTimeout(() => void lazyModules.fetch(), PREFETCH_DELAY_MS);
   }
 };
 

@@ -8,39 +8,39 @@ describe("the director", () => {
   it("pauses while a beat is read", () => {
     const director = new Director();
     director.hold(0);
-    director.pass(2400);
+    director.elapse(2400);
     expect(director.holding).toBe(true);
-    director.pass(200);
+    director.elapse(200);
     expect(director.holding).toBe(false);
   });
 
   it("extends the pause to the reading time, up to a limit", () => {
     const director = new Director();
     director.hold(0);
-    director.pass(1000);
-    director.linger(6000);
-    director.pass(4900);
+    director.elapse(1000);
+    director.setReadingTime(6000);
+    director.elapse(4900);
     expect(director.holding).toBe(true);
-    director.pass(200);
+    director.elapse(200);
     expect(director.holding).toBe(false);
     director.hold(0);
-    director.linger(1e9);
-    director.pass(12_000);
+    director.setReadingTime(1e9);
+    director.elapse(12_000);
     expect(director.holding).toBe(false);
   });
 
   it("resumes immediately once the beat has been read", () => {
     const director = new Director();
     director.hold(0);
-    director.linger(6000);
-    director.linger(0);
+    director.setReadingTime(6000);
+    director.setReadingTime(0);
     expect(director.holding).toBe(false);
   });
 
   it("resumes immediately on a user action", () => {
     const director = new Director();
     director.hold(0);
-    director.action(0);
+    director.onAction(0);
     expect(director.holding).toBe(false);
   });
 
@@ -60,7 +60,7 @@ describe("the director", () => {
     let now = 0;
     let wall = 0;
     while (now < wait * SECOND) {
-      director.pass(16);
+      director.elapse(16);
       now += director.speed(now, { ...SETTLED, awaited: true }) * 16_000;
       wall += 16;
     }

@@ -14,87 +14,87 @@ export interface Outlook {
 }
 
 /** Limits on how long a beat is held, in wall time. */
-const SHORTEST_BEAT_MS = 2500;
-const LONGEST_BEAT_MS = 12_000;
+const MIN_BEAT_MS = 2500;
+const MAX_BEAT_MS = 12_000;
 /** Wall duration of a wait whose end is known. */
 const WAIT_MS = 2500;
 /**
  * Speed (virtual seconds per wall second) during a wait of unknown length: its initial value, doubling interval
  * (wall ms) and maximum.
  */
-const UNSETTLED = 5;
-const DOUBLES_MS = 400;
-const FASTEST = 400;
+const INITIAL_SPEED = 5;
+const DOUBLING_INTERVAL_MS = 400;
+const MAX_SPEED = 400;
 /** Stop fast-forwarding after this many virtual µs without a beat. */
-export const PATIENCE = 90e6;
+export const UNSETTLED_TIMEOUT = 90e6;
 /** Return to real time after this many waits without a beat, as in a crash loop. */
-const MOST_WAITS = 4;
+const MAX_WAITS = 4;
 
 export class Director {
   /** Required and elapsed hold time of the current beat, in wall milliseconds. */
-  #needs = 0;
-  #stood = 0;
+  #holdMs = 0;
+  #heldMs = 0;
   /** Virtual time of the last beat, action or reset. */
   #quietSince = 0;
-  #aim = 0;
+  #waitEnd = 0;
   #rate = 1;
   /** Wall time spent waiting without a beat. */
-  #expects = 0;
+  #unsettledMs = 0;
   /** Waits since the last beat. */
   #waits = 0;
 
   /** True while virtual time is paused for a beat. */
   get holding(): boolean {
-    return this.#stood < this.#needs;
+    return this.#heldMs < this.#holdMs;
   }
 
   /** Call after a seek or when the cluster is replaced. */
   reset(now: number): void {
-    this.#needs = 0;
+    this.#holdMs = 0;
     this.#quietSince = now;
-    this.#aim = 0;
+    this.#waitEnd = 0;
   }
 
   /** Starts holding a new beat. */
   hold(now: number): void {
-    this.#needs = SHORTEST_BEAT_MS;
-    this.#stood = 0;
-    this.#expects = 0;
+    this.#holdMs = MIN_BEAT_MS;
+    this.#heldMs = 0;
+    this.#unsettledMs = 0;
     this.#waits = 0;
     this.#quietSince = now;
   }
 
   /** Sets the current beat's total hold time in wall milliseconds; 0 ends the hold. */
-  linger(ms: number): void {
-    if (this.holding) this.#needs = ms === 0 ? 0 : Math.min(LONGEST_BEAT_MS, Math.max(SHORTEST_BEAT_MS, ms));
+  setReadingTime(ms: number): void {
+    if (this.holding) this.#holdMs = ms === 0 ? 0 : Math.min(MAX_BEAT_MS, Math.max(MIN_BEAT_MS, ms));
   }
 
   /** A user action ends the hold. */
-  action(now: number): void {
-    this.#needs = 0;
+  onAction(now: number): void {
+    this.#holdMs = 0;
     this.#quietSince = now;
-    this.#expects = 0;
+    this.#unsettledMs = 0;
     this.#waits = 0;
   }
 
-  pass(wallMs: number): void {
-    if (this.holding) this.#stood += wallMs;
-    else this.#expects += wallMs;
+  elapse(wallMs: number): void {
+    if (this.holding) this.#heldMs += wallMs;
+    else this.#unsettledMs += wallMs;
   }
 
   /** Virtual seconds per wall second for the next tick. */
   speed(now: number, { until, unsettled, awaited = false }: Outlook): number {
     if (until !== undefined && until > now) {
-      if (until !== this.#aim) {
-        this.#aim = until;
+      if (until !== this.#waitEnd) {
+        this.#waitEnd = until;
         this.#waits++;
         this.#rate = Math.max(1, (until - now) / 1000 / WAIT_MS);
       }
-      return this.#waits > MOST_WAITS && !awaited ? 1 : this.#rate;
+      return this.#waits > MAX_WAITS && !awaited ? 1 : this.#rate;
     }
-    if (awaited || (unsettled && now - this.#quietSince < PATIENCE))
-      return Math.min(FASTEST, UNSETTLED * 2 ** (this.#expects / DOUBLES_MS));
-    this.#expects = 0;
+    if (awaited || (unsettled && now - this.#quietSince < UNSETTLED_TIMEOUT))
+      return Math.min(MAX_SPEED, INITIAL_SPEED * 2 ** (this.#unsettledMs / DOUBLING_INTERVAL_MS));
+    this.#unsettledMs = 0;
     return 1;
   }
 }

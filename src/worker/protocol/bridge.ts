@@ -107,14 +107,14 @@ function isFromTab(value: unknown): value is FromTab {
   if (t === "end") return typeof (value as Unchecked<"end">).error === "string";
   const { form, time } = value as Unchecked<"item">;
   if (!isForm(form) || !Number.isSafeInteger(time)) return false;
-  return t === "item" || (t === "answer" && isAnswer(value));
+  return t === "item" || (t === "answer" && isResponse(value));
 }
 
 function isForm(value: unknown): value is PayloadForm {
   return value === "json" || value === "text" || value === "bytes" || value === "none";
 }
 
-function isAnswer(value: Unchecked<"answer">): boolean {
+function isResponse(value: Unchecked<"answer">): boolean {
   const { status, headers, error, more } = value;
   if (typeof error !== "string" || typeof more !== "boolean") return false;
   if (typeof headers !== "object" || headers === null) return false;

@@ -3,14 +3,14 @@ import { Cluster } from "../../sim/cluster/cluster";
 import { DEFAULT_CLUSTER } from "../../sim/cluster/default-cluster";
 import { SceneBuilder } from "../../scene/scene-builder";
 import type { FromWorker } from "./protocol";
-import { inPieces, joinPieces } from "./pieces";
+import { splitIntoChunks, createChunkAssembler } from "./pieces";
 
 const cluster = new Cluster(DEFAULT_CLUSTER);
 cluster.boot();
 const scene = new SceneBuilder(cluster).snapshot();
 const [pod] = Object.values(scene.pods);
 
-const film = (count: number): FromWorker => {
+const recordingMessage = (count: number): FromWorker => {
   const pods = Object.fromEntries(
     Array.from({ length: count }, (_, at) => [`pod-${at}`, { ...pod!, uid: `pod-${at}` }]),
   );
@@ -21,19 +21,19 @@ it.each([
   [3, 1],
   [1200, 8],
 ])("round-trips a scene of %i pods through %i messages", (count, messages) => {
-  const whole = film(count);
-  const pieces = inPieces(whole);
+  const whole = recordingMessage(count);
+  const pieces = splitIntoChunks(whole);
   expect(pieces).toHaveLength(messages);
-  const join = joinPieces();
+  const join = createChunkAssembler();
   const joined = pieces.map(join);
   expect(joined.slice(0, -1).every((one) => one === undefined)).toBe(true);
   expect(joined.at(-1)).toEqual(whole);
   // No chunks leak into the next message.
-  expect(join(film(3))).toEqual(film(3));
+  expect(join(recordingMessage(3))).toEqual(recordingMessage(3));
 });
 
 it("passes other messages through", () => {
   const message: FromWorker = { t: "alive" };
-  expect(inPieces(message)).toEqual([message]);
-  expect(joinPieces()(message)).toBe(message);
+  expect(splitIntoChunks(message)).toEqual([message]);
+  expect(createChunkAssembler()(message)).toBe(message);
 });

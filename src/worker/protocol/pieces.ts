@@ -3,43 +3,43 @@ import type { Scene } from "../../scene/types";
 import type { FromWorker } from "./protocol";
 
 /** The tables that grow with a cluster. */
-export type Part = Partial<Pick<Scene, "hosts" | "pods" | "workloads">>;
-type Whole = Exclude<FromWorker, { t: "part" }>;
+export type SceneChunk = Partial<Pick<Scene, "hosts" | "pods" | "workloads">>;
+type CompleteMessage = Exclude<FromWorker, { t: "part" }>;
 type Table<T> = Readonly<Record<string, T>>;
 
 /** This many entries deserialize in a few milliseconds. */
-const PIECE = 250;
+const CHUNK_SIZE = 250;
 
-function cut<T>(table: Table<T>): readonly Table<T>[] {
+function splitTable<T>(table: Table<T>): readonly Table<T>[] {
   const entries = Object.entries(table);
-  return Array.from({ length: Math.ceil(entries.length / PIECE) }, (_, at) =>
-    Object.fromEntries(entries.slice(at * PIECE, (at + 1) * PIECE)),
+  return Array.from({ length: Math.ceil(entries.length / CHUNK_SIZE) }, (_, at) =>
+    Object.fromEntries(entries.slice(at * CHUNK_SIZE, (at + 1) * CHUNK_SIZE)),
   );
 }
 
-export function inPieces(message: FromWorker): readonly FromWorker[] {
+export function splitIntoChunks(message: FromWorker): readonly FromWorker[] {
   if ((message.t !== "snapshot" && message.t !== "film") || message.scene === undefined) return [message];
   const { scene } = message;
   const { hosts, pods, workloads } = scene;
-  if (Object.keys(pods).length <= PIECE) return [message];
-  const parts: readonly Part[] = [
-    ...cut(hosts).map((some) => ({ hosts: some })),
-    ...cut(pods).map((some) => ({ pods: some })),
-    ...cut(workloads).map((some) => ({ workloads: some })),
+  if (Object.keys(pods).length <= CHUNK_SIZE) return [message];
+  const parts: readonly SceneChunk[] = [
+    ...splitTable(hosts).map((some) => ({ hosts: some })),
+    ...splitTable(pods).map((some) => ({ pods: some })),
+    ...splitTable(workloads).map((some) => ({ workloads: some })),
   ];
   const rest = { ...message, scene: { ...scene, hosts: {}, pods: {}, workloads: {} } };
   return [...parts.map((part) => ({ t: "part", part }) as const), rest];
 }
 
-function joined<T>(tables: readonly (Table<T> | undefined)[]): Table<T> {
+function mergeTables<T>(tables: readonly (Table<T> | undefined)[]): Table<T> {
   const all: Record<string, T> = {};
   for (const table of tables) Object.assign(all, table);
   return all;
 }
 
 /** @returns a function that yields the complete message, or undefined while chunks are outstanding */
-export function joinPieces(): (message: FromWorker) => Whole | undefined {
-  let parts: Part[] = [];
+export function createChunkAssembler(): (message: FromWorker) => CompleteMessage | undefined {
+  let parts: SceneChunk[] = [];
   return (message) => {
     if (message.t === "part") {
       parts.push(message.part);
@@ -49,9 +49,9 @@ export function joinPieces(): (message: FromWorker) => Whole | undefined {
     if (parts.length === 0 || !isRest) return message;
     const scene = {
       ...message.scene,
-      hosts: joined(parts.map(({ hosts }) => hosts)),
-      pods: joined(parts.map(({ pods }) => pods)),
-      workloads: joined(parts.map(({ workloads }) => workloads)),
+      hosts: mergeTables(parts.map(({ hosts }) => hosts)),
+      pods: mergeTables(parts.map(({ pods }) => pods)),
+      workloads: mergeTables(parts.map(({ workloads }) => workloads)),
     };
     parts = [];
     return { ...message, scene };

@@ -8,7 +8,7 @@
 import type { GapQuery } from "../../scene/gap/types";
 import type { ObjectsQuery } from "../../scene/objects/types";
 import type { SequenceQuery } from "../../scene/sequence/types";
-import type { Part } from "./pieces";
+import type { SceneChunk } from "./pieces";
 import type { TwinFault } from "../../scene/twin-faults";
 import type { Twin } from "../../shared/twin";
 import type { ClusterConfig, Command, History, HistoryEntry } from "../../sim/cluster/commands";
@@ -155,13 +155,13 @@ export type PageRequest =
    * Replays a leader's history, never past its known position. Rejected with `OTHER_ENGINE` if the leader runs
    * another build.
    */
-  | { readonly t: "follow"; readonly lead: Lead; readonly spare?: boolean }
+  | { readonly t: "follow"; readonly lead: LeaderState; readonly spare?: boolean }
   /** An update from the leader. Any local action stops following. */
   | {
       readonly t: "led";
       readonly kept: number;
       readonly entries: readonly HistoryEntry[];
-      readonly stand: Stand;
+      readonly stand: LeaderPosition;
       readonly places?: Places;
     }
   /** Stops following. */
@@ -185,7 +185,7 @@ export type PageRequest =
 export const OTHER_ENGINE = "this cluster is simulated by another build";
 
 /** The point that a leader's cluster has reached. */
-export interface Stand {
+export interface LeaderPosition {
   readonly time: number;
   /** Hash of the run up to `time`. */
   readonly hash: string;
@@ -197,20 +197,20 @@ export interface Stand {
 }
 
 /** Everything that a follower needs to reproduce the leader's cluster. */
-export interface Lead {
+export interface LeaderState {
   readonly config: ClusterConfig;
   readonly engine: string;
   readonly entries: readonly HistoryEntry[];
-  readonly stand: Stand;
+  readonly stand: LeaderPosition;
 }
 
 /** Response to `stand`. */
-export interface StandAnswer extends Stand {
+export interface PositionResponse extends LeaderPosition {
   readonly engine: string;
 }
 
 /** Response to `request`. */
-export interface ApiAnswer {
+export interface WorkerApiResponse {
   /** HTTP status; 0 if there was no response. */
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
@@ -219,7 +219,7 @@ export interface ApiAnswer {
   readonly error: string;
 }
 
-export interface HistoryAnswer {
+export interface HistoryResponse {
   readonly history: History;
   /** Hash over every event and all state so far: equal runs have equal hashes. */
   readonly hash: string;
@@ -235,7 +235,7 @@ export interface LineEnd {
   readonly unread: readonly string[];
 }
 
-export interface ShellStateAnswer {
+export interface ShellStateResponse {
   readonly cwd: string;
   readonly history: readonly string[];
 }
@@ -251,7 +251,7 @@ export interface Completion {
   readonly quote: string;
 }
 
-export type TerminalNews =
+export type TerminalEvent =
   /** A command has started; input refers to it by `id`. */
   | { readonly t: "started"; readonly session: string; readonly id: string }
   | {
@@ -345,7 +345,7 @@ export interface BranchesView {
 
 export type FromWorker =
   /** A chunk of the next scene, if that is large (`scene-chunks.ts`). */
-  | { readonly t: "part"; readonly part: Part }
+  | { readonly t: "part"; readonly part: SceneChunk }
   /** A whole scene: at the start, and after the cluster went to another instant. */
   | {
       readonly t: "snapshot";
@@ -374,7 +374,7 @@ export type FromWorker =
       readonly messages: readonly MessageView[];
       readonly skipped: number;
     }
-  | { readonly t: "terminal"; readonly news: readonly TerminalNews[] }
+  | { readonly t: "terminal"; readonly news: readonly TerminalEvent[] }
   | { readonly t: "bridge"; readonly state: BridgeState }
   | { readonly t: "reply"; readonly id: number; readonly ok: true; readonly value: unknown }
   /** `rewound`: a rewind cancelled the request. */

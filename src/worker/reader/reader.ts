@@ -10,11 +10,11 @@ import type { FromReader, ToReader } from "../protocol/reading";
 const post = (message: FromReader): void => self.postMessage(message);
 
 async function read({ name, files }: ToReader): Promise<FromReader> {
-  const given = files.map(({ path, file }): DumpFile => ({
+  const inputs = files.map(({ path, file }): DumpFile => ({
     path,
     bytes: async () => new Uint8Array(await file.arrayBuffer()),
   }));
-  const dump = await readDump(given, (done, of) => post({ t: "progress", done, of }));
+  const dump = await readDump(inputs, (done, of) => post({ t: "progress", done, of }));
   // A single file may still be valid in another format.
   if (files.length > 1 && dump.objects.length === 0 && dump.problems.length > 0)
     throw new Error(dump.problems.map(formatReadProblem).join("\n"));
