@@ -3,7 +3,7 @@ import { lookUpInRegistry } from "../sim/node/runtime/image-catalog";
 import { parseImageReference } from "../shared/image-reference";
 
 /** Returns `known`, `stand-in`, or the reason that the image is absent. */
-function answer(name: string): string {
+function lookupResult(name: string): string {
   const reference = parseImageReference(name);
   if (reference === undefined) return "invalid";
   const found = lookUpInRegistry(reference);
@@ -41,7 +41,7 @@ describe("registries", () => {
     ["eclipse-temurin:21-jre-noble", "stand-in"],
     ["myteam/shop:build-7", "stand-in"],
   ])("%s is %s", (name, expected) => {
-    expect(answer(name)).toBe(expected);
+    expect(lookupResult(name)).toBe(expected);
   });
 
   it.each([
@@ -80,6 +80,6 @@ describe("registries", () => {
     ["team/nonexistent-image", "no repository"],
     ["team/shop:doesnotexist", "no tag"],
   ])("%s is a mistake: %s", (name, expected) => {
-    expect(answer(name)).toBe(expected);
+    expect(lookupResult(name)).toBe(expected);
   });
 });

@@ -2,7 +2,7 @@
 import { bodyOf, json, plain } from "../kit/answers";
 import { klogLine } from "../kit/api";
 import { keyPairAt } from "../kit/certificates";
-import { ordinary } from "../kit/entry";
+import { behaviorWith } from "../kit/entry";
 import { MS, type Task } from "../kit/kernel";
 import { behave, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { at, readJson, recordsIn, textIn } from "../kit/shared";
@@ -26,7 +26,7 @@ function converted(object: Record<string, unknown>, apiVersion: string): object 
   return { ...rest, apiVersion, host: parts[0], port: parts[1] };
 }
 
-function answer(asked: ProgramRequest): ProgramResponse {
+function handleRequest(asked: ProgramRequest): ProgramResponse {
   if (asked.path === "/readyz") return plain("ok");
   if (asked.path !== "/crdconvert") return plain("404 page not found\n", 404);
   const review = readJson(bodyOf(asked));
@@ -56,6 +56,11 @@ export function* convertKinds(call: Call, flag: (name: string) => string | undef
     return 255;
   }
   const speed = { latency: [300, 2 * MS], cpuPerRequest: 500 } as const;
-  const serving = { ...speed, ports: [Number(flag("port") ?? 443)], certificate: () => pair, answer };
-  return yield* behave(ordinary({ serving }), call);
+  const serving = {
+    ...speed,
+    ports: [Number(flag("port") ?? 443)],
+    certificate: () => pair,
+    answer: handleRequest,
+  };
+  return yield* behave(behaviorWith({ serving }), call);
 }

@@ -1,7 +1,7 @@
 /** agnhost, the multi-purpose binary used in Kubernetes tests and tutorials. */
 import { plain } from "../kit/answers";
 import { formatTime, klogLine, parseGoDuration } from "../kit/api";
-import { alpine, ordinary, type Entry } from "../kit/entry";
+import { alpine, behaviorWith, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { Future, MS, SECOND, type Task } from "../kit/kernel";
 import { isOpen } from "../kit/probes";
@@ -18,8 +18,8 @@ import { own } from "../kit/shared";
 import { convertKinds } from "./crd-converter";
 import { sampleApiServer } from "./sample-apiserver/server";
 
-const portFlag = (words: readonly string[], name: string, usual: number): number =>
-  Number(flagOf(words, name) ?? usual) || usual;
+const portFlag = (words: readonly string[], name: string, defaultValue: number): number =>
+  Number(flagOf(words, name) ?? defaultValue) || defaultValue;
 
 const hostname = ({ context }: Call): string => context.sandbox.name;
 
@@ -30,7 +30,7 @@ function serves(
   more: Partial<Behaviour> = {},
 ): Task<number> {
   const serving = { ports, latency: [300, 2 * MS], cpuPerRequest: 300, answer } as const;
-  return behave(ordinary({ startup: 50 * MS, memoryBytes: 10 * MIB, serving, ...more }), call);
+  return behave(behaviorWith({ startup: 50 * MS, memoryBytes: 10 * MIB, serving, ...more }), call);
 }
 
 /** A server for all that a test may want to know. */
@@ -121,7 +121,7 @@ export function* testWebserver(call: Call): Task<number> {
 /** Waits for the stop signal. */
 export function* pause(call: Call): Task<number> {
   call.out("Paused\n");
-  return yield* behave(ordinary({ memoryBytes: MIB, cpuMilli: 0 }), call);
+  return yield* behave(behaviorWith({ memoryBytes: MIB, cpuMilli: 0 }), call);
 }
 
 /** Prints its arguments. */

@@ -1,6 +1,6 @@
 /** Apache's web server. */
-import { html, served } from "../kit/answers";
-import { debian, ordinary, type Entry } from "../kit/entry";
+import { html, withServerHeaders } from "../kit/answers";
+import { debian, behaviorWith, type Entry } from "../kit/entry";
 import { MS } from "../kit/kernel";
 import { APACHE } from "../kit/log-formats";
 import {
@@ -71,7 +71,7 @@ export function apachePage(
 }
 
 const httpd = (port: number, folder: string): Behaviour =>
-  ordinary({
+  behaviorWith({
     voice: APACHE,
     memoryBytes: 20 * MIB,
     startup: 200 * MS,
@@ -81,7 +81,7 @@ const httpd = (port: number, folder: string): Behaviour =>
       latency: [300, 2 * MS],
       cpuPerRequest: 400,
       answer(asked, call) {
-        return served(
+        return withServerHeaders(
           `${apacheVersion(call.context)} (Unix)`,
           apachePage(asked, findPage(call.files, folder, asked.path, ["index.html"]), call),
         );

@@ -1,15 +1,15 @@
 /** argocd-server: a simplified login page and Application list. */
-import { later, plain } from "../kit/answers";
+import { deferredResponse, plain } from "../kit/answers";
 import { encodeBase64, secrets, utf8 } from "../kit/api";
 import { selfSigned } from "../kit/certificates";
 import type { RestClient } from "../kit/client";
-import { ordinary } from "../kit/entry";
+import { behaviorWith } from "../kit/entry";
 import { backTo, button, fieldsOf, form, sheet } from "../kit/forms";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import { behave, MIB, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { password } from "../kit/secrets";
 import { at, escapeMarkup, sha256, textIn } from "../kit/shared";
-import { standInAnswer } from "../kit/stand-in";
+import { standInResponse } from "../kit/stand-in";
 import { hashIn, refusal, SECRET, withPassword } from "./admin-password";
 import { APPLICATIONS } from "./applications";
 
@@ -106,11 +106,11 @@ export function* argocdServer(client: RestClient, call: Call): Task<number> {
   ];
   const certificate = { ...selfSigned([["O", "Argo CD"]], names, podUid), redirectsPlain: true };
   const answer = (asked: ProgramRequest): ProgramResponse => {
-    if (asked.port === METRICS) return standInAnswer(asked, call);
+    if (asked.port === METRICS) return standInResponse(asked, call);
     if (asked.path === "/healthz") return plain("ok\n");
     if (asked.path === "/auth/logout") return withToken("");
     if (asked.path.startsWith("/api/")) return plain("Kubarium has no model of Argo CD's API.\n", 501);
-    return later(() => visited(client, namespace, asked));
+    return deferredResponse(() => visited(client, namespace, asked));
   };
   const serving = {
     ports: [PORT, METRICS],
@@ -119,5 +119,5 @@ export function* argocdServer(client: RestClient, call: Call): Task<number> {
     certificate: (port: number) => (port === PORT && !isInsecure ? certificate : undefined),
     answer,
   } as const;
-  return yield* behave(ordinary({ serving, startup: SECOND / 2, memoryBytes: 24 * MIB }), call);
+  return yield* behave(behaviorWith({ serving, startup: SECOND / 2, memoryBytes: 24 * MIB }), call);
 }

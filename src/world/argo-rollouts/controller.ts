@@ -32,7 +32,7 @@ function durationOf(step: Step): number | undefined {
   return length === undefined || length < 0 ? undefined : length - (length % SECOND);
 }
 
-export const rollOut: Controller = (client, call) =>
+export const rolloutController: Controller = (client, call) =>
   reconcile(client, call, {
     for: ROLLOUTS,
     owns: [replicaSets],

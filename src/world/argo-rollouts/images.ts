@@ -1,5 +1,7 @@
 import { controllerImage } from "../kit/controller-image";
 import type { Entry } from "../kit/entry";
-import { rollOut } from "./controller";
+import { rolloutController } from "./controller";
 
-export const IMAGES: readonly Entry[] = [controllerImage("quay.io/argoproj/argo-rollouts", rollOut)];
+export const IMAGES: readonly Entry[] = [
+  controllerImage("quay.io/argoproj/argo-rollouts", rolloutController),
+];

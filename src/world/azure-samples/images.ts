@@ -1,6 +1,6 @@
 /** Azure quickstart apps: a Redis-backed voting app, and a shop that sends orders to RabbitMQ. */
-import { bodyOf, html, json, later, plain } from "../kit/answers";
-import { ordinary, runs, type Entry } from "../kit/entry";
+import { bodyOf, html, json, deferredResponse, plain } from "../kit/answers";
+import { behaviorWith, runs, type Entry } from "../kit/entry";
 import { button, fieldsOf, form, sheet } from "../kit/forms";
 import { MS, type Process, type Task } from "../kit/kernel";
 import {
@@ -14,7 +14,7 @@ import {
 import { at, escapeMarkup, readJson, recordsIn, textIn } from "../kit/shared";
 import { front } from "../kit/web-app";
 import { AMQP, AMQP_PORT } from "../rabbitmq/tools";
-import { askRedis } from "../redis/images";
+import { queryRedis } from "../redis/images";
 
 const FAILED = html("<h1>Internal Server Error</h1>\n", 500);
 
@@ -25,7 +25,7 @@ function* vote(asked: ProgramRequest, call: Call): Task<ProgramResponse> {
   if (asked.path !== "/") return html("<h1>Not Found</h1>\n", 404);
   const set = (name: string, usual = ""): string => call.variables.get(name) || usual;
   const ask = (...words: string[]) =>
-    askRedis(call, set("REDIS"), words, { port: 6379, password: set("REDIS_PWD") });
+    queryRedis(call, set("REDIS"), words, { port: 6379, password: set("REDIS_PWD") });
   const options = [set("VOTE1VALUE", "Cats"), set("VOTE2VALUE", "Dogs")];
   const chosen = textIn(fieldsOf(asked), "vote");
   if (asked.method === "POST" && chosen === "") return html("<h1>Bad Request</h1>\n", 400);
@@ -118,14 +118,14 @@ function part(
     cpuPerRequest: 100,
     answer,
   } as const;
-  const behaviour = ordinary({ startup: 200 * MS, memoryBytes: memory * MIB, cpuMilli: 0, serving });
+  const behaviour = behaviorWith({ startup: 200 * MS, memoryBytes: memory * MIB, cpuMilli: 0, serving });
   return runs(`ghcr.io/azure-samples/aks-store-demo/${name}`, "*", name, (call) => behave(behaviour, call));
 }
 
 export const IMAGES: readonly Entry[] = [
   front("mcr.microsoft.com/azuredocs/azure-vote-front", {
     port: 80,
-    answer: (asked, call) => later(() => vote(asked, call)),
+    answer: (asked, call) => deferredResponse(() => vote(asked, call)),
   }),
   part("product-service", 3002, 3, products),
   part("order-service", 3000, 45, orders),

@@ -9,16 +9,16 @@ const MIRRORS_OF_US = ["api.ipify.org", "checkip.amazonaws.com", "icanhazip.com"
 
 export const SERVICE_HOSTS: readonly string[] = ["httpbin.org", ...MIRRORS_OF_US];
 
-const answer = (status: number, type: string, body: string): SiteResponse => ({
+const siteResponse = (status: number, type: string, body: string): SiteResponse => ({
   status,
   headers: { "content-type": type },
   body,
 });
 
 const json = (value: unknown): SiteResponse =>
-  answer(200, "application/json", `${JSON.stringify(value, null, 2)}\n`);
+  siteResponse(200, "application/json", `${JSON.stringify(value, null, 2)}\n`);
 
-const asked = (host: string, path: string): Readonly<Record<string, unknown>> => ({
+const describeRequest = (host: string, path: string): Readonly<Record<string, unknown>> => ({
   args: Object.fromEntries(
     [...path.matchAll(/[?&]([^=&#]+)=?([^&#]*)/g)].map(([, name, value]) => [name, value]),
   ),
@@ -29,10 +29,14 @@ const asked = (host: string, path: string): Readonly<Record<string, unknown>> =>
 
 /** Static pages of httpbin.org. */
 const PAGES: Readonly<Record<string, SiteResponse>> = {
-  "/": answer(200, "text/html; charset=utf-8", "<!DOCTYPE html>\n<title>httpbin.org</title>\n"),
-  "/html": answer(200, "text/html; charset=utf-8", "<!DOCTYPE html>\n<h1>Herman Melville - Moby-Dick</h1>\n"),
+  "/": siteResponse(200, "text/html; charset=utf-8", "<!DOCTYPE html>\n<title>httpbin.org</title>\n"),
+  "/html": siteResponse(
+    200,
+    "text/html; charset=utf-8",
+    "<!DOCTYPE html>\n<h1>Herman Melville - Moby-Dick</h1>\n",
+  ),
   "/ip": json({ origin: WE }),
-  "/robots.txt": answer(200, "text/plain", "User-agent: *\nDisallow: /deny\n"),
+  "/robots.txt": siteResponse(200, "text/plain", "User-agent: *\nDisallow: /deny\n"),
 };
 
 /** A file that an application reads. Among the texts it would make a repository that has nothing else. */
@@ -40,20 +44,20 @@ const NUMBER = "raw.githubusercontent.com/sixeyed/kiamol/master/ch03/numbers/rng
 
 /** undefined: it is none of these. */
 export function served(host: string, path: string, login: string): SiteResponse | undefined {
-  if (host + path === NUMBER) return answer(200, "text/plain; charset=utf-8", "42\n");
+  if (host + path === NUMBER) return siteResponse(200, "text/plain; charset=utf-8", "42\n");
   if (MIRRORS_OF_US.includes(host))
     return host === "ipinfo.io" && !path.startsWith("/ip")
       ? json({ ip: WE })
-      : answer(200, "text/plain", `${WE}\n`);
+      : siteResponse(200, "text/plain", `${WE}\n`);
   if (host !== "httpbin.org") return undefined;
   const page = path.replace(/[?#].*$/, "");
   const status = /^\/status\/([1-5]\d\d)$/.exec(page)?.[1];
-  if (status !== undefined) return answer(Number(status), "text/html; charset=utf-8", "");
+  if (status !== undefined) return siteResponse(Number(status), "text/html; charset=utf-8", "");
   const [, user, password] = /^\/basic-auth\/([^/]+)\/(.+)$/.exec(page) ?? [];
   if (user !== undefined)
     return login === `${user}:${password}`
       ? json({ authenticated: true, user })
-      : answer(401, "text/plain", "");
-  if (/^\/(?:get|headers|anything(?:\/.*)?|delay\/\d+)$/.test(page)) return json(asked(host, path));
-  return own(PAGES, page) ?? answer(404, "text/html; charset=utf-8", "<title>404 Not Found</title>\n");
+      : siteResponse(401, "text/plain", "");
+  if (/^\/(?:get|headers|anything(?:\/.*)?|delay\/\d+)$/.test(page)) return json(describeRequest(host, path));
+  return own(PAGES, page) ?? siteResponse(404, "text/html; charset=utf-8", "<title>404 Not Found</title>\n");
 }

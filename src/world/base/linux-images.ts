@@ -1,5 +1,5 @@
 /** General-purpose Linux images for debugging and scripts. */
-import { alpine, busybox, debian, ordinary, type Entry } from "../kit/entry";
+import { alpine, busybox, debian, behaviorWith, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { behave, MIB, type Executable } from "../kit/runtime";
 import { standIn } from "../kit/stand-in";
@@ -43,7 +43,7 @@ const gitSync: Executable = function* (call) {
   const code = yield* call.run(["git", "clone", "--quiet", repository, `${set("root", "/tmp/git")}/${name}`]);
   if (code !== 0) return code;
   call.out(`synced ${repository}\n`);
-  return yield* behave(ordinary({ memoryBytes: 10 * MIB }), call);
+  return yield* behave(behaviorWith({ memoryBytes: 10 * MIB }), call);
 };
 
 export const LINUX_IMAGES: readonly Entry[] = [

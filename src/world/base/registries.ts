@@ -3,7 +3,7 @@
  * stand-ins, unless they are typos of a known name.
  */
 import { alpine, debian, type Entry, type InUnknownImages } from "../kit/entry";
-import { isNotPublic, isSlipOfHost } from "../kit/hosts";
+import { isNotPublic, isHostTypo } from "../kit/hosts";
 import {
   imageOfCluster,
   MIB,
@@ -15,7 +15,7 @@ import {
 import { firstPart, originOf, type ImageReference } from "../kit/shared";
 import { toolsIn } from "../kit/shell";
 import { UNKNOWN } from "../kit/stand-in";
-import { isSlip } from "../kit/typos";
+import { isTypoOf } from "../kit/typos";
 import { hasTag } from "../kit/versions";
 import { OFFICIAL } from "./official";
 
@@ -85,19 +85,19 @@ function catalogueOf(products: readonly ImagesModule[]): Catalogue {
   return { byName, unknown };
 }
 
-const MOST_ANSWERS = 2000;
+const MAX_CACHED_LOOKUPS = 2000;
 
 export function registriesOf(products: readonly ImagesModule[]): Registries {
   const catalogue = catalogueOf(products);
   // Typo detection is slow, and lookups repeat.
-  const answers = new Map<string, Image | Absent>();
+  const cache = new Map<string, Image | Absent>();
   return (reference) => {
-    let answer = answers.get(reference.full);
-    if (answer === undefined) {
-      if (answers.size >= MOST_ANSWERS) answers.clear();
-      answers.set(reference.full, (answer = lookUp(catalogue, reference)));
+    let result = cache.get(reference.full);
+    if (result === undefined) {
+      if (cache.size >= MAX_CACHED_LOOKUPS) cache.clear();
+      cache.set(reference.full, (result = lookUp(catalogue, reference)));
     }
-    return answer;
+    return result;
   };
 }
 
@@ -147,9 +147,9 @@ function lookUp({ byName, unknown }: Catalogue, { repository, tag, full }: Image
   if (isNotPublic(host.replace(/:\d+$/, ""))) return "no host";
   if ([IS_NOTHING, IS_ANYBODY, IS_EMPTY].some((kind) => kind.test(name))) return "no repository";
   if (IS_NOTHING.test(tag)) return "no tag";
-  if (!HOSTS.includes(host) && HOSTS.some((other) => isSlipOfHost(other, host))) return "no host";
+  if (!HOSTS.includes(host) && HOSTS.some((other) => isHostTypo(other, host))) return "no host";
   const known = [...byName.keys(), ...namesOfCluster];
-  if (known.some((other) => isSlip(other, name))) return "no repository";
+  if (known.some((other) => isTypoOf(other, name))) return "no repository";
   // Whoever calls an image so has put that program into it.
   return (name.endsWith("/kubectl") ? byName.get(withRegistry("alpine/kubectl"))?.[0] : undefined) ?? unknown;
 }

@@ -1,7 +1,7 @@
 /** Load generators for lessons on requests, limits and autoscaling. */
 import { plain } from "../kit/answers";
 import { parseGoDuration, quantityProblem, value } from "../kit/api";
-import { alpine, ordinary, type Entry } from "../kit/entry";
+import { alpine, behaviorWith, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { SECOND, type Task } from "../kit/kernel";
 import {
@@ -42,7 +42,7 @@ const stress: Executable = function* (call) {
   // Who holds memory without touching it again needs no processor for it.
   const busy = cpu + (flagOf(call.words, "vm-hang") === undefined ? workers : 0);
   const ends = seconds > 0 ? { ends: { after: seconds * SECOND, code: 0 } } : {};
-  const behaviour = ordinary({
+  const behaviour = behaviorWith({
     cpuMilli: busy * 1000,
     memoryBytes: MIB + memory,
     onTerm: { kind: "exit", code: 143 },
@@ -68,7 +68,7 @@ const consume: Executable = function* (call) {
   for (let i = 0; i < Math.min(cpus, 64); i++) call.err("Spawning a thread to consume CPU\n");
   if (total > 0) call.process.spawn("allocate", allocate(call, total, step, seconds));
   return yield* behave(
-    ordinary({ cpuMilli: cpus * 1000, memoryBytes: 2 * MIB, onTerm: { kind: "exit", code: 143 } }),
+    behaviorWith({ cpuMilli: cpus * 1000, memoryBytes: 2 * MIB, onTerm: { kind: "exit", code: 143 } }),
     call,
   );
 };

@@ -1,7 +1,13 @@
 /** Translates Calico NetworkPolicies and GlobalNetworkPolicies, as a single tier. */
 import { objectKey, type PluginPolicy, type PluginRule, type Pod } from "../kit/api";
 import { definitionOf } from "../kit/custom-kinds";
-import { addressesOf, labelsOfNamespace, rangesOf, type Plugin, type World } from "../kit/network-plugin";
+import {
+  addressesOf,
+  labelsOfNamespace,
+  rangesOf,
+  type Plugin,
+  type PolicyInputs,
+} from "../kit/network-plugin";
 import { numberAt, type Custom } from "../kit/operands";
 import { at, compareText, listIn, recordsIn, textIn, textsIn } from "../kit/shared";
 import { calicoSelector } from "./selector";
@@ -11,7 +17,7 @@ const PREFIX = "projectcalico.org";
 const OF_KUBERNETES = 1000;
 
 /** Builds a pod predicate from the selectors of a policy or rule endpoint. `home` is the policy's namespace. */
-function chosen(by: unknown, home: string | undefined, world: World): (pod: Pod) => boolean {
+function chosen(by: unknown, home: string | undefined, world: PolicyInputs): (pod: Pod) => boolean {
   const [byPod, byNamespace] = [textIn(by, "selector"), textIn(by, "namespaceSelector")];
   const [ofPod, ofNamespace] = [calicoSelector(byPod), calicoSelector(byNamespace)];
   const accounts = textsIn(at(by, "serviceAccounts.names"));
@@ -31,7 +37,12 @@ function chosen(by: unknown, home: string | undefined, world: World): (pod: Pod)
 const namesPods = (end: unknown): boolean =>
   ["selector", "namespaceSelector", "serviceAccounts"].some((field) => at(end, field) !== undefined);
 
-function rulesOf({ metadata, spec }: Custom, way: PluginPolicy["way"], pod: Pod, world: World): PluginRule[] {
+function rulesOf(
+  { metadata, spec }: Custom,
+  way: PluginPolicy["way"],
+  pod: Pod,
+  world: PolicyInputs,
+): PluginRule[] {
   return recordsIn(at(spec, way.toLowerCase())).flatMap((rule) => {
     const { source, destination, action } = rule;
     const [near, far] = way === "Ingress" ? [destination, source] : [source, destination];

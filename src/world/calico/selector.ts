@@ -6,7 +6,7 @@ type Test = (labels: Labels) => boolean;
 
 const TOKEN = /'[^']*'|"[^"]*"|[\w./-]+|==|!=|&&|\|\||\S/g;
 /** More than anybody writes, and less than the stack holds. */
-const MOST_TOKENS = 1000;
+const MAX_TOKENS = 1000;
 
 const COMPARISONS: Readonly<Record<string, (value: string | undefined, given: string) => boolean>> = {
   "==": (value, given) => value === given,
@@ -20,7 +20,7 @@ const COMPARISONS: Readonly<Record<string, (value: string | undefined, given: st
 export function calicoSelector(text: string): Test | undefined {
   const tokens = [...(text.match(TOKEN) ?? [])];
   if (tokens.length === 0) return () => true;
-  if (tokens.length > MOST_TOKENS) return undefined;
+  if (tokens.length > MAX_TOKENS) return undefined;
   let isWrong = false;
   const takes = (word: string): boolean => tokens[0] === word && tokens.shift() !== undefined;
   const expect = (word: string): void => void (isWrong ||= !takes(word));

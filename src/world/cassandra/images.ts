@@ -1,6 +1,6 @@
 /** Cassandra: a server, and a tool that lists its ring members. */
 import { NO_HTTP } from "../kit/answers";
-import { debian, ordinary, type Entry } from "../kit/entry";
+import { debian, behaviorWith, type Entry } from "../kit/entry";
 import { SECOND } from "../kit/kernel";
 import { timestamp } from "../kit/log-formats";
 import { isOpen } from "../kit/probes";
@@ -35,7 +35,7 @@ const nodetool: Executable = function* nodetool(call) {
   return 0;
 };
 
-const server = ordinary({
+const server = behaviorWith({
   startup: 12 * SECOND,
   memoryBytes: 700 * MIB,
   cpuMilli: 40,

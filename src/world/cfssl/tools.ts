@@ -51,7 +51,7 @@ const CURVES: Readonly<Record<number, KeyKind>> = {
 /** Aborts a command with this message. */
 class Refusal extends Error {}
 
-class Paper {
+class CfsslInvocation {
   readonly io: ShellIo;
   readonly flags: GoFlags;
 
@@ -86,7 +86,7 @@ class Paper {
     return EPOCH_SECONDS + Math.floor(this.io.process.wallTime / SECOND);
   }
 
-  answer(parts: Readonly<Record<string, string>>): number {
+  printJson(parts: Readonly<Record<string, string>>): number {
     this.io.out(`${JSON.stringify(parts)}\n`);
     return 0;
   }
@@ -109,14 +109,14 @@ const namesOf = (hosts: readonly string[]): AltNames => ({
   emails: hosts.filter((host) => host.includes("@")),
 });
 
-function makeKey(paper: Paper, asked: Fields): PrivateKey {
+function makeKey(invocation: CfsslInvocation, asked: Fields): PrivateKey {
   const { size = 256 } = isRecord(asked["key"]) ? asked["key"] : {};
   const algo = textIn(asked["key"], "algo") || "ecdsa";
-  paper.note("received CSR");
-  paper.note(`generating key: ${algo}-${Number(size)}`);
+  invocation.note("received CSR");
+  invocation.note(`generating key: ${algo}-${Number(size)}`);
   const kind = algo === "rsa" ? (`rsa:${Number(size)}` as const) : CURVES[Number(size)];
   if (kind === undefined) throw new Refusal("invalid curve");
-  const { kernel } = paper.io.process;
+  const { kernel } = invocation.io.process;
   return newKey(kind, `cfssl ${kernel.rng("cfssl").below(1 << 30)}`);
 }
 
@@ -127,11 +127,11 @@ interface Profile {
 }
 
 /** Reads the signing profile from the configuration. */
-function* profileOf(paper: Paper): Task<Profile> {
-  const file = paper.flags.value("config");
-  const { signing } = file === undefined ? {} : yield* paper.json(file);
+function* profileOf(invocation: CfsslInvocation): Task<Profile> {
+  const file = invocation.flags.value("config");
+  const { signing } = file === undefined ? {} : yield* invocation.json(file);
   const { default: usual, profiles } = isRecord(signing) ? signing : {};
-  const name = paper.flags.value("profile");
+  const name = invocation.flags.value("profile");
   const own = name === undefined || !isRecord(profiles) ? undefined : profiles[name];
   if (name !== undefined && file !== undefined && !isRecord(own))
     throw new Refusal(`{"code":5200,"message":"Invalid or unknown policy"}`);
@@ -145,16 +145,16 @@ function* profileOf(paper: Paper): Task<Profile> {
 }
 
 /** Signs a request with the authority that the flags name. */
-function* signed(paper: Paper, csr: string): Task<string> {
+function* signed(invocation: CfsslInvocation, csr: string): Task<string> {
   const request = readRequest(csr);
   if (request === undefined) throw new Refusal("failed to decode the certificate request");
-  const authority = readCertificate(yield* paper.read(paper.flags.value("ca") ?? "ca.pem"));
-  const key = readKey(yield* paper.read(paper.flags.value("ca-key") ?? "ca-key.pem"));
+  const authority = readCertificate(yield* invocation.read(invocation.flags.value("ca") ?? "ca.pem"));
+  const key = readKey(yield* invocation.read(invocation.flags.value("ca-key") ?? "ca-key.pem"));
   if (authority === undefined || key === undefined)
     throw new Refusal("failed to load the authority's certificate or key");
-  const { usages, seconds, isAuthority } = yield* profileOf(paper);
-  const hosts = paper.flags.value("hostname")?.split(",");
-  return write(paper, { ...request, names: hosts === undefined ? request.names : namesOf(hosts) }, key, {
+  const { usages, seconds, isAuthority } = yield* profileOf(invocation);
+  const hosts = invocation.flags.value("hostname")?.split(",");
+  return write(invocation, { ...request, names: hosts === undefined ? request.names : namesOf(hosts) }, key, {
     issuer: authority.subject,
     usages: usages.map((usage) => (usage === "signing" ? "digital signature" : usage)),
     seconds,
@@ -163,54 +163,54 @@ function* signed(paper: Paper, csr: string): Task<string> {
 }
 
 function write(
-  paper: Paper,
+  invocation: CfsslInvocation,
   { subject, publicKey, names }: NonNullable<ReturnType<typeof readRequest>>,
   signer: PrivateKey,
   { issuer, usages, seconds, isAuthority }: Profile & { readonly issuer: Subject },
 ): string {
   const bytes = Array.from({ length: 20 }, (_, i) =>
     i === 0
-      ? 1 + paper.io.process.kernel.rng("cfssl").below(127)
-      : paper.io.process.kernel.rng("cfssl").below(256),
+      ? 1 + invocation.io.process.kernel.rng("cfssl").below(127)
+      : invocation.io.process.kernel.rng("cfssl").below(256),
   );
   const serial = bytes.map((byte) => byte.toString(16).padStart(2, "0")).join("");
-  paper.note(`signed certificate with serial number ${BigInt(`0x${serial}`)}`);
-  const { now } = paper;
+  invocation.note(`signed certificate with serial number ${BigInt(`0x${serial}`)}`);
+  const { now } = invocation;
   const rest = { serial, issuer, subject, publicKey, isAuthority, usages, names };
   return writeCertificate({ ...rest, notBefore: now, notAfter: now + seconds }, signer.publicKey);
 }
 
-function* genkey(paper: Paper): Task<number> {
-  const asked = yield* paper.json(paper.flags.rest[0]);
-  paper.note("generate received request");
-  const key = makeKey(paper, asked);
+function* genkey(invocation: CfsslInvocation): Task<number> {
+  const asked = yield* invocation.json(invocation.flags.rest[0]);
+  invocation.note("generate received request");
+  const key = makeKey(invocation, asked);
   const csr = requestText({ subject: subjectOf(asked), names: namesOf(textsIn(asked["hosts"])) }, key);
-  paper.note("encoded CSR");
-  return paper.answer({ csr, key: keyText(key) });
+  invocation.note("encoded CSR");
+  return invocation.printJson({ csr, key: keyText(key) });
 }
 
-function* gencert(paper: Paper): Task<number> {
-  const asked = yield* paper.json(paper.flags.rest[0]);
-  const isFirst = paper.flags.has("initca");
-  if (isFirst) paper.note("generating a new CA key and certificate from CSR");
-  paper.note("generate received request");
-  const key = makeKey(paper, asked);
+function* gencert(invocation: CfsslInvocation): Task<number> {
+  const asked = yield* invocation.json(invocation.flags.rest[0]);
+  const isFirst = invocation.flags.has("initca");
+  if (isFirst) invocation.note("generating a new CA key and certificate from CSR");
+  invocation.note("generate received request");
+  const key = makeKey(invocation, asked);
   const subject = subjectOf(asked);
   const names = namesOf(textsIn(asked["hosts"]));
   const csr = requestText({ subject, names }, key);
-  paper.note("encoded CSR");
+  invocation.note("encoded CSR");
   const expiry = textIn(asked["ca"], "expiry") || "43800h";
   const seconds = Math.round((parseGoDuration(expiry) ?? 5 * YEAR * SECOND) / SECOND);
   const own = { issuer: subject, usages: ["cert sign", "crl sign"], seconds, isAuthority: true };
   const cert = isFirst
-    ? write(paper, { subject, publicKey: key.publicKey, names }, key, own)
-    : yield* signed(paper, csr);
-  return paper.answer({ cert, csr, key: keyText(key) });
+    ? write(invocation, { subject, publicKey: key.publicKey, names }, key, own)
+    : yield* signed(invocation, csr);
+  return invocation.printJson({ cert, csr, key: keyText(key) });
 }
 
-function* sign(paper: Paper): Task<number> {
-  const csr = yield* paper.read(paper.flags.rest[0]);
-  return paper.answer({ cert: yield* signed(paper, csr), csr });
+function* sign(invocation: CfsslInvocation): Task<number> {
+  const csr = yield* invocation.read(invocation.flags.rest[0]);
+  return invocation.printJson({ cert: yield* signed(invocation, csr), csr });
 }
 
 const SIGNING = {
@@ -229,19 +229,19 @@ const REQUEST = {
   names: [{ C: "US", ST: "CA", L: "San Francisco" }],
 };
 
-const COMMANDS: Readonly<Record<string, (paper: Paper) => Task<number>>> = {
+const COMMANDS: Readonly<Record<string, (invocation: CfsslInvocation) => Task<number>>> = {
   genkey,
   gencert,
   sign,
-  *"print-defaults"(paper) {
-    const shown = { config: SIGNING, csr: REQUEST }[paper.flags.rest[0] ?? ""];
-    paper.io.out(
+  *"print-defaults"(invocation) {
+    const shown = { config: SIGNING, csr: REQUEST }[invocation.flags.rest[0] ?? ""];
+    invocation.io.out(
       shown === undefined ? "Default configurations: config, csr\n" : `${JSON.stringify(shown, null, 4)}\n`,
     );
     return shown === undefined ? 1 : 0;
   },
-  *version(paper) {
-    paper.io.out("Version: 1.6.5\nRuntime: go1.22.0\n");
+  *version(invocation) {
+    invocation.io.out("Version: 1.6.5\nRuntime: go1.22.0\n");
     return 0;
   },
 };
@@ -254,7 +254,7 @@ export const cfssl: ShellProgram = function* cfssl(io) {
     return 1;
   }
   try {
-    return yield* run(new Paper(io));
+    return yield* run(new CfsslInvocation(io));
   } catch (e) {
     if (!(e instanceof Refusal)) throw e;
     io.err(`${e.message}\n`);

@@ -13,7 +13,7 @@ import {
 import type { RestClient } from "../kit/client";
 import { define } from "../kit/custom-kinds";
 import type { Host, Task } from "../kit/kernel";
-import { hasAddress, keepRules } from "../kit/network-plugin";
+import { hasAddress, syncFirewallRules } from "../kit/network-plugin";
 import { httpGuards, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { compareText, compileExpression, ExpressionError, longHash } from "../kit/shared";
 import { inColumns } from "../kit/shell";
@@ -61,7 +61,7 @@ export function ciliumAgent(client: RestClient): Task {
   const { process } = client;
   let revision = 1;
   revisions.set(process.host, revision);
-  return keepRules(
+  return syncFirewallRules(
     client,
     CILIUM,
     (policies) =>

@@ -8,7 +8,13 @@ import {
   type Pod,
 } from "../kit/api";
 import { definitionOf } from "../kit/custom-kinds";
-import { addressesOf, labelsOfNamespace, rangesOf, type Plugin, type World } from "../kit/network-plugin";
+import {
+  addressesOf,
+  labelsOfNamespace,
+  rangesOf,
+  type Plugin,
+  type PolicyInputs,
+} from "../kit/network-plugin";
 import type { Custom } from "../kit/operands";
 import { at, isRecord, listIn, recordsIn, textIn, textsIn } from "../kit/shared";
 import { ECHO_PORT } from "../kit/shell";
@@ -19,10 +25,10 @@ const ANYWHERE = ["0.0.0.0/0"];
 
 export const isOfNamespaces = (key: string): boolean => key === NAMESPACE || key.startsWith(OF_NAMESPACE);
 
-type Given = Readonly<Record<string, unknown>>;
+type InputFields = Readonly<Record<string, unknown>>;
 
 /** The labels that make a pod's identity. */
-export function identityOf(pod: Pod, world: World): ReadonlyMap<string, string> {
+export function identityOf(pod: Pod, world: PolicyInputs): ReadonlyMap<string, string> {
   return new Map([
     ...Object.entries(pod.metadata.labels ?? {}),
     ...Object.entries(labelsOfNamespace(pod, world)).map(
@@ -35,7 +41,7 @@ export function identityOf(pod: Pod, world: World): ReadonlyMap<string, string> 
 }
 
 /** A selector means pods of the policy's namespace, `home`, unless it speaks of namespaces. */
-function selects(selector: unknown, home: string | undefined, pod: Pod, world: World): boolean {
+function selects(selector: unknown, home: string | undefined, pod: Pod, world: PolicyInputs): boolean {
   const equal = at(selector, "matchLabels");
   const terms = [
     ...Object.entries(isRecord(equal) ? equal : {}).map(([key, value]) => ({
@@ -61,7 +67,12 @@ const addressesOfNodes = (nodes: readonly Node[]): readonly string[] =>
   nodes.flatMap(({ status }) => (status.addresses ?? []).map(({ address }) => address));
 
 /** Whom a rule means; undefined: it names nobody, and so all. */
-function peersOf(rule: Given, word: string, home: string | undefined, world: World): Addresses[] | undefined {
+function peersOf(
+  rule: InputFields,
+  word: string,
+  home: string | undefined,
+  world: PolicyInputs,
+): Addresses[] | undefined {
   if (!Object.keys(rule).some((key) => key.startsWith(word) && key !== "toPorts")) return undefined;
   const machines = addressesOfNodes(world.nodes);
   const cluster = [...addressesOf(world.pods), ...machines];
@@ -89,7 +100,12 @@ function peersOf(rule: Given, word: string, home: string | undefined, world: Wor
   ];
 }
 
-function rulesOf(rule: Given, allows: boolean, peers: Addresses[] | undefined, world: World): PluginRule[] {
+function rulesOf(
+  rule: InputFields,
+  allows: boolean,
+  peers: Addresses[] | undefined,
+  world: PolicyInputs,
+): PluginRule[] {
   const toPorts = recordsIn(rule["toPorts"]);
   if ("icmps" in rule) {
     const types = recordsIn(rule["icmps"]).flatMap(({ fields }) => recordsIn(fields).map(({ type }) => type));
@@ -115,7 +131,12 @@ function rulesOf(rule: Given, allows: boolean, peers: Addresses[] | undefined, w
   });
 }
 
-function said(policies: readonly Custom[], pod: Pod, world: World, allows: boolean): PluginPolicy[] {
+function toPluginPolicies(
+  policies: readonly Custom[],
+  pod: Pod,
+  world: PolicyInputs,
+  allows: boolean,
+): PluginPolicy[] {
   return policies.flatMap((policy) => {
     const { namespace } = policy.metadata;
     if ((namespace ?? pod.metadata.namespace) !== pod.metadata.namespace) return [];
@@ -141,7 +162,7 @@ export const CILIUM: Plugin = {
     definitionOf("cilium.io/v2", "CiliumClusterwideNetworkPolicy", "ciliumclusterwidenetworkpolicies"),
   ],
   translate: (policies, pod, world) => [
-    ...said(policies, pod, world, false),
-    ...said(policies, pod, world, true),
+    ...toPluginPolicies(policies, pod, world, false),
+    ...toPluginPolicies(policies, pod, world, true),
   ],
 };

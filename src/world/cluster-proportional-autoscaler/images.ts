@@ -32,7 +32,11 @@ function step(steps: unknown, size: number): number {
 }
 
 /** Returns undefined if the configuration has no recognized mode. */
-function wanted(data: Readonly<Record<string, string>>, nodes: number, cores: number): number | undefined {
+function desiredReplicas(
+  data: Readonly<Record<string, string>>,
+  nodes: number,
+  cores: number,
+): number | undefined {
   const linear = parsed(data["linear"]);
   if (isRecord(linear)) {
     const per = (key: string, size: number): number => Math.ceil(size / numberAt(linear, key, Infinity));
@@ -47,7 +51,7 @@ function wanted(data: Readonly<Record<string, string>>, nodes: number, cores: nu
 }
 
 /** Reads a scale, or writes it; undefined: it may not, or there is none. */
-function* ask(client: RestClient, path: string, body?: object): Task<unknown> {
+function* requestApi(client: RestClient, path: string, body?: object): Task<unknown> {
   const method = body === undefined ? "GET" : "PUT";
   const headers = { accept: "application/json", "content-type": "application/json" };
   const answer = yield* client.raw({ method, path, query: {}, headers, body }, { quiet: body === undefined });
@@ -81,10 +85,10 @@ export function* proportional(client: RestClient, { words, context, err }: Call)
       const even = isRecord(all) && all["includeUnschedulableNodes"] === true;
       const nodes = listed.value.items.filter(({ spec }) => even || spec.unschedulable !== true);
       const cores = nodes.reduce((sum, { status }) => sum + milliValue(status.capacity?.["cpu"] ?? "0"), 0);
-      const replicas = wanted(data, nodes.length, cores / 1000);
-      const scale = yield* ask(client, path);
+      const replicas = desiredReplicas(data, nodes.length, cores / 1000);
+      const scale = yield* requestApi(client, path);
       if (replicas !== undefined && isRecord(scale) && numberAt(scale, "spec.replicas", 0) !== replicas)
-        yield* ask(client, path, { ...scale, spec: { replicas } });
+        yield* requestApi(client, path, { ...scale, spec: { replicas } });
     }
     yield INTERVAL;
   }

@@ -2,7 +2,7 @@
  * Consul: agents discover each other, detect failures and departures, and have a leader while a quorum of servers is
  * up.
  */
-import { json, later, plain } from "../kit/answers";
+import { json, deferredResponse, plain } from "../kit/answers";
 import { formatTime, pods as PODS } from "../kit/api";
 import { alpine, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
@@ -64,7 +64,7 @@ class Agent {
     );
   }
 
-  #say(level: string, text: string): void {
+  #log(level: string, text: string): void {
     this.#call.out(`${formatTime(this.#call.process.wallTime)} [${level}] ${text}\n`);
   }
 
@@ -74,7 +74,7 @@ class Agent {
   }
 
   /** An agent's word counts for itself, and for those that were not known. */
-  #hear([speaker, ...known]: readonly Member[]): void {
+  #mergeMembers([speaker, ...known]: readonly Member[]): void {
     for (const one of known) if (!this.#others.has(one.Name)) this.#note(one);
     if (speaker !== undefined) this.#note(speaker);
   }
@@ -83,7 +83,7 @@ class Agent {
     if (one.Name === this.#self.Name) return;
     const event = one.Status === "alive" ? "Join" : one.Status === "left" ? "Leave" : "Failed";
     if (this.#others.get(one.Name)?.Status !== one.Status)
-      this.#say(
+      this.#log(
         "INFO",
         `agent.${this.#self.Type}.serf.lan: serf: EventMember${event}: ${one.Name} ${one.Addr}`,
       );
@@ -91,7 +91,7 @@ class Agent {
   }
 
   /** @returns the peer that responded */
-  *#talk(host: string): Task<string | undefined> {
+  *#gossip(host: string): Task<string | undefined> {
     const { process } = this.#call;
     const found = yield* resolve(process, host, namesOf(this.#call), SECOND);
     if (!found.ok) return undefined;
@@ -99,7 +99,7 @@ class Agent {
     const answer = yield* connection.call(this.#all(), { timeout: SECOND });
     connection.close();
     const heard = answer.ok ? membersIn(answer.value) : [];
-    this.#hear(heard);
+    this.#mergeMembers(heard);
     return heard[0]?.Name;
   }
 
@@ -112,7 +112,7 @@ class Agent {
     const found = client && (yield* client.list(PODS, value("namespace") || "default", { labelSelector }));
     if (found?.ok === true) return found.value.items.flatMap(({ status }) => status.podIP ?? []);
     const why = found?.error.message ?? "no token of a ServiceAccount";
-    this.#say(
+    this.#log(
       "ERROR",
       `agent: Cannot discover address: cluster=LAN error=discover-k8s: error listing pods: ${why}`,
     );
@@ -124,7 +124,7 @@ class Agent {
     yield SECOND;
     this.#call.process.unlisten(GOSSIP);
     this.#call.process.listen(GOSSIP, (exchange) => {
-      this.#hear(membersIn(exchange.request));
+      this.#mergeMembers(membersIn(exchange.request));
       exchange.respond(this.#all());
     });
     const joins = this.#joins();
@@ -133,24 +133,24 @@ class Agent {
         .slice(1)
         .some(({ Status }) => Status === "alive");
       if (isAlone)
-        for (const join of joins) for (const host of yield* this.#find(join)) yield* this.#talk(host);
-      yield* this.#tellAll();
+        for (const join of joins) for (const host of yield* this.#find(join)) yield* this.#gossip(host);
+      yield* this.#gossipToAll();
       const leader = this.#leader()?.Name ?? "";
       if (leader !== known && leader === "")
-        this.#say("ERROR", 'agent: Coordinate update error: error="No cluster leader"');
+        this.#log("ERROR", 'agent: Coordinate update error: error="No cluster leader"');
       else if (leader !== known) {
-        this.#say("INFO", `agent.server: New leader elected: payload=${leader}`);
-        this.#say("INFO", "agent: Synced node info");
+        this.#log("INFO", `agent.server: New leader elected: payload=${leader}`);
+        this.#log("INFO", "agent: Synced node info");
       }
       known = leader;
     }
   }
 
-  *#tellAll(): Task {
+  *#gossipToAll(): Task {
     for (const one of this.#all().slice(1))
       if (
         one.Status !== "left" &&
-        (yield* this.#talk(one.Addr)) !== one.Name &&
+        (yield* this.#gossip(one.Addr)) !== one.Name &&
         this.#others.get(one.Name) === one
       )
         this.#note({ ...one, Status: "failed" });
@@ -158,7 +158,7 @@ class Agent {
 
   *#leave(): Task<ProgramResponse> {
     this.#self = { ...this.#self, Status: "left" };
-    yield* this.#tellAll();
+    yield* this.#gossipToAll();
     return plain("");
   }
 
@@ -170,9 +170,9 @@ class Agent {
     return isEnough ? alive.toSorted((a, b) => compareText(a.Name, b.Name))[0] : undefined;
   }
 
-  answer(asked: ProgramRequest): ProgramResponse {
+  handle(asked: ProgramRequest): ProgramResponse {
     if (asked.path === "/v1/agent/members") return json(this.#all());
-    if (asked.path === "/v1/agent/leave") return later(() => this.#leave());
+    if (asked.path === "/v1/agent/leave") return deferredResponse(() => this.#leave());
     const { sandbox, container } = this.#call.context;
     if (asked.path !== "/v1/status/leader") return plain(`${sandbox.name} ${container.image}\n`);
     const leader = this.#leader();
@@ -187,7 +187,7 @@ const consul: Executable = function* (call) {
   if (verb === undefined) {
     const agent = new Agent(call);
     if (call.context.isMain) call.process.spawn("gossip", agent.run());
-    return yield* standIn(call, (asked) => agent.answer(asked));
+    return yield* standIn(call, (asked) => agent.handle(asked));
   }
   const url = { scheme: "http", host: "127.0.0.1", port: PORT, path: `/v1/agent/${verb}` } as const;
   const said = yield* fetchUrl(call.process, { url }, { names: namesOf(call), timeout: 30 * SECOND });

@@ -4,7 +4,7 @@ import { Controller } from "../ingress-nginx/controller";
 import { IngressProxy } from "../ingress-nginx/pass";
 import { plain } from "../kit/answers";
 import { selfSigned } from "../kit/certificates";
-import { ordinary, type Entry } from "../kit/entry";
+import { behaviorWith, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { MS } from "../kit/kernel";
 import { podClient } from "../kit/pod-client";
@@ -38,7 +38,7 @@ const envoy: Executable = (call) => {
   call.process.spawn("controller", controller.run());
   call.process.spawn("status", publish(client, call, controller, `${namespace}/envoy`));
   return behave(
-    ordinary({
+    behaviorWith({
       memoryBytes: 30 * MIB,
       startup: 500 * MS,
       serving: {
@@ -46,7 +46,7 @@ const envoy: Executable = (call) => {
         latency: [200, 1 * MS],
         cpuPerRequest: 200,
         certificate: (port) => (port === HTTPS ? proxy.certificate : undefined),
-        answer: (asked) => (asked.port === HEALTH ? plain("LIVE\n") : proxy.answer(asked)),
+        answer: (asked) => (asked.port === HEALTH ? plain("LIVE\n") : proxy.handle(asked)),
       },
     }),
     call,

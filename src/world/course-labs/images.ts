@@ -1,5 +1,5 @@
 /** Lab apps that display their pod's settings, permissions and database access. */
-import { html, later, plain } from "../kit/answers";
+import { html, deferredResponse, plain } from "../kit/answers";
 import { pods as PODS, serviceAccounts as ACCOUNTS, type Status } from "../kit/api";
 import type { RestClient } from "../kit/client";
 import { alpine, type Entry } from "../kit/entry";
@@ -46,8 +46,8 @@ const row = (...cells: readonly unknown[]): string =>
 function refused({ variables, out }: Call, { reason, message }: Status): ProgramResponse {
   const why = `HttpOperationException: Operation returned an invalid status code '${reason}'`;
   out(`fail: ${why}\n`);
-  const isTold = variables.get("ASPNETCORE_ENVIRONMENT") === "Development";
-  return html(page("<h1>Error.</h1>", ...(isTold ? [`<p>${why}</p>`, `<p>${message}</p>`] : [])), 500);
+  const showsDetails = variables.get("ASPNETCORE_ENVIRONMENT") === "Development";
+  return html(page("<h1>Error.</h1>", ...(showsDetails ? [`<p>${why}</p>`, `<p>${message}</p>`] : [])), 500);
 }
 
 function* explore(call: Call, client: RestClient, { path, query }: ProgramRequest): Task<ProgramResponse> {
@@ -92,7 +92,7 @@ const explorer: Executable = (call) => {
           page("<h1>Error.</h1>", "<p>It finds no token: give its pod a ServiceAccount of its own.</p>"),
           500,
         )
-      : later(() => explore(call, client, asked)),
+      : deferredResponse(() => explore(call, client, asked)),
   );
 };
 

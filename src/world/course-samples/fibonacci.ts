@@ -3,19 +3,19 @@
  * them.
  */
 import { nginxWith } from "../base/nginx/images";
-import { html, json, later, NO_HTTP } from "../kit/answers";
+import { html, json, deferredResponse, NO_HTTP } from "../kit/answers";
 import { runs, type Entry } from "../kit/entry";
-import { backTo, button, cannot, fieldsOf, form, sheet } from "../kit/forms";
+import { backTo, button, expressNotFound, fieldsOf, form, sheet } from "../kit/forms";
 import { MINUTE, SECOND, type Task } from "../kit/kernel";
 import type { ProgramResponse, ProgramRequest, Call } from "../kit/runtime";
 import { textsIn } from "../kit/shared";
 import { hello } from "../kit/web-app";
-import { askRedis } from "../redis/images";
-import { ask } from "../sql-databases/talk";
+import { queryRedis } from "../redis/images";
+import { sendStatement } from "../sql-databases/talk";
 
 function* redis(call: Call, ...words: readonly string[]): Task<readonly string[] | undefined> {
   const login = { port: Number(call.variables.get("REDIS_PORT")) || 6379, password: "" };
-  const reply = yield* askRedis(call, call.variables.get("REDIS_HOST") ?? "127.0.0.1", words, login);
+  const reply = yield* queryRedis(call, call.variables.get("REDIS_HOST") ?? "127.0.0.1", words, login);
   return reply === undefined ? undefined : textsIn(reply);
 }
 
@@ -25,8 +25,8 @@ function* sql(call: Call, statement: string): Task<readonly object[] | undefined
     call.variables.get(`PG${name}`),
   );
   const login = { host, port: Number(port) || 5432, user, password, database };
-  yield* ask(call, login, "CREATE TABLE IF NOT EXISTS values (number INT)");
-  const reply = yield* ask(call, login, statement);
+  yield* sendStatement(call, login, "CREATE TABLE IF NOT EXISTS values (number INT)");
+  const reply = yield* sendStatement(call, login, statement);
   if (typeof reply !== "string" && reply.error === undefined)
     return (reply.rows ?? []).map(([number]) => ({ number: Number(number) }));
   call.out(`error: ${typeof reply === "string" ? `no connection to ${host}` : reply.error}\n`);
@@ -51,9 +51,13 @@ function* values(asked: ProgramRequest, call: Call): Task<ProgramResponse> {
   return found === undefined ? NO_HTTP : json(found);
 }
 
-function answer(asked: ProgramRequest, call: Call): ProgramResponse {
+function handleRequest(asked: ProgramRequest, call: Call): ProgramResponse {
   const isKnown = /^(?:POST \/values|GET \/values\/(?:all|current))$/.test(`${asked.method} ${asked.path}`);
-  return isKnown ? later(() => values(asked, call)) : asked.path === "/" ? html("Hi") : cannot(asked);
+  return isKnown
+    ? deferredResponse(() => values(asked, call))
+    : asked.path === "/"
+      ? html("Hi")
+      : expressNotFound(asked);
 }
 
 const fib = (index: number, a = 1, b = 1): number => (index > 0 ? fib(index - 1, b, a + b) : a);
@@ -75,6 +79,6 @@ export const FIBONACCI: readonly Entry[] = [
     "/etc/nginx/conf.d/default.conf": "server {\n  listen 3000;\n  root /usr/share/nginx/html;\n}\n",
     "/usr/share/nginx/html/index.html": String(sheet("Fib Calculator", PAGE).body),
   }),
-  hello("stephengrider/multi-server", "*", { port: 5000, size: 50, answer }),
+  hello("stephengrider/multi-server", "*", { port: 5000, size: 50, answer: handleRequest }),
   runs("stephengrider/multi-worker", "*", "worker", worker),
 ];

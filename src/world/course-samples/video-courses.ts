@@ -1,7 +1,7 @@
 /** Apps from well-known video courses, which depend on a database or on each other. */
 import { nginxWith } from "../base/nginx/images";
-import { html, JSON_TYPE, later, NO_HTTP, plain } from "../kit/answers";
-import { alpine, debian, ordinary, type Entry } from "../kit/entry";
+import { html, JSON_TYPE, deferredResponse, NO_HTTP, plain } from "../kit/answers";
+import { alpine, debian, behaviorWith, type Entry } from "../kit/entry";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import { isOpen } from "../kit/probes";
 import {
@@ -20,7 +20,7 @@ import { profile } from "../mongodb/applications";
 import { MONGO } from "../mongodb/server";
 import { MYSQL } from "../sql-databases/mysql";
 import { POSTGRES } from "../sql-databases/psql";
-import { ask } from "../sql-databases/talk";
+import { sendStatement } from "../sql-databases/talk";
 import { FIBONACCI } from "./fibonacci";
 
 /** A program of Express with one page. */
@@ -29,7 +29,7 @@ function express(call: Call, page: () => ProgramResponse): Task<number> {
     path === "/" ? page() : html(`Cannot GET ${path}\n`, 404);
   const serving = { ports: [3000], latency: [300, 2000], cpuPerRequest: 500, answer } as const;
   const voice = { start: () => ["Example app listening at http://:::3000"] };
-  return behave(ordinary({ startup: SECOND / 5, memoryBytes: 30 * MIB, serving, voice }), call);
+  return behave(behaviorWith({ startup: SECOND / 5, memoryBytes: 30 * MIB, serving, voice }), call);
 }
 
 /** Counts its visitors in MySQL. It connects once: if nobody is there then, the first visitor is its end. */
@@ -42,14 +42,18 @@ function* visitors(call: Call): Task<number> {
   ].map((name) => call.variables.get(`MYSQL_${name}`));
   const login = { host, port: MYSQL, user, password, database };
   const columns = "id INT NOT NULL PRIMARY KEY AUTO_INCREMENT, ts BIGINT";
-  const first = yield* ask(call, login, `CREATE TABLE IF NOT EXISTS visits (${columns})`);
+  const first = yield* sendStatement(call, login, `CREATE TABLE IF NOT EXISTS visits (${columns})`);
   const why =
     typeof first === "string" ? `${first === "unknown" ? "ENOTFOUND" : "ECONNREFUSED"} ${host}` : first.error;
   call.out(why === undefined ? "Connection to db established\n" : `Error connecting to db:  Error: ${why}\n`);
   function* visit(): Task<ProgramResponse> {
     if (why === undefined) {
-      yield* ask(call, login, `INSERT INTO visits (ts) VALUES (${Math.floor(call.process.now / 1000)})`);
-      const last = yield* ask(call, login, "SELECT MAX(id) FROM visits");
+      yield* sendStatement(
+        call,
+        login,
+        `INSERT INTO visits (ts) VALUES (${Math.floor(call.process.now / 1000)})`,
+      );
+      const last = yield* sendStatement(call, login, "SELECT MAX(id) FROM visits");
       const id = typeof last === "string" ? undefined : last.rows?.[0]?.[0];
       if (id !== undefined) return html(`Hello World! You are visitor number ${id}`);
     }
@@ -57,7 +61,7 @@ function* visitors(call: Call): Task<number> {
     call.process.exit(1, "Error");
     return NO_HTTP;
   }
-  return yield* express(call, () => later(visit));
+  return yield* express(call, () => deferredResponse(visit));
 }
 
 const demo: Executable = (call) => {
@@ -90,7 +94,7 @@ const WORDS: Readonly<Record<string, readonly string[]>> = {
 function word({ path }: ProgramRequest, call: Call): ProgramResponse {
   const some = own(WORDS, path.slice(1));
   if (some === undefined) return plain("Not Found", 404);
-  return later(function* pick() {
+  return deferredResponse(function* pick() {
     if (!(yield* isOpen(call, "db", POSTGRES))) return plain("The connection attempt failed.\n", 500);
     const body = JSON.stringify({ word: some[call.process.kernel.rng("programs").below(some.length)] });
     return { status: 200, headers: JSON_TYPE, body };
@@ -143,7 +147,7 @@ const mosquitto: Executable = function* (call) {
     ...ports.map((port) => `Opening ipv4 listen socket on port ${port}.`),
   ];
   const serving = { ports, latency: [200, 500], cpuPerRequest: 100, answer: () => NO_HTTP } as const;
-  return yield* behave(ordinary({ memoryBytes: 2 * MIB, serving, voice: { start: () => said } }), call);
+  return yield* behave(behaviorWith({ memoryBytes: 2 * MIB, serving, voice: { start: () => said } }), call);
 };
 
 export const VIDEO_COURSES: readonly Entry[] = [

@@ -23,16 +23,16 @@ const json = (value: unknown): ProgramResponse => ({
 const missing = (path: string): ProgramResponse => plain(`Cannot GET ${path}\n`, 404);
 
 /** A process's greeting count and health toggles. */
-interface Mood {
+interface AppState {
   greeted: number;
   behaves: boolean;
   lives: boolean;
 }
-const moods = new WeakMap<Process, Mood>();
+const appStates = new WeakMap<Process, AppState>();
 
-function moodOf({ process }: Call): Mood {
-  const known = moods.get(process) ?? { greeted: 0, behaves: true, lives: true };
-  moods.set(process, known);
+function appStateOf({ process }: Call): AppState {
+  const known = appStates.get(process) ?? { greeted: 0, behaves: true, lives: true };
+  appStates.set(process, known);
   return known;
 }
 
@@ -48,14 +48,16 @@ const json500 = (path: string): ProgramResponse => ({
 
 /** Has endpoints to toggle readiness and liveness, exhaust memory, call another service and show settings. */
 function myboot({ path }: ProgramRequest, call: Call): ProgramResponse {
-  const mood = moodOf(call);
-  const set = (name: string, usual = "Default"): string => call.variables.get(name) ?? usual;
+  const appState = appStateOf(call);
+  const set = (name: string, defaultValue = "Default"): string => call.variables.get(name) ?? defaultValue;
   const bad = (isWell: boolean, well: string, ill: string): ProgramResponse =>
     plain(isWell ? well : ill, isWell ? 200 : 503);
   switch (path) {
     case "/": {
-      const usual = own(GREETINGS, versionOf(call.context, "1").replace(/^v/, "")) ?? "Jambo";
-      return plain(`${set("GREETING", usual)} from Spring Boot! ${++mood.greeted} on ${podOf(call)}\n`);
+      const defaultValue = own(GREETINGS, versionOf(call.context, "1").replace(/^v/, "")) ?? "Jambo";
+      return plain(
+        `${set("GREETING", defaultValue)} from Spring Boot! ${++appState.greeted} on ${podOf(call)}\n`,
+      );
     }
     case "/sysresources":
       return plain(` Memory: ${CONSUMED / MIB} Cores: 2\n`);
@@ -63,17 +65,21 @@ function myboot({ path }: ProgramRequest, call: Call): ProgramResponse {
       takeMemory(call.process, call.context, CONSUMED);
       return plain("Allocated about 80% of the max allowed JVM memory size\n");
     case "/health":
-      return bad(mood.behaves, "I am fine, thank you\n", "Bad");
+      return bad(appState.behaves, "I am fine, thank you\n", "Bad");
     case "/alive":
-      return bad(mood.lives, "It's Alive! (Frankenstein)\n", "All dead, not mostly dead (Princess Bride)");
+      return bad(
+        appState.lives,
+        "It's Alive! (Frankenstein)\n",
+        "All dead, not mostly dead (Princess Bride)",
+      );
     case "/misbehave":
     case "/behave":
-      mood.behaves = path === "/behave";
-      return plain(mood.behaves ? "Ain't Misbehaving" : "Misbehaving");
+      appState.behaves = path === "/behave";
+      return plain(appState.behaves ? "Ain't Misbehaving" : "Misbehaving");
     case "/shot":
     case "/reborn":
-      mood.lives = path === "/reborn";
-      return plain(mood.lives ? "I have been reborn" : "I have been shot in the head");
+      appState.lives = path === "/reborn";
+      return plain(appState.lives ? "I have been reborn" : "I have been shot in the head");
     case "/configure":
       return plain(
         `Configuration for : ${podOf(call)}\ndatabaseConn=${set("DBCONN")}\nmsgBroker=${set("MSGBROKER")}\n` +
@@ -138,7 +144,7 @@ export const WORKSHOPS: readonly Entry[] = [
     port: 8000,
     size: 200,
     tools: "debian with curl",
-    answer: (_, call) => plain(`Node Hello on ${podOf(call)} ${moodOf(call).greeted++}\n`),
+    answer: (_, call) => plain(`Node Hello on ${podOf(call)} ${appStateOf(call).greeted++}\n`),
   }),
   hello(burr("quarkus-demo"), "*", {
     port: 8080,
@@ -147,7 +153,7 @@ export const WORKSHOPS: readonly Entry[] = [
     answer: ({ path }, call) =>
       path === "/healthz"
         ? plain("OK")
-        : plain(`Supersonic Subatomic Java with Quarkus ${podOf(call)}:${++moodOf(call).greeted}\n`),
+        : plain(`Supersonic Subatomic Java with Quarkus ${podOf(call)}:${++appStateOf(call).greeted}\n`),
   }),
   ...[1, 2, 3, 4].map((version) =>
     nginxWith("stacksimplify/kubenginx", `=${version}.0.0`, {

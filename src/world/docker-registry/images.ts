@@ -1,7 +1,7 @@
 /** The `registry` image: stores and lists pushed manifests, with optional authentication. */
 import { bodyOf, JSON_TYPE, plain } from "../kit/answers";
 import { isLetIn } from "../kit/api";
-import { alpine, ordinary, type Entry } from "../kit/entry";
+import { alpine, behaviorWith, type Entry } from "../kit/entry";
 import { MS, type Task } from "../kit/kernel";
 import { behave, MIB, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { compareText } from "../kit/shared";
@@ -16,7 +16,7 @@ const json = (value: object, status = 200): ProgramResponse => ({
   body: `${JSON.stringify(value)}\n`,
 });
 
-function answer(asked: ProgramRequest, { files, variables }: Call): ProgramResponse {
+function handleRequest(asked: ProgramRequest, { files, variables }: Call): ProgramResponse {
   const { path, method, headers } = asked;
   const set = (name: string): string | undefined => variables.get(`REGISTRY_AUTH_HTPASSWD_${name}`);
   const logins = set("PATH");
@@ -56,9 +56,9 @@ function registry(call: Call): Task<number> {
     onlyTcp: true,
     latency: [300, 2 * MS],
     cpuPerRequest: 500,
-    answer,
+    answer: handleRequest,
   } as const;
-  return behave(ordinary({ memoryBytes: 14 * MIB, serving }), call);
+  return behave(behaviorWith({ memoryBytes: 14 * MIB, serving }), call);
 }
 
 export const IMAGES: readonly Entry[] = [

@@ -1,15 +1,15 @@
 /** Docker's voting app: a page puts votes into redis, a worker takes them to PostgreSQL, another page counts them. */
-import { bodyOf, html, later, newId } from "../kit/answers";
+import { bodyOf, html, deferredResponse, newId } from "../kit/answers";
 import { runs, type Entry } from "../kit/entry";
 import { button } from "../kit/forms";
 import { SECOND, type Task } from "../kit/kernel";
 import type { ProgramResponse, ProgramRequest, Call, Executable } from "../kit/runtime";
 import { escapeMarkup, readJson, textIn } from "../kit/shared";
 import { front, page } from "../kit/web-app";
-import { askRedis, command } from "../redis/images";
+import { queryRedis, command } from "../redis/images";
 import type { Reply } from "../sql-databases/place";
 import { POSTGRES } from "../sql-databases/psql";
-import { ask } from "../sql-databases/talk";
+import { sendStatement } from "../sql-databases/talk";
 
 const QUEUE = "votes";
 const TABLE =
@@ -21,7 +21,7 @@ const namesOf = (part: string): string =>
 /** undefined: no database lets it in. Its name and password are the same everywhere. */
 function* sql(call: Call, statement: string): Task<Reply | undefined> {
   const login = { host: "db", port: POSTGRES, user: "postgres", password: "postgres", database: "postgres" };
-  const reply = yield* ask(call, login, statement);
+  const reply = yield* sendStatement(call, login, statement);
   return typeof reply === "string" || reply.refused === true ? undefined : reply;
 }
 
@@ -59,7 +59,7 @@ const worker: Executable = function* (call) {
   for (;;) {
     for (; (yield* sql(call, TABLE)) === undefined; yield SECOND) call.err("Waiting for db\n");
     call.err("Connected to db\n");
-    for (; (yield* askRedis(call, "redis", ["PING"])) === undefined; yield SECOND)
+    for (; (yield* queryRedis(call, "redis", ["PING"])) === undefined; yield SECOND)
       call.err("Waiting for redis\n");
     call.err("Connecting to redis\n");
     yield* work(call);
@@ -69,7 +69,7 @@ const worker: Executable = function* (call) {
 /** Runs until Redis or PostgreSQL stops responding. A repeat vote replaces the earlier one. */
 function* work(call: Call): Task {
   for (;;) {
-    const taken = yield* askRedis(call, "redis", ["LPOP", QUEUE]);
+    const taken = yield* queryRedis(call, "redis", ["LPOP", QUEUE]);
     if (taken === undefined) return;
     if (typeof taken !== "string") {
       yield SECOND;
@@ -87,6 +87,6 @@ function* work(call: Call): Task {
 
 export const IMAGES: readonly Entry[] = [
   front(namesOf("vote"), { port: 80, answer: vote }),
-  front(namesOf("result"), { port: 80, answer: (_, call) => later(() => result(call)) }),
+  front(namesOf("result"), { port: 80, answer: (_, call) => deferredResponse(() => result(call)) }),
   runs(namesOf("worker"), "*", "worker", worker),
 ];

@@ -4,7 +4,7 @@ import { shimsOf } from "../kit/runtime";
 import { isRecord, textIn } from "../kit/shared";
 import { namesOfMachine, resolve, type Names } from "../kit/shell";
 import { kindNodesOf } from "./kind-nodes";
-import { knownOn, type Known, type Link } from "./known";
+import { loadDockerContainers, type DockerContainer, type Link } from "./known";
 
 const KEPT = "docker/networks";
 const DAEMON = "dockerd";
@@ -72,29 +72,29 @@ export const dnsFor = (links: readonly Link[]): Names["dns"] =>
     ? { servers: [], searches: [], ndots: 1 }
     : { servers: ["127.0.0.11"], searches: [], ndots: 0 };
 
-export const isRunning = (host: Host, { id }: Known): boolean => {
+export const isRunning = (host: Host, { id }: DockerContainer): boolean => {
   const shim = shimsOf(host).containers.get(id);
   return shim !== undefined && shim.exit === undefined;
 };
 
 /** A container's programs listen at the address that it began with; those that it got later lead there. */
-const homeOf = (host: Host, known: Known): string | undefined =>
+const homeOf = (host: Host, known: DockerContainer): string | undefined =>
   shimsOf(host).sandboxes.get(known.sandboxId)?.ip;
 
-const at = (host: Host, ip: string): Known | undefined =>
-  ip === host.ip ? undefined : knownOn(host).find((one) => homeOf(host, one) === ip);
+const at = (host: Host, ip: string): DockerContainer | undefined =>
+  ip === host.ip ? undefined : loadDockerContainers(host).find((one) => homeOf(host, one) === ip);
 
 /** Of the second one's links, those to networks that the first has too. */
-const shared = (one: Known | undefined, other: Known): readonly Link[] =>
+const shared = (one: DockerContainer | undefined, other: DockerContainer): readonly Link[] =>
   other.links.filter(
     ({ network }) => network !== "none" && one?.links.some((link) => link.network === network),
   );
 
-function* answer(process: Process, exchange: Exchange): Task {
+function* handleDnsQuery(process: Process, exchange: Exchange): Task {
   const { host } = process;
   const name = textIn(exchange.request, "name");
   const asker = at(host, exchange.connection.client.ip);
-  const near = knownOn(host).flatMap((other) =>
+  const near = loadDockerContainers(host).flatMap((other) =>
     shared(asker, other)
       .filter(({ network }) => !isBuiltIn(network) && isRunning(host, other))
       .filter(({ aliases }) => [other.name, ...aliases].some((one) => one.toLowerCase() === name))
@@ -120,7 +120,7 @@ function* daemon(process: Process): Task {
     // All of 127.0.0.0/8 is the sender's own address by now.
     if (port === DNS && ip === source && dnsFor(at(host, ip)?.links ?? []).servers.length > 0)
       return { ip: host.ip, port: RESOLVER_PORT };
-    const owner = knownOn(host).find(({ links }) => links.some((link) => link.ip === ip));
+    const owner = loadDockerContainers(host).find(({ links }) => links.some((link) => link.ip === ip));
     const home = owner && homeOf(host, owner);
     return home === undefined || home === ip ? undefined : { ip: home, port };
   };
@@ -132,6 +132,6 @@ function* daemon(process: Process): Task {
     const mayLeave = open.some(({ name }) => from.links.some(({ network }) => network === name));
     return mayLeave && (to?.ports.some(({ container }) => container === port) ?? true) ? undefined : DAEMON;
   };
-  process.listen(RESOLVER_PORT, (exchange) => void process.spawn("name", answer(process, exchange)));
+  process.listen(RESOLVER_PORT, (exchange) => void process.spawn("name", handleDnsQuery(process, exchange)));
   yield* new Future<void>(process.kernel);
 }

@@ -10,7 +10,7 @@ import { readCompose, wordsOf } from "./compose-file";
 import { exec, rowOf, turn } from "./containers";
 import { pathOfVolume, removed, statusOf } from "./engine";
 import { imageNamed, pulled } from "./image-commands";
-import { knownOn, type Known } from "./known";
+import { loadDockerContainers, type DockerContainer } from "./known";
 import { bridgeNamed, createBridge, removeBridge } from "./networks";
 import { run } from "./run";
 import { printTable } from "./table";
@@ -20,7 +20,7 @@ import * as plan from "./compose-plan";
 /** What it was made of: when that changes, it is made anew. */
 const HASH = "com.docker.compose.config-hash";
 /** So many seconds a service may take to be healthy. */
-const PATIENCE = 120;
+const HEALTH_TIMEOUT_SECONDS = 120;
 
 interface Job {
   readonly io: ShellIo;
@@ -34,15 +34,15 @@ interface Job {
 const fail = (io: ShellIo, why: string): number => (io.err(`${why}\n`), 1);
 
 /** The project's containers, oldest first; of all services unless some are named. */
-const containersOf = ({ io, project, given }: Job, names = given.rest): readonly Known[] =>
-  knownOn(io.process.host).filter(
+const containersOf = ({ io, project, given }: Job, names = given.rest): readonly DockerContainer[] =>
+  loadDockerContainers(io.process.host).filter(
     ({ labels }) =>
       labels[plan.PROJECT] === project.name &&
       (names.length === 0 || names.includes(labels[plan.SERVICE] ?? "")),
   );
 
 /** Its service is not in the file any more. */
-const isOrphan = ({ project }: Job, { labels }: Known): boolean =>
+const isOrphan = ({ project }: Job, { labels }: DockerContainer): boolean =>
   !project.services.has(labels[plan.SERVICE] ?? "");
 
 const sharedBy = ({ project }: Job, kind: "networks" | "volumes", names: Iterable<string>) =>
@@ -69,7 +69,7 @@ function* awaited(job: Job, name: string, condition: string): Task<string | unde
   const isHealth = condition === "service_healthy";
   if (isHealth && words.length === 0) return `container ${known.name} has no healthcheck configured`;
   const command = kind === "CMD" ? words : ["sh", "-c", words.join(" ")];
-  for (let left = isHealth ? PATIENCE : Infinity; left > 0; left--, yield SECOND) {
+  for (let left = isHealth ? HEALTH_TIMEOUT_SECONDS : Infinity; left > 0; left--, yield SECOND) {
     const { state, exitCode = 0 } = (yield* statusOf(job.cri, known)) ?? {};
     if (state !== "RUNNING")
       return isHealth || exitCode !== 0 ? `container ${known.name} exited (${exitCode})` : undefined;
@@ -146,7 +146,7 @@ function* up(job: Job): Task<number> {
 function* logs(job: Job, follows = job.given.has("follow")): Task<number> {
   const { io, project, given } = job;
   const { host } = io.process;
-  const labelOf = ({ name }: Known): string => name.replace(`${project.name}-`, "");
+  const labelOf = ({ name }: DockerContainer): string => name.replace(`${project.name}-`, "");
   const tail = Number(given.value("tail") ?? Infinity);
   const seen = new Map<string, number>();
   for (; ; yield 100 * MS) {
@@ -163,7 +163,7 @@ function* logs(job: Job, follows = job.given.has("follow")): Task<number> {
   }
 }
 
-function* gone({ io, quiet, cri }: Job, known: Known, said: string): Task {
+function* gone({ io, quiet, cri }: Job, known: DockerContainer, said: string): Task {
   yield* turn(quiet, cri, "stop", [known.name]);
   yield* removed(io, cri, known);
   io.err(` Container ${known.name}  ${said}\n`);

@@ -10,7 +10,7 @@ import { configOf, portProblem, refreshPorts, removed, statusOf } from "./engine
 import { filterOf } from "./filters";
 import { imageNamed, isMadeOf, shortName } from "./image-commands";
 import { idOf, kindNodesOf, NODE_IMAGE } from "./kind-nodes";
-import { keepKnown, knownOn, type Known } from "./known";
+import { saveDockerContainers, loadDockerContainers, type DockerContainer } from "./known";
 import { printTable } from "./table";
 
 /** What docker or podman take. */
@@ -22,8 +22,8 @@ const STOP_FLAGS = `all,a attach checkpoint= checkpoint-dir= cidfile= detach-key
 const RM_FLAGS = "all,a cidfile= depend filter= force,f ignore,i latest link,l time,t= volumes,v";
 
 /** The container that a name or an id stands for. */
-export function knownNamed(io: ShellIo, name: string): Known | undefined {
-  const all = knownOn(io.process.host);
+export function knownNamed(io: ShellIo, name: string): DockerContainer | undefined {
+  const all = loadDockerContainers(io.process.host);
   const found =
     all.find((one) => one.name === name) ?? all.find(({ shown }) => name !== "" && shown.startsWith(name));
   if (found === undefined) io.err(`Error response from daemon: No such container: ${name}\n`);
@@ -31,7 +31,13 @@ export function knownNamed(io: ShellIo, name: string): Known | undefined {
 }
 
 /** Shows what it has written from a line on, and on request what follows until it ends. */
-function* written(io: ShellIo, cri: CriClient, known: Known, from: number, follows: boolean): Task<number> {
+function* written(
+  io: ShellIo,
+  cri: CriClient,
+  known: DockerContainer,
+  from: number,
+  follows: boolean,
+): Task<number> {
   let at = from;
   for (;;) {
     const log = shimsOf(io.process.host).containers.get(known.id)?.logFile;
@@ -45,7 +51,7 @@ function* written(io: ShellIo, cri: CriClient, known: Known, from: number, follo
 }
 
 /** Streams a container's output until it exits. Ctrl+C stops it. */
-export function* shown(io: ShellIo, cri: CriClient, known: Known): Task<number> {
+export function* shown(io: ShellIo, cri: CriClient, known: DockerContainer): Task<number> {
   const { process } = io;
   io.onInterrupt(
     () =>
@@ -75,7 +81,7 @@ export function* list(io: ShellIo, cri: CriClient, args: readonly string[]): Tas
   const given = goFlags(args, PS_FLAGS);
   const { host } = io.process;
   const filters = given.all("filter");
-  const isShown = filterOf<readonly [Known, ContainerStatus]>(filters, {
+  const isShown = filterOf<readonly [DockerContainer, ContainerStatus]>(filters, {
     name: ([{ name }], wanted) => name.includes(wanted.replace(/^\^?\/?|\$$/g, "")),
     id: ([{ shown }], wanted) => shown.startsWith(wanted),
     status: ([, status], wanted) => stateOf(status) === wanted,
@@ -91,7 +97,7 @@ export function* list(io: ShellIo, cri: CriClient, args: readonly string[]): Tas
   const last = given.has("latest") ? 1 : Number(given.value("last") ?? Infinity);
   const isAll = given.has("all") || last < Infinity || filters.some((filter) => filter.startsWith("status="));
   const rows: string[][] = [];
-  for (const known of knownOn(host).toReversed().slice(0, last)) {
+  for (const known of loadDockerContainers(host).toReversed().slice(0, last)) {
     const status = yield* statusOf(cri, known);
     if (status === undefined || (!isAll && status.state !== "RUNNING") || !isShown([known, status])) continue;
     if (given.has("quiet")) {
@@ -111,7 +117,7 @@ export function* list(io: ShellIo, cri: CriClient, args: readonly string[]): Tas
 }
 
 /** A container as `docker ps` shows it. */
-export function rowOf(known: Known, status: ContainerStatus, now: number): string[] {
+export function rowOf(known: DockerContainer, status: ContainerStatus, now: number): string[] {
   const ended =
     status.state === "CREATED"
       ? "Created"
@@ -127,7 +133,7 @@ export function rowOf(known: Known, status: ContainerStatus, now: number): strin
   ];
 }
 
-const portsText = ({ ports }: Known): string =>
+const portsText = ({ ports }: DockerContainer): string =>
   ports.map(({ host, container }) => `0.0.0.0:${host}->${container}/tcp`).join(", ");
 
 function since(time: number): string {
@@ -180,7 +186,7 @@ export function* turn(io: ShellIo, cri: CriClient, verb: string, args: readonly 
  * A runtime starts each container once: what starts again is another one of the same kind.
  * @returns why it does not
  */
-function* again(io: ShellIo, cri: CriClient, known: Known): Task<string | undefined> {
+function* again(io: ShellIo, cri: CriClient, known: DockerContainer): Task<string | undefined> {
   const { host } = io.process;
   const config = configOf(host, known);
   if (config === undefined || (yield* statusOf(cri, known))?.state === "RUNNING") return undefined;
@@ -195,9 +201,9 @@ function* again(io: ShellIo, cri: CriClient, known: Known): Task<string | undefi
   if (!made.ok) return made.error.message;
   yield* cri.call("RemoveContainer", { containerId: known.id });
   yield* cri.call("StartContainer", { containerId: made.value });
-  keepKnown(
+  saveDockerContainers(
     host,
-    knownOn(host).map((one) => (one.id === known.id ? { ...known, id: made.value } : one)),
+    loadDockerContainers(host).map((one) => (one.id === known.id ? { ...known, id: made.value } : one)),
   );
   return undefined;
 }
@@ -205,7 +211,9 @@ function* again(io: ShellIo, cri: CriClient, known: Known): Task<string | undefi
 export function* remove(io: ShellIo, cri: CriClient, args: readonly string[]): Task<number> {
   const given = goFlags(args, RM_FLAGS);
   let code = 0;
-  for (const name of given.has("all") ? knownOn(io.process.host).map((one) => one.name) : given.rest) {
+  for (const name of given.has("all")
+    ? loadDockerContainers(io.process.host).map((one) => one.name)
+    : given.rest) {
     const known = knownNamed(io, name);
     const isBusy =
       known !== undefined && !given.has("force") && (yield* statusOf(cri, known))?.state === "RUNNING";

@@ -5,7 +5,7 @@ import { shimsOf, type ContainerConfig, type ContainerStatus } from "../kit/runt
 import { isRecord, longHash } from "../kit/shared";
 import type { ShellIo } from "../kit/shell";
 import { dnsFor } from "./bridges";
-import { keepKnown, knownOn, type Known, type Port } from "./known";
+import { saveDockerContainers, loadDockerContainers, type DockerContainer, type Port } from "./known";
 
 const RUNTIME = "containerd";
 /** For the steps of builds; `bridges` has the addresses of other containers. */
@@ -32,7 +32,7 @@ export function* runtimeOf(io: ShellIo): Task<CriClient> {
 }
 
 /** A container's runtime configuration. */
-export const configOf = (host: Host, known: Known): ContainerConfig | undefined =>
+export const configOf = (host: Host, known: DockerContainer): ContainerConfig | undefined =>
   shimsOf(host).containers.get(known.id)?.config ?? known.config;
 
 export const VOLUMES = "/var/lib/docker/volumes";
@@ -61,7 +61,7 @@ export const keepNodePorts = ({ disk }: Host, ports: readonly NodePort[]): void 
 /** Requests for a port of the machine go to the container that has it. */
 export function openPorts(host: Host, statuses: ReadonlyMap<string, string>): void {
   host.forwards.clear();
-  for (const { sandboxId, ports } of knownOn(host)) {
+  for (const { sandboxId, ports } of loadDockerContainers(host)) {
     const ip = statuses.get(sandboxId);
     if (ip !== undefined)
       for (const port of ports) host.forwards.set(port.host, { ip, port: port.container });
@@ -83,7 +83,7 @@ export function* refreshPorts(io: ShellIo, cri: CriClient): Task {
 
 /** Why ports of the machine cannot be had: a container that runs has one of them. */
 export function* portProblem(cri: CriClient, host: Host, ports: readonly Port[]): Task<string | undefined> {
-  for (const known of knownOn(host)) {
+  for (const known of loadDockerContainers(host)) {
     const taken = ports.find((port) => known.ports.some((other) => other.host === port.host));
     if (taken !== undefined && (yield* statusOf(cri, known))?.state === "RUNNING")
       return `failed to set up container networking: Bind for 0.0.0.0:${taken.host} failed: port is already allocated`;
@@ -93,7 +93,7 @@ export function* portProblem(cri: CriClient, host: Host, ports: readonly Port[])
 
 /** Forgets those that were to go with their end, and have ended. */
 export function* swept(io: ShellIo, cri: CriClient): Task {
-  for (const known of knownOn(io.process.host))
+  for (const known of loadDockerContainers(io.process.host))
     if (known.passing && (yield* statusOf(cri, known))?.state === "EXITED") yield* removed(io, cri, known);
 }
 
@@ -105,11 +105,11 @@ export function* started(
   {
     hostname,
     ...given
-  }: Pick<Known, "ports" | "links" | "labels" | "command" | "passing"> & {
+  }: Pick<DockerContainer, "ports" | "links" | "labels" | "command" | "passing"> & {
     readonly hostname?: string | undefined;
   },
   starts = true,
-): Task<Known | string> {
+): Task<DockerContainer | string> {
   const shown = longHash(`${host.name} ${host.kernel.now} ${config.name}`, 8);
   const podUid = shown.slice(0, 32);
   const address = given.links[0]?.ip;
@@ -136,32 +136,35 @@ export function* started(
     ...(!starts && { config }),
     ...given,
   };
-  keepKnown(host, [...knownOn(host), known]);
+  saveDockerContainers(host, [...loadDockerContainers(host), known]);
   if (!starts) return known;
   const begun = yield* cri.call("StartContainer", { containerId: made.value });
   return begun.ok ? known : begun.error.message;
 }
 
-export function* statusOf(cri: CriClient, { id }: Pick<Known, "id">): Task<ContainerStatus | undefined> {
+export function* statusOf(
+  cri: CriClient,
+  { id }: Pick<DockerContainer, "id">,
+): Task<ContainerStatus | undefined> {
   const found = yield* cri.call("ContainerStatus", { containerId: id });
   return found.ok ? found.value : undefined;
 }
 
 /** Forgets a container, and all that it had. */
-export function* removed(io: ShellIo, cri: CriClient, known: Known): Task {
+export function* removed(io: ShellIo, cri: CriClient, known: DockerContainer): Task {
   yield* cri.call("RemoveContainer", { containerId: known.id });
   yield* cri.call("StopPodSandbox", { sandboxId: known.sandboxId });
   yield* cri.call("RemovePodSandbox", { sandboxId: known.sandboxId });
   const { host } = io.process;
   for (const { ip } of known.links) host.removeAddress(ip);
-  keepKnown(
+  saveDockerContainers(
     host,
-    knownOn(host).filter(({ id }) => id !== known.id),
+    loadDockerContainers(host).filter(({ id }) => id !== known.id),
   );
   yield* refreshPorts(io, cri);
 }
 
-export const PLAIN: Omit<ContainerConfig, "name" | "image"> = {
+export const DEFAULT_CONTAINER_CONFIG: Omit<ContainerConfig, "name" | "image"> = {
   attempt: 0,
   command: [],
   args: [],

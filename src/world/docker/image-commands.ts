@@ -29,8 +29,8 @@ import {
 import { credentials, type ShellIo } from "../kit/shell";
 import { statusOf } from "./engine";
 import { filterOf } from "./filters";
-import { knownOn, type Known } from "./known";
-import { askLocal, isLocal, isLoopback, refusalAt } from "./local-registry";
+import { loadDockerContainers, type DockerContainer } from "./known";
+import { requestLocalManifest, isLocal, isLoopback, refusalAt } from "./local-registry";
 import { keepLogin, loginAt } from "./logins";
 import { printTable } from "./table";
 
@@ -167,8 +167,8 @@ export function* userOf(
   cri: CriClient,
   image: ImageRecord,
   running: boolean,
-): Task<Known | undefined> {
-  for (const known of knownOn(host)) {
+): Task<DockerContainer | undefined> {
+  for (const known of loadDockerContainers(host)) {
     const status = yield* statusOf(cri, known);
     if (status?.image === image.reference && (!running || status.state === "RUNNING")) return known;
   }
@@ -205,7 +205,7 @@ export function* remove(io: ShellIo, cri: CriClient, args: readonly string[]): T
 /** @returns the image, or why there is none */
 export function* pulled(io: ShellIo, cri: CriClient, name: string): Task<ImageRecord | string> {
   if (isLocal(io, name)) {
-    const found = yield* askLocal(io, name);
+    const found = yield* requestLocalManifest(io, name);
     if (typeof found === "string") return found;
     if (!isImage(found.manifest)) return "manifest invalid";
     loadImage(io.process.host, found.manifest);
@@ -237,7 +237,7 @@ export function* push(io: ShellIo, args: readonly string[]): Task<number> {
   io.out(`The push refers to repository [${repository}]\n`);
   yield 2 * SECOND;
   const isOwn = isLocal(io, image.reference);
-  const answer = isOwn ? yield* askLocal(io, image.reference, image) : undefined;
+  const answer = isOwn ? yield* requestLocalManifest(io, image.reference, image) : undefined;
   if (typeof answer === "string") {
     io.err(`${answer}\n`);
     return 1;

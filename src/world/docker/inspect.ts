@@ -8,7 +8,7 @@ import type { ShellIo } from "../kit/shell";
 import { stateOf } from "./containers";
 import { configOf, statusOf, volumeAt } from "./engine";
 import { imageNamed, inspected, settingsOf, shortName } from "./image-commands";
-import { knownOn, type Known } from "./known";
+import { loadDockerContainers, type DockerContainer } from "./known";
 
 /** What docker's templates have beside Go's own. */
 const DOCKERS: Readonly<Record<string, Fn>> = {
@@ -38,7 +38,7 @@ export function printFound(io: ShellIo, found: readonly object[], template: stri
   }
 }
 
-function* container(io: ShellIo, cri: CriClient, known: Known): Task<object> {
+function* container(io: ShellIo, cri: CriClient, known: DockerContainer): Task<object> {
   const { host } = io.process;
   const status = yield* statusOf(cri, known);
   const config = configOf(host, known);
@@ -85,7 +85,7 @@ export function* inspect(io: ShellIo, cri: CriClient, args: readonly string[]): 
   const given = goFlags(args, "format,f= latest,l platform= size,s type,t=");
   const { host } = io.process;
   for (const name of given.rest) {
-    const known = knownOn(host).find((one) => one.name === name || one.shown.startsWith(name));
+    const known = loadDockerContainers(host).find((one) => one.name === name || one.shown.startsWith(name));
     const image = imageNamed(host, name);
     if (known !== undefined) found.push(yield* container(io, cri, known));
     else if (image !== undefined) found.push(inspected(io, image));

@@ -19,7 +19,7 @@ export interface Port {
 }
 
 /** User settings for a container beyond its runtime configuration. */
-export interface Known {
+export interface DockerContainer {
   /** The runtime's: another after each start. */
   readonly id: string;
   /** The one that people see. It stays. */
@@ -36,14 +36,15 @@ export interface Known {
   readonly config?: ContainerConfig;
 }
 
-const isKnown = (one: unknown): one is Known => isRecord(one) && typeof one["sandboxId"] === "string";
+const isKnown = (one: unknown): one is DockerContainer =>
+  isRecord(one) && typeof one["sandboxId"] === "string";
 
-export function knownOn({ disk }: Host): readonly Known[] {
+export function loadDockerContainers({ disk }: Host): readonly DockerContainer[] {
   const known = disk.read(CONTAINERS);
   return Array.isArray(known) ? known.filter(isKnown) : [];
 }
 
 /** Keeps what is known of containers. */
-export function keepKnown(host: Host, known: readonly Known[]): void {
+export function saveDockerContainers(host: Host, known: readonly DockerContainer[]): void {
   host.disk.write(CONTAINERS, known);
 }

@@ -14,7 +14,13 @@ export const isLocal = (io: ShellIo, reference: string): boolean =>
   LOCAL.test(reference) && (isLoopback(reference) || reference.startsWith(`${io.process.host.ip}:`));
 
 /** @returns the response or an error */
-function* ask(io: ShellIo, registry: string, path: string, auth: string | undefined, sent?: ImageRecord) {
+function* requestRegistry(
+  io: ShellIo,
+  registry: string,
+  path: string,
+  auth: string | undefined,
+  sent?: ImageRecord,
+) {
   const [host = "", port] = registry.split(":");
   const request = {
     url: { scheme: "http", host, port: Number(port), path } as const,
@@ -33,7 +39,7 @@ function* ask(io: ShellIo, registry: string, path: string, auth: string | undefi
 
 /** Why a registry does not take a login. */
 export function* refusalAt(io: ShellIo, registry: string, auth: string): Task<string | undefined> {
-  const answer = yield* ask(io, registry, "/v2/", auth);
+  const answer = yield* requestRegistry(io, registry, "/v2/", auth);
   if (typeof answer === "string") return answer;
   return answer.status === 401
     ? `login attempt to http://${registry}/v2/ failed with status: 401 Unauthorized`
@@ -41,14 +47,14 @@ export function* refusalAt(io: ShellIo, registry: string, auth: string): Task<st
 }
 
 /** Gets or puts an image's manifest. @returns the registry's response or an error message */
-export function* askLocal(
+export function* requestLocalManifest(
   io: ShellIo,
   reference: string,
   sent?: ImageRecord,
 ): Task<{ readonly manifest: unknown } | string> {
   const { host, port, name, tag = "latest" } = LOCAL.exec(reference)?.groups ?? {};
   const auth = loginAt(io, `${host}:${port}`);
-  const answer = yield* ask(io, `${host}:${port}`, `/v2/${name}/manifests/${tag}`, auth, sent);
+  const answer = yield* requestRegistry(io, `${host}:${port}`, `/v2/${name}/manifests/${tag}`, auth, sent);
   if (typeof answer === "string") return answer;
   if (answer.status === 401)
     return auth === undefined ? "no basic auth credentials" : "unauthorized: authentication required";

@@ -16,7 +16,7 @@ import {
 import { knownNamed } from "./containers";
 import { filterOf } from "./filters";
 import { printFound } from "./inspect";
-import { keepKnown, knownOn, type Known } from "./known";
+import { saveDockerContainers, loadDockerContainers, type DockerContainer } from "./known";
 import { printTable } from "./table";
 
 const idOf = ({ name }: Bridge): string => longHash(`network ${name}`, 8);
@@ -24,8 +24,10 @@ const idOf = ({ name }: Bridge): string => longHash(`network ${name}`, 8);
 export const bridgeNamed = (host: Host, name: string): Bridge | undefined =>
   bridgesOn(host).find((one) => one.name === name || (name.length > 2 && idOf(one).startsWith(name)));
 
-const membersOf = (host: Host, { name }: Bridge): readonly Known[] =>
-  knownOn(host).filter((one) => isRunning(host, one) && one.links.some(({ network }) => network === name));
+const membersOf = (host: Host, { name }: Bridge): readonly DockerContainer[] =>
+  loadDockerContainers(host).filter(
+    (one) => isRunning(host, one) && one.links.some(({ network }) => network === name),
+  );
 
 const PRIVATE = /^(?:172\.(?:1[6-9]|2\d|3[01])|192\.168)\.\d{1,3}\.0\/(?:1[6-9]|2[0-4])$/;
 
@@ -81,7 +83,12 @@ export function removeBridge(host: Host, bridge: Bridge): string | undefined {
 }
 
 /** @param aliases undefined: it leaves. @returns why not */
-function connect(host: Host, bridge: Bridge, known: Known, aliases?: readonly string[]): string | undefined {
+function connect(
+  host: Host,
+  bridge: Bridge,
+  known: DockerContainer,
+  aliases?: readonly string[],
+): string | undefined {
   const old = known.links.find(({ network }) => network === bridge.name);
   if (aliases === undefined && old === undefined)
     return `container ${known.shown} is not connected to network ${bridge.name}`;
@@ -96,9 +103,9 @@ function connect(host: Host, bridge: Bridge, known: Known, aliases?: readonly st
   if (old !== undefined && old.ip !== sandbox?.ip) host.removeAddress(old.ip);
   // Switch the running container to the new name server.
   Object.assign(sandbox?.config.dns ?? {}, dnsFor(links));
-  keepKnown(
+  saveDockerContainers(
     host,
-    knownOn(host).map((one) => (one.id === known.id ? { ...one, links } : one)),
+    loadDockerContainers(host).map((one) => (one.id === known.id ? { ...one, links } : one)),
   );
   return undefined;
 }

@@ -6,7 +6,7 @@ import type { ShellIo } from "../kit/shell";
 import { bridgesOn } from "./bridges";
 import { removed, statusOf } from "./engine";
 import { isDangling, shortName, sizeText, userOf } from "./image-commands";
-import { knownOn } from "./known";
+import { loadDockerContainers } from "./known";
 import { removeBridge } from "./networks";
 
 /** Items listed in each command's warning. Anonymous volumes and the build cache are not simulated. */
@@ -25,7 +25,7 @@ export const canPrune = (what: string): boolean => Object.hasOwn(TAKEN, what);
 
 function* containers(io: ShellIo, cri: CriClient): Task {
   const gone: string[] = [];
-  for (const known of knownOn(io.process.host)) {
+  for (const known of loadDockerContainers(io.process.host)) {
     if ((yield* statusOf(cri, known))?.state === "RUNNING") continue;
     yield* removed(io, cri, known);
     gone.push(`${known.shown}\n`);

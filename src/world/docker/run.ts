@@ -8,9 +8,17 @@ import type { ShellIo } from "../kit/shell";
 import { isBuiltIn, linkTo } from "./bridges";
 import { pairsOf } from "./compose-file";
 import { shown } from "./containers";
-import { pathOfVolume, PLAIN, portProblem, refreshPorts, removed, started, statusOf } from "./engine";
+import {
+  pathOfVolume,
+  DEFAULT_CONTAINER_CONFIG,
+  portProblem,
+  refreshPorts,
+  removed,
+  started,
+  statusOf,
+} from "./engine";
 import { imageNamed, pulled } from "./image-commands";
-import { knownOn, type Link, type Port } from "./known";
+import { loadDockerContainers, type Link, type Port } from "./known";
 import { bridgeNamed } from "./networks";
 
 const FLAGS = `detach,d publish-all,P interactive,i tty,t rm read-only publish,p= env,e= env-file= volume,v= mount=
@@ -36,7 +44,7 @@ export function* run(io: ShellIo, cri: CriClient, args: readonly string[], start
     );
     return 125;
   };
-  const all = knownOn(host);
+  const all = loadDockerContainers(host);
   const name = given.value("name") ?? freeName(new Set(all.map((one) => one.name)));
   if (all.some((one) => one.name === name))
     return refuse(
@@ -176,14 +184,14 @@ function configOf(
   const [, amount = "0", unit = ""] = memory;
   const memoryLimit = Number(amount) * (UNITS[unit.toLowerCase()] ?? 1);
   return {
-    ...PLAIN,
+    ...DEFAULT_CONTAINER_CONFIG,
     name,
     image,
     command: entrypoint === undefined ? [] : [entrypoint],
     args: words,
     env: env.map((pair) => ({ name: pair.replace(/=.*/s, ""), value: pair.slice(pair.indexOf("=") + 1) })),
     mounts,
-    resources: { ...PLAIN.resources, memoryLimit },
+    resources: { ...DEFAULT_CONTAINER_CONFIG.resources, memoryLimit },
     stdin: given.has("interactive"),
     stdinOnce: given.has("interactive"),
     tty: given.has("tty"),

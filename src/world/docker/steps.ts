@@ -4,7 +4,7 @@ import { MS, type Task } from "../kit/kernel";
 import { shimsOf } from "../kit/runtime";
 import { matchesWildcards, resolvePath, parseWildcards } from "../kit/shared";
 import { below, commandsOf, parseScript, type Folders, type ShellIo, type Word } from "../kit/shell";
-import { PLAIN, removed, started, statusOf } from "./engine";
+import { DEFAULT_CONTAINER_CONFIG, removed, started, statusOf } from "./engine";
 import { goBuild } from "./go-build";
 import { programsIn } from "./packages";
 import type { Source } from "./sources";
@@ -77,7 +77,14 @@ export function* runStep(io: ShellIo, cri: CriClient, stage: Stage, text: string
   const command = ["/bin/sh", "-c", done + text];
   const env = [...stage.args].flatMap(([name, value]) => (stage.env.has(name) ? [] : [{ name, value }]));
   const user = { uid: 0 };
-  const config = { ...PLAIN, name: `step-${host.kernel.now}`, image: image.reference, command, env, user };
+  const config = {
+    ...DEFAULT_CONTAINER_CONFIG,
+    name: `step-${host.kernel.now}`,
+    image: image.reference,
+    command,
+    env,
+    user,
+  };
   const made = yield* started(cri, host, config, {
     ports: [],
     links: [],

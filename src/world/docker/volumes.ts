@@ -3,7 +3,7 @@ import { longHash, tryGoFlags, type GoFlags } from "../kit/shared";
 import type { ShellIo } from "../kit/shell";
 import { configOf, pathOfVolume, VOLUMES } from "./engine";
 import { printFound } from "./inspect";
-import { knownOn, type Known } from "./known";
+import { loadDockerContainers, type DockerContainer } from "./known";
 import { printTable } from "./table";
 
 const NAME = /^[a-zA-Z0-9][\w.-]+$/;
@@ -12,8 +12,8 @@ const refuse = (io: ShellIo, why: string): number => io.complain(`Error response
 const namesOn = ({ files }: ShellIo): readonly string[] =>
   (files.list(VOLUMES) ?? []).map((one) => one.slice(0, -1));
 
-const usersOf = ({ process: { host } }: ShellIo, name: string): readonly Known[] =>
-  knownOn(host).filter((one) =>
+const usersOf = ({ process: { host } }: ShellIo, name: string): readonly DockerContainer[] =>
+  loadDockerContainers(host).filter((one) =>
     configOf(host, one)?.mounts.some(({ hostPath }) => hostPath === pathOfVolume(name)),
   );
 

@@ -16,13 +16,13 @@ import {
 import { jsonOrText, sha256 } from "../kit/shared";
 import { CONNECT_TIMEOUT, fetchUrl, unixTime } from "../kit/shell";
 import { hello } from "../kit/web-app";
-import { askRedis, command } from "../redis/images";
+import { queryRedis, command } from "../redis/images";
 
 /** What each of the three takes for its part. */
 const PAUSE = 100 * MS;
 /** The course rolls out v0.2 to show what a bad version does: its worker rests eleven times as long. */
 const SLOW_PAUSE = 11 * PAUSE;
-const MOST_BYTES = 4096;
+const MAX_BYTES = 4096;
 
 /** rng does one request after the other: that is the bottleneck which learners are to find. */
 const busyUntil = new WeakMap<Process, Micros>();
@@ -31,7 +31,7 @@ function rng({ path }: ProgramRequest, { process, context }: Call): ProgramRespo
   if (path !== "/" && !/^\/\d+$/.test(path)) return html("<h1>Not Found</h1>\n", 404);
   const done = Math.max(process.now, busyUntil.get(process) ?? 0) + (path === "/" ? 0 : PAUSE);
   busyUntil.set(process, done);
-  const bytes = "".padEnd(Math.min(Number(path.slice(1)), MOST_BYTES), newId(process, "rng"));
+  const bytes = "".padEnd(Math.min(Number(path.slice(1)), MAX_BYTES), newId(process, "rng"));
   return {
     ...plain(path === "/" ? `RNG running on ${context.sandbox.name}\n` : bytes),
     wait: done - process.now,
@@ -50,7 +50,7 @@ const STEP = 10 * SECOND;
 function* watch(call: Call): Task {
   const { process } = call;
   for (; ; yield STEP) {
-    const hashes = Number(yield* askRedis(call, "redis", ["GET", "hashes"]));
+    const hashes = Number(yield* queryRedis(call, "redis", ["GET", "hashes"]));
     const before = readings.get(process)?.slice(-6) ?? [];
     readings.set(process, Number.isNaN(hashes) ? [] : [...before, [process.now, hashes]]);
   }
@@ -86,7 +86,7 @@ function webui({ path }: ProgramRequest, { process }: Call): ProgramResponse {
 function* mine(call: Call): Task<string> {
   const { process, context } = call;
   const names = namesOf(call);
-  function* ask(host: string, path: string, body?: string): Task<string | undefined> {
+  function* callService(host: string, path: string, body?: string): Task<string | undefined> {
     const request = {
       url: { scheme: "http", host, port: 80, path },
       ...(body && { method: "POST", body }),
@@ -98,14 +98,14 @@ function* mine(call: Call): Task<string> {
   for (let [done, due] = [0, 0]; ; done++) {
     if (process.now > due) {
       call.err(`INFO:__main__:${done} units of work done, updating hash counter\n`);
-      if ((yield* askRedis(call, "redis", ["INCRBY", "hashes", String(done)])) === undefined)
+      if ((yield* queryRedis(call, "redis", ["INCRBY", "hashes", String(done)])) === undefined)
         return "redis:6379";
       [done, due] = [0, process.now + SECOND];
     }
     yield pause;
-    const bytes = yield* ask("rng", "/32");
+    const bytes = yield* callService("rng", "/32");
     if (bytes === undefined) return "rng:80";
-    const hash = yield* ask("hasher", "/", bytes);
+    const hash = yield* callService("hasher", "/", bytes);
     if (hash === undefined) return "hasher:80";
     if (hash.startsWith("0")) call.err(`INFO:__main__:Coin found: ${hash.slice(0, 8)}...\n`);
   }

@@ -10,9 +10,9 @@ import { FileError } from "../kit/shell";
 
 const DRIVER = "gpu.example.com";
 /** As many as one slice can hold. */
-const MOST = 128;
+const MAX_DEVICES = 128;
 
-function answer(request: unknown, log: (line: string) => void): DeviceResponse {
+function handleRequest(request: unknown, log: (line: string) => void): DeviceResponse {
   const [method, claim] = [textIn(request, "method"), textIn(request, "claim")];
   const isNew = method === "NodePrepareResources";
   log(`${isNew ? "Prepare" : "Unprepare"}ResourceClaims is called: number of claims: 1`);
@@ -34,7 +34,7 @@ function answer(request: unknown, log: (line: string) => void): DeviceResponse {
 export function* offerGpus(client: RestClient, { process, variables, files, err }: Call): Task {
   const log = (line: string, level: Severity = "I"): void =>
     err(`${klogLine(process.wallTime, level, "driver.go:106", line)}\n`);
-  process.listen(DRIVER_PORT, (exchange) => exchange.respond(answer(exchange.request, log)));
+  process.listen(DRIVER_PORT, (exchange) => exchange.respond(handleRequest(exchange.request, log)));
   try {
     files.write(registrationOf(DRIVER), process.ip);
   } catch (e) {
@@ -43,7 +43,7 @@ export function* offerGpus(client: RestClient, { process, variables, files, err 
   }
   const nodeName = variables.get("NODE_NAME") ?? process.host.name;
   const devices = Array.from(
-    { length: Math.min(Number(variables.get("NUM_DEVICES") ?? 8), MOST) },
+    { length: Math.min(Number(variables.get("NUM_DEVICES") ?? 8), MAX_DEVICES) },
     (_, index) => ({
       name: `gpu-${index}`,
       attributes: {

@@ -1,5 +1,5 @@
 /** Elasticsearch without TLS or authentication. With security enabled, a stand-in runs instead. */
-import { json, JSON_TYPE, later } from "../kit/answers";
+import { json, JSON_TYPE, deferredResponse } from "../kit/answers";
 import { debian, type Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
 import {
@@ -34,7 +34,7 @@ function* nodesOf(call: Call): Task<readonly string[]> {
   return [...new Set([...all, call.process.ip])];
 }
 
-function* answer(asked: ProgramRequest, call: Call, indices: Indices): Task<ProgramResponse> {
+function* handleRequest(asked: ProgramRequest, call: Call, indices: Indices): Task<ProgramResponse> {
   const { path, text, headers } = asked;
   const cluster = { cluster_name: call.variables.get("cluster.name") ?? "docker-cluster" };
   const version = { number: versionOf(call.context, "9.2.2") };
@@ -51,7 +51,7 @@ function* answer(asked: ProgramRequest, call: Call, indices: Indices): Task<Prog
       asked.query,
     );
   if (nodes[0] === call.process.ip)
-    return indices.answer(asked, headers[PASSED] !== undefined || nodes.length > 1);
+    return indices.handle(asked, headers[PASSED] !== undefined || nodes.length > 1);
   const passes = { url: `http://${nodes[0]}:9200${text}`, headers: { ...headers, [PASSED]: "true" } };
   return {
     status: 200,
@@ -73,8 +73,8 @@ const served: Executable = (call) => {
     return standIn(call);
   const indices = new Indices(call.files);
   return standIn(call, (asked) =>
-    later(function* () {
-      const given = yield* answer(asked, call, indices);
+    deferredResponse(function* () {
+      const given = yield* handleRequest(asked, call, indices);
       return asked.path === "/" || asked.query["pretty"] !== undefined ? indented(given) : given;
     }),
   );

@@ -106,7 +106,7 @@ export class Indices {
   }
 
   /** `hasOthers` is true if there are nodes to hold replicas. */
-  answer(asked: ProgramRequest, hasOthers: boolean): ProgramResponse {
+  handle(asked: ProgramRequest, hasOthers: boolean): ProgramResponse {
     const { method, path, query } = asked;
     const [name = "", verb, id] = path.split("/").filter((part) => part !== "");
     const text = bodyOf(asked);

@@ -1,5 +1,5 @@
 /** Kibana as one plain page: the indices of its Elasticsearch, and their newest documents. */
-import { html, json, later, plain } from "../kit/answers";
+import { html, json, deferredResponse, plain } from "../kit/answers";
 import { debian, type Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
 import {
@@ -25,7 +25,7 @@ function serverOf({ variables, files }: Call): string | undefined {
 }
 
 /** Returns undefined if there is no response. */
-function* ask(call: Call, path: string): Task<unknown> {
+function* queryElasticsearch(call: Call, path: string): Task<unknown> {
   const url = parseUrl((serverOf(call) ?? "http://elasticsearch:9200") + path);
   const got = url && (yield* fetchUrl(call.process, { url }, { names: namesOf(call), timeout: 5 * SECOND }));
   return got?.ok === true ? jsonOrText(got.body) : undefined;
@@ -45,14 +45,14 @@ function* discover(
   { path, query: { index = "*", q = "" } }: ProgramRequest,
   call: Call,
 ): Task<ProgramResponse> {
-  const indices = yield* ask(call, "/_cat/indices?format=json");
+  const indices = yield* queryElasticsearch(call, "/_cat/indices?format=json");
   if (indices === undefined) return plain("Kibana server is not ready yet", 503);
   if (path.startsWith("/api/"))
     return path === "/api/status"
       ? json({ status: { overall: { state: "green", level: "available" } } })
       : json({ message: `${path} is not simulated` }, 404);
   const pattern = encodeURIComponent(index || "*");
-  const found = yield* ask(
+  const found = yield* queryElasticsearch(
     call,
     `/${pattern}/_search?size=50&sort=@timestamp:desc&q=${encodeURIComponent(q || "*")}`,
   );
@@ -93,5 +93,5 @@ export const KIBANA: Entry = {
   size: 300 * MIB,
   exposes: [5601],
   anything: (call) =>
-    standIn(call, isPlain(call) ? (asked) => later(() => discover(asked, call)) : undefined),
+    standIn(call, isPlain(call) ? (asked) => deferredResponse(() => discover(asked, call)) : undefined),
 };

@@ -16,7 +16,7 @@ import {
 } from "../kit/api";
 import { InformerFactory, type RestClient } from "../kit/client";
 import { backendsFrom, endpointsOf } from "../kit/endpoints";
-import { ordinary } from "../kit/entry";
+import { behaviorWith } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { MS, SECOND, Signal, type Exchange, type Process, type Task } from "../kit/kernel";
 import { podClient } from "../kit/pod-client";
@@ -24,8 +24,8 @@ import { behave, type Executable } from "../kit/runtime";
 import { compareText } from "../kit/shared";
 import { asHttpRoute } from "./grpc";
 import { provide, remove, XDS_PORT } from "./infrastructure";
-import type { Maker } from "./makers";
-import { tellClass, tellGateway, tellRoute } from "./status";
+import type { GatewayImplementation } from "./makers";
+import { writeClassStatus, writeGatewayStatus, writeRouteStatus } from "./status";
 import type { PortTable } from "./table";
 import { translate, type RouteResult, type Translation } from "./translate";
 
@@ -34,7 +34,7 @@ const PAUSE = 200 * MS;
 const AGAIN = 5 * SECOND;
 
 /** Makes the main program of such a controller. */
-export const gatewayMaker = (maker: Maker): Executable =>
+export const gatewayMaker = (maker: GatewayImplementation): Executable =>
   function* (call) {
     const { process, variables, context } = call;
     const client = podClient(call, maker.service);
@@ -53,12 +53,12 @@ export const gatewayMaker = (maker: Maker): Executable =>
       cpuPerRequest: 100,
       answer: () => plain("ok"),
     } as const;
-    return yield* behave(ordinary({ serving, startup: 300 * MS, memoryBytes: 60 * 1024 * 1024 }), call);
+    return yield* behave(behaviorWith({ serving, startup: 300 * MS, memoryBytes: 60 * 1024 * 1024 }), call);
   };
 
 export class GatewayController {
   readonly #client: RestClient;
-  readonly #maker: Maker;
+  readonly #maker: GatewayImplementation;
   readonly #process: Process;
   readonly #namespace: string;
   /** The Service of a proxy in its own pod: NGINX's first version has that one alone, for the oldest Gateway. */
@@ -68,14 +68,14 @@ export class GatewayController {
   /** Subscribed proxies, by Gateway. */
   readonly #proxies = new Map<string, Set<Exchange>>();
   #tables: Translation["tables"] = new Map();
-  #told = new Map<string, string>();
+  #lastSent = new Map<string, string>();
 
   /** In a mesh, receives each translation and configures the proxies itself. */
   readonly #mesh: ((found: Translation) => void) | undefined;
 
   constructor(
     client: RestClient,
-    maker: Maker,
+    maker: GatewayImplementation,
     namespace: string,
     front: string | undefined,
     mesh?: (found: Translation) => void,
@@ -133,7 +133,7 @@ export class GatewayController {
     for (const one of classes) {
       if (one.spec.controllerName !== controllerName) continue;
       ours.add(one.metadata.name);
-      isDone = (yield* tellClass(client, maker, one)) && isDone;
+      isDone = (yield* writeClassStatus(client, maker, one)) && isDone;
     }
     const wanted = all
       .informer(gateways)
@@ -156,7 +156,7 @@ export class GatewayController {
       secret: (key) => all.informer(secrets).get(key),
     });
     this.#mesh?.(found);
-    this.#tell(front === undefined ? found.tables : new Map([["", [...found.tables.values()].flat()]]));
+    this.#pushTables(front === undefined ? found.tables : new Map([["", [...found.tables.values()].flat()]]));
     const proxies = new Map<string, Service>();
     for (const service of all.informer(services).list()) {
       const owner = maker.ownerOf(service);
@@ -171,15 +171,15 @@ export class GatewayController {
         isDone = (yield* provide(client, maker, gateway, this.#namespace, service)) && isDone;
       const ready = service === undefined ? 0 : this.#ready(service);
       const listeners = found.listeners.get(key) ?? [];
-      isDone = (yield* tellGateway(client, maker, gateway, listeners, service, ready)) && isDone;
+      isDone = (yield* writeGatewayStatus(client, maker, gateway, listeners, service, ready)) && isDone;
     }
     for (const left of proxies.values()) isDone = (yield* remove(client, maker, left)) && isDone;
     const resultsOf = ({ metadata }: { readonly metadata: object }): readonly RouteResult[] =>
       found.routes.filter(({ route }) => route.metadata === metadata);
     for (const route of routes)
-      isDone = (yield* tellRoute(client, httpRoutes, maker, route, resultsOf(route))) && isDone;
+      isDone = (yield* writeRouteStatus(client, httpRoutes, maker, route, resultsOf(route))) && isDone;
     for (const route of calls)
-      isDone = (yield* tellRoute(client, grpcRoutes, maker, route, resultsOf(route))) && isDone;
+      isDone = (yield* writeRouteStatus(client, grpcRoutes, maker, route, resultsOf(route))) && isDone;
     return isDone;
   }
 
@@ -192,15 +192,15 @@ export class GatewayController {
     return endpointsOf(service, port, slices(`${namespace}/${name}`))?.length ?? 0;
   }
 
-  #tell(tables: Translation["tables"]): void {
+  #pushTables(tables: Translation["tables"]): void {
     this.#tables = tables;
-    const told = new Map<string, string>();
+    const sent = new Map<string, string>();
     for (const [key, table] of tables) {
       const text = JSON.stringify(table);
-      told.set(key, text);
-      if (this.#told.get(key) !== text) this.#push(key, table);
+      sent.set(key, text);
+      if (this.#lastSent.get(key) !== text) this.#push(key, table);
     }
-    this.#told = told;
+    this.#lastSent = sent;
   }
 
   #push(gateway: string, table: readonly PortTable[]): void {

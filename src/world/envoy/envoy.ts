@@ -2,7 +2,7 @@
 import { plain } from "../kit/answers";
 import { formatTime, type ServerCertificate } from "../kit/api";
 import { certificateFrom } from "../kit/certificates";
-import { ordinary } from "../kit/entry";
+import { behaviorWith } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import {
@@ -14,7 +14,7 @@ import {
   type LogFormat,
 } from "../kit/runtime";
 import { subscribe } from "../kit/subscribe";
-import { answeredThrough, filtered, redirection } from "./filters";
+import { filterResponseHeaders, filtered, redirection } from "./filters";
 import { bestHost } from "./hosts";
 import { portInside, XDS_PORT } from "./infrastructure";
 import { entryFor, targetOf, type Entry, type PortTable } from "./table";
@@ -28,7 +28,7 @@ export const envoy: Executable = function* (call) {
   const proxy = new Envoy(call);
   call.process.spawn("xds", proxy.follow());
   return yield* behave(
-    ordinary({
+    behaviorWith({
       memoryBytes: 40 * 1024 * 1024,
       startup: 500 * MS,
       voice: proxy.voice,
@@ -36,7 +36,7 @@ export const envoy: Executable = function* (call) {
         ports: [READY_PORT],
         latency: [200, 1 * MS],
         cpuPerRequest: 200,
-        answer: (asked) => proxy.answer(asked),
+        answer: (asked) => proxy.handle(asked),
         certificate: (port) => proxy.certificate(port),
         opens: (open) => proxy.opensWith(open),
       },
@@ -116,7 +116,7 @@ class Envoy {
     return certificateOf(() => this.#tableOf(port));
   }
 
-  answer(asked: ProgramRequest): ProgramResponse {
+  handle(asked: ProgramRequest): ProgramResponse {
     if (asked.port === READY_PORT)
       return this.#tables === undefined ? plain("PRE_INITIALIZING\n", 503) : plain("LIVE\n");
     const table = this.#tableOf(asked.port);
@@ -146,7 +146,7 @@ class Envoy {
         timeout: entry.timeout ?? TIMEOUT,
         connectTimeout: CONNECT,
         headers: { ...headers, "x-forwarded-for": asked.ip, "x-forwarded-proto": scheme },
-        read: (_, answer) => ({ ...answer, headers: answeredThrough(entry, answer.headers ?? {}) }),
+        read: (_, answer) => ({ ...answer, headers: filterResponseHeaders(entry, answer.headers ?? {}) }),
       },
       otherwise: (status) =>
         status === 504

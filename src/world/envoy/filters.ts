@@ -47,7 +47,7 @@ export function filtered(entry: Entry, { text, path, headers }: Request): { text
   return { text: passed + query, headers: sent };
 }
 
-export function answeredThrough({ filters }: Entry, headers: Headers): Headers {
+export function filterResponseHeaders({ filters }: Entry, headers: Headers): Headers {
   return filters.reduce(
     (all, { responseHeaderModifier: change }) => (change === undefined ? all : changed(all, change)),
     headers,

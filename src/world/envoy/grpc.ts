@@ -1,6 +1,6 @@
 /** Converts GRPCRoutes to HTTPRoutes, since gRPC calls are requests for `/service/method`. */
 import type { GrpcMatch, GrpcRoute, HttpRoute, RouteMatch } from "../kit/api";
-import { ordinary } from "../kit/entry";
+import { behaviorWith } from "../kit/entry";
 import { behave, MIB, type ProgramResponse, type ProgramRequest, type Executable } from "../kit/runtime";
 import { at, readJson, textIn } from "../kit/shared";
 
@@ -47,5 +47,5 @@ function echo({ path, request }: ProgramRequest): ProgramResponse {
 /** The server of gRPC that guides route to. */
 export const yages: Executable = (call) => {
   const serving = { ports: [9000], latency: [300, 2000], cpuPerRequest: 300, answer: echo } as const;
-  return behave(ordinary({ serving, memoryBytes: 8 * MIB }), call);
+  return behave(behaviorWith({ serving, memoryBytes: 8 * MIB }), call);
 };

@@ -1,6 +1,6 @@
 import { JSON_TYPE } from "../kit/answers";
 import { parseGoDuration } from "../kit/api";
-import { debian, ordinary, type Entry } from "../kit/entry";
+import { debian, behaviorWith, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import {
   behave,
@@ -44,7 +44,7 @@ const echoBasic: Executable = function* (call: Call) {
     return { status: 200, headers: { ...JSON_TYPE, ...added }, body: JSON.stringify(facts, null, 1), wait };
   };
   const serving = { ports: [3000], latency: [300, 2000], cpuPerRequest: 300, answer } as const;
-  return yield* behave(ordinary({ serving, memoryBytes: 10 * MIB }), call);
+  return yield* behave(behaviorWith({ serving, memoryBytes: 10 * MIB }), call);
 };
 
 /** Runs Envoy for a Gateway or from a configuration file. Other uses get a stand-in. */

@@ -11,7 +11,7 @@ import {
 import { isAlreadyExists, isNotFound, type RestClient } from "../kit/client";
 import type { Task } from "../kit/kernel";
 import type { Result } from "../kit/shared";
-import type { Maker } from "./makers";
+import type { GatewayImplementation } from "./makers";
 
 /** The port from which proxies fetch their configuration. */
 export const XDS_PORT = 18_000;
@@ -19,7 +19,7 @@ export const XDS_PORT = 18_000;
 /** Ports below 1024 are another one inside the pod, which runs without rights. */
 export const portInside = (port: number): number => (port < 1024 ? port + 10_000 : port);
 
-function deploymentOf(maker: Maker, gateway: Gateway, own: string): ApiObject {
+function deploymentOf(maker: GatewayImplementation, gateway: Gateway, own: string): ApiObject {
   const labels = maker.labelsOf(gateway);
   const { metadata } = gateway;
   const env = [{ name: "ENVOY_POD_NAME", valueFrom: { fieldRef: { fieldPath: "metadata.name" } } }];
@@ -58,7 +58,7 @@ function deploymentOf(maker: Maker, gateway: Gateway, own: string): ApiObject {
 }
 
 function serviceOf(
-  maker: Maker,
+  maker: GatewayImplementation,
   gateway: Gateway,
   namespace: string,
 ): ApiObject & { readonly spec: Service["spec"] } {
@@ -88,7 +88,7 @@ const isDone = (result: Result<unknown, Status>): boolean =>
 /** Makes what a Gateway lacks of these, and keeps the ports of its Service. @returns whether all could be written */
 export function* provide(
   client: RestClient,
-  maker: Maker,
+  maker: GatewayImplementation,
   gateway: Gateway,
   own: string,
   known: Service | undefined,
@@ -110,7 +110,11 @@ export function* provide(
 }
 
 /** Takes away what was made for a Gateway that is no more. @returns whether it could */
-export function* remove(client: RestClient, maker: Maker, { metadata }: Service): Task<boolean> {
+export function* remove(
+  client: RestClient,
+  maker: GatewayImplementation,
+  { metadata }: Service,
+): Task<boolean> {
   if (maker.ownOf !== undefined) yield* client.delete(serviceAccounts, metadata.namespace, metadata.name);
   const gone = yield* client.delete(deployments, metadata.namespace, metadata.name);
   return isDone(gone) && isDone(yield* client.delete(services, metadata.namespace, metadata.name));

@@ -1,7 +1,7 @@
 /** Settings that distinguish Gateway API implementations. */
 import { digest, type ApiObject, type Container, type Gateway, type Service } from "../kit/api";
 
-export interface Maker {
+export interface GatewayImplementation {
   /** As GatewayClasses name it. */
   readonly controllerName: string;
   /** What it calls itself when it starts. */
@@ -28,7 +28,7 @@ export interface Maker {
 
 const OWNING = "gateway.envoyproxy.io/owning-gateway-";
 
-export const ENVOY: Maker = {
+export const ENVOY: GatewayImplementation = {
   controllerName: "gateway.envoyproxy.io/gatewayclass-controller",
   title: "Envoy Gateway",
   service: "envoy-gateway",

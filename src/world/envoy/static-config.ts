@@ -2,7 +2,7 @@
 import { plain } from "../kit/answers";
 import { formatTime, readYaml } from "../kit/api";
 import { certificateFrom, selfSigned } from "../kit/certificates";
-import { debian, ordinary, type Entry } from "../kit/entry";
+import { debian, behaviorWith, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { MS, type Process } from "../kit/kernel";
 import {
@@ -144,7 +144,7 @@ export const envoyByFile: Executable = function* (call: Call) {
   const voice = {
     start: () => [`[info][main] [source/server/server.cc:1020] starting main dispatch loop`],
   };
-  return yield* behave(ordinary({ startup: 200 * MS, memoryBytes: 20 * MIB, serving, voice }), call);
+  return yield* behave(behaviorWith({ startup: 200 * MS, memoryBytes: 20 * MIB, serving, voice }), call);
 };
 
 /** The image, and those that others have made of it with a configuration of their own. */

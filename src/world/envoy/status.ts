@@ -19,7 +19,7 @@ import {
 } from "../kit/api";
 import type { RestClient } from "../kit/client";
 import type { Task } from "../kit/kernel";
-import type { Maker } from "./makers";
+import type { GatewayImplementation } from "./makers";
 import type { ListenerResult, RouteResult, Verdict } from "./translate";
 
 type Whole = ApiObject & { readonly status?: unknown };
@@ -47,7 +47,11 @@ function conditions(
 }
 
 /** What holds, in a maker's own words. */
-const worded = ({ words }: Maker, of: string, verdicts: readonly Verdict[]): readonly Verdict[] =>
+const worded = (
+  { words }: GatewayImplementation,
+  of: string,
+  verdicts: readonly Verdict[],
+): readonly Verdict[] =>
   verdicts.map((one) => ({ ...one, message: (one.holds && words?.[`${of} ${one.type}`]) || one.message }));
 
 function* write<T extends Whole>(
@@ -60,7 +64,11 @@ function* write<T extends Whole>(
   return (yield* client.update(def, copyWith(obj, { status }), { subresource: "status" })).ok;
 }
 
-export function* tellClass(client: RestClient, maker: Maker, one: GatewayClass): Task<boolean> {
+export function* writeClassStatus(
+  client: RestClient,
+  maker: GatewayImplementation,
+  one: GatewayClass,
+): Task<boolean> {
   const valid = { type: "Accepted", holds: true, reason: "Accepted", message: "Valid GatewayClass" };
   const { now } = client.process;
   const next = conditions(one.status?.conditions, worded(maker, "class", [valid]), one, now);
@@ -69,9 +77,9 @@ export function* tellClass(client: RestClient, maker: Maker, one: GatewayClass):
 
 const KINDS = ["HTTPRoute", "GRPCRoute"].map((kind) => ({ group: GROUP, kind }));
 
-export function* tellGateway(
+export function* writeGatewayStatus(
   client: RestClient,
-  maker: Maker,
+  maker: GatewayImplementation,
   gateway: Gateway,
   results: readonly ListenerResult[],
   service: Service | undefined,
@@ -125,10 +133,10 @@ function programmed(isAddressed: boolean, ready: number): Verdict {
 }
 
 /** Writes a route's status for this controller's Gateways, preserving other controllers' entries. */
-export function* tellRoute<T extends HttpRoute | GrpcRoute>(
+export function* writeRouteStatus<T extends HttpRoute | GrpcRoute>(
   client: RestClient,
   def: ResourceDefinition<T>,
-  maker: Maker,
+  maker: GatewayImplementation,
   route: T,
   results: readonly RouteResult[],
 ): Task<boolean> {

@@ -1,5 +1,5 @@
 /** A proxy's route table, and request matching against it. */
-import type { Luck } from "../ingress-nginx/choice";
+import type { RandomDraw } from "../ingress-nginx/choice";
 import type { Filter, RouteMatch } from "../kit/api";
 import type { ProgramRequest } from "../kit/runtime";
 import { compareCodePoints, compileExpression, ExpressionError, own } from "../kit/shared";
@@ -106,7 +106,7 @@ function matches(expression: string, text: string): boolean {
 /** One of the targets, by their weights. */
 export function targetOf<T extends Target>(
   { targets }: { readonly targets: readonly T[] },
-  luck: Luck,
+  luck: RandomDraw,
 ): T | undefined {
   const total = targets.reduce((sum, { weight }) => sum + weight, 0);
   if (total === 0) return undefined;

@@ -4,7 +4,7 @@ import { filtered, redirection } from "./filters";
 import { commonHost } from "./hosts";
 import type { Gateway, HttpRoute, Listener, ReferenceGrant } from "../../sim/api/gateway-api";
 import { entryFor, targetOf } from "./table";
-import { translate, type World } from "./translate";
+import { translate, type GatewayInputs } from "./translate";
 
 const meta = (name: string, namespace = "default") => ({
   name,
@@ -26,7 +26,11 @@ const SERVICES: Readonly<Record<string, string>> = {
 
 const http: Listener = { name: "http", port: 80, protocol: "HTTP" };
 
-function world(routes: readonly HttpRoute["spec"][], more: Partial<World> = {}, listeners = [http]): World {
+function world(
+  routes: readonly HttpRoute["spec"][],
+  more: Partial<GatewayInputs> = {},
+  listeners = [http],
+): GatewayInputs {
   const gateway = { metadata: meta("gw"), spec: { gatewayClassName: "x", listeners } } as unknown as Gateway;
   return {
     gateways: [gateway],
@@ -53,7 +57,7 @@ const path = (value: string, type: "Exact" | "PathPrefix" | "RegularExpression" 
 
 /** The address that a request goes to. */
 function ask(
-  given: World,
+  given: GatewayInputs,
   host: string,
   text: string,
   more: { method?: string; headers?: object; luck?: number } = {},
@@ -72,7 +76,7 @@ function ask(
   return target?.addresses === undefined ? 500 : target.addresses[0];
 }
 
-const verdictsOf = (given: World): readonly string[] =>
+const verdictsOf = (given: GatewayInputs): readonly string[] =>
   translate(given).routes.flatMap(({ verdicts }) => verdicts.map(({ type, reason }) => `${type}: ${reason}`));
 
 it.each([
@@ -125,8 +129,11 @@ describe("routes", () => {
 });
 
 describe("what is wrong", () => {
-  const one = (spec: HttpRoute["spec"], more: Partial<World> = {}, listener: Partial<Listener> = {}) =>
-    verdictsOf(world([spec], more, [{ ...http, ...listener }]));
+  const one = (
+    spec: HttpRoute["spec"],
+    more: Partial<GatewayInputs> = {},
+    listener: Partial<Listener> = {},
+  ) => verdictsOf(world([spec], more, [{ ...http, ...listener }]));
   const rules = [{ backendRefs: [to("a")] }];
   const grant = {
     metadata: meta("g", "other"),

@@ -48,7 +48,7 @@ export interface Translation {
   readonly ofServices: ReadonlyMap<string, readonly Entry[]>;
 }
 
-export interface World extends Backends {
+export interface GatewayInputs extends Backends {
   readonly gateways: readonly Gateway[];
   readonly routes: readonly HttpRoute[];
   readonly grants: readonly ReferenceGrant[];
@@ -75,23 +75,23 @@ interface Open {
   attached: number;
 }
 
-export function translate(world: World): Translation {
+export function translate(inputs: GatewayInputs): Translation {
   const open = new Map<string, readonly Open[]>();
-  for (const gateway of world.gateways)
+  for (const gateway of inputs.gateways)
     open.set(
       objectKey(gateway),
-      gateway.spec.listeners.map((listener) => opened(world, gateway, listener)),
+      gateway.spec.listeners.map((listener) => opened(inputs, gateway, listener)),
     );
   const routes: RouteResult[] = [];
   const ofServices = new Map<string, readonly Entry[]>();
-  for (const route of world.routes) {
-    const rules = (route.spec.rules ?? [{}]).map((rule, i) => targetsOf(world, route, rule, i));
+  for (const route of inputs.routes) {
+    const rules = (route.spec.rules ?? [{}]).map((rule, i) => targetsOf(inputs, route, rule, i));
     const problem = rules.map((rule) => rule.problem).find((found) => found !== undefined);
     const targets = rules.map((rule) => rule.targets);
     for (const parent of route.spec.parentRefs ?? []) {
       const key = `${parent.namespace ?? route.metadata.namespace}/${parent.name}`;
       const resolved = problem ?? yes("ResolvedRefs", "Resolved all the Object references for the Route");
-      const service = parent.kind === "Service" && world.isMesh === true ? world.service(key) : undefined;
+      const service = parent.kind === "Service" && inputs.isMesh === true ? inputs.service(key) : undefined;
       if (service !== undefined) {
         const entries = entriesOf(route, "*", targets);
         for (const { port } of service.spec.ports ?? [])
@@ -104,7 +104,7 @@ export function translate(world: World): Translation {
       }
       const listeners = (parent.kind ?? "Gateway") === "Gateway" ? open.get(key) : undefined;
       if (listeners === undefined) continue;
-      const accepted = attach(world, route, parent, listeners, targets);
+      const accepted = attach(inputs, route, parent, listeners, targets);
       routes.push({ route, parent, verdicts: [accepted, resolved] });
     }
   }
@@ -122,7 +122,7 @@ const kindOf = ({ kind }: HttpRoute): string => kind ?? "HTTPRoute";
 const SPOKEN = new Set(["HTTP", "HTTPS"]);
 
 /** A listener, and what its certificate is. */
-function opened(world: World, gateway: Gateway, listener: Listener): Open {
+function opened(inputs: GatewayInputs, gateway: Gateway, listener: Listener): Open {
   const made = { gateway, listener, entries: [], attached: 0 };
   const { protocol, tls, hostname = "*" } = listener;
   if (!SPOKEN.has(protocol)) {
@@ -142,12 +142,12 @@ function opened(world: World, gateway: Gateway, listener: Listener): Open {
   const namespace = reference.namespace ?? own;
   const key = `${namespace}/${reference.name}`;
   const from = { kind: "Gateway", namespace: own };
-  if (!isGranted(world.grants, from, { kind: "Secret", ...reference, namespace }))
+  if (!isGranted(inputs.grants, from, { kind: "Secret", ...reference, namespace }))
     return refused(
       "RefNotPermitted",
       `Certificate ref to secret ${key} not permitted by any ReferenceGrant.`,
     );
-  const text = decodeBase64(world.secret(key)?.data?.["tls.crt"] ?? "");
+  const text = decodeBase64(inputs.secret(key)?.data?.["tls.crt"] ?? "");
   if (!text) return refused("InvalidCertificateRef", `Secret ${key} does not exist.`);
   return { ...made, certificates: [{ host: hostname, text }], problem: undefined };
 }
@@ -171,7 +171,7 @@ function isGranted(
 
 /** Where the requests of a rule go, and the first thing that is wrong with that. */
 function targetsOf(
-  world: World,
+  inputs: GatewayInputs,
   route: HttpRoute,
   { backendRefs = [] }: RouteRule,
   rule: number,
@@ -188,15 +188,15 @@ function targetsOf(
     };
     if (kind !== "Service") return bad("InvalidKind", `kind ${kind} is not supported.`);
     const to = { ...reference, kind, namespace };
-    if (!isGranted(world.grants, { kind: kindOf(route), namespace: own }, to))
+    if (!isGranted(inputs.grants, { kind: kindOf(route), namespace: own }, to))
       return bad(
         "RefNotPermitted",
         `backend ref to ${kind} ${namespace}/${name} not permitted by any ReferenceGrant.`,
       );
-    const service = world.service(`${namespace}/${name}`);
+    const service = inputs.service(`${namespace}/${name}`);
     if (service === undefined) return bad("BackendNotFound", `service ${namespace}/${name} not found.`);
     const isThere = service.spec.ports?.some((p) => p.port === port);
-    const slices = world.slices(`${namespace}/${name}`);
+    const slices = inputs.slices(`${namespace}/${name}`);
     const addresses = isThere === true ? endpointsOf(service, String(port), slices) : undefined;
     if (addresses === undefined)
       return bad("PortNotFound", `TCP Port ${port ?? 0} not found on Service ${namespace}/${name}.`);
@@ -207,7 +207,7 @@ function targetsOf(
 
 /** Attaches a route to the referenced listeners that allow it and share a hostname with it. */
 function attach(
-  world: World,
+  inputs: GatewayInputs,
   route: HttpRoute,
   { sectionName, port }: ParentReference,
   listeners: readonly Open[],
@@ -219,7 +219,7 @@ function attach(
       (port ?? listener.port) === listener.port,
   );
   if (meant.length === 0) return no("Accepted", "NoMatchingParent", "No listeners match this parent ref");
-  const allowed = meant.filter((one) => isAllowed(world, one, route));
+  const allowed = meant.filter((one) => isAllowed(inputs, one, route));
   if (allowed.length === 0) {
     const message = "No listeners included by this parent ref allowed this attachment.";
     return no("Accepted", "NotAllowedByListeners", message);
@@ -240,14 +240,14 @@ function attach(
   return no("Accepted", "NoMatchingListenerHostname", message);
 }
 
-function isAllowed(world: World, { gateway, listener }: Open, route: HttpRoute): boolean {
+function isAllowed(inputs: GatewayInputs, { gateway, listener }: Open, route: HttpRoute): boolean {
   const { metadata } = route;
   const { namespaces, kinds } = listener.allowedRoutes ?? {};
   if (kinds !== undefined && !kinds.some(({ kind }) => kind === kindOf(route))) return false;
   const { from = "Same", selector } = namespaces ?? {};
   if (from === "All") return true;
   if (from === "Same") return metadata.namespace === gateway.metadata.namespace;
-  const labels = world.namespace(metadata.namespace ?? "")?.metadata.labels;
+  const labels = inputs.namespace(metadata.namespace ?? "")?.metadata.labels;
   return from === "Selector" && compileLabelMap(selector?.matchLabels ?? {}).matches(labels);
 }
 

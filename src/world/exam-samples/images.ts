@@ -1,5 +1,5 @@
 /** Sample apps from exam courses: CKAD-exercises, Benjamin Muschko, KodeKloud. */
-import { bodyOf, html, json, JSON_TYPE, later, plain } from "../kit/answers";
+import { bodyOf, html, json, JSON_TYPE, deferredResponse, plain } from "../kit/answers";
 import { formatTime, queryOf } from "../kit/api";
 import { alpine, type Entry } from "../kit/entry";
 import { MINUTE, SECOND, type Micros, type Process, type Task } from "../kit/kernel";
@@ -43,7 +43,7 @@ const loggingIn = (
   login: object,
   say: (wrong?: string) => ProgramResponse,
 ): ProgramResponse =>
-  later(function* () {
+  deferredResponse(function* () {
     const url = { scheme: "http", host, port: 3306, path: "/" } as const;
     const body = JSON.stringify({ ...login, statement: "SELECT 1" });
     const options = { names: namesOf(call), timeout: 10 * SECOND };
@@ -137,9 +137,9 @@ function ambassador({ path }: ProgramRequest, { process }: Call): ProgramRespons
   return { status: 200, headers: JSON_TYPE, body: JSON.stringify(echo) };
 }
 
-const DOINGS = ["logged in", "logged out", "is viewing page1", "is viewing page2", "is viewing page3"];
+const USER_EVENTS = ["logged in", "logged out", "is viewing page1", "is viewing page2", "is viewing page3"];
 /** Every so many lines. */
-const TROUBLES = [
+const FAILURE_EVENTS = [
   [5, "USER5 Failed to Login as the account is locked due to MANY FAILED ATTEMPTS."],
   [8, "USER30 Order failed as the item is OUT OF STOCK."],
 ] as const;
@@ -160,8 +160,8 @@ function* simulateEvents({ process, files, variables, out }: Call): Task<number>
     }
   };
   for (let n = 1; ; n++) {
-    say("INFO", `USER${1 + rng.below(4)} ${DOINGS[rng.below(DOINGS.length)]}`);
-    for (const [every, text] of TROUBLES) if (n % every === 0) say("WARNING", text);
+    say("INFO", `USER${1 + rng.below(4)} ${USER_EVENTS[rng.below(USER_EVENTS.length)]}`);
+    for (const [every, text] of FAILURE_EVENTS) if (n % every === 0) say("WARNING", text);
     yield SECOND;
   }
 }
@@ -201,7 +201,7 @@ function* obstacleTo(call: Call, host: string, port: number): Task<string | unde
 /** Tests a connection to the specified host, for NetworkPolicy labs. */
 function connectivityTest(asked: ProgramRequest, call: Call): ProgramResponse {
   if (asked.path === "/")
-    return later(function* () {
+    return deferredResponse(function* () {
       const { host, port = "" } = queryOf(bodyOf(asked)).query;
       const said =
         host === undefined ? "" : ((yield* obstacleTo(call, host, Number(port) || 80)) ?? "Success!");
@@ -216,7 +216,7 @@ function connectivityTest(asked: ProgramRequest, call: Call): ProgramResponse {
   const sent = readJson(bodyOf(asked));
   const [host, port] = [textIn(sent, "host"), within(sent, "port")];
   if (host === "" || typeof port !== "number") return html("<h1>Internal Server Error</h1>\n", 500);
-  return later(function* () {
+  return deferredResponse(function* () {
     const why = yield* obstacleTo(call, host, port);
     return json({ message: why ?? "Success!", status: why === undefined }, why === undefined ? 200 : 400);
   });

@@ -1,9 +1,15 @@
 /** Sample admission webhooks from courses: one enforces non-root pods, the other checks images. */
-import { answerTo, reviewIn, type Change, type Judgement, type Review } from "../kit/admission-review";
+import {
+  admissionResponse,
+  reviewIn,
+  type Change,
+  type AdmissionDecision,
+  type Review,
+} from "../kit/admission-review";
 import { bodyOf, json, plain } from "../kit/answers";
 import type { ServerCertificate } from "../kit/api";
 import { keyPairAt } from "../kit/certificates";
-import { alpine, ordinary, type Entry } from "../kit/entry";
+import { alpine, behaviorWith, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { MS, type Task } from "../kit/kernel";
 import { slashed } from "../kit/log-formats";
@@ -27,10 +33,10 @@ function serve(
 ): Task<number> {
   const speed = { latency: [300, 2 * MS], cpuPerRequest: 500 } as const;
   const serving = { ...speed, ports: [port], onlyTcp: true, certificate: () => certificate, answer };
-  return behave(ordinary({ serving, voice }), call);
+  return behave(behaviorWith({ serving, voice }), call);
 }
 
-const refusal = (message: string): Judgement => ({ refused: { message, code: 400 } });
+const refusal = (message: string): AdmissionDecision => ({ refused: { message, code: 400 } });
 const setting = (name: string, value: unknown): Change => ({
   op: "add",
   path: `/spec/securityContext/${name}`,
@@ -38,7 +44,7 @@ const setting = (name: string, value: unknown): Change => ({
 });
 
 /** Defaults an unset `runAsNonRoot` to true, unless the pod specifies root as its user. */
-function keptFromRoot({ namespace, resource, object }: Review): Judgement {
+function keptFromRoot({ namespace, resource, object }: Review): AdmissionDecision {
   if (namespace === "kube-system" || namespace === "kube-public" || resource.resource !== "pods") return {};
   const nonRoot = at(object, "spec.securityContext.runAsNonRoot");
   const user = at(object, "spec.securityContext.runAsUser");
@@ -62,7 +68,7 @@ const demo: Executable = function* (call) {
     const review = asked.method === "POST" ? reviewIn(asked) : undefined;
     if (review !== undefined) {
       log("Webhook request handled successfully");
-      return answerTo(review, keptFromRoot(review));
+      return admissionResponse(review, keptFromRoot(review));
     }
     const problem =
       asked.method === "POST"
@@ -97,7 +103,7 @@ function bounce(asked: ProgramRequest, registries: readonly string[] | undefined
     return json({ message: "Bad Request" }, 400);
   const reason = review === undefined ? objection(sent) : objection(review.object, registries);
   if (reason === NO_NAME) return json(reason, 500);
-  if (review !== undefined) return answerTo(review, reason === undefined ? {} : refusal(reason));
+  if (review !== undefined) return admissionResponse(review, reason === undefined ? {} : refusal(reason));
   const status = { allowed: reason === undefined, reason };
   return json({ metadata: { creationTimestamp: null }, spec: {}, status });
 }

@@ -3,7 +3,7 @@ import type { Syscall } from "../kit/runtime";
 import { baseName } from "../kit/shared";
 import { dateText, unixTime } from "../kit/shell";
 
-export interface Seen {
+export interface FalcoEvent {
   readonly syscall: Syscall;
   /** The container's, as crictl has it. */
   readonly id: string;
@@ -14,17 +14,17 @@ export interface Seen {
 }
 
 /** `docker.io/library/nginx`, `latest` */
-function imageOf({ syscall: { container } }: Seen): readonly [string, string] {
+function imageOf({ syscall: { container } }: FalcoEvent): readonly [string, string] {
   const [, name = "", tag = "latest"] = /^(.*?)(?::([^/:]+))?(?:@.*)?$/.exec(container.image) ?? [];
   const parts = name.split("/");
   if (parts.length === 1) return [`docker.io/library/${name}`, tag];
   return [/[.:]|^localhost$/.test(parts[0] ?? "") ? name : `docker.io/${name}`, tag];
 }
 
-const isFile = ({ syscall }: Seen): boolean => syscall.kind === "read" || syscall.kind === "write";
-const programOf = ({ command }: Seen): string => baseName(command.split(" ")[0] ?? "");
+const isFile = ({ syscall }: FalcoEvent): boolean => syscall.kind === "read" || syscall.kind === "write";
+const programOf = ({ command }: FalcoEvent): string => baseName(command.split(" ")[0] ?? "");
 
-const FIELDS: Readonly<Record<string, (seen: Seen) => string | undefined>> = {
+const FIELDS: Readonly<Record<string, (seen: FalcoEvent) => string | undefined>> = {
   "evt.num": () => "1",
   "evt.type": (seen) => seen.syscall.call ?? (isFile(seen) ? "openat" : "execve"),
   "evt.dir": () => "<",
@@ -63,11 +63,11 @@ export const FIELD_NAMES = Object.keys(FIELDS);
 export const isField = (name: string): boolean =>
   Object.hasOwn(FIELDS, name) || /^proc\.(?:aname|acmdline)\[\d+\]$/.test(name);
 
-export const fieldOf = (seen: Seen, name: string): string | undefined =>
+export const fieldOf = (seen: FalcoEvent, name: string): string | undefined =>
   Object.hasOwn(FIELDS, name) ? FIELDS[name]?.(seen) : undefined;
 
 /** An output with its fields filled in. */
-export const told = (seen: Seen, output: string): string =>
+export const formatOutput = (seen: FalcoEvent, output: string): string =>
   output
     .replaceAll("%container.info", "container_id=%container.id container_name=%container.name")
     .replaceAll(/%([a-z][\w.]*[\w](?:\[\d+\])?)/g, (_, name: string) => fieldOf(seen, name) ?? "<NA>");

@@ -21,7 +21,7 @@ import {
   type ShellIo,
   type Tool,
 } from "../kit/shell";
-import { FIELD_NAMES, fieldOf, told, type Seen } from "./event";
+import { FIELD_NAMES, fieldOf, formatOutput, type FalcoEvent } from "./event";
 import { FALCO } from "./files";
 import { readRules, type Rule } from "./rules";
 import { service } from "./units";
@@ -53,8 +53,8 @@ function settingsOf(files: Files): Settings {
   };
 }
 
-function lineOf(seen: Seen, { name, output, priority }: Rule, isJson: boolean): string {
-  const text = `${fieldOf(seen, "evt.time")}: ${priority} ${told(seen, output)}`;
+function lineOf(seen: FalcoEvent, { name, output, priority }: Rule, isJson: boolean): string {
+  const text = `${fieldOf(seen, "evt.time")}: ${priority} ${formatOutput(seen, output)}`;
   if (!isJson) return text;
   return JSON.stringify({ output: text, priority, rule: name, source: "syscall", hostname: "" });
 }
@@ -63,25 +63,25 @@ function lineOf(seen: Seen, { name, output, priority }: Rule, isJson: boolean): 
 const stateOf = (files: Files, { rulesFiles }: Settings): string =>
   [CONFIGURATION, ...rulesFiles].map((path) => files.read(path) ?? "").join("\0");
 
-type Say = (line: string) => void;
+type LineWriter = (line: string) => void;
 
 /** Rules and settings as the files have them: read anew when somebody has changed these. */
-class Judge {
+class RuleEngine {
   readonly #files: Files;
   readonly #cri: CriClient;
   readonly #own: readonly string[] | undefined;
-  readonly #say: Say;
+  readonly #writeLine: LineWriter;
   /** What was started in each container. */
   readonly #running = new Map<string, readonly Syscall[]>();
   #settings: Settings;
   #state: string;
   #rules: readonly Rule[] = [];
 
-  constructor(process: Process, files: Files, own: readonly string[] | undefined, say: Say) {
+  constructor(process: Process, files: Files, own: readonly string[] | undefined, say: LineWriter) {
     this.#files = files;
     this.#cri = new CriClient(process);
     this.#own = own;
-    this.#say = say;
+    this.#writeLine = say;
     this.#settings = settingsOf(this.#files);
     this.#state = stateOf(this.#files, this.#settings);
   }
@@ -103,11 +103,11 @@ class Judge {
     this.#settings = settingsOf(this.#files);
     this.#state = stateOf(this.#files, this.#settings);
     const wrong = this.load();
-    if (wrong !== undefined) this.#say(wrong);
+    if (wrong !== undefined) this.#writeLine(wrong);
   }
 
   /** Who does it, at this instant: the newest program that still runs, else the container's own. */
-  see(syscall: Syscall, now: Micros): Seen {
+  see(syscall: Syscall, now: Micros): FalcoEvent {
     const { sandbox, container } = syscall;
     const key = `${sandbox.podUid} ${container.name}`;
     const others = (this.#running.get(key) ?? []).filter(({ isOver }) => isOver?.() === false);
@@ -118,7 +118,7 @@ class Judge {
   }
 
   /** Reports the first matching rule. */
-  *look(seen: Seen): Task {
+  *evaluate(seen: FalcoEvent): Task {
     const { sandbox, container } = seen.syscall;
     const rule = this.#rules.find(({ holds }) => holds((name) => fieldOf(seen, name)));
     if (rule === undefined) return;
@@ -128,7 +128,7 @@ class Judge {
       known?.find(({ name, attempt }) => name === container.name && attempt === container.attempt) ?? {};
     const { isJson, toOutput, file } = this.#settings;
     const line = lineOf({ ...seen, id }, rule, isJson);
-    if (toOutput) this.#say(line);
+    if (toOutput) this.#writeLine(line);
     if (file !== undefined) this.#files.write(file, `${this.#files.read(file) ?? ""}${line}\n`);
   }
 }
@@ -137,12 +137,12 @@ class Judge {
 function* watch(
   process: Process,
   files: Files,
-  say: Say,
+  say: LineWriter,
   own?: readonly string[],
   time?: Micros,
   asked?: Future<void>,
 ): Task<string | undefined> {
-  const judge = new Judge(process, files, own, say);
+  const judge = new RuleEngine(process, files, own, say);
   const wrong = judge.load();
   if (wrong !== undefined) return wrong;
   say(`Falco version: ${VERSION} (x86_64)`);
@@ -150,10 +150,10 @@ function* watch(
   say("Starting health webserver with threadiness 2, listening on 0.0.0.0:8765");
   say("Enabled event sources: syscall");
   const arrived = new Signal(process.kernel);
-  const waiting: Seen[] = [];
+  const waiting: FalcoEvent[] = [];
   const stop = watchSyscalls(process.host, (syscall) => {
     // A file is opened once, however often it is written then.
-    const isAgain = ({ syscall: one, now }: Seen): boolean =>
+    const isAgain = ({ syscall: one, now }: FalcoEvent): boolean =>
       now === process.now &&
       one.container === syscall.container &&
       one.kind === syscall.kind &&
@@ -169,7 +169,7 @@ function* watch(
       if (waiting.length === 0 && time === undefined) yield* arrived.wait();
       else if (waiting.length === 0) yield* within(arrived.wait(), end - process.now);
       judge.refresh();
-      for (const seen of waiting.splice(0)) yield* judge.look(seen);
+      for (const seen of waiting.splice(0)) yield* judge.evaluate(seen);
     }
   } finally {
     stop();
@@ -228,7 +228,7 @@ export function* falco(io: ShellIo): Task<number> {
   return wrong === undefined ? 0 : 1;
 }
 
-const USUAL_LINE = "%evt.time %container.name %proc.name %evt.dir %evt.type %fd.name";
+const DEFAULT_FORMAT = "%evt.time %container.name %proc.name %evt.dir %evt.type %fd.name";
 
 /** `sysdig -M 30 -p '%evt.time,%proc.name' container.name=web`: prints Falco's events, filtered by one rule. */
 export function* sysdig(io: ShellIo): Task<number> {
@@ -243,7 +243,7 @@ export function* sysdig(io: ShellIo): Task<number> {
     return 0;
   }
   const format = given.value("p") ?? "c";
-  const output = /^c(?:ontainer)?$/.test(format) ? USUAL_LINE : format.replace(/^\*/, "");
+  const output = /^c(?:ontainer)?$/.test(format) ? DEFAULT_FORMAT : format.replace(/^\*/, "");
   const condition = given.rest.join(" ") || "evt.dir = <";
   const rules = JSON.stringify([{ rule: "filter", desc: "filter", condition, output, priority: "NOTICE" }]);
   const files = { ...io.files, read: (path: string) => (path === CONFIGURATION ? "" : rules) };

@@ -9,14 +9,14 @@ import { fetched, KUSTOMIZATIONS, objectsIn, printed } from "../kit/repository";
 import { namesOf, type Call } from "../kit/runtime";
 import { at, bytesOfText, longHash, recordsIn, sha256, textIn } from "../kit/shared";
 import { download } from "../kit/shell";
-import { durationAt, failure, startReconciler, type Outcome } from "./reconcile";
+import { durationAt, failure, startReconciler, type FluxSyncResult } from "./reconcile";
 
 const GIT = definitionOf("source.toolkit.fluxcd.io/v1", "GitRepository", "gitrepositories", true);
 const CHARTS = definitionOf("source.toolkit.fluxcd.io/v1", "HelmRepository", "helmrepositories", true);
 const KUSTOMIZATION = definitionOf("kustomize.toolkit.fluxcd.io/v1", "Kustomization", "kustomizations", true);
 const RELEASE = definitionOf("helm.toolkit.fluxcd.io/v2", "HelmRelease", "helmreleases", true);
 
-const stored = (revision: string): Outcome => ({
+const stored = (revision: string): FluxSyncResult => ({
   ready: "True",
   reason: "Succeeded",
   message: `stored artifact for revision '${revision}'`,
@@ -45,7 +45,7 @@ class Flux {
     this.#call = call;
   }
 
-  *git(source: Custom): Task<Outcome> {
+  *git(source: Custom): Task<FluxSyncResult> {
     const remote = remoteOf(source);
     const problem = yield* fetched(this.#call, remote, remote.top);
     // The simulated GitHub has one commit of each repository, as `git clone` names it.
@@ -54,7 +54,7 @@ class Flux {
     return failure("GitOperationFailed", `${what}: ${problem}`);
   }
 
-  *charts({ spec }: Custom): Task<Outcome> {
+  *charts({ spec }: Custom): Task<FluxSyncResult> {
     const address = `${textIn(spec, "url").replace(/^oci:/, "https:").replace(/\/$/, "")}/index.yaml`;
     const found = yield* download(this.#call.process, namesOf(this.#call), address);
     if ("body" in found && found.status === "200 OK")
@@ -64,7 +64,11 @@ class Flux {
   }
 
   /** The source that an object names, once that has something to give. */
-  *#source(def: ResourceDefinition<Custom>, { metadata }: Custom, ref: unknown): Task<Custom | Outcome> {
+  *#source(
+    def: ResourceDefinition<Custom>,
+    { metadata }: Custom,
+    ref: unknown,
+  ): Task<Custom | FluxSyncResult> {
     const namespace = textIn(ref, "namespace") || metadata.namespace;
     const found = yield* this.#client.get(def, namespace, textIn(ref, "name"), { quiet: true });
     if (found.ok && at(found.value, "status.artifact") !== undefined) return found.value;
@@ -73,7 +77,7 @@ class Flux {
   }
 
   /** The objects of a kustomization: those of its path, as its own fields change them. */
-  *#built({ spec }: Custom, source: Custom): Task<readonly ApiObject[] | Outcome> {
+  *#built({ spec }: Custom, source: Custom): Task<readonly ApiObject[] | FluxSyncResult> {
     const { files } = this.#call;
     const remote = remoteOf(source);
     const problem = yield* fetched(this.#call, remote, remote.top);
@@ -103,7 +107,7 @@ class Flux {
       : objects;
   }
 
-  *kustomize(object: Custom, since: Micros): Task<Outcome> {
+  *kustomize(object: Custom, since: Micros): Task<FluxSyncResult> {
     const source = yield* this.#source(GIT, object, at(object.spec, "sourceRef"));
     if ("ready" in source) return source;
     const objects = yield* this.#built(object, source);
@@ -170,7 +174,7 @@ class Flux {
     }
   }
 
-  *release(object: Custom): Task<Outcome> {
+  *release(object: Custom): Task<FluxSyncResult> {
     const { spec, metadata } = object;
     const source = yield* this.#source(CHARTS, object, at(spec, "chart.spec.sourceRef"));
     if ("ready" in source) return source;

@@ -8,12 +8,12 @@ import { reconcile } from "../kit/reconcile";
 import type { Call } from "../kit/runtime";
 import { at } from "../kit/shared";
 
-const ASKED = "reconcile.fluxcd.io/requestedAt";
+const REQUESTED_AT_ANNOTATION = "reconcile.fluxcd.io/requestedAt";
 const FINALIZER = "finalizers.fluxcd.io";
 const SOON = 3 * SECOND;
 
 /** The `Ready` condition and other status fields after a sync. "Unknown" requeues soon. */
-export interface Outcome {
+export interface FluxSyncResult {
   readonly ready: "True" | "False" | "Unknown";
   readonly reason: string;
   readonly message: string;
@@ -22,7 +22,11 @@ export interface Outcome {
   readonly waits?: true;
 }
 
-export const failure = (reason: string, message: string): Outcome => ({ ready: "False", reason, message });
+export const failure = (reason: string, message: string): FluxSyncResult => ({
+  ready: "False",
+  reason,
+  message,
+});
 
 export const durationAt = ({ spec }: Custom, field: string, usual: Micros): Micros =>
   parseGoDuration(textAt(spec, field, "")) ?? usual;
@@ -30,7 +34,7 @@ export const durationAt = ({ spec }: Custom, field: string, usual: Micros): Micr
 interface FluxKind {
   readonly def: ResourceDefinition<Custom>;
   /** @param since when the syncs began that have ended with "Unknown" so far */
-  readonly sync: (object: Custom, since: Micros) => Task<Outcome>;
+  readonly sync: (object: Custom, since: Micros) => Task<FluxSyncResult>;
   /** Clears away what an object has made. */
   readonly finalize?: (object: Custom) => Task;
 }
@@ -50,7 +54,7 @@ export function startReconciler(client: RestClient, call: Call, { def, sync, fin
     if (!finalizers.includes(FINALIZER))
       return yield* patchObject(client, def, object, { metadata: { finalizers: [...others, FINALIZER] } });
     if (isSuspended) return;
-    const asked = annotations?.[ASKED];
+    const asked = annotations?.[REQUESTED_AT_ANNOTATION];
     const key = `${uid} ${generation} ${asked}`;
     const since = unfinished.get(key) ?? process.now;
     const { ready, reason, message, status, waits } = yield* sync(object, since);

@@ -28,10 +28,10 @@ interface Named {
   readonly namespace: string;
 }
 
-const say = (io: ShellIo, ...lines: readonly string[]): void => io.err(`${lines.join("\n")}\n`);
+const logLines = (io: ShellIo, ...lines: readonly string[]): void => io.err(`${lines.join("\n")}\n`);
 
 function failed(io: ShellIo, why: string): number {
-  say(io, `✗ ${why}`);
+  logLines(io, `✗ ${why}`);
   return 1;
 }
 
@@ -56,7 +56,7 @@ const change = ({ io, of, name, namespace }: Named, patch: object): Task<number>
 /** Waits until the object's current version is reconciled. Prints `done` on success. */
 function* settled(named: Named, done: readonly string[] = []): Task<number> {
   const { io, of } = named;
-  say(io, `◎ waiting for ${of.kind} reconciliation`);
+  logLines(io, `◎ waiting for ${of.kind} reconciliation`);
   for (const end = io.process.now + TIMEOUT; io.process.now < end; yield 2 * SECOND) {
     const object = yield* read(named);
     const ready = readyOf(object);
@@ -67,7 +67,7 @@ function* settled(named: Named, done: readonly string[] = []): Task<number> {
     if (!isSeen || ready === undefined || ready["status"] === "Unknown") continue;
     if (ready["status"] === "False") return failed(io, textIn(ready, "message"));
     const [path, verb] = of.revision;
-    say(io, ...done, `✔ ${verb} revision ${String(at(object, path))}`);
+    logLines(io, ...done, `✔ ${verb} revision ${String(at(object, path))}`);
     return 0;
   }
   return failed(io, "context deadline exceeded");
@@ -94,11 +94,11 @@ function* create(named: Named, given: GoFlags): Task<number> {
     return 0;
   }
   const called = of.kind.endsWith("Repository") ? `${of.kind} source` : of.kind;
-  say(io, `✚ generating ${called}`, `► applying ${called}`);
+  logLines(io, `✚ generating ${called}`, `► applying ${called}`);
   const isNew = (yield* read(named)) === undefined;
   const apply = "kubectl apply --server-side --force-conflicts --field-manager=flux -f - >/dev/null";
   if ((yield* io.run(["sh", "-c", apply], { stdin })) !== 0) return 1;
-  say(io, `✔ ${called} ${isNew ? "created" : "updated"}`);
+  logLines(io, `✔ ${called} ${isNew ? "created" : "updated"}`);
   return yield* settled(named, [`✔ ${of.kind} ${name} is ready`]);
 }
 
@@ -157,56 +157,56 @@ function* controllers(io: ShellIo): Task<boolean> {
       "--timeout=5m",
     ]);
     const isReady = (yield* io.runLine(`${wait} >/dev/null 2>&1`)) === 0;
-    say(io, isReady ? `✔ ${name}: deployment ready` : `✗ ${name}: deployment not ready`);
+    logLines(io, isReady ? `✔ ${name}: deployment ready` : `✗ ${name}: deployment not ready`);
     isWell &&= isReady;
   }
   return isWell;
 }
 
 function* check(io: ShellIo, isBefore: boolean): Task<number> {
-  say(io, "► checking prerequisites");
+  logLines(io, "► checking prerequisites");
   const version = textIn(at(yield* json(io, "version"), "serverVersion"), "gitVersion");
   if (version === "") return failed(io, "Kubernetes API call failed");
-  say(
+  logLines(
     io,
     `✔ Kubernetes ${version.slice(1)} >=1.32.0-0`,
     isBefore ? "✔ prerequisites checks passed" : "► checking controllers",
   );
   if (isBefore) return 0;
   if (!(yield* controllers(io))) return failed(io, "check failed");
-  say(io, "✔ all checks passed");
+  logLines(io, "✔ all checks passed");
   return 0;
 }
 
 function* install(io: ShellIo, isExport: boolean): Task<number> {
   if (isExport) return yield* io.run(["curl", "-sL", MANIFEST]);
-  say(
+  logLines(
     io,
     "✚ generating manifests",
     "✔ manifests build completed",
     `► installing components in ${HOME} namespace`,
   );
   if ((yield* io.runLine(`kubectl apply -f ${MANIFEST} >&2`)) !== 0) return 1;
-  say(io, "◎ verifying installation");
+  logLines(io, "◎ verifying installation");
   if (!(yield* controllers(io))) return failed(io, "install failed");
-  say(io, "✔ install finished");
+  logLines(io, "✔ install finished");
   return 0;
 }
 
 /** What Flux has applied stays: its controllers go first, and nobody heeds the finalizers. */
 function* uninstall(io: ShellIo): Task<number> {
-  say(io, `► deleting components in ${HOME} namespace`);
+  logLines(io, `► deleting components in ${HOME} namespace`);
   if (
     (yield* io.runLine(`kubectl delete deployments --all -n ${HOME} --cascade=foreground >/dev/null`)) !== 0
   )
     return 1;
-  say(io, "► deleting toolkit.fluxcd.io finalizers in all namespaces");
+  logLines(io, "► deleting toolkit.fluxcd.io finalizers in all namespaces");
   for (const of of KINDS)
     for (const [namespace = "", name = ""] of yield* rowsOf(io, of, ["-A"], false))
       yield* change({ io, of, name, namespace }, { metadata: { finalizers: null } });
-  say(io, "► deleting toolkit.fluxcd.io custom resource definitions");
+  logLines(io, "► deleting toolkit.fluxcd.io custom resource definitions");
   const code = yield* io.runLine(`kubectl delete --ignore-not-found -f ${MANIFEST} >/dev/null`);
-  if (code === 0) say(io, "✔ uninstall finished");
+  if (code === 0) logLines(io, "✔ uninstall finished");
   return code;
 }
 
@@ -217,14 +217,14 @@ function* onObject(verb: string, named: Named): Task<number> {
   const where = `${name} in ${namespace} namespace`;
   if (verb === "reconcile") {
     if (at(object, "spec.suspend") === true) return failed(io, "resource is suspended");
-    say(io, `► annotating ${of.kind} ${where}`);
+    logLines(io, `► annotating ${of.kind} ${where}`);
     const annotations = { "reconcile.fluxcd.io/requestedAt": formatTime(io.process.wallTime) };
     if ((yield* change(named, { metadata: { annotations } })) !== 0) return 1;
-    say(io, `✔ ${of.kind} annotated`);
+    logLines(io, `✔ ${of.kind} annotated`);
     return yield* settled(named);
   }
   const stem = verb.replace(/e$/, "");
-  say(io, `► ${stem}ing ${of.words} ${where}`);
+  logLines(io, `► ${stem}ing ${of.words} ${where}`);
   const remove = `${line(["delete", resourceOf(of), name, "-n", namespace, "--wait=false"])} >/dev/null`;
   if (
     (yield* verb === "delete"
@@ -232,7 +232,7 @@ function* onObject(verb: string, named: Named): Task<number> {
       : change(named, { spec: { suspend: verb === "suspend" } })) !== 0
   )
     return 1;
-  say(io, `✔ ${of.words} ${stem}ed`);
+  logLines(io, `✔ ${of.words} ${stem}ed`);
   return verb === "resume" ? yield* settled(named, [`✔ ${of.kind} ${name} reconciliation completed`]) : 0;
 }
 

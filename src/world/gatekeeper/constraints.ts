@@ -64,7 +64,7 @@ export function violationsOf(
   const { modules } = template;
   const input = { review: { ...review, _unstable: { namespace } }, parameters };
   try {
-    const found = new Policy(modules, input, { inventory }).ask(modules[0]?.name ?? "", "violation");
+    const found = new Policy(modules, input, { inventory }).evaluateRule(modules[0]?.name ?? "", "violation");
     return [...partsOf(found)].map(([, violation]) => textIn(violation, "msg"));
   } catch (e) {
     if (!(e instanceof RegoError)) throw e;

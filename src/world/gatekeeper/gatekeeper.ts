@@ -1,5 +1,5 @@
 /** Gatekeeper: creates kinds from templates, mutates and validates writes, and audits existing objects. */
-import type { Judgement, Review } from "../kit/admission-review";
+import type { AdmissionDecision, Review } from "../kit/admission-review";
 import {
   customResourceDefinitions,
   deepEqual,
@@ -38,7 +38,7 @@ const IGNORE = "admission.gatekeeper.sh/ignore";
 const INTERVAL = SECOND;
 const AUDIT = 60 * SECOND;
 /** How many violations a constraint lists. */
-const MOST_LISTED = 20;
+const MAX_LISTED = 20;
 
 /** A template that is in force, and the constraints of its kind. */
 interface Kind {
@@ -166,7 +166,7 @@ export class Gatekeeper implements PolicyEngine {
     return { cluster, namespace };
   }
 
-  judge(path: string, review: Review): Judgement {
+  judge(path: string, review: Review): AdmissionDecision {
     const { object, userInfo, kind } = review;
     if (path.startsWith("/v1/mutate")) return this.#mutate(review);
     if (path.startsWith("/v1/admitlabel")) {
@@ -190,7 +190,7 @@ export class Gatekeeper implements PolicyEngine {
     return { refused: { message: denied.join("\n"), code: 403, reason: "Forbidden" }, warnings };
   }
 
-  #mutate(review: Review): Judgement {
+  #mutate(review: Review): AdmissionDecision {
     const { object } = review;
     if (object === null || this.#isExcluded(review.namespace, "mutation-webhook")) return {};
     const namespace = this.#namespaces.get(review.namespace);
@@ -270,7 +270,7 @@ export class Gatekeeper implements PolicyEngine {
       const status = {
         auditTimestamp: formatTime(this.#client.process.wallTime),
         totalViolations: violations.length,
-        violations: violations.slice(0, MOST_LISTED),
+        violations: violations.slice(0, MAX_LISTED),
       };
       const options = { type: "merge", body: { status }, subresource: "status", quiet: true } as const;
       yield* this.#client.patch(def, undefined, constraint.metadata.name, options);

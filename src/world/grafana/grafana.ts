@@ -1,5 +1,5 @@
 /** Grafana: the admin account, data sources and Prometheus queries. */
-import { json, JSON_TYPE, later, newId, plain } from "../kit/answers";
+import { json, JSON_TYPE, deferredResponse, newId, plain } from "../kit/answers";
 import { decodeBase64, utf8 } from "../kit/api";
 import { SECOND, type Task } from "../kit/kernel";
 import {
@@ -44,7 +44,7 @@ const LINKS = {
 const WRONG = { message: "Invalid username or password", messageId: "password-auth.failed", statusCode: 401 };
 
 const digestOf = (text: string): string => sha256(utf8(text));
-const said = (message: string, status = 200): ProgramResponse => json({ message }, status);
+const messageResponse = (message: string, status = 200): ProgramResponse => json({ message }, status);
 const shown = (...parts: readonly string[]): ProgramResponse => page("Grafana", LINKS, parts);
 
 /** From a variable, the file that one names, or grafana.ini. */
@@ -131,7 +131,7 @@ class Grafana {
     return user.toLowerCase() === this.#admin[0].toLowerCase() && digestOf(password) === this.#admin[1];
   }
 
-  answer(asked: ProgramRequest): ProgramResponse {
+  handle(asked: ProgramRequest): ProgramResponse {
     const { path, headers } = asked;
     const version = versionOf(this.#call.context, "12.3.0");
     if (path === "/api/health") return json({ database: "ok", version });
@@ -156,9 +156,9 @@ class Grafana {
         ? json({ message: "Unauthorized", messageId: "auth.unauthorized", statusCode: 401 }, 401)
         : redirect("/login");
     if (!isAdmin && asked.method !== "GET" && anonymous("org_role") !== "Admin")
-      return said("Permission denied", 403);
-    if (!isAdmin && path === "/api/user") return said("Unauthorized", 401);
-    return isApi ? this.#api(asked) : later(() => this.#page(asked));
+      return messageResponse("Permission denied", 403);
+    if (!isAdmin && path === "/api/user") return messageResponse("Unauthorized", 401);
+    return isApi ? this.#api(asked) : deferredResponse(() => this.#page(asked));
   }
 
   #login(asked: ProgramRequest): ProgramResponse {
@@ -192,28 +192,30 @@ class Grafana {
     if (path === "/api/datasources" && method === "GET") return json(this.#sources);
     const fields = fieldsOf(asked);
     if (path === "/api/datasources" && method === "POST") {
-      if (!fields["name"] || !fields["type"] || !fields["access"]) return said("bad request data", 400);
+      if (!fields["name"] || !fields["type"] || !fields["access"])
+        return messageResponse("bad request data", 400);
       if (this.#sources.some(({ name }) => name === fields["name"]))
-        return said("data source with the same name already exists", 409);
+        return messageResponse("data source with the same name already exists", 409);
       const datasource = this.#add(fields, false);
       return json({ datasource, id: datasource.id, message: "Datasource added", name: datasource.name });
     }
     const [, proxy, by = "id", key, rest] =
       /^\/api\/datasources\/(proxy\/)?(?:(uid|name)\/)?([^/?]+)(.*)$/.exec(text) ?? [];
     const source = this.#sources.find((one) => encodeURIComponent(own(labelsIn(one), by) ?? "") === key);
-    if (key !== undefined && source === undefined) return said("Data source not found", 404);
-    if (source && proxy && method === "GET") return later(() => this.#ask(source, rest ?? ""));
-    if (source && rest === "/health") return later(() => this.#test(source));
+    if (key !== undefined && source === undefined) return messageResponse("Data source not found", 404);
+    if (source && proxy && method === "GET")
+      return deferredResponse(() => this.#queryDataSource(source, rest ?? ""));
+    if (source && rest === "/health") return deferredResponse(() => this.#test(source));
     if (source && rest === "" && method === "GET") return json(source);
     if (source && rest === "" && method === "DELETE") {
-      if (source.readOnly) return said("Cannot delete read-only data source", 403);
+      if (source.readOnly) return messageResponse("Cannot delete read-only data source", 403);
       this.#keep(this.#sources.filter((one) => one !== source));
-      return said("Data source deleted");
+      return messageResponse("Data source deleted");
     }
-    return said(`${method} ${path}: not modelled in Kubarium`, 501);
+    return messageResponse(`${method} ${path}: not modelled in Kubarium`, 501);
   }
 
-  *#ask({ type, url: base }: Source, path: string): Task<ProgramResponse> {
+  *#queryDataSource({ type, url: base }: Source, path: string): Task<ProgramResponse> {
     const failed = (error: string, status: number): ProgramResponse =>
       json({ status: "error", error }, status);
     if (type !== "prometheus")
@@ -233,7 +235,7 @@ class Grafana {
 
   *#query(source: Source, query: string): Task<unknown> {
     return jsonOrText(
-      String((yield* this.#ask(source, `/api/v1/query?query=${encodeURIComponent(query)}`)).body),
+      String((yield* this.#queryDataSource(source, `/api/v1/query?query=${encodeURIComponent(query)}`)).body),
     );
   }
 
@@ -308,7 +310,7 @@ export const grafana: Executable = function* (call) {
   try {
     const [self, port] = [new Grafana(call), portOf(settingOf(call, "server", "http_port"), 3000)];
     call.out(`logger=http.server level=info msg="HTTP Server Listen" address=[::]:${port} protocol=http\n`);
-    return yield* serve(call, [port], 80, (asked) => self.answer(asked));
+    return yield* serve(call, [port], 80, (asked) => self.handle(asked));
   } catch (e) {
     if (!(e instanceof Refusal)) throw e;
     call.err(`Error: Datasource provisioning error: ${e.message}\n`);

@@ -1,6 +1,6 @@
 /** HAProxy: balances requests round-robin from its configured ports to its configured servers. */
 import { html } from "../kit/answers";
-import { debian, ordinary, type Entry } from "../kit/entry";
+import { debian, behaviorWith, type Entry } from "../kit/entry";
 import { MS, type Task } from "../kit/kernel";
 import { behave, MIB, namesOf, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { resolve } from "../kit/shell";
@@ -73,7 +73,7 @@ function* haproxy(call: Call): Task<number> {
   const ports = [...served.keys()].filter((port) => port > 0);
   const serving = { ports, latency: [100, 1 * MS], cpuPerRequest: 100, answer } as const;
   const voice = { start: () => ["[NOTICE]   (1) : Loading success."] };
-  return yield* behave(ordinary({ memoryBytes: 20 * MIB, serving, voice }), call);
+  return yield* behave(behaviorWith({ memoryBytes: 20 * MIB, serving, voice }), call);
 }
 
 export const IMAGES: readonly Entry[] = [

@@ -1,7 +1,7 @@
 /** Hello-world web apps from tutorials. */
 import { html, JSON_TYPE, plain } from "../kit/answers";
 import { formatTime } from "../kit/api";
-import { ordinary, type Entry } from "../kit/entry";
+import { behaviorWith, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { MS } from "../kit/kernel";
 import { slashed } from "../kit/log-formats";
@@ -160,7 +160,7 @@ const httpEcho: Executable = (call) => {
   const voice = {
     start: () => [`${slashed(call.process.wallTime)} [INFO] server is listening on :${port}`],
   };
-  return behave(ordinary({ memoryBytes: 4 * MIB, serving, voice }), call);
+  return behave(behaviorWith({ memoryBytes: 4 * MIB, serving, voice }), call);
 };
 
 /** How many requests each podinfo has had. */

@@ -15,7 +15,7 @@ import { nameOf, type Chart } from "./chart";
 import { DEBUG, manifestText, readManifests, sortManifests, type Hook, type Manifest } from "./manifests";
 import { applyAll, checkOwners, holds, infosOf, removeAll, runHooks, waitForAll } from "./objects";
 import { become, forget, keep, storedChart, storedHook, type Release } from "./releases";
-import { render, type Situation } from "./render";
+import { render, type RenderContext } from "./render";
 import type { Values } from "./values";
 
 export type Event = "install" | "upgrade" | "rollback";
@@ -27,16 +27,16 @@ export interface Rendered {
   readonly notes: string;
 }
 
-type Cluster = Omit<Situation, "release">;
+type ClusterCapabilities = Omit<RenderContext, "release">;
 
 /** Capabilities assumed when no cluster is queried. */
-export const ANY_CLUSTER: Cluster = {
+export const DEFAULT_CAPABILITIES: ClusterCapabilities = {
   version: `v${minorOf(KUBERNETES_VERSION)}.0`,
   serves: (api) =>
     resources.some((one) => [groupVersion(one), `${groupVersion(one)}/${one.kind}`].includes(api)),
 };
 
-function* clusterOf(context: Context): Task<Cluster> {
+function* clusterOf(context: Context): Task<ClusterCapabilities> {
   const { gitVersion } = yield* context.rest.get<{ readonly gitVersion: string }>("/version");
   const all = yield* context.mapper.discovered();
   return {
@@ -48,9 +48,9 @@ function* clusterOf(context: Context): Task<Cluster> {
 }
 
 /** Thrown when a template looks up an object that has not been fetched yet. */
-class Unasked extends Error {}
+class PendingLookup extends Error {}
 /** No chart that somebody means looks up more. */
-const MOST_LOOKUPS = 200;
+const MAX_LOOKUPS = 200;
 
 function* lookUp(
   context: Context,
@@ -75,7 +75,7 @@ export function* renderFor(
   let wanted: readonly string[] = [];
   const recall = (args: readonly string[]): unknown => {
     wanted = args;
-    if (!known.has(args.join(" "))) throw new Unasked();
+    if (!known.has(args.join(" "))) throw new PendingLookup();
     return known.get(args.join(" "));
   };
   const cluster = {
@@ -83,14 +83,14 @@ export function* renderFor(
     skipsSchemas: context.flags.bool("skip-schema-validation"),
     ...(["client", "true"].includes(context.flags.string("dry-run")) ? {} : { lookUp: recall }),
   };
-  while (known.size < MOST_LOOKUPS)
+  while (known.size < MAX_LOOKUPS)
     try {
       return renderRelease(chart, values, cluster, about, event, debugOf(context));
     } catch (e) {
-      if (!(e instanceof Unasked)) throw e;
+      if (!(e instanceof PendingLookup)) throw e;
       known.set(wanted.join(" "), yield* lookUp(context, wanted));
     }
-  throw fail(`a chart may look up ${MOST_LOOKUPS} things here`);
+  throw fail(`a chart may look up ${MAX_LOOKUPS} things here`);
 }
 
 /** With `--debug`, where pages go that are no YAML. */
@@ -107,7 +107,7 @@ export const missingIn = (chart: Chart): readonly unknown[] =>
 export function renderRelease(
   chart: Chart,
   values: Values,
-  cluster: Cluster,
+  cluster: ClusterCapabilities,
   { name, namespace, version }: Pick<Release, "name" | "namespace" | "version">,
   event: Event = "install",
   show?: (text: string) => void,
@@ -213,7 +213,7 @@ export const deadlineOf = (context: Context): number =>
 const FORCING = ["force-conflicts", "force-replace", "force"];
 
 /** Applies a release to the cluster. `before` lists all its earlier revisions. */
-export function* carryOut(
+export function* applyRelease(
   context: Context,
   release: Release,
   hooks: readonly Hook[],

@@ -3,7 +3,7 @@ import { EPOCH_SECONDS, formatMicroTime } from "../kit/api";
 import { SECOND, type Task } from "../kit/kernel";
 import { fail, Failure, waitForObject, type Command, type Context, type Flag } from "../kit/kubectl";
 import {
-  carryOut,
+  applyRelease,
   deadlineOf,
   isAtomic,
   isWaiting,
@@ -21,7 +21,7 @@ import { infosOf, removeAll, runHooks } from "./objects";
 import { become, checkName, forget, historyOf, keep, releasesIn, type Release } from "./releases";
 import { ansic, formatOf, objectsText, printStatus, valuesText } from "./report";
 import { located } from "./repositories";
-import { givenValues, overlay, type Values } from "./values";
+import { readUserValues, overlay, type Values } from "./values";
 
 const TIMEOUT: Flag = { name: "timeout", type: "duration", default: "5m0s", help: "How long to wait." };
 const WAIT = { name: "wait", type: "string", default: "hookOnly", bare: "watcher" } as const;
@@ -119,7 +119,7 @@ function* installRelease(
   checkName(name);
   const chart = yield* chartOf(context, path);
   const last = before.at(-1);
-  const config = yield* givenValues(context);
+  const config = yield* readUserValues(context);
   if (!isDry(context) && !flags.bool("skip-crds")) yield* makeKinds(context, chart);
   const version = (last?.version ?? 0) + 1;
   const rendered = yield* renderFor(context, chart, config, { name, namespace, version });
@@ -137,7 +137,7 @@ function* installRelease(
     const made = yield* context.rest.attempt("POST", "/api/v1/namespaces", { body });
     if (made instanceof Failure && made.status?.reason !== "AlreadyExists") throw made;
   }
-  const work = carryOut(context, release, rendered.hooks, "install", "Install complete", before);
+  const work = applyRelease(context, release, rendered.hooks, "install", "Install complete", before);
   printDone(
     context,
     yield* atomic(context, release, work, "uninstalled", (failed, all) =>
@@ -227,7 +227,7 @@ function* upgradeRelease(
     printDone(context, release);
     return 0;
   }
-  const work = carryOut(context, release, rendered.hooks, "upgrade", "Upgrade complete", before);
+  const work = applyRelease(context, release, rendered.hooks, "upgrade", "Upgrade complete", before);
   const good = before.findLast(({ info }) => ["deployed", "superseded"].includes(info.status)) ?? last;
   const done = yield* atomic(context, release, work, "rolled back", (_, all) => rollBack(context, good, all));
   if (formatOf(context) === "") context.out(`Release "${name}" has been upgraded. Happy Helming!\n`);
@@ -237,7 +237,7 @@ function* upgradeRelease(
 
 /** The values of the revision that follows these. Those of one that has failed count only where none is deployed. */
 export function* valuesAfter(context: Context, before: readonly Release[]): Task<Values> {
-  const given = yield* givenValues(context);
+  const given = yield* readUserValues(context);
   // Without any new ones, those of the last revision stay.
   const { flags } = context;
   const isReused = flags.bool("reuse-values") || flags.bool("reset-then-reuse-values");
@@ -255,7 +255,7 @@ function checkIdle({ info }: Release): void {
 function* rollBack(context: Context, target: Release, before: readonly Release[]): Task {
   const about = { ...target, notes: target.info.notes ?? "", version: (before.at(-1)?.version ?? 0) + 1 };
   const release = newRelease(context, about, "rollback", before[0]);
-  yield* carryOut(
+  yield* applyRelease(
     context,
     release,
     readHooks(target.hooks),

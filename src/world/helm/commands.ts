@@ -2,7 +2,7 @@
 import type { Task } from "../kit/kernel";
 import { fail, Failure, resolvePath, toYaml, type Command, type Context, type Flag } from "../kit/kubectl";
 import { compareText, compileExpression, ExpressionError, type Expression } from "../kit/shared";
-import { ANY_CLUSTER, debugOf, missingIn, renderFor, renderRelease } from "./actions";
+import { DEFAULT_CAPABILITIES, debugOf, missingIn, renderFor, renderRelease } from "./actions";
 import { chartFolder, loadChart } from "./chart";
 import { fetchDependencies } from "./dependencies";
 import { OUTPUT_FLAG, SKIP_KINDS, SOURCE_FLAGS, VALUE_FLAGS } from "./flags";
@@ -20,7 +20,7 @@ import {
 } from "./report";
 import { located } from "./repositories";
 import { newChart } from "./scaffold";
-import { coalesce, givenValues } from "./values";
+import { coalesce, readUserValues } from "./values";
 
 const REVISION_FLAG: Flag = { name: "revision", type: "int", help: "Which revision; 0: the newest." };
 
@@ -61,14 +61,14 @@ export const create: Command = {
 };
 
 /** A cluster as flags describe it. */
-function toldCluster({ flags }: Context): typeof ANY_CLUSTER {
+function capabilitiesFromFlags({ flags }: Context): typeof DEFAULT_CAPABILITIES {
   const version = flags
     .string("kube-version")
     .replace(/^v?(?=.)/, "v")
     .replace(/^v\d+\.\d+$/, "$&.0");
   return {
-    version: version || ANY_CLUSTER.version,
-    serves: (api) => ANY_CLUSTER.serves(api) || flags.strings("api-versions").includes(api),
+    version: version || DEFAULT_CAPABILITIES.version,
+    serves: (api) => DEFAULT_CAPABILITIES.serves(api) || flags.strings("api-versions").includes(api),
     skipsSchemas: flags.bool("skip-schema-validation"),
   };
 }
@@ -112,12 +112,12 @@ export const template: Command = {
       namespace: context.namespace,
       version: 1,
     };
-    const values = yield* givenValues(context);
+    const values = yield* readUserValues(context);
     const event = context.flags.bool("is-upgrade") ? "upgrade" : "install";
     const { manifests, hooks } =
       context.flags.bool("validate") || context.flags.string("dry-run") === "server"
         ? yield* renderFor(context, chart, values, release, event)
-        : renderRelease(chart, values, toldCluster(context), release, event, debugOf(context));
+        : renderRelease(chart, values, capabilitiesFromFlags(context), release, event, debugOf(context));
     const kinds = context.flags.bool("include-crds") && !context.flags.bool("skip-crds") ? chart.kinds : [];
     const wanted = hooks.filter(
       ({ events }) => !context.flags.bool("skip-tests") || !events.includes("test"),
@@ -177,13 +177,13 @@ export const lint: Command = {
 
 function* problemOf(context: Context, path: string): Task<string | undefined> {
   try {
-    const cluster = { ...ANY_CLUSTER, skipsSchemas: context.flags.bool("skip-schema-validation") };
+    const cluster = { ...DEFAULT_CAPABILITIES, skipsSchemas: context.flags.bool("skip-schema-validation") };
     const release = { name: "test-release", namespace: context.namespace, version: 1 };
     const chart = loadChart(context.io, path);
     const missing = missingIn(chart);
     const alone =
       missing.length === 0 ? chart : { ...chart, metadata: { ...chart.metadata, dependencies: [] } };
-    renderRelease(alone, yield* givenValues(context), cluster, release);
+    renderRelease(alone, yield* readUserValues(context), cluster, release);
     if (missing.length === 0) return undefined;
     return `[WARNING] ${path}: chart directory is missing these dependencies: ${missing.join(",")}`;
   } catch (e) {

@@ -29,10 +29,10 @@ function byTitle({ namespace }: Context, manifest: string): ReadonlyMap<string, 
 }
 
 /** Where more lines differ, all are shown as changed: to find the fewest would take long. */
-const MOST_EDITS = 1000;
+const MAX_EDITS = 1000;
 
 function changedLines(from: string, to: string, round: number): string {
-  const parts = diffLines(from, to, { maxEditLength: MOST_EDITS }) ?? [
+  const parts = diffLines(from, to, { maxEditLength: MAX_EDITS }) ?? [
     { added: false, removed: true, value: from },
     { added: true, removed: false, value: to },
   ];

@@ -60,7 +60,7 @@ const LOGIN: readonly Flag[] = [
   PLAIN_HTTP,
 ];
 
-const saying = (name: string, text: (host: string) => string): Command => ({
+const messageCommand = (name: string, text: (host: string) => string): Command => ({
   name,
   summary: "Makes no difference: no registry here asks Helm who it is",
   usage: `registry ${name} HOST`,
@@ -76,7 +76,7 @@ export const registry: Command = {
   summary: "Logs in to registries, and out",
   usage: "registry",
   commands: [
-    saying("login", () => "Login Succeeded"),
-    saying("logout", (host) => `Removing login credentials for ${host}`),
+    messageCommand("login", () => "Login Succeeded"),
+    messageCommand("logout", (host) => `Removing login credentials for ${host}`),
   ],
 };

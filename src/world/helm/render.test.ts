@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { ANY_CLUSTER, renderRelease } from "./actions";
+import { DEFAULT_CAPABILITIES, renderRelease } from "./actions";
 import { inRange } from "./functions/versions";
 import { DEBUG } from "./manifests";
 import { render } from "./render";
@@ -42,10 +42,10 @@ function rendered(chart: Chart): string | undefined {
     IsUpgrade: false,
     Service: "Helm",
   } as const;
-  return render(chart, {}, { release, ...ANY_CLUSTER }).get("t/templates/a.yaml");
+  return render(chart, {}, { release, ...DEFAULT_CAPABILITIES }).get("t/templates/a.yaml");
 }
 
-const attempt = (text: string): unknown => renderRelease(chartOf(text), {}, ANY_CLUSTER, RELEASE);
+const attempt = (text: string): unknown => renderRelease(chartOf(text), {}, DEFAULT_CAPABILITIES, RELEASE);
 
 const at = (place: string, what: string, name = "t/templates/a.yaml"): string =>
   `t/templates/a.yaml:${place}\n  executing "${name}" at <${what}>:\n`;

@@ -15,15 +15,15 @@ import { own } from "../kit/shared";
 import { nameOf, type Chart, type ChartFile } from "./chart";
 import { DATA_FUNCTIONS } from "./functions/data";
 import { FORMAT_FUNCTIONS } from "./functions/formats";
-import { madeFunctions } from "./functions/made";
+import { generatorFunctions } from "./functions/made";
 import { glob, TEXT_FUNCTIONS, textOf } from "./functions/text";
 import { checkValues } from "./schema";
-import { assembled } from "./subcharts";
+import { resolveSubcharts } from "./subcharts";
 import type { Values } from "./values";
 import { HELM_BUILD } from "./version";
 
 /** What templates know beside their chart. */
-export interface Situation {
+export interface RenderContext {
   readonly release: {
     readonly Name: string;
     readonly Namespace: string;
@@ -64,26 +64,26 @@ const REFUSAL = /\{refused: (.*) :refused\}/s;
 const refuse = (message: string): TemplateError => new TemplateError(`{refused: ${message} :refused}`);
 
 /** Templates by their paths, as what they became. @throws TemplateError in Helm's words */
-export function render(chart: Chart, given: Values, situation: Situation): ReadonlyMap<string, string> {
+export function render(chart: Chart, given: Values, situation: RenderContext): ReadonlyMap<string, string> {
   try {
     return new Renderer(situation).render(chart, given);
   } catch (e) {
-    throw e instanceof TemplateError ? new TemplateError(reshaped(e.message)) : e;
+    throw e instanceof TemplateError ? new TemplateError(formatTemplateError(e.message)) : e;
   }
 }
 
 class Renderer {
-  readonly #situation: Situation;
+  readonly #situation: RenderContext;
   readonly #spent = nothingSpent();
   readonly #templates = new Map<string, Template>();
   readonly #functions: Readonly<Record<string, Fn>>;
   readonly #names: ReadonlySet<string>;
 
-  constructor(situation: Situation) {
+  constructor(situation: RenderContext) {
     this.#situation = situation;
     this.#functions = {
       ...withMust({ ...FUNCTIONS, ...TEXT_FUNCTIONS, ...DATA_FUNCTIONS, ...FORMAT_FUNCTIONS }),
-      ...madeFunctions(situation.process),
+      ...generatorFunctions(situation.process),
       fail: ([message]) => {
         throw refuse(textOf(message));
       },
@@ -100,7 +100,7 @@ class Renderer {
 
   render(chart: Chart, given: Values): ReadonlyMap<string, string> {
     const pages: { readonly name: string; readonly data: Values }[] = [];
-    const whole = assembled(chart, given);
+    const whole = resolveSubcharts(chart, given);
     if (this.#situation.skipsSchemas !== true) checkValues(whole, whole.values);
     this.#read(whole, nameOf(chart), withFloats(whole.values), pages);
     return new Map(pages.map(({ name, data }) => [name, this.#run(name, data).replaceAll("<no value>", "")]));
@@ -165,7 +165,7 @@ function chartFields({ metadata }: Chart): Values {
   return { AppVersion: "", Description: "", ...Object.fromEntries(fields) };
 }
 
-function capabilities({ version, serves }: Situation): Values {
+function capabilities({ version, serves }: RenderContext): Values {
   const [major, minor] = version.slice(1).split(".");
   return {
     KubeVersion: { Version: version, GitVersion: version, Major: major, Minor: minor },
@@ -203,7 +203,7 @@ const EXECUTING = /^template: (\S+): executing ("(?:[^"\\]|\\.)*") at <(.*?)>: (
 const ENDLESS = /(rendering template has a nested reference name: \S+)$/;
 
 /** Formats an error like Helm, with each template on separate lines. */
-function reshaped(message: string): string {
+function formatTemplateError(message: string): string {
   const refusal = (REFUSAL.exec(message) ?? ENDLESS.exec(message))?.[1];
   const [, place] = EXECUTING.exec(message) ?? [];
   if (refusal !== undefined) return `execution error at (${place}): ${refusal}`;

@@ -127,7 +127,7 @@ export function versionsOf(io: ProgramIo, argument: string): readonly string[] {
     .map((one) => textOf(one["version"]));
 }
 
-const usualPort = ({ service }: Values): string =>
+const defaultPort = ({ service }: Values): string =>
   textOf((isRecord(service) ? service["port"] : undefined) ?? 80);
 
 /** Puts a chart of a repository on the disk. @returns its folder */
@@ -153,7 +153,7 @@ export function unpack(io: ProgramIo, argument: string, version: string, into = 
       else if (file.name.endsWith("/deployment.yaml"))
         write(
           file.name,
-          file.text.replace("{{ .Values.service.port }}", () => usualPort(values)),
+          file.text.replace("{{ .Values.service.port }}", () => defaultPort(values)),
         );
       else write(file.name, file.name.endsWith("NOTES.txt") ? file.text + OWN : file.text);
     }

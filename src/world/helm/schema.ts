@@ -9,7 +9,7 @@ import type { Values } from "./values";
 /** References that lead further lead round in a circle. */
 const DEEPEST = 50;
 /** No schema that somebody means has more to look at. */
-const MOST_STEPS = 100_000;
+const MAX_STEPS = 100_000;
 
 const kindOf = (value: unknown): string =>
   value === null ? "null" : Array.isArray(value) ? "array" : typeof value;
@@ -69,7 +69,7 @@ function ownProblems(value: unknown, schema: Values): string[] {
 function problemsOf(values: unknown, root: unknown): readonly string[] {
   let steps = 0;
   function check(value: unknown, schema: unknown, path: string, depth: number): string[] {
-    if (!isRecord(schema) || depth > DEEPEST || ++steps > MOST_STEPS) return [];
+    if (!isRecord(schema) || depth > DEEPEST || ++steps > MAX_STEPS) return [];
     const here = (other: unknown): string[] => check(value, other, path, depth + 1);
     const { $ref, allOf, items, additionalProperties } = schema;
     const found = ownProblems(value, schema);
@@ -93,16 +93,16 @@ function problemsOf(values: unknown, root: unknown): readonly string[] {
   return check(withoutFloats(values), root, "", 0);
 }
 
-function complaints(chart: Chart, values: unknown): string {
+function validationErrors(chart: Chart, values: unknown): string {
   const schema = chart.schema === undefined ? true : readJson(chart.schema);
   const found = schema === undefined ? ["values.schema.json is no JSON\n"] : problemsOf(values, schema);
-  const inner = chart.charts.map((one) => complaints(one, isRecord(values) ? values[nameOf(one)] : {}));
+  const inner = chart.charts.map((one) => validationErrors(one, isRecord(values) ? values[nameOf(one)] : {}));
   return (found.length === 0 ? "" : `${nameOf(chart)}:\n${found.join("")}`) + inner.join("");
 }
 
 /** @throws Failure that lists what does not fit, chart by chart */
 export function checkValues(chart: Chart, values: Values): void {
-  const text = complaints(chart, values);
+  const text = validationErrors(chart, values);
   if (text !== "")
     throw fail(`values don't meet the specifications of the schema(s) in the following chart(s):\n${text}`);
 }

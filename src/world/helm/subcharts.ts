@@ -7,7 +7,7 @@ import { textOf } from "./functions/text";
 import { coalesce, overlay, type Values } from "./values";
 
 /** Each alias at each level multiplies them. */
-const MOST_CHARTS = 1000;
+const MAX_CHARTS = 1000;
 
 const mapOf = (value: unknown): Values => (isGoMap(value) ? value : {});
 const keysOf = (path: unknown): string[] => textOf(path).trim().split(".").filter(Boolean);
@@ -37,8 +37,13 @@ function imported({ "import-values": wishes }: Values, values: Values): Values {
 }
 
 /** Keeps only enabled subcharts, once per alias, and nests their values under those names. */
-export function assembled(chart: Chart, given: Values, outerTags?: Values, all = { charts: 0 }): Chart {
-  if (++all.charts > MOST_CHARTS) throw fail(`Kubarium renders up to ${MOST_CHARTS} charts in one`);
+export function resolveSubcharts(
+  chart: Chart,
+  given: Values,
+  outerTags?: Values,
+  all = { charts: 0 },
+): Chart {
+  if (++all.charts > MAX_CHARTS) throw fail(`Kubarium renders up to ${MAX_CHARTS} charts in one`);
   let values = coalesce(chart.values, given);
   const tags = outerTags ?? mapOf(values["tags"]);
   const listed = recordsIn(chart.metadata["dependencies"]);
@@ -49,7 +54,7 @@ export function assembled(chart: Chart, given: Values, outerTags?: Values, all =
       const name = textOf(own(dependency, "alias") ?? nameOf(inner));
       const global = { global: mapOf(values["global"]) };
       const renamed = { ...inner, metadata: { ...inner.metadata, name } };
-      const made = assembled(renamed, overlay(mapOf(own(values, name)), global), tags, all);
+      const made = resolveSubcharts(renamed, overlay(mapOf(own(values, name)), global), tags, all);
       const withIt = { ...values, [name]: made.values };
       if (!isWanted(dependency, withIt, tags)) continue;
       values = overlay(imported(dependency, made.values), withIt);

@@ -18,9 +18,9 @@ export function overlay(lower: Values, upper: Values): Values {
 }
 
 /** Merges user values over defaults. `null` removes a key. */
-export function coalesce(defaults: Values, given: Values): Values {
+export function coalesce(defaults: Values, overrides: Values): Values {
   const made = new Map(Object.entries(defaults));
-  for (const [key, value] of Object.entries(given)) {
+  for (const [key, value] of Object.entries(overrides)) {
     const below = made.get(key);
     if (value === null && made.has(key)) made.delete(key);
     else made.set(key, isGoMap(value) ? coalesce(isGoMap(below) ? below : {}, value) : value);
@@ -101,7 +101,7 @@ export function* fetched(io: ProgramIo, url: string): Task<string> {
 }
 
 /** Reads a command's values files and flags. Later ones take precedence. */
-export function* givenValues({ io, flags }: Context): Task<Values> {
+export function* readUserValues({ io, flags }: Context): Task<Values> {
   const textAt = (file: string): string => {
     const text = io.files.read(resolvePath(io, file));
     if (text === undefined) throw fail(`open ${file}: no such file or directory`);

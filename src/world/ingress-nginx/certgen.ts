@@ -32,12 +32,12 @@ const certgen: Executable = function* (call) {
   return 0;
 };
 
-function say({ err, process }: Call, level: "info" | "fatal", msg: string): void {
+function logJson({ err, process }: Call, level: "info" | "fatal", msg: string): void {
   err(`${JSON.stringify({ level, msg, time: formatTime(process.wallTime) })}\n`);
 }
 
 function fatal(call: Call, text: string): number {
-  say(call, "fatal", text);
+  logJson(call, "fatal", text);
   return 1;
 }
 
@@ -48,11 +48,11 @@ function* create(call: Call, client: RestClient): Task<number> {
   const [namespace, name] = [flag(call, "namespace"), flag(call, "secret-name")];
   const known = yield* client.get(secrets, namespace, name);
   if (known.ok) {
-    say(call, "info", "secret already exists");
+    logJson(call, "info", "secret already exists");
     return 0;
   }
   if (!isNotFound(known.error)) return fatal(call, `error getting secret: ${known.error.message}`);
-  say(call, "info", "creating new secret");
+  logJson(call, "info", "creating new secret");
   const authority = makeAuthority(`nil1 ${namespace}/${name}`);
   const dns = flag(call, "host").split(",");
   const pair = issue(authority, [["O", "nil2"]], ["server auth"], { ...NO_NAMES, dns });
@@ -90,7 +90,7 @@ function* patch(call: Call, client: RestClient): Task<number> {
     const written = yield* client.update(def, { ...found.value, webhooks });
     if (!written.ok) return fatal(call, `failed patching webhook: ${messageOf(written.error)}`);
   }
-  say(call, "info", "Patched hook(s)");
+  logJson(call, "info", "Patched hook(s)");
   return 0;
 }
 

@@ -46,16 +46,16 @@ function ingress(
 }
 
 /** Returns `service path`, a redirect or `404`. `randomValue` is the canary draw out of 100. */
-function ask(
+function routeRequest(
   ingresses: readonly Ingress[],
   url: string,
   headers: Readonly<Record<string, string>> = {},
-  luck = 0,
+  randomValue = 0,
 ): string {
   const [, scheme = "http", host = "", text = "/"] = /^(?:(https?):\/\/)?([^/]*)(\/.*)?$/.exec(url) ?? [];
   const path = text.replace(/\?.*/, "");
   const asked = { path, text, headers: { host, ...headers } };
-  const choice = choose(serversOf(ingresses), asked, scheme as "http", { below: () => luck });
+  const choice = choose(serversOf(ingresses), asked, scheme as "http", { below: () => randomValue });
   if (choice.kind === "nobody") return "404";
   if (choice.kind === "redirect") return `${choice.status} ${choice.to}`;
   return `${upstreamName(choice.backend).replace(/^default-(.*)-80$/, "$1")} ${choice.path}`;
@@ -69,7 +69,7 @@ describe("an exact path goes before the same one as a prefix", () => {
     ["before it", [ingress("a", [exact, prefix])]],
     ["in a younger Ingress", [ingress("a", [prefix]), ingress("a", [exact])]],
   ])("%s", (_where, rules) => {
-    expect(["a/foo", "a/foo/", "a/foo/bar"].map((url) => ask(rules, url))).toEqual([
+    expect(["a/foo", "a/foo/", "a/foo/bar"].map((url) => routeRequest(rules, url))).toEqual([
       "exact /foo",
       "prefix /foo/",
       "prefix /foo/bar",
@@ -92,7 +92,7 @@ describe("hosts", () => {
     ["10.0.0.1/any", "any /any"],
     ["other/", "404"],
     ["a.example/any", "a /any"],
-  ])("%s → %s", (url, expected) => expect(ask(rules, url)).toBe(expected));
+  ])("%s → %s", (url, expected) => expect(routeRequest(rules, url)).toBe(expected));
 });
 
 describe("paths", () => {
@@ -118,7 +118,7 @@ describe("paths", () => {
     ["s/version", "literal /version"],
     ["t/", "404"],
     ["t/foobar", "404"],
-  ])("%s → %s", (url, expected) => expect(ask(rules, url)).toBe(expected));
+  ])("%s → %s", (url, expected) => expect(routeRequest(rules, url)).toBe(expected));
 });
 
 describe("annotations", () => {
@@ -132,18 +132,18 @@ describe("annotations", () => {
     const rules = [
       ingress("s", [[path, "web", "ImplementationSpecific"]], { annotations: { "rewrite-target": target } }),
     ];
-    expect(ask(rules, url)).toBe(expected);
+    expect(routeRequest(rules, url)).toBe(expected);
   });
 
   it("sends to HTTPS where a host has TLS, unless told otherwise", () => {
     const rules = (annotations: Given["annotations"] = {}) => [
       ingress("s", [["/", "web"]], { annotations, tls: ["s"] }),
     ];
-    expect(ask(rules(), "s/x?y")).toBe("308 https://s/x?y");
-    expect(ask(rules(), "https://s/x")).toBe("web /x");
-    expect(ask(rules({ "ssl-redirect": "false" }), "s/x")).toBe("web /x");
+    expect(routeRequest(rules(), "s/x?y")).toBe("308 https://s/x?y");
+    expect(routeRequest(rules(), "https://s/x")).toBe("web /x");
+    expect(routeRequest(rules({ "ssl-redirect": "false" }), "s/x")).toBe("web /x");
     const forced = [ingress("s", [["/", "web"]], { annotations: { "force-ssl-redirect": "true" } })];
-    expect(ask(forced, "s/")).toBe("308 https://s/");
+    expect(routeRequest(forced, "s/")).toBe("308 https://s/");
   });
 
   it("gives canaries what their weight, a header or a cookie says", () => {
@@ -152,25 +152,36 @@ describe("annotations", () => {
       ingress("s", [["/", "new"]], { annotations: { canary: "true", ...annotations } }),
     ];
     const weighed = canary({ "canary-weight": "30" });
-    expect([ask(weighed, "s", {}, 29), ask(weighed, "s", {}, 30)]).toEqual(["new /", "old /"]);
+    expect([routeRequest(weighed, "s", {}, 29), routeRequest(weighed, "s", {}, 30)]).toEqual([
+      "new /",
+      "old /",
+    ]);
     const header = canary({ "canary-by-header": "X-New" });
-    const answers = ["always", "never", "yes"].map((value) => ask(header, "s", { "x-new": value }));
+    const answers = ["always", "never", "yes"].map((value) => routeRequest(header, "s", { "x-new": value }));
     expect(answers).toEqual(["new /", "old /", "old /"]);
     const valued = canary({ "canary-by-header": "X-New", "canary-by-header-value": "yes" });
-    expect(ask(valued, "s", { "x-new": "yes" })).toBe("new /");
-    expect(ask(canary({ "canary-by-cookie": "new" }), "s", { cookie: "a=b; new=always" })).toBe("new /");
-    expect(ask([canary({})[1] as Ingress], "s")).toBe("404");
+    expect(routeRequest(valued, "s", { "x-new": "yes" })).toBe("new /");
+    expect(routeRequest(canary({ "canary-by-cookie": "new" }), "s", { cookie: "a=b; new=always" })).toBe(
+      "new /",
+    );
+    expect(routeRequest([canary({})[1] as Ingress], "s")).toBe("404");
   });
 });
 
 describe("what nobody has a rule for", () => {
   it("goes to an Ingress's own default backend", () => {
-    expect(ask([ingress("", [], { fallback: "all" })], "x/y")).toBe("all /y");
+    expect(routeRequest([ingress("", [], { fallback: "all" })], "x/y")).toBe("all /y");
     const rules = [ingress("s", [["/a", "a"]], { fallback: "rest" })];
-    expect([ask(rules, "s/a"), ask(rules, "s/b"), ask(rules, "t/b")]).toEqual(["a /a", "rest /b", "404"]);
+    expect([routeRequest(rules, "s/a"), routeRequest(rules, "s/b"), routeRequest(rules, "t/b")]).toEqual([
+      "a /a",
+      "rest /b",
+      "404",
+    ]);
   });
 
   it("of two that want one place the older has it", () => {
-    expect(ask([ingress("s", [["/", "first"]]), ingress("s", [["/", "second"]])], "s")).toBe("first /");
+    expect(routeRequest([ingress("s", [["/", "first"]]), ingress("s", [["/", "second"]])], "s")).toBe(
+      "first /",
+    );
   });
 });

@@ -4,7 +4,7 @@ import { compileExpression, ExpressionError, type Expression } from "../kit/shar
 import type { Rules } from "./annotations";
 import { ANY_HOST, type Backend, type Canary, type Location, type Server } from "./servers";
 
-export type Choice =
+export type RoutingDecision =
   | { readonly kind: "redirect"; readonly status: number; readonly to: string }
   /** Nobody has a rule for it. */
   | { readonly kind: "nobody" }
@@ -20,7 +20,7 @@ export type Choice =
 
 type Request = Pick<ProgramRequest, "path" | "text" | "headers">;
 
-export interface Luck {
+export interface RandomDraw {
   /** A number from 0 to below `limit`. */
   below(limit: number): number;
 }
@@ -51,11 +51,11 @@ const fits = ({ kind, path: wanted }: Location, path: string): boolean =>
 
 /** Expressions are read once; one that makes no sense fits nothing. */
 const expressions = new Map<string, Expression | undefined>();
-const MOST_EXPRESSIONS = 1000;
+const MAX_EXPRESSIONS = 1000;
 
 function expressionOf(path: string): Expression | undefined {
   if (expressions.has(path)) return expressions.get(path);
-  if (expressions.size >= MOST_EXPRESSIONS) expressions.clear();
+  if (expressions.size >= MAX_EXPRESSIONS) expressions.clear();
   let read: Expression | undefined;
   try {
     read = compileExpression(`^${path}`, true);
@@ -70,8 +70,8 @@ export function choose(
   servers: readonly Server[],
   asked: Request,
   scheme: "http" | "https",
-  luck: Luck,
-): Choice {
+  draw: RandomDraw,
+): RoutingDecision {
   const host = asked.headers["host"] ?? "";
   const server = serverFor(servers, host);
   const location = server && locationFor(server, asked.path);
@@ -84,7 +84,7 @@ export function choose(
   if (rules.appRoot !== undefined && asked.path === "/")
     return { kind: "redirect", status: 302, to: `${scheme}://${host}${rules.appRoot}` };
   const canary = location.canaries[0];
-  const taken = canary !== undefined && isTaken(canary, asked.headers, luck);
+  const taken = canary !== undefined && isTaken(canary, asked.headers, draw);
   return {
     kind: "pass",
     location,
@@ -95,7 +95,7 @@ export function choose(
 }
 
 /** Canary precedence: header, then cookie, then weight. */
-function isTaken({ rules }: Canary, headers: Request["headers"], luck: Luck): boolean {
+function isTaken({ rules }: Canary, headers: Request["headers"], draw: RandomDraw): boolean {
   const { header, headerValue, cookie, weight, weightTotal } = rules;
   const given = header === undefined ? undefined : headers[header];
   if (headerValue === undefined) {
@@ -105,7 +105,7 @@ function isTaken({ rules }: Canary, headers: Request["headers"], luck: Luck): bo
   const cookies = cookie === undefined ? [] : (headers["cookie"] ?? "").split(/;\s*/);
   if (cookies.includes(`${cookie}=always`)) return true;
   if (cookies.includes(`${cookie}=never`)) return false;
-  return weight > 0 && luck.below(weightTotal) < weight;
+  return weight > 0 && draw.below(weightTotal) < weight;
 }
 
 /** Replaces the whole path with `rewrite-target`, keeping the query. */

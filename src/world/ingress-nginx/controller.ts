@@ -53,7 +53,7 @@ export const upstreamName = ({ namespace, service, port }: Backend): string =>
   `${namespace}-${service}-${port}`;
 
 /** Maps each warning to its upstream source location. */
-type Complaints = Map<string, string>;
+type Warnings = Map<string, string>;
 
 export interface ControllerOptions extends ClassOptions {
   readonly namespace: string;
@@ -87,7 +87,7 @@ export class Controller {
   /** What is in force but for the addresses: these change without a reload. */
   #loaded = "";
   /** Each warning is logged once, until it changes. */
-  #complaints: Complaints = new Map();
+  #warnings: Warnings = new Map();
 
   constructor(client: RestClient, options: ControllerOptions) {
     const { process } = client;
@@ -184,8 +184,8 @@ export class Controller {
     const certificates = this.#certificates(servers, complaints);
     const passwords = this.#passwords(servers, complaints);
     for (const [text, where] of complaints)
-      if (!this.#complaints.has(text) && other === undefined) klog(this.#process, "W", where, text);
-    this.#complaints = complaints;
+      if (!this.#warnings.has(text) && other === undefined) klog(this.#process, "W", where, text);
+    this.#warnings = complaints;
     const loaded = JSON.stringify(servers);
     if (loaded !== this.#loaded) {
       this.#reload(loaded);
@@ -209,7 +209,7 @@ export class Controller {
     return Object.fromEntries(given.map(([header, value]) => [header.toLowerCase(), value]));
   }
 
-  #passwords(servers: readonly Server[], complaints: Complaints): ReadonlyMap<string, string> {
+  #passwords(servers: readonly Server[], complaints: Warnings): ReadonlyMap<string, string> {
     const found = new Map<string, string>();
     for (const { ingress, rules } of servers.flatMap(({ locations }) => locations)) {
       if (rules.auth === undefined) continue;
@@ -226,7 +226,7 @@ export class Controller {
     return found;
   }
 
-  #certificates(servers: readonly Server[], complaints: Complaints): ReadonlyMap<string, ServerCertificate> {
+  #certificates(servers: readonly Server[], complaints: Warnings): ReadonlyMap<string, ServerCertificate> {
     const found = new Map<string, ServerCertificate>();
     for (const { host, tls } of servers) {
       if (!tls) continue;
@@ -255,7 +255,7 @@ export class Controller {
     this.#recorder.event(self, "Normal", "RELOAD", message);
   }
 
-  #addresses({ namespace, service: name, port }: Backend, complaints: Complaints): readonly string[] {
+  #addresses({ namespace, service: name, port }: Backend, complaints: Warnings): readonly string[] {
     const key = `${namespace}/${name}`;
     const service = this.#backends.service(key);
     if (service === undefined) {

@@ -6,7 +6,7 @@ import { at } from "../kit/shared";
 import type { Location } from "./servers";
 
 /** More addresses are not remembered. */
-const MOST_BUCKETS = 10_000;
+const MAX_BUCKETS = 10_000;
 
 const isIn = (ip: string, networks: readonly string[]): boolean =>
   networks.some((network) => {
@@ -14,7 +14,7 @@ const isIn = (ip: string, networks: readonly string[]): boolean =>
     return block !== undefined && isWithin(addressBits(ip) ?? "", block);
   });
 
-export class Door {
+export class AccessControl {
   /** By how many requests each address is ahead of its rate. */
   readonly #buckets = new Map<string, { readonly ahead: number; readonly at: Micros }>();
 
@@ -36,7 +36,7 @@ export class Door {
 
   #isTooFast({ ip }: ProgramRequest, { ingress, rules: { rate, burst } }: Location, now: Micros): boolean {
     if (rate === 0) return false;
-    if (this.#buckets.size >= MOST_BUCKETS) this.#buckets.clear();
+    if (this.#buckets.size >= MAX_BUCKETS) this.#buckets.clear();
     const key = `${ingress} ${ip}`;
     const last = this.#buckets.get(key);
     const ahead = last === undefined ? 0 : Math.max(0, last.ahead + 1 - (rate * (now - last.at)) / SECOND);

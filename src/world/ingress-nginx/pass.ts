@@ -3,9 +3,9 @@ import type { ServerCertificate } from "../kit/api";
 import { SECOND } from "../kit/kernel";
 import type { ProgramResponse, ProgramRequest, Call } from "../kit/runtime";
 import { longHash } from "../kit/shared";
-import { choose, serverFor, type Choice } from "./choice";
+import { choose, serverFor, type RoutingDecision } from "./choice";
 import { upstreamName, type Configuration, type Controller } from "./controller";
-import { Door } from "./listener";
+import { AccessControl } from "./listener";
 
 /** `proxy_next_upstream_tries`, `proxy_connect_timeout`. */
 const TRIES = 3;
@@ -26,11 +26,11 @@ export class IngressProxy {
   readonly #controller: Controller;
   readonly #look: Look;
   /** Routing decisions of requests in flight. */
-  readonly choices = new WeakMap<ProgramRequest, Choice>();
+  readonly choices = new WeakMap<ProgramRequest, RoutingDecision>();
   /** Whose turn it is behind each port of a Service. */
   readonly #turns = new Map<string, number>();
 
-  readonly #door = new Door();
+  readonly #accessControl = new AccessControl();
 
   /** What it proves to be: its own certificate where a host has none. */
   readonly certificate: ServerCertificate;
@@ -47,7 +47,7 @@ export class IngressProxy {
     this.certificate = { ...own, named };
   }
 
-  answer(asked: ProgramRequest): ProgramResponse {
+  handle(asked: ProgramRequest): ProgramResponse {
     const { configuration } = this.#controller;
     if (configuration === undefined) return this.#look.error(404);
     const scheme = this.#look.secure.includes(asked.port) ? "https" : "http";
@@ -67,7 +67,7 @@ export class IngressProxy {
 
   #admit(
     asked: ProgramRequest,
-    choice: Choice & { kind: "pass" },
+    choice: RoutingDecision & { kind: "pass" },
     configuration: Configuration,
     scheme: "http" | "https",
   ): ProgramResponse {
@@ -75,7 +75,7 @@ export class IngressProxy {
     const { auth, authUrl, cors } = location.rules;
     if (cors !== undefined && asked.method === "OPTIONS") return { status: 204, headers: cors, body: "" };
     const passwords = configuration.passwords.get(location.ingress);
-    const refusal = this.#door.refusal(asked, location, passwords, this.#call.process.now);
+    const refusal = this.#accessControl.refusal(asked, location, passwords, this.#call.process.now);
     if (refusal !== undefined) {
       const page = this.#look.error(refusal);
       const wish = refusal === 401 && { "www-authenticate": `Basic realm="${auth?.realm}"` };
@@ -92,7 +92,7 @@ export class IngressProxy {
 
   #pass(
     asked: ProgramRequest,
-    { backend, instead, location, path }: Choice & { kind: "pass" },
+    { backend, instead, location, path }: RoutingDecision & { kind: "pass" },
     { upstreams, toPods, toClients }: Configuration,
     scheme: "http" | "https",
   ): ProgramResponse {

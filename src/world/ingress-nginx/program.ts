@@ -3,7 +3,7 @@ import { errorPage } from "../base/nginx/routes";
 import { plain } from "../kit/answers";
 import { klog, klogS } from "../kit/api";
 import { selfSigned } from "../kit/certificates";
-import { ordinary } from "../kit/entry";
+import { behaviorWith } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { MS, SECOND } from "../kit/kernel";
 import { common } from "../kit/log-formats";
@@ -88,7 +88,7 @@ export const ingressController: Executable = function* (call) {
     error: (status) => errorPage(status, NGINX),
   });
   return yield* behave(
-    ordinary({
+    behaviorWith({
       memoryBytes: 90 * MIB,
       cpuMilli: 2,
       startup: 500 * MS,
@@ -99,7 +99,7 @@ export const ingressController: Executable = function* (call) {
         cpuPerRequest: 200,
         certificate: (port) => (port === HTTPS ? nginx.certificate : undefined),
         answer: (asked) =>
-          asked.port === HEALTH ? health(asked, controller.configuration !== undefined) : nginx.answer(asked),
+          asked.port === HEALTH ? health(asked, controller.configuration !== undefined) : nginx.handle(asked),
       },
     }),
     call,

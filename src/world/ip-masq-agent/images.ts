@@ -1,6 +1,6 @@
 /** ip-masq-agent: polls its configuration file and sets the machine's non-masqueraded destinations. */
 import { addressBits, isWithin, klogLine, parseCidr, parseGoDuration } from "../kit/api";
-import { ordinary, type Entry } from "../kit/entry";
+import { behaviorWith, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { MINUTE, SECOND, type Host, type Micros, type Task } from "../kit/kernel";
 import { behave, isCapable, MIB, versionOf, type Call } from "../kit/runtime";
@@ -12,7 +12,7 @@ const LINK_LOCAL = "169.254.0.0/16";
 const PRIVATE = "10.0.0.0/8 172.16.0.0/12 192.168.0.0/16";
 const RESERVED =
   "100.64.0.0/10 192.0.0.0/24 192.0.2.0/24 192.88.99.0/24 198.18.0.0/15 198.51.100.0/24 203.0.113.0/24 240.0.0.0/4";
-const MOST = 64;
+const MAX_CIDRS = 64;
 
 interface Config {
   readonly spared: readonly string[];
@@ -37,8 +37,8 @@ function configOf({ files, words }: Call): Result<Config, string> {
   const sparesAll = words.some((word) => /^--?nomasq-all-reserved-ranges(?:=true)?$/.test(word));
   const usual = (sparesAll ? `${PRIVATE} ${RESERVED}` : PRIVATE).split(" ");
   const cidrs = named === undefined ? usual : listIn(named).map(String);
-  if (cidrs.length > MOST)
-    return err(`the daemon can only accept up to ${MOST} CIDRs (excluding link-local)`);
+  if (cidrs.length > MAX_CIDRS)
+    return err(`the daemon can only accept up to ${MAX_CIDRS} CIDRs (excluding link-local)`);
   const [problem] = cidrs.flatMap((cidr) => problemOf(cidr) ?? []);
   if (problem !== undefined) return err(problem);
   const every = textIn(given, "resyncInterval") || "60s";
@@ -100,7 +100,7 @@ export const IMAGES: readonly Entry[] = [
         const version = `ip-masq-agent version: v${versionOf(call.context, "2.8.0")}`;
         call.err(`${klogLine(call.process.wallTime, "I", "ip-masq-agent.go:133", version)}\n`);
         call.process.spawn("rules", keep(call));
-        return behave(ordinary({}), call);
+        return behave(behaviorWith({}), call);
       },
     },
   },

@@ -1,5 +1,5 @@
 /** Istio's Bookinfo: the product page calls details and reviews, and two versions of reviews call ratings. */
-import { bodyOf, html, json, later, plain } from "../kit/answers";
+import { bodyOf, html, json, deferredResponse, plain } from "../kit/answers";
 import { decodeBase64, encodeBase64, queryOf } from "../kit/api";
 import type { Entry } from "../kit/entry";
 import { MS, SECOND, type Micros, type Task } from "../kit/kernel";
@@ -24,7 +24,7 @@ interface Got {
 }
 
 /** Calls another Bookinfo service, propagating routing and tracing headers. */
-function* ask(
+function* callService(
   call: Call,
   name: string,
   id: string,
@@ -46,8 +46,10 @@ function* ask(
 function* fetched(call: Call, name: string, id: string, user: string, asked: ProgramRequest): Task<Got> {
   const { "end-user": _, ...others } = asked.headers;
   const headers = user === "" ? others : { ...others, "end-user": user };
-  const got = yield* ask(call, name, id, headers, 3 * SECOND);
-  return got.status === 200 || name !== "reviews" ? got : yield* ask(call, name, id, headers, 3 * SECOND);
+  const got = yield* callService(call, name, id, headers, 3 * SECOND);
+  return got.status === 200 || name !== "reviews"
+    ? got
+    : yield* callService(call, name, id, headers, 3 * SECOND);
 }
 
 const shown = (value: unknown, path: string): string => {
@@ -118,7 +120,7 @@ function productPage(asked: ProgramRequest, call: Call): ProgramResponse {
   if (path === "/api/v1/products") return json([{ id: 0, title: TITLE, descriptionHtml: SUMMARY }]);
   const [, id, part = "details"] = /^\/api\/v1\/products\/([^/]+)(?:\/(reviews|ratings))?$/.exec(path) ?? [];
   if (id === undefined && path !== "/productpage") return html("<title>404 Not Found</title>\n", 404);
-  return later(function* () {
+  return deferredResponse(function* () {
     const first = yield* fetched(call, part, id ?? "0", user, asked);
     if (id !== undefined) return json(first.value, first.status);
     const reviews = yield* fetched(call, "reviews", "0", user, asked);
@@ -140,11 +142,11 @@ const about =
 
 /** With black stars it waits ten seconds for ratings, with others two and a half. */
 const reviews = about("Reviews", (id, { headers }, call) =>
-  later(function* () {
+  deferredResponse(function* () {
     const color = call.variables.get("STAR_COLOR") ?? "black";
     const isRated = call.variables.get("ENABLE_RATINGS") === "true";
     const got = isRated
-      ? yield* ask(call, "ratings", String(id), headers, color === "black" ? 10 * SECOND : 2500 * MS)
+      ? yield* callService(call, "ratings", String(id), headers, color === "black" ? 10 * SECOND : 2500 * MS)
       : undefined;
     const all = OPINIONS.map((text, i) => {
       const reviewer = `Reviewer${i + 1}`;

@@ -1,7 +1,7 @@
 /** The images of Istio. */
-import { answerTo, reviewIn, type Judgement, type Review } from "../kit/admission-review";
+import { admissionResponse, reviewIn, type AdmissionDecision, type Review } from "../kit/admission-review";
 import { plain } from "../kit/answers";
-import { debian, ordinary, type Entry } from "../kit/entry";
+import { debian, behaviorWith, type Entry } from "../kit/entry";
 import { podClient } from "../kit/pod-client";
 import {
   behave,
@@ -16,7 +16,7 @@ import { Istiod } from "./istiod";
 import { KIALI } from "./kiali";
 import { isKind, read } from "./kinds";
 import { divert, Proxy } from "./proxy";
-import { injected, XDS_PORT } from "./sidecar";
+import { injectSidecar, XDS_PORT } from "./sidecar";
 
 const proxyImage = ({ context }: Call): string =>
   context.container.image.replace(/\/pilot(?=[:@]|$)/, "/proxyv2");
@@ -27,7 +27,7 @@ function addressOf({ variables, context }: Call): string {
   return `istiod${revision === "default" ? "" : `-${revision}`}.${context.sandbox.namespace}.svc:${XDS_PORT}`;
 }
 
-function validated({ kind: { kind }, object }: Review): Judgement {
+function validated({ kind: { kind }, object }: Review): AdmissionDecision {
   if (!isKind(kind) || object === null) return { warnings: [`nothing acts on a ${kind} in Kubarium`] };
   const { problems, unheeded } = read(kind, object);
   if (problems.length > 0)
@@ -39,9 +39,9 @@ function validated({ kind: { kind }, object }: Review): Judgement {
 function reviewed(asked: ProgramRequest, call: Call): ProgramResponse {
   const review = reviewIn(asked);
   if (review === undefined) return plain("");
-  if (!asked.path.startsWith("/inject")) return answerTo(review, validated(review));
-  const parts = Object.entries(injected(review.object, proxyImage(call), addressOf(call)));
-  return answerTo(review, {
+  if (!asked.path.startsWith("/inject")) return admissionResponse(review, validated(review));
+  const parts = Object.entries(injectSidecar(review.object, proxyImage(call), addressOf(call)));
+  return admissionResponse(review, {
     changes: parts.map(([name, value]) => ({ op: "replace", path: `/${name}`, value })),
   });
 }
@@ -55,7 +55,7 @@ const discovery: Executable = (call) => {
     cpuPerRequest: 1000,
     answer: reviewed,
   } as const;
-  return behave(ordinary({ serving, memoryBytes: 60 * MIB, voice: {} }), call);
+  return behave(behaviorWith({ serving, memoryBytes: 60 * MIB, voice: {} }), call);
 };
 
 const agent: Executable = function* (call) {

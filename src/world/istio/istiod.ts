@@ -1,6 +1,6 @@
 /** istiod: watches the API, configures each proxy and creates Gateway proxies. */
 import { GatewayController } from "../envoy/controller";
-import type { Maker } from "../envoy/makers";
+import type { GatewayImplementation } from "../envoy/makers";
 import type { Translation } from "../envoy/translate";
 import {
   configMaps,
@@ -21,15 +21,15 @@ import { MS, SECOND, Signal, type Exchange, type Task } from "../kit/kernel";
 import { compareText, textIn } from "../kit/shared";
 import { ROOT } from "./access";
 import { read, type Config, type Kind } from "./kinds";
-import { GATEWAY_NAME, ordersFor, peerOf, type World } from "./orders";
-import { READY, SCRAPED, XDS_PORT } from "./sidecar";
+import { GATEWAY_NAME, proxyConfigFor, peerOf, type MeshState } from "./orders";
+import { READY, SCRAPE_ANNOTATIONS, XDS_PORT } from "./sidecar";
 
 /** Changes that come together are taken in together. */
 const PAUSE = 100 * MS;
 const MANAGED = "gateway.istio.io/managed";
 
 /** How it makes the proxies for Gateways of the Gateway API. */
-const makerOf = (image: string): Maker => ({
+const makerOf = (image: string): GatewayImplementation => ({
   controllerName: "istio.io/gateway-controller",
   title: "istiod",
   service: "istiod",
@@ -45,7 +45,7 @@ const makerOf = (image: string): Maker => ({
   ownerOf: ({ metadata: { namespace, labels = {} } }) =>
     labels[MANAGED] && `${namespace}/${labels[GATEWAY_NAME]}`,
   ownOf: ({ metadata, spec }) => ({
-    annotations: SCRAPED,
+    annotations: SCRAPE_ANNOTATIONS,
     container: {
       args: ["proxy", "router"],
       ports: [{ name: "status-port", containerPort: READY.httpGet.port }],
@@ -100,7 +100,7 @@ export class Istiod {
     for (;;) {
       yield* this.#changed.wait();
       yield PAUSE;
-      if (this.#proxies.size > 0) this.#tell(this.#world());
+      if (this.#proxies.size > 0) this.#pushConfig(this.#world());
     }
   }
 
@@ -123,7 +123,7 @@ export class Istiod {
       .filter(({ problems }) => problems.length === 0);
   }
 
-  #world(): World {
+  #world(): MeshState {
     const running = this.#watched(pods)
       .list()
       .filter(
@@ -152,12 +152,12 @@ export class Istiod {
     };
   }
 
-  #tell(world: World): void {
+  #pushConfig(world: MeshState): void {
     for (const [exchange, before] of this.#proxies) {
       if (!exchange.open) this.#proxies.delete(exchange);
       const pod = this.#watched(pods).get(textIn(exchange.request, "pod"));
       if (pod === undefined || !exchange.open) continue;
-      const orders = ordersFor(world, peerOf(pod), textIn(exchange.request, "role") === "router");
+      const orders = proxyConfigFor(world, peerOf(pod), textIn(exchange.request, "role") === "router");
       const text = JSON.stringify(orders);
       if (text !== before) exchange.push(orders);
       this.#proxies.set(exchange, text);

@@ -1,5 +1,5 @@
 /** Kiali: shows mesh traffic from Prometheus, as a table instead of a graph. */
-import { html, later, plain } from "../kit/answers";
+import { html, deferredResponse, plain } from "../kit/answers";
 import type { Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
 import { namesOf, type ProgramResponse, type Call } from "../kit/runtime";
@@ -52,5 +52,5 @@ export const KIALI: Entry = hello("quay.io/kiali/kiali", "any", {
   port: 20_001,
   size: 90,
   image: { user: "1000" },
-  answer: ({ path }, call) => (path.endsWith("/healthz") ? plain("") : later(() => graph(call))),
+  answer: ({ path }, call) => (path.endsWith("/healthz") ? plain("") : deferredResponse(() => graph(call))),
 });

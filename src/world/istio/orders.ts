@@ -6,7 +6,7 @@ import { decodeBase64, objectKey, type Pod, type Secret, type Service } from "..
 import { endpointsOf, type Backends } from "../kit/endpoints";
 import { policiesOf, ROOT, selects, type Policy, type Workload } from "./access";
 import type { Config, Kind, Match } from "./kinds";
-import { plainRoute, routeOf, type Cluster, type Route } from "./routes";
+import { plainRoute, routeOf, type UpstreamCluster, type Route } from "./routes";
 
 export const GATEWAY_NAME = "gateway.networking.k8s.io/gateway-name";
 
@@ -25,10 +25,10 @@ export interface Listener extends PortTable {
 /** A port of a Service: its routes if HTTP is spoken, and else its pods. */
 export interface Outbound {
   readonly entries: readonly Route[];
-  readonly cluster: Cluster;
+  readonly cluster: UpstreamCluster;
 }
 
-export interface Orders {
+export interface ProxyConfig {
   readonly self: Peer;
   /** By address. */
   readonly peers: Readonly<Record<string, Peer>>;
@@ -43,9 +43,9 @@ export interface Orders {
   readonly logsRequests: boolean;
 }
 
-export interface World extends Pick<Backends, "slices"> {
+export interface MeshState extends Pick<Backends, "slices"> {
   readonly services: readonly Service[];
-  readonly peers: Orders["peers"];
+  readonly peers: ProxyConfig["peers"];
   /** The oldest first. */
   readonly configs: { readonly [K in Kind]: readonly Config<K>[] };
   /** The translated Gateway API objects. */
@@ -75,7 +75,7 @@ const hostOf = ({ metadata }: Service): string => fullName(metadata.name, metada
 export const ipOf = (address: string): string => address.slice(0, address.lastIndexOf(":"));
 
 /** Those that name a host, or else those with the narrowest wildcard for it. */
-function mostExact<T extends { readonly namespace: string }>(
+function bestHostMatch<T extends { readonly namespace: string }>(
   all: readonly T[],
   host: string,
   hostsOf: (one: T) => readonly string[],
@@ -86,7 +86,7 @@ function mostExact<T extends { readonly namespace: string }>(
 }
 
 /** The pods behind a port of a Service, or those of a subset; no addresses: there is no such thing. */
-function clusterOf(world: World, self: Peer, host: string, port: number, subset = ""): Cluster {
+function clusterOf(world: MeshState, self: Peer, host: string, port: number, subset = ""): UpstreamCluster {
   const service = world.services.find((one) => hostOf(one) === host);
   const rules = world.configs.DestinationRule.filter((one) =>
     covers(fullName(one.spec.host ?? "", one.namespace), host),
@@ -95,7 +95,7 @@ function clusterOf(world: World, self: Peer, host: string, port: number, subset 
     [self.namespace, service?.metadata.namespace, ROOT]
       .map((namespace) => rules.filter((one) => one.namespace === namespace))
       .find((some) => some.length > 0) ?? [];
-  const near = mostExact(nearest, host, ({ spec }) => [spec.host ?? ""]);
+  const near = bestHostMatch(nearest, host, ({ spec }) => [spec.host ?? ""]);
   const part = near.flatMap(({ spec }) => spec.subsets ?? []).find(({ name }) => name === subset);
   const { tls, loadBalancer } = { ...near[0]?.spec.trafficPolicy, ...part?.trafficPolicy };
   const isThere =
@@ -123,7 +123,7 @@ const isAt = ({ gateway }: Pick<Place, "gateway">, namespace: string, names: rea
   names.some((name) => gateway === name || gateway === `${namespace}/${name}`);
 
 function routesOf(
-  world: World,
+  world: MeshState,
   self: Peer,
   { spec, namespace }: Config<"VirtualService">,
   place: Place,
@@ -140,7 +140,7 @@ function routesOf(
     selects(sourceLabels, self);
   return (spec.http ?? []).flatMap((rule) => {
     const { route = [], match = [] } = rule;
-    const targets = route.map(({ destination = {}, weight = 0 }): Cluster => {
+    const targets = route.map(({ destination = {}, weight = 0 }): UpstreamCluster => {
       const host = fullName(destination.host ?? "", namespace);
       const [only, second] = world.services.find((one) => hostOf(one) === host)?.spec.ports ?? [];
       const port = destination.port?.number ?? (second === undefined ? only?.port : undefined) ?? place.port;
@@ -167,7 +167,7 @@ function protocolOf({
 }
 
 /** What a proxy does with connections to Services. */
-function outboundOf(world: World, self: Peer): Pick<Orders, "outbound" | "protocols"> {
+function outboundOf(world: MeshState, self: Peer): Pick<ProxyConfig, "outbound" | "protocols"> {
   const outbound: Record<string, Outbound> = {};
   const protocols: Record<string, "http" | "tcp"> = {};
   const gateway = "mesh";
@@ -177,14 +177,18 @@ function outboundOf(world: World, self: Peer): Pick<Orders, "outbound" | "protoc
   for (const service of world.services) {
     const host = hostOf(service);
     const { clusterIP, ports = [] } = service.spec;
-    const [virtual] = mostExact(ofMesh, host, ({ spec }) => spec.hosts?.filter((one) => one !== "*") ?? []);
+    const [virtual] = bestHostMatch(
+      ofMesh,
+      host,
+      ({ spec }) => spec.hosts?.filter((one) => one !== "*") ?? [],
+    );
     for (const one of clusterIP === undefined ? [] : ports) {
       if (one.protocol === "UDP") continue;
       const { port } = one;
       const cluster = clusterOf(world, self, host, port);
       const own = virtual === undefined ? [] : routesOf(world, self, virtual, { gateway, port, host: "*" });
       const entries = world.found?.ofServices.get(`${objectKey(service)}:${port}`) ?? own;
-      const to = (pods: Cluster): Outbound => ({
+      const to = (pods: UpstreamCluster): Outbound => ({
         cluster: pods,
         entries: entries.length > 0 ? entries : [plainRoute(pods, "default")],
       });
@@ -201,7 +205,7 @@ function outboundOf(world: World, self: Peer): Pick<Orders, "outbound" | "protoc
 }
 
 /** The ports that Istio's own Gateways open on a proxy. A port of its Service means the one behind that. */
-function listenersOf(world: World, self: Peer): readonly Listener[] {
+function listenersOf(world: MeshState, self: Peer): readonly Listener[] {
   const isOwn = ({ metadata, spec }: Service): boolean =>
     metadata.namespace === self.namespace && spec.selector !== undefined && selects(spec.selector, self);
   const fronts = world.services.filter(isOwn).flatMap(({ spec }) => spec.ports ?? []);
@@ -245,7 +249,7 @@ function listenersOf(world: World, self: Peer): readonly Listener[] {
   return [...listeners.values()];
 }
 
-export function ordersFor(world: World, self: Peer, isGateway: boolean): Orders {
+export function proxyConfigFor(world: MeshState, self: Peer, isGateway: boolean): ProxyConfig {
   const { peers, configs, found, logsRequests } = world;
   const managed = found?.tables.get(`${self.namespace}/${self.labels[GATEWAY_NAME]}`);
   return {

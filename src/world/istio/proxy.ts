@@ -3,7 +3,7 @@ import { certificateOf } from "../envoy/envoy";
 import { entryFor } from "../envoy/table";
 import { newId, plain } from "../kit/answers";
 import { isHttp, type ApiRequest } from "../kit/api";
-import { ordinary } from "../kit/entry";
+import { behaviorWith } from "../kit/entry";
 import {
   tryRelay,
   linkConnections,
@@ -19,11 +19,11 @@ import { textIn } from "../kit/shared";
 import { ECHO_PORT } from "../kit/shell";
 import { subscribe } from "../kit/subscribe";
 import { denial, modeOf, normalPath } from "./access";
-import { ipOf, type Orders, type Outbound } from "./orders";
+import { ipOf, type ProxyConfig, type Outbound } from "./orders";
 import { lineOf, seriesOf, type Done } from "./reports";
-import { plainRoute, type Cluster } from "./routes";
+import { plainRoute, type UpstreamCluster } from "./routes";
 import { ISTIOD, METRICS, READY } from "./sidecar";
-import { CONNECT, local, Upstream, type Dialer, type Outcome } from "./upstream";
+import { CONNECT, local, Upstream, type Dialer, type UpstreamResult } from "./upstream";
 
 const [OUTBOUND, INBOUND] = [15_001, 15_006];
 const OWN_PORTS = [READY.httpGet.port, METRICS.port, 15_090];
@@ -43,7 +43,7 @@ class Mutual {
 }
 
 /** The original destination ports of redirected inbound connections. */
-const meantPorts = new WeakMap<Connection, number>();
+const originalPorts = new WeakMap<Connection, number>();
 
 /** istio-init: from now on the pod's connections end at the proxy, whether that runs or not. */
 export function divert({ process: { host, ip } }: Call): void {
@@ -56,7 +56,7 @@ export function divert({ process: { host, ip } }: Call): void {
     const isInside = source === ip && (!isProxy || connection.seenFrom === INSIDE);
     // Upstream redirects kubelet probes to a proxy port that bypasses the rules.
     if (isInside || OWN_PORTS.includes(port) || client === host.processes.get("kubelet")) return undefined;
-    meantPorts.set(connection, port);
+    originalPorts.set(connection, port);
     return INBOUND;
   });
 }
@@ -74,7 +74,7 @@ export class Proxy {
   readonly #call: Call;
   readonly #process: Process;
   readonly #upstream: Upstream;
-  #orders: Orders | undefined;
+  #orders: ProxyConfig | undefined;
   /** A gateway's ports, and whether they speak TLS. */
   readonly #open = new Map<number, boolean>();
   /** Connections over which the ends speak TLS with each other. */
@@ -96,7 +96,7 @@ export class Proxy {
     process.spawn(
       "xds",
       subscribe(this.#call, this.#call.variables.get("CA_ADDR") ?? ISTIOD, who, (item) =>
-        this.#take(item as Orders),
+        this.#take(item as ProxyConfig),
       ),
     );
     const serving = {
@@ -106,7 +106,7 @@ export class Proxy {
       answer: (asked: ProgramRequest) => this.#status(asked),
     } as const;
     return yield* behave(
-      ordinary({ serving, startup: 500 * MS, memoryBytes: 40 * MIB, voice: {} }),
+      behaviorWith({ serving, startup: 500 * MS, memoryBytes: 40 * MIB, voice: {} }),
       this.#call,
     );
   }
@@ -118,11 +118,11 @@ export class Proxy {
     return plain(`# TYPE istio_requests_total counter\n${lines.join("")}`);
   }
 
-  #take(orders: Orders): void {
+  #take(orders: ProxyConfig): void {
     const process = this.#process;
     if (this.#orders === undefined) this.#call.out("info\tEnvoy proxy is ready\n");
     this.#orders = orders;
-    const tableOf = (port: number): Orders["listeners"][number] | undefined =>
+    const tableOf = (port: number): ProxyConfig["listeners"][number] | undefined =>
       this.#orders?.listeners.find((one) => one.port === port);
     for (const [port, isSecure] of this.#open) {
       const table = tableOf(port);
@@ -193,14 +193,19 @@ export class Proxy {
 
   #wayOut({ ip, port, identity }: Connection): Way {
     const meant = `${ip}:${port}`;
-    const cluster: Cluster = { name: "PassthroughCluster", weight: 1, addresses: [meant], tls: "DISABLE" };
+    const cluster: UpstreamCluster = {
+      name: "PassthroughCluster",
+      weight: 1,
+      addresses: [meant],
+      tls: "DISABLE",
+    };
     const known = this.#orders?.outbound[meant] ?? { cluster, entries: [plainRoute(cluster, "allow_any")] };
     return { ...known, side: "outbound", meant, port: Number(port), dial: this.#outward(identity) };
   }
 
   #wayIn(near: Connection): Way {
     const process = this.#process;
-    const port = meantPorts.get(near) ?? 0;
+    const port = originalPorts.get(near) ?? 0;
     const meant = `${process.ip}:${port}`;
     const cluster = { name: `inbound|${port}||`, weight: 1, addresses: [meant] };
     const dial: Dialer = (_address, _cluster, dialTimeout) => {
@@ -245,7 +250,7 @@ export class Proxy {
       side === "outbound" ? undefined : denial(orders.policies, { principal, ip, port, request });
     if (request !== undefined) {
       const headers = { ...request.headers, ...this.#added(request, way, ip, principal) };
-      this.#process.spawn("request", this.#answer(exchange, { ...request, headers }, way, denied));
+      this.#process.spawn("request", this.#handle(exchange, { ...request, headers }, way, denied));
     } else if (denied !== undefined || !tryRelay(this.#process, exchange)) connection.abort();
   }
 
@@ -263,11 +268,11 @@ export class Proxy {
     };
   }
 
-  *#answer(exchange: Exchange, request: ApiRequest, way: Way, denied: string | undefined): Task {
+  *#handle(exchange: Exchange, request: ApiRequest, way: Way, denied: string | undefined): Task {
     const process = this.#process;
     const from = process.now;
     const route = entryFor(way, request);
-    let outcome: Outcome = local(404, "", "NR route_not_found");
+    let outcome: UpstreamResult = local(404, "", "NR route_not_found");
     if (denied !== undefined)
       outcome = local(403, "RBAC: access denied", `- rbac_access_denied_matched_policy[${denied}]`);
     else if (route !== undefined) outcome = yield* this.#upstream.pass(route, request, way.dial);

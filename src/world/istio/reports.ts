@@ -1,11 +1,11 @@
 /** A proxy's access log lines and Prometheus counters. */
 import { formatMicroTime, type ApiRequest } from "../kit/api";
 import { MS, type Micros } from "../kit/kernel";
-import { ipOf, type Orders, type Peer } from "./orders";
-import type { Outcome } from "./upstream";
+import { ipOf, type ProxyConfig, type Peer } from "./orders";
+import type { UpstreamResult } from "./upstream";
 
 /** A request that is over. */
-export interface Done extends Outcome {
+export interface Done extends UpstreamResult {
   readonly request: ApiRequest;
   readonly from: Micros;
   readonly took: Micros;
@@ -42,7 +42,7 @@ export function lineOf({
 }
 
 /** The labels under which a request that a proxy has sent out is counted. */
-export function seriesOf({ address = "", cluster, response }: Done, { self, peers }: Orders): string {
+export function seriesOf({ address = "", cluster, response }: Done, { self, peers }: ProxyConfig): string {
   const of = (side: string, peer: Peer | undefined): readonly (readonly [string, string | undefined])[] => [
     [`${side}_workload`, peer?.workload],
     [`${side}_workload_namespace`, peer?.namespace],

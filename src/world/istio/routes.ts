@@ -4,7 +4,7 @@ import { parseGoDuration, type Filter, type RouteMatch } from "../kit/api";
 import type { HttpRule, Match, TextMatch } from "./kinds";
 
 /** Some pods of a Service, and how they are spoken to. */
-export interface Cluster extends Target {
+export interface UpstreamCluster extends Target {
   /** `outbound|9080|v1|reviews.default.svc.cluster.local` */
   readonly name?: string;
   /** `DISABLE` or `ISTIO_MUTUAL`; undefined: as each pod can. */
@@ -14,7 +14,7 @@ export interface Cluster extends Target {
 }
 
 export interface Route extends Entry, Pick<HttpRule, "fault" | "retries"> {
-  readonly targets: readonly Cluster[];
+  readonly targets: readonly UpstreamCluster[];
   /** So many characters at the start of the path are replaced; undefined: all. */
   readonly rewrite?: { readonly length: number | undefined; readonly to: string } | undefined;
 }
@@ -75,7 +75,12 @@ function filtersOf({ headers, redirect, rewrite }: HttpRule): readonly Filter[] 
   ];
 }
 
-export function routeOf(host: string, rule: HttpRule, match: Match, targets: readonly Cluster[]): Route {
+export function routeOf(
+  host: string,
+  rule: HttpRule,
+  match: Match,
+  targets: readonly UpstreamCluster[],
+): Route {
   const { name = "-", timeout = "", fault = {}, retries = {}, rewrite } = rule;
   const length = match.uri === undefined ? 1 : match.uri.prefix?.length;
   return {
@@ -93,7 +98,7 @@ export function routeOf(host: string, rule: HttpRule, match: Match, targets: rea
 }
 
 /** All requests go to the same pods. */
-export const plainRoute = (target: Cluster, name: string): Route => ({
+export const plainRoute = (target: UpstreamCluster, name: string): Route => ({
   host: "*",
   name,
   since: "",

@@ -9,7 +9,7 @@ export const XDS_PORT = 15_012;
 export const ISTIOD = `istiod.istio-system.svc:${XDS_PORT}`;
 export const READY = { httpGet: { path: "/healthz/ready", port: 15_021 } };
 export const METRICS = { path: "/stats/prometheus", port: 15_020 };
-export const SCRAPED = {
+export const SCRAPE_ANNOTATIONS = {
   "prometheus.io/scrape": "true",
   "prometheus.io/path": METRICS.path,
   "prometheus.io/port": String(METRICS.port),
@@ -44,7 +44,7 @@ function proxy(image: string, env: readonly object[]): readonly object[] {
 const fieldsOf = (value: unknown): Fields => (isRecord(value) ? value : {});
 
 /** Injects the proxy into a pod or template. A gateway already has a proxy container, marked by its image. */
-export function injected(
+export function injectSidecar(
   pod: unknown,
   image: string,
   istiod = ISTIOD,
@@ -70,7 +70,7 @@ export function injected(
       labels: { ...labels, "security.istio.io/tlsMode": "istio" },
       annotations: {
         "kubectl.kubernetes.io/default-container": textIn(containers[0], "name"),
-        ...(annotations["prometheus.io/scrape"] === undefined && SCRAPED),
+        ...(annotations["prometheus.io/scrape"] === undefined && SCRAPE_ANNOTATIONS),
         ...annotations,
         "sidecar.istio.io/status": '{"initContainers":["istio-init","istio-proxy"],"revision":"default"}',
       },

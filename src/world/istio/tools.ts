@@ -4,7 +4,7 @@ import { readObjects, readyIn } from "../kit/manifests";
 import { at, goFlags, isRecord, own, recordsIn, textIn, type GoFlags } from "../kit/shared";
 import { reportToolError, programs, type Child, type ShellIo, type Tool } from "../kit/shell";
 import { analyze } from "./analyze";
-import { injected } from "./sidecar";
+import { injectSidecar } from "./sidecar";
 
 /** The real CLI's flags for these commands. Most are ignored. */
 const FLAGS = `address= all-namespaces,A analyzer= as-group= as-uid= as= authority= browser cert-dir= charts= color
@@ -84,7 +84,7 @@ function* withProxies(io: ShellIo, flags: GoFlags): Task<number> {
     const { spec, items } = object;
     if (Array.isArray(items)) return { ...object, items: recordsIn(items).map(changed) };
     if (!isRecord(spec)) return object;
-    if ("containers" in spec) return { ...object, ...injected(object, image) };
+    if ("containers" in spec) return { ...object, ...injectSidecar(object, image) };
     const name = "template" in spec ? "template" : "jobTemplate";
     const inner = spec[name];
     return isRecord(inner) ? { ...object, spec: { ...spec, [name]: changed(inner) } } : object;

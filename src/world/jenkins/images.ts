@@ -1,6 +1,6 @@
 /** Jenkins: generates an admin password, serves its pages and supports installing plugins. */
 import { html } from "../kit/answers";
-import { debian, init, ordinary, type Entry } from "../kit/entry";
+import { debian, init, behaviorWith, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { SECOND } from "../kit/kernel";
 import { slashed } from "../kit/log-formats";
@@ -47,7 +47,7 @@ const server: Executable = (call) => {
       `${slashed(call.process.wallTime)}\tINFO\thudson.lifecycle.Lifecycle#onReady: Jenkins is fully up and running`,
     ],
   };
-  return behave(ordinary({ startup, memoryBytes: 400 * MIB, cpuMilli: 20, serving, voice }), call);
+  return behave(behaviorWith({ startup, memoryBytes: 400 * MIB, cpuMilli: 20, serving, voice }), call);
 };
 
 function tryWrite({ files, err }: Call, path: string, text: string): boolean {

@@ -16,7 +16,7 @@ const kedaOperator: Executable = function* (call) {
   const client = call.context.isMain ? podClient(call, "keda") : undefined;
   if (client === undefined) return yield* standIn(call);
   const keda = new Keda(client, call);
-  return yield* standInThat(call, (asked) => keda.answer(asked));
+  return yield* standInThat(call, (asked) => keda.handle(asked));
 };
 
 function serve({ path, query }: ProgramRequest, { context }: Call): ProgramResponse {

@@ -25,7 +25,7 @@ const SCALED = kindIn(SCALED_OBJECT);
 const LOGINS = definitionOf("keda.sh/v1alpha1", "TriggerAuthentication", "triggerauthentications", true);
 const LABEL = "scaledobject.keda.sh/name";
 
-type Given = Readonly<Record<string, unknown>>;
+type InputFields = Readonly<Record<string, unknown>>;
 
 /** What is known of a ScaledObject. */
 interface Reading {
@@ -38,12 +38,12 @@ interface Reading {
   readonly polled: Micros;
 }
 
-const isOfPods = ({ type }: Given): boolean => type === "cpu" || type === "memory";
-const triggersOf = ({ spec }: Custom): readonly Given[] => recordsIn(at(spec, "triggers"));
-const settingsOf = ({ metadata }: Given): Settings =>
+const isOfPods = ({ type }: InputFields): boolean => type === "cpu" || type === "memory";
+const triggersOf = ({ spec }: Custom): readonly InputFields[] => recordsIn(at(spec, "triggers"));
+const settingsOf = ({ metadata }: InputFields): Settings =>
   Object.fromEntries(Object.entries(isRecord(metadata) ? metadata : {}).map(([k, v]) => [k, String(v)]));
 
-function metricName(trigger: Given, i: number, namespace: string): string {
+function metricName(trigger: InputFields, i: number, namespace: string): string {
   const type = textIn(trigger, "type");
   const own = TRIGGERS.get(type)?.name(settingsOf(trigger), namespace) ?? type;
   return `s${i}-${own.replaceAll(/[/.:%()]/g, "-")}`;
@@ -107,7 +107,7 @@ export class Keda {
   }
 
   /** Handles requests from KEDA's metrics server. */
-  answer({ path, query }: ProgramRequest): ProgramResponse {
+  handle({ path, query }: ProgramRequest): ProgramResponse {
     const [, namespace, metric] = /\/namespaces\/([^/]+)\/([^/]+)$/.exec(path) ?? [];
     if (metric === undefined) return { status: 200, body: "ok" };
     const name = query["labelSelector"]?.replace(`${LABEL}=`, "");
@@ -182,7 +182,7 @@ export class Keda {
   }
 
   /** The settings that a trigger has from Secrets. */
-  *#login(trigger: Given, namespace: string): Task<Settings> {
+  *#login(trigger: InputFields, namespace: string): Task<Settings> {
     const name = textAt(trigger, "authenticationRef.name", "");
     const login = name === "" ? undefined : yield* this.#client.get(LOGINS, namespace, name, { quiet: true });
     const settings: Record<string, string> = {};

@@ -6,7 +6,7 @@ import type { Call } from "../kit/runtime";
 import { at, err, ok, readJson, textIn, type Result } from "../kit/shared";
 import { fetchUrl } from "../kit/shell";
 import { AMQP, AMQP_PORT } from "../rabbitmq/tools";
-import { askRedis } from "../redis/images";
+import { queryRedis } from "../redis/images";
 
 /** A trigger's metadata, and what its authentication adds. */
 export type Settings = Readonly<Record<string, string>>;
@@ -44,7 +44,7 @@ function* cron(settings: Settings, { call }: Place): Task<Result<number, string>
 function* redis(settings: Settings, { call }: Place): Task<Result<number, string>> {
   const { address = `${settings["host"]}:${settings["port"]}`, listName = "", password = "" } = settings;
   const [host = "", port] = address.split(":");
-  const length = yield* askRedis(call, host, ["LLEN", listName], { port: Number(port), password });
+  const length = yield* queryRedis(call, host, ["LLEN", listName], { port: Number(port), password });
   if (typeof length === "number") return ok(length);
   return err(`connection to redis failed: ${textIn(length, "error") || `dial tcp ${address}`}`);
 }

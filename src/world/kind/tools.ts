@@ -80,7 +80,7 @@ function* mount(io: ShellIo, wanted: unknown, node: unknown): Task {
       );
 }
 
-function* tellKubelet(io: ShellIo, wanted: unknown, node: unknown): Task {
+function* configureKubelet(io: ShellIo, wanted: unknown, node: unknown): Task {
   const flags = kubeletFlagsOf(wanted);
   const line = "cat > /etc/default/kubelet && systemctl restart kubelet";
   if (flags.length > 0)
@@ -134,7 +134,7 @@ function* configure(io: ShellIo, file: string, config: unknown): Task<string> {
     // Pods run on all machines here: those that it does not describe need the files, too.
     for (const [i, node] of there.entries()) {
       yield* mount(io, described[i] ?? wanted.at(-1), node);
-      yield* tellKubelet(io, described[i] ?? (role === "worker" ? described.at(-1) : undefined), node);
+      yield* configureKubelet(io, described[i] ?? (role === "worker" ? described.at(-1) : undefined), node);
     }
     for (const [i, one] of described.entries()) {
       const node = there[i];

@@ -24,7 +24,7 @@ export interface Change {
   readonly value?: unknown;
 }
 
-export interface Judgement {
+export interface AdmissionDecision {
   /** Why the write is refused. */
   readonly refused?: { readonly message: string; readonly code: number; readonly reason?: string };
   readonly warnings?: readonly string[];
@@ -40,9 +40,9 @@ export function reviewIn({ request }: ProgramRequest): Review | undefined {
   return isReview(review) ? review : undefined;
 }
 
-export function answerTo(
+export function admissionResponse(
   { uid }: Review,
-  { refused, warnings = [], changes = [] }: Judgement,
+  { refused, warnings = [], changes = [] }: AdmissionDecision,
 ): ProgramResponse {
   const response = {
     uid,
@@ -60,5 +60,5 @@ export const mutating =
   (changesOf: (review: Review) => readonly Change[]) =>
   (asked: ProgramRequest): ProgramResponse => {
     const review = reviewIn(asked);
-    return review === undefined ? plain("") : answerTo(review, { changes: changesOf(review) });
+    return review === undefined ? plain("") : admissionResponse(review, { changes: changesOf(review) });
   };

@@ -16,7 +16,7 @@ export const json = (value: unknown, status = 200): ProgramResponse => ({
 });
 
 /** A response computed by a task. */
-export const later = (task: () => Task<ProgramResponse>): ProgramResponse => ({
+export const deferredResponse = (task: () => Task<ProgramResponse>): ProgramResponse => ({
   status: 200,
   body: "",
   later: task,
@@ -39,9 +39,9 @@ export function newId({ kernel }: Process, use: string): string {
 export const NO_HTTP: ProgramResponse = { status: 0, body: "" };
 
 /** Adds the `Server` and `Content-Length` headers. */
-export function served(server: string, answer: ProgramResponse): ProgramResponse {
-  const length = String(bytesIn(String(answer.body)));
-  return { ...answer, headers: { server, ...answer.headers, "content-length": length } };
+export function withServerHeaders(server: string, response: ProgramResponse): ProgramResponse {
+  const length = String(bytesIn(String(response.body)));
+  return { ...response, headers: { server, ...response.headers, "content-length": length } };
 }
 
 /** The length of a text in UTF-8. */

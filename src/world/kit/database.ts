@@ -1,7 +1,7 @@
 /** Database images that initialize themselves from environment variables and then serve. */
 import { NO_HTTP } from "./answers";
-import { debian, ordinary, type Entry } from "./entry";
-import { gosu, standingIn, versioned } from "./helpers";
+import { debian, behaviorWith, type Entry } from "./entry";
+import { gosu, standInPrograms, versioned } from "./helpers";
 import type { Micros, Task } from "./kernel";
 import {
   behave,
@@ -45,14 +45,14 @@ export interface Database {
   readonly image?: Partial<Entry>;
 }
 
-const isGiven = ({ variables }: Call, name: string): boolean =>
+const isVariableSet = ({ variables }: Call, name: string): boolean =>
   (variables.get(name) ?? "") !== "" || (variables.get(`${name}_FILE`) ?? "") !== "";
 
 /** Sets it up, if nobody has; false: it cannot be. */
 function* setUp({ mark, needs, startup, runScripts, first }: Database, call: Call): Task<boolean> {
   const path = mark?.(call);
   if (path === undefined || call.files.isFile(path)) return true;
-  if (needs !== undefined && !needs.variables.some((name) => isGiven(call, name))) {
+  if (needs !== undefined && !needs.variables.some((name) => isVariableSet(call, name))) {
     call.err(needs.complaint(call));
     return false;
   }
@@ -90,7 +90,7 @@ export function database(given: Database): Entry {
     cpuPerRequest: 300,
     answer: answer ?? (() => NO_HTTP),
   } as const;
-  const server = ordinary({ startup, memoryBytes: memory * MIB, cpuMilli: 3, serving, voice });
+  const server = behaviorWith({ startup, memoryBytes: memory * MIB, cpuMilli: 3, serving, voice });
   const entrypoint: Executable = function* (call) {
     const [, first = "", ...rest] = call.words;
     const words = first.startsWith("-") ? [program, first, ...rest] : [first, ...rest];
@@ -112,7 +112,7 @@ export function database(given: Database): Entry {
     programs: {
       "docker-entrypoint.sh": entrypoint,
       gosu,
-      ...(given.others !== undefined && standingIn(given.others)),
+      ...(given.others !== undefined && standInPrograms(given.others)),
       ...versioned(own, ...given.version),
     },
   };

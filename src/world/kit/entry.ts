@@ -16,7 +16,7 @@ export const alpine: Layer = { id: "alpine:3.22", size: 3686 * KIB };
 export const busybox: Layer = { id: "busybox:1.37", size: 2150 * KIB };
 
 /** The default program behavior, with overrides. */
-export const ordinary = (more: Partial<Behaviour>): Behaviour => ({ ...DEFAULT_BEHAVIOR, ...more });
+export const behaviorWith = (more: Partial<Behaviour>): Behaviour => ({ ...DEFAULT_BEHAVIOR, ...more });
 
 /** An image's first process, as `tini` and `dumb-init` are: starts what follows `--`. */
 export const init: Executable = (call) => call.run(call.words.slice(call.words.indexOf("--") + 1));

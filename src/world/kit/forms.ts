@@ -7,7 +7,7 @@ import { escapeMarkup, isRecord, readJson } from "./shared";
 const isForm = ({ headers }: ProgramRequest): boolean => /urlencoded/.test(headers["content-type"] ?? "");
 
 /** The submitted form fields. Empty unless the request is a POST. */
-export const sentIn = (asked: ProgramRequest): Readonly<Record<string, string>> =>
+export const postedFields = (asked: ProgramRequest): Readonly<Record<string, string>> =>
   asked.method === "POST" ? queryOf(bodyOf(asked)).query : {};
 
 /** What a request brings, from a form or as JSON. */
@@ -37,5 +37,5 @@ export const backTo = (location: string): ProgramResponse => ({
 });
 
 /** Express's response for an unknown route. */
-export const cannot = ({ method, path }: ProgramRequest): ProgramResponse =>
+export const expressNotFound = ({ method, path }: ProgramRequest): ProgramResponse =>
   html(`<pre>Cannot ${method} ${escapeMarkup(path)}</pre>\n`, 404);

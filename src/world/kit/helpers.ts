@@ -7,7 +7,7 @@ import { standIn } from "./stand-in";
 type Programs = Readonly<Record<string, Executable>>;
 
 /** Stand-ins for the real image's unmodeled programs. Each identifies itself as a stand-in. */
-export const standingIn = (names: string): Programs =>
+export const standInPrograms = (names: string): Programs =>
   Object.fromEntries(names.split(" ").map((name): [string, Executable] => [name, (call) => standIn(call)]));
 
 /** `gosu postgres psql` */
@@ -25,7 +25,7 @@ export function versioned(
   line: (name: string, version: string) => string,
   flags = /^(?:--version|-V)$/,
 ): Programs {
-  const asked = (name: string, program: Executable): Executable =>
+  const withVersionFlag = (name: string, program: Executable): Executable =>
     function* run(call) {
       const [, flag = "", more] = call.words;
       if (more !== undefined || !flags.test(flag)) return yield* program(call);
@@ -34,5 +34,7 @@ export function versioned(
       call.out(`${line(name, isHome ? versionOf(call.context, newest) : newest)}\n`);
       return 0;
     };
-  return Object.fromEntries(Object.entries(programs).map(([name, program]) => [name, asked(name, program)]));
+  return Object.fromEntries(
+    Object.entries(programs).map(([name, program]) => [name, withVersionFlag(name, program)]),
+  );
 }

@@ -1,6 +1,6 @@
 /** Detects hostnames that do not exist on the public internet. */
 import { compareText } from "./shared";
-import { isSlip } from "./typos";
+import { isTypoOf } from "./typos";
 
 const IS_EXAMPLE = /(?:^|\.)example\.(?:com|org|net)$|^(?:my|your|some)-?registry\b/;
 /** Hosts that only somebody's own network knows: a name of one word, or one in a domain that is not public. */
@@ -13,5 +13,5 @@ export const isNotPublic = (host: string): boolean => IS_EXAMPLE.test(host) || I
 const sorted = (host: string): string => host.split(".").toSorted(compareText).join(".");
 
 /** Is one the other with a wrong letter, or with its words in another order? */
-export const isSlipOfHost = (a: string, b: string): boolean =>
-  isSlip(a, b) || (a !== b && sorted(a) === sorted(b));
+export const isHostTypo = (a: string, b: string): boolean =>
+  isTypoOf(a, b) || (a !== b && sorted(a) === sorted(b));

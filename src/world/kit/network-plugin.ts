@@ -21,7 +21,7 @@ import { programText } from "./shared";
 import { UNKNOWN } from "./stand-in";
 
 /** What policies are about. */
-export interface World {
+export interface PolicyInputs {
   /** Those with an address of their own. */
   readonly pods: readonly Pod[];
   readonly namespaces: readonly Namespace[];
@@ -31,12 +31,12 @@ export interface World {
 export interface Plugin {
   readonly kinds: readonly ResourceDefinition<Custom>[];
   /** Translates the policies for one pod, in evaluation order. */
-  readonly translate: (policies: readonly Custom[], pod: Pod, world: World) => readonly PluginPolicy[];
+  readonly translate: (policies: readonly Custom[], pod: Pod, world: PolicyInputs) => readonly PluginPolicy[];
 }
 
 const LOOK = 500 * MS;
 /** The firewall expires rules that are not resent. */
-const AGAIN = 10 * SECOND;
+const RESEND_INTERVAL = 10 * SECOND;
 
 export const hasAddress = (pod: Pod): boolean =>
   pod.status.podIP !== undefined && pod.spec.hostNetwork !== true && !isPodTerminal(pod);
@@ -44,7 +44,7 @@ export const hasAddress = (pod: Pod): boolean =>
 export const addressesOf = (some: readonly Pod[]): readonly string[] =>
   some.map(({ status }) => status.podIP ?? "");
 
-export const labelsOfNamespace = (pod: Pod, world: World): Readonly<Record<string, string>> =>
+export const labelsOfNamespace = (pod: Pod, world: PolicyInputs): Readonly<Record<string, string>> =>
   world.namespaces.find(({ metadata }) => metadata.name === pod.metadata.namespace)?.metadata.labels ?? {};
 
 /** `80`, `8080:8090`, or the name of a port of these pods. */
@@ -60,14 +60,15 @@ export function rangesOf(port: unknown, among: readonly Pod[]): readonly (readon
  * @param onApplied receives the rules that the firewall accepted
  * @param changed called when a policy is added, updated or deleted
  */
-export function* keepRules(
+export function* syncFirewallRules(
   client: RestClient,
   { kinds, translate }: Plugin,
-  told?: (policies: readonly PluginPolicy[]) => void,
+  onApplied?: (policies: readonly PluginPolicy[]) => void,
   changed?: () => void,
 ): Task {
   const { process } = client;
-  for (const def of kinds) while (!(yield* client.list(def, undefined, { quiet: true })).ok) yield AGAIN / 2;
+  for (const def of kinds)
+    while (!(yield* client.list(def, undefined, { quiet: true })).ok) yield RESEND_INTERVAL / 2;
   const own = kinds.map((def) => follow(client, def));
   if (changed !== undefined)
     for (const informer of own) informer.addHandler({ onAdd: changed, onUpdate: changed, onDelete: changed });
@@ -82,7 +83,7 @@ export function* keepRules(
   const firewall = new Channel(process, process.host.ip, PORTS.policyAgent.port);
   for (; ; yield LOOK) {
     if (process.now < due) continue;
-    due = process.now + AGAIN;
+    due = process.now + RESEND_INTERVAL;
     const world = {
       pods: others[0].list().filter(hasAddress),
       namespaces: others[1].list(),
@@ -92,7 +93,7 @@ export function* keepRules(
     const here = world.pods.filter(({ spec }) => spec.nodeName === process.host.name);
     const body = here.flatMap((pod) => translate(policies, pod, world));
     const request = { method: "PUT", path: "/policies", headers: {}, body };
-    if ((yield* firewall.call(request, { timeout: AGAIN, quiet: true })).ok) told?.(body);
+    if ((yield* firewall.call(request, { timeout: RESEND_INTERVAL, quiet: true })).ok) onApplied?.(body);
   }
 }
 

@@ -1,5 +1,5 @@
 /** Shared by policy engines, which evaluate writes against their custom resources. */
-import { answerTo, reviewIn, type Judgement, type Review } from "./admission-review";
+import { admissionResponse, reviewIn, type AdmissionDecision, type Review } from "./admission-review";
 import { plain } from "./answers";
 import { resources, type ApiObject, type ResourceDefinition } from "./api";
 import type { RestClient } from "./client";
@@ -15,7 +15,7 @@ export interface PolicyEngine {
   /** Background work besides serving webhooks. */
   run(): Task;
   /** @param path identifies the webhook being called */
-  judge(path: string, review: Review): Judgement;
+  judge(path: string, review: Review): AdmissionDecision;
 }
 
 /** Is something in a list of names, of which `*` stands for all? */
@@ -55,7 +55,7 @@ export const engineImage = (
     call.process.spawn("policies", engine.run());
     return yield* standInThat(call, (asked) => {
       const review = reviewIn(asked);
-      return review === undefined ? plain("ok") : answerTo(review, engine.judge(asked.path, review));
+      return review === undefined ? plain("ok") : admissionResponse(review, engine.judge(asked.path, review));
     });
   }),
   asksApi: true,

@@ -1,5 +1,5 @@
 /** A stand-in for an unmodeled program: fits its pod's limits, listens on the declared ports and stays healthy. */
-import { ordinary } from "./entry";
+import { behaviorWith } from "./entry";
 import { ANY_PORT, MS, SECOND, type Task } from "./kernel";
 import { grpcHealthProbe } from "./probes";
 import {
@@ -22,7 +22,7 @@ import {
 import { resolvePath } from "./shared";
 import { FileError, type Folders } from "./shell";
 
-const PROGRAM = ordinary({
+const PROGRAM = behaviorWith({
   standsIn: true,
   startup: 500 * MS,
   memoryBytes: 24 * MIB,
@@ -90,7 +90,7 @@ export function standIn(call: Call, answer?: Serving["answer"], facts?: Facts): 
 /** Paths that are clearly intended not to exist, as in lessons on probes. */
 const NO_PAGE = /does[-_/]?not[-_/]?exist|non-?exist|no-?such|not-?found|\b(?:wrong|invalid|404)\b/i;
 
-export const standInAnswer = (
+export const standInResponse = (
   { path }: ProgramRequest,
   { context: { sandbox, container } }: Call,
 ): ProgramResponse =>
@@ -120,7 +120,7 @@ export function* standInThat(call: Call, answer?: Serving["answer"], facts: Fact
     ports,
     latency: [1 * MS, 4 * MS],
     cpuPerRequest: 1 * MS,
-    answer: answer ?? standInAnswer,
+    answer: answer ?? standInResponse,
   } as const;
   return yield* behave({ ...program, serving }, call);
 }

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { isSlip } from "./typos";
+import { isTypoOf } from "./typos";
 
 it.each([
   ["nginx", "ngnix"],
@@ -8,8 +8,8 @@ it.each([
   ["nginx", "nginy"],
   ["aab", "ab"],
 ])("%s and %s are a slip apart", (a, b) => {
-  expect(isSlip(a, b)).toBe(true);
-  expect(isSlip(b, a)).toBe(true);
+  expect(isTypoOf(a, b)).toBe(true);
+  expect(isTypoOf(b, a)).toBe(true);
 });
 
 it.each([
@@ -18,5 +18,5 @@ it.each([
   ["redis", "reids-x"],
   ["", "ab"],
 ])("%j and %j are not", (a, b) => {
-  expect(isSlip(a, b)).toBe(false);
+  expect(isTypoOf(a, b)).toBe(false);
 });

@@ -1,5 +1,5 @@
 /** True if two strings differ by one insertion, deletion, substitution or transposition. */
-export function isSlip(a: string, b: string): boolean {
+export function isTypoOf(a: string, b: string): boolean {
   if (a === b || Math.abs(a.length - b.length) > 1) return false;
   let start = 0;
   while (start < a.length && a[start] === b[start]) start++;

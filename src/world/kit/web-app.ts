@@ -1,8 +1,8 @@
 /** Images of small web programs. */
 import { html } from "./answers";
-import { alpine, debian, ordinary, type Entry } from "./entry";
+import { alpine, debian, behaviorWith, type Entry } from "./entry";
 import { flagOf } from "./flags";
-import { standingIn } from "./helpers";
+import { standInPrograms } from "./helpers";
 import { MS } from "./kernel";
 import {
   behave,
@@ -49,7 +49,7 @@ export function hello(names: string, tags: string, given: Hello): Entry {
       Number(flagOf(call.words, "port") ?? call.variables.get(portVariable) ?? portOf?.(call)) || port,
     ];
     const serving = { ports, onlyTcp: true, latency: [300, 2 * MS], cpuPerRequest: 500, answer } as const;
-    return behave(ordinary({ startup: 200 * MS, memoryBytes: 14 * MIB, serving, ...more }), call);
+    return behave(behaviorWith({ startup: 200 * MS, memoryBytes: 14 * MIB, serving, ...more }), call);
   };
   const base = tools === "none" ? [] : [tools.startsWith("debian") ? debian : alpine];
   // Manifests call it by the image's name, too.
@@ -82,14 +82,14 @@ export function front(
       cpuPerRequest: 2 * MS,
       answer,
     } as const;
-    return behave(ordinary({ startup: 500 * MS, memoryBytes: 40 * MIB, serving }), call);
+    return behave(behaviorWith({ startup: 500 * MS, memoryBytes: 40 * MIB, serving }), call);
   };
   const tools = "debian with curl";
   const programs = {
     server,
     ...Object.fromEntries(commands.map((name) => [name, server])),
     ...(commands.length > 0 && { "docker-entrypoint.sh": ({ words, run }: Call) => run(words.slice(1)) }),
-    ...(others !== undefined && standingIn(others)),
+    ...(others !== undefined && standInPrograms(others)),
   };
   return { names, tags: "*", base: [debian], size: 60 * MIB, tools, entrypoint: ["/server"], programs };
 }

@@ -21,7 +21,7 @@ const CONTROLLERS = ["Deployment", "DaemonSet", "StatefulSet"];
 const DEPRECATED = ["deployment", "daemon-set", "replication-controller"];
 
 /** Flags that apply to all services. */
-interface Wishes {
+interface ConvertOptions {
   readonly controller: string | undefined;
   readonly replicas: number | undefined;
 }
@@ -44,7 +44,7 @@ const manifest = (kind: string, name: string, spec: object): Manifest => ({
   spec,
 });
 
-function manifestsOf(name: string, service: unknown, wishes: Wishes): readonly Manifest[] {
+function manifestsOf(name: string, service: unknown, wishes: ConvertOptions): readonly Manifest[] {
   const labels = new Map(pairsOf(at(service, "labels")));
   const usual = at(service, "deploy.mode") === "global" ? "daemonset" : "deployment";
   const controller = labels.get("kompose.controller.type")?.toLowerCase() ?? wishes.controller ?? usual;
@@ -106,7 +106,7 @@ function manifestsOf(name: string, service: unknown, wishes: Wishes): readonly M
 }
 
 /** A text: what is wrong with the flags. */
-function wishesOf(io: ShellIo, given: GoFlags): Wishes | string {
+function wishesOf(io: ShellIo, given: GoFlags): ConvertOptions | string {
   const old = DEPRECATED.filter(given.has);
   for (const name of old) io.err(`Flag --${name} has been deprecated, use --controller\n`);
   const provider = given.value("provider")?.toLowerCase() ?? "kubernetes";

@@ -48,7 +48,7 @@ export function* kubeBench(io: ShellIo): Task<number> {
     io.out("0.15.6\n");
     return 0;
   }
-  if (!runs(io, "kubelet")) return yield* elsewhere(io);
+  if (!runs(io, "kubelet")) return yield* runOnMaster(io);
   const listed = (name: string): readonly string[] | undefined => flags.value(name)?.split(",");
   const isMaster = runs(io, "kube-apiserver");
   const usual = Object.keys(TARGETS).filter((name) => isMaster || name === "node" || name === "policies");
@@ -99,7 +99,7 @@ function report(io: ShellIo, target: string, all: readonly Check[]): void {
 }
 
 /** The workstation runs no cluster components, so check a master instead. */
-function* elsewhere(io: ShellIo): Task<number> {
+function* runOnMaster(io: ShellIo): Task<number> {
   const master = /\s(\S*master\S*)/.exec(io.files.read("/etc/hosts") ?? "")?.[1];
   if (io.known("ssh") === undefined || master === undefined)
     return io.complain(

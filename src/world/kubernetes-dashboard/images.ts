@@ -2,10 +2,10 @@
  * The Kubernetes Dashboard, with simplified script-free pages. Calls the API with the user's token, or its own if
  * login is not required, so RBAC determines what it shows.
  */
-import { later } from "../kit/answers";
+import { deferredResponse } from "../kit/answers";
 import { selfSigned } from "../kit/certificates";
-import { ordinary, type Entry } from "../kit/entry";
-import { button, form, sentIn } from "../kit/forms";
+import { behaviorWith, type Entry } from "../kit/entry";
+import { button, form, postedFields } from "../kit/forms";
 import { SECOND, type Task } from "../kit/kernel";
 import { TOKEN } from "../kit/pod-client";
 import {
@@ -70,13 +70,13 @@ function tokenOf({ headers }: ProgramRequest, call: Call): string | undefined {
     new RegExp(`(?:^|; )${COOKIE}=([^;]+)`).exec(headers["cookie"] ?? "")?.[1];
   if (given !== undefined && given !== SKIPPED) return given;
   // Without TLS, login is disabled by default.
-  const asks = isSecure(call) || hasFlag(call, "enable-insecure-login");
-  const isOwn = !asks || (given === SKIPPED && hasFlag(call, "enable-skip-login"));
+  const requiresLogin = isSecure(call) || hasFlag(call, "enable-insecure-login");
+  const isOwn = !requiresLogin || (given === SKIPPED && hasFlag(call, "enable-skip-login"));
   return isOwn ? (call.files.read(TOKEN) ?? "") : undefined;
 }
 
-function* answer(asked: ProgramRequest, call: Call): Task<ProgramResponse> {
-  const fields = sentIn(asked);
+function* handleRequest(asked: ProgramRequest, call: Call): Task<ProgramResponse> {
+  const fields = postedFields(asked);
   const given = (fields["token"] ?? "").replace(/[\s;]/g, "");
   if (fields["do"] === "skip") return withCookie(SKIPPED);
   if (fields["do"] === "logout") return withCookie("");
@@ -106,9 +106,9 @@ const dashboard: Executable = (call) => {
     answer: (asked: ProgramRequest) =>
       asked.headers["user-agent"]?.startsWith("kube-probe") === true
         ? loginPage(call)
-        : later(() => answer(asked, call)),
+        : deferredResponse(() => handleRequest(asked, call)),
   } as const;
-  return behave(ordinary({ serving, memoryBytes: 20 * MIB }), call);
+  return behave(behaviorWith({ serving, memoryBytes: 20 * MIB }), call);
 };
 
 export const IMAGES: readonly Entry[] = [

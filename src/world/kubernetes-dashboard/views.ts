@@ -17,14 +17,16 @@ const kindsOf = (names: string): readonly ResourceDefinition[] =>
 
 const TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io";
 /** Rows of a list, and lines of a log. */
-const MOST = 100;
+const MAX_ITEMS = 100;
 
 const titleOf = ({ kind, resource }: ResourceDefinition): string =>
   kind.slice(0, -1).replace(/(?<=[a-z])(?=[A-Z])/g, " ") + resource.slice(kind.length - 1);
 
 /** @returns "" where there is none */
 function* list(api: Api, kind: ResourceDefinition, namespace: string): Task<string> {
-  const { text, problem } = yield* api("GET", `${pathOf(kind, namespace)}?limit=${MOST}`, { accept: TABLE });
+  const { text, problem } = yield* api("GET", `${pathOf(kind, namespace)}?limit=${MAX_ITEMS}`, {
+    accept: TABLE,
+  });
   const title = `<h2>${titleOf(kind)}</h2>\n`;
   if (problem !== undefined) return title + notice(problem);
   const table = readJson(text);
@@ -43,7 +45,7 @@ function* list(api: Api, kind: ResourceDefinition, namespace: string): Task<stri
   });
   const head = [...(hasPlace ? ["Namespace"] : []), ...shown.map((i) => textIn(columns[i], "name"))];
   const more =
-    textIn(at(table, "metadata"), "continue") === "" ? "" : `<p>These are the first ${MOST}.</p>\n`;
+    textIn(at(table, "metadata"), "continue") === "" ? "" : `<p>These are the first ${MAX_ITEMS}.</p>\n`;
   return rows.length === 0
     ? ""
     : `${title}<table>\n<tr><th>${head.join("<th>")}\n${rows.join("")}</table>\n${more}`;
@@ -67,7 +69,7 @@ function* one(api: Api, kind: ResourceDefinition, namespace: string, name: strin
   let logs = "";
   for (const container of kind.resource === "pods" ? recordsIn(at(object["spec"], "containers")) : []) {
     const named = textIn(container, "name");
-    const log = yield* api("GET", `${path}/log?container=${named}&tailLines=${MOST}`, { accept: "*/*" });
+    const log = yield* api("GET", `${path}/log?container=${named}&tailLines=${MAX_ITEMS}`, { accept: "*/*" });
     logs += `\n<h2>Logs from ${named}</h2>\n${notice(log.problem) || `<pre>${escapeMarkup(log.text)}</pre>`}`;
   }
   return (

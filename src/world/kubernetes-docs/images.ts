@@ -1,12 +1,12 @@
 /** Guestbooks from the Kubernetes docs. They write to the Redis leader and read from its followers. */
-import { html, JSON_TYPE, later, plain } from "../kit/answers";
+import { html, JSON_TYPE, deferredResponse, plain } from "../kit/answers";
 import type { Entry } from "../kit/entry";
-import { sentIn } from "../kit/forms";
+import { postedFields } from "../kit/forms";
 import type { Task } from "../kit/kernel";
 import type { ProgramResponse, ProgramRequest, Call } from "../kit/runtime";
 import { escapeMarkup, jsonOrText } from "../kit/shared";
 import { front, page } from "../kit/web-app";
-import { askRedis, command } from "../redis/images";
+import { queryRedis, command } from "../redis/images";
 
 /** A guestbook's storage. `read` returns undefined if Redis does not respond. */
 interface Book {
@@ -20,9 +20,9 @@ function frontPage(asked: ProgramRequest, book: Book): ProgramResponse {
     '<form method="post"><input name="message" placeholder="Messages"> <button>Submit</button></form>';
   if (asked.method !== "POST" && asked.headers["accept"]?.includes("html") !== true)
     return page("Guestbook", form);
-  return later(function* () {
+  return deferredResponse(function* () {
     const messages = yield* book.read();
-    const { message = "" } = sentIn(asked);
+    const { message = "" } = postedFields(asked);
     const isLost = message !== "" && (yield* book.add(messages ?? [], message)) === undefined;
     const shown = [...(messages ?? []), ...(message === "" || isLost ? [] : [message])];
     const trouble = messages === undefined || isLost ? "<p>redis does not answer.</p>\n" : "";
@@ -42,10 +42,10 @@ function guestbook(asked: ProgramRequest, call: Call): ProgramResponse {
   if (path === "/" || path === "/index.html")
     return frontPage(asked, {
       *read() {
-        const reply = yield* askRedis(call, follower, ["GET", key]);
+        const reply = yield* queryRedis(call, follower, ["GET", key]);
         return reply === undefined ? undefined : typeof reply === "string" ? reply.split(",") : [];
       },
-      add: (messages, message) => askRedis(call, leader, ["SET", key, [...messages, message].join(",")]),
+      add: (messages, message) => queryRedis(call, leader, ["SET", key, [...messages, message].join(",")]),
     });
   if (path !== "/guestbook.php") return plain("Not Found", 404);
   const [host, words] = cmd === "set" ? [leader, ["SET", key, value]] : [follower, ["GET", key]];
@@ -74,10 +74,10 @@ function guestbookOfGo(asked: ProgramRequest, call: Call): ProgramResponse {
   if (verb === "")
     return frontPage(asked, {
       *read() {
-        const reply = yield* askRedis(call, "redis-replica", ["LRANGE", "guestbook", "0", "-1"]);
+        const reply = yield* queryRedis(call, "redis-replica", ["LRANGE", "guestbook", "0", "-1"]);
         return Array.isArray(reply) ? reply.map(String) : undefined;
       },
-      add: (_, message) => askRedis(call, "redis-master", ["RPUSH", "guestbook", message]),
+      add: (_, message) => queryRedis(call, "redis-master", ["RPUSH", "guestbook", message]),
     });
   if (verb !== "rpush") return plain("404 page not found\n", 404);
   const read = (): ProgramResponse => list("redis-master");

@@ -2,7 +2,7 @@
 import { nginxWith } from "../base/nginx/images";
 import { html, JSON_TYPE, plain } from "../kit/answers";
 import { formatTime } from "../kit/api";
-import { alpine, ordinary, type Entry } from "../kit/entry";
+import { alpine, behaviorWith, type Entry } from "../kit/entry";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import {
   behave,
@@ -18,7 +18,7 @@ import { FileError } from "../kit/shell";
 const PAGES = "/usr/share/nginx/html";
 const NUMBER = "/sixeyed/kiamol/master/ch03/numbers/rng";
 /** More places of pi are not worked out here, though the time for them passes. */
-const MOST_PLACES = 2000;
+const MAX_DECIMAL_PLACES = 2000;
 
 export const page = (...lines: readonly string[]): string =>
   `<html>\n<body>\n${lines.join("\n")}\n</body>\n</html>\n`;
@@ -49,7 +49,7 @@ export function serve(
   const port = Number(/:(\d+)/.exec(call.variables.get("ASPNETCORE_URLS") ?? "")?.[1] ?? 80);
   const serving = { ports: [port], latency: [1 * MS, 4 * MS], cpuPerRequest: 1 * MS, answer } as const;
   return behave(
-    ordinary({ startup: 1 * SECOND, memoryBytes: 40 * MIB, serving, voice: { start: () => said } }),
+    behaviorWith({ startup: 1 * SECOND, memoryBytes: 40 * MIB, serving, voice: { start: () => said } }),
     call,
   );
 }
@@ -116,7 +116,7 @@ const numbersWeb: Executable = (call) => {
 
 /** By Machin's formula. */
 function piTo(wanted: number): string {
-  const places = Math.min(wanted, MOST_PLACES);
+  const places = Math.min(wanted, MAX_DECIMAL_PLACES);
   const one = BigInt(`1${"0".repeat(places + 10)}`);
   const arctan = (of: bigint): bigint => {
     let sum = 0n;

@@ -1,6 +1,6 @@
 /** Apps from the proxy, limits, policy and user chapters of "Learn Kubernetes in a Month of Lunches". */
 import { html, json, plain } from "../kit/answers";
-import { alpine, ordinary, type Entry } from "../kit/entry";
+import { alpine, behaviorWith, type Entry } from "../kit/entry";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import {
   behave,
@@ -30,7 +30,7 @@ const simpleProxy: Executable = (call) => {
   };
   const serving = { ports: [port], latency: [1 * MS, 2 * MS], cpuPerRequest: 500, answer } as const;
   const voice = { start: () => [`** Logging proxy listening on port: ${port} **`] };
-  return behave(ordinary({ memoryBytes: 30 * MIB, serving, voice }), call);
+  return behave(behaviorWith({ memoryBytes: 30 * MIB, serving, voice }), call);
 };
 
 /** Runs `act` repeatedly until the container is stopped. */
@@ -45,7 +45,7 @@ function repeating(call: Call, pause: number, act: (count: number) => Task | und
       }
     })(),
   );
-  return behave(ordinary({ memoryBytes: MIB }), call);
+  return behave(behaviorWith({ memoryBytes: MIB }), call);
 }
 
 /** Takes more memory every few seconds. */

@@ -1,11 +1,11 @@
 /** The to-do app from "Learn Kubernetes in a Month of Lunches", backed by a file or PostgreSQL. */
-import { bodyOf, html, later, plain } from "../kit/answers";
+import { bodyOf, html, deferredResponse, plain } from "../kit/answers";
 import type { Entry } from "../kit/entry";
 import type { Task } from "../kit/kernel";
 import type { ProgramResponse, ProgramRequest, Call } from "../kit/runtime";
 import { percentDecode, err, ok, readJson, resolvePath, textsIn, type Result } from "../kit/shared";
 import { FileError } from "../kit/shell";
-import { ask } from "../sql-databases/talk";
+import { sendStatement } from "../sql-databases/talk";
 import { dotnet, page, serve, settingsOf } from "./applications";
 
 type Settings = ReadonlyMap<string, string>;
@@ -45,7 +45,7 @@ function* inPostgres(call: Call, settings: Settings, added: string | undefined):
     password: part("Password"),
   };
   function* run(statement: string, inside = database): Task<Items> {
-    const reply = yield* ask(call, { ...login, database: inside }, statement);
+    const reply = yield* sendStatement(call, { ...login, database: inside }, statement);
     if (typeof reply === "string") return err(`Failed to connect to ${host}`);
     return reply.error === undefined ? ok((reply.rows ?? []).map(([item]) => item ?? "")) : err(reply.error);
   }
@@ -79,9 +79,9 @@ function* listed(call: Call, settings: Settings, asked: ProgramRequest): Task<Pr
 }
 
 /** Reads its settings anew for each request. */
-function answer(call: Call, asked: ProgramRequest): ProgramResponse {
+function handleRequest(call: Call, asked: ProgramRequest): ProgramResponse {
   const settings = settingsOf(call, "env", ...FILES);
-  if (/^\/(?:list|new)?$/.test(asked.path)) return later(() => listed(call, settings, asked));
+  if (/^\/(?:list|new)?$/.test(asked.path)) return deferredResponse(() => listed(call, settings, asked));
   if (asked.path !== "/config") return plain("", 404);
   if (settings.get("configcontroller:enabled")?.toLowerCase() !== "true") {
     call.out("warn: ToDoList.Pages.ConfigModel[0]\n      Attempt to view config settings\n");
@@ -93,5 +93,5 @@ function answer(call: Call, asked: ProgramRequest): ProgramResponse {
 }
 
 export const TO_DO: Entry = dotnet("kiamol/ch04-todo-list", "ToDoList.dll", (call) =>
-  serve(call, (asked) => answer(call, asked), []),
+  serve(call, (asked) => handleRequest(call, asked), []),
 );

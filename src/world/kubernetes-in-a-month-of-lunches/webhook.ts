@@ -1,8 +1,8 @@
 /** The admission webhook from "Learn Kubernetes in a Month of Lunches": pods must not mount tokens or run as root. */
-import { answerTo, reviewIn } from "../kit/admission-review";
+import { admissionResponse, reviewIn } from "../kit/admission-review";
 import { plain } from "../kit/answers";
 import { certificateFrom } from "../kit/certificates";
-import { alpine, ordinary, type Entry } from "../kit/entry";
+import { alpine, behaviorWith, type Entry } from "../kit/entry";
 import { MS } from "../kit/kernel";
 import { behave, MIB, type ProgramResponse, type ProgramRequest, type Executable } from "../kit/runtime";
 import { at } from "../kit/shared";
@@ -10,16 +10,19 @@ import { at } from "../kit/shared";
 const CERTIFICATE = "/run/secrets/tls/tls.crt";
 const MESSAGE = "automountServiceAccountToken must be set to false";
 
-function answer(asked: ProgramRequest): ProgramResponse {
+function handleRequest(asked: ProgramRequest): ProgramResponse {
   const review = reviewIn(asked);
   if (review === undefined || !/^\/(?:validate|mutate)$/.test(asked.path)) return plain("", 404);
   if (asked.path === "/validate") {
     const isGood = at(review.object, "spec.automountServiceAccountToken") === false;
-    return answerTo(review, isGood ? {} : { refused: { message: MESSAGE, reason: MESSAGE, code: 400 } });
+    return admissionResponse(
+      review,
+      isGood ? {} : { refused: { message: MESSAGE, reason: MESSAGE, code: 400 } },
+    );
   }
   const isSet = at(review.object, "spec.securityContext.runAsNonRoot") !== undefined;
   const change = { op: "add", path: "/spec/securityContext/runAsNonRoot", value: true } as const;
-  return answerTo(review, { changes: isSet ? [] : [change] });
+  return admissionResponse(review, { changes: isSet ? [] : [change] });
 }
 
 const node: Executable = function* (call) {
@@ -35,10 +38,10 @@ const node: Executable = function* (call) {
     latency: [MS, 4 * MS],
     cpuPerRequest: MS,
     certificate: () => certificate,
-    answer,
+    answer: handleRequest,
   } as const;
   const voice = { start: () => [`restify listening at ${isSecure ? "https" : "http"}://[::]:${port}`] };
-  return yield* behave(ordinary({ serving, voice, memoryBytes: 30 * MIB }), call);
+  return yield* behave(behaviorWith({ serving, voice, memoryBytes: 30 * MIB }), call);
 };
 
 export const LUNCHES_WEBHOOK: Entry = {

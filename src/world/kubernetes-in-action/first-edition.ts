@@ -1,6 +1,6 @@
 /** Apps from well-known books and courses, for their chapters on probes, updates and volumes. */
-import { bodyOf, later, plain } from "../kit/answers";
-import { ordinary, runs, type Entry } from "../kit/entry";
+import { bodyOf, deferredResponse, plain } from "../kit/answers";
+import { behaviorWith, runs, type Entry } from "../kit/entry";
 import { MINUTE, SECOND, type Process, type Task } from "../kit/kernel";
 import {
   behave,
@@ -16,11 +16,11 @@ import {
 import { fetchUrl, queryNameServers } from "../kit/shell";
 import { hello } from "../kit/web-app";
 
-const asked = new WeakMap<Process, number>();
+const requestCounts = new WeakMap<Process, number>();
 
 function count({ process }: Call): number {
-  const times = (asked.get(process) ?? 0) + 1;
-  asked.set(process, times);
+  const times = (requestCounts.get(process) ?? 0) + 1;
+  requestCounts.set(process, times);
   return times;
 }
 
@@ -92,7 +92,7 @@ const batch: Executable = function* (call) {
   call.out("Batch job starting\n");
   const ends = { after: 2 * MINUTE, code: 0 } as const;
   const voice = { end: () => "Finished successfully" };
-  return yield* behave(ordinary({ memoryBytes: 2 * MIB, ends, voice, onTerm: { kind: "ignore" } }), call);
+  return yield* behave(behaviorWith({ memoryBytes: 2 * MIB, ends, voice, onTerm: { kind: "ignore" } }), call);
 };
 
 const SAYINGS = ["A short saying oft contains much wisdom.", "Fortune favours the prepared."];
@@ -131,11 +131,11 @@ export const FIRST_EDITION: readonly Entry[] = [
   kubia("luksa/kubia-pet", pet),
   kubia("luksa/kubia-pet-peers", (request, call) => {
     if (request.method === "POST") return pet(request, call);
-    return request.path === "/data" ? plain(dataOf(call)) : later(() => peers(call));
+    return request.path === "/data" ? plain(dataOf(call)) : deferredResponse(() => peers(call));
   }),
   runs("luksa/batch-job", "*", "batch", batch),
   runs("luksa/memoryhog", "*", "memoryhog", (call) =>
-    behave(ordinary({ memoryBytes: Number(call.words[1]) || MIB }), call),
+    behave(behaviorWith({ memoryBytes: Number(call.words[1]) || MIB }), call),
   ),
   runs("docker/whalesay", "*", "cowsay", cowsay),
   runs("luksa/fortune", "=latest env arg args", "fortuneloop.sh", fortune),

@@ -2,7 +2,7 @@
 import { envoyWith } from "../envoy/static-config";
 import { html, JSON_TYPE, plain } from "../kit/answers";
 import { formatTime } from "../kit/api";
-import { alpine, busybox, debian, ordinary, type Entry } from "../kit/entry";
+import { alpine, busybox, debian, behaviorWith, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { MS, SECOND, type Process, type Task } from "../kit/kernel";
 import { slashed } from "../kit/log-formats";
@@ -158,7 +158,10 @@ const kiada: Executable = function* (call) {
   if (since(call, 2)) process.spawn("input", listen());
   // Before its third version it had no handler for the signal to end.
   const onTerm = since(call, 3) ? ({ kind: "drain", code: 0 } as const) : ({ kind: "ignore" } as const);
-  return yield* behave(ordinary({ startup: 300 * MS, memoryBytes: 30 * MIB, serving, voice, onTerm }), call);
+  return yield* behave(
+    behaviorWith({ startup: 300 * MS, memoryBytes: 30 * MIB, serving, voice, onTerm }),
+    call,
+  );
 };
 
 /** Questions lie in MongoDB. */
@@ -225,7 +228,7 @@ const quiz: Executable = function* (call) {
     cpuPerRequest: 500,
     answer,
   } as const;
-  return yield* behave(ordinary({ startup: 100 * MS, memoryBytes: 10 * MIB, serving, voice }), call);
+  return yield* behave(behaviorWith({ startup: 100 * MS, memoryBytes: 10 * MIB, serving, voice }), call);
 };
 
 const QUOTES = [

@@ -1,7 +1,7 @@
 /** The random generator from "Kubernetes Patterns", with configurable health, readiness and startup delay. */
 import { json, newId, plain } from "../kit/answers";
 import { formatTime } from "../kit/api";
-import { debian, ordinary, type Entry } from "../kit/entry";
+import { debian, behaviorWith, type Entry } from "../kit/entry";
 import { MS, SECOND, type Process } from "../kit/kernel";
 import {
   behave,
@@ -41,7 +41,7 @@ function setting({ variables, files }: Call, name: string): string | undefined {
 const lineOf = (process: Process, value: number): string =>
   `${formatTime(process.wallTime).slice(11, 19)}.000,${idOf(process)},${1000 + (Math.abs(value) % 9000)},${value}\n`;
 
-function answer(asked: ProgramRequest, call: Call): ProgramResponse {
+function handleRequest(asked: ProgramRequest, call: Call): ProgramResponse {
   const { process, files } = call;
   const log = setting(call, "log.file");
   switch (asked.path) {
@@ -127,9 +127,9 @@ const java: Executable = function* (call) {
     start,
     stop: () => [">>>> SHUTDOWN HOOK called. Possibly because of a SIGTERM from Kubernetes"],
   };
-  const serving = { ports, latency: [1 * MS, 4 * MS], cpuPerRequest: 1 * MS, answer } as const;
+  const serving = { ports, latency: [1 * MS, 4 * MS], cpuPerRequest: 1 * MS, answer: handleRequest } as const;
   const onTerm = { kind: "drain", code: 143 } as const;
-  return yield* behave(ordinary({ startup, memoryBytes: 90 * MIB, serving, voice, onTerm }), call);
+  return yield* behave(behaviorWith({ startup, memoryBytes: 90 * MIB, serving, voice, onTerm }), call);
 };
 
 /** What its sidecars make of the same log. */

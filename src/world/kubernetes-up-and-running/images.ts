@@ -1,8 +1,8 @@
 /** kuard from "Kubernetes: Up and Running": controllable probes, a key generation workload and a queue. */
-import { bodyOf, html, JSON_TYPE, later, plain } from "../kit/answers";
+import { bodyOf, html, JSON_TYPE, deferredResponse, plain } from "../kit/answers";
 import { formatTime } from "../kit/api";
 import { certificateFrom } from "../kit/certificates";
-import { alpine, ordinary, type Entry } from "../kit/entry";
+import { alpine, behaviorWith, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { MS, SECOND, type Process, type Task } from "../kit/kernel";
 import { slashed } from "../kit/log-formats";
@@ -168,7 +168,7 @@ function memq({ queues }: State, asked: ProgramRequest, process: Process): Progr
   return json(first);
 }
 
-function answer(asked: ProgramRequest, call: Call): ProgramResponse {
+function handleRequest(asked: ProgramRequest, call: Call): ProgramResponse {
   // All pages are also served under /a, /b and /c, to demonstrate Ingress path routing.
   const path = asked.path.replace(/^\/[abc](?=\/)/, "");
   const state = stateOf(call.process);
@@ -177,7 +177,7 @@ function answer(asked: ProgramRequest, call: Call): ProgramResponse {
     return api === undefined ? probe(state, name, call.process) : probeApi(state, name, asked);
   if (path.startsWith("/mem/api")) return memory({ ...asked, path }, call);
   if (path === "/dns/api" && asked.method === "POST")
-    return later(() => lookUp(readJson(bodyOf(asked)), call));
+    return deferredResponse(() => lookUp(readJson(bodyOf(asked)), call));
   if (path.startsWith("/memq/server/")) return memq(state, { ...asked, path }, call.process);
   if (path === "/env/api") return json({ commandLine: call.words, env: Object.fromEntries(call.variables) });
   if (path.startsWith("/fs/")) {
@@ -191,7 +191,7 @@ function answer(asked: ProgramRequest, call: Call): ProgramResponse {
   const head =
     `<h1>Kubernetes Up and Running</h1>\n<p>Demo application version ${versionOf(call)}</p>\n` +
     `<p>Served on ${call.context.sandbox.name}, ${call.process.ip}</p>\n`;
-  return later(() => kuardPage({ ...asked, path }, head, (inner) => answer(inner, call)));
+  return deferredResponse(() => kuardPage({ ...asked, path }, head, (inner) => handleRequest(inner, call)));
 }
 
 function versionOf({ context: { container } }: Call): string {
@@ -202,7 +202,7 @@ function versionOf({ context: { container } }: Call): string {
 /** Generates a fixed number of keys or works through a queue, then optionally exits. */
 function* generate(call: Call): Task {
   const { process, words } = call;
-  const say = (text: string): void => call.out(`${slashed(process.wallTime)} ${text}\n`);
+  const logLine = (text: string): void => call.out(`${slashed(process.wallTime)} ${text}\n`);
   const number = (name: string): number => Number(flagOf(words, `keygen-${name}`) ?? 0) || 0;
   const ends = words.some((one) => /^--keygen-exit-on-complete(?:=true)?$/.test(one));
   const key = function* (): Task<string> {
@@ -221,15 +221,15 @@ function* generate(call: Call): Task {
     const wanted = number("num-to-gen");
     const time = number("time-to-run") * SECOND;
     const end = time === 0 ? Infinity : process.now + time;
-    say("(ID 0) Workload starting");
+    logLine("(ID 0) Workload starting");
     for (let made = 0; process.now < end && (wanted === 0 || made < wanted);) {
       const text = yield* key();
-      say(`(ID 0 ${++made}/${wanted === 0 ? "Inf" : wanted}) Item done: ${text}`);
+      logLine(`(ID 0 ${++made}/${wanted === 0 ? "Inf" : wanted}) Item done: ${text}`);
     }
-    say("(ID 0) Workload exiting");
+    logLine("(ID 0) Workload exiting");
     return finish();
   }
-  say("MemQ Worker starting");
+  logLine("MemQ Worker starting");
   const url = parseUrl(`${server}/queues/${queue}/dequeue`);
   const names = { hosts: () => call.files.read("/etc/hosts"), dns: call.context.sandbox.dns };
   for (;;) {
@@ -238,14 +238,14 @@ function* generate(call: Call): Task {
         ? undefined
         : yield* fetchUrl(process, { url, method: "POST" }, { names, timeout: 10 * SECOND });
     if (taken?.ok === true && taken.status === 200 && readJson(taken.body) !== undefined)
-      say(`Item done: ${yield* key()}`);
+      logLine(`Item done: ${yield* key()}`);
     else if (taken?.ok === true && taken.status < 300) {
       finish();
-      say("Queue is empty. Retrying after 1s.");
+      logLine("Queue is empty. Retrying after 1s.");
       yield 1 * SECOND;
     } else {
       const why = taken?.ok === true ? `HTTP Error: ${taken.status}` : `Post "${server}": no answer`;
-      say(`Error talking to server: ${why}. Retrying after 1s.`);
+      logLine(`Error talking to server: ${why}. Retrying after 1s.`);
       yield 1 * SECOND;
     }
   }
@@ -282,14 +282,17 @@ const kuard: Executable = function* (call) {
     onlyTcp: true,
     latency: [300, 2 * MS],
     cpuPerRequest: 500,
-    answer,
+    answer: handleRequest,
     certificate: (at: number) => (at === secure ? certificateFrom(proof ?? "") : undefined),
   } as const;
   const onTerm = { kind: "exit", code: 2 } as const;
   const cpuMilli = generates ? 900 : 1;
   const voice = { start, access };
   const startup = 200 * MS;
-  return yield* behave(ordinary({ startup, memoryBytes: MEMORY, cpuMilli, serving, voice, onTerm }), call);
+  return yield* behave(
+    behaviorWith({ startup, memoryBytes: MEMORY, cpuMilli, serving, voice, onTerm }),
+    call,
+  );
 };
 
 export const IMAGES: readonly Entry[] = [

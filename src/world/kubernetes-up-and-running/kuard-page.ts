@@ -1,7 +1,7 @@
 /** kuard's page. Its tabs call kuard's API, as the real page's script does. */
 import { html } from "../kit/answers";
 import { queryOf } from "../kit/api";
-import { button, sentIn } from "../kit/forms";
+import { button, postedFields } from "../kit/forms";
 import type { Task } from "../kit/kernel";
 import { MIB, type ProgramResponse, type ProgramRequest } from "../kit/runtime";
 import { at, escapeMarkup, isRecord, readJson, recordsIn, textIn } from "../kit/shared";
@@ -81,15 +81,15 @@ const TABS: Readonly<Record<string, readonly [title: string, tab: Tab]>> = {
 export function* kuardPage(
   asked: ProgramRequest,
   head: string,
-  answer: (asked: ProgramRequest) => ProgramResponse,
+  handler: (asked: ProgramRequest) => ProgramResponse,
 ): Task<ProgramResponse> {
   const api: Api = function* (method, address, body) {
     const [path = "", search = ""] = address.split("?");
-    const first = answer({ ...asked, method, path, query: queryOf(search).query, request: { body } });
+    const first = handler({ ...asked, method, path, query: queryOf(search).query, request: { body } });
     const text = String((first.later === undefined ? first : yield* first.later()).body);
     return readJson(text) ?? text;
   };
-  const fields = sentIn(asked);
+  const fields = postedFields(asked);
   const tab = Object.entries(TABS).find(([path]) => path === asked.path)?.[1][1];
   const links = Object.entries(TABS).map(([path, [title]]) => `<a href="${path}">${title}</a>`);
   const menu = [...links, '<a href="/fs/">File system browser</a>'].join(" · ");

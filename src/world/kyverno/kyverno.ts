@@ -1,5 +1,5 @@
 /** Kyverno: the admission controller validates and mutates writes; other controllers generate objects and reports. */
-import type { Change, Judgement, Review } from "../kit/admission-review";
+import type { Change, AdmissionDecision, Review } from "../kit/admission-review";
 import {
   clusterRoles,
   deepEqual,
@@ -193,7 +193,7 @@ export class Kyverno implements PolicyEngine {
     ];
   }
 
-  judge(path: string, review: Review): Judgement {
+  judge(path: string, review: Review): AdmissionDecision {
     const namespace = this.#namespaces.get(review.namespace);
     if (path.startsWith("/mutate")) {
       const object = this.#policies.reduce<ApiObject | null>(

@@ -125,12 +125,12 @@ export function findingsOf(
   namespace: ApiObject | undefined,
   paramOf: ParamFinder = () => undefined,
 ): readonly Finding[] {
-  const usual = textIn(policy.spec, "validationFailureAction") || "Audit";
+  const defaultAction = textIn(policy.spec, "validationFailureAction") || "Audit";
   return [...concerned(policy, review, namespace)].flatMap(([rule, view]) => {
     const validate = rule["validate"];
     if (!isRecord(validate)) return [];
     const name = view.prefix + textIn(rule, "name");
-    const enforced = (textIn(validate, "failureAction") || usual).toLowerCase() === "enforce";
+    const enforced = (textIn(validate, "failureAction") || defaultAction).toLowerCase() === "enforce";
     const say = (result: Finding["result"], message: string): Finding[] => [
       { policy: policy.metadata.name, rule: name, result, message, enforced },
     ];

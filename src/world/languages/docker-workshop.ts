@@ -2,16 +2,16 @@
  * The to-do app from Docker's workshop. Its simulated repository requires this module instead of containing the
  * code.
  */
-import { json, later, newId, plain } from "../kit/answers";
-import { ordinary } from "../kit/entry";
-import { backTo, button, cannot, fieldsOf, form, sheet } from "../kit/forms";
+import { json, deferredResponse, newId, plain } from "../kit/answers";
+import { behaviorWith } from "../kit/entry";
+import { backTo, button, expressNotFound, fieldsOf, form, sheet } from "../kit/forms";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import { isOpen } from "../kit/probes";
 import { behave, MIB, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { escapeMarkup, readJson, recordsIn, resolvePath, textIn } from "../kit/shared";
 import { FileError } from "../kit/shell";
 import { MYSQL } from "../sql-databases/mysql";
-import { ask } from "../sql-databases/talk";
+import { sendStatement } from "../sql-databases/talk";
 
 export const isGettingStarted = (source: string): boolean =>
   /^require\("@kubarium\/todo-app"\)/m.test(source);
@@ -23,7 +23,7 @@ interface Item {
 }
 
 /** Where items are kept. Both throw a `Failure`. */
-interface Keeper {
+interface TodoStore {
   readonly all: () => Task<readonly Item[]>;
   /** Adds, changes or (undefined) removes one. */
   readonly put: (id: string, item: Item | undefined, isNew: boolean) => Task;
@@ -31,7 +31,7 @@ interface Keeper {
 
 class Failure extends Error {}
 
-function inFile({ files, variables, out }: Call): Keeper {
+function inFile({ files, variables, out }: Call): TodoStore {
   const path = variables.get("SQLITE_DB_LOCATION") ?? "/etc/todos/todo.db";
   files.mkdir(resolvePath(path, ".."));
   files.write(path, files.read(path) ?? "[]");
@@ -57,14 +57,14 @@ const itemOf = (id: string, fields: Readonly<Record<string, unknown>>): Item => 
 
 const quoted = (text: string): string => `'${text.replaceAll(/['\\]/g, "$&$&")}'`;
 
-function* inMysql(call: Call, host: string): Task<Keeper> {
+function* inMysql(call: Call, host: string): Task<TodoStore> {
   const set = (name: string): string =>
     call.variables.get(`MYSQL_${name}`) ??
     call.files.read(call.variables.get(`MYSQL_${name}_FILE`) ?? "") ??
     "";
   const login = { host, port: MYSQL, user: set("USER"), password: set("PASSWORD"), database: set("DB") };
   function* sql(statement: string) {
-    const reply = yield* ask(call, login, statement);
+    const reply = yield* sendStatement(call, login, statement);
     if (reply === "unknown") throw new Failure(`getaddrinfo ENOTFOUND ${host}`);
     if (reply === "refused") throw new Failure(`connect ECONNREFUSED ${host}:${MYSQL}`);
     if (reply.error !== undefined) throw new Failure(reply.error);
@@ -108,10 +108,10 @@ function page(items: readonly Item[], script: string): ProgramResponse {
   return sheet("Todo App", `${adding}\n${rows.join("\n") || `<p>${escapeMarkup(empty)}</p>`}`);
 }
 
-function* answer(
+function* handleRequest(
   asked: ProgramRequest,
   call: Call,
-  { all, put }: Keeper,
+  { all, put }: TodoStore,
   script: string,
 ): Task<ProgramResponse> {
   const [, path = asked.path, id = ""] = /^(\/items\/)([^/]+)$/.exec(asked.path) ?? [];
@@ -143,7 +143,7 @@ function* answer(
       yield* put(id, undefined, false);
       return plain("OK");
     default:
-      return cannot(asked);
+      return expressNotFound(asked);
   }
 }
 
@@ -160,7 +160,7 @@ function* orEnd<T>({ err }: Call, task: Task<T>): Task<T | undefined> {
 
 /** @param path of its `index.js` */
 export function* gettingStarted(call: Call, path: string): Task<number> {
-  function* opened(): Task<Keeper> {
+  function* opened(): Task<TodoStore> {
     const host = call.variables.get("MYSQL_HOST") ?? "";
     return host === "" ? inFile(call) : yield* inMysql(call, host);
   }
@@ -168,8 +168,8 @@ export function* gettingStarted(call: Call, path: string): Task<number> {
   if (keeper === undefined) return 1;
   const script = resolvePath(path, "../static/js/app.js");
   const serve = (asked: ProgramRequest): ProgramResponse =>
-    later(function* () {
-      const made = yield* orEnd(call, answer(asked, call, keeper, script));
+    deferredResponse(function* () {
+      const made = yield* orEnd(call, handleRequest(asked, call, keeper, script));
       if (made === undefined) call.process.after(0, () => call.process.exit(1, "Error"), undefined);
       return made ?? { status: 0, body: "" };
     });
@@ -181,5 +181,5 @@ export function* gettingStarted(call: Call, path: string): Task<number> {
     answer: serve,
   } as const;
   const voice = { start: () => ["Listening on port 3000"] };
-  return yield* behave(ordinary({ startup: 300 * MS, memoryBytes: 30 * MIB, serving, voice }), call);
+  return yield* behave(behaviorWith({ startup: 300 * MS, memoryBytes: 30 * MIB, serving, voice }), call);
 }

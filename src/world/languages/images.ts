@@ -1,8 +1,8 @@
 /** Language runtime images. Small JavaScript, Python and Go programs are interpreted. */
 import { HTML, html } from "../kit/answers";
-import { busybox, debian, ordinary, type Entry, type InUnknownImages } from "../kit/entry";
+import { busybox, debian, behaviorWith, type Entry, type InUnknownImages } from "../kit/entry";
 import { flagOf } from "../kit/flags";
-import { standingIn } from "../kit/helpers";
+import { standInPrograms } from "../kit/helpers";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import {
   behave,
@@ -64,7 +64,10 @@ function* pythonServer(call: Call): Task<number> {
   const voice = { start: () => [`Serving HTTP on 0.0.0.0 port ${port} (http://0.0.0.0:${port}/) ...`] };
   // As the first process of a container it has no handler for the signal to end.
   const onTerm = { kind: "ignore" } as const;
-  return yield* behave(ordinary({ startup: 100 * MS, memoryBytes: 15 * MIB, serving, voice, onTerm }), call);
+  return yield* behave(
+    behaviorWith({ startup: 100 * MS, memoryBytes: 15 * MIB, serving, voice, onTerm }),
+    call,
+  );
 }
 
 /** `flask run` and `gunicorn app:app`: servers that load a file, and run the application in it. */
@@ -120,16 +123,16 @@ function digitsOfPi(digits: number): string {
 }
 
 /** Well above the 2000 digits that the Jobs lesson computes. */
-const MOST_DIGITS = 10_000;
+const MAX_DIGITS = 10_000;
 
 /** The one program that everybody runs in it, in the lesson on Jobs, reckons π. */
 const perl: Executable = function* (call) {
   const digits = Number(/\bbpi\((\d+)\)/.exec(call.words.join(" "))?.[1] ?? 0);
-  if (digits === 0 || digits > MOST_DIGITS) return yield* runner("This is perl 5, version ", "5.42.0")(call);
+  if (digits === 0 || digits > MAX_DIGITS) return yield* runner("This is perl 5, version ", "5.42.0")(call);
   const after = Math.round((digits / 2000) * 6 * SECOND);
   const onTerm = { kind: "ignore" } as const;
   const code = yield* behave(
-    ordinary({ memoryBytes: 20 * MIB, cpuMilli: 900, ends: { after, code: 0 }, onTerm }),
+    behaviorWith({ memoryBytes: 20 * MIB, cpuMilli: 900, ends: { after, code: 0 }, onTerm }),
     call,
   );
   call.out(`${digitsOfPi(digits)}\n`);
@@ -219,7 +222,7 @@ export const IMAGES: readonly Entry[] = [
     "node",
     "0.10-12 4-26",
     360,
-    { node, npm, yarn: npm, ...standingIn("corepack npx") },
+    { node, npm, yarn: npm, ...standInPrograms("corepack npx") },
     { variable: "NODE_VERSION", newest: NEWEST_NODE },
   ),
   language("golang", "1.3-27", 280, { go }, { variable: "GOLANG_VERSION", newest: "1.25.5" }),
@@ -227,7 +230,7 @@ export const IMAGES: readonly Entry[] = [
     irb: runner("irb ", "3.4.8"),
     ruby: runner("ruby ", "3.4.8"),
     gem: installed,
-    ...standingIn("bundle rake"),
+    ...standInPrograms("bundle rake"),
   }),
   // Nothing but the language: no shell, and no tools.
   ...Object.entries({
@@ -255,7 +258,7 @@ export const IMAGES: readonly Entry[] = [
     tools: "busybox",
     entrypoint: ["sh"],
   },
-  language("openjdk", "*", 300, { jshell: java, java, ...standingIn("jar javac jcmd keytool") }),
+  language("openjdk", "*", 300, { jshell: java, java, ...standInPrograms("jar javac jcmd keytool") }),
 ];
 
 export const IN_UNKNOWN_IMAGES: InUnknownImages = { anything: compiled };

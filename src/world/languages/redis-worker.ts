@@ -2,7 +2,7 @@
 import { newId } from "../kit/answers";
 import { SECOND, type Task } from "../kit/kernel";
 import type { Call } from "../kit/runtime";
-import { askRedis } from "../redis/images";
+import { queryRedis } from "../redis/images";
 
 /** Extracts the settings of the lesson's `rediswq` library. Undefined if the script does not use it. */
 export function queueOf(script: string): { name: string; host: string; pause: number } | undefined {
@@ -21,8 +21,8 @@ export function* workThrough(
   const taken = `${name}:processing`;
   const left = function* (): Task<number | undefined> {
     const [waiting, underWay] = [
-      yield* askRedis(call, host, ["LLEN", name]),
-      yield* askRedis(call, host, ["LLEN", taken]),
+      yield* queryRedis(call, host, ["LLEN", name]),
+      yield* queryRedis(call, host, ["LLEN", taken]),
     ];
     return typeof waiting === "number" && typeof underWay === "number" ? waiting + underWay : undefined;
   };
@@ -35,11 +35,11 @@ export function* workThrough(
     }
     if (first) call.out(`Initial queue state: empty=${size === 0 ? "True" : "False"}\n`);
     if (size === 0) break;
-    const item = yield* askRedis(call, host, ["RPOPLPUSH", name, taken]);
+    const item = yield* queryRedis(call, host, ["RPOPLPUSH", name, taken]);
     if (typeof item === "string") {
       call.out(`Working on ${item}\n`);
       yield pause;
-      yield* askRedis(call, host, ["LREM", taken, "0", item]);
+      yield* queryRedis(call, host, ["LREM", taken, "0", item]);
     } else {
       yield 2 * SECOND;
       call.out("Waiting for work\n");

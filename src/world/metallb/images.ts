@@ -22,7 +22,7 @@ import { UNKNOWN } from "../kit/stand-in";
 /** How often both look for what has changed. */
 const INTERVAL = 2 * SECOND;
 /** More addresses of a pool are not looked at. */
-const MOST = 1024;
+const MAX_ADDRESSES = 1024;
 
 type Pool = ApiObject & {
   metadata: StoredMeta;
@@ -48,12 +48,12 @@ function addressesIn(range: string): readonly string[] {
   const first = ipNumber(block === undefined ? from : range.replace(/\/.*/, ""));
   const bits = Number(range.split("/")[1] ?? 32);
   let count = block === undefined ? ipNumber(to) - first + 1 : 1;
-  if (block !== undefined) for (let bit = bits; bit < 32 && count < MOST; bit++) count *= 2;
-  return Array.from({ length: Math.min(Math.max(count, 0), MOST) }, (_, i) => ipText(first + i));
+  if (block !== undefined) for (let bit = bits; bit < 32 && count < MAX_ADDRESSES; bit++) count *= 2;
+  return Array.from({ length: Math.min(Math.max(count, 0), MAX_ADDRESSES) }, (_, i) => ipText(first + i));
 }
 
 const addressesOf = ({ spec }: Pool): readonly string[] => (spec?.addresses ?? []).flatMap(addressesIn);
-const given = ({ status }: Service): string | undefined => status.loadBalancer?.ingress?.[0]?.ip;
+const assignedIp = ({ status }: Service): string | undefined => status.loadBalancer?.ingress?.[0]?.ip;
 
 const OF_CLOUD =
   "Kubarium: this address is from no pool. In a cloud, the cloud gives it. For MetalLB, choose a cluster on-premises.";
@@ -68,14 +68,14 @@ function* assign(client: RestClient): Task {
     const found = yield* client.list(services, undefined);
     const all = found.ok ? found.value.items : [];
     const pooled = new Set((pools.ok ? pools.value.items : []).flatMap(addressesOf));
-    const taken = new Set(all.map(given));
+    const taken = new Set(all.map(assignedIp));
     const free = (pools.ok ? pools.value.items : [])
       .filter(({ spec }) => spec?.autoAssign !== false)
       .flatMap(addressesOf)
       .filter((ip) => !taken.has(ip));
     for (const service of all) {
       const { uid, annotations } = service.metadata;
-      const has = given(service);
+      const has = assignedIp(service);
       if (has !== undefined && pooled.size > 0 && !pooled.has(has) && !warned.has(uid)) {
         warned.add(uid);
         recorder.event(service, "Warning", "NotFromPool", OF_CLOUD);

@@ -5,7 +5,7 @@ import { reportToolError, type ShellIo } from "../kit/shell";
 
 export const MASTERS = "kubectl get nodes -l node-role.kubernetes.io/control-plane";
 const NAMES = "-o jsonpath='{.items[*].metadata.name}'";
-const PATIENCE = 180;
+const API_TIMEOUT_SECONDS = 180;
 
 /** Environment variable with the cluster's name. */
 export const PROFILE = "MINIKUBE_PROFILE";
@@ -41,7 +41,7 @@ export function* resume(io: ShellIo): Task<number> {
   if (machines.length === 0) return 0;
   for (const machine of machines) yield* io.output(`ssh ${machine} systemctl start kubelet`);
   io.files.remove(haltedAt(io));
-  for (const end = io.process.now + PATIENCE * SECOND; io.process.now < end; yield 2 * SECOND)
+  for (const end = io.process.now + API_TIMEOUT_SECONDS * SECOND; io.process.now < end; yield 2 * SECOND)
     if ((yield* io.output("kubectl get --raw /readyz 2> /dev/null")) === "ok") {
       io.out(`${counted(machines.length, "node")} started again.\n`);
       return 0;

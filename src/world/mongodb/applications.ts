@@ -1,7 +1,7 @@
 /** Course apps backed by MongoDB: mongo-express, and a crash course's profile page. */
 import { json, plain } from "../kit/answers";
 import { decodeBase64 } from "../kit/api";
-import { backTo, cannot, fieldsOf, form, sheet } from "../kit/forms";
+import { backTo, expressNotFound, fieldsOf, form, sheet } from "../kit/forms";
 import type { ProgramResponse, ProgramRequest, Call } from "../kit/runtime";
 import { escapeMarkup, readJson, textIn } from "../kit/shared";
 import { documentsIn, METHOD, MONGO } from "./server";
@@ -49,7 +49,7 @@ export function mongoExpress(asked: ProgramRequest, { variables }: Call): Progra
   );
   const ask = clientOf(address, (why) => plain(`${why}\n`, 500));
   const [path, database = "", collection] = /^\/(?:db\/([\w-]+)(?:\/([\w.-]+))?\/?)?$/.exec(asked.path) ?? [];
-  if (path === undefined) return cannot(asked);
+  if (path === undefined) return expressNotFound(asked);
   const kind = collection === undefined ? (database === "" ? "Database" : "Collection") : "Document";
   const documents = `db.getCollection(${quoted(collection)})`;
   if (asked.method === "POST") {
@@ -96,7 +96,7 @@ export function profile(asked: ProgramRequest, { variables, process, err }: Call
   }
   const find = "db.users.findOne({userid: 1})";
   if (route === "GET /get-profile") return ask("my-db", find, (reply) => json(documentsIn(reply)[0] ?? {}));
-  if (route !== "GET /") return cannot(asked);
+  if (route !== "GET /") return expressNotFound(asked);
   const page = (found: unknown): ProgramResponse => {
     const rows = Object.entries(PROFILE).map(
       ([name, usual]) =>

@@ -3,7 +3,7 @@ import type { Entry, InUnknownImages } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { SECOND } from "../kit/kernel";
 import { mongosh } from "./mongosh";
-import { answerMongo, firstDocuments, MONGO } from "./server";
+import { handleMongoRequest, firstDocuments, MONGO } from "./server";
 
 export const IMAGES: readonly Entry[] = [
   database({
@@ -20,7 +20,7 @@ export const IMAGES: readonly Entry[] = [
     others: "mongodump mongoexport mongoimport mongorestore mongos mongostat mongotop",
     // Its old versions were built on a Debian that had ping; all have the tools of procps.
     image: { more: ["ping", "pgrep", "pkill", "ps"] },
-    answer: answerMongo,
+    answer: handleMongoRequest,
     voice: {
       start: () => [
         `{"s":"I","c":"NETWORK","id":23016,"msg":"Waiting for connections","attr":{"port":${MONGO}}}`,

@@ -35,7 +35,7 @@ interface Login {
 const ADDRESS =
   /^mongodb(?:\+srv)?:\/\/(?:([^:@/]*)(?::([^@/]*))?@)?([^:/?,]*)(?::(\d+))?[^/?]*(?:\/([^?]*))?/;
 
-function* ask(call: Call, to: Login, text: string, old: boolean): Task<Reply | undefined> {
+function* sendCommand(call: Call, to: Login, text: string, old: boolean): Task<Reply | undefined> {
   const { host, port, user, password, database } = to;
   const names = { hosts: () => call.files.read("/etc/hosts"), dns: call.context.sandbox.dns };
   const url = { scheme: "http", host, port, path: "/" } as const;
@@ -66,7 +66,7 @@ export const mongosh = (old: boolean): Executable =>
       password: given.value("p") ?? percentDecode(secret ?? ""),
       database: (where === undefined ? named : what) || "test",
     };
-    const hello = yield* ask(call, to, "", old);
+    const hello = yield* sendCommand(call, to, "", old);
     if (hello === undefined) {
       call.err(`MongoNetworkError: connect ECONNREFUSED ${to.host}:${to.port}\n`);
       return 1;
@@ -77,7 +77,7 @@ export const mongosh = (old: boolean): Executable =>
     }
     let role = hello.role ?? "";
     const act = function* (text: string): Task<boolean> {
-      const reply = yield* ask(call, to, text, old);
+      const reply = yield* sendCommand(call, to, text, old);
       if (reply === undefined) call.err("MongoNetworkError: connection closed\n");
       else if (reply.error === undefined) call.out(reply.out ?? "");
       else (isTyped ? call.out : call.err)(`${reply.error}\n`);

@@ -115,7 +115,7 @@ function run(call: Call, text: string, given: string, isOld: boolean): Reply {
 }
 
 /** Those that the image makes, and those that somebody has made since. */
-function mayAsk(call: Call, user: string, password: string): boolean | undefined {
+function checkCredentials(call: Call, user: string, password: string): boolean | undefined {
   const root = call.variables.get("MONGO_INITDB_ROOT_USERNAME") ?? "";
   if (root === "") return true;
   if (user === "") return undefined;
@@ -126,7 +126,7 @@ function mayAsk(call: Call, user: string, password: string): boolean | undefined
 
 const OPEN = /\b(?:ping|hello|isMaster|version)\b/;
 
-export function answerMongo({ method, request }: ProgramRequest, call: Call): ProgramResponse {
+export function handleMongoRequest({ method, request }: ProgramRequest, call: Call): ProgramResponse {
   const asked = method === METHOD ? readJson(textIn(request, "body")) : undefined;
   if (!isRecord(asked)) return NO_HTTP;
   const path = textIn(asked, "path");
@@ -135,7 +135,7 @@ export function answerMongo({ method, request }: ProgramRequest, call: Call): Pr
     return plain("{}");
   }
   const [text, user, password] = ["text", "user", "password"].map((name) => textIn(asked, name));
-  const may = mayAsk(call, user ?? "", password ?? "");
+  const may = checkCredentials(call, user ?? "", password ?? "");
   const members = replicasOf(call)?.members;
   const first = members?.[0]?.split(/[.:]/)[0];
   const role =

@@ -1,6 +1,6 @@
 /** Containerized NFS servers whose exports nodes can mount. */
 import { controllerImage } from "../kit/controller-image";
-import { alpine, ordinary, type Entry } from "../kit/entry";
+import { alpine, behaviorWith, type Entry } from "../kit/entry";
 import type { Exchange } from "../kit/kernel";
 import {
   behave,
@@ -50,7 +50,7 @@ const server: Executable = function* (call) {
     exchange.respond({ tree: found } satisfies NfsResponse);
   });
   call.out(`Serving ${folder}\nNFS started\n`);
-  return yield* behave(ordinary({ memoryBytes: 12 * MIB }), call);
+  return yield* behave(behaviorWith({ memoryBytes: 12 * MIB }), call);
 };
 
 export const IMAGES: readonly Entry[] = [

@@ -1,7 +1,7 @@
 /** NGINX Gateway Fabric, modeled by Envoy Gateway's controller and proxy under different names. */
 import { gatewayMaker } from "../envoy/controller";
 import { envoy } from "../envoy/envoy";
-import type { Maker } from "../envoy/makers";
+import type { GatewayImplementation } from "../envoy/makers";
 import type { Entry } from "../kit/entry";
 import { MIB } from "../kit/runtime";
 
@@ -9,7 +9,7 @@ const MANAGED = "app.kubernetes.io/managed-by";
 const GATEWAY = "gateway.networking.k8s.io/gateway-name";
 const NGINX_NAME = "ngf-nginx-gateway-fabric";
 
-const NGINX: Maker = {
+const NGINX: GatewayImplementation = {
   controllerName: "gateway.nginx.org/nginx-gateway-controller",
   title: "the NGINX Gateway Fabric control plane",
   service: NGINX_NAME,

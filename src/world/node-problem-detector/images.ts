@@ -1,7 +1,7 @@
 /** Node Problem Detector: reports its monitors' findings as Events and Node conditions. */
 import { formatTime, klogLine, nodes, type Severity } from "../kit/api";
 import { EventRecorder, type RestClient } from "../kit/client";
-import { debian, ordinary, type Entry } from "../kit/entry";
+import { debian, behaviorWith, type Entry } from "../kit/entry";
 import { MINUTE, SECOND, type Task } from "../kit/kernel";
 import { podClient } from "../kit/pod-client";
 import { behave, MIB, type Call } from "../kit/runtime";
@@ -11,7 +11,7 @@ const KERNEL_MONITOR = "/config/kernel-monitor.json";
 const HEARTBEAT = 5 * MINUTE;
 const RESYNC = 10 * SECOND;
 /** So long it waits to be shown its Node before it begins without. */
-const PATIENCE = 5 * MINUTE;
+const API_TIMEOUT = 5 * MINUTE;
 
 /** Reasons, their patterns, and the condition of those that last. */
 const RULES: readonly (readonly [string, string, string?])[] = [
@@ -31,7 +31,7 @@ const RULES: readonly (readonly [string, string, string?])[] = [
   ["FilesystemIsReadOnly", "Remounting filesystem read-only", "ReadonlyFilesystem"],
 ];
 
-const USUAL = {
+const DEFAULT_MONITOR = {
   plugin: "kmsg",
   logPath: "/dev/kmsg",
   lookback: "5m",
@@ -68,7 +68,7 @@ const log = ({ err, process }: Call, level: Severity, where: string, line: strin
 
 function* awaitNode(call: Call, client: RestClient, name: string): Task {
   log(call, "I", "k8s_exporter.go:54", "Waiting for kube-apiserver to be ready (timeout 5m0s)...");
-  for (const end = call.process.now + PATIENCE; call.process.now < end; yield 5 * SECOND) {
+  for (const end = call.process.now + API_TIMEOUT; call.process.now < end; yield 5 * SECOND) {
     const node = yield* client.get(nodes, undefined, name);
     if (node.ok) return;
     log(call, "E", "k8s_exporter.go:115", `Can't get node object: ${node.error.message}`);
@@ -148,7 +148,7 @@ function* detector(call: Call): Task<number> {
   if (client === undefined)
     call.err("it has no token, and tells the API nothing: give its pod a ServiceAccount\n");
   else call.process.spawn("report", report(call, client, monitors));
-  return yield* behave(ordinary({ memoryBytes: 12 * MIB }), call);
+  return yield* behave(behaviorWith({ memoryBytes: 12 * MIB }), call);
 }
 
 export const IMAGES: readonly Entry[] = [
@@ -166,7 +166,7 @@ export const IMAGES: readonly Entry[] = [
     tools: "debian",
     entrypoint: ["/node-problem-detector", `--config.system-log-monitor=${KERNEL_MONITOR}`],
     files: {
-      [KERNEL_MONITOR]: `${JSON.stringify(USUAL, undefined, 2)}\n`,
+      [KERNEL_MONITOR]: `${JSON.stringify(DEFAULT_MONITOR, undefined, 2)}\n`,
       "/config/docker-monitor.json": `${JSON.stringify(DOCKER, undefined, 2)}\n`,
     },
     programs: { "node-problem-detector": detector },

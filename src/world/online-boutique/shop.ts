@@ -1,12 +1,12 @@
 /** Online Boutique's pages, catalog and cart. gRPC calls are simulated as JSON, and the products are invented. */
-import { bodyOf, json, later, newId, plain } from "../kit/answers";
+import { bodyOf, json, deferredResponse, newId, plain } from "../kit/answers";
 import { backTo, button, fieldsOf, form, sheet } from "../kit/forms";
 import { SECOND, type Process, type Task } from "../kit/kernel";
 import { namesOf, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { err, escapeMarkup, ok, readJson, recordsIn, textIn, textsIn, type Result } from "../kit/shared";
 import { fetchUrl, parseUrl } from "../kit/shell";
-import { standInAnswer } from "../kit/stand-in";
-import { askRedis } from "../redis/images";
+import { standInResponse } from "../kit/stand-in";
+import { queryRedis } from "../redis/images";
 
 const METHOD = "GRPC";
 const PRODUCTS = [
@@ -16,7 +16,7 @@ const PRODUCTS = [
 ];
 
 export const catalogue = (asked: ProgramRequest, call: Call): ProgramResponse =>
-  asked.method === METHOD ? json(PRODUCTS) : standInAnswer(asked, call);
+  asked.method === METHOD ? json(PRODUCTS) : standInResponse(asked, call);
 
 /** Where no redis is named. */
 const inMemory = new WeakMap<Process, Map<string, readonly string[]>>();
@@ -34,15 +34,15 @@ function* stored(
     return json(carts.set(user, [...(carts.get(user) ?? []), ...added]).get(user));
   }
   const words = method === "/AddItem" ? ["RPUSH", user, ...added] : ["LRANGE", user, "0", "-1"];
-  const reply = yield* askRedis(call, redis.host, words, { port: redis.port, password: "" });
+  const reply = yield* queryRedis(call, redis.host, words, { port: redis.port, password: "" });
   const isDone = typeof reply === "number" || Array.isArray(reply);
   return isDone ? json(reply) : plain("FailedPrecondition desc = Can't access cart storage.", 500);
 }
 
 export const cart = (asked: ProgramRequest, call: Call): ProgramResponse =>
   asked.method === METHOD
-    ? later(() => stored(call, asked.path, textsIn(readJson(bodyOf(asked)))))
-    : standInAnswer(asked, call);
+    ? deferredResponse(() => stored(call, asked.path, textsIn(readJson(bodyOf(asked)))))
+    : standInResponse(asked, call);
 
 type Called = Task<Result<unknown, string>>;
 
@@ -116,7 +116,7 @@ export function frontend(asked: ProgramRequest, call: Call): ProgramResponse {
   if (!/^\/(?:cart|product\/.+)?$/.test(asked.path)) return plain("404 page not found\n", 404);
   const known = /\bshop_session-id=([\w-]+)/.exec(asked.headers["cookie"] ?? "")?.[1];
   const user = known ?? newId(call.process, "shoppers");
-  return later(function* () {
+  return deferredResponse(function* () {
     const answer = yield* shop(asked, call, user);
     return { ...answer, headers: { ...answer.headers, "set-cookie": `shop_session-id=${user}; Path=/` } };
   });

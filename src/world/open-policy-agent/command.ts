@@ -6,7 +6,7 @@ import type { Call } from "../kit/runtime";
 import { isRecord, resolvePath, tryGoFlags, type GoFlags } from "../kit/shared";
 import type { ShellProgram } from "../kit/shell";
 import { jsonOf } from "./rego/values";
-import { addPolicy, answer, type Store } from "./server";
+import { addPolicy, handleOpaRequest, type Store } from "./server";
 
 type Io = Pick<Call, "process" | "cwd" | "files" | "out" | "err">;
 
@@ -30,7 +30,7 @@ function* serve(io: Io, store: Store, given: GoFlags, usual: string, end: Future
     `${jsonOf({ addrs, level: "info", msg: "Initializing server.", time: formatTime(process.wallTime) })}\n`,
   );
   const accept: RequestHandler = (exchange) => {
-    const [status, said = ""] = answer(store, isRecord(exchange.request) ? exchange.request : {});
+    const [status, said = ""] = handleOpaRequest(store, isRecord(exchange.request) ? exchange.request : {});
     const body = typeof said === "string" ? said : `${jsonOf(said, status < 400 ? 0 : 2)}\n`;
     exchange.respond({ status, headers: { "content-type": "application/json" }, body });
   };

@@ -1,5 +1,5 @@
 /** Images of Open Policy Agent and kube-mgmt. */
-import { ordinary, type Entry } from "../kit/entry";
+import { behaviorWith, type Entry } from "../kit/entry";
 import { podClient } from "../kit/pod-client";
 import { behave, MIB, versionOf, type Executable } from "../kit/runtime";
 import { standIn } from "../kit/stand-in";
@@ -17,7 +17,7 @@ const manager: Executable = function* (call) {
   const client = call.context.isMain ? podClient(call, "kube-mgmt") : undefined;
   if (client === undefined) return yield* standIn(call);
   call.process.spawn("policies", manage(client, call));
-  return yield* behave(ordinary({}), call);
+  return yield* behave(behaviorWith({}), call);
 };
 
 const alone = (name: string, program: Executable): Entry => ({

@@ -16,7 +16,7 @@ export interface Store {
 /** How many parts a path may have. */
 const DEEPEST = 100;
 
-type Said = readonly [status: number, body?: unknown];
+type OpaResponse = readonly [status: number, body?: unknown];
 
 /** Stores a policy, or returns its syntax error. */
 export function addPolicy(store: Store, id: string, raw: string): RegoSyntaxError | undefined {
@@ -45,12 +45,12 @@ function documentAt({ policies, data }: Store, path: readonly string[], input: u
     for (const rule of rules.keys()) {
       const place = [...name.split("."), rule];
       if (place.every((part, i) => part === (path[i] ?? part)))
-        whole = withPart(whole, place, policy.ask(name, rule));
+        whole = withPart(whole, place, policy.evaluateRule(name, rule));
     }
   return path.reduce((part, key) => partOf(part, Array.isArray(part) ? Number(key) : key), whole);
 }
 
-function ofPolicies(store: Store, method: string, id: string, text: string): Said {
+function ofPolicies(store: Store, method: string, id: string, text: string): OpaResponse {
   const all = [...store.policies].map(([name, { raw }]) => ({ id: name, raw }));
   if (id === "") return method === "GET" ? [200, { result: all }] : [405];
   if (method === "PUT") {
@@ -70,7 +70,7 @@ function ofPolicies(store: Store, method: string, id: string, text: string): Sai
   return method === "GET" ? [200, { result: all.find((one) => one.id === id) }] : [405];
 }
 
-function ofData(store: Store, method: string, path: readonly string[], sent: unknown): Said {
+function ofData(store: Store, method: string, path: readonly string[], sent: unknown): OpaResponse {
   if (method === "GET" || method === "POST")
     return [200, { result: documentAt(store, path, at(sent, "input")) }];
   if (method !== "PUT" && method !== "DELETE") return [405];
@@ -78,7 +78,10 @@ function ofData(store: Store, method: string, path: readonly string[], sent: unk
   return [204];
 }
 
-export function answer(store: Store, { method = "GET", path = "/", body = "" }: Partial<ApiRequest>): Said {
+export function handleOpaRequest(
+  store: Store,
+  { method = "GET", path = "/", body = "" }: Partial<ApiRequest>,
+): OpaResponse {
   const [version = "", what = "", ...rest] = path.replace(/\?.*/s, "").match(/[^/]+/g) ?? [];
   const [route, text] = [`${version}/${what}`, textOrJson(body)];
   if (route === "health/" || (route === "/" && method === "GET")) return [200, {}];

@@ -1,7 +1,7 @@
 /** PHP under Apache, FastCGI and the CLI. The images' other programs are stand-ins. */
 import { apachePage, apachePorts } from "../apache-httpd/images";
-import { later, NO_HTTP, plain, served } from "../kit/answers";
-import { debian, ordinary, type Entry } from "../kit/entry";
+import { deferredResponse, NO_HTTP, plain, withServerHeaders } from "../kit/answers";
+import { debian, behaviorWith, type Entry } from "../kit/entry";
 import { MS } from "../kit/kernel";
 import {
   behave,
@@ -16,7 +16,7 @@ import { NEWEST } from "../kit/server-versions";
 import { resolvePath } from "../kit/shared";
 import { findPage, SCRIPT_HEADER } from "../kit/site";
 import { standIn, UNKNOWN } from "../kit/stand-in";
-import { answerOfPage, notModelled } from "./library";
+import { renderPhpPage, notModelled } from "./library";
 
 const ran = (
   call: Call,
@@ -24,8 +24,8 @@ const ran = (
   asked: ProgramRequest,
   finish = (answer: ProgramResponse): ProgramResponse => answer,
 ): ProgramResponse =>
-  later(function* answer() {
-    return finish((yield* answerOfPage(call, text, asked)) ?? notModelled(call));
+  deferredResponse(function* answer() {
+    return finish((yield* renderPhpPage(call, text, asked)) ?? notModelled(call));
   });
 
 const serving = (
@@ -34,7 +34,7 @@ const serving = (
   answer: Serving["answer"] & {},
 ): ReturnType<Executable> => {
   const serves = { ports, onlyTcp: true, latency: [MS, 4 * MS], cpuPerRequest: MS, answer } as const;
-  return behave(ordinary({ startup: 300 * MS, memoryBytes: 12 * MIB, serving: serves }), call);
+  return behave(behaviorWith({ startup: 300 * MS, memoryBytes: 12 * MIB, serving: serves }), call);
 };
 
 const INDEX = ["index.php", "index.html"];
@@ -45,7 +45,7 @@ const site =
   (call) =>
     serving(call, apachePorts(call), (asked) => {
       const found = findPage(call.files, root, asked.path, INDEX);
-      const finish = (answer: ProgramResponse): ProgramResponse => served(server, answer);
+      const finish = (answer: ProgramResponse): ProgramResponse => withServerHeaders(server, answer);
       if (found.kind === "page" && found.path.endsWith(".php")) return ran(call, found.text, asked, finish);
       return finish(apachePage(asked, found.kind === "folder" ? { kind: "forbidden" } : found, call));
     });
@@ -70,7 +70,7 @@ const php: Executable = function* (call) {
         ? 'echo "PHP ", phpversion(), " (cli)\\n"'
         : undefined;
   const text = code === undefined ? call.files.isFile(path) && call.files.read(path) : `<?php ${code}`;
-  const answer = typeof text === "string" ? yield* answerOfPage(call, text, undefined) : undefined;
+  const answer = typeof text === "string" ? yield* renderPhpPage(call, text, undefined) : undefined;
   if (answer === undefined) return yield* standIn(call);
   call.out(String(answer.body));
   return answer.code;

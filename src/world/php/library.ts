@@ -4,7 +4,7 @@ import type { Task } from "../kit/kernel";
 import { hostnameOf, versionOf, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { escapeMarkup, own } from "../kit/shared";
 import { MYSQL } from "../sql-databases/mysql";
-import { ask } from "../sql-databases/talk";
+import { sendStatement } from "../sql-databases/talk";
 import { Beyond, isTrue, Partly, runPage, textOf, type Run, type Value } from "./pages";
 
 const NEWEST = "8.5.1";
@@ -19,7 +19,7 @@ function* refusalOf(call: Call, args: readonly Value[]): Task<string | null> {
   const [host = "", at = port] = given.split(":");
   // That name stands for a socket, which no container shares with another.
   if (host === "" || host === "localhost") return "No such file or directory";
-  const reply = yield* ask(call, { host, port: Number(at) || MYSQL, user, password, database }, "");
+  const reply = yield* sendStatement(call, { host, port: Number(at) || MYSQL, user, password, database }, "");
   if (reply === "unknown") return `php_network_getaddresses: getaddrinfo for ${host} failed`;
   return reply === "refused" ? "Connection refused" : (reply.error?.replace(/^\d+ \(\w+\): /, "") ?? null);
 }
@@ -123,7 +123,7 @@ function beyond(): never {
 }
 
 /** Returns undefined if the page uses unsupported features. */
-export function* answerOfPage(
+export function* renderPhpPage(
   call: Call,
   text: string,
   asked: ProgramRequest | undefined,

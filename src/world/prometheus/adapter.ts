@@ -73,7 +73,7 @@ class Adapter {
     return [{ pod, at, said, values: new Map(values) }];
   }
 
-  answer({ path, query }: ProgramRequest, { process }: Call): ProgramResponse {
+  handle({ path, query }: ProgramRequest, { process }: Call): ProgramResponse {
     const json = (body: object, status = 200): ProgramResponse => ({ status, headers: JSON_TYPE, body });
     const [, namespace, resource, name = "", metricName = ""] =
       /\/namespaces\/([^/]+)\/([^/]+)\/([^/]+)\/([^/]+)$/.exec(path.replace("%2A", "*")) ?? [];
@@ -135,7 +135,7 @@ const adapter: Executable = function* (call) {
   call.process.spawn("scraper", made.run(client, call));
   return yield* standInThat(call, (asked) => {
     try {
-      return made.answer(asked, call);
+      return made.handle(asked, call);
     } catch (e) {
       if (!(e instanceof SelectorError)) throw e;
       return { status: 400, body: e.message };

@@ -61,7 +61,7 @@ export const nodeExporter: Executable = (call) => {
 };
 
 /** The series of one object, by their names without `kube_KIND_`. */
-type Told = Readonly<Record<string, readonly Row[] | number>>;
+type MetricValues = Readonly<Record<string, readonly Row[] | number>>;
 
 const count = (object: unknown, path: string): number => Number(at(object, path) ?? 0);
 const oneOf = (label: string, all: string, value: string, more = {}): readonly Row[] =>
@@ -78,7 +78,7 @@ const amountsOf = (amounts: unknown, more = {}): readonly Row[] =>
     return [{ ...more, resource: labelName(name), unit }, milliValue(amount) / 1000];
   });
 
-function ofPod(pod: ApiObject): Told {
+function ofPod(pod: ApiObject): MetricValues {
   const [node, statuses] = [wordAt(pod, "spec.nodeName"), recordsIn(at(pod, "status.containerStatuses"))];
   const owner = pod.metadata.ownerReferences?.find(({ controller }) => controller === true);
   const ready = recordsIn(at(pod, "status.conditions")).find(({ type }) => type === "Ready");
@@ -109,7 +109,7 @@ function ofPod(pod: ApiObject): Told {
   };
 }
 
-const ofDeployment = (deployment: ApiObject): Told => ({
+const ofDeployment = (deployment: ApiObject): MetricValues => ({
   spec_replicas: count(deployment, "spec.replicas"),
   status_replicas: count(deployment, "status.replicas"),
   ...Object.fromEntries(
@@ -121,7 +121,7 @@ const ofDeployment = (deployment: ApiObject): Told => ({
   status_condition: conditionsOf(deployment),
 });
 
-const ofNode = (node: ApiObject): Told => ({
+const ofNode = (node: ApiObject): MetricValues => ({
   info: [[{ kubelet_version: wordAt(node, "status.nodeInfo.kubeletVersion") }, 1]],
   spec_unschedulable: count(node, "spec.unschedulable"),
   status_condition: conditionsOf(node),
@@ -129,7 +129,11 @@ const ofNode = (node: ApiObject): Told => ({
   status_allocatable: amountsOf(at(node, "status.allocatable")),
 });
 
-function familiesOf(kind: string, objects: readonly ApiObject[], tell: (object: ApiObject) => Told): string {
+function familiesOf(
+  kind: string,
+  objects: readonly ApiObject[],
+  tell: (object: ApiObject) => MetricValues,
+): string {
   const families = new Map<string, Row[]>();
   for (const object of objects) {
     const { namespace, name = "", uid = "" } = object.metadata;

@@ -66,7 +66,7 @@ const snake = (value: unknown): object =>
       one,
     ]),
   );
-const copy = (from: string, to: string): object => ({
+const relabelFrom = (from: string, to: string): object => ({
   source_labels: [META + from],
   regex: "(.+)",
   target_label: to,
@@ -78,17 +78,17 @@ const test = (action: string, regex: string, ...from: readonly string[]): object
 });
 
 /** Settings shared by monitor endpoints and ScrapeConfigs. */
-const common = (said: unknown, first: readonly object[]): object => ({
-  scrape_interval: at(said, "interval") ?? at(said, "scrapeInterval"),
-  scrape_timeout: at(said, "scrapeTimeout"),
-  metrics_path: at(said, "path") ?? at(said, "metricsPath"),
-  scheme: textAt(said, "scheme", "http").toLowerCase(),
-  params: at(said, "params"),
-  honor_labels: at(said, "honorLabels"),
-  bearer_token_file: at(said, "bearerTokenFile"),
-  tls_config: snake(at(said, "tlsConfig")),
-  relabel_configs: [...first, ...listIn(at(said, "relabelings")).map(snake)],
-  metric_relabel_configs: listIn(at(said, "metricRelabelings")).map(snake),
+const common = (settings: unknown, first: readonly object[]): object => ({
+  scrape_interval: at(settings, "interval") ?? at(settings, "scrapeInterval"),
+  scrape_timeout: at(settings, "scrapeTimeout"),
+  metrics_path: at(settings, "path") ?? at(settings, "metricsPath"),
+  scheme: textAt(settings, "scheme", "http").toLowerCase(),
+  params: at(settings, "params"),
+  honor_labels: at(settings, "honorLabels"),
+  bearer_token_file: at(settings, "bearerTokenFile"),
+  tls_config: snake(at(settings, "tlsConfig")),
+  relabel_configs: [...first, ...listIn(at(settings, "relabelings")).map(snake)],
+  metric_relabel_configs: listIn(at(settings, "metricRelabelings")).map(snake),
 });
 
 /** A job for each endpoint of a monitor of Services or of pods. */
@@ -121,18 +121,18 @@ function jobsOf({ spec, metadata: { namespace, name } }: Custom, of: "service" |
       ...wishes,
       ...(wanted ? [test("keep", wanted, `${place}_${/^\d+$/.test(wanted) ? "number" : "name"}`)] : []),
       test("drop", "Failed|Succeeded", "pod_phase"),
-      copy("namespace", "namespace"),
-      copy("service_name", "service"),
-      copy("pod_name", "pod"),
-      copy("pod_container_name", "container"),
-      ...textsIn(at(spec, "targetLabels")).map((key) => copy(label(key), labelName(key))),
+      relabelFrom("namespace", "namespace"),
+      relabelFrom("service_name", "service"),
+      relabelFrom("pod_name", "pod"),
+      relabelFrom("pod_container_name", "container"),
+      ...textsIn(at(spec, "targetLabels")).map((key) => relabelFrom(label(key), labelName(key))),
       ...textsIn(at(spec, "podTargetLabels")).map((key) =>
-        copy(`pod_label_${labelName(key)}`, labelName(key)),
+        relabelFrom(`pod_label_${labelName(key)}`, labelName(key)),
       ),
       of === "pod"
         ? { target_label: "job", replacement: `${namespace}/${name}` }
-        : copy("service_name", "job"),
-      copy(label(textAt(spec, "jobLabel", "")), "job"),
+        : relabelFrom("service_name", "job"),
+      relabelFrom(label(textAt(spec, "jobLabel", "")), "job"),
       { target_label: "endpoint", replacement: wanted },
     ];
     return {

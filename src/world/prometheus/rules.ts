@@ -8,7 +8,7 @@ import { evaluate, isMatrix, readQuery } from "./promql";
 import { Beyond, bounded, Refusal, textOf, tidy, type Labels, type Sample, type Store } from "./store";
 
 /** Rules that query ALERTS can double the alert count on each evaluation. */
-const MOST_ALERTS = 1000;
+const MAX_ALERTS = 1000;
 
 interface Alert extends Sample {
   readonly annotations: Labels;
@@ -78,7 +78,7 @@ function filled(texts: Labels, { labels, value }: Sample): Labels {
 }
 
 function raise(rule: Rule, vector: Vector, now: Micros): Vector {
-  if (vector.length > MOST_ALERTS) throw new Beyond(`more than ${MOST_ALERTS} alerts of a rule`);
+  if (vector.length > MAX_ALERTS) throw new Beyond(`more than ${MAX_ALERTS} alerts of a rule`);
   const alerts = vector.map((sample): [string, Alert] => {
     const labels = nameless({ ...sample.labels, ...filled(rule.labels, sample), alertname: rule.name });
     const since = rule.alerts.get(textOf(labels))?.since ?? now;

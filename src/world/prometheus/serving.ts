@@ -1,7 +1,7 @@
 /** Flag, server and HTML helpers shared by this folder's programs. */
 import { bodyOf, html, plain } from "../kit/answers";
 import { queryOf } from "../kit/api";
-import { busybox, ordinary, type Entry } from "../kit/entry";
+import { busybox, behaviorWith, type Entry } from "../kit/entry";
 import { MS, type Task } from "../kit/kernel";
 import {
   behave,
@@ -36,7 +36,7 @@ export function serve(
   answer: (asked: ProgramRequest) => ProgramResponse,
 ): Task<number> {
   const serving = { ports, latency: [1 * MS, 4 * MS], cpuPerRequest: 1 * MS, answer } as const;
-  return behave(ordinary({ serving, memoryBytes: mebibytes * MIB }), call);
+  return behave(behaviorWith({ serving, memoryBytes: mebibytes * MIB }), call);
 }
 
 /** Merges a request's query parameters with its form or JSON body. */

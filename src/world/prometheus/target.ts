@@ -8,7 +8,7 @@ import { wordAt, type Job } from "./config";
 import { durationOf, labelsOf, readPage } from "./notation";
 import { Beyond, Refusal, textOf, tidy, type Labels, type Sample, type Store } from "./store";
 
-const MOST_SAMPLES = 20_000;
+const MAX_SAMPLES = 20_000;
 
 /** Go's error message for a failed request. */
 export function failureText(url: string, failure: HttpFailure): string {
@@ -77,7 +77,7 @@ export class Target {
 
   readonly #about = memoize(8, (__name__: string): Labels => ({ __name__, ...this.labels }));
 
-  readonly #labelsOf = memoize(MOST_SAMPLES, (head: string): Labels | false => {
+  readonly #labelsOf = memoize(MAX_SAMPLES, (head: string): Labels | false => {
     const said = tidy(labelsOf(head));
     const clashes = Object.entries(said).filter(([name]) => own(this.labels, name) !== undefined);
     const moved = Object.fromEntries(clashes.map(([name, value]) => [`exported_${name}`, value]));
@@ -90,7 +90,7 @@ export class Target {
 
   #read(text: string): void {
     const lines = readPage(text);
-    if (lines.length > MOST_SAMPLES) throw new Beyond(`more than ${MOST_SAMPLES} samples of a target`);
+    if (lines.length > MAX_SAMPLES) throw new Beyond(`more than ${MAX_SAMPLES} samples of a target`);
     const samples: Sample[] = [];
     for (const [head, value] of lines) {
       const labels = this.#labelsOf(head);

@@ -2,7 +2,7 @@ import { database } from "../kit/database";
 import type { Entry } from "../kit/entry";
 import { SECOND } from "../kit/kernel";
 import { timestamp } from "../kit/log-formats";
-import { answerAmqp, rabbitmqctl } from "./server";
+import { handleAmqpRequest, rabbitmqctl } from "./server";
 import { AMQP_PORT } from "./tools";
 
 export const IMAGES: readonly Entry[] = [
@@ -16,7 +16,7 @@ export const IMAGES: readonly Entry[] = [
     program: "rabbitmq-server",
     startup: 4 * SECOND,
     voice: { start: ({ process }) => [`${timestamp(process.now)} [info] <0.9.0> Server startup complete`] },
-    answer: answerAmqp,
+    answer: handleAmqpRequest,
     version: ["4.2.2", (_, version) => version],
     others: "rabbitmq-plugins rabbitmq-queues rabbitmq-upgrade rabbitmqadmin",
     clients: { rabbitmqctl, "rabbitmq-diagnostics": rabbitmqctl },

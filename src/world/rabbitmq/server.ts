@@ -45,7 +45,7 @@ const refusal =
   "authentication mechanism PLAIN. For details see the broker logfile.";
 
 /** Returns the new broker state and the reply. */
-function done(broker: Broker, words: readonly string[], now: number): readonly [Broker, object] {
+function applyCommand(broker: Broker, words: readonly string[], now: number): readonly [Broker, object] {
   const [verb, name = "", body = ""] = words;
   const { queues, messages, count } = broker;
   const change = (heard: number) => ({
@@ -89,7 +89,7 @@ function done(broker: Broker, words: readonly string[], now: number): readonly [
   }
 }
 
-export function answerAmqp({ method, headers, request }: ProgramRequest, call: Call): ProgramResponse {
+export function handleAmqpRequest({ method, headers, request }: ProgramRequest, call: Call): ProgramResponse {
   if (method !== AMQP) return NO_HTTP;
   const { variables, files, process } = call;
   const [user, password] = ["USER", "PASS"].map(
@@ -98,7 +98,7 @@ export function answerAmqp({ method, headers, request }: ProgramRequest, call: C
   if (headers.authorization !== `${user}:${password}`) return plain(JSON.stringify({ error: refusal }));
   const before = stored(call);
   const words = textsIn(readJson(textIn(request, "body")));
-  const [after, reply] = done(before, words, process.now);
+  const [after, reply] = applyCommand(before, words, process.now);
   if (after !== before) files.write(PATH, JSON.stringify(after));
   return plain(JSON.stringify(reply));
 }

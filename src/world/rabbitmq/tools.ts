@@ -35,7 +35,7 @@ const long = {
 type Reply = Readonly<Record<string, unknown>>;
 
 /** Sends a command to the broker named in the options, printing any error. */
-function* ask(io: ShellIo, given: Options, words: readonly string[]): Task<Reply | undefined> {
+function* requestBroker(io: ShellIo, given: Options, words: readonly string[]): Task<Reply | undefined> {
   const [, user = "guest:guest", server = "localhost"] =
     /^(?:amqps?:\/\/)?(?:([^@/]*)@)?([^/]*)/.exec(given.value("u") ?? given.value("s") ?? "") ?? [];
   const [host = "", port = String(AMQP_PORT)] = (server === "" ? "localhost" : server).split(":");
@@ -73,13 +73,13 @@ const program = (
 
 const declare = program({ flags: "d", values: "usq" }, "q", function* (io, given) {
   const queue = given.value("q") ?? "";
-  const reply = yield* ask(io, given, ["declare", queue]);
+  const reply = yield* requestBroker(io, given, ["declare", queue]);
   if (reply !== undefined) io.out(`${queue}\n`);
   return reply === undefined ? 1 : 0;
 });
 
 const remove = program({ flags: "", values: "usq" }, "q", function* (io, given) {
-  const reply = yield* ask(io, given, ["delete", given.value("q") ?? ""]);
+  const reply = yield* requestBroker(io, given, ["delete", given.value("q") ?? ""]);
   if (reply !== undefined) io.out(`${String(reply["count"])}\n`);
   return reply === undefined ? 1 : 0;
 });
@@ -87,16 +87,16 @@ const remove = program({ flags: "", values: "usq" }, "q", function* (io, given) 
 const publish = program({ flags: "pl", values: "userbCtEH" }, "r", function* (io, given) {
   const text = given.value("b") ?? (yield* io.input.rest());
   for (const body of given.has("l") ? text.split("\n").filter((line) => line !== "") : [text])
-    if ((yield* ask(io, given, ["publish", given.value("r") ?? "", body])) === undefined) return 1;
+    if ((yield* requestBroker(io, given, ["publish", given.value("r") ?? "", body])) === undefined) return 1;
   return 0;
 });
 
 const get = program({ flags: "", values: "usq" }, "q", function* (io, given) {
-  const reply = yield* ask(io, given, ["take", given.value("q") ?? ""]);
+  const reply = yield* requestBroker(io, given, ["take", given.value("q") ?? ""]);
   if (reply === undefined) return 1;
   if (typeof reply["body"] !== "string") return 2;
   io.out(reply["body"]);
-  yield* ask(io, given, ["done", textIn(reply, "tag")]);
+  yield* requestBroker(io, given, ["done", textIn(reply, "tag")]);
   return 0;
 });
 
@@ -105,7 +105,7 @@ const consume = program({ flags: "xAd", values: "userqcp", strict: true }, "q", 
   if (given.rest.length === 0) return reportToolError(io, "consuming command not specified");
   const most = Number(given.value("c") ?? 0) || Infinity;
   for (let count = 0; count < most;) {
-    const reply = yield* ask(io, given, ["take", given.value("q") ?? ""]);
+    const reply = yield* requestBroker(io, given, ["take", given.value("q") ?? ""]);
     if (reply === undefined) return 1;
     const { body } = reply;
     if (typeof body !== "string") {
@@ -117,7 +117,7 @@ const consume = program({ flags: "xAd", values: "userqcp", strict: true }, "q", 
     const code = yield* io.run(given.rest, { stdin: body });
     beat.cancel();
     // What could not be worked on is for another one.
-    yield* ask(io, given, [code === 0 ? "done" : "back", tag]);
+    yield* requestBroker(io, given, [code === 0 ? "done" : "back", tag]);
     if (code !== 0) return 1;
     count++;
   }
@@ -127,7 +127,7 @@ const consume = program({ flags: "xAd", values: "userqcp", strict: true }, "q", 
 function* heartbeats(io: ShellIo, given: Options, tag: string): Task {
   for (;;) {
     yield HEARTBEAT;
-    yield* ask(io, given, ["works", tag]);
+    yield* requestBroker(io, given, ["works", tag]);
   }
 }
 

@@ -41,7 +41,7 @@ export const READS = new Set("get llen lrange hgetall exists keys dbsize".split(
 const OK = { status: "OK" };
 const WRONG_TYPE = { error: "WRONGTYPE Operation against a key holding the wrong kind of value" };
 /** Characters that it keeps: a page's memory is not a machine's. */
-const MOST = 4_000_000;
+const MAX_SIZE = 4_000_000;
 
 type Command = (store: Store, args: readonly string[]) => Reply;
 
@@ -267,6 +267,6 @@ export function run(store: Store, [name = "", ...args]: readonly string[]): Repl
   let size = args.join("").length;
   for (const [key, value] of store.values)
     size += key.length + String(typeof value === "string" ? value : Object.values(value)).length;
-  if (size > MOST) return { error: "OOM command not allowed when used memory > 'maxmemory'." };
+  if (size > MAX_SIZE) return { error: "OOM command not allowed when used memory > 'maxmemory'." };
   return command(store, args);
 }

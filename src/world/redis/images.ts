@@ -1,7 +1,7 @@
 /** The Redis server, client and protocol. */
 import { NO_HTTP, plain } from "../kit/answers";
-import { debian, ordinary, type Entry, type InUnknownImages } from "../kit/entry";
-import { standingIn, versioned } from "../kit/helpers";
+import { debian, behaviorWith, type Entry, type InUnknownImages } from "../kit/entry";
+import { standInPrograms, versioned } from "../kit/helpers";
 import { MS, SECOND, type Micros, type Process, type Task } from "../kit/kernel";
 import { REDIS } from "../kit/log-formats";
 import {
@@ -107,7 +107,7 @@ function* server(call: Call): Task<number> {
   const serving = { ports, onlyTcp: true, latency: [100, 300], cpuPerRequest: 50, answer } as const;
   follow();
   const onTerm = { kind: "exit", code: 0 } as const;
-  const behaviour = ordinary({ voice: REDIS, memoryBytes: 14 * MIB, startup: 100 * MS, serving, onTerm });
+  const behaviour = behaviorWith({ voice: REDIS, memoryBytes: 14 * MIB, startup: 100 * MS, serving, onTerm });
   const code = yield* behave(behaviour, call);
   save();
   return code;
@@ -134,11 +134,11 @@ function replyTo(call: Call, store: Store, { ip }: ProgramRequest, words: readon
     return news;
   }
   if (name.toLowerCase() !== "psync") return run(store, words);
-  return copyFor(store, { ip, port, now: call.process.now });
+  return snapshotFor(store, { ip, port, now: call.process.now });
 }
 
 /** Returns the replication offset and all data to a follower. */
-function copyFor(
+function snapshotFor(
   { followers, offset, values }: Store,
   { ip, port, now }: { readonly ip: string; readonly port: string; readonly now: Micros },
 ): Reply {
@@ -163,13 +163,13 @@ function* replicate(call: Call, store: Store): Task {
     const [host = "", port = PORT] = leader.split(" ");
     const password = store.settings.get("masterauth") ?? "";
     const [reply] = yield* send(call.process, call, { host, port: Number(port), password }, psync(store));
-    take(store, leader, reply);
+    applySnapshot(store, leader, reply);
     yield store.linked ? PERIOD : SECOND;
   }
 }
 
 /** Applies a snapshot, unless the leader has changed. */
-function take(store: Store, leader: string, reply: unknown): void {
+function applySnapshot(store: Store, leader: string, reply: unknown): void {
   if (leaderOf(store) !== leader) return;
   const [offset, text] = isList(reply) ? reply : [];
   const values = valuesIn(text);
@@ -187,7 +187,7 @@ function take(store: Store, leader: string, reply: unknown): void {
 function refreshed(store: Store, leader: string, answer: () => ProgramResponse): ProgramResponse {
   const [host = "", port = PORT] = leader.split(" ");
   const after = (reply: unknown): ProgramResponse => {
-    take(store, leader, reply);
+    applySnapshot(store, leader, reply);
     return answer();
   };
   const passes = {
@@ -264,7 +264,7 @@ function optionsOf(words: readonly string[]): {
 }
 
 /** Sends a command from a pod's program. Returns undefined if the server is unreachable. */
-export function* askRedis(
+export function* queryRedis(
   call: Call,
   host: string,
   words: readonly string[],
@@ -345,7 +345,7 @@ const REDIS_IMAGE = {
   title: "redis-server *:6379",
   programs: {
     "docker-entrypoint.sh": entrypoint,
-    ...standingIn("redis-benchmark redis-check-aof redis-check-rdb redis-sentinel"),
+    ...standInPrograms("redis-benchmark redis-check-aof redis-check-rdb redis-sentinel"),
     ...versioned(
       { "redis-server": server, "redis-cli": redisCli },
       NEWEST,

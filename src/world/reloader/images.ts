@@ -37,7 +37,7 @@ const reload: Controller = (client, call) => {
     if (known.has(key) && known.get(key) !== hash)
       for (const all of workloads)
         for (const workload of all.list().filter((one) => uses(one, word, source))) {
-          yield* roll(client, all.def, workload, [{ name: variable, value: hash }]);
+          yield* triggerRollout(client, all.def, workload, [{ name: variable, value: hash }]);
           call.out(
             `Changes detected in ${what}; updated '${workload.metadata.name}' of type '${all.def.kind}'\n`,
           );
@@ -73,7 +73,12 @@ function uses(workload: ApiObject, word: string, source: ApiObject): boolean {
 }
 
 /** Changes the pod template by setting a variable derived from the new content. */
-function* roll(client: RestClient, def: ResourceDefinition, workload: ApiObject, env: object[]): Task {
+function* triggerRollout(
+  client: RestClient,
+  def: ResourceDefinition,
+  workload: ApiObject,
+  env: object[],
+): Task {
   const [container] = recordsIn(at(workload, "spec.template.spec.containers"));
   const spec = { template: { spec: { containers: [{ name: textIn(container, "name"), env }] } } };
   const { namespace, name = "" } = workload.metadata;

@@ -23,7 +23,7 @@ const PASSWORD = /\b(?:password|identified\s+(?:with\s+\S+\s+)?by)\s+(['"])(.*?)
 export const mayUse = ({ only }: Account, database: string): boolean =>
   only === "" || database === "" || only.split(",").includes(database);
 
-interface Outcome {
+interface AccountStatementResult {
   readonly reply: Reply;
   readonly accounts?: readonly Account[];
 }
@@ -48,7 +48,7 @@ export function administer(
   statement: string,
   all: readonly Account[],
   isMysql: boolean,
-): Outcome | undefined {
+): AccountStatementResult | undefined {
   if (isMysql && /^\s*flush\s+privileges\b/i.test(statement)) return { reply: { changed: 0 } };
   const listed = list(statement, all, isMysql);
   if (listed !== undefined) return { reply: listed };

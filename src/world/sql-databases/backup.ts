@@ -6,7 +6,7 @@ import { MIB, namesOf, type Executable } from "../kit/runtime";
 import { isRecord, own, readJson } from "../kit/shared";
 import { fetchUrl, options } from "../kit/shell";
 import { mysql } from "./mysql";
-import { copyOf, sourceOf } from "./replication";
+import { snapshotDataFiles, sourceOf } from "./replication";
 
 const DATA = "/var/lib/mysql";
 const BEGIN = "MASTER_LOG_FILE='mysql-bin.000003', MASTER_LOG_POS=154";
@@ -15,7 +15,7 @@ const BEGIN = "MASTER_LOG_FILE='mysql-bin.000003', MASTER_LOG_POS=154";
 const xtrabackup: Executable = function* (call) {
   yield SECOND;
   if (call.words.includes("--backup")) {
-    const files = copyOf(call.files, DATA);
+    const files = snapshotDataFiles(call.files, DATA);
     files["xtrabackup_binlog_info"] = "mysql-bin.000003\t154\n";
     // A clone of a replica replicates from that replica's source.
     if (sourceOf(call.files, DATA) !== undefined)

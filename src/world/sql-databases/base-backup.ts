@@ -3,8 +3,8 @@ import type { Executable } from "../kit/runtime";
 import { resolvePath } from "../kit/shared";
 import { options, type Folders } from "../kit/shell";
 import { loginToPostgres, noPostgres } from "./psql";
-import { noteSource, takeCopy } from "./replication";
-import { ask } from "./talk";
+import { noteSource, restoreDataFiles } from "./replication";
+import { sendStatement } from "./talk";
 
 const FOLDERS =
   "base global pg_commit_ts pg_dynshmem pg_logical pg_multixact pg_notify pg_replslot pg_serial pg_snapshots " +
@@ -50,13 +50,13 @@ export const baseBackup: Executable = function* (call) {
   const folder = resolvePath(call.cwd, named);
   if ((call.files.list(folder) ?? []).length > 0) return fail(`directory "${named}" exists but is not empty`);
   const login = { ...loginToPostgres(call, given), database: "" };
-  const copy = yield* ask(call, login, "", true);
+  const copy = yield* sendStatement(call, login, "", true);
   const why = typeof copy === "string" ? copy : copy.error;
   if (why !== undefined) {
     call.err(noPostgres(login, why, "pg_basebackup"));
     return 1;
   }
-  takeCopy(call.files, folder, JSON.stringify(copy));
+  restoreDataFiles(call.files, folder, JSON.stringify(copy));
   layOut(call.files, folder);
   const { host, user, password = "" } = login;
   if (given.has("R")) noteSource(call.files, folder, { host, user, password, runs: true });

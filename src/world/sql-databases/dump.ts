@@ -7,7 +7,7 @@ import { options, type OptionRules } from "../kit/shell";
 import { loginToMysql } from "./mysql";
 import type { Reply } from "./place";
 import { loginToPostgres, noPostgres, psql } from "./psql";
-import { ask, type Login } from "./talk";
+import { sendStatement, type Login } from "./talk";
 
 /** Why nothing more can be read, in the program's own words. */
 class Unreadable {
@@ -26,8 +26,8 @@ interface Dialect {
   readonly refusal: (login: Login, why: string) => string;
 }
 
-function* asked(call: Call, login: Login, statement: string, { refusal }: Dialect): Task<Reply> {
-  const reply = yield* ask(call, login, statement);
+function* queryOrThrow(call: Call, login: Login, statement: string, { refusal }: Dialect): Task<Reply> {
+  const reply = yield* sendStatement(call, login, statement);
   const why = typeof reply === "string" ? reply : reply.error;
   if (typeof reply === "string" || why !== undefined) throw new Unreadable(refusal(login, why ?? ""));
   return reply;
@@ -41,17 +41,22 @@ function* dumped(
   wanted: { readonly tables: readonly string[]; readonly schema: boolean; readonly data: boolean },
 ): Task<string> {
   const { quoted, text, create } = dialect;
-  const all = yield* asked(call, login, dialect.tables, dialect);
+  const all = yield* queryOrThrow(call, login, dialect.tables, dialect);
   const at = (all.columns?.length ?? 1) > 1 ? 1 : 0;
   const names = (all.rows ?? []).map((row) => row[at] ?? "");
   let written = "";
   for (const name of names.filter((one) => wanted.tables.length === 0 || wanted.tables.includes(one))) {
     if (wanted.schema) {
-      const made = yield* asked(call, login, create(name), dialect);
+      const made = yield* queryOrThrow(call, login, create(name), dialect);
       written += `\n--\n-- Table structure for table ${quoted(name)}\n--\n\n${made.rows?.[0]?.[1] ?? ""};\n`;
     }
     if (!wanted.data) continue;
-    const { rows = [], right = [] } = yield* asked(call, login, `SELECT * FROM ${quoted(name)}`, dialect);
+    const { rows = [], right = [] } = yield* queryOrThrow(
+      call,
+      login,
+      `SELECT * FROM ${quoted(name)}`,
+      dialect,
+    );
     written += `\n--\n-- Dumping data for table ${quoted(name)}\n--\n\n`;
     for (const row of rows) {
       const values = row.map((cell, i) => (cell === null ? "NULL" : right[i] === true ? cell : text(cell)));
@@ -151,7 +156,7 @@ export const mysqldump = (isMaria: boolean): Executable =>
     const several = isAll || given.has("B");
     let names = several ? given.rest : given.rest.slice(0, 1);
     if (isAll) {
-      const { rows = [] } = yield* asked(call, { ...login, database: "" }, "SHOW DATABASES", words);
+      const { rows = [] } = yield* queryOrThrow(call, { ...login, database: "" }, "SHOW DATABASES", words);
       names = rows.flatMap(([name]) => (name === null || name === undefined || OWN.has(name) ? [] : [name]));
     }
     const version = versionOf(call.context, isMaria ? NEWEST.mariadb : NEWEST.mysql);
@@ -220,7 +225,7 @@ const postgresDump = (isWhole: boolean): Executable =>
     const login = loginToPostgres(call, given);
     let names = [login.database];
     if (isWhole) {
-      const { rows = [] } = yield* asked(call, { ...login, database: "postgres" }, "\\l", words);
+      const { rows = [] } = yield* queryOrThrow(call, { ...login, database: "postgres" }, "\\l", words);
       names = rows.flatMap(([name]) => (name && !/^template\d$/.test(name) ? [name] : []));
     }
     const version = versionOf(call.context, NEWEST.postgres);

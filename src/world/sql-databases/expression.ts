@@ -10,7 +10,7 @@ export type Row = ReadonlyMap<string, Value>;
 export type Expression = (row: Row, rows: readonly Row[]) => Value;
 
 /** What is known where a statement runs. */
-export interface World {
+export interface ExpressionContext {
   readonly database: string;
   /** Variables, and functions without arguments (`now()`). */
   readonly constants: Readonly<Record<string, Value>>;
@@ -84,13 +84,13 @@ const FUNCTIONS: Readonly<Record<string, (values: readonly Value[]) => Value>> =
 };
 
 /** Reads one; `level`: operators that bind less end it. */
-export function expression(reader: Reader, world: World, level = 0): Expression {
+export function expression(reader: Reader, context: ExpressionContext, level = 0): Expression {
   reader.parts = 0;
-  return joined(reader, world, level);
+  return joined(reader, context, level);
 }
 
 /** Parses keyword predicates: `IS NULL`, `BETWEEN`, `IN`. */
-function tested(reader: Reader, world: World, a: Expression): Expression | undefined {
+function tested(reader: Reader, context: ExpressionContext, a: Expression): Expression | undefined {
   const { isMysql } = reader;
   if (reader.takes("is")) {
     const isNot = reader.takes("not");
@@ -98,9 +98,9 @@ function tested(reader: Reader, world: World, a: Expression): Expression | undef
     return (row, rows) => (a(row, rows) === null) !== isNot;
   }
   if (reader.takes("between")) {
-    const least = joined(reader, world, COMPARISON + 1);
+    const least = joined(reader, context, COMPARISON + 1);
     reader.needs("and");
-    const most = joined(reader, world, COMPARISON + 1);
+    const most = joined(reader, context, COMPARISON + 1);
     return (row, rows) => {
       const value = a(row, rows);
       const isAbove = order(value, least(row, rows), isMysql) >= 0;
@@ -110,7 +110,7 @@ function tested(reader: Reader, world: World, a: Expression): Expression | undef
   const isOut = reader.takes("not in");
   if (!isOut && !reader.takes("in")) return undefined;
   reader.needs("(");
-  const items = reader.list(() => joined(reader, world));
+  const items = reader.list(() => joined(reader, context));
   reader.needs(")");
   return (row, rows) => {
     const value = a(row, rows);
@@ -118,13 +118,13 @@ function tested(reader: Reader, world: World, a: Expression): Expression | undef
   };
 }
 
-function joined(reader: Reader, world: World, level = 0): Expression {
+function joined(reader: Reader, context: ExpressionContext, level = 0): Expression {
   const operators = LEVELS[level];
-  if (operators === undefined) return single(reader, world);
-  let left = joined(reader, world, level + 1);
+  if (operators === undefined) return single(reader, context);
+  let left = joined(reader, context, level + 1);
   for (;;) {
     const a = left;
-    const test = level === COMPARISON ? tested(reader, world, a) : undefined;
+    const test = level === COMPARISON ? tested(reader, context, a) : undefined;
     if (test !== undefined) {
       reader.part();
       left = test;
@@ -134,7 +134,7 @@ function joined(reader: Reader, world: World, level = 0): Expression {
     const run = own(operators, name ?? "");
     if (run === undefined) return left;
     reader.part();
-    const b = joined(reader, world, level + 1);
+    const b = joined(reader, context, level + 1);
     left = (row, rows) => {
       const [x, y] = [a(row, rows), b(row, rows)];
       return level >= COMPARISON && (x === null || y === null) ? null : run(x, y, reader.isMysql);
@@ -142,21 +142,21 @@ function joined(reader: Reader, world: World, level = 0): Expression {
   }
 }
 
-function single(reader: Reader, world: World): Expression {
+function single(reader: Reader, context: ExpressionContext): Expression {
   if (reader.takes("(")) {
     reader.part();
-    const inner = joined(reader, world);
+    const inner = joined(reader, context);
     reader.needs(")");
     return inner;
   }
   if (reader.takes("not")) {
     reader.part();
-    const inner = joined(reader, world, COMPARISON);
+    const inner = joined(reader, context, COMPARISON);
     return (row, rows) => !isTrue(inner(row, rows));
   }
   if (reader.takes("-")) {
     reader.part();
-    const inner = single(reader, world);
+    const inner = single(reader, context);
     return (row, rows) => -Number(inner(row, rows));
   }
   const { kind, text, at } = reader.next;
@@ -165,30 +165,30 @@ function single(reader: Reader, world: World): Expression {
     return () => (kind === "number" ? Number(text) : text);
   }
   let name = reader.name().toLowerCase();
-  if (kind === "word" && reader.takes("(")) return called(reader, world, name, at);
-  const constant = kind === "word" ? own(world.constants, name) : undefined;
+  if (kind === "word" && reader.takes("(")) return called(reader, context, name, at);
+  const constant = kind === "word" ? own(context.constants, name) : undefined;
   if (constant !== undefined) return () => constant;
   if (reader.takes(".")) name = reader.name().toLowerCase();
-  world.used.set(name, at);
+  context.used.set(name, at);
   return (row) => row.get(name) ?? null;
 }
 
-function called(reader: Reader, world: World, name: string, at: number): Expression {
-  const constant = own(world.constants, `${name}()`);
+function called(reader: Reader, context: ExpressionContext, name: string, at: number): Expression {
+  const constant = own(context.constants, `${name}()`);
   const gather = own(GATHERING, name);
   const run = own(FUNCTIONS, name);
   if (constant === undefined && gather === undefined && run === undefined)
-    throw new SqlError("no function", [name, world.database], at);
+    throw new SqlError("no function", [name, context.database], at);
   if (constant !== undefined) {
     reader.needs(")");
     return () => constant;
   }
   reader.part();
   const isAll = name === "count" && reader.takes("*");
-  const items = isAll ? [() => 1] : reader.list(() => joined(reader, world));
+  const items = isAll ? [() => 1] : reader.list(() => joined(reader, context));
   reader.needs(")");
   if (gather === undefined) return (row, rows) => run?.(items.map((one) => one(row, rows))) ?? null;
-  world.gathers = true;
+  context.gathers = true;
   const [item = () => null] = items;
   return (_, rows) =>
     gather(

@@ -12,7 +12,7 @@ import { mysqldump, POSTGRES_DUMPS } from "./dump";
 import { mysql, MYSQL, noMysql } from "./mysql";
 import { POSTGRES, POSTGRES_WRAPPERS, psql } from "./psql";
 import { sourceOf } from "./replication";
-import { answerSql, dataOf, firstData, type Product } from "./server";
+import { sqlHandler, dataOf, firstData, type Product } from "./server";
 
 /** `-h HOST`, `-hHOST` or `--host=HOST`. */
 function hostOf(words: readonly string[], usual: string): string {
@@ -102,7 +102,7 @@ const socket = (host: string): string => (host === "localhost" ? "/var/run/postg
 const speaking = (product: Product): Partial<Database> => ({
   onlyTcp: true,
   runScripts: (call) => firstData(call, product),
-  answer: answerSql(product),
+  answer: sqlHandler(product),
 });
 
 export const IMAGES: readonly Entry[] = [

@@ -4,7 +4,7 @@ import type { Call, Executable } from "../kit/runtime";
 import { options, type Options } from "../kit/shell";
 import type { Reply } from "./place";
 import { statementsIn, type Statement } from "./reader";
-import { ask, talk, widthsOf, type Login } from "./talk";
+import { sendStatement, runSqlSession, widthsOf, type Login } from "./talk";
 
 export const MYSQL = 3306;
 
@@ -109,7 +109,7 @@ export const mysql = (isMaria: boolean): Executable =>
     const isNamed = !given.has("N") && silence < 2;
     const act = function* act({ text: statement, line, vertical }: Statement): Task<boolean> {
       const begin = call.process.now;
-      const reply = yield* ask(call, to, statement);
+      const reply = yield* sendStatement(call, to, statement);
       if (typeof reply === "string") {
         const unknown = `ERROR 2005 (HY000): Unknown MySQL server host '${to.host}' (-2)\n`;
         call.err(reply === "unknown" ? unknown : noMysql(to.host, to.port));
@@ -135,7 +135,7 @@ export const mysql = (isMaria: boolean): Executable =>
     if (isTyped)
       call.out(`Welcome to the ${isMaria ? "MariaDB" : "MySQL"} monitor.  Commands end with ; or \\g.\n\n`);
     const prompt = isMaria ? () => `MariaDB [${to.database || "(none)"}]> ` : () => "mysql> ";
-    const isWell = yield* talk(call, {
+    const isWell = yield* runSqlSession(call, {
       prompt: (begun) => (begun ? "    -> " : prompt()),
       command: (line) =>
         /^(?:exit|quit|\\q);?$/i.test(line) ? "end" : /^use\s+[^\s;]+$/i.test(line) ? line : undefined,

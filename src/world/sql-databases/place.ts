@@ -1,5 +1,5 @@
 /** A statement's execution context and result. */
-import type { World } from "./expression";
+import type { ExpressionContext } from "./expression";
 import type { Reader } from "./reader";
 import type { Table, Tables } from "./tables";
 import { SqlError } from "./trouble";
@@ -30,7 +30,7 @@ export interface Reply {
 }
 
 /** Where a statement is carried out. */
-export interface Place extends World {
+export interface Place extends ExpressionContext {
   readonly tables: Tables;
   readonly reader: Reader;
 }

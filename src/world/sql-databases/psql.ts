@@ -6,7 +6,7 @@ import { percentDecode } from "../kit/shared";
 import { options, type Options } from "../kit/shell";
 import type { Reply } from "./place";
 import { statementsIn, type Statement } from "./reader";
-import { ask, talk, widthsOf, type Login } from "./talk";
+import { sendStatement, runSqlSession, widthsOf, type Login } from "./talk";
 
 export const POSTGRES = 5432;
 
@@ -74,7 +74,7 @@ function printed(reply: Reply, given: Options): string {
 }
 
 /** An error, and the line with a mark below where it is. */
-function complaint(statement: string, { error = "", at }: Reply): string {
+function formatError(statement: string, { error = "", at }: Reply): string {
   if (at === undefined) return `ERROR:  ${error}\n`;
   const before = statement.slice(0, at).split("\n");
   const head = `LINE ${before.length}: `;
@@ -116,7 +116,7 @@ export const psql: Executable = function* psql(call) {
   }
   let to = loginToPostgres(call, given);
   const isTyped = call.isTerminal && !call.input.piped;
-  let hello = yield* ask(call, to, "");
+  let hello = yield* sendStatement(call, to, "");
   if (
     typeof hello !== "string" &&
     hello.error?.includes("no password") === true &&
@@ -125,7 +125,7 @@ export const psql: Executable = function* psql(call) {
   ) {
     call.err(`Password for user ${to.user}: `);
     to = { ...to, password: (yield* call.input.line()) ?? "" };
-    hello = yield* ask(call, to, "");
+    hello = yield* sendStatement(call, to, "");
   }
   const why = typeof hello === "string" ? hello : hello.error;
   if (why !== undefined) {
@@ -135,11 +135,11 @@ export const psql: Executable = function* psql(call) {
   const stops = given.all("v").some((one) => /^ON_ERROR_STOP=(?:1|on)$/i.test(one));
   let failed = false;
   const act = function* act({ text }: Statement): Task<boolean> {
-    const reply = yield* ask(call, to, text);
+    const reply = yield* sendStatement(call, to, text);
     const lost = typeof reply === "string" || reply.refused === true;
     failed = lost || reply.error !== undefined;
     if (lost) call.err("server closed the connection unexpectedly\n");
-    else if (failed) call.err(complaint(text, reply));
+    else if (failed) call.err(formatError(text, reply));
     else call.out(printed(reply, given));
     return !lost && !(failed && stops);
   };
@@ -162,7 +162,7 @@ export const psql: Executable = function* psql(call) {
     }
   if (texts.length > 0) return 0;
   if (isTyped) call.out(`psql (${versionOf(call.context, NEWEST.postgres)})\nType "help" for help.\n\n`);
-  const isWell = yield* talk(call, {
+  const isWell = yield* runSqlSession(call, {
     prompt: (begun) => `${to.database}${begun ? "-" : "="}# `,
     command: (line) =>
       /^(?:\\q|exit|quit)$/.test(line) ? "end" : line.startsWith("\\") ? line.replace(/;$/, "") : undefined,

@@ -67,7 +67,7 @@ function unquoted(text: string, isMysql: boolean): string {
 }
 
 /** Operators and brackets of one value: a deeper one would not end well. */
-const MOST_PARTS = 300;
+const MAX_PARTS = 300;
 
 export class Reader {
   readonly isMysql: boolean;
@@ -138,7 +138,7 @@ export class Reader {
   }
 
   part(): void {
-    if (++this.parts > MOST_PARTS) throw new SqlError("too deep");
+    if (++this.parts > MAX_PARTS) throw new SqlError("too deep");
   }
 
   end(): void {

@@ -38,7 +38,7 @@ export function noteSource(files: Folders, folder: string, source: Source): void
 }
 
 /** All files of a server's data, but for what is its own. */
-export function copyOf(files: Folders, folder: string): Record<string, string> {
+export function snapshotDataFiles(files: Folders, folder: string): Record<string, string> {
   const made: Record<string, string> = {};
   const look = (path: string): void => {
     for (const name of files.list(`${folder}/${path}`) ?? []) {
@@ -53,10 +53,10 @@ export function copyOf(files: Folders, folder: string): Record<string, string> {
 const TABLES = /\.table$/;
 
 /** Takes over what another has; tables that it has no more go, too. */
-export function takeCopy(files: Folders, folder: string, text: string): void {
+export function restoreDataFiles(files: Folders, folder: string, text: string): void {
   const given = readJson(text);
   if (!isRecord(given) || given["refused"] === true) return;
-  for (const path of Object.keys(copyOf(files, folder)))
+  for (const path of Object.keys(snapshotDataFiles(files, folder)))
     if (TABLES.test(path) && given[path] === undefined) files.remove(`${folder}/${path}`);
   for (const [path, content] of Object.entries(given))
     if (typeof content === "string" && files.read(`${folder}/${path}`) !== content)

@@ -10,7 +10,7 @@ import { administer, mayUse, type Account } from "./accounts";
 import type { Value } from "./expression";
 import type { Reply } from "./place";
 import { statementsIn } from "./reader";
-import { copyOf, replicate, settingsOf, sourceOf, standBy, takeCopy } from "./replication";
+import { snapshotDataFiles, replicate, settingsOf, sourceOf, standBy, restoreDataFiles } from "./replication";
 import { run } from "./statements";
 import { Tables } from "./tables";
 import { SqlError } from "./trouble";
@@ -228,7 +228,7 @@ function replyTo(call: Call, product: Product, asked: unknown, ip: string): Repl
 const READS = /\b(?:from|show|describe|desc|use)\b|^\\/i;
 
 /** Runs one statement, or sends all data files to a replica. */
-export const answerSql =
+export const sqlHandler =
   (product: Product) =>
   ({ method, request, ip, port }: ProgramRequest, call: Call): ProgramResponse => {
     const asked = method === METHOD ? readJson(textIn(request, "body")) : undefined;
@@ -237,7 +237,7 @@ export const answerSql =
     const said = (): Reply => replyTo(call, product, asked, ip === "127.0.0.1" ? "localhost" : ip);
     const reply = (): ProgramResponse => plain(JSON.stringify(said()));
     if (asked["copies"] === true)
-      return said().refused === true ? reply() : plain(JSON.stringify(copyOf(call.files, folder)));
+      return said().refused === true ? reply() : plain(JSON.stringify(snapshotDataFiles(call.files, folder)));
     const statement = textIn(asked, "statement");
     // A client of PostgreSQL names its database as it comes in.
     const looks = READS.test(statement) || (product === "postgres" && statement === "");
@@ -250,7 +250,7 @@ export const answerSql =
       body: JSON.stringify({ ...login, copies: true }),
       connectTimeout: SECOND,
       read(text: string): ProgramResponse {
-        takeCopy(call.files, folder, text);
+        restoreDataFiles(call.files, folder, text);
         return reply();
       },
     };

@@ -1,7 +1,15 @@
 /** Executes SQL statements. */
 import { own } from "../kit/shared";
 import { create } from "./definitions";
-import { expression, isTrue, order, type Expression, type Row, type Value, type World } from "./expression";
+import {
+  expression,
+  isTrue,
+  order,
+  type Expression,
+  type Row,
+  type Value,
+  type ExpressionContext,
+} from "./expression";
 import { open, tableName, type Place, type Reply } from "./place";
 import { Reader } from "./reader";
 import { describe, meta, show } from "./show";
@@ -9,7 +17,7 @@ import { isNumeric, put, rowOf, type Table } from "./tables";
 import { SqlError } from "./trouble";
 
 /** There must be all columns that have been read. */
-function check({ used }: World, table: Table | undefined, titles: readonly string[] = []): void {
+function check({ used }: ExpressionContext, table: Table | undefined, titles: readonly string[] = []): void {
   const names = new Set([...(table?.columns ?? []).map(({ name }) => name.toLowerCase()), ...titles]);
   for (const [name, at] of used) if (!names.has(name)) throw new SqlError("no column", [name], at);
 }

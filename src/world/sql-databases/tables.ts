@@ -24,7 +24,7 @@ export interface Table {
 }
 
 /** Characters of a table: a page's memory is not a machine's. */
-const MOST = 2_000_000;
+const MAX_SIZE = 2_000_000;
 
 /** Names as MySQL writes them on a disk. */
 const fileOf = (name: string): string =>
@@ -82,7 +82,7 @@ export class Tables {
 
   write(database: string, name: string, table: Table): void {
     const text = JSON.stringify(table);
-    if (text.length > MOST) throw new FileError(name, "No space left on device");
+    if (text.length > MAX_SIZE) throw new FileError(name, "No space left on device");
     this.#files.write(this.#path(database, name), text);
   }
 

@@ -21,14 +21,14 @@ const isReply = (value: unknown): value is Reply => isRecord(value);
  * Runs a statement on a server. Returns a string if the connection fails.
  * @param wantsSnapshot request all of the server's files instead
  */
-export function* ask(
+export function* sendStatement(
   call: Call,
   login: Login,
   statement: string,
-  copies = false,
+  wantsSnapshot = false,
 ): Task<Reply | "unknown" | "refused"> {
   const { host, port, user, password, database } = login;
-  const wish = { user, password, database, statement, copies };
+  const wish = { user, password, database, statement, copies: wantsSnapshot };
   const early = host === "localhost" ? beingSetUp.get(call.process)?.(wish) : undefined;
   if (early !== undefined) {
     login.database = early.database ?? database;
@@ -49,11 +49,14 @@ export function* ask(
 }
 
 /** Column widths that fit the content, and are at least `minWidths`. */
-export const widthsOf = (rows: readonly (readonly string[])[], least: readonly number[]): readonly number[] =>
-  least.map((width, i) => rows.reduce((most, row) => Math.max(most, row[i]?.length ?? 0), width));
+export const widthsOf = (
+  rows: readonly (readonly string[])[],
+  minWidths: readonly number[],
+): readonly number[] =>
+  minWidths.map((width, i) => rows.reduce((max, row) => Math.max(max, row[i]?.length ?? 0), width));
 
 /** What a client does with what is typed, or comes in a file. */
-export interface Talk {
+export interface SqlSessionHandlers {
   /** What it shows before a line; `begun`: a statement goes on. */
   readonly prompt: (begun: boolean) => string;
   /** A line that is no SQL: the statement that it stands for; "end": the client ends. */
@@ -63,7 +66,7 @@ export interface Talk {
 }
 
 /** Reads statements until there are no more; false: one failed. */
-export function* talk(call: Call, { prompt, command, act }: Talk): Task<boolean> {
+export function* runSqlSession(call: Call, { prompt, command, act }: SqlSessionHandlers): Task<boolean> {
   const isTyped = call.isTerminal && !call.input.piped;
   let begun = "";
   let lines = 0;

@@ -1,7 +1,7 @@
 /** SQL error messages, in pairs: MySQL (with codes) and PostgreSQL. */
-type Words = (one: string, two: string, three: string) => string;
+type ErrorFormatter = (one: string, two: string, three: string) => string;
 
-const WORDS = {
+const ERROR_MESSAGES = {
   syntax: [
     (_, rest) =>
       "1064 (42000): You have an error in your SQL syntax; check the manual that corresponds to your " +
@@ -74,19 +74,19 @@ const WORDS = {
     (why) => `1030 (HY000): Got error '${why}' from storage engine`,
     (why) => `could not write to file: ${why}`,
   ],
-} satisfies Readonly<Record<string, readonly [mysql: Words, postgres: Words]>>;
+} satisfies Readonly<Record<string, readonly [mysql: ErrorFormatter, postgres: ErrorFormatter]>>;
 
 /** A statement cannot be carried out. */
 export class SqlError extends Error {
   /** Where in the statement the reason stands. */
   readonly at: number | undefined;
-  readonly #words: readonly [Words, Words];
+  readonly #words: readonly [ErrorFormatter, ErrorFormatter];
   readonly #names: readonly string[];
 
-  constructor(kind: keyof typeof WORDS, names: readonly string[] = [], at?: number) {
+  constructor(kind: keyof typeof ERROR_MESSAGES, names: readonly string[] = [], at?: number) {
     super(kind);
     this.at = at;
-    this.#words = WORDS[kind];
+    this.#words = ERROR_MESSAGES[kind];
     this.#names = names;
   }
 

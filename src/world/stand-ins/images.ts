@@ -5,7 +5,7 @@ import { debian, type Entry } from "../kit/entry";
 import { SECOND } from "../kit/kernel";
 import { MIB } from "../kit/runtime";
 import { certificate, withSecrets } from "../kit/secrets";
-import { standIn, standInAnswer, UNKNOWN } from "../kit/stand-in";
+import { standIn, standInResponse, UNKNOWN } from "../kit/stand-in";
 import { front, page } from "../kit/web-app";
 
 /** By names: its port, the title, and where `/` leads. */
@@ -29,7 +29,7 @@ const FRONT_PAGES: readonly Entry[] = Object.entries(PRODUCTS).map(([names, [por
         );
       return asked.path === "/"
         ? { status: 302, headers: { location: path }, body: "" }
-        : standInAnswer(asked, call);
+        : standInResponse(asked, call);
     }),
 }));
 

@@ -1,6 +1,6 @@
 /** Tomcat: serves static pages from `webapps`. Does not execute dynamic pages. */
 import { html } from "../kit/answers";
-import { debian, ordinary, type Entry } from "../kit/entry";
+import { debian, behaviorWith, type Entry } from "../kit/entry";
 import { SECOND } from "../kit/kernel";
 import {
   behave,
@@ -24,7 +24,7 @@ const WELCOME =
 
 const version = ({ context }: Call): string => versionOf(context, "11.0.15");
 
-function answer({ path }: ProgramRequest, call: Call): ProgramResponse {
+function handleRequest({ path }: ProgramRequest, call: Call): ProgramResponse {
   const { files } = call;
   const [, first = ""] = path.split("/");
   const isOwn = first !== "" && files.isFolder(`${APPLICATIONS}/${first}`);
@@ -55,11 +55,11 @@ const catalina: Executable = (call) => {
     onlyTcp: true,
     latency: [1000, 4000],
     cpuPerRequest: 1000,
-    answer,
+    answer: handleRequest,
   } as const;
   const onTerm = { kind: "drain", code: 143 } as const;
   return behave(
-    ordinary({ startup: 1.5 * SECOND, memoryBytes: 80 * MIB, serving, onTerm, voice: { start } }),
+    behaviorWith({ startup: 1.5 * SECOND, memoryBytes: 80 * MIB, serving, onTerm, voice: { start } }),
     call,
   );
 };

@@ -75,15 +75,17 @@ const tracee: Executable = function* ({ process, context, words, out, err }) {
       (last?.syscall.kind === "call" && last.syscall.path === syscall.path && syscall.kind === "write")
     )
       return;
-    const say = (event: string, args = ""): void => {
+    const printEvent = (event: string, args = ""): void => {
       const time = formatMicroTime(process.wallTime).slice(11, 26).replace(".", ":");
       if (allows(/^e(?:vent)?=/, event))
         lines.push(() => row(time, String(uid), program, String(shim.process?.pid), event, args));
     };
     noteEnds();
-    say(...eventOf(syscall));
+    printEvent(...eventOf(syscall));
     if (isOver !== undefined)
-      running.unshift(() => (isOver() || shim.exit !== undefined) && (say("sched_process_exit"), true));
+      running.unshift(
+        () => (isOver() || shim.exit !== undefined) && (printEvent("sched_process_exit"), true),
+      );
   });
   process.exited.addWaiter({ settled: stop });
   err(`tracee: ${FEWER}\n`);

@@ -6,7 +6,7 @@ import { plain } from "../kit/answers";
 import { defineResource, type ApiObject, type Ingress } from "../kit/api";
 import { selfSigned } from "../kit/certificates";
 import { Informer, type RestClient } from "../kit/client";
-import { alpine, ordinary, type Entry } from "../kit/entry";
+import { alpine, behaviorWith, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import { podClient } from "../kit/pod-client";
@@ -119,7 +119,7 @@ const traefik: Executable = function* (call) {
     process.spawn("status", publish(client, call, controller, flagOf(words, flag) ?? `${namespace}/traefik`));
   }
   return yield* behave(
-    ordinary({
+    behaviorWith({
       memoryBytes: 40 * MIB,
       startup: 500 * MS,
       serving: {
@@ -129,7 +129,7 @@ const traefik: Executable = function* (call) {
         certificate: (port) => (port === points.get("websecure") ? proxy?.certificate : undefined),
         answer: (asked) => {
           if (asked.path === "/ping" && asked.port === points.get("traefik")) return plain("OK");
-          return proxy?.answer(asked) ?? plain(TEXTS[404] ?? "", 404);
+          return proxy?.handle(asked) ?? plain(TEXTS[404] ?? "", 404);
         },
       },
     }),

@@ -86,7 +86,7 @@ const BUILT: Readonly<Record<string, string>> = {
 };
 
 /** The month (YYMM) of each repository's last build, regardless of tag. */
-const GIVEN_UP: readonly (readonly [RegExp, number])[] = [
+const ABANDONED_REPOSITORIES: readonly (readonly [RegExp, number])[] = [
   [/^(?:gcr\.io\/google[-_]containers|(?:registry\.k8s|k8s\.gcr)\.io)\/(?:nginx|redis|echoserver)\b/, 1712],
   [/^gcr\.io\/google[-_]containers\//, 2007],
   [/^k8s\.gcr\.io\//, 2304],
@@ -171,7 +171,7 @@ export function scan(image: string): Scanned | undefined {
   const byTag = builtAt(name, tag, version) - (/^[\d.]+(?:a|b|rc)\d/.test(tag) ? 100 : 0);
   const built = Math.min(
     isOfMakers ? byTag : Infinity,
-    GIVEN_UP.find(([where]) => where.test(image))?.[1] ?? Infinity,
+    ABANDONED_REPOSITORIES.find(([where]) => where.test(image))?.[1] ?? Infinity,
   );
   if (built === Infinity) return undefined;
   const isGo = COMPONENT.test(name) && !(name.startsWith("kube-") && built < 2008);

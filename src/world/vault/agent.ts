@@ -3,7 +3,7 @@ import { SECOND, type Task } from "../kit/kernel";
 import { FUNCTIONS, nothingSpent, parseTemplates, runTemplate, TemplateError } from "../kit/kubectl";
 import { at, readJson, recordsIn, textIn } from "../kit/shared";
 import type { ShellIo } from "../kit/shell";
-import { ask, dataOf, isFine, type Data } from "./client";
+import { requestVault, dataOf, isSuccessful, type Data } from "./client";
 
 const TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount/token";
 const RETRY = 5 * SECOND;
@@ -21,14 +21,14 @@ export function* agent(io: ShellIo): Task<number> {
     const jwt = io.files.read(TOKEN) ?? "";
     const body = { role: textIn(at(method, "config"), "role"), jwt };
     log("INFO", "auth.handler: authenticating");
-    const said = yield* ask(io, `${textIn(method, "mount_path")}/login`, {
+    const said = yield* requestVault(io, `${textIn(method, "mount_path")}/login`, {
       method: "PUT",
       body,
       address,
       token: "",
     });
     const token = textIn(said.body["auth"], "client_token");
-    if (isFine(said)) {
+    if (isSuccessful(said)) {
       log("INFO", "auth.handler: authentication successful, sending token to sinks");
       const isDone = yield* render(io, recordsIn(at(config, "template")), { address, token }, log);
       if (isDone && at(config, "exit_after_auth") === true) return 0;
@@ -51,8 +51,8 @@ function* render(
     const contents = textIn(template, "contents");
     const secrets = new Map<string, Data>();
     for (const [, path = ""] of contents.matchAll(SECRET)) {
-      const said = yield* ask(io, path, who);
-      if (!isFine(said)) {
+      const said = yield* requestVault(io, path, who);
+      if (!isSuccessful(said)) {
         log("WARN", `(view) vault.read(${path}): ${said.problem.trim()}`);
         return false;
       }

@@ -6,7 +6,7 @@ import { at, isRecord, readJson, textIn, textsIn } from "../kit/shared";
 import {
   change,
   give,
-  given,
+  submittedUnsealKeys,
   initialize,
   isOpen,
   newToken,
@@ -18,13 +18,14 @@ import {
 type Data = Readonly<Record<string, unknown>>;
 
 const NEWEST = "1.21.1";
-const said = (body: object | undefined, status = 200): ProgramResponse => ({
+const apiResponse = (body: object | undefined, status = 200): ProgramResponse => ({
   status: body === undefined ? 204 : status,
   headers: JSON_TYPE,
   body: body === undefined ? "" : JSON.stringify(body),
 });
-const refused = (status: number, ...errors: readonly string[]): ProgramResponse => said({ errors }, status);
-const data = (found: object): ProgramResponse => said({ data: found });
+const refused = (status: number, ...errors: readonly string[]): ProgramResponse =>
+  apiResponse({ errors }, status);
+const data = (found: object): ProgramResponse => apiResponse({ data: found });
 
 function bodyOf({ request }: ProgramRequest): Data {
   const body = isRecord(request) ? request["body"] : undefined;
@@ -40,18 +41,18 @@ function sealStatus(call: Call): Data {
     sealed: !isOpen(call),
     t: threshold,
     n: keys.length,
-    progress: isOpen(call) ? 0 : given(call).length,
+    progress: isOpen(call) ? 0 : submittedUnsealKeys(call).length,
     version: versionOf(call.context, NEWEST),
     storage_type: keys[0] === "dev" ? "inmem" : "file",
   };
 }
 
 /** Endpoints that need no token and work while sealed. */
-function openly(path: string, body: Data, call: Call): ProgramResponse | undefined {
-  if (path === "sys/seal-status") return said(sealStatus(call));
+function handleUnauthenticated(path: string, body: Data, call: Call): ProgramResponse | undefined {
+  if (path === "sys/seal-status") return apiResponse(sealStatus(call));
   if (path === "sys/health") {
     const { initialized, sealed } = sealStatus(call);
-    return said(
+    return apiResponse(
       { initialized, sealed, standby: false },
       initialized !== true ? 501 : sealed === true ? 503 : 200,
     );
@@ -60,13 +61,13 @@ function openly(path: string, body: Data, call: Call): ProgramResponse | undefin
     if (stateOf(call).keys.length > 0) return refused(400, "Vault is already initialized");
     const token = initialize(call, Number(body["secret_shares"] ?? 5), Number(body["secret_threshold"] ?? 3));
     const { keys } = stateOf(call);
-    return said({ keys, keys_base64: keys, root_token: token });
+    return apiResponse({ keys, keys_base64: keys, root_token: token });
   }
   if (path !== "sys/unseal") return isOpen(call) ? undefined : refused(503, "Vault is sealed");
   const key = textIn(body, "key");
   if (!stateOf(call).keys.includes(key)) return refused(400, "'key' must be a valid hex or base64 string");
   give(call, key);
-  return said(sealStatus(call));
+  return apiResponse(sealStatus(call));
 }
 
 /** `path "secret/data/*" { capabilities = ["read"] }` */
@@ -118,15 +119,15 @@ function login(mount: string, body: Data, call: Call): ProgramResponse {
   const policies = ["default", ...listed(role["policies"] ?? role["token_policies"])];
   const token = newToken(call);
   change(call, { tokens: { ...state.tokens, [token]: policies } });
-  return said({ auth: { client_token: token, policies, lease_duration: 86_400, renewable: true } });
+  return apiResponse({ auth: { client_token: token, policies, lease_duration: 86_400, renewable: true } });
 }
 
-export function vaultAnswer(asked: ProgramRequest, call: Call): ProgramResponse {
+export function handleVaultRequest(asked: ProgramRequest, call: Call): ProgramResponse {
   const { method, headers, query } = asked;
   const path = asked.path.replace(/^\/v1\//, "").replace(/\/$/, "");
   const body = bodyOf(asked);
   if (!asked.path.startsWith("/v1/")) return { status: 307, headers: { location: "/ui/" }, body: "" };
-  const open = openly(path, body, call);
+  const open = handleUnauthenticated(path, body, call);
   if (open !== undefined) return open;
   const [, mount] = /^auth\/(.+)\/login$/.exec(path) ?? [];
   if (mount !== undefined) return login(mount, body, call);
@@ -139,7 +140,7 @@ export function vaultAnswer(asked: ProgramRequest, call: Call): ProgramResponse 
     const policies = textsIn(body["policies"]);
     const fresh = newToken(call);
     change(call, { tokens: { ...stateOf(call).tokens, [fresh]: policies } });
-    return said({ auth: { client_token: fresh, policies } });
+    return apiResponse({ auth: { client_token: fresh, policies } });
   }
   return (path.startsWith("sys/") ? system : secrets)({ path, method, isList, body }, call);
 }
@@ -167,7 +168,7 @@ function system({ path, method, body }: Wish, call: Call): ProgramResponse {
   const { [key]: known, ...others } = all;
   if (method === "DELETE") {
     change(call, { [part]: others });
-    return said(undefined);
+    return apiResponse(undefined);
   }
   if (known !== undefined && part !== "policies") return refused(400, `path is already in use at ${key}`);
   const type = textIn(body, "type");
@@ -175,7 +176,7 @@ function system({ path, method, body }: Wish, call: Call): ProgramResponse {
   change(call, {
     [part]: { ...all, [key]: part === "policies" ? textIn(body, "policy") : isSecond ? "kv-v2" : type },
   });
-  return said(undefined);
+  return apiResponse(undefined);
 }
 
 function secrets({ path, method, isList, body }: Wish, call: Call): ProgramResponse {
@@ -191,7 +192,7 @@ function secrets({ path, method, isList, body }: Wish, call: Call): ProgramRespo
     if (method === "GET") return state.data[path] === undefined ? refused(404) : data(state.data[path]);
     const { [path]: _gone, ...others } = state.data;
     change(call, { data: method === "DELETE" ? others : { ...others, [path]: body } });
-    return said(undefined);
+    return apiResponse(undefined);
   }
   const [, view, name = ""] = /^(data|metadata|delete)\/?(.*)$/.exec(path.slice(mount.length)) ?? [];
   const key = mount + name;
@@ -200,7 +201,7 @@ function secrets({ path, method, isList, body }: Wish, call: Call): ProgramRespo
   if (view === "metadata" && method === "DELETE") {
     const { [key]: _gone, ...others } = state.versions;
     change(call, { versions: others });
-    return said(undefined);
+    return apiResponse(undefined);
   }
   const now = formatMicroTime(call.process.wallTime);
   const last = versions.at(-1);
@@ -218,7 +219,7 @@ function secrets({ path, method, isList, body }: Wish, call: Call): ProgramRespo
   change(call, {
     versions: { ...state.versions, [key]: [...(isGone ? versions.slice(0, -1) : versions), next] },
   });
-  return isGone ? said(undefined) : data(metadata);
+  return isGone ? apiResponse(undefined) : data(metadata);
 }
 
 function keysBelow(all: readonly string[], folder: string): ProgramResponse {

@@ -8,7 +8,7 @@ export const tokenFile = ({ env }: ShellIo): string => `${env.get("HOME") ?? "/r
 
 export type Data = Readonly<Record<string, unknown>>;
 
-export interface Said {
+export interface VaultResponse {
   /** 0 if there was no response. */
   readonly status: number;
   readonly body: Data;
@@ -16,14 +16,18 @@ export interface Said {
   readonly problem: string;
 }
 
-interface Question {
+interface RequestOptions {
   readonly method?: string;
   readonly body?: Data;
   readonly token?: string;
   readonly address?: string;
 }
 
-export function* ask(io: ShellIo, path: string, { method = "GET", body, ...who }: Question = {}): Task<Said> {
+export function* requestVault(
+  io: ShellIo,
+  path: string,
+  { method = "GET", body, ...who }: RequestOptions = {},
+): Task<VaultResponse> {
   const address = (who.address ?? io.env.get("VAULT_ADDR") ?? ADDRESS).replace(/\/$/, "");
   const text = `${address}/v1/${path}`;
   const url = parseUrl(text);
@@ -55,5 +59,5 @@ export function* ask(io: ShellIo, path: string, { method = "GET", body, ...who }
 }
 
 /** A response's `data` field. */
-export const dataOf = ({ body }: Said): Data => (isRecord(body["data"]) ? body["data"] : {});
-export const isFine = ({ status }: Said): boolean => status >= 200 && status < 300;
+export const dataOf = ({ body }: VaultResponse): Data => (isRecord(body["data"]) ? body["data"] : {});
+export const isSuccessful = ({ status }: VaultResponse): boolean => status >= 200 && status < 300;

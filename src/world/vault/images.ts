@@ -1,9 +1,9 @@
 /** The HashiCorp Vault server, which starts sealed. Its clients are the same as on machines. */
-import { alpine, ordinary, type Entry } from "../kit/entry";
+import { alpine, behaviorWith, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { behave, MIB, type Executable } from "../kit/runtime";
 import { standInThat, UNKNOWN } from "../kit/stand-in";
-import { vaultAnswer } from "./api";
+import { handleVaultRequest } from "./api";
 import { injected } from "./injector";
 import { begin } from "./state";
 
@@ -22,9 +22,9 @@ const server: Executable = function* (call) {
     ports: [8200, 8201],
     latency: [300, 1000],
     cpuPerRequest: 300,
-    answer: vaultAnswer,
+    answer: handleVaultRequest,
   } as const;
-  return yield* behave(ordinary({ memoryBytes: 60 * MIB, cpuMilli: 3, serving }), call);
+  return yield* behave(behaviorWith({ memoryBytes: 60 * MIB, cpuMilli: 3, serving }), call);
 };
 
 /** `server -dev` is `vault server -dev`. */

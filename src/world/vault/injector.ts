@@ -1,5 +1,5 @@
 /** Vault's agent injector: adds a sidecar to annotated pods that writes their secrets. */
-import { answerTo, reviewIn, type Change } from "../kit/admission-review";
+import { admissionResponse, reviewIn, type Change } from "../kit/admission-review";
 import { plain } from "../kit/answers";
 import { encodeBase64, goText } from "../kit/api";
 import type { ProgramResponse, ProgramRequest, Call } from "../kit/runtime";
@@ -80,5 +80,7 @@ function changes(pod: unknown, { variables }: Call): readonly Change[] {
 
 export function injected(asked: ProgramRequest, call: Call): ProgramResponse {
   const review = reviewIn(asked);
-  return review === undefined ? plain("", 204) : answerTo(review, { changes: changes(review.object, call) });
+  return review === undefined
+    ? plain("", 204)
+    : admissionResponse(review, { changes: changes(review.object, call) });
 }

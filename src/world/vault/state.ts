@@ -5,7 +5,7 @@ import { isRecord, longHash, readJson } from "../kit/shared";
 
 const DISK = "/vault/data/core/_state";
 const MEMORY = "/tmp/.vault-dev";
-const GIVEN = "/tmp/.vault-unseal";
+const UNSEAL_KEYS_FILE = "/tmp/.vault-unseal";
 
 /** A version of a secret of the second kind; of others the data alone. */
 export interface Version {
@@ -50,15 +50,15 @@ export function change(call: Call, part: Partial<State>): void {
   call.files.write(path, JSON.stringify({ ...stateOf(call), ...part }));
 }
 
-export const given = ({ files }: Call): readonly string[] =>
-  (files.read(GIVEN) ?? "").split("\n").filter((line) => line !== "");
+export const submittedUnsealKeys = ({ files }: Call): readonly string[] =>
+  (files.read(UNSEAL_KEYS_FILE) ?? "").split("\n").filter((line) => line !== "");
 
 export const give = (call: Call, key: string): void =>
-  call.files.write(GIVEN, [...new Set([...given(call), key])].join("\n"));
+  call.files.write(UNSEAL_KEYS_FILE, [...new Set([...submittedUnsealKeys(call), key])].join("\n"));
 
 export const isOpen = (call: Call): boolean => {
   const { keys, threshold } = stateOf(call);
-  return keys.length > 0 && given(call).length >= threshold;
+  return keys.length > 0 && submittedUnsealKeys(call).length >= threshold;
 };
 
 const secret = ({ context }: Call, name: string): string =>

@@ -5,7 +5,7 @@ import { sortedKeys } from "../kit/kubectl";
 import { at, goFlags, isRecord, resolvePath, textIn, textsIn, type GoFlags } from "../kit/shared";
 import { inColumns, readNamed, type ShellIo, type ShellProgram, type Tool } from "../kit/shell";
 import { agent } from "./agent";
-import { ask, dataOf, isFine, tokenFile, type Data, type Said } from "./client";
+import { requestVault, dataOf, isSuccessful, tokenFile, type Data, type VaultResponse } from "./client";
 
 /** The real CLI's flags for these commands. Most are ignored. */
 const FLAGS = `accessor address= agent-address= allowed-managed-keys= allowed-response-headers=
@@ -38,7 +38,7 @@ const section = (name: string, all: Data): string => {
 
 const sorted = (all: Data): Data => Object.fromEntries(sortedKeys(all).map((key) => [key, all[key]]));
 
-function failed(io: ShellIo, what: string, said: Said): number {
+function failed(io: ShellIo, what: string, said: VaultResponse): number {
   io.err(`Error ${what}: ${said.problem}\n`.replace(/\n\n$/, "\n"));
   return 2;
 }
@@ -75,8 +75,11 @@ const KV: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<number>>
     const [name = "", ...pairs] = placed(flags);
     const path = yield* pathOf(io, name);
     const body = yield* pairsIn(io, pairs);
-    const said = yield* ask(io, path, { method: "PUT", body: path === name ? body : { data: body } });
-    if (!isFine(said)) return failed(io, `writing data to ${path}`, said);
+    const said = yield* requestVault(io, path, {
+      method: "PUT",
+      body: path === name ? body : { data: body },
+    });
+    if (!isSuccessful(said)) return failed(io, `writing data to ${path}`, said);
     if (path === name) io.out(`Success! Data written to: ${name}\n`);
     else {
       const made = dataOf(said);
@@ -88,9 +91,9 @@ const KV: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<number>>
   *get(io, flags) {
     const [name = ""] = placed(flags);
     const path = yield* pathOf(io, name);
-    const said = yield* ask(io, path);
+    const said = yield* requestVault(io, path);
     if (said.status === 404) return io.complain(`No value found at ${path}`, 2);
-    if (!isFine(said)) return failed(io, `reading ${path}`, said);
+    if (!isSuccessful(said)) return failed(io, `reading ${path}`, said);
     const found = dataOf(said);
     if (path === name) return show(io, flags, found, said.body, section("Data", sorted(found)));
     const [inner, metadata] = [found["data"], found["metadata"]].map((one) => (isRecord(one) ? one : {}));
@@ -103,8 +106,8 @@ const KV: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<number>>
   },
   *delete(io, flags) {
     const path = yield* pathOf(io, placed(flags)[0] ?? "");
-    const said = yield* ask(io, path, { method: "DELETE" });
-    if (!isFine(said)) return failed(io, `deleting ${path}`, said);
+    const said = yield* requestVault(io, path, { method: "DELETE" });
+    if (!isSuccessful(said)) return failed(io, `deleting ${path}`, said);
     io.out(`Success! Data deleted (if it existed) at: ${path}\n`);
     return 0;
   },
@@ -121,7 +124,7 @@ const tidy = (metadata: Data): Data =>
 
 /** Secrets of the second kind lie under `data/` of their mount. */
 function* pathOf(io: ShellIo, name: string): Task<string> {
-  const mounts = dataOf(yield* ask(io, "sys/mounts"));
+  const mounts = dataOf(yield* requestVault(io, "sys/mounts"));
   const isSecond = (mount: string): boolean => textIn(mounts[mount], "type") === "kv-v2";
   const known = Object.keys(mounts).find((mount) => `${name}/`.startsWith(mount));
   // If the token cannot list mounts, assume the default layout (KV version 2).
@@ -132,9 +135,9 @@ function* pathOf(io: ShellIo, name: string): Task<string> {
 }
 
 function* listAt(io: ShellIo, flags: GoFlags, path: string): Task<number> {
-  const said = yield* ask(io, `${path}?list=true`);
+  const said = yield* requestVault(io, `${path}?list=true`);
   if (said.status === 404) return io.complain(`No value found at ${path}`, 2);
-  if (!isFine(said)) return failed(io, `listing ${path}`, said);
+  if (!isSuccessful(said)) return failed(io, `listing ${path}`, said);
   const keys = textsIn(dataOf(said)["keys"]);
   return show(io, flags, {}, keys, `Keys\n----\n${keys.map((key) => `${key}\n`).join("")}`);
 }
@@ -144,7 +147,7 @@ const mounting = (what: "secrets engine" | "auth method", place: string) =>
   function* run(io: ShellIo, flags: GoFlags): Task<number> {
     const [verb = "", type = ""] = flags.rest;
     if (verb === "list") {
-      const rows = Object.entries(sorted(dataOf(yield* ask(io, place)))).map(([path, one]) => [
+      const rows = Object.entries(sorted(dataOf(yield* requestVault(io, place)))).map(([path, one]) => [
         path,
         textIn(one, "type"),
       ]);
@@ -154,8 +157,12 @@ const mounting = (what: "secrets engine" | "auth method", place: string) =>
     const path = (flags.value("path") ?? type).replace(/\/$/, "");
     const isOn = verb === "enable";
     const body = { type, ...(flags.has("version") && { options: { version: flags.value("version") } }) };
-    const said = yield* ask(io, `${place}/${path}`, isOn ? { method: "POST", body } : { method: "DELETE" });
-    if (!isFine(said)) return failed(io, `${isOn ? "enabling" : "disabling"} ${what}`, said);
+    const said = yield* requestVault(
+      io,
+      `${place}/${path}`,
+      isOn ? { method: "POST", body } : { method: "DELETE" },
+    );
+    if (!isSuccessful(said)) return failed(io, `${isOn ? "enabling" : "disabling"} ${what}`, said);
     const done = isOn
       ? `Enabled the ${type} ${what} at: ${path}/`
       : `Disabled the ${what} (if it existed) at: ${path}/`;
@@ -164,8 +171,8 @@ const mounting = (what: "secrets engine" | "auth method", place: string) =>
   };
 
 function* status(io: ShellIo, flags: GoFlags): Task<number> {
-  const said = yield* ask(io, "sys/seal-status");
-  if (!isFine(said)) return failed(io, "checking seal status", said);
+  const said = yield* requestVault(io, "sys/seal-status");
+  if (!isSuccessful(said)) return failed(io, "checking seal status", said);
   const { sealed, t, n, progress, version, storage_type: storage } = said.body;
   const rows = {
     "Seal Type": "shamir",
@@ -196,15 +203,15 @@ const COMMANDS: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<nu
   *operator(io, flags) {
     const [verb, key = ""] = flags.rest;
     if (verb === "unseal") {
-      const said = yield* ask(io, "sys/unseal", { method: "PUT", body: { key } });
-      if (!isFine(said)) return failed(io, "unsealing", said);
+      const said = yield* requestVault(io, "sys/unseal", { method: "PUT", body: { key } });
+      if (!isSuccessful(said)) return failed(io, "unsealing", said);
       yield* status(io, flags);
       return 0;
     }
     const count = (name: string, usual: number): number => Number(flags.value(name) ?? usual);
     const body = { secret_shares: count("key-shares", 5), secret_threshold: count("key-threshold", 3) };
-    const said = yield* ask(io, "sys/init", { method: "PUT", body });
-    if (!isFine(said)) return failed(io, "initializing", said);
+    const said = yield* requestVault(io, "sys/init", { method: "PUT", body });
+    if (!isSuccessful(said)) return failed(io, "initializing", said);
     const keys = textsIn(said.body["keys_base64"]);
     const token = textIn(said.body, "root_token");
     const whole = { unseal_keys_b64: keys, unseal_threshold: body.secret_threshold, root_token: token };
@@ -214,8 +221,8 @@ const COMMANDS: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<nu
   *login(io, { rest: [given] }) {
     if (given === undefined) io.out("Token (will be hidden): ");
     const token = given ?? (yield* io.input.line()) ?? "";
-    const said = yield* ask(io, "auth/token/lookup-self", { token });
-    if (!isFine(said)) return failed(io, "authenticating", said);
+    const said = yield* requestVault(io, "auth/token/lookup-self", { token });
+    if (!isSuccessful(said)) return failed(io, "authenticating", said);
     io.files.write(tokenFile(io), token);
     const all = { token, token_policies: dataOf(said)["policies"] };
     io.out(`Success! You are now authenticated. The token is stored in the token helper.\n\n${keyed(all)}`);
@@ -225,9 +232,9 @@ const COMMANDS: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<nu
     const isNew = flags.rest[0] === "create";
     const body = { policies: (flags.value("policy") ?? "root").split(",") };
     const said = yield* isNew
-      ? ask(io, "auth/token/create", { method: "POST", body })
-      : ask(io, "auth/token/lookup-self");
-    if (!isFine(said)) return failed(io, "creating token", said);
+      ? requestVault(io, "auth/token/create", { method: "POST", body })
+      : requestVault(io, "auth/token/lookup-self");
+    if (!isSuccessful(said)) return failed(io, "creating token", said);
     const token = textIn(said.body["auth"], "client_token");
     const all = isNew ? { token, token_policies: at(said.body, "auth.policies") } : dataOf(said);
     return show(io, flags, all, said.body, keyed(all));
@@ -236,13 +243,13 @@ const COMMANDS: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<nu
     if (verb === "write") {
       const policy = file === "-" ? yield* io.input.rest() : readNamed(io, resolvePath(io.cwd, file));
       if (policy === undefined) return 1;
-      const said = yield* ask(io, `sys/policies/acl/${name}`, { method: "PUT", body: { policy } });
-      if (!isFine(said)) return failed(io, "uploading policy", said);
+      const said = yield* requestVault(io, `sys/policies/acl/${name}`, { method: "PUT", body: { policy } });
+      if (!isSuccessful(said)) return failed(io, "uploading policy", said);
       io.out(`Success! Uploaded policy: ${name}\n`);
       return 0;
     }
-    const said = yield* ask(io, `sys/policies/acl/${name}`);
-    if (!isFine(said)) return io.complain(`No policy named: ${name}`, 2);
+    const said = yield* requestVault(io, `sys/policies/acl/${name}`);
+    if (!isSuccessful(said)) return io.complain(`No policy named: ${name}`, 2);
     io.out(
       name === ""
         ? textsIn(dataOf(said)["keys"])
@@ -254,8 +261,8 @@ const COMMANDS: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<nu
   },
   *write(io, flags) {
     const [path = "", ...pairs] = flags.rest;
-    const said = yield* ask(io, path, { method: "PUT", body: yield* pairsIn(io, pairs) });
-    if (!isFine(said)) return failed(io, `writing data to ${path}`, said);
+    const said = yield* requestVault(io, path, { method: "PUT", body: yield* pairsIn(io, pairs) });
+    if (!isSuccessful(said)) return failed(io, `writing data to ${path}`, said);
     const { auth } = said.body;
     if (!isRecord(auth)) io.out(`Success! Data written to: ${path}\n`);
     else {
@@ -266,9 +273,9 @@ const COMMANDS: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<nu
   },
   *read(io, flags) {
     const [path = ""] = flags.rest;
-    const said = yield* ask(io, path);
+    const said = yield* requestVault(io, path);
     if (said.status === 404) return io.complain(`No value found at ${path}`, 2);
-    if (!isFine(said)) return failed(io, `reading ${path}`, said);
+    if (!isSuccessful(said)) return failed(io, `reading ${path}`, said);
     return show(io, flags, dataOf(said), said.body, keyed(dataOf(said)));
   },
   list: (io, flags) => listAt(io, flags, flags.rest[0] ?? ""),

@@ -107,11 +107,11 @@ function advice(
           (used[Math.floor(share * used.length)] ?? 0) * MARGIN * factor,
           resource.least / among,
         );
-        const [least = 0, most = Infinity] = ["minAllowed", "maxAllowed"].map((key) =>
+        const [min = 0, max = Infinity] = ["minAllowed", "maxAllowed"].map((key) =>
           amountAt(policy, key, resource),
         );
         return [
-          [resource.name, resource.write(Math.ceil(isCapped ? Math.min(Math.max(free, least), most) : free))],
+          [resource.name, resource.write(Math.ceil(isCapped ? Math.min(Math.max(free, min), max) : free))],
         ];
       }),
     );
@@ -182,14 +182,12 @@ function resourcesFor(vpa: Custom, container: unknown): object | undefined {
 }
 
 /** True if any of a container's requests is outside the recommended bounds. */
-const isAstray = (vpa: Custom, container: unknown): boolean =>
+const isOutOfBounds = (vpa: Custom, container: unknown): boolean =>
   RESOURCES.some((resource) => {
     const advised = adviceFor(vpa, container);
-    const [least, most = Infinity] = ["lowerBound", "upperBound"].map((key) =>
-      amountAt(advised, key, resource),
-    );
+    const [min, max = Infinity] = ["lowerBound", "upperBound"].map((key) => amountAt(advised, key, resource));
     const asked = amountAt(container, "resources.requests", resource) ?? 0;
-    return least !== undefined && (asked < least || asked > most);
+    return min !== undefined && (asked < min || asked > max);
   });
 
 /** Resizes a pod where the mode allows that and the API server takes it; else evicts it. */
@@ -230,7 +228,9 @@ function* update(client: RestClient, targets: Targets): Task {
         .filter(
           (pod) => targets.governs(vpa, pod.metadata.namespace, pod.metadata.labels) && isPodReady(pod),
         );
-      const astray = own.find((pod) => pod.spec.containers.some((container) => isAstray(vpa, container)));
+      const astray = own.find((pod) =>
+        pod.spec.containers.some((container) => isOutOfBounds(vpa, container)),
+      );
       const requiredPods = numberAt(vpa, "spec.updatePolicy.minReplicas", 2);
       if (astray === undefined) continue;
       if (own.length >= requiredPods) yield* renew(client, vpa, astray);

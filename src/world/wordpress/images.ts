@@ -2,12 +2,12 @@
 import { apachePorts } from "../apache-httpd/images";
 import { html } from "../kit/answers";
 import type { Entry } from "../kit/entry";
-import { backTo, sentIn } from "../kit/forms";
+import { backTo, postedFields } from "../kit/forms";
 import type { Task } from "../kit/kernel";
 import { versionOf, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { escapeMarkup } from "../kit/shared";
 import { front, page } from "../kit/web-app";
-import { ask } from "../sql-databases/talk";
+import { sendStatement } from "../sql-databases/talk";
 
 const INSTALL = "/wp-admin/install.php";
 const NO_DATABASE = html("<h1>Error establishing a database connection</h1>\n", 500);
@@ -37,8 +37,12 @@ function* site(asked: ProgramRequest, call: Call): Task<ProgramResponse> {
     database: setting(call, "NAME") ?? "wordpress",
   };
   if (isOld)
-    yield* ask(call, { ...login, database: "" }, `CREATE DATABASE IF NOT EXISTS \`${login.database}\``);
-  const kept = yield* ask(call, login, "SELECT option_value FROM wp_options");
+    yield* sendStatement(
+      call,
+      { ...login, database: "" },
+      `CREATE DATABASE IF NOT EXISTS \`${login.database}\``,
+    );
+  const kept = yield* sendStatement(call, login, "SELECT option_value FROM wp_options");
   // A server on that port that does not speak SQL counts as a stand-in database.
   if (typeof kept !== "string" && kept.refused === true) return NO_DATABASE;
   // With this variable Bitnami's chart has it installed from the start.
@@ -47,15 +51,15 @@ function* site(asked: ProgramRequest, call: Call): Task<ProgramResponse> {
   if (typeof title === "string")
     return page(escapeMarkup(title), "Hello world! Here WordPress has no posts and no login.");
   if (asked.path !== INSTALL) return backTo(INSTALL);
-  const { weblog_title: wanted = "" } = sentIn(asked);
+  const { weblog_title: wanted = "" } = postedFields(asked);
   if (wanted === "") return page("WordPress &rsaquo; Installation", FORM);
-  yield* ask(
+  yield* sendStatement(
     call,
     login,
     "CREATE TABLE IF NOT EXISTS wp_options (option_name VARCHAR(191), option_value TEXT)",
   );
   const value = wanted.replaceAll("\\", "\\\\").replaceAll("'", "''");
-  const written = yield* ask(call, login, `INSERT INTO wp_options VALUES ('blogname', '${value}')`);
+  const written = yield* sendStatement(call, login, `INSERT INTO wp_options VALUES ('blogname', '${value}')`);
   if (typeof written === "string" || written.error !== undefined) return NO_DATABASE;
   return page("Success!", 'WordPress has been installed. <a href="/">Visit the site</a>');
 }

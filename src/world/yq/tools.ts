@@ -32,7 +32,7 @@ export function* yq(io: ShellIo): Task<number> {
       if (i === 0 && one.trim() === "") continue;
       const read = readYaml(one);
       if (!read.ok) return reportToolError(io, `bad file '${name}': ${read.error}`);
-      const rows = yield* asked(io, expression, read.value ?? null);
+      const rows = yield* runJq(io, expression, read.value ?? null);
       if (rows === undefined) return 1;
       if (rows.length > 0) made.push(rows.map((row) => printed(row, isJson)).join(""));
     }
@@ -44,7 +44,7 @@ export function* yq(io: ShellIo): Task<number> {
 }
 
 /** Returns jq's output, or undefined after printing an error. */
-function* asked(io: ShellIo, expression: string, value: unknown): Task<readonly string[] | undefined> {
+function* runJq(io: ShellIo, expression: string, value: unknown): Task<readonly string[] | undefined> {
   let found = "";
   let problem = "";
   const input = filled(io.process.kernel, JSON.stringify(value));

@@ -1,6 +1,6 @@
 /** ZooKeeper: servers find each other by StatefulSet pod name and replicate every write. */
 import { NO_HTTP, plain } from "../kit/answers";
-import { debian, ordinary, type Entry } from "../kit/entry";
+import { debian, behaviorWith, type Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
 import { timestamp } from "../kit/log-formats";
 import { isOpen } from "../kit/probes";
@@ -42,7 +42,7 @@ function wishOf(request: unknown): Wish | undefined {
   return { verb: String(verb), path: String(path), data: String(data), passedOn: passedOn === true };
 }
 
-function* ask(call: Call, host: string, wish: Wish): Task<string | undefined> {
+function* requestServer(call: Call, host: string, wish: Wish): Task<string | undefined> {
   const names = { hosts: () => call.files.read("/etc/hosts"), dns: call.context.sandbox.dns };
   const url = { scheme: "http", host, port: CLIENTS, path: "/" } as const;
   const request = { url, method: METHOD, headers: {}, body: JSON.stringify(wish) };
@@ -51,14 +51,14 @@ function* ask(call: Call, host: string, wish: Wish): Task<string | undefined> {
 }
 
 /** Replies to the four-letter commands that probes and users send with `nc`. */
-const WORDS: ReadonlyMap<string, string> = new Map([
+const FOUR_LETTER_REPLIES: ReadonlyMap<string, string> = new Map([
   ["ruok", "imok"],
   ["isro", "rw"],
 ]);
 
 const fourLetters = ({ request }: ProgramRequest): ProgramResponse => ({
   ...NO_HTTP,
-  body: WORDS.get(rawTextOf(request)?.trim() ?? "") ?? "",
+  body: FOUR_LETTER_REPLIES.get(rawTextOf(request)?.trim() ?? "") ?? "",
 });
 
 const ready: Executable = function* ready(call) {
@@ -129,10 +129,10 @@ class Nodes {
   /** Fetches missed writes from peers. */
   *catchUp(): Task {
     for (const peer of this.#others)
-      this.#learn(yield* ask(this.#call, peer, { verb: "all", path: "/", data: "" }));
+      this.#learn(yield* requestServer(this.#call, peer, { verb: "all", path: "/", data: "" }));
   }
 
-  answer(asked: ProgramRequest): ProgramResponse {
+  handle(asked: ProgramRequest): ProgramResponse {
     const { method, request } = asked;
     const wish = method === METHOD ? wishOf(request) : undefined;
     if (wish === undefined) return fourLetters(asked);
@@ -165,7 +165,7 @@ class Nodes {
     const { process } = this.#call;
     if (wish.passedOn !== true)
       for (const peer of this.#others)
-        process.spawn("follower", ask(this.#call, peer, { ...wish, passedOn: true }));
+        process.spawn("follower", requestServer(this.#call, peer, { ...wish, passedOn: true }));
     return verb === "create" ? `Created ${path}` : "";
   }
 }
@@ -180,12 +180,12 @@ const voice: LogFormat = {
 const server: Executable = function* server(call) {
   const nodes = new Nodes(call, settled(call));
   call.process.spawn("follower", nodes.catchUp());
-  const answer = (asked: ProgramRequest): ProgramResponse => nodes.answer(asked);
+  const answer = (asked: ProgramRequest): ProgramResponse => nodes.handle(asked);
   const serving = { ports: [CLIENTS, 2888, 3888], latency: [300, 1000], cpuPerRequest: 100, answer } as const;
   const memoryBytes = 120 * MIB;
   const onTerm = { kind: "exit", code: 143 } as const;
   return yield* behave(
-    ordinary({ startup: 3 * SECOND, memoryBytes, cpuMilli: 3, serving, voice, onTerm }),
+    behaviorWith({ startup: 3 * SECOND, memoryBytes, cpuMilli: 3, serving, voice, onTerm }),
     call,
   );
 };
@@ -194,7 +194,7 @@ const client: Executable = function* client(call) {
   const at = call.words.indexOf("-server");
   const host = at < 0 ? "localhost" : (call.words[at + 1] ?? "").replace(/:\d+$/, "");
   const [verb = "", path = "/", ...data] = call.words.slice(at < 0 ? 1 : at + 2);
-  const reply = yield* ask(call, host, { verb, path, data: data.join(" ") });
+  const reply = yield* requestServer(call, host, { verb, path, data: data.join(" ") });
   if (reply === undefined) {
     call.err("org.apache.zookeeper.KeeperException$ConnectionLossException\n");
     return 1;

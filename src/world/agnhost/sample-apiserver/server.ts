@@ -16,7 +16,7 @@ import {
 } from "../../kit/api";
 import { keyPairAt } from "../../kit/certificates";
 import type { RestClient } from "../../kit/client";
-import { ordinary } from "../../kit/entry";
+import { behaviorWith } from "../../kit/entry";
 import type { Exchange, Task } from "../../kit/kernel";
 import { podClient, TOKEN } from "../../kit/pod-client";
 import { behave, type Call } from "../../kit/runtime";
@@ -26,7 +26,7 @@ import { GROUP, RESOURCES, Store, VERSION } from "./store";
 const AUTHENTICATION = "extension-apiserver-authentication";
 
 /** @param proxies whose headers it believes; none: those of all with a certificate */
-function* answer(
+function* handleRequest(
   client: RestClient,
   store: Store,
   proxies: readonly string[],
@@ -56,7 +56,7 @@ function* answer(
   }
   if (path.replace(/\/$/, "") === `/apis/${GROUP}/${VERSION}`) return RESOURCES;
   try {
-    return group === GROUP && info.version === VERSION ? store.answer(info, request) : pathNotFound();
+    return group === GROUP && info.version === VERSION ? store.handle(info, request) : pathNotFound();
   } catch (e) {
     if (e instanceof SelectorError) return badRequest(e.message);
     throw e;
@@ -86,7 +86,7 @@ export function* sampleApiServer(call: Call, flag: (name: string) => string | un
   const proxies = textsIn(readJson(trust.value.data?.["requestheader-allowed-names"] ?? ""));
   const store = new Store(process);
   function* serve(exchange: Exchange, asker: RestClient): Task {
-    const body = yield* answer(asker, store, proxies, exchange);
+    const body = yield* handleRequest(asker, store, proxies, exchange);
     const status = isStatus(body) ? body.code : at(exchange.request, "method") === "POST" ? 201 : 200;
     exchange.respond({ status, headers: { "content-type": "application/json" }, body });
   }
@@ -99,5 +99,5 @@ export function* sampleApiServer(call: Call, flag: (name: string) => string | un
   call.err(
     `${klogLine(process.wallTime, "I", "secure_serving.go:213", `Serving securely on [::]:${port}`)}\n`,
   );
-  return yield* behave(ordinary({}), call);
+  return yield* behave(behaviorWith({}), call);
 }

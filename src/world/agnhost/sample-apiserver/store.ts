@@ -64,7 +64,7 @@ export class Store {
   }
 
   /** Returns the response body: an object, list, table or Status. */
-  answer(info: RequestInfo, { body, headers, query }: ApiRequest): object {
+  handle(info: RequestInfo, { body, headers, query }: ApiRequest): object {
     const { verb, resource, namespace, nameInPath: name } = info;
     const { kind } = KINDS.find((one) => one.name === resource) ?? {};
     if (kind === undefined || info.subresource !== "") return refusals.pathNotFound();

@@ -7,7 +7,7 @@ import { FileError } from "../../kit/shell";
 import type { Directive } from "./conf";
 
 const SECONDS = { m: 60, h: 3600, d: 86_400, w: 604_800, M: 2_592_000, y: 31_536_000 };
-const USUAL_CODES = ["200", "301", "302"];
+const DEFAULT_CACHED_CODES = ["200", "301", "302"];
 
 /** The place of one request in a cache. */
 export interface Slot {
@@ -15,7 +15,7 @@ export interface Slot {
   readonly status: "HIT" | "MISS" | "EXPIRED";
   readonly kept: ProgramResponse | undefined;
   /** Caches a response according to the matching `proxy_cache_valid`. */
-  readonly keep: (answer: ProgramResponse, valid: readonly Directive[]) => void;
+  readonly keep: (response: ProgramResponse, valid: readonly Directive[]) => void;
 }
 
 /** undefined: there is no such zone. */
@@ -28,9 +28,9 @@ export function slotOf(call: Call, http: readonly Directive[], zone: string, key
   if (cache === undefined) return undefined;
   const path = pathOf(cache, md5(utf8(key)));
   const [until, , text = ""] = files.read(path)?.split("\n") ?? [];
-  const kept = Number(until) > process.now ? answerIn(text) : undefined;
+  const kept = Number(until) > process.now ? parseCachedResponse(text) : undefined;
   const keep: Slot["keep"] = ({ status, headers = {}, body }, valid) => {
-    const life = lifeOf(status, valid);
+    const life = ttlOf(status, valid);
     const isPersonal =
       "set-cookie" in headers || /private|no-cache|no-store/.test(headers["cache-control"] ?? "");
     if (life === 0 || isPersonal) return;
@@ -55,9 +55,9 @@ function pathOf({ args }: Directive, sum: string): string {
   return resolvePath("/etc/nginx", [args[0], ...folders, sum].join("/"));
 }
 
-function lifeOf(status: number, valid: readonly Directive[]): Micros {
+function ttlOf(status: number, valid: readonly Directive[]): Micros {
   const rule = valid.find(({ args }) =>
-    (args.length === 1 ? USUAL_CODES : args.slice(0, -1)).some(
+    (args.length === 1 ? DEFAULT_CACHED_CODES : args.slice(0, -1)).some(
       (code) => code === "any" || Number(code) === status,
     ),
   );
@@ -69,7 +69,7 @@ function lifeOf(status: number, valid: readonly Directive[]): Micros {
 }
 
 /** Anybody may have written into the file. */
-function answerIn(text: string): ProgramResponse | undefined {
+function parseCachedResponse(text: string): ProgramResponse | undefined {
   const read = jsonOrText(text);
   if (!isRecord(read) || typeof read["status"] !== "number" || !isRecord(read["headers"])) return undefined;
   const headers = Object.entries(read["headers"]).map(([name, value]) => [name, String(value)] as const);

@@ -1,7 +1,7 @@
 /** Parses the supported subset of nginx configuration and validates directive contexts. */
 import { compareText, own } from "../../kit/shared";
 import type { Folders } from "../../kit/shell";
-import { isSlip } from "../../kit/typos";
+import { isTypoOf } from "../../kit/typos";
 
 export interface Directive {
   readonly name: string;
@@ -106,7 +106,7 @@ function* tokens(text: string): Generator<Token> {
 }
 
 /** Files that may be open at a time: those that include each other are never done. */
-const MOST_FILES = 200;
+const MAX_FILES = 200;
 
 /** Reads a configuration with all that it includes. */
 export function readConf(files: Folders, path: string): readonly Directive[] {
@@ -121,7 +121,7 @@ function readFile(
 ): readonly Directive[] {
   const text = files.read(path);
   if (text === undefined) throw new ConfError(`open() "${path}" failed (2: No such file or directory)`);
-  if (++reading.opened > MOST_FILES) throw new ConfError(`open() "${path}" failed (24: Too many open files)`);
+  if (++reading.opened > MAX_FILES) throw new ConfError(`open() "${path}" failed (24: Too many open files)`);
   const stream = [...tokens(text)];
   const last = text.split("\n").length;
   let next = 0;
@@ -176,7 +176,7 @@ function check(name: string, args: readonly string[], opens: boolean, inside: st
     if (name === "server" || OTHERS.has(name)) return;
     if (
       (FAMILIES.test(name) || MORE_FAMILIES.test(name)) &&
-      !Object.keys(RULES).some((known) => isSlip(known, name))
+      !Object.keys(RULES).some((known) => isTypoOf(known, name))
     )
       return;
     throw new ConfError(`unknown directive "${name}" in ${at}`);

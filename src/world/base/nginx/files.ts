@@ -64,7 +64,7 @@ Commercial support is available at
 </html>
 `;
 
-const TROUBLE = `<!DOCTYPE html>
+const ERROR_PAGE = `<!DOCTYPE html>
 <html>
 <head>
 <title>Error</title>
@@ -103,5 +103,5 @@ export const nginxFiles = (anybody = false): Readonly<Record<string, string>> =>
   [ACCESS_LOG]: "",
   [ERROR_LOG]: "",
   "/usr/share/nginx/html/index.html": WELCOME,
-  "/usr/share/nginx/html/50x.html": TROUBLE,
+  "/usr/share/nginx/html/50x.html": ERROR_PAGE,
 });

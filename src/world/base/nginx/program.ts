@@ -1,6 +1,6 @@
 /** The `nginx` program and its image's entrypoint script. */
 import { certificateFrom } from "../../kit/certificates";
-import { ordinary } from "../../kit/entry";
+import { behaviorWith } from "../../kit/entry";
 import { MS, SECOND, type Process, type Task } from "../../kit/kernel";
 import { NGINX, slashed } from "../../kit/log-formats";
 import { behave, MIB, type Call, type Executable } from "../../kit/runtime";
@@ -9,7 +9,14 @@ import { resolvePath } from "../../kit/shared";
 import { FileError, resolve } from "../../kit/shell";
 import { ConfError, readConf, type Directive } from "./conf";
 import { ACCESS_LOG, ERROR_LOG, openLog, writeLog } from "./logs";
-import { accessLogOf, answerOf, certificateFile, portsOf, refusesOldTls, type Site } from "./routes";
+import {
+  accessLogOf,
+  handleNginxRequest,
+  certificateFile,
+  portsOf,
+  refusesOldTls,
+  type Site,
+} from "./routes";
 
 const CONFIGURATION = "/etc/nginx/nginx.conf";
 const PID_FILE = "/run/nginx.pid";
@@ -152,7 +159,7 @@ export const nginx: Executable = function* (call) {
     running.set(process, state);
     const ports = [...new Set(site.servers.flatMap(portsOf))];
     const serves = behave(
-      ordinary({
+      behaviorWith({
         voice: NGINX,
         memoryBytes: 4 * MIB,
         startup: 150 * MS,
@@ -175,7 +182,7 @@ export const nginx: Executable = function* (call) {
               }
             );
           },
-          answer: (asked, itself) => answerOf(state.site, asked, itself),
+          answer: (asked, itself) => handleNginxRequest(state.site, asked, itself),
           log: (asked, line) => writeLog(call, accessLogOf(state.site, asked), line),
         },
       }),

@@ -1,5 +1,5 @@
 /** nginx request routing: selects a server and location, and applies their directives. */
-import { HTML, reasonOf, served } from "../../kit/answers";
+import { HTML, reasonOf, withServerHeaders } from "../../kit/answers";
 import type { ProgramResponse, ProgramRequest, Call } from "../../kit/runtime";
 import { baseName, compileExpression, ExpressionError } from "../../kit/shared";
 import { findPage, SCRIPT_HEADER } from "../../kit/site";
@@ -75,9 +75,9 @@ export function errorPage(status: number, version: string): ProgramResponse {
   return { status, headers: HTML, body: lines.map((line) => `${line}\r\n`).join("") };
 }
 
-export function answerOf(site: Site, asked: ProgramRequest, call: Call): ProgramResponse {
+export function handleNginxRequest(site: Site, asked: ProgramRequest, call: Call): ProgramResponse {
   const answer = route(site, asked, call);
-  return answer.passes === undefined ? served(site.version, answer) : answer;
+  return answer.passes === undefined ? withServerHeaders(site.version, answer) : answer;
 }
 
 function route(site: Site, asked: ProgramRequest, call: Call): ProgramResponse {
@@ -298,7 +298,7 @@ function passed(
     passes: {
       read(_, answer) {
         if (asked.method === "GET") slot?.keep(answer, allOf(chain, "proxy_cache_valid"));
-        return sent(isFastCgi ? served(site.version, answer) : answer);
+        return sent(isFastCgi ? withServerHeaders(site.version, answer) : answer);
       },
       url: `${scheme}://${backend}${isFastCgi ? asked.text : address + query}`,
       headers: isFastCgi

@@ -18,7 +18,7 @@ import { joined, numberOf, textOf } from "./text";
 import { inRange, versionFields } from "./versions";
 
 /** More numbers than anybody counts in a chart. */
-const MOST = 10_000;
+const MAX_ITEMS = 10_000;
 
 function listOf(value: unknown): unknown[] {
   if (!Array.isArray(value)) return [];
@@ -54,7 +54,8 @@ const whole = numbers((a = 0) => Math.trunc(a));
 
 function counted(from: number, to: number, step: number): number[] {
   const length = step === 0 ? 0 : Math.max(Math.ceil((to - from) / step), 0);
-  if (length > MOST) throw new TemplateError("error calling until: so many numbers are not to be had here");
+  if (length > MAX_ITEMS)
+    throw new TemplateError("error calling until: so many numbers are not to be had here");
   spend(4 * length);
   return Array.from({ length }, (_, i) => from + i * step);
 }
@@ -146,7 +147,7 @@ export const DATA_FUNCTIONS: Readonly<Record<string, Fn>> = {
   coalesce: (args) => args.find(isTrue),
   compact: ([list]) => listOf(list).filter(isTrue),
   concat: (args) => new Array<unknown>().concat(...args.map(listOf)),
-  deepCopy: ([value]) => structuredCopy(finite(value)),
+  deepCopy: ([value]) => deepClone(finite(value)),
   deepEqual: ([a, b]) => isSame(a, b),
   default: ([otherwise, value]) => (isTrue(value) ? value : otherwise),
   dict,
@@ -248,9 +249,9 @@ function numbersTo([to]: readonly unknown[]): number[] {
 }
 
 /** Clones plain data, so that `set` on the clone leaves the original unchanged. */
-function structuredCopy(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(structuredCopy);
+function deepClone(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(deepClone);
   return isGoMap(value)
-    ? Object.fromEntries(Object.entries(value).map(([key, member]) => [key, structuredCopy(member)]))
+    ? Object.fromEntries(Object.entries(value).map(([key, member]) => [key, deepClone(member)]))
     : value;
 }

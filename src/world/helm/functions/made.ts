@@ -29,7 +29,7 @@ interface Pair {
 }
 
 /** @param process whose time and chance they are; without one it is always the same */
-export function madeFunctions(process: Process | undefined): Readonly<Record<string, Fn>> {
+export function generatorFunctions(process: Process | undefined): Readonly<Record<string, Fn>> {
   const rng = process?.kernel.rng("helm") ?? new Rng(1, "helm");
   const letters =
     (of: string) =>

@@ -1,5 +1,5 @@
 /** Large values that programs allocate to fill memory. Only their size is stored. */
-import { BEYOND, isList, Thing, type Scope, type Value } from "./values";
+import { UNSUPPORTED, isList, Thing, type Scope, type Value } from "./values";
 
 /** From so many bytes on a text is not made. */
 const LARGE = 100_000;
@@ -16,7 +16,7 @@ export class Bulk extends Thing {
 
   constructor(length: Value, each = 1) {
     super([], false);
-    if (typeof length !== "number" || !(length >= 0 && length <= Number.MAX_SAFE_INTEGER)) throw BEYOND;
+    if (typeof length !== "number" || !(length >= 0 && length <= Number.MAX_SAFE_INTEGER)) throw UNSUPPORTED;
     this.length = Math.floor(length);
     this.each = each;
     this.fields.set("length", this.length);
@@ -25,10 +25,10 @@ export class Bulk extends Thing {
 
 /** Python's `"x" * 9` and `[0] * 9`. */
 export function repeated(what: Value, times: Value): Value {
-  if (typeof times !== "number" || !Number.isInteger(times) || times < 0) throw BEYOND;
+  if (typeof times !== "number" || !Number.isInteger(times) || times < 0) throw UNSUPPORTED;
   if (what instanceof Bulk) return new Bulk(what.length * times, what.each);
   if (isList(what)) return new Bulk(what.length * times, POINTER);
-  if (typeof what !== "string") throw BEYOND;
+  if (typeof what !== "string") throw UNSUPPORTED;
   return what.length * times < LARGE ? what.repeat(times) : new Bulk(what.length * times);
 }
 

@@ -5,7 +5,7 @@ import { Tokens } from "./tokens";
 import {
   action,
   bare,
-  BEYOND,
+  UNSUPPORTED,
   bounded,
   data,
   fieldOf,
@@ -42,7 +42,7 @@ export const functionOf =
     action((args, named) => {
       const scope = new Scope(outer);
       const { effort } = scope;
-      if (--effort.left < 0 || ++effort.depth > DEEPEST_CALL) throw BEYOND;
+      if (--effort.left < 0 || ++effort.depth > DEEPEST_CALL) throw UNSUPPORTED;
       for (const [i, { name, usual }] of parameters.entries())
         scope.names.set(name, i < args.length ? args[i] : (named.get(name) ?? usual?.(scope)));
       const caller = effort.here;
@@ -75,7 +75,7 @@ const LEVELS = ["|| ?? or", "&& and", "== != === !== < > <= >= is", "+ -", "* / 
 );
 /** By multiplying, so that all engines agree. */
 function power(base: number, exponent: number): number {
-  if (!Number.isInteger(exponent) || exponent < 0 || exponent > 64) throw BEYOND;
+  if (!Number.isInteger(exponent) || exponent < 0 || exponent > 64) throw UNSUPPORTED;
   return Array.from({ length: exponent }).reduce<number>((made) => made * base, 1);
 }
 
@@ -115,13 +115,13 @@ function combined(sign: string, a: Value, b: Value, isPython: boolean): Value {
   if (sign === "%" && typeof a === "string") return filled(a, isList(b) ? [...b] : [b], true);
   const reckon = (isPython ? own(ROUNDED_DOWN, sign) : undefined) ?? own(NUMERIC, sign);
   const [x, y] = [bare(a), bare(b)];
-  if (reckon === undefined || typeof x !== "number" || typeof y !== "number") throw BEYOND;
+  if (reckon === undefined || typeof x !== "number" || typeof y !== "number") throw UNSUPPORTED;
   if (isPython && y === 0 && /[/%]/.test(sign)) throw new Raised("ZeroDivisionError: division by zero");
   const made = reckon(x, y);
   if (!isPython || typeof made !== "number") return made;
   if (sign === "/" || a instanceof Float || b instanceof Float) return new Float(made);
   // Python's integers have no end.
-  if (!Number.isSafeInteger(made)) throw BEYOND;
+  if (!Number.isSafeInteger(made)) throw UNSUPPORTED;
   return made;
 }
 
@@ -199,9 +199,9 @@ export class Expressions {
     while (signs.some((sign) => tokens.sees(sign))) {
       const sign = tokens.take();
       // Powers bind from the right, and more than a minus before them.
-      if (sign === "**" && (rest.length > 0 || isSigned)) throw BEYOND;
+      if (sign === "**" && (rest.length > 0 || isSigned)) throw UNSUPPORTED;
       // Go divides by the types of its numbers, which nothing here knows.
-      if (sign === "/" && this.#foreign !== undefined) throw BEYOND;
+      if (sign === "/" && this.#foreign !== undefined) throw UNSUPPORTED;
       rest.push([sign === "is" && tokens.takes("not") ? "!==" : sign, this.#binary(level + 1)]);
     }
     if (rest.length === 0) return first;
@@ -226,7 +226,7 @@ export class Expressions {
       const inner = tokens.nested(() => this.#postfix());
       return (scope) => {
         const old = inner(scope);
-        if (typeof old === "string") throw BEYOND;
+        if (typeof old === "string") throw UNSUPPORTED;
         const value = combined(isStep ? "+" : "*", old, isStep ? 1 : -1, tokens.isPython);
         if (isStep) inner.set?.(scope, value);
         return value;
@@ -257,7 +257,7 @@ export class Expressions {
   #field(of: Code, key: Code): Required<Code> & Code {
     const set = (scope: Scope, value: Value): void => {
       const holder = of(scope);
-      if (!(holder instanceof Thing)) throw BEYOND;
+      if (!(holder instanceof Thing)) throw UNSUPPORTED;
       holder.fields.set(textOf(key(scope)), value);
     };
     return Object.assign((scope: Scope) => fieldOf(of(scope), textOf(key(scope)), this.#tokens.isPython), {
@@ -291,7 +291,7 @@ export class Expressions {
     if (kind === "text" || kind === "template") return this.#text(text, kind === "template");
     if (kind === "name") return this.#name(text);
     if (text === "{") return this.#object();
-    if (text !== "(" && text !== "[") throw BEYOND;
+    if (text !== "(" && text !== "[") throw UNSUPPORTED;
     const all = tokens.list(text === "(" ? ")" : "]", () => this.read());
     const [first] = all;
     return text === "(" && all.length === 1 && first !== undefined
@@ -314,7 +314,7 @@ export class Expressions {
       if (i % 2 === 0) return () => part;
       const inner = new Tokens(part, isPython);
       const code = new Expressions(inner).read();
-      if (inner.ahead().kind !== "end") throw BEYOND;
+      if (inner.ahead().kind !== "end") throw UNSUPPORTED;
       return code;
     });
     // Python joins texts that stand side by side.

@@ -7,7 +7,7 @@ import { Expressions, functionOf, inOrder, scoped, type Code, type Statement } f
 import { branching, counted, doing, endless, FOREVER, LOAD, loading, naming, NOTHING } from "./statements";
 import { Tokens } from "./tokens";
 import {
-  BEYOND,
+  UNSUPPORTED,
   bounded,
   filled,
   invoke,
@@ -19,7 +19,7 @@ import {
   type Act,
   type Value,
 } from "./values";
-import { Exit, SERVES, type World } from "./world";
+import { Exit, SERVES, type ProgramEnvironment } from "./world";
 
 class Go {
   readonly #tokens: Tokens;
@@ -112,7 +112,7 @@ class Go {
     const name = tokens.take("name");
     const type = tokens.sees("=") ? "" : tokens.take("name");
     if (tokens.takes("=")) return naming(name, this.#expressions.read());
-    if (type !== "string" && type !== "int") throw BEYOND;
+    if (type !== "string" && type !== "int") throw UNSUPPORTED;
     return naming(name, () => (type === "int" ? 0 : ""));
   }
 
@@ -148,7 +148,7 @@ function printers(
     [`${name}f`](args) {
       const [format = "", ...rest] = texts(args);
       const text = filled(format.replaceAll("%v", "%s").replaceAll("%q", '"%s"'), rest, false);
-      if (rest.length > 0) throw BEYOND;
+      if (rest.length > 0) throw UNSUPPORTED;
       return take(text, args[0]);
     },
   };
@@ -178,10 +178,10 @@ function handle(routes: ReadonlyMap<string, Value>, asked: ProgramRequest): Prog
   return { ...made, headers };
 }
 
-function http(world: World): Thing {
+function http(world: ProgramEnvironment): Thing {
   const routes = new Map<string, Value>();
   const HandleFunc: Act = ([path, handler]) => {
-    if (!/^\/[^{]*$/.test(textOf(path))) throw BEYOND;
+    if (!/^\/[^{]*$/.test(textOf(path))) throw UNSUPPORTED;
     return void routes.set(textOf(path), handler);
   };
   return thing({
@@ -199,9 +199,9 @@ function http(world: World): Thing {
   });
 }
 
-function packageOf(world: World, name: string): Thing {
+function packageOf(world: ProgramEnvironment, name: string): Thing {
   const log = (text: string): Value =>
-    world.say(`${slashed(world.call.process.wallTime)} ${text.replace(/\n$/, "")}`);
+    world.printLine(`${slashed(world.call.process.wallTime)} ${text.replace(/\n$/, "")}`);
   const exit = (code: Value): never => {
     throw new Exit(code);
   };
@@ -234,18 +234,18 @@ function packageOf(world: World, name: string): Thing {
     "math/rand": () =>
       thing({
         Intn([bound]) {
-          if (typeof bound !== "number" || !(bound >= 1 && bound < 0x8000_0000)) throw BEYOND;
+          if (typeof bound !== "number" || !(bound >= 1 && bound < 0x8000_0000)) throw UNSUPPORTED;
           return world.call.process.kernel.rng("programs").below(Math.floor(bound));
         },
       }),
   };
   const make = own(packages, name);
-  if (make === undefined) throw BEYOND;
+  if (make === undefined) throw UNSUPPORTED;
   return make();
 }
 
 /** The names that a program begins with. */
-export const goNames = (world: World): Thing =>
+export const goNames = (world: ProgramEnvironment): Thing =>
   thing({
     true: true,
     false: false,

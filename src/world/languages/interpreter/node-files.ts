@@ -1,8 +1,8 @@
 /** Node's module `fs`. */
 import { own } from "../../kit/shared";
 import { FileError } from "../../kit/shell";
-import { action, BEYOND, invoke, thing, type Act, type Thing, type Value } from "./values";
-import type { World } from "./world";
+import { action, UNSUPPORTED, invoke, thing, type Act, type Thing, type Value } from "./values";
+import type { ProgramEnvironment } from "./world";
 
 /** Names and numbers of errors, by the system's words. */
 const ERRORS: Readonly<Record<string, readonly [string, number]>> = {
@@ -17,7 +17,7 @@ export const INSPECT = "[inspect]";
 
 function errorOf({ message: why, path }: FileError): Thing {
   const known = own(ERRORS, why);
-  if (known === undefined) throw BEYOND;
+  if (known === undefined) throw UNSUPPORTED;
   const [code, errno] = known;
   const message = `${code}: ${why.toLowerCase()}, open '${path}'`;
   const fields = `  errno: ${errno},\n  code: '${code}',\n  syscall: 'open',\n  path: '${path}'\n`;
@@ -25,7 +25,7 @@ function errorOf({ message: why, path }: FileError): Thing {
   return thing({ message, code, errno, path, toString: () => `Error: ${message}`, [INSPECT]: shown });
 }
 
-export function nodeFiles(world: World): Thing {
+export function nodeFiles(world: ProgramEnvironment): Thing {
   const read: Act = ([path]) => world.read(path);
   const write: Act = ([path, text]) => world.write(path, text, false);
   const append: Act = ([path, text]) => world.write(path, text, true);

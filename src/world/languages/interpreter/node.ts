@@ -11,7 +11,7 @@ import { INSPECT, nodeFiles } from "./node-files";
 import { FOREVER, LOAD } from "./statements";
 import {
   action,
-  BEYOND,
+  UNSUPPORTED,
   bounded,
   data,
   filled,
@@ -24,14 +24,14 @@ import {
   type Act,
   type Value,
 } from "./values";
-import { Exit, routeFor, SERVES, type Route, type World } from "./world";
+import { Exit, routeFor, SERVES, type Route, type ProgramEnvironment } from "./world";
 
 export const NEWEST_NODE = "24.12.0";
 const HTML = "text/html; charset=utf-8";
 
 /** Runs a request handler. Handlers that leave the response open are unsupported. */
 function handle(
-  world: World,
+  world: ProgramEnvironment,
   handler: Value,
   asked: ProgramRequest,
   parts: ReadonlyMap<string, string> = new Map(),
@@ -83,11 +83,11 @@ function handle(
     params: data(parts),
   });
   invoke(handler, [request, response]);
-  if (!made.isEnded) throw BEYOND;
+  if (!made.isEnded) throw UNSUPPORTED;
   return { status: Number(textOf(response.fields.get("statusCode"))), headers, body: made.body };
 }
 
-function server(world: World, answer: (asked: ProgramRequest) => ProgramResponse): Thing {
+function server(world: ProgramEnvironment, answer: (asked: ProgramRequest) => ProgramResponse): Thing {
   const made: Thing = thing({
     listen(args) {
       const [port, host] = args;
@@ -102,13 +102,13 @@ function server(world: World, answer: (asked: ProgramRequest) => ProgramResponse
   return made;
 }
 
-function express(world: World): Thing {
+function express(world: ProgramEnvironment): Thing {
   const routes: Route[] = [];
   const folders: string[] = [];
   const route =
     (...methods: readonly string[]): Act =>
     ([path, handler, ...more]) => {
-      if (more.length > 0 || handler === undefined) throw BEYOND;
+      if (more.length > 0 || handler === undefined) throw UNSUPPORTED;
       return void routes.push({ methods, path: textOf(path), handler });
     };
   const answer = (asked: ProgramRequest): ProgramResponse => {
@@ -126,7 +126,7 @@ function express(world: World): Thing {
     all: route(),
     // Of what stands between a request and its route, only folders of pages and readers of bodies are known.
     use([what]) {
-      if (typeof what !== "string" && what !== null) throw BEYOND;
+      if (typeof what !== "string" && what !== null) throw UNSUPPORTED;
       return void (what === null || folders.push(what));
     },
     listen: server(world, answer).fields.get("listen"),
@@ -136,7 +136,7 @@ function express(world: World): Thing {
 /** Path and query fields for `new URL` and `url.parse`. */
 function address(text: Value, isQueryRead?: Value): Thing {
   const [, pathname, search = ""] = /^(?:\w+:\/\/[^/]*)?(\/[^?#]*)(?:\?([^#]*))?/.exec(textOf(text)) ?? [];
-  if (pathname === undefined) throw BEYOND;
+  if (pathname === undefined) throw UNSUPPORTED;
   const query = data(Object.entries(queryOf(search).query));
   return thing({
     pathname,
@@ -153,7 +153,7 @@ const rounding =
   ([value]) =>
     round(Number(textOf(value)));
 
-function moduleOf(world: World, name: string): Thing {
+function moduleOf(world: ProgramEnvironment, name: string): Thing {
   const modules: Readonly<Record<string, () => Thing>> = {
     http: () =>
       thing({ createServer: ([handler]) => server(world, (asked) => handle(world, handler, asked)) }),
@@ -178,20 +178,20 @@ function moduleOf(world: World, name: string): Thing {
       ),
   };
   const make = own(modules, name.replace(/^node:/, ""));
-  if (make === undefined) throw BEYOND;
+  if (make === undefined) throw UNSUPPORTED;
   return make();
 }
 
 /** The names that a program begins with. @param folder where its file lies */
-export function nodeNames(world: World, folder: string): Thing {
+export function nodeNames(world: ProgramEnvironment, folder: string): Thing {
   const { variables, words } = world.call;
   const log: Act = (args) => {
     const [first = "", ...rest] = args.map((one) => (one instanceof Thing && one.fields.get(INSPECT)) || one);
     const head = filled(textOf(first), rest, false);
-    return world.say(joined([head, ...rest.map((one) => textOf(one))], " "));
+    return world.printLine(joined([head, ...rest.map((one) => textOf(one))], " "));
   };
   const date: Act = (args) => {
-    if (args.length > 0) throw BEYOND;
+    if (args.length > 0) throw UNSUPPORTED;
     return thing({ toISOString: () => world.time.replace("Z", ".000Z") });
   };
   const exit: Act = ([code]) => {
@@ -221,7 +221,7 @@ export function nodeNames(world: World, folder: string): Thing {
     Date: thing({ now: () => Math.floor(unixTime(world.now) * 1000) }, date),
     [FOREVER]([body]) {
       // A real server would block its event loop from here on.
-      if (world.pause === undefined || !isOver()) throw BEYOND;
+      if (world.pause === undefined || !isOver()) throw UNSUPPORTED;
       const turn = (): number => (invoke(body, []), 0);
       world.turns.push({ first: turn(), turn });
       throw SERVES;

@@ -1,6 +1,6 @@
 /** Runs a small user-written JavaScript, Python or Go program, if all of it is supported. */
 import { NO_HTTP, plain } from "../../kit/answers";
-import { ordinary } from "../../kit/entry";
+import { behaviorWith } from "../../kit/entry";
 import { MS, SECOND, TIMED_OUT, within, type Micros, type Task, type Thread } from "../../kit/kernel";
 import {
   behave,
@@ -21,8 +21,8 @@ import { goNames, readGo } from "./go";
 import { nodeNames } from "./node";
 import { pythonNames } from "./python";
 import { readProgram } from "./statements";
-import { BEYOND, bounded, fieldOf, invoke, Raised, Scope } from "./values";
-import { Exit, SERVES, World } from "./world";
+import { UNSUPPORTED, bounded, fieldOf, invoke, Raised, Scope } from "./values";
+import { Exit, SERVES, ProgramEnvironment } from "./world";
 
 export interface Source {
   readonly text: string;
@@ -35,24 +35,24 @@ export interface Source {
 }
 
 /** Calls of its own functions that a program may make at one instant. */
-const MOST_CALLS = 200;
+const MAX_CALLS = 200;
 
 const isFault = (e: unknown): e is FileError | Raised => e instanceof FileError || e instanceof Raised;
 
 /** Does something of a program. @returns what came of it, or what was thrown that is the program's own doing */
 function attempt<T>({ effort }: Scope, act: () => T): T | Error {
-  Object.assign(effort, { left: MOST_CALLS, depth: 0 });
+  Object.assign(effort, { left: MAX_CALLS, depth: 0 });
   try {
     return act();
   } catch (e) {
     if (e instanceof Exit || isFault(e)) return e;
-    if (e === BEYOND) return BEYOND;
+    if (e === UNSUPPORTED) return UNSUPPORTED;
     if (e === SERVES) return SERVES;
     throw e;
   }
 }
 
-const complaint = (e: FileError | Raised): string =>
+const formatError = (e: FileError | Raised): string =>
   e instanceof FileError
     ? `Error: ${e.message}: '${e.path}'\n`
     : `Traceback (most recent call last):\n${e.message}\n`;
@@ -89,7 +89,7 @@ function weighIn(run: Run, bytes: number): void {
   takeMore(run.process, run.context, more);
 }
 
-function* repeat(call: Run, scope: Scope, { first, turn }: World["turns"][number]): Task {
+function* repeat(call: Run, scope: Scope, { first, turn }: ProgramEnvironment["turns"][number]): Task {
   const { process, context, err } = call;
   const labour = labourOf(process, { mostCpu: () => shareOf(context, Infinity) });
   const atFirst = weightIn(scope.effort.here);
@@ -101,17 +101,17 @@ function* repeat(call: Run, scope: Scope, { first, turn }: World["turns"][number
     if (pause === 0) yield* labour(SHORTEST_PAUSE * SECOND);
     else yield Math.round(Math.min(Math.max(pause || 0, SHORTEST_PAUSE), 1e6) * SECOND);
   }
-  if (pause === BEYOND) return err("what this program does from here on is not modelled\n");
-  if (isFault(pause)) err(complaint(pause));
+  if (pause === UNSUPPORTED) return err("what this program does from here on is not modelled\n");
+  if (isFault(pause)) err(formatError(pause));
   const code = pause instanceof Exit ? pause.code : 1;
   process.exit(code, code === 0 ? "Completed" : "Error");
 }
 
 /** @param weight what the program held when it began to serve */
-function answering(
+function createHandler(
   call: Run,
   scope: Scope,
-  world: World,
+  world: ProgramEnvironment,
   weight: number,
 ): (asked: ProgramRequest) => ProgramResponse {
   const { server } = world;
@@ -122,7 +122,7 @@ function answering(
     const now = weightIn(scope.effort.here);
     if (Math.abs(now - weight) > MIB) weighIn(call, now);
     if (!(made instanceof Error)) return made;
-    if (isFault(made)) call.err(complaint(made));
+    if (isFault(made)) call.err(formatError(made));
     else if (made instanceof Exit) call.process.exit(made.code, made.code === 0 ? "Completed" : "Error");
     else return plain(`${world.hostname}: what this program answers here is not modelled\n`);
     return plain("Internal Server Error\n", 500);
@@ -133,17 +133,17 @@ function answering(
 export function* runOwn(call: Call, source: Source): Task<number> {
   const run: Run = { ...call, bytes: 0, timers: [] };
   try {
-    return yield* live(run, source);
+    return yield* interpret(run, source);
   } finally {
     for (const timer of run.timers) timer.cancel();
     takeMore(run.process, run.context, -run.bytes);
   }
 }
 
-function* live(call: Run, { text, path, language, isWhole = false, served }: Source): Task<number> {
+function* interpret(call: Run, { text, path, language, isWhole = false, served }: Source): Task<number> {
   const [isPython, isGo] = [language === "Python", language === "Go"];
   let said = "";
-  const world = new World(call, (more) => (said = bounded(said + more)));
+  const world = new ProgramEnvironment(call, (more) => (said = bounded(said + more)));
   const scope = new Scope();
   const pauses = isPython ? [{ said, length: PYTHON_BEGINS, weight: 0 }] : [];
   world.pause = (length) => {
@@ -168,7 +168,7 @@ function* live(call: Run, { text, path, language, isWhole = false, served }: Sou
   const stays = server !== undefined || turns.length > 0;
   // A file with no output or effect may be a placeholder for an application, so run a stand-in.
   const isIdle = outcome === undefined && !stays && said === "" && world.ahead === 0;
-  if (outcome === BEYOND || (isIdle && !isWhole)) return yield* standIn(call);
+  if (outcome === UNSUPPORTED || (isIdle && !isWhole)) return yield* standIn(call);
   world.pause = undefined;
   world.ahead = 0;
   for (const pause of pauses) {
@@ -180,15 +180,15 @@ function* live(call: Run, { text, path, language, isWhole = false, served }: Sou
   if (weight > MIB) weighIn(call, weight);
   call.out(said);
   world.out = call.out;
-  if (isFault(outcome)) call.err(complaint(outcome));
+  if (isFault(outcome)) call.err(formatError(outcome));
   if (outcome instanceof Exit) return outcome.code;
   if (isFault(outcome) || !stays) return Number(outcome !== undefined);
   for (const one of turns) call.timers.push(call.process.spawn("timer", repeat(call, scope, one)));
   // A container's PID 1 receives the stop signal only if it has a handler.
-  const hears = world.onTerm !== undefined || served !== undefined || !call.context.isMain;
+  const handlesTerm = world.onTerm !== undefined || served !== undefined || !call.context.isMain;
   const onTerm: OnTerm = isGo
     ? { kind: "exit", code: 2 }
-    : hears
+    : handlesTerm
       ? { kind: "drain", code: 0 }
       : { kind: "ignore" };
   const stop = (): readonly string[] => (attempt(scope, () => invoke(world.onTerm, [])), []);
@@ -197,11 +197,11 @@ function* live(call: Run, { text, path, language, isWhole = false, served }: Sou
     onlyTcp: true,
     latency: [300, 2 * MS],
     cpuPerRequest: 500,
-    answer: answering(call, scope, world, weight),
+    answer: createHandler(call, scope, world, weight),
   } as const;
   call.bytes = 20 * MIB + weight;
   return yield* behave(
-    ordinary({ startup: 200 * MS, memoryBytes: call.bytes, serving, onTerm, voice: { stop } }),
+    behaviorWith({ startup: 200 * MS, memoryBytes: call.bytes, serving, onTerm, voice: { stop } }),
     call,
   );
 }

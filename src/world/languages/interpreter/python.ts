@@ -8,7 +8,7 @@ import { FOREVER, LOAD } from "./statements";
 import {
   action,
   bare,
-  BEYOND,
+  UNSUPPORTED,
   bounded,
   data,
   Float,
@@ -24,7 +24,7 @@ import {
   type Act,
   type Value,
 } from "./values";
-import { Exit, routeFor, SERVES, type Route, type World } from "./world";
+import { Exit, routeFor, SERVES, type Route, type ProgramEnvironment } from "./world";
 
 const LONGEST_RANGE = 200;
 const DECIMAL = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i;
@@ -32,7 +32,7 @@ const text = (value: Value): string => textOf(value, true);
 
 /** The line that both kinds of server log for a request. */
 function logged(
-  world: World,
+  world: ProgramEnvironment,
   { ip, method, text: path }: ProgramRequest,
   answer: ProgramResponse,
 ): ProgramResponse {
@@ -42,19 +42,20 @@ function logged(
   return answer;
 }
 
-const clock = (world: World, format: Value): string => dateText(unixTime(world.now), text(format));
+const clock = (world: ProgramEnvironment, format: Value): string =>
+  dateText(unixTime(world.now), text(format));
 
 /** What a function of Flask has returned: a text or data, and perhaps a status. */
-function answerOf(returned: Value): ProgramResponse {
+function toResponse(returned: Value): ProgramResponse {
   const [body, code = 200] = isList(returned) && typeof returned[1] === "number" ? returned : [returned];
   const status = Number(text(code));
   if (typeof body === "string")
     return { status, headers: { "content-type": "text/html; charset=utf-8" }, body };
-  if (typeof body !== "object" || body === null) throw BEYOND;
+  if (typeof body !== "object" || body === null) throw UNSUPPORTED;
   return { status, headers: { "content-type": "application/json" }, body: `${jsonOf(body)}\n` };
 }
 
-function flask(world: World): Thing {
+function flask(world: ProgramEnvironment): Thing {
   const request = thing({});
   const routes: Route[] = [];
   const route =
@@ -71,7 +72,7 @@ function flask(world: World): Thing {
     const { method, path, ip, query } = asked;
     const known = { method, path, remote_addr: ip, args: data(Object.entries(query)) };
     for (const [name, value] of Object.entries(known)) request.fields.set(name, value);
-    return answerOf(invoke(found.handler, [], found.parts));
+    return toResponse(invoke(found.handler, [], found.parts));
   };
   const run: Act = (args, named) => {
     const [host = named.get("host") ?? "127.0.0.1", port = named.get("port") ?? 5000] = args;
@@ -88,7 +89,7 @@ function flask(world: World): Thing {
     render_template([name], named) {
       const page = world.read(`templates/${text(name)}`);
       const made = replaced(page, /\{\{\s*(\w+)\s*\}\}/, (key) => text(named.get(key) ?? ""));
-      if (/\{[{%]/.test(made)) throw BEYOND;
+      if (/\{[{%]/.test(made)) throw UNSUPPORTED;
       return made;
     },
     request,
@@ -97,7 +98,7 @@ function flask(world: World): Thing {
 
 /** Dispatches a request to the handler class's `do_METHOD`. */
 function handle(handler: Value, asked: ProgramRequest): ProgramResponse {
-  if (!(handler instanceof Thing)) throw BEYOND;
+  if (!(handler instanceof Thing)) throw UNSUPPORTED;
   const method = handler.fields.get(`do_${asked.method}`);
   if (method === undefined) return html(`<p>Message: Unsupported method ('${asked.method}').</p>\n`, 501);
   const headers: Record<string, string> = {};
@@ -120,10 +121,10 @@ function handle(handler: Value, asked: ProgramRequest): ProgramResponse {
 }
 
 const exit =
-  (world: World): Act =>
+  (world: ProgramEnvironment): Act =>
   ([code]) => {
     const isSaid = typeof code === "string" || code instanceof Float;
-    if (isSaid) world.say(text(code));
+    if (isSaid) world.printLine(text(code));
     throw new Exit(isSaid || code === true ? 1 : code);
   };
 
@@ -133,14 +134,14 @@ function numberIn(value: Value, form: RegExp, complaint: string): number {
     throw new Raised(`ValueError: ${complaint}: '${value}'`);
   if (value === null)
     throw new Raised("TypeError: argument must be a string or a real number, not 'NoneType'");
-  if (typeof bare(value) === "object" || value === undefined) throw BEYOND;
+  if (typeof bare(value) === "object" || value === undefined) throw UNSUPPORTED;
   return Number(bare(value));
 }
 
-function moduleOf(world: World, name: string, sleep: Act, input: readonly string[]): Thing {
+function moduleOf(world: ProgramEnvironment, name: string, sleep: Act, input: readonly string[]): Thing {
   const { variables, words } = world.call;
   const server: Act = ([address, handler]) => {
-    if (!isList(address)) throw BEYOND;
+    if (!isList(address)) throw UNSUPPORTED;
     return thing({
       server_address: [address[0] || "0.0.0.0", address[1]],
       serve_forever() {
@@ -186,7 +187,7 @@ function lengthOf(value: Value): number {
   if (typeof value === "string") return Array.from(value).length;
   if (isList(value) || value instanceof Bulk) return value.length;
   if (value instanceof Thing && value.isData) return value.fields.size;
-  throw BEYOND;
+  throw UNSUPPORTED;
 }
 
 /**
@@ -194,7 +195,7 @@ function lengthOf(value: Value): number {
  * @param name `__main__`, or that of a module which a server loads
  * @param input the lines that are piped into it
  */
-export function pythonNames(world: World, name: string, input: readonly string[]): Thing {
+export function pythonNames(world: ProgramEnvironment, name: string, input: readonly string[]): Thing {
   const loaded = new Map<string, Thing>();
   const sleep: Act = ([given]) => {
     const seconds = bare(given);
@@ -222,7 +223,7 @@ export function pythonNames(world: World, name: string, input: readonly string[]
     range([first, second, ...more]) {
       const [from, to] = second === undefined ? [0, first] : [first, second];
       if (typeof from !== "number" || typeof to !== "number" || more.length > 0 || to - from > LONGEST_RANGE)
-        throw BEYOND;
+        throw UNSUPPORTED;
       return Array.from({ length: to - from }, (_, i) => from + i);
     },
     bytes: ([value]) => (typeof value === "number" ? new Bulk(value) : text(value)),

@@ -4,7 +4,7 @@ import { Expressions, functionOf, inOrder, scoped, type Code, type Statement } f
 import { Tokens } from "./tokens";
 import {
   action,
-  BEYOND,
+  UNSUPPORTED,
   fieldOf,
   invoke,
   isList,
@@ -40,7 +40,7 @@ export const branching =
 
 export function endless(body: Statement): Statement {
   const turn = (scope: Scope): undefined => {
-    if (body(scope) !== undefined) throw BEYOND;
+    if (body(scope) !== undefined) throw UNSUPPORTED;
   };
   return doing((scope) => invoke(scope.get(FOREVER), [action(() => turn(scope))]));
 }
@@ -48,7 +48,7 @@ export function endless(body: Statement): Statement {
 export const counted = (first: Statement, test: Code, step: Code, body: Statement): Statement =>
   scoped((scope) => {
     for (first(scope); isTrue(test(scope)); step(scope)) {
-      if (--scope.effort.left < 0) throw BEYOND;
+      if (--scope.effort.left < 0) throw UNSUPPORTED;
       const returned = body(scope);
       if (returned !== undefined) return returned;
     }
@@ -178,7 +178,7 @@ class Python {
 
   all(): Statement {
     const made = this.#lines("");
-    if (this.#tokens.ahead().kind !== "end") throw BEYOND;
+    if (this.#tokens.ahead().kind !== "end") throw UNSUPPORTED;
     return made;
   }
 
@@ -202,7 +202,7 @@ class Python {
     this.#tokens.needs(":");
     const { kind, text } = this.#tokens.ahead();
     if (kind !== "line") return this.#tokens.nested(() => this.#statement(indentation));
-    if (text.length <= indentation.length) throw BEYOND;
+    if (text.length <= indentation.length) throw UNSUPPORTED;
     return this.#lines(text);
   }
 
@@ -244,7 +244,7 @@ class Python {
     }
     if (tokens.takes("try")) {
       const body = this.#suite(indentation);
-      if (!this.#goesOn(indentation, "except")) throw BEYOND;
+      if (!this.#goesOn(indentation, "except")) throw UNSUPPORTED;
       const named: string[] = [];
       while (!tokens.sees(":")) named.push(tokens.take());
       return trying(body, this.#suite(indentation), named);
@@ -277,7 +277,7 @@ class Python {
     const body = this.#suite(indentation);
     return (scope) => {
       const all = list(scope);
-      if (!isList(all) || (scope.effort.left -= all.length) < 0) throw BEYOND;
+      if (!isList(all) || (scope.effort.left -= all.length) < 0) throw UNSUPPORTED;
       for (const one of all) {
         scope.names.set(name, one);
         const returned = body(scope);

@@ -1,6 +1,6 @@
 /** Tokenizer for interpreted programs. */
 import { own } from "../../kit/shared";
-import { BEYOND } from "./values";
+import { UNSUPPORTED } from "./values";
 
 export interface Token {
   /** `template`: a text with places to fill in. `line`: one of Python begins; its text is the indentation. */
@@ -21,12 +21,12 @@ const LONGEST = 20_000;
 
 function unescaped(letter: string): string {
   const known = own(ESCAPES, letter);
-  if (known === undefined && /\w/.test(letter)) throw BEYOND;
+  if (known === undefined && /\w/.test(letter)) throw UNSUPPORTED;
   return known ?? letter;
 }
 
 function tokensOf(source: string, isPython: boolean): readonly Token[] {
-  if (source.length > LONGEST) throw BEYOND;
+  if (source.length > LONGEST) throw UNSUPPORTED;
   const tokens: Token[] = [];
   let depth = 0;
   for (const { groups = {} } of source.matchAll(new RegExp(isPython ? PYTHON : JAVASCRIPT, "g"))) {
@@ -74,7 +74,7 @@ export class Tokens {
 
   take(kind?: Token["kind"]): string {
     const next = this.ahead();
-    if (next === END || (kind !== undefined && next.kind !== kind)) throw BEYOND;
+    if (next === END || (kind !== undefined && next.kind !== kind)) throw UNSUPPORTED;
     this.#at++;
     return next.text;
   }
@@ -84,7 +84,7 @@ export class Tokens {
   }
 
   needs(word: string): void {
-    if (!this.takes(word)) throw BEYOND;
+    if (!this.takes(word)) throw UNSUPPORTED;
   }
 
   /** What stands between commas, up to a closing sign. */
@@ -99,7 +99,7 @@ export class Tokens {
 
   /** Reads something that may have its like in it. */
   nested<T>(read: () => T): T {
-    if (++this.#depth > DEEPEST) throw BEYOND;
+    if (++this.#depth > DEEPEST) throw UNSUPPORTED;
     const made = read();
     this.#depth--;
     return made;

@@ -1,7 +1,7 @@
 /** Runtime values of interpreted programs. None gives access to the page's own objects. */
 
 /** Thrown where a program is more than is understood here: then something stands in for it. */
-export const BEYOND = new Error("more than a small program");
+export const UNSUPPORTED = new Error("more than a small program");
 
 export type Value = string | number | boolean | null | undefined | readonly Value[] | Thing;
 /** @param named Python's arguments by name */
@@ -27,7 +27,7 @@ export class Float extends Thing {
 
   constructor(number: number) {
     super([], false);
-    if (!Number.isFinite(number)) throw BEYOND;
+    if (!Number.isFinite(number)) throw UNSUPPORTED;
     this.number = number;
   }
 
@@ -65,7 +65,7 @@ export function invoke(
   args: readonly Value[],
   named: ReadonlyMap<string, Value> = new Map(),
 ): Value {
-  if (!(what instanceof Thing) || what.act === undefined) throw BEYOND;
+  if (!(what instanceof Thing) || what.act === undefined) throw UNSUPPORTED;
   return what.act(args, named);
 }
 
@@ -75,13 +75,13 @@ const LONGEST_LIST = 10_000;
 const DEEPEST = 8;
 
 export function bounded(text: string): string {
-  if (text.length > LONGEST) throw BEYOND;
+  if (text.length > LONGEST) throw UNSUPPORTED;
   return text;
 }
 
 /** It is refused before it is made. */
 export function joined(texts: readonly string[], between: string): string {
-  if (texts.reduce((sum, { length }) => sum + length + between.length, 0) > LONGEST) throw BEYOND;
+  if (texts.reduce((sum, { length }) => sum + length + between.length, 0) > LONGEST) throw UNSUPPORTED;
   return texts.join(between);
 }
 
@@ -95,22 +95,22 @@ export const replaced = (text: string, places: RegExp, by: (found: string) => st
 /** Empty lists and maps are unsupported, because their truthiness differs between languages. */
 export function isTrue(value: Value): boolean {
   if (isList(value) ? value.length === 0 : value instanceof Thing && value.isData && value.fields.size === 0)
-    throw BEYOND;
+    throw UNSUPPORTED;
   return Boolean(bare(value));
 }
 
 export function jsonOf(value: Value, depth = 0): string {
-  if (depth > DEEPEST) throw BEYOND;
+  if (depth > DEEPEST) throw UNSUPPORTED;
   let length = 0;
   const inner = (one: Value): string => {
     const text = jsonOf(one, depth + 1);
-    if ((length += text.length + 1) > LONGEST) throw BEYOND;
+    if ((length += text.length + 1) > LONGEST) throw UNSUPPORTED;
     return text;
   };
   if (value instanceof Float) return value.text;
   if (isList(value)) return `[${value.map(inner).join(",")}]`;
   if (!(value instanceof Thing)) return JSON.stringify(value ?? null);
-  if (!value.isData) throw BEYOND;
+  if (!value.isData) throw UNSUPPORTED;
   const fields = [...value.fields].filter(([, one]) => one !== undefined);
   return `{${fields.map(([name, one]) => `${JSON.stringify(name)}:${inner(one)}`).join(",")}}`;
 }
@@ -120,7 +120,7 @@ export function textOf(value: Value, isPython = false): string {
   if (value instanceof Float) return value.text;
   const said = value instanceof Thing && invoke(value.fields.get("toString"), []);
   if (typeof said === "string") return said;
-  if (typeof value === "object" && value !== null) throw BEYOND;
+  if (typeof value === "object" && value !== null) throw UNSUPPORTED;
   if (isPython && typeof value === "boolean") return value ? "True" : "False";
   return isPython && (value ?? null) === null ? "None" : String(value);
 }
@@ -143,13 +143,13 @@ function ofText(text: string, name: string): Value {
   if (/^starts[wW]ith$/.test(name)) return gives((other) => text.startsWith(other));
   if (name === "join")
     return action(([list]) => {
-      if (!isList(list)) throw BEYOND;
+      if (!isList(list)) throw UNSUPPORTED;
       return joined(
         list.map((one) => textOf(one)),
         text,
       );
     });
-  if (name !== "format") throw BEYOND;
+  if (name !== "format") throw UNSUPPORTED;
   return action((args, named) => {
     let next = 0;
     const at = (key: string): Value =>
@@ -162,23 +162,23 @@ export function fieldOf(value: Value, name: string, isPython: boolean): Value {
   if (typeof value === "string") return ofText(value, name);
   if (typeof value === "number" && name === "toString")
     return action(([radix]) => {
-      if (radix !== undefined) throw BEYOND;
+      if (radix !== undefined) throw UNSUPPORTED;
       return String(value);
     });
   if (isList(value) && /^(?:\d+|length)$/.test(name))
     return name === "length" ? value.length : value[Number(name)];
   if (isList(value) && name === (isPython ? "append" : "push"))
     return action((more) => {
-      if (value.length >= LONGEST_LIST) throw BEYOND;
+      if (value.length >= LONGEST_LIST) throw UNSUPPORTED;
       // Lists are read-only for those who model a module; a program's own are its to change.
       (value as Value[]).push(...more);
       return isPython ? null : value.length;
     });
-  if (!(value instanceof Thing)) throw BEYOND;
+  if (!(value instanceof Thing)) throw UNSUPPORTED;
   const { fields, isData } = value;
   if (fields.has(name) || (isData && !isPython)) return fields.get(name);
   if (isData && name === "get") return action(([key, usual = null]) => fields.get(textOf(key)) ?? usual);
-  throw BEYOND;
+  throw UNSUPPORTED;
 }
 
 /** Names, and what they stand for. */
@@ -202,7 +202,7 @@ export class Scope {
 
   get(name: string): Value {
     const holder = this.holder(name);
-    if (holder === undefined) throw BEYOND;
+    if (holder === undefined) throw UNSUPPORTED;
     return holder.names.get(name);
   }
 }

@@ -4,7 +4,7 @@ import { SECOND, type Micros } from "../../kit/kernel";
 import { hostnameOf, type ProgramResponse, type ProgramRequest, type Call } from "../../kit/runtime";
 import { resolvePath } from "../../kit/shared";
 import { FileError } from "../../kit/shell";
-import { BEYOND, invoke, textOf, type Value } from "./values";
+import { UNSUPPORTED, invoke, textOf, type Value } from "./values";
 
 /** Thrown where a program ends itself. */
 export class Exit extends Error {
@@ -22,7 +22,7 @@ export const SERVES = new Error("the program serves");
 /** In seconds. */
 const LONGEST_SLEEP = 1e8;
 
-export class World {
+export class ProgramEnvironment {
   readonly call: Call;
   readonly begun: Micros;
   /** Where what is printed goes. */
@@ -68,16 +68,16 @@ export class World {
   }
 
   sleep(seconds: Value): null {
-    if (typeof seconds !== "number" || !(seconds >= 0 && seconds <= LONGEST_SLEEP)) throw BEYOND;
+    if (typeof seconds !== "number" || !(seconds >= 0 && seconds <= LONGEST_SLEEP)) throw UNSUPPORTED;
     if (this.#slept !== undefined) this.#slept += seconds;
-    else if (this.pause === undefined) throw BEYOND;
+    else if (this.pause === undefined) throw UNSUPPORTED;
     else this.pause(Math.round(seconds * SECOND));
     return null;
   }
 
   /** Begins a loop without an end, which pauses as long as each turn sleeps. */
   forever(body: Value): never {
-    if (this.#slept !== undefined) throw BEYOND;
+    if (this.#slept !== undefined) throw UNSUPPORTED;
     const turn = (): number => {
       this.#slept = 0;
       invoke(body, []);
@@ -88,14 +88,14 @@ export class World {
   }
 
   /** Prints a line. */
-  say(line: string): undefined {
+  printLine(line: string): undefined {
     this.out(`${line}\n`);
     return undefined;
   }
 
   path(name: Value): string {
     // Files would be read and written before their time.
-    if (this.ahead > 0) throw BEYOND;
+    if (this.ahead > 0) throw UNSUPPORTED;
     return resolvePath(this.call.cwd, textOf(name));
   }
 
@@ -115,7 +115,8 @@ export class World {
 
   listen(port: Value, host: Value, answer: (asked: ProgramRequest) => ProgramResponse): void {
     const number = Number(textOf(port));
-    if (this.server !== undefined || !Number.isInteger(number) || number < 1 || number > 65_535) throw BEYOND;
+    if (this.server !== undefined || !Number.isInteger(number) || number < 1 || number > 65_535)
+      throw UNSUPPORTED;
     this.server = { port: number, isLocal: host === "127.0.0.1" || host === "localhost", answer };
   }
 }

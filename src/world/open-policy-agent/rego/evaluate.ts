@@ -19,9 +19,9 @@ export class RegoError extends Error {}
 class Unsafe extends RegoError {}
 
 /** Steps that one question may take. */
-const MOST = 200_000;
+const MAX_STEPS = 200_000;
 const DEEPEST = 100;
-const MOST_WORK = 50_000_000;
+const MAX_WORK = 50_000_000;
 /** The work of trying one part of a value. */
 const TRY = 150;
 
@@ -49,7 +49,7 @@ export class Policy {
   readonly #data: unknown;
   /** What rules without parameters came to. */
   readonly #values = new Map<Rule, unknown>();
-  readonly #budget = new WorkBudget(MOST_WORK, cancelled);
+  readonly #budget = new WorkBudget(MAX_WORK, cancelled);
   #steps = 0;
   #depth = 0;
 
@@ -61,7 +61,7 @@ export class Policy {
   }
 
   /** What a rule comes to; undefined: it does not hold. */
-  ask(module: string, rule: string): unknown {
+  evaluateRule(module: string, rule: string): unknown {
     const found = this.#modules.get(module);
     try {
       return found === undefined ? undefined : withBudget(this.#budget, () => this.#valueOf(found, rule));
@@ -140,7 +140,7 @@ export class Policy {
   }
 
   *#ways(module: Module, line: Line, scope: Known): Generator<Known> {
-    if (++this.#steps > MOST) throw cancelled();
+    if (++this.#steps > MAX_STEPS) throw cancelled();
     switch (line.kind) {
       case "some":
         yield line.names.reduce((inner, name) => bind(inner, name, undefined), scope);

@@ -11,7 +11,7 @@ limit = 4`;
 /** What `answer` comes to, as policies print it; `-`: nothing. */
 function answer(rules: string, input: unknown = {}): string {
   const modules = [`package test\nimport data.lib.texts\n${rules}`, LIBRARY].map((text) => readModule(text));
-  const value = new Policy(modules, input, { inventory: { a: 1 } }).ask("test", "answer");
+  const value = new Policy(modules, input, { inventory: { a: 1 } }).evaluateRule("test", "answer");
   return value === undefined ? "-" : textOf(value);
 }
 
