@@ -10,7 +10,7 @@ it("includes only files that affect a run", () => {
     "src/world/kubernetes-docs/sites/kubernetes.io/examples/pods/simple-pod.yaml",
     "src/sim/kernel/rng.test.ts",
     "src/sim/kernel/README.md",
-    "src/sim/testing/world.ts",
+    "src/sim/testing/cluster-harness.ts",
     "src/ui/app/app.ts",
   ];
   expect(files.filter(isEngineFile)).toEqual(files.slice(0, 5));

@@ -2,7 +2,7 @@
 import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
 import { test } from "./fixtures/tab";
-import { places, unseen } from "./fixtures/unseen";
+import { places, unseen } from "./fixtures/visibility";
 
 const captionFor = (page: Page, key: string): Locator => page.locator(`[data-caption="${key}"]`);
 

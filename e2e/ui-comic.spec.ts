@@ -5,7 +5,7 @@ import type { CaptionView } from "../src/worker/protocol/protocol";
 import { fakeWorker } from "./fixtures/fake-worker";
 import { BEAT, CLOCK, makeScene } from "./fixtures/scene";
 import { test } from "./fixtures/tab";
-import { places, unseen } from "./fixtures/unseen";
+import { places, unseen } from "./fixtures/visibility";
 
 const told = (page: Page, key: string): Locator => page.locator(`[data-caption="${key}"]`);
 

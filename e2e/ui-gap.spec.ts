@@ -2,7 +2,7 @@
 import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";
-import { unseen } from "./fixtures/unseen";
+import { unseen } from "./fixtures/visibility";
 
 test("a dead worker can be read in the gap, from the last row and by keyboard", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });

@@ -1,7 +1,7 @@
 import { Cluster } from "../late/whole";
 import { SECOND } from "../sim/kernel/time";
 import { bootBenchCluster, config, createDeployment, scaleDeployment, untilReady } from "./drive";
-import { scenariosCase } from "./futures";
+import { scenariosCase } from "./scenarios";
 import { tryCase } from "./try";
 import { twinCase } from "./twin";
 import { gapCase } from "./gap";

@@ -3,7 +3,7 @@ import { configOfTwin } from "../server/twin/config";
 import { DEFAULT_CLUSTER } from "../sim/cluster/default-cluster";
 import { registerTwin } from "../sim/cluster/twin/twins";
 import { twinConfig } from "../sim/cluster/twin/twin-config";
-import { syntheticClusterDump, type SyntheticClusterSize } from "../twin/made-up";
+import { syntheticClusterDump, type SyntheticClusterSize } from "../twin/synthetic-dump";
 import { readTwin } from "../twin/read-twin";
 import { MINUTE } from "../sim/kernel/time";
 import type { ClusterConfig } from "../sim/cluster/commands";

@@ -5,7 +5,7 @@
 import { jetstream, jetstreamManager, type ConsumerMessages, type JetStreamClient } from "@nats-io/jetstream";
 import { headers, wsconnect, type NatsConnection, type Subscription } from "@nats-io/nats-core";
 import { COMPACTION_KEYS, type ClassEntry, type StudentEntry } from "./entry";
-import { AppendRefusedError } from "./kept-log";
+import { AppendRefusedError } from "./memory-log";
 import type { NatsOffer } from "./offer";
 import { parseStudentEntry } from "./student-entry";
 

@@ -2,9 +2,9 @@
  * Class logs in NATS, proxied by the page's server. The console log stays on that server, like the teacher's
  * console. Leadership is decided in NATS, since a class may have several servers. The NATS client is loaded lazily.
  */
-import { ConnectionState } from "./connected";
+import { ConnectionState } from "./connection-state";
 import type { ClassEntry, StudentEntry } from "./entry";
-import { AppendRefusedError } from "./kept-log";
+import { AppendRefusedError } from "./memory-log";
 import type { ClassLogs, Log } from "./log";
 import type { NatsClient } from "./nats-client";
 import type { NatsOffer } from "./offer";

@@ -1,5 +1,5 @@
 /** WebSocket client for the logs on the class server that served this page. */
-import { ConnectionState } from "./connected";
+import { ConnectionState } from "./connection-state";
 import {
   COMPACTION_KEYS,
   type ClassEntry,
@@ -7,7 +7,7 @@ import {
   type LogName,
   type StudentEntry,
 } from "./entry";
-import { AppendRefusedError, type CompactionKeyOf } from "./kept-log";
+import { AppendRefusedError, type CompactionKeyOf } from "./memory-log";
 import type { ClassLogs, Log } from "./log";
 import { LOG_HEARTBEAT_MS, LOG_PATH, LOG_PROTOCOL, type ToPage, type ToServer } from "./wire";
 

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from "vitest";
 import type { ClassEntry } from "./entry";
-import { AppendRefusedError } from "./kept-log";
+import { AppendRefusedError } from "./memory-log";
 import type { ClassLogs } from "./log";
 import { openTabLogs } from "./tab-logs";
 

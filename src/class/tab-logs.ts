@@ -2,11 +2,11 @@
  * Class logs shared between the windows of one browser. The leading window hosts them, and the others poll it every
  * second for missed entries, so windows can open, reload and close in any order.
  */
-import { ConnectionState } from "./connected";
+import { ConnectionState } from "./connection-state";
 import type { ClassEntry, ConsoleEntry, LogName, StudentEntry } from "./entry";
-import { AppendRefusedError } from "./kept-log";
+import { AppendRefusedError } from "./memory-log";
 import type { ClassLogs, Log } from "./log";
-import { isTransientAppend, TabLeader, type TabMessage } from "./tab-keeper";
+import { isTransientAppend, TabLeader, type TabMessage } from "./tab-leader";
 
 const CHANNEL = "kubarium.class";
 const POLL_MS = 1000;

@@ -1,6 +1,6 @@
 import { parseSync } from "vite";
 import { expect, it } from "vitest";
-import { FILES, isNode, isProduct, textOf, walk } from "./code";
+import { FILES, isNode, isProduct, textOf, walk } from "./source-files";
 
 /** A ratchet for casts (`x as T`) in product code. Lower it as casts are removed; never raise it. */
 const MAX_CASTS = 1434;

@@ -6,7 +6,7 @@ import type { ResourceDefinition } from "../sim/api/resource";
 import type { Shape, StructShape } from "../sim/api/schema/shape";
 import { shapeOf } from "../sim/api/schema/shapes";
 import type { ApiObject } from "../sim/api/types";
-import { FILES, isProduct, textOf } from "./code";
+import { FILES, isProduct, textOf } from "./source-files";
 
 /**
  * Every served field must be validated, acted on, or listed here. Each line is a type and its fields that accept any

@@ -1,7 +1,7 @@
 import { parseSync } from "vite";
 import { describe, expect, it } from "vitest";
 import { KUBERNETES_VERSION, minorOf } from "../sim/api/version";
-import { FILES, isProduct, placeOf, textOf, walk } from "./code";
+import { FILES, isProduct, placeOf, textOf, walk } from "./source-files";
 
 const RELEASE = minorOf(KUBERNETES_VERSION);
 /** Matches the full version, or the minor release in a user agent. Other programs may share the release number. */

@@ -3,7 +3,7 @@ import type { Command } from "../sim/cluster/commands";
 import { DEFAULT_CONFIG as config } from "../sim/cluster/config";
 import { ENGINE } from "../sim/cluster/engine";
 import { SECOND } from "../sim/kernel/time";
-import { mayNeedLazyModules } from "../worker/host/late";
+import { mayNeedLazyModules } from "../worker/host/lazy-modules";
 import { Session } from "../worker/host/session";
 import type { HistoryEntry, PageRequest, LeaderPosition } from "../worker/protocol/protocol";
 import "./units";

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { firstPart } from "../shared/path";
 import { SECOND } from "../sim/kernel/time";
 import { KubectlStation } from "../sim/testing/kubectl";
-import { ClusterHarness } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/cluster-harness";
 import { inspect } from "./inspect";
 import { leaderOf } from "./path";
 

@@ -6,7 +6,7 @@ import type { Activity, Act, InspectTarget } from "./inspect-types";
 import { leaderOf } from "./path";
 import type { Source } from "./source";
 import { processDownReasons, roleOf } from "./why/process";
-import { hostProblems } from "./why/standing";
+import { hostProblems } from "./why/cluster-health";
 
 /** Extracts a component's action from a fact; undefined if the fact does not concern it. */
 type Reader = (fact: Fact) => Act | undefined;

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { isPodReady } from "../sim/api/objects/meta";
 import type { Pod } from "../sim/api/types";
 import { SECOND } from "../sim/kernel/time";
-import { ClusterHarness } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/cluster-harness";
 import { updateArchive } from "./archive";
 import { inspect } from "./inspect";
 import type { Row } from "./inspect-types";

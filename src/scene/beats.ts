@@ -2,10 +2,10 @@
  * Selects beats: the captions about decisions that are narrated one at a time. Merges simultaneous events and
  * suppresses repeats.
  */
-import { actorsFromPaths, actorPathsOf } from "../shared/hands";
-import { reconcileBeat } from "./as-seen";
-import type { CaptionKey, CaptionMessages } from "./tellings";
-import type { VisibleState } from "./truths";
+import { actorsFromPaths, actorPathsOf } from "../shared/actors";
+import { reconcileBeat } from "./reconcile-beat";
+import type { CaptionKey, CaptionMessages } from "./caption-messages";
+import type { VisibleState } from "./beat-conditions";
 import type { CaptionView } from "./types";
 
 type Values<K extends CaptionKey> = CaptionMessages[K];

@@ -3,9 +3,9 @@ import { firstPart } from "../shared/path";
 import type { Command, HttpRequestSpec } from "../sim/cluster/commands";
 import type { Fact } from "../sim/kernel/trace";
 import { objectCaption } from "./captions/object-caption";
-import { makeSentence, type Sentence } from "./captions/say";
+import { makeSentence, type Sentence } from "./captions/sentence";
 import { shortPodName } from "./pod-name";
-import { requestAction } from "./request-deed";
+import { requestAction } from "./request-action";
 import type { CaptionView } from "./types";
 
 /** Returns the caption for a fact, or undefined if it needs none. */

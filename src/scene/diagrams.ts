@@ -1,4 +1,4 @@
-import { Lazy } from "../shared/late";
+import { Lazy } from "../shared/lazy";
 import type { gapOf } from "./gap/gap";
 import type { objectsOf } from "./objects/objects";
 import type { sequenceOf } from "./sequence/sequence";

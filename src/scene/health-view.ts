@@ -1,4 +1,4 @@
-import { hasQuorum, isEtcdFull, type ClusterHealth } from "./standing";
+import { hasQuorum, isEtcdFull, type ClusterHealth } from "./cluster-health";
 import type { HealthView, HostView, PodView, WorkloadView } from "./types";
 
 /** From this many stand-in pods on, one notice replaces the per-pod notices. */

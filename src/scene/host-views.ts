@@ -8,7 +8,7 @@ import type { Host } from "../sim/kernel/host";
 import { SECOND } from "../sim/kernel/time";
 import { etcdView } from "./etcd-view";
 import { processViews } from "./process-views";
-import { isProcessRunning } from "./standing";
+import { isProcessRunning } from "./cluster-health";
 import { changedAt, renewedAt } from "./true-time";
 import type { HostView, NodeView } from "./types";
 

@@ -1,4 +1,4 @@
-import { Lazy } from "../shared/late";
+import { Lazy } from "../shared/lazy";
 import type { inspect } from "./inspect";
 
 /** The inspector's data source. Loaded lazily, since it is not needed before the stage opens. */

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { PORTS } from "../sim/api/ports";
-import { idle, serving, createTestNetwork as hosts } from "../sim/kernel/test-world";
+import { idle, serving, createTestNetwork as hosts } from "../sim/kernel/test-network";
 import { SECOND } from "../sim/kernel/time";
-import { ClusterHarness } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/cluster-harness";
 import { messageView } from "./message-view";
 
 it("classifies only user requests and their responses as traffic", () => {

@@ -3,7 +3,13 @@ import type { Cluster } from "../sim/cluster/cluster";
 import type { Host } from "../sim/kernel/host";
 import { SECOND, type Micros } from "../sim/kernel/time";
 import { nodeMonitorGrace } from "./effective-timers";
-import { isFirewalledFromApi, hasQuorum, isEtcdFull, isProcessRunning, type ClusterHealth } from "./standing";
+import {
+  isFirewalledFromApi,
+  hasQuorum,
+  isEtcdFull,
+  isProcessRunning,
+  type ClusterHealth,
+} from "./cluster-health";
 import { renewedAt } from "./true-time";
 import type { PodView, TimerView, WorkloadView } from "./types";
 

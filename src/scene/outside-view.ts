@@ -1,6 +1,6 @@
 import type { Cluster } from "../sim/cluster/cluster";
-import { SITE } from "../sim/cluster/published";
-import { policyNarrationOf } from "./lore";
+import { SITE } from "../sim/cluster/published-site";
+import { policyNarrationOf } from "./lazy-policy-narration";
 import type { CloudView, TrafficView } from "./types";
 
 /** Summarizes user requests over the last ten seconds. */

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { Pod } from "../sim/api/types";
 import { SECOND } from "../sim/kernel/time";
 import { KubectlStation } from "../sim/testing/kubectl";
-import { ClusterHarness } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/cluster-harness";
 import { inspect } from "./inspect";
 import type { InspectTarget } from "./inspect-types";
 import { SceneBuilder } from "./scene-builder";

@@ -3,7 +3,7 @@ import { isPodReady } from "../sim/api/objects/meta";
 import { SECOND } from "../sim/kernel/time";
 import { Rng } from "../sim/kernel/rng";
 import { containersOn } from "../sim/node/runtime/shims";
-import { ClusterHarness } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/cluster-harness";
 import { SceneBuilder } from "./scene-builder";
 import type { PodView, Scene, SceneDelta } from "./types";
 

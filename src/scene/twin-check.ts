@@ -18,7 +18,7 @@ import { currentSource, subjectOf, type Source } from "./source";
 import type { TwinFault } from "./twin-faults";
 import { podProblemsOf } from "./why/pod";
 import { because, type Reason } from "./why/reasons";
-import { controlPlaneProblems } from "./why/standing";
+import { controlPlaneProblems } from "./why/cluster-health";
 import { workloadOf } from "./workload-views";
 
 const ELECTED = ["kube-scheduler", "kube-controller-manager"];

@@ -1,4 +1,4 @@
-import { Lazy } from "../shared/late";
+import { Lazy } from "../shared/lazy";
 import type { Cluster } from "../sim/cluster/cluster";
 import type { Reason } from "./why/reasons";
 

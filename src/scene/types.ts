@@ -8,7 +8,7 @@
 
 import type { FaultName } from "../shared/faults";
 import type { Phrase } from "./phrases";
-import type { CaptionMessage } from "./tellings";
+import type { CaptionMessage } from "./caption-messages";
 
 /** A pod's visual state, which determines its shape, glyph and label (see "State encoding" in the design). */
 export type PodLook =

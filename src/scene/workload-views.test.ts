@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { KubectlStation } from "../sim/testing/kubectl";
-import { ClusterHarness } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/cluster-harness";
 import { SECOND } from "../sim/kernel/time";
 import { inspect } from "./inspect";
 import { SceneBuilder } from "./scene-builder";

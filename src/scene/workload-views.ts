@@ -1,7 +1,7 @@
 import type { Recorded } from "../sim/cluster/recorded";
 import { controllerOf } from "../sim/api/objects/meta";
 import type { ReplicaSet } from "../sim/api/types";
-import { workloadSettingsOf } from "./given";
+import { workloadSettingsOf } from "./workload-settings";
 import type { PodView, WorkloadView } from "./types";
 import { bareSetView, daemonSetView, deploymentView, jobView } from "./workload-view";
 import { isProxy } from "./machine-part";

@@ -1,6 +1,6 @@
 import { formatTime, parseTime } from "../sim/api/notation/time";
-import { ContinueTokens } from "./pages";
-import { CredentialTranslator } from "./told-credentials";
+import { ContinueTokens } from "./continue-tokens";
+import { CredentialTranslator } from "./credential-translator";
 
 const SECOND_US = 1_000_000;
 /** Virtual time 0, in Unix milliseconds. */

@@ -8,7 +8,7 @@ import { Cluster } from "../sim/cluster/cluster";
 import type { StreamCall } from "../sim/cluster/workstation";
 import type { Backend } from "./backend";
 import { ClientTime } from "./client-time";
-import { ApiListener } from "./door";
+import { ApiListener } from "./api-listener";
 
 const TOKEN = "fuzz-token";
 const MAPS = "/api/v1/namespaces/default/configmaps";

@@ -3,7 +3,7 @@ import { ok } from "../shared/result";
 import { findResource } from "../sim/api/registry";
 import { parseRequestInfo } from "../sim/api/requests/request-info";
 import type { HttpRequestSpec } from "../sim/cluster/commands";
-import { forwardRequest, errorResponse } from "./answer";
+import { forwardRequest, errorResponse } from "./response";
 import type { Backend } from "./backend";
 import { parseBody, readBody } from "./body";
 import type { ClientTime } from "./client-time";

@@ -5,9 +5,9 @@ import { Cluster } from "../sim/cluster/cluster";
 import { DEFAULT_CONFIG } from "../sim/cluster/config";
 import type { History } from "../sim/cluster/commands";
 import { ENGINE } from "../sim/cluster/engine";
-import { sessionOf, writeSession } from "../sim/cluster/saved";
+import { sessionOf, writeSession } from "../sim/cluster/saved-session";
 import { SECOND } from "../sim/kernel/time";
-import { replaySession } from "./replayed";
+import { replaySession } from "./replay-session";
 
 function replay(input: string): [string, string] {
   const run = [".ci/run-ts.mjs", "src/server/replay.ts"];

@@ -5,7 +5,7 @@
  */
 import process from "node:process";
 import { text } from "node:stream/consumers";
-import { replaySession } from "./replayed";
+import { replaySession } from "./replay-session";
 
 const session = replaySession(await text(process.stdin), console.error);
 if (session.ok) {

@@ -5,7 +5,7 @@ import { isTrue, parseRequestInfo, type RequestInfo } from "../sim/api/requests/
 import { serialized } from "../sim/api/requests/serialized";
 import { withTimes, withTimesInPatch } from "../sim/api/schema/times";
 import type { ClientTime } from "./client-time";
-import { watchTimeoutOf } from "./lasting";
+import { watchTimeoutOf } from "./watch-timeout";
 
 /** The header that identifies one kubectl invocation. */
 const SESSION_HEADER = "kubectl-session";

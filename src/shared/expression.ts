@@ -3,7 +3,7 @@
  * engine can backtrack exponentially.
  */
 import type { RE2JS, RE2JSSyntaxException } from "re2js";
-import { Lazy } from "./late";
+import { Lazy } from "./lazy";
 
 /** The prefix of Go's `regexp` errors. */
 const ERROR_PREFIX = "error parsing regexp: ";

@@ -1,5 +1,5 @@
 /** The core's only interface to third-party products. `src/late` populates it from `src/world`. */
-import { Lazy } from "../shared/late";
+import { Lazy } from "../shared/lazy";
 import type { Host } from "./kernel/host";
 import type { Program } from "./kernel/process";
 import type { Registries } from "./node/runtime/image-catalog";

@@ -5,12 +5,12 @@ import { formatTime } from "../sim/api/notation/time";
 import { readDump, type Dump, type DumpFile, type Progress } from "./reading/read-dump";
 import { formatReadProblem } from "./reading/problem";
 import { grantAccess } from "./repair/access";
-import { TwinDraft, type Repair } from "./repair/cluster";
+import { TwinDraft, type Repair } from "./repair/twin-draft";
 import { unblockControlPlane } from "./repair/control-plane";
 import { behavioursOf } from "./repair/container-behaviour";
-import { withFallbackStubs } from "./repair/stand-ins";
-import { createMissingReferences } from "./repair/named";
-import { createMissingNodes } from "./repair/made-nodes";
+import { withFallbackStubs } from "./repair/fallback-stubs";
+import { createMissingReferences } from "./repair/missing-references";
+import { createMissingNodes } from "./repair/synthetic-nodes";
 import { cleanNodes, machinesOf } from "./repair/nodes";
 import {
   dropDanglingOwners,
@@ -24,8 +24,8 @@ import { dropContainerStatuses, dropResourceClaims, replaceLocalProfiles, renewT
 import { redactValues } from "./repair/privacy";
 import { renameRedactedImages } from "./repair/redacted-images";
 import { restoreRevisions } from "./repair/revisions";
-import { normalizeDumpObject } from "./repair/served";
-import { renameReservedNodes } from "./repair/taken-names";
+import { normalizeDumpObject } from "./repair/normalize";
+import { renameReservedNodes } from "./repair/reserved-names";
 import { moveTimes, newestTime } from "./repair/times";
 import { rebindClaims, rebindVolumes, replaceUnattachableDisks } from "./repair/used-volumes";
 import {

@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import { inspect } from "../scene/inspect";
 import type { Container, Deployment, Pod, PodSpec } from "../sim/api/types";
 import { SECOND } from "../sim/kernel/time";
-import { ClusterHarness } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/cluster-harness";
 
 interface Part {
   readonly image: string;

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { products } from "../late/parts/tools";
 import { Operator } from "../sim/testing/operator";
-import { ClusterHarness } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/cluster-harness";
 
 const operator = new Operator(new ClusterHarness({ masters: 1, workers: 1 }));
 

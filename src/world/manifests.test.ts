@@ -2,7 +2,7 @@
 import texts from "virtual:sites";
 import { expect, it } from "vitest";
 import { KubectlStation } from "../sim/testing/kubectl";
-import { ClusterHarness } from "../sim/testing/world";
+import { ClusterHarness } from "../sim/testing/cluster-harness";
 
 const world = new ClusterHarness({ seed: 1, masters: 1, workers: 1, workload: "none", traffic: 0 });
 const station = new KubectlStation(world);

@@ -6,7 +6,7 @@ import { runtimeClasses } from "../../sim/api/kinds/runtime-class";
 import { resolveIntOrPercent } from "../../sim/api/objects/meta";
 import { specRequests, type Resources } from "../../sim/api/objects/pod-requests";
 import type { Container, Labels, PodSpec, StoredObject } from "../../sim/api/types";
-import type { TwinDraft } from "../../twin/repair/cluster";
+import type { TwinDraft } from "../../twin/repair/twin-draft";
 import { containersOf, templateOf } from "../../twin/repair/templates";
 import { idOf } from "../input/manifests";
 

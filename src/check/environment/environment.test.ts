@@ -4,7 +4,7 @@ import path from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import type { Labels } from "../../sim/api/types";
 import type { Fields } from "../../twin/reading/objects";
-import { TwinDraft } from "../../twin/repair/cluster";
+import { TwinDraft } from "../../twin/repair/twin-draft";
 import { listOf } from "../input/manifests";
 import { parseTryOptions, type TryOptions } from "../input/options";
 import { runCheck } from "../program";

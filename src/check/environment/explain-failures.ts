@@ -7,7 +7,7 @@ import { resolvePath } from "../../shared/path";
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { ContainerRun, RecentRuns, RecordedGap } from "../../sim/cluster/container-runs";
-import { UNKNOWN } from "../../twin/repair/named";
+import { UNKNOWN } from "../../twin/repair/missing-references";
 import { containersOf } from "../../twin/repair/templates";
 import { isInProgramFolder, mayHaveFile, mayHaveProgram } from "./image-contents";
 import { containerKey, isProjected, mountedObjects, objectIds, runsOnce, volumesOfStubs } from "./stubs";

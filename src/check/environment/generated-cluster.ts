@@ -10,7 +10,7 @@ import type { Node, PodSpec } from "../../sim/api/types";
 import type { ClusterConfig } from "../../sim/cluster/commands";
 import { configError } from "../../sim/cluster/config";
 import type { Fields } from "../../twin/reading/objects";
-import { TwinDraft } from "../../twin/repair/cluster";
+import { TwinDraft } from "../../twin/repair/twin-draft";
 import type { Assumption } from "../assumptions";
 import type { TryOptions } from "../input/options";
 import { emptyCluster } from "./cluster-config";

@@ -7,7 +7,7 @@ import { DEFAULT_STORAGE_CLASS, DISK_DRIVER, storageClasses } from "../../sim/ap
 import { NO_PROVISIONER } from "../../sim/api/objects/volume-binding";
 import type { PersistentVolumeClaim } from "../../sim/api/types";
 import type { Fields } from "../../twin/reading/objects";
-import type { TwinDraft } from "../../twin/repair/cluster";
+import type { TwinDraft } from "../../twin/repair/twin-draft";
 import { templateOf } from "../../twin/repair/templates";
 
 type ClaimSpec = Partial<PersistentVolumeClaim["spec"]>;

@@ -9,7 +9,7 @@ import type {
 import { isReplacementBlocked } from "../../futures/living/verdict";
 import { byHarm } from "../../futures/rank";
 import { groupBy } from "../../shared/group-by";
-import { findingText, scenarioReasonText } from "../../ui/i18n/futures";
+import { findingText, scenarioReasonText } from "../../ui/i18n/scenarios";
 import type { StartupFailure } from "./readiness";
 import type { Minimum } from "../input/min-replicas";
 import { statusIn } from "../input/baseline";

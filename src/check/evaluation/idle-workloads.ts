@@ -4,7 +4,7 @@ import { workloadOf } from "../../scene/workload-views";
 import { podDisruptionBudgets } from "../../sim/api/kinds/pod-disruption-budget";
 import type { StoredObject } from "../../sim/api/types";
 import type { Fields } from "../../twin/reading/objects";
-import type { TwinDraft } from "../../twin/repair/cluster";
+import type { TwinDraft } from "../../twin/repair/twin-draft";
 import { templateOf } from "../../twin/repair/templates";
 import { compileLabelSelector } from "../../sim/api/requests/selector";
 import type { Recorded } from "../../sim/cluster/recorded";

@@ -7,7 +7,7 @@ import { services } from "../../sim/api/kinds/service";
 import { compileLabelMap } from "../../sim/api/requests/selector";
 import type { Ingress } from "../../sim/api/types";
 import type { Fields } from "../../twin/reading/objects";
-import type { TwinDraft } from "../../twin/repair/cluster";
+import type { TwinDraft } from "../../twin/repair/twin-draft";
 import { templateOf } from "../../twin/repair/templates";
 import { idOf } from "../input/manifests";
 import { findPodCreator } from "./pod-creators";

@@ -4,7 +4,7 @@ import { isMainThread, parentPort, Worker, workerData } from "node:worker_thread
 import { runRolloutScenarios } from "../../futures/living/rollouts";
 import "../../late/whole";
 import type { ScenarioResult, Scenario } from "../../futures/experiment";
-import { runScenario, type BranchPoint } from "../../futures/living/live";
+import { runScenario, type BranchPoint } from "../../futures/living/run-scenario";
 import { isRecord } from "../../shared/record";
 import { registerTwin, twinByHash } from "../../sim/cluster/twin/twins";
 import { reportFault } from "../../worker/report-fault";

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import type { ScenarioResult } from "../../futures/experiment";
-import { runScenario } from "../../futures/living/live";
+import { runScenario } from "../../futures/living/run-scenario";
 import { applicableQuestion, powerLossScenario } from "../../futures/questions";
 import { Cluster } from "../../late/whole";
 import { SceneBuilder } from "../../scene/scene-builder";

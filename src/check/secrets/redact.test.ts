@@ -3,7 +3,7 @@ import { at } from "../../shared/record";
 import { encodeBase64 } from "../../sim/api/notation/base64";
 import { isSignedBy, readCertificate } from "../../sim/api/pki/read-certificate";
 import { readKey } from "../../sim/api/pki/read-key";
-import { createTlsIdentity } from "../../server/secure";
+import { createTlsIdentity } from "../../server/tls";
 import { objectsIn } from "../input/manifests";
 import { decodedData, stringsIn } from "./find";
 import { redacted } from "./redact";

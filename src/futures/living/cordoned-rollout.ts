@@ -13,7 +13,7 @@ import {
   type Scenario,
 } from "../experiment";
 import { scenarioShellCommand } from "../questions";
-import { runScenarioOn, type ScenarioRunOptions } from "./live";
+import { runScenarioOn, type ScenarioRunOptions } from "./run-scenario";
 import { rolloutStateOf } from "./rollout-state";
 
 const hasSingleNodeDisk = ({ recorded }: Cluster, { metadata, spec }: Pod): boolean =>

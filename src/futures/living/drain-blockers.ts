@@ -1,7 +1,7 @@
 /** Finds the workloads whose pods block a drain. */
 import { isMachinePart } from "../../scene/machine-part";
 import { sourceOf } from "../../scene/source";
-import { isProcessRunning } from "../../scene/standing";
+import { isProcessRunning } from "../../scene/cluster-health";
 import { graceEndsAt } from "../../scene/true-time";
 import { mostAffectedPod } from "../../scene/why/workload";
 import { workloadOf } from "../../scene/workload-views";

@@ -2,10 +2,10 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { SceneBuilder } from "../../scene/scene-builder";
 import { SECOND } from "../../sim/kernel/time";
-import { ClusterHarness } from "../../sim/testing/world";
+import { ClusterHarness } from "../../sim/testing/cluster-harness";
 import { KNOBS, type ScenarioResult, type Knob } from "../experiment";
 import { knobScenarios, workloadsWith } from "../knobs";
-import { runScenario } from "./live";
+import { runScenario } from "./run-scenario";
 
 const WEB = "Deployment/default/web";
 const world = new ClusterHarness({ masters: 1 });

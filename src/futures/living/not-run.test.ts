@@ -13,7 +13,7 @@ import {
   scenariosFor,
   type Question,
 } from "../questions";
-import { runScenarioOn } from "./live";
+import { runScenarioOn } from "./run-scenario";
 
 // The tests share one cluster, and run in order.
 const cluster = new Cluster({ ...DEFAULT_CONFIG, workload: "none", traffic: 0, masters: 1, workers: 2 });

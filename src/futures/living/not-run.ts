@@ -10,7 +10,7 @@ import type {
   ScenarioDescription,
 } from "../experiment";
 import { hasFailed, type CommandLog } from "./command-log";
-import { MAX_REQUEST_RATE } from "./fates";
+import { MAX_REQUEST_RATE } from "./workload-faults";
 import { replacedCount, rolloutStateOf, type RolloutState } from "./rollout-state";
 
 type Verdict = Pick<ScenarioResult, "strip" | "finding" | "grounds" | "least" | "worstAt" | "undone">;

@@ -5,7 +5,7 @@ import type { Pod } from "../../sim/api/types";
 import { Cluster } from "../../sim/cluster/cluster";
 import { DEFAULT_SCENARIO_DURATION, type ScenarioResult, type Scenario } from "../experiment";
 import { nodesToCordon, runCordoned } from "./cordoned-rollout";
-import { runScenarioOn, type ScenarioRunOptions, type BranchPoint } from "./live";
+import { runScenarioOn, type ScenarioRunOptions, type BranchPoint } from "./run-scenario";
 
 /** True if the pod's result depends on pod placement, which earlier rollouts change. */
 const dependsOnPlacement = ({ spec }: Pod): boolean =>

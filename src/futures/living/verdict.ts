@@ -24,7 +24,12 @@ import {
   type DrainLog,
 } from "./drain-blockers";
 import { rolloutStateOf } from "./rollout-state";
-import { hasReplicaCount, worseAvailability, type TimedSample, type AvailabilityMonitor } from "./watch";
+import {
+  hasReplicaCount,
+  worseAvailability,
+  type TimedSample,
+  type AvailabilityMonitor,
+} from "./availability-monitor";
 
 /** A workload's availability during the scenario. */
 interface WorkloadTimeline {

@@ -1,4 +1,4 @@
-import { lazyScenarioRunner } from "../../futures/life";
-import { runScenario } from "../../futures/living/live";
+import { lazyScenarioRunner } from "../../futures/lazy-runner";
+import { runScenario } from "../../futures/living/run-scenario";
 
 lazyScenarioRunner.provide(runScenario);

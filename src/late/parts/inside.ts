@@ -1,4 +1,4 @@
 import { lookInside } from "../../scene/inside/inside";
-import { lazyLookInside } from "../../scene/inside/visitor";
+import { lazyLookInside } from "../../scene/inside/lazy-inside";
 
 lazyLookInside.provide(lookInside);

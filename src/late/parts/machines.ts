@@ -18,7 +18,7 @@ import { ufw } from "../../sim/terminal/programs/firewall/ufw";
 import { journalctl } from "../../sim/terminal/programs/journalctl";
 import { lsmod, modprobe, service, swapoff, swapon } from "../../sim/terminal/programs/kernel-modules";
 import { kubeadmWith } from "../../sim/terminal/programs/kubeadm/kubeadm";
-import { withProcFiles } from "../../sim/cluster/live-files";
+import { withProcFiles } from "../../sim/cluster/proc-files";
 import { ctr } from "../../sim/terminal/programs/crictl/ctr";
 import { lazyProcFiles, machineFile } from "../../sim/terminal/files";
 import { textOfMachineFile } from "../../sim/terminal/programs/machine-files";

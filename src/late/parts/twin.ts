@@ -2,8 +2,8 @@
 import { checkTwin, twinFaultsOf } from "../../scene/twin-check";
 import { twinFaults } from "../../scene/twin-faults";
 import { twinSettling } from "../../sim/cluster/cluster";
-import { RestoredTwin } from "../../sim/cluster/twin/restored";
-import { twinRestorer } from "../../sim/cluster/twin/restoring";
+import { RestoredTwin } from "../../sim/cluster/twin/restored-twin";
+import { twinRestorer } from "../../sim/cluster/twin/twin-restorer";
 import { settle } from "../../sim/cluster/twin/settling";
 
 twinRestorer.provide((config, hash) => new RestoredTwin(config, hash));

@@ -4,7 +4,7 @@
  */
 import { own } from "../../shared/own";
 import { nearest } from "./nearest";
-import { normalizeTypography } from "./plain-file";
+import { normalizeTypography } from "./normalize";
 import type { ProblemCollector } from "./problem";
 import {
   nearestProperty,

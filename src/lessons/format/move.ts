@@ -4,7 +4,7 @@ import { LOSSY_LINK, SLOW_DISK, SLOW_LINK, VERY_SLOW_DISK, type FaultName } from
 import type { Command } from "../../worker/protocol/protocol";
 import { readCondition, readValue, type Condition, type Value } from "./condition";
 import { nearest } from "./nearest";
-import { normalizeCode, normalizeTypography } from "./plain-file";
+import { normalizeCode, normalizeTypography } from "./normalize";
 import type { ProblemCollector } from "./problem";
 import { readSpan } from "./span";
 

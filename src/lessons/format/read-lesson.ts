@@ -19,7 +19,7 @@ import {
 import { readList } from "./list";
 import { readMoves } from "./move";
 import { readOutline, type Part, type Section } from "./outline";
-import { normalizeLessonFile } from "./plain-file";
+import { normalizeLessonFile } from "./normalize";
 import { ProblemCollector, type Problem } from "./problem";
 import { readSpan } from "./span";
 

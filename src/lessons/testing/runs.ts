@@ -5,9 +5,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import process from "node:process";
 import { randomRun } from "../../sim/testing/random-run";
-import { RecordedRun } from "../../sim/testing/told-run";
+import { RecordedRun } from "../../sim/testing/recorded-run";
 import { readLesson } from "../format/read-lesson";
-import { readCachedRun } from "./kept-runs";
+import { readCachedRun } from "./run-cache";
 import { Student } from "./student";
 
 const FOLDER = "src/lessons";

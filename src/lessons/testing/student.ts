@@ -6,7 +6,7 @@ import { SECOND } from "../../sim/kernel/time";
 import { PageTerminal } from "../../sim/testing/page-terminal";
 import type { Lesson, Step } from "../format/lesson";
 import { commandOf, type Move } from "../format/move";
-import { findLearnerMistake, type LearnerActivity, type LearnerMistake } from "../judge/slips";
+import { findLearnerMistake, type LearnerActivity, type LearnerMistake } from "../judge/mistakes";
 import {
   addName,
   hasWaited,
@@ -16,7 +16,7 @@ import {
   withNames,
   type Names,
   type CheckContext,
-} from "../judge/judge";
+} from "../judge/check-evaluator";
 
 /** Incidents are polled less often, since their checks hold for minutes. */
 const POLL_INTERVAL = { lesson: SECOND / 2, incident: 10 * SECOND };

@@ -15,7 +15,7 @@ import type {
 } from "../../sim/api/types";
 import type { ObjectFact } from "../../sim/apiserver/storage/stored-value";
 import type { Fact } from "../../sim/kernel/trace";
-import { makeSentence, type Sentence } from "./say";
+import { makeSentence, type Sentence } from "./sentence";
 import { attachmentChange, claimChange } from "./volume-caption";
 import { isMachinePart } from "../machine-part";
 

@@ -1,5 +1,5 @@
 import type { ApiObject, PersistentVolumeClaim } from "../../sim/api/types";
-import { makeSentence, type Sentence } from "./say";
+import { makeSentence, type Sentence } from "./sentence";
 
 /** The VolumeAttachment fields that captions use. */
 type Attachment = ApiObject & {

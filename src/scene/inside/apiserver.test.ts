@@ -3,9 +3,9 @@ import { SAMPLE_REQUESTS } from "../../shared/sample-requests";
 import { RequestRound } from "../../sim/apiserver/request-round";
 import { Rng } from "../../sim/kernel/rng";
 import { SECOND } from "../../sim/kernel/time";
-import { performRandomAction } from "../../sim/testing/swarm/deeds";
-import { ClusterHarness } from "../../sim/testing/world";
-import { rejectionCaption } from "../refusals";
+import { performRandomAction } from "../../sim/testing/swarm/actions";
+import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { rejectionCaption } from "../rejection-caption";
 import { lookInside } from "./inside";
 import { requestView } from "./request-view";
 

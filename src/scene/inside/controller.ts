@@ -1,6 +1,6 @@
 /** The inside view of a controller manager: its loops, and one round of the selected loop. */
 import { SyncRound } from "../../sim/client/sync-round";
-import { introspectionOf } from "../../sim/client/watched";
+import { introspectionOf } from "../../sim/client/introspection";
 import { CLOUD_CONTROLLERS } from "../../sim/cloud/cloud-controller-manager";
 import { CONTROLLERS } from "../../sim/controllers/table";
 import type { Round } from "../../sim/kernel/round";

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { Component } from "../../shared/components";
 import type { FaultName } from "../../shared/faults";
 import { SECOND } from "../../sim/kernel/time";
-import { ClusterHarness } from "../../sim/testing/world";
+import { ClusterHarness } from "../../sim/testing/cluster-harness";
 import { lookInside } from "./inside";
 
 function opened(masters: number) {

@@ -3,9 +3,9 @@ import { COMPONENTS, isComponent } from "../../shared/components";
 import { textIn } from "../../shared/record";
 import { Rng } from "../../sim/kernel/rng";
 import { SECOND } from "../../sim/kernel/time";
-import { performRandomAction } from "../../sim/testing/swarm/deeds";
+import { performRandomAction } from "../../sim/testing/swarm/actions";
 import { injectFault } from "../../sim/testing/swarm/faults";
-import { ClusterHarness } from "../../sim/testing/world";
+import { ClusterHarness } from "../../sim/testing/cluster-harness";
 import { lookInside } from "./inside";
 
 /** Leases and Events are written outside the loops, and no controller registers CSI drivers. */

@@ -9,7 +9,7 @@ import { leaderOf } from "../path";
 import { backlogOf, faultsAffecting } from "./faults";
 import { headOf } from "./reader";
 import { isSignificantRound, readerOf, READERS } from "./readers";
-import { staleCacheOf } from "./stale-copy";
+import { staleCacheOf } from "./stale-cache";
 import { isUserNamespaceRound, preferring, roundsOfAction, stopsAmong, trailOf } from "./trail";
 import type { InsideQuery, InsideView, TrailStop } from "./types";
 

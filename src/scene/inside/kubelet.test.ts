@@ -2,8 +2,8 @@ import { expect, it } from "vitest";
 import { Rng } from "../../sim/kernel/rng";
 import { MS, SECOND } from "../../sim/kernel/time";
 import { containerdView } from "../../sim/node/runtime/containerd";
-import { performRandomAction } from "../../sim/testing/swarm/deeds";
-import { ClusterHarness } from "../../sim/testing/world";
+import { performRandomAction } from "../../sim/testing/swarm/actions";
+import { ClusterHarness } from "../../sim/testing/cluster-harness";
 import { lookInside } from "./inside";
 
 const PODS = "/api/v1/namespaces/default/pods";

@@ -3,8 +3,8 @@ import { parseHistory } from "../../sim/cluster/history";
 import { Rng } from "../../sim/kernel/rng";
 import { SECOND } from "../../sim/kernel/time";
 import { RuleTable } from "../../sim/node/kube-proxy/rule-table";
-import { performRandomAction } from "../../sim/testing/swarm/deeds";
-import { ClusterHarness } from "../../sim/testing/world";
+import { performRandomAction } from "../../sim/testing/swarm/actions";
+import { ClusterHarness } from "../../sim/testing/cluster-harness";
 import { lookInside } from "./inside";
 
 const SEND = { type: "send-request", host: "worker-1", namespace: "default", service: "web" } as const;

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Command } from "../../sim/cluster/commands";
 import { SECOND } from "../../sim/kernel/time";
-import { ClusterHarness } from "../../sim/testing/world";
+import { ClusterHarness } from "../../sim/testing/cluster-harness";
 import { gapOf } from "../gap/gap";
 import { gapLogOf } from "../gap/recorder";
 import type { Action } from "./roots";

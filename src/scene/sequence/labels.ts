@@ -4,7 +4,7 @@ import { at, textIn } from "../../shared/record";
 import type { Fact } from "../../sim/kernel/trace";
 import { captionOf } from "../captions";
 import { shortPodName } from "../pod-name";
-import type { CaptionKey, CaptionMessage } from "../tellings";
+import type { CaptionKey, CaptionMessage } from "../caption-messages";
 import { label } from "./step";
 import type { Label, WriteKey } from "./types";
 

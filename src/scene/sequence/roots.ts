@@ -3,7 +3,7 @@ import type { Cluster } from "../../sim/cluster/cluster";
 import { SECOND } from "../../sim/kernel/time";
 import type { Fact } from "../../sim/kernel/trace";
 import { captionOf } from "../captions";
-import type { UserAction } from "../deeds";
+import type { UserAction } from "../user-actions";
 import { isLoopFact } from "./faults";
 import { labelOf } from "./labels";
 import { label } from "./step";

@@ -2,7 +2,7 @@
 import { at, textsIn } from "../../shared/record";
 import { MS, SECOND } from "../../sim/kernel/time";
 import { captionOf } from "../captions";
-import type { CaptionMessage } from "../tellings";
+import type { CaptionMessage } from "../caption-messages";
 import { label, type Step } from "./step";
 import type { Row, WaitKey } from "./types";
 

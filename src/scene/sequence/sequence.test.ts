@@ -4,11 +4,11 @@ import { DEPTHS } from "../../shared/views";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { Rng } from "../../sim/kernel/rng";
 import { SECOND } from "../../sim/kernel/time";
-import { performRandomAction } from "../../sim/testing/swarm/deeds";
-import { ClusterHarness } from "../../sim/testing/world";
+import { performRandomAction } from "../../sim/testing/swarm/actions";
+import { ClusterHarness } from "../../sim/testing/cluster-harness";
 import { rootsOf, type Action } from "./roots";
 import { sequenceOf } from "./sequence";
-import { groupsAt, MAX_ROWS, traceSegmentAt } from "./stretch";
+import { groupsAt, MAX_ROWS, traceSegmentAt } from "./trace-segment";
 import type { SequenceQuery } from "./types";
 
 const actionsOf = ({ history }: Cluster): Action[] =>

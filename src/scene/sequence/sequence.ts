@@ -7,7 +7,7 @@ import { ELECTION_WINDOW } from "./messages";
 import { Replay } from "./replay";
 import { rootsOf, type Action } from "./roots";
 import { rowOf } from "./rows";
-import { groupsAt, isSegmentComplete, MAX_ROWS, traceSegmentAt } from "./stretch";
+import { groupsAt, isSegmentComplete, MAX_ROWS, traceSegmentAt } from "./trace-segment";
 import type { Root, SequenceQuery, SequenceView } from "./types";
 
 /** Applies separately to actions and to timer-driven roots. */

@@ -11,7 +11,7 @@ import { isLoopFact } from "./faults";
 import { watchLabel, writeLabel } from "./labels";
 import { participantOf, requestBehind, writerOf, YOU, type Participant } from "./lanes";
 import { noteOf } from "./notes";
-import { rejectedWritesAmong, type RejectedWrite } from "./refusals";
+import { rejectedWritesAmong, type RejectedWrite } from "./rejected-writes";
 import { label, type Step } from "./step";
 
 type Write = Fact<"object">;

@@ -1,14 +1,14 @@
 import { conditionHolds, findCondition } from "../../sim/api/objects/meta";
 import type { Node, Service } from "../../sim/api/types";
 import { SECOND } from "../../sim/kernel/time";
-import { policyNarrationOf } from "../lore";
+import { policyNarrationOf } from "../lazy-policy-narration";
 import { trafficView } from "../outside-view";
 import type { Source } from "../source";
 import { changedAt } from "../true-time";
 import { faultReasons, minorFaults } from "./faults";
 import { because, type Reason, type Why } from "./reasons";
 import { whyService } from "./service";
-import { hostProblems, controlPlaneProblems } from "./standing";
+import { hostProblems, controlPlaneProblems } from "./cluster-health";
 
 /** Finds an externally reachable Service without ready endpoints, which explains failing user requests. */
 function emptyService({ cluster: { recorded } }: Source): Service | undefined {

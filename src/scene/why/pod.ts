@@ -10,7 +10,7 @@ import type { Decision } from "../../sim/scheduler/decision";
 import { kubeletTerminationCause, shortRuntimeMessage } from "../captions/object-caption";
 import { newestEvent } from "../events";
 import { isNodeReady } from "../gap/wait";
-import { policyNarrationOf } from "../lore";
+import { policyNarrationOf } from "../lazy-policy-narration";
 import { kubeletOf, podTimers } from "../pod-timers";
 import type { Source } from "../source";
 import { subjectOf } from "../source";
@@ -18,7 +18,7 @@ import type { TimerView } from "../types";
 import { faultReasons } from "./faults";
 import { fatalProbe } from "./probes";
 import { because, type Reason, type ReasonKey, type Verdict, type Why } from "./reasons";
-import { hostProblems, controlPlaneProblems } from "./standing";
+import { hostProblems, controlPlaneProblems } from "./cluster-health";
 import { volumeProblems } from "./volume";
 import { isMirror } from "../machine-part";
 

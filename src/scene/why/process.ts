@@ -3,7 +3,7 @@ import { leaderOf } from "../path";
 import type { Source } from "../source";
 import { faultReasons, slowDisk } from "./faults";
 import { because, type Reason, type Why } from "./reasons";
-import { hostProblems, controlPlaneProblems } from "./standing";
+import { hostProblems, controlPlaneProblems } from "./cluster-health";
 
 /** Components that use leader election. */
 const ELECTED = new Set(["kube-scheduler", "kube-controller-manager", "cloud-controller-manager"]);

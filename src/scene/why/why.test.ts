@@ -3,7 +3,7 @@ import { milliValue } from "../../sim/api/notation/quantity";
 import type { Pod } from "../../sim/api/types";
 import { SECOND } from "../../sim/kernel/time";
 import { PageTerminal } from "../../sim/testing/page-terminal";
-import { ClusterHarness } from "../../sim/testing/world";
+import { ClusterHarness } from "../../sim/testing/cluster-harness";
 import { inspect } from "../inspect";
 import type { InspectTarget } from "../inspect-types";
 import { SceneBuilder } from "../scene-builder";

@@ -6,7 +6,7 @@ import { subjectOf } from "../source";
 import { deploymentView, rolloutBlockerOf } from "../workload-view";
 import { podProblemsOf } from "./pod";
 import { because, type Reason, type Why } from "./reasons";
-import { controlPlaneProblems } from "./standing";
+import { controlPlaneProblems } from "./cluster-health";
 
 /** Fields of the workload kinds, each of which names its counts differently. */
 interface WorkloadObject extends ApiObject {

@@ -1,11 +1,11 @@
 import { CLASS_PATH } from "../../class/offer";
 import { forbidden } from "../../sim/api/requests/status";
-import { ApiListener } from "../door";
+import { ApiListener } from "../api-listener";
 import { ownHosts, constantTimeEqual, secret } from "../guard";
 import { KEY_NAME, TWIN_NAME } from "../../worker/protocol/bridge";
 import type { RunningClass } from "../class/serve";
 import { writeKubeconfig } from "../kubeconfig";
-import { rejectUpgrade } from "../refuse";
+import { rejectUpgrade } from "../reject-upgrade";
 import { OneTime } from "./one-time";
 import { Relay } from "./relay";
 import { isTrustedRequest, site } from "./site";

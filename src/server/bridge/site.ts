@@ -7,7 +7,7 @@ import {
   TWIN_PATH,
   type BridgeOffer,
 } from "../../worker/protocol/bridge";
-import { errorResponse } from "../answer";
+import { errorResponse } from "../response";
 import { TOKEN_PATH } from "../guard";
 import { targetOf } from "../handler";
 import { PAGE_HEADERS, pageFiles } from "../page-files";

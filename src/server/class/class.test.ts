@@ -7,7 +7,7 @@ import { fc } from "../../sim/testing/property";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { WebSocket } from "ws";
 import type { ClassEntry, StudentEntry } from "../../class/entry";
-import { AppendRefusedError } from "../../class/kept-log";
+import { AppendRefusedError } from "../../class/memory-log";
 import type { Log } from "../../class/log";
 import { CLASS_KEY_HEADER, type ClassOffer } from "../../class/offer";
 import { ServerLogs } from "../../class/server-logs";

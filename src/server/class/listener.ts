@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type RequestListener, type Server }
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { toNodeHandler } from "srvx/node";
-import { PipelineQueue } from "../turns";
+import { PipelineQueue } from "../pipeline-queue";
 import { ConnectionLimiter } from "./limits";
 
 /** A browser opens up to six connections while loading the page. */

@@ -6,7 +6,7 @@ import type { Role } from "../../class/offer";
 import { LOG_HEARTBEAT_MS } from "../../class/wire";
 import { ConnectionLimiter } from "./limits";
 import { Member } from "./member";
-import { ClassLogStore } from "./shelf";
+import { ClassLogStore } from "./log-store";
 
 /** Student devices in total and per address. A whole classroom may share one address behind NAT. */
 const MAX_STUDENTS = 600;

@@ -1,13 +1,13 @@
 /** One page's connection to a class, with its permissions and rate limit. */
 import type { WebSocket } from "ws";
 import { COMPACTION_KEYS, type LogName } from "../../class/entry";
-import type { CompactionKeyOf } from "../../class/kept-log";
+import type { CompactionKeyOf } from "../../class/memory-log";
 import type { Role } from "../../class/offer";
 import { parseStudentEntry } from "../../class/student-entry";
 import type { ToPage, ToServer } from "../../class/wire";
 import { RateLimiter } from "./limits";
-import { LogSubscription, type EncodedEntry } from "./reading";
-import type { ClassLogStore } from "./shelf";
+import { LogSubscription, type EncodedEntry } from "./log-subscription";
+import type { ClassLogStore } from "./log-store";
 
 /** WebSocket close codes for unsupported data and policy violation. */
 const UNSUPPORTED = 1003;

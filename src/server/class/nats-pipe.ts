@@ -7,7 +7,7 @@ import { request as httpsRequest } from "node:https";
 import type { Duplex } from "node:stream";
 import { serviceUnavailable } from "../../sim/api/requests/status";
 import { OpenSockets } from "../open-sockets";
-import { rejectUpgrade } from "../refuse";
+import { rejectUpgrade } from "../reject-upgrade";
 import { RateLimiter } from "./limits";
 
 /** All other headers stay with this server. */

@@ -2,7 +2,7 @@
 import { CLASS_KEY_HEADER, CLASS_META, CLASS_PATH, type ClassOffer } from "../../class/offer";
 import { targetOf } from "../handler";
 import { PAGE_HEADERS, pageFiles } from "../page-files";
-import type { AllowedHosts } from "./names";
+import type { AllowedHosts } from "./allowed-hosts";
 
 /** Only top-level files and `assets` belong to the page. Other build output is not exposed. */
 const FILE = /^\/(?:assets\/)?[^/]*$/;

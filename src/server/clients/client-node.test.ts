@@ -1,7 +1,7 @@
 /** The JavaScript client library: lists, informers, patches of every type, errors. */
 import * as k8s from "@kubernetes/client-node";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { openClientHarness, type ClientHarness } from "./world";
+import { openClientHarness, type ClientHarness } from "./client-harness";
 
 const CONFIG_MAP = { metadata: { name: "settings" }, data: { a: "1" } };
 

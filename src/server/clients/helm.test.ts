@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { HAVE_CLIENTS, type ClientResult } from "./programs";
-import { openClientHarness, type ClientHarness } from "./world";
+import { openClientHarness, type ClientHarness } from "./client-harness";
 
 const FILES: Readonly<Record<string, string>> = {
   "Chart.yaml": "apiVersion: v2\nname: demo\nversion: 0.1.0\nappVersion: '1'\n",

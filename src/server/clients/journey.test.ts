@@ -4,7 +4,7 @@ import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { KUBERNETES_VERSION } from "../../sim/api/version";
 import { HAVE_CLIENTS, type ClientResult, type RunOptions } from "./programs";
-import { openClientHarness, type ClientHarness } from "./world";
+import { openClientHarness, type ClientHarness } from "./client-harness";
 
 const SHOP = `
 apiVersion: apps/v1

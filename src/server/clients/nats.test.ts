@@ -7,7 +7,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest
 import { WebSocket } from "ws";
 import { NATS_USERS, natsServerPath, startNats } from "../../../.ci/nats.mjs";
 import type { ClassEntry } from "../../class/entry";
-import { AppendRefusedError } from "../../class/kept-log";
+import { AppendRefusedError } from "../../class/memory-log";
 import type { Log } from "../../class/log";
 import { LEADER_TIMEOUT_MS } from "../../class/nats-client";
 import { NatsLogs } from "../../class/nats-logs";

@@ -1,7 +1,7 @@
 /** kubectl 1.30 sends older request forms: JSON bodies, no WatchList, autoscaling/v1 HPAs, nulls in templates. */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { HAVE_CLIENTS, type RunOptions } from "./programs";
-import { openClientHarness, type ClientHarness } from "./world";
+import { openClientHarness, type ClientHarness } from "./client-harness";
 
 describe.skipIf(!HAVE_CLIENTS)("kubectl 1.30 compared with 1.36", () => {
   let world: ClientHarness;

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { HAVE_CLIENTS, type ClientResult } from "./programs";
-import { openClientHarness, type ClientHarness } from "./world";
+import { openClientHarness, type ClientHarness } from "./client-harness";
 
 const deployment = (name: string, container: string, spec = "replicas: 1"): string => `
 apiVersion: apps/v1

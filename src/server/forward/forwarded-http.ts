@@ -7,7 +7,7 @@ import type { Duplex } from "node:stream";
 import { bytesOfText, textOfBytes } from "../../shared/bytes-text";
 import { jsonOrText } from "../../shared/read-json";
 import { queryOf } from "../../sim/api/requests/http";
-import { toLatin1Headers } from "../answer";
+import { toLatin1Headers } from "../response";
 
 const MAX_BODY_BYTES = 3 * 1024 * 1024;
 /** Headers that belong to the client's connection or are recomputed. */

@@ -3,7 +3,7 @@ import { at, textIn } from "../../shared/record";
 import type { HttpRequestSpec } from "../../sim/cluster/commands";
 import type { WorkstationResponse } from "../../sim/cluster/workstation";
 import { FakePod, timestamp } from "./fake-pod";
-import { retryWatch } from "./follow";
+import { retryWatch } from "./retry-watch";
 import type { Target } from "./target";
 
 const LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases";

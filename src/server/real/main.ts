@@ -6,7 +6,7 @@ import { RealTarget } from "./real-target";
 import { recordRequests } from "./requests/record";
 import { writeRecord } from "./stories/record";
 import { STORY_NAMES } from "./stories/suites";
-import { recordRealRuns, readRealRuns } from "./stories/takes";
+import { recordRealRuns, readRealRuns } from "./stories/real-runs";
 
 const ALL = [...STORY_NAMES, "requests"];
 const USAGE = `usage: npm run real -- [--programs FOLDER] [--clusters N] [--from-takes] [NAME…]

@@ -3,7 +3,7 @@ import process from "node:process";
 import { parseArgs } from "node:util";
 import { err, ok, type Result } from "../../shared/result";
 import { DUMP_COMMAND, type Twin } from "../../shared/twin";
-import { anonymizeTwin } from "../../twin/rename";
+import { anonymizeTwin } from "../../twin/anonymize";
 import { printable, printableLines } from "../printable";
 import { selfCheck } from "../../check/program";
 import { fromContext, fromFiles } from "./sources";

@@ -3,7 +3,7 @@ import path from "node:path";
 import { UserError } from "../../shared/user-error";
 import { nameOfTwin, type Guess, type Twin } from "../../shared/twin";
 import "../../late/whole";
-import { classifyInput } from "../../twin/judge";
+import { classifyInput } from "../../twin/classify-input";
 import { formatReadProblem } from "../../twin/reading/problem";
 import { readDump, type DumpFile } from "../../twin/reading/read-dump";
 import { twinOf } from "../../twin/read-twin";

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { DEFAULT_CONFIG } from "../../sim/cluster/config";
-import { syntheticClusterDump } from "../../twin/made-up";
+import { syntheticClusterDump } from "../../twin/synthetic-dump";
 import { readDump } from "../../twin/reading/read-dump";
 import { OneTime } from "../bridge/one-time";
 import { configOfTwin } from "./config";

@@ -31,7 +31,7 @@ import { kubernetesService } from "./hooks/kubernetes-service";
 import { ensureServiceCidr } from "./hooks/service-cidr";
 import { HandlerChain } from "./http/handler-chain";
 import { Health } from "./http/health";
-import { lazyHandlers } from "./http/late-doors";
+import { lazyHandlers } from "./http/lazy-handlers";
 import { RequestCounts } from "./http/request-counts";
 import { ServiceAllocator } from "./registry/service-allocator";
 import { ServedResources } from "./served-resources";

@@ -6,7 +6,7 @@
  */
 import { cutPrefix, generateName, nthSuffix } from "../api/notation/names";
 import type { Kernel } from "../kernel/kernel";
-import { seededHash, type SeededHash } from "../kernel/scatter";
+import { seededHash, type SeededHash } from "../kernel/seeded-hash";
 
 /** Two hexadecimal digits of every byte. */
 const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));

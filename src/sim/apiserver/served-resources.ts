@@ -3,7 +3,7 @@
  * (apiextensions-apiserver `pkg/apiserver/customresource_handler.go`).
  */
 import { customResourceDefinitions } from "../api/kinds/custom-resource-definition";
-import { lazyRules } from "../api/late-rules";
+import { lazyRules } from "../api/lazy-rules";
 import { conditionHolds } from "../api/objects/meta";
 import { findResource, resources } from "../api/registry";
 import type { ResourceDefinition } from "../api/resource";

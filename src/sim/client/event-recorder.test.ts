@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Event } from "../api/types";
 import { forbidden } from "../api/requests/status";
-import { forever } from "../kernel/test-world";
+import { forever } from "../kernel/test-network";
 import { fakeWorld } from "../testing/fake-world";
 import { EventRecorder, type ObjectRef } from "./event-recorder";
 

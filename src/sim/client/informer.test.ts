@@ -3,7 +3,7 @@ import { configMaps } from "../api/kinds/config-map";
 import { pods } from "../api/kinds/pod";
 import { expired, tooManyRequests } from "../api/requests/status";
 import type { ConfigMap } from "../api/types";
-import { forever } from "../kernel/test-world";
+import { forever } from "../kernel/test-network";
 import { SECOND } from "../kernel/time";
 import { fakeWorld } from "../testing/fake-world";
 import { Informer } from "./informer";

@@ -7,7 +7,7 @@ import { ObjectStore, type IndexFunction } from "./object-store";
 import { Reflector, type ReflectorOptions, type ReflectorSink } from "./reflector";
 import type { RestClient } from "./rest-client";
 import { syncRound } from "./sync-round";
-import { introspectionOf, type ClientIntrospection } from "./watched";
+import { introspectionOf, type ClientIntrospection } from "./introspection";
 
 export type InformerOptions = ReflectorOptions;
 

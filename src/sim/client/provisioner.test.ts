@@ -3,7 +3,7 @@ import { persistentVolumeClaims } from "../api/kinds/persistent-volume-claim";
 import { storageClasses } from "../api/kinds/storage-class";
 import { BINDING } from "../api/objects/volume-binding";
 import type { PersistentVolume } from "../api/types";
-import { forever } from "../kernel/test-world";
+import { forever } from "../kernel/test-network";
 import { err, ok } from "../../shared/result";
 import { fakeWorld } from "../testing/fake-world";
 import { EventRecorder } from "./event-recorder";

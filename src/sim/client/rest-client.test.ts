@@ -6,7 +6,7 @@ import { deployments } from "../api/kinds/deployment";
 import { tooManyRequests } from "../api/requests/status";
 import type { ApiObject, Status } from "../api/types";
 import type { Task } from "../kernel/task";
-import { forever } from "../kernel/test-world";
+import { forever } from "../kernel/test-network";
 import { SECOND } from "../kernel/time";
 import type { Result } from "../../shared/result";
 import { fakeWorld } from "../testing/fake-world";

@@ -10,7 +10,7 @@ import type { Task } from "../kernel/task";
 import type { Micros } from "../kernel/time";
 import { DefaultLimiter, type RateLimiter } from "./rate-limiter";
 import { SyncRound, syncRound, type WatchChange } from "./sync-round";
-import { introspectionOf, type ClientIntrospection } from "./watched";
+import { introspectionOf, type ClientIntrospection } from "./introspection";
 
 interface DelayedKey {
   readonly key: string;

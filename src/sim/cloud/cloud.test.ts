@@ -5,7 +5,7 @@ import { services } from "../api/kinds/service";
 import type { Event, Node, Service } from "../api/types";
 import { Channel } from "../kernel/connection";
 import type { Host } from "../kernel/host";
-import { forever } from "../kernel/test-world";
+import { forever } from "../kernel/test-network";
 import { fakeWorld } from "../testing/fake-world";
 import { Cloud } from "./cloud";
 import { cloudControllerManagerProgram, type CloudControllerManagerView } from "./cloud-controller-manager";

@@ -4,7 +4,7 @@ import { httpOnly, type ApiRequest, type ApiResponse } from "../api/requests/htt
 import type { Exchange } from "../kernel/connection";
 import type { Host } from "../kernel/host";
 import type { Process, Program } from "../kernel/process";
-import { seededHash } from "../kernel/scatter";
+import { seededHash } from "../kernel/seeded-hash";
 import type { Task } from "../kernel/task";
 import { MINUTE, MS, SECOND } from "../kernel/time";
 import {
@@ -18,7 +18,7 @@ import {
 } from "./cloud-api";
 import { Disks, type CloudDiskSpec } from "./disks";
 import { LoadBalancer, type Target } from "./load-balancer";
-import { cloudRequestError } from "./orders";
+import { cloudRequestError } from "./request-validation";
 import { done, failed } from "./responses";
 
 const GIB = 1024 * 1024 * 1024;

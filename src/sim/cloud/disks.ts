@@ -3,7 +3,7 @@ import { DISKS_PER_MACHINE } from "../api/kinds/storage-class";
 import { BlockDevice, type Medium } from "../kernel/block-device";
 import type { Host } from "../kernel/host";
 import type { Kernel } from "../kernel/kernel";
-import { seededHash } from "../kernel/scatter";
+import { seededHash } from "../kernel/seeded-hash";
 import type { Task } from "../kernel/task";
 import { MS, SECOND, type Micros } from "../kernel/time";
 import { REGION, type Attachment, type CloudDisk, type DiskSpec } from "./cloud-api";

@@ -3,7 +3,7 @@ import type { Process, Program } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import { SECOND } from "../kernel/time";
 import type { ApiRequest, ApiResponse } from "../api/requests/http";
-import { clearCause } from "../client/time-alone";
+import { clearCause } from "../client/clear-cause";
 import { Channel } from "../kernel/connection";
 import type { BalancedPort, LoadBalancerSpec } from "./cloud-api";
 

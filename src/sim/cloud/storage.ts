@@ -1,4 +1,4 @@
-import { Lazy } from "../../shared/late";
+import { Lazy } from "../../shared/lazy";
 import { persistentVolumeClaims } from "../api/kinds/persistent-volume-claim";
 import { persistentVolumes } from "../api/kinds/persistent-volume";
 import type { InformerFactory } from "../client/informer-factory";

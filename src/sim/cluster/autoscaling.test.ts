@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { ApiList, Event, HorizontalPodAutoscaler } from "../api/types";
 import { SECOND } from "../kernel/time";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 
 const HPAS = "/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers";
 const JSON_HEADERS = { "content-type": "application/json" };

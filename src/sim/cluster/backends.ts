@@ -7,7 +7,7 @@ import type { OwnFiles } from "../apiserver/extras/extras";
 import type { Post } from "../apiserver/extras/image-policy";
 import { SECOND } from "../kernel/time";
 import { fetchUrl, parseUrl } from "../userland/http";
-import { goFailure } from "../userland/http-words";
+import { goFailure } from "../userland/http-errors";
 
 export function postFrom(files: OwnFiles): Post {
   // Read once, when the container starts.

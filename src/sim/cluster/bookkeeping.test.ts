@@ -3,7 +3,7 @@ import { beforeAll, expect, it } from "vitest";
 import { at, recordsIn, textIn } from "../../shared/record";
 import { serialized } from "../api/requests/serialized";
 import { SECOND } from "../kernel/time";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 
 const CORE = "/api/v1/namespaces/default";
 const APPS = "/apis/apps/v1/namespaces/default";

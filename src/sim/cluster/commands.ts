@@ -8,7 +8,7 @@
 import { FAULT_TARGETS, type FaultCommand } from "../../shared/faults";
 import type { MachineSpec } from "../../shared/machine-spec";
 import { err, ok } from "../../shared/result";
-import { describeInput } from "../../shared/shown";
+import { describeInput } from "../../shared/describe-input";
 import type { ShellInput } from "../terminal/terminal";
 import { CHANNEL, type StreamInput } from "../api/requests/http";
 import type { Cluster } from "./cluster";

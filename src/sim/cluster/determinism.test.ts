@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../kernel/time";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 import { Cluster } from "./cluster";
 
 /** A session with several kinds of command, some issued in the middle of an instant. */

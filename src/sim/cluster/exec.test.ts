@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { StreamInput, StreamOutput } from "../api/requests/http";
 import type { Pod, Status } from "../api/types";
 import { MS, SECOND } from "../kernel/time";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 import type { WorkstationResponse } from "./workstation";
 
 const PODS = "/api/v1/namespaces/default/pods";

@@ -10,7 +10,7 @@ import type { Exchange } from "../kernel/connection";
 import type { Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import { MS, SECOND } from "../kernel/time";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 
 /** The number of requests sent at once in each interval. */
 const BURST = 500;

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { ConfigMap } from "../api/types";
 import { SECOND } from "../kernel/time";
 import { KubectlStation } from "../testing/kubectl";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 import { fetchUrl, parseUrl, type HttpOptions, type HttpOutcome, type Url } from "../userland/http";
 
 const PODS = "https://kubernetes.default.svc/api/v1/namespaces/default/pods";

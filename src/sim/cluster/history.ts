@@ -1,6 +1,6 @@
 import { isRecord } from "../../shared/record";
 import { err, ok, type Result } from "../../shared/result";
-import { describeInput } from "../../shared/shown";
+import { describeInput } from "../../shared/describe-input";
 import { MAX_CHECKPOINTS } from "./checkpoints";
 import { isTexts } from "./command-validation";
 import type { Checkpoint, ClusterConfig, Command, History, HistoryEntry } from "./commands";

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { encodeBase64 } from "../api/notation/base64";
 import { Operator } from "../testing/operator";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 
 const PKI = "/etc/kubernetes/pki";
 const MANIFESTS = "/etc/kubernetes/manifests";

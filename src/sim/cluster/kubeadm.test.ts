@@ -3,7 +3,7 @@ import type { ConfigMap } from "../api/types";
 import { readYaml } from "../api/text/yaml";
 import { KUBERNETES_VERSION } from "../api/version";
 import { Operator } from "../testing/operator";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 import { defaultClusterNetwork } from "./topology";
 
 function parse(text: string): unknown {

@@ -3,7 +3,7 @@ import type { Pod } from "../api/types";
 import { SECOND } from "../kernel/time";
 import { KubectlStation } from "../testing/kubectl";
 import { Operator } from "../testing/operator";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 
 const PODS = "/api/v1/namespaces/default/pods";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../kernel/time";
 import type { ApiList, Pod } from "../api/types";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 import type { WorkstationResponse } from "./workstation";
 
 const BASE = "/api/v1/namespaces/default/pods";

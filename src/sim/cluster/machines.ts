@@ -31,8 +31,8 @@ import {
   zoneOf,
   type ClusterNetwork,
 } from "./topology";
-import type { RestoredTwin } from "./twin/restored";
-import { twinRestorer } from "./twin/restoring";
+import type { RestoredTwin } from "./twin/restored-twin";
+import { twinRestorer } from "./twin/twin-restorer";
 import { diskFiles } from "../userland/disk-files";
 import type { Folders } from "../userland/files";
 import { programs } from "../userland/programs";

@@ -10,7 +10,7 @@ import { resources } from "../api/registry";
 import { shapeOf } from "../api/schema/shapes";
 import type { ApiList, ApiObject } from "../api/types";
 import { SECOND } from "../kernel/time";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 
 const objects: ApiObject[] = [];
 

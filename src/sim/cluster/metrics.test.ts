@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Pod } from "../api/types";
 import { SECOND } from "../kernel/time";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 import type { WorkstationResponse } from "./workstation";
 
 const BASE = "/apis/metrics.k8s.io/v1beta1";

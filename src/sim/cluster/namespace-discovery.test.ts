@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { SECOND } from "../kernel/time";
 import { Operator } from "../testing/operator";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 
 it("empties a deleted namespace, but keeps it Terminating until metrics-server is back", () => {
   const world = new ClusterHarness({ masters: 1, workers: 1, workload: "none" });

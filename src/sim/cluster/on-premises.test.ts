@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { ApiList, Node, Pod } from "../api/types";
 import { SECOND } from "../kernel/time";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 
 const PODS = "/api/v1/namespaces/default/pods";
 

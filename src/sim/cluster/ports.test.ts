@@ -2,7 +2,7 @@ import { afterAll, expect, it, vi } from "vitest";
 import { baseName } from "../../shared/path";
 import { PORTS } from "../api/ports";
 import { Host } from "../kernel/host";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 
 const opened = new Set<string>();
 const endpoints: { host: Host; ip: string; port: number | string }[] = [];

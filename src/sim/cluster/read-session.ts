@@ -1,7 +1,7 @@
 /** Parses and validates a saved session from untrusted text. */
 import { isRecord } from "../../shared/record";
 import { err, ok, type Result } from "../../shared/result";
-import { describeInput } from "../../shared/shown";
+import { describeInput } from "../../shared/describe-input";
 import { SECOND } from "../kernel/time";
 import type { HistoryEntry } from "./commands";
 import { ENGINE } from "./engine";
@@ -15,7 +15,13 @@ import {
   unknownFieldError,
   versionError,
 } from "./history";
-import { sessionOf, VERSION, type SavedBranch, type SavedSession, type SerializedBranch } from "./saved";
+import {
+  sessionOf,
+  VERSION,
+  type SavedBranch,
+  type SavedSession,
+  type SerializedBranch,
+} from "./saved-session";
 import { readJson } from "./saved-text";
 import { twinConfig } from "./twin/twin-config";
 import { registerTwin, twinByHash } from "./twin/twins";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../kernel/time";
 import { Operator } from "../testing/operator";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 
 describe("admission after a kubelet restart", () => {
   const world = new ClusterHarness({ masters: 1, workers: 1, workload: "none" });

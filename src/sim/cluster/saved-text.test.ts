@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { Command } from "./commands";
 import { DEFAULT_CONFIG } from "./config";
 import { readSession } from "./read-session";
-import { writeSession, type SavedSession } from "./saved";
+import { writeSession, type SavedSession } from "./saved-session";
 
 const http = { type: "http", id: "r", request: { method: "POST", path: "/api", body: { a: [1] } } } as const;
 const COMMANDS: readonly Command[] = [

@@ -1,7 +1,7 @@
 /** Parses a saved file's JSON, tolerating the changes that editors, mail and chat make to it. */
 import { err, ok, type Result } from "../../shared/result";
 import { endOfString } from "../../shared/read-json";
-import { jsonErrorOffset } from "./json-fault";
+import { jsonErrorOffset } from "./json-error-offset";
 
 /** In characters. */
 export const MAX_SESSION_TEXT_LENGTH = 48_000_000;

@@ -1,5 +1,5 @@
 /** The keys that sign and verify ServiceAccount tokens. A component reads them once, when it starts. */
-import { Lazy } from "../../shared/late";
+import { Lazy } from "../../shared/lazy";
 import { ok, type Result } from "../../shared/result";
 import type { TokenKeys } from "../api/pki/signed-claims";
 import type { ContainerContext } from "../node/runtime/container-context";

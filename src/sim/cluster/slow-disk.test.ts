@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { SLOW_DISK, VERY_SLOW_DISK } from "../../shared/faults";
 import { SECOND } from "../kernel/time";
 import { PageTerminal } from "../testing/page-terminal";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 import { memberOf } from "./member-of";
 
 function typed({ cluster }: ClusterHarness, line: string): string {

@@ -9,7 +9,7 @@ import type {
 } from "../api/types";
 import { SECOND } from "../kernel/time";
 import { KubectlStation } from "../testing/kubectl";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 
 const CLAIM = { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "5Gi" } } };
 

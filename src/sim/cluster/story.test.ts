@@ -3,7 +3,7 @@ import { compareText } from "../../shared/compare";
 import type { Node, Pod } from "../api/types";
 import { SECOND } from "../kernel/time";
 import { actualReady } from "../testing/actual-ready";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 
 /** Ready pods of the Deployment `web`, as recorded. */
 function webPods(world: ClusterHarness): Pod[] {

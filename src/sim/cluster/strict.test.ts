@@ -3,7 +3,7 @@ import { resources } from "../api/registry";
 import type { ApiList, ApiObject } from "../api/types";
 import { decodeObject } from "../api/schema/decode";
 import { SECOND } from "../kernel/time";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 
 it("every stored object passes strict validation", () => {
   const world = new ClusterHarness({ workers: 2, masters: 1 });

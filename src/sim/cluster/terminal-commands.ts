@@ -1,6 +1,6 @@
 import { resolvePath } from "../../shared/path";
 import { err, ok, type Result } from "../../shared/result";
-import { describeInput } from "../../shared/shown";
+import { describeInput } from "../../shared/describe-input";
 import { FILE_LIMIT } from "../userland/disk-files";
 import type { ShellInput } from "../terminal/terminal";
 import type { Cluster } from "./cluster";

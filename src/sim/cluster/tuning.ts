@@ -1,5 +1,5 @@
 /** Flags that set a control plane component's timers, leader election and controllers. The parser is lazy. */
-import { Lazy } from "../../shared/late";
+import { Lazy } from "../../shared/lazy";
 import type { Result } from "../../shared/result";
 import type { Extras } from "../apiserver/extras/extras";
 import type { ElectionConfig } from "../client/leader-election";

@@ -2,7 +2,7 @@ import type { Network } from "../kernel/network";
 import type { Program } from "../kernel/process";
 import { SECOND } from "../kernel/time";
 import { usersProgram, type TrafficControl, type UsersView } from "../node/traffic/users";
-import { publishedSite } from "./published";
+import { publishedSite } from "./published-site";
 import type { Recorded } from "./recorded";
 
 /** Older request outcomes are ignored. */

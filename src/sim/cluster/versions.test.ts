@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { KUBERNETES_VERSION } from "../api/version";
 import { Operator } from "../testing/operator";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 
 /** The version that a machine is upgraded to. */
 const NEXT = "v1.37.0";

@@ -14,7 +14,7 @@ import type {
   ServiceAccount,
 } from "../api/types";
 import { SECOND } from "../kernel/time";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 import { ControllerManagerView } from "./manager";
 
 const APPS = "/apis/apps/v1/namespaces/default";

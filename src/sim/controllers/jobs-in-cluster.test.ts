@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { CronJob, Job, Pod } from "../api/types";
 import { MINUTE, SECOND } from "../kernel/time";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 
 /** Jobs and CronJobs in a whole cluster: their pods really run, end and fail. */
 const BATCH = "/apis/batch/v1/namespaces/default";

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import type { Pod } from "../api/types";
 import { MINUTE, SECOND } from "../kernel/time";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 
 /** StatefulSets and DaemonSets in a whole cluster: real scheduler, kubelets, network. */
 let world: ClusterHarness;

@@ -19,7 +19,7 @@ import { disruptionController } from "./disruption/disruption";
 import { endpointsController, hasManualEndpoints } from "./endpoints/endpoints";
 import { endpointSliceController } from "./endpoints/endpointslice";
 import { garbageCollector } from "./garbage/garbage-collector";
-import { lazyController } from "./late";
+import { lazyController } from "./lazy";
 import { jobController } from "./job/job-controller";
 import { horizontalPodAutoscalerController } from "./podautoscaler/horizontal";
 import { namespaceController } from "./namespaces/namespace";

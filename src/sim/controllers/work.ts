@@ -2,19 +2,19 @@
  * Lazily loaded sync logic for objects that exist only once a user creates them. The controllers themselves watch
  * from the start.
  */
-import { Lazy } from "../../shared/late";
-import type { CronJobSync } from "./cronjob/turn";
+import { Lazy } from "../../shared/lazy";
+import type { CronJobSync } from "./cronjob/sync";
 import type { releasePod } from "./job/finalizers";
-import type { BudgetSync } from "./disruption/look";
+import type { BudgetSync } from "./disruption/sync";
 import type { rollbackDeployment } from "./deployment/rollback";
-import type { JobSync } from "./job/look";
-import type { isFinished } from "./job/outcome";
+import type { JobSync } from "./job/sync";
+import type { isFinished } from "./job/job-outcome";
 import type { usageOf } from "../api/quota/usage";
 import type { contentConditions } from "./namespaces/namespace-conditions";
 import type { deleteContent } from "./namespaces/namespace-content";
 import type { usedOf } from "./namespaces/quota-usage";
-import type { AutoscalerSync } from "./podautoscaler/look";
-import type { StatefulSetSync } from "./statefulset/look";
+import type { AutoscalerSync } from "./podautoscaler/sync";
+import type { StatefulSetSync } from "./statefulset/sync";
 
 export interface LazyWork {
   readonly AutoscalerLook: typeof AutoscalerSync;

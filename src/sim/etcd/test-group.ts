@@ -3,7 +3,7 @@ import { Kernel } from "../kernel/kernel";
 import type { Host } from "../kernel/host";
 import type { Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
-import { forever, TimedHarness } from "../kernel/test-world";
+import { forever, TimedHarness } from "../kernel/test-network";
 import { MS, SECOND, type Micros } from "../kernel/time";
 import { EtcdClient } from "./client";
 import { MEMBER_CERTIFICATE } from "./client/identity";

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { Channel } from "./channel";
 import type { RpcResult } from "./exchange";
 import { SECOND } from "./time";
-import { forever, serving, createTestNetwork } from "./test-world";
+import { forever, serving, createTestNetwork } from "./test-network";
 
 it("reuses an open connection, and redials after it breaks", () => {
   const { kernel, a, b } = createTestNetwork();

@@ -3,7 +3,7 @@ import { STREAM_END, type Exchange, type RpcResult } from "./connection";
 import type { Host } from "./host";
 import type { Task } from "./task";
 import { MS, SECOND } from "./time";
-import { forever, idle, serving, createTestNetwork } from "./test-world";
+import { forever, idle, serving, createTestNetwork } from "./test-network";
 
 const echo = serving(80, (x) => x.respond({ echo: x.request }));
 

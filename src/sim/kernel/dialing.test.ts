@@ -3,7 +3,7 @@ import type { RpcResult } from "./exchange";
 import type { Host, PacketRules } from "./host";
 import type { Process } from "./process";
 import { MS, SECOND } from "./time";
-import { forever, idle, serving, createTestNetwork } from "./test-world";
+import { forever, idle, serving, createTestNetwork } from "./test-network";
 
 const POD = "10.244.3.9";
 const SERVICE = "10.96.0.1";

@@ -1,5 +1,5 @@
 /** Disk space accounting. It starts only when usage is queried or a large file is written. */
-import { Lazy } from "../../shared/late";
+import { Lazy } from "../../shared/lazy";
 import { isRecord } from "../../shared/record";
 import type { Disk } from "./disk";
 import type { Host } from "./host";

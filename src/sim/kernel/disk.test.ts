@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "./time";
-import { idle, createTestNetwork } from "./test-world";
+import { idle, createTestNetwork } from "./test-network";
 
 describe("disk", () => {
   it("keeps unsynced data through a process crash", () => {

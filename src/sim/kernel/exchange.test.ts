@@ -3,7 +3,7 @@ import type { Connection } from "./connection";
 import { STREAM_END, type Exchange } from "./exchange";
 import type { Process } from "./process";
 import { MS, SECOND } from "./time";
-import { idle, serving, createTestNetwork } from "./test-world";
+import { idle, serving, createTestNetwork } from "./test-network";
 
 /** Starts a server that leaves responses to the test, and opens a connection to it. */
 function setup() {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { freezeHost, freezeProcess } from "./freeze";
-import { forever, idle, serving, createTestNetwork } from "./test-world";
+import { forever, idle, serving, createTestNetwork } from "./test-network";
 import { SECOND } from "./time";
 
 function served() {

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { Kernel } from "./kernel";
 import type { Process } from "./process";
 import { SECOND } from "./time";
-import { forever, idle, serving, createTestNetwork } from "./test-world";
+import { forever, idle, serving, createTestNetwork } from "./test-network";
 
 function machine(bootTime = 5 * SECOND) {
   const kernel = new Kernel({ seed: 1 });

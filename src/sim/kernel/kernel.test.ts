@@ -4,7 +4,7 @@ import { Future } from "./future";
 import { Kernel } from "./kernel";
 import { Mailbox, type Task } from "./task";
 import { SECOND } from "./time";
-import { forever, idle, serving, createTestNetwork } from "./test-world";
+import { forever, idle, serving, createTestNetwork } from "./test-network";
 
 describe("kernel: events", () => {
   it("runs events in order, then advances the clock to the limit", () => {

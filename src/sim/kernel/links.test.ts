@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { Links } from "./links";
 import { Rng } from "./rng";
-import { createTestNetwork } from "./test-world";
+import { createTestNetwork } from "./test-network";
 
 describe("links", () => {
   it("add both ends' latencies plus up to 25% jitter, and almost none within a host", () => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "./time";
 import type { Host } from "./host";
 import type { Process } from "./process";
-import { addHost, forever, idle, serving, createTestNetwork } from "./test-world";
+import { addHost, forever, idle, serving, createTestNetwork } from "./test-network";
 
 function receiver(host: Host, port: number, ip: string = host.ip) {
   const got: unknown[] = [];

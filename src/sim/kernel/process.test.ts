@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { ExitStatus, Process } from "./process";
 import type { Task } from "./task";
 import { SECOND } from "./time";
-import { forever, idle, serving, createTestNetwork } from "./test-world";
+import { forever, idle, serving, createTestNetwork } from "./test-network";
 
 function exits(p: Process): ExitStatus[] {
   const seen: ExitStatus[] = [];

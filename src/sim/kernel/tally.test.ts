@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { seededHash } from "./scatter";
+import { seededHash } from "./seeded-hash";
 import { Tally } from "./tally";
 
 it("counts each name separately", () => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { Future } from "./future";
 import { Mailbox, race, Signal, sleep, TIMED_OUT, within, type Task } from "./task";
 import { MS, SECOND } from "./time";
-import { idle, createTestNetwork } from "./test-world";
+import { idle, createTestNetwork } from "./test-network";
 
 /** Runs a task in a fresh kernel, and returns its notes with timestamps. */
 function notes(body: (note: (what: unknown) => void, w: ReturnType<typeof setup>) => Task): unknown[] {

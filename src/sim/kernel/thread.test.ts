@@ -3,7 +3,7 @@ import { Future } from "./future";
 import type { Task } from "./task";
 import type { Thread } from "./thread";
 import { SECOND } from "./time";
-import { idle, createTestNetwork } from "./test-world";
+import { idle, createTestNetwork } from "./test-network";
 
 function setup() {
   const w = createTestNetwork();

@@ -1,4 +1,4 @@
-import { seededHash } from "../kernel/scatter";
+import { seededHash } from "../kernel/seeded-hash";
 import { feasibleNodesToFind } from "./config";
 import type { Diagnosis, RejectedNode } from "./diagnosis";
 import { Rejection } from "./framework/plugin";

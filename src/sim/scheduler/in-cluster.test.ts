@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { ApiList, Event, Node, Pod, Service } from "../api/types";
 import { SECOND } from "../kernel/time";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 import type { Decision } from "./decision";
 
 /** The whole cluster: what scheduler, controllers and cloud do together with a real API server and real kubelets. */

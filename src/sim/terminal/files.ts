@@ -1,7 +1,7 @@
 /** Files present on every machine for administrators to inspect. The simulation ignores their content. */
 import type { Host } from "../kernel/host";
 import { ProgramFile, type Folders } from "../userland/files";
-import { Lazy } from "../../shared/late";
+import { Lazy } from "../../shared/lazy";
 
 /** The text of one, on a machine; `api`: where its API server is. */
 export const machineFile = new Lazy<(path: string, host: Host, api: string) => string>(

@@ -1,5 +1,5 @@
 /** Static analysis and completion of command lines. */
-import { Lazy } from "../../shared/late";
+import { Lazy } from "../../shared/lazy";
 import type * as completion from "./completion";
 import type * as reading from "./read-only";
 

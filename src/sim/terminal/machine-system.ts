@@ -1,4 +1,4 @@
-import { Lazy } from "../../shared/late";
+import { Lazy } from "../../shared/lazy";
 import { baseName } from "../../shared/path";
 import type { Host } from "../kernel/host";
 import type { Process, Program } from "../kernel/process";

@@ -2,7 +2,7 @@
  * sshd, for logging in to machines from the workstation. Each session is one bash process. Output is streamed, and
  * input is requested only when a program reads it, so the client's terminal knows when input is awaited.
  */
-import { Lazy } from "../../shared/late";
+import { Lazy } from "../../shared/lazy";
 import { PORTS } from "../api/ports";
 import type { Destination } from "../api/requests/socks";
 import type { Exchange } from "../kernel/connection";

@@ -1,5 +1,5 @@
 import type { Host } from "../kernel/host";
-import { addHost } from "../kernel/test-world";
+import { addHost } from "../kernel/test-network";
 import { Kernel, type OnFault } from "../kernel/kernel";
 import { SECOND } from "../kernel/time";
 import type { ObjectRef } from "../userland/io";

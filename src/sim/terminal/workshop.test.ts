@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { Operator } from "../testing/operator";
-import { ClusterHarness } from "../testing/world";
+import { ClusterHarness } from "../testing/cluster-harness";
 
 describe("what exercises call now and then", () => {
   const operator = new Operator(new ClusterHarness({ masters: 1, workers: 1 }));

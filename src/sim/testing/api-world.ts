@@ -14,7 +14,7 @@ import type { Host } from "../kernel/host";
 import { Kernel, type OnFault } from "../kernel/kernel";
 import type { Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
-import { forever, TimedHarness } from "../kernel/test-world";
+import { forever, TimedHarness } from "../kernel/test-network";
 import { MS, SECOND } from "../kernel/time";
 
 export const ADMIN: ClientCertificate = { commonName: "kubernetes-admin", organizations: ["system:masters"] };

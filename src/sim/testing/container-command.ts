@@ -3,7 +3,7 @@ import type { Kernel } from "../kernel/kernel";
 import type { Process } from "../kernel/process";
 import { Future } from "../kernel/future";
 import { SECOND } from "../kernel/time";
-import { idle, createTestNetwork } from "../kernel/test-world";
+import { idle, createTestNetwork } from "../kernel/test-network";
 import type { ContainerContext } from "../node/runtime/container-context";
 import { containerFiles } from "../node/runtime/files/container-files";
 import { emptyPipe, filled } from "../userland/pipe";

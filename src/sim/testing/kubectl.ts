@@ -8,7 +8,7 @@ import { SECOND } from "../kernel/time";
 import { download } from "../userland/download";
 import type { ObjectRef, ProgramIo } from "../userland/io";
 import type { Names } from "../userland/resolver";
-import type { ClusterHarness } from "./world";
+import type { ClusterHarness } from "./cluster-harness";
 
 /** What a run of kubectl printed and how it ended. */
 export interface KubectlRun {

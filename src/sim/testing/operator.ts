@@ -1,6 +1,6 @@
 import { SECOND } from "../kernel/time";
 import { PageTerminal, type TypedLine } from "./page-terminal";
-import type { ClusterHarness } from "./world";
+import type { ClusterHarness } from "./cluster-harness";
 
 /** Test driver that types commands into the page's terminal and reads their output. */
 export class Operator {

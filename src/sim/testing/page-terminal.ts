@@ -2,7 +2,7 @@ import type { Cluster } from "../cluster/cluster";
 import type { ClusterConfig } from "../cluster/commands";
 import { SECOND } from "../kernel/time";
 import type { ShellInput } from "../terminal/terminal";
-import { ClusterHarness } from "./world";
+import { ClusterHarness } from "./cluster-harness";
 
 /** Columns of the terminal. */
 const WIDTH = 160;

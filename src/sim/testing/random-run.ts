@@ -1,9 +1,9 @@
 import { Cluster } from "../cluster/cluster";
 import { Rng } from "../kernel/rng";
 import { SECOND } from "../kernel/time";
-import { performRandomAction } from "./swarm/deeds";
-import { RecordedRun } from "./told-run";
-import { ClusterHarness } from "./world";
+import { performRandomAction } from "./swarm/actions";
+import { RecordedRun } from "./recorded-run";
+import { ClusterHarness } from "./cluster-harness";
 
 const ACTION_COUNT = 10;
 

@@ -4,7 +4,7 @@ import { milliValue } from "../api/notation/quantity";
 import { Invariants } from "./invariants/invariants";
 import { Rng } from "../kernel/rng";
 import { MS, SECOND } from "../kernel/time";
-import { ClusterHarness } from "./world";
+import { ClusterHarness } from "./cluster-harness";
 
 const PODS = "/api/v1/namespaces/default/pods";
 const STRATEGIC = { "content-type": "application/strategic-merge-patch+json" };

@@ -1,7 +1,7 @@
 import { makeContext, type ContextOptions, type ControllerContext } from "../controllers/framework/context";
 import type { Controller } from "../controllers/table";
 import { namespaces } from "../api/kinds/namespace";
-import { forever } from "../kernel/test-world";
+import { forever } from "../kernel/test-network";
 import { FakeKubelet } from "./fake-kubelet";
 import { fakeWorld } from "./fake-world";
 

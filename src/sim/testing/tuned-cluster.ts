@@ -1,6 +1,6 @@
 import { SECOND } from "../kernel/time";
 import { PageTerminal } from "./page-terminal";
-import { ClusterHarness } from "./world";
+import { ClusterHarness } from "./cluster-harness";
 
 /** A small cluster whose components are reconfigured through the terminal, as a user would do it. */
 export class TunedCluster {

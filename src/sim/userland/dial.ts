@@ -2,7 +2,7 @@ import type { Connection } from "../kernel/connection";
 import type { Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import { SECOND, type Micros } from "../kernel/time";
-import { reachOutside } from "../sites/far";
+import { reachOutside } from "../sites/external-network";
 
 /** The kernel's upper limit on a connection attempt (Linux, `tcp_syn_retries` 6). */
 export const CONNECT_TIMEOUT: Micros = 127 * SECOND;

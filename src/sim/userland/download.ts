@@ -3,7 +3,7 @@ import type { Task } from "../kernel/task";
 import { SECOND } from "../kernel/time";
 import { fetchUrl, hintFor, nextUrl, parseUrl } from "./http";
 import { statusLine } from "../api/requests/status-line";
-import { goFailure } from "./http-words";
+import { goFailure } from "./http-errors";
 import type { Download } from "./io";
 import type { Names } from "./resolver";
 

@@ -2,10 +2,10 @@ import { describe, expect, it } from "vitest";
 import { makeAuthority } from "../api/pki/authorities";
 import type { ApiRequest } from "../api/requests/http";
 import { SECOND } from "../kernel/time";
-import { idle, serving, createTestNetwork } from "../kernel/test-world";
+import { idle, serving, createTestNetwork } from "../kernel/test-network";
 import type { DnsQuery } from "../wire/dns";
 import { fetchUrl, parseUrl, type HttpOptions, type HttpOutcome, type HttpRequest, type Url } from "./http";
-import { curlFailure, wgetFailure } from "./http-words";
+import { curlFailure, wgetFailure } from "./http-errors";
 import { candidates } from "./resolver";
 
 describe("names and addresses", () => {

@@ -16,7 +16,7 @@ import { STREAM_END, type Connection, type Exchange, type TransportError } from 
 import type { Process } from "../kernel/process";
 import { TIMED_OUT, within, type Task } from "../kernel/task";
 import type { Micros } from "../kernel/time";
-import { reachOutside } from "../sites/far";
+import { reachOutside } from "../sites/external-network";
 import { resolve, type NameFailure, type Names } from "./resolver";
 import { CONNECT_TIMEOUT } from "./dial";
 import { world } from "../world";

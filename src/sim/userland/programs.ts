@@ -1,5 +1,5 @@
 /** The shell and programs for machines and containers, shared by all clusters. */
-import { Lazy } from "../../shared/late";
+import { Lazy } from "../../shared/lazy";
 import type { Result } from "../../shared/result";
 import type { Interpreter } from "./interpreter";
 import type { ShellProgram } from "./shell-io";

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { TestTerminal } from "../terminal/test-terminal";
-import { transcriptRows, parseTranscripts, type Transcript } from "../testing/answers";
+import { transcriptRows, parseTranscripts, type Transcript } from "../testing/transcripts";
 
 const DATA = new URL("testdata/", import.meta.url);
 const HOME = "/home/learner";

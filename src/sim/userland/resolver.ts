@@ -3,7 +3,7 @@ import { err, ok, type Result } from "../../shared/result";
 import type { Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import { SECOND, type Micros } from "../kernel/time";
-import { queryNameServer } from "../sites/far";
+import { queryNameServer } from "../sites/external-network";
 import { outsideAddress, RESOLVER } from "../sites/sites";
 import type { DnsAnswer, DnsQuery } from "../wire/dns";
 import type { Files } from "./files";

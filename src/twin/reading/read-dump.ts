@@ -1,5 +1,5 @@
 /** Reads a cluster dump in any supported format. */
-import { isUseful, kindOfPath } from "./choose";
+import { isUseful, kindOfPath } from "./file-filter";
 import { documentsOf } from "./documents";
 import { ObjectCollector, type DumpObject } from "./objects";
 import { problemOf, type ReadProblem } from "./problem";

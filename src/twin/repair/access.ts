@@ -2,9 +2,9 @@
 import { clusterRoleBindings } from "../../sim/api/kinds/cluster-role-binding";
 import { pods } from "../../sim/api/kinds/pod";
 import { roleBindings } from "../../sim/api/kinds/role-binding";
-import { titleOf, type Repair } from "./cluster";
+import { titleOf, type Repair } from "./twin-draft";
 import { isModelled } from "./models";
-import { normalizeSynthetic } from "./served";
+import { normalizeSynthetic } from "./normalize";
 
 const BINDING_NAME = "accounts-of-the-dump";
 

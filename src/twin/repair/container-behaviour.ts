@@ -5,9 +5,9 @@ import { pods } from "../../sim/api/kinds/pod";
 import { milliValue, value } from "../../sim/api/notation/quantity";
 import { controllerOf, isPodReady } from "../../sim/api/objects/meta";
 import type { Container, ContainerStatus, Pod } from "../../sim/api/types";
-import type { TwinDraft } from "./cluster";
+import type { TwinDraft } from "./twin-draft";
 import { isModelled } from "./models";
-import { readsMissingConfig } from "./named";
+import { readsMissingConfig } from "./missing-references";
 import { imageOf } from "../../sim/node/runtime/image-catalog";
 
 const IMAGE_ERRORS = new Set(["ImagePullBackOff", "ErrImagePull", "ErrImageNeverPull", "InvalidImageName"]);

@@ -5,7 +5,7 @@ import { namespaces } from "../../sim/api/kinds/namespace";
 import { resourceQuotas } from "../../sim/api/kinds/resource-quota";
 import type { ResourceDefinition } from "../../sim/api/resource";
 import type { StoredObject } from "../../sim/api/types";
-import { titleOf, type TwinDraft, type Repair, type DraftObject } from "./cluster";
+import { titleOf, type TwinDraft, type Repair, type DraftObject } from "./twin-draft";
 
 /** The built-in roles and bindings that components need. */
 const COMPONENT_RBAC =

@@ -4,8 +4,8 @@ import { nodes } from "../../sim/api/kinds/node";
 import { pods } from "../../sim/api/kinds/pod";
 import { value } from "../../sim/api/notation/quantity";
 import type { Labels, Node } from "../../sim/api/types";
-import type { TwinDraft, Repair } from "./cluster";
-import { isApiServerPod } from "./made-nodes";
+import type { TwinDraft, Repair } from "./twin-draft";
+import { isApiServerPod } from "./synthetic-nodes";
 
 /** The configuration's limit. Cluster simulators report a million. */
 const MAX_PODS = 1000;

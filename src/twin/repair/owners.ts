@@ -12,9 +12,9 @@ import { findKind } from "../../sim/api/registry";
 import { POD_TEMPLATE_HASH, withoutHash } from "../../sim/api/objects/pod-template";
 import type { Labels, OwnerReference, Pod, ReplicaSet, StoredObject } from "../../sim/api/types";
 import { findMigratableKind } from "../../sim/api/renewal/kinds";
-import { syntheticUid, titleOf, type Repair } from "./cluster";
+import { syntheticUid, titleOf, type Repair } from "./twin-draft";
 import { inferOwner } from "./owner-drafts";
-import { normalizeSynthetic } from "./served";
+import { normalizeSynthetic } from "./normalize";
 
 /** Rebuilds the direct owners of pods: ReplicaSets, StatefulSets, DaemonSets and Jobs. */
 export const rebuildOwners: Repair = (cluster) => {

@@ -6,7 +6,7 @@ import { qosClass } from "../../sim/api/objects/qos";
 import { pods } from "../../sim/api/kinds/pod";
 import type { Container, Pod, PodSpec, Volume } from "../../sim/api/types";
 import { containersOf, templateOf, withTemplate } from "./templates";
-import type { Repair } from "./cluster";
+import type { Repair } from "./twin-draft";
 
 /**
  * No container exists at power-on, so pods that may not restart would count as failed. The phase is kept, because

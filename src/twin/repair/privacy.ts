@@ -11,7 +11,7 @@ import type { Shape, StructShape } from "../../sim/api/schema/shape";
 import { shapeOf } from "../../sim/api/schema/shapes";
 import type { ConfigMap, Container, ControllerRevision, StoredObject } from "../../sim/api/types";
 import { isKeptAnnotation, KEPT_FIELDS, NGINX_ANNOTATION_PREFIX } from "./allowlist";
-import { titleOf, type TwinDraft, type Repair, type DraftObject } from "./cluster";
+import { titleOf, type TwinDraft, type Repair, type DraftObject } from "./twin-draft";
 import { isModelled } from "./models";
 import {
   configKeyUsesOf,
@@ -22,7 +22,7 @@ import {
   CONTAINER_INPUT_FIELDS,
 } from "./redact-container";
 import type { Redactor } from "./redactor";
-import { renormalize } from "./served";
+import { renormalize } from "./normalize";
 import { containersOf, templateOf, withTemplate } from "./templates";
 
 type Fields = Readonly<Record<string, unknown>>;

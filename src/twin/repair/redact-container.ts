@@ -3,7 +3,7 @@ import { configMaps } from "../../sim/api/kinds/config-map";
 import { ingressClasses } from "../../sim/api/kinds/ingress-class";
 import { services } from "../../sim/api/kinds/service";
 import type { ConfigMap, Container, PodSpec, Probe } from "../../sim/api/types";
-import type { TwinDraft } from "./cluster";
+import type { TwinDraft } from "./twin-draft";
 import { isSetting, Redactor, wordsIn, type Redacted } from "./redactor";
 import { containersOf, templateOf } from "./templates";
 

@@ -3,7 +3,7 @@ import { parseImageReference } from "../../shared/image-reference";
 import { pods } from "../../sim/api/kinds/pod";
 import { isPodReady } from "../../sim/api/objects/meta";
 import type { Container } from "../../sim/api/types";
-import { titleOf, type Repair } from "./cluster";
+import { titleOf, type Repair } from "./twin-draft";
 import { containersOf, templateOf, withTemplate } from "./templates";
 
 /** An image that was running had a valid name, so build one from the remaining words. */

@@ -4,7 +4,7 @@ import type { Twin, TwinObject } from "../../shared/twin";
 import { isRecord } from "../../shared/record";
 import { readSession } from "../../sim/cluster/read-session";
 import { decodeObject } from "../../sim/api/schema/decode";
-import { syntheticClusterDump } from "../made-up";
+import { syntheticClusterDump } from "../synthetic-dump";
 import { readTwin } from "../read-twin";
 
 type Fields = Record<string, unknown>;

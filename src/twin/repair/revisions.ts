@@ -11,9 +11,9 @@ import { controllerOf, controllerRef } from "../../sim/api/objects/meta";
 import { dataOf, templateOf } from "../../sim/api/objects/revision-data";
 import type { ResourceDefinition } from "../../sim/api/resource";
 import type { ControllerRevision, DaemonSet, Pod, PodTemplateSpec, StatefulSet } from "../../sim/api/types";
-import { titleOf, type Repair } from "./cluster";
+import { titleOf, type Repair } from "./twin-draft";
 import { inferOwner } from "./owner-drafts";
-import { renormalize, normalizeSynthetic } from "./served";
+import { renormalize, normalizeSynthetic } from "./normalize";
 
 /** The label of pods, and of the revisions of DaemonSets. */
 const REVISION = "controller-revision-hash";

@@ -1,6 +1,6 @@
 /** Accessors for pod templates, so that pod repairs also apply to workloads. */
 import type { Container, PodSpec, PodTemplateSpec, StoredObject } from "../../sim/api/types";
-import type { DraftObject } from "./cluster";
+import type { DraftObject } from "./twin-draft";
 
 interface Templated {
   readonly template?: PodTemplateSpec;

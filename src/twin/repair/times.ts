@@ -4,7 +4,7 @@ import { nodes } from "../../sim/api/kinds/node";
 import { pods } from "../../sim/api/kinds/pod";
 import { formatMicroTime, formatTime, parseTime } from "../../sim/api/notation/time";
 import type { StoredObject } from "../../sim/api/types";
-import type { TwinDraft, Repair } from "./cluster";
+import type { TwinDraft, Repair } from "./twin-draft";
 
 const TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)$/;
 

@@ -7,7 +7,7 @@ import { DISK_DRIVER, DISKS_PER_MACHINE } from "../../sim/api/kinds/storage-clas
 import { isDeleting, isPodTerminal } from "../../sim/api/objects/meta";
 import { claimNameOf } from "../../sim/api/objects/pod-claims";
 import type { PersistentVolume, PersistentVolumeClaim } from "../../sim/api/types";
-import { syntheticUid, type TwinDraft, type Repair, type DraftObject } from "./cluster";
+import { syntheticUid, type TwinDraft, type Repair, type DraftObject } from "./twin-draft";
 import { zoneOf } from "./nodes";
 import { diskOf, folderOf, zonesOf } from "./volumes";
 

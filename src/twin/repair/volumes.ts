@@ -7,8 +7,8 @@ import { controllerRef } from "../../sim/api/objects/meta";
 import { claimNameOf } from "../../sim/api/objects/pod-claims";
 import { NO_PROVISIONER } from "../../sim/api/objects/volume-binding";
 import type { PersistentVolume, PersistentVolumeClaim, StoredObject, Volume } from "../../sim/api/types";
-import { syntheticUid, titleOf, type Repair } from "./cluster";
-import { normalizeSynthetic } from "./served";
+import { syntheticUid, titleOf, type Repair } from "./twin-draft";
+import { normalizeSynthetic } from "./normalize";
 import { containersOf, templateOf, withTemplate } from "./templates";
 
 const ZONE = "topology.kubernetes.io/zone";

@@ -4,7 +4,7 @@ import { parseDrainError, drainCommandLine } from "../../shared/kubectl-drain";
 import { text } from "../i18n/text";
 import { noteKubectl } from "../store/kubectl-log";
 import { send } from "../store/session";
-import { onTerminalEvent } from "../store/terminal-news";
+import { onTerminalEvent } from "../store/terminal-events";
 import { toast } from "../store/ui-store";
 import { attempt } from "./requests";
 import { without } from "./without";

@@ -7,7 +7,7 @@ import { playbackOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
 import { leaveInside } from "../store/inside";
 import { send } from "../store/session";
-import { goBack, lookAtNextCaption, toggleRecordingPlayback } from "../store/time-travel";
+import { goBack, lookAtNextCaption, toggleRecordingPlayback } from "../store/time-navigation";
 import { browse, recentre, setSingleKeys, setTheme, toast, useUi } from "../store/ui-store";
 import type { DockTab } from "../store/ui-store";
 import { followItAction } from "./inside-actions";

@@ -5,7 +5,7 @@ import { text } from "../i18n/text";
 import { currentScene, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 import { followAction, lookInside } from "../store/inside";
-import { returnToPresent } from "../store/time-travel";
+import { returnToPresent } from "../store/time-navigation";
 import { useUi } from "../store/ui-store";
 import type { Action } from "./types";
 

@@ -3,7 +3,7 @@ import type { Scene } from "../../worker/protocol/protocol";
 import { text } from "../i18n/text";
 import { noteKubectl } from "../store/kubectl-log";
 import { send } from "../store/session";
-import { onTerminalEvent } from "../store/terminal-news";
+import { onTerminalEvent } from "../store/terminal-events";
 import { toast } from "../store/ui-store";
 import { attempt } from "./requests";
 import type { Action, ActionContext } from "./types";

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import { useUi } from "../store/ui-store";
-import type { MutableScene } from "../store/fold";
+import type { MutableScene } from "../store/indexed-scene";
 import { generalKeys, keyOf, actionForKey, presentingKeys, pressKey, menuActionForKey } from "./keys";
 import { press, pressOf } from "./key-presses";
 import { actionsFor, allActions, isEnabled } from "./registry";

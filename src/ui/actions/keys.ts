@@ -8,7 +8,7 @@ import { listsOf, useCluster } from "../store/cluster-store";
 import { hasSteps, useInside } from "../store/inside";
 import { select, useUi } from "../store/ui-store";
 import { focusEntity } from "../store/entity-mark";
-import { performByKey } from "./ask-first";
+import { performByKey } from "./confirmation";
 import { globalActions, terminalAction } from "./global-actions";
 import { insideKeyActions, presentActions, stepKeyActions } from "./present";
 import { scaleDownAction, scaleUpAction } from "./pod-actions";

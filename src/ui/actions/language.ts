@@ -3,7 +3,7 @@ import { create } from "zustand";
 import { activateLanguage, text } from "../i18n/text";
 import type { Language } from "../i18n/text";
 import { setAddress } from "../store/address";
-import { loadPreference, savePreference } from "../store/remembered";
+import { loadPreference, savePreference } from "../store/preferences";
 import { attempt } from "./requests";
 
 /** Native language names. */

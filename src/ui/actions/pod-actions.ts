@@ -7,7 +7,7 @@ import { useUi } from "../store/ui-store";
 import { bindAction } from "./binding";
 import { imageChoices } from "./images";
 import { lookInsideAction } from "./inside-actions";
-import { namespaceFlag, objectArgs } from "./kubectl-words";
+import { namespaceFlag, objectArgs } from "./kubectl-args";
 import { prompt } from "./prompt";
 import { requestOrToast, attempt, deletePodRequest, isScalable, setImage } from "./requests";
 import { canScaleTo, scaleBy, scaleTo, scaleCommand, targetReplicasOf } from "./scaling";

@@ -2,7 +2,7 @@
 import { text } from "../i18n/text";
 import { runLessonAction } from "../store/board";
 import { stepInside, useInside } from "../store/inside";
-import { nextBeat, previousBeat } from "../store/time-travel";
+import { nextBeat, previousBeat } from "../store/time-navigation";
 import { useUi } from "../store/ui-store";
 import { closeAction, togglePlay } from "./global-actions";
 import type { Action } from "./types";

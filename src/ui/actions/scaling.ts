@@ -4,7 +4,7 @@ import type { WorkloadView } from "../../worker/protocol/protocol";
 import { text } from "../i18n/text";
 import { noteKubectl } from "../store/kubectl-log";
 import { toast } from "../store/ui-store";
-import { namespaceFlag } from "./kubectl-words";
+import { namespaceFlag } from "./kubectl-args";
 import { requestOrToast, scaleRequest } from "./requests";
 import { without } from "./without";
 

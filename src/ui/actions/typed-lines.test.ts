@@ -3,9 +3,9 @@ import { beforeEach, describe, expect, it, vi } from "vitest";
 import type { Scene } from "../../worker/protocol/protocol";
 import { useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
-import { fromSnapshot } from "../store/fold";
+import { fromSnapshot } from "../store/indexed-scene";
 import { useUi } from "../store/ui-store";
-import { resolveConfirmation, useConfirmation } from "./ask-first";
+import { resolveConfirmation, useConfirmation } from "./confirmation";
 import { terminalAction } from "./global-actions";
 import { pressKey } from "./keys";
 import { pressOf } from "./key-presses";
@@ -26,7 +26,7 @@ vi.mock("../store/session", () => {
     send: ({ t }: { t: string }) => note(t),
   };
 });
-vi.mock("../store/time-travel", () => {
+vi.mock("../store/time-navigation", () => {
   const note = (what: string) => () => {
     done.push(what);
     return Promise.resolve();

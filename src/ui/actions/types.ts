@@ -1,6 +1,6 @@
 /** An action: one row of the registry from which menus, toolbar, palette, keys and help are made. */
 import type { Entity } from "../store/entity-mark";
-import type { MutableScene } from "../store/fold";
+import type { MutableScene } from "../store/indexed-scene";
 
 /** The state available to an action. */
 export interface ActionContext {

@@ -4,13 +4,13 @@ import type { Question } from "../../futures/questions";
 import { ROLLOUT_KINDS } from "../../shared/kubectl-rollout";
 import { text } from "../i18n/text";
 import { followsClass } from "../store/classes";
-import type { BreakQuestion } from "../store/futures";
+import type { BreakQuestion } from "../store/scenarios";
 import { useUi } from "../store/ui-store";
 import { hostOf } from "./host-actions";
 import { attempt } from "./requests";
 import type { Action, ActionContext } from "./types";
 
-const load = () => import("../store/futures");
+const load = () => import("../store/scenarios");
 
 export const openWhatIf = (subject: Question | Knob, workload?: string): void =>
   attempt(

@@ -1,8 +1,8 @@
 /** The page layout: top and bottom bars, the stage, and overlays. */
 import { lazy, useEffect } from "react";
 import type { ReactNode } from "react";
-import { Staggered } from "../components/in-turn";
-import { LazyBoundary } from "../components/part";
+import { Staggered } from "../components/staggered";
+import { LazyBoundary } from "../components/lazy-boundary";
 import { useMedia } from "../hooks/use-media";
 import { useStateAbove } from "../stage/use-state-above";
 import { clockText, text } from "../i18n/text";
@@ -12,24 +12,24 @@ import type { ClusterState } from "../store/cluster-store";
 import { leaveInside, useInside } from "../store/inside";
 import { embedded, toast, useUi } from "../store/ui-store";
 import { useViewState } from "../store/view";
-import { FloatingActions } from "../stage/doings";
-import { PhoneStage } from "../stage/pocket";
+import { FloatingActions } from "../stage/floating-actions";
+import { PhoneStage } from "../stage/phone-stage";
 import { SideBelow } from "../stage/side";
 import { Caption } from "../story/caption";
 import { Offers } from "../story/offers";
 import { PastNote } from "../timeline/past-note";
 import { TransportBar } from "../timeline/transport-bar";
-import { installBackNavigation } from "./back-closes";
+import { installBackNavigation } from "./back-navigation";
 import { ConnectMark, ConnectNote } from "./connect-menu";
 import { ContextMenu } from "./context-menu";
 import { CrashScreen } from "./crash-screen";
 import { Dock } from "./dock";
-import { ConfirmShortcut } from "./harm-question";
+import { ConfirmShortcut } from "./confirm-shortcut";
 import { Health } from "./health";
 import { PresentLayer } from "./present-layer";
-import { onPartError } from "./part-missing";
-import { PromptField } from "./question";
-import { UnresponsiveNote } from "./silence-note";
+import { onPartError } from "./part-error";
+import { PromptField } from "./prompt-field";
+import { UnresponsiveNote } from "./unresponsive-note";
 import { Starting } from "./starting";
 import { Toasts } from "./toasts";
 import { TopBar } from "./top-bar";
@@ -63,11 +63,11 @@ const ClassButtons = lazy(async () => {
   beginLeading();
   return { default: ClassButtons };
 });
-const KeepDialog = lazy(() => import("../keep/keep-dialog").then((m) => ({ default: m.ShareDialog })));
+const KeepDialog = lazy(() => import("../keep/share-dialog").then((m) => ({ default: m.ShareDialog })));
 const ReadingNote = lazy(() =>
-  import("../keep/reading-note").then((m) => ({ default: m.DumpImportProgress })),
+  import("../keep/import-progress").then((m) => ({ default: m.DumpImportProgress })),
 );
-const KeptOffer = lazy(() => import("../keep/kept-offer").then((m) => ({ default: m.RestorePrompt })));
+const KeptOffer = lazy(() => import("../keep/restore-prompt").then((m) => ({ default: m.RestorePrompt })));
 const LessonSearch = lazy(() =>
   import("../lessons/lesson-search").then((m) => ({ default: m.LessonSearch })),
 );

@@ -10,13 +10,13 @@ import type {
   Pace,
   StepKind,
 } from "../../worker/protocol/protocol";
-import { whenAllMounted } from "../components/in-turn";
+import { whenAllMounted } from "../components/staggered";
 import { hasSession } from "../store/address";
 import { currentScene, useCluster } from "../store/cluster-store";
 import { requestApi, run, send } from "../store/session";
-import { goBack, lookAtTime } from "../store/time-travel";
-import { toPublicBranches, toPublicScene } from "./spoken";
-import type { PublicBranches, PublicScene } from "./spoken";
+import { goBack, lookAtTime } from "../store/time-navigation";
+import { toPublicBranches, toPublicScene } from "./public-scene";
+import type { PublicBranches, PublicScene } from "./public-scene";
 
 export interface RunUntilOptions {
   /** Timeout in virtual microseconds; default one hour. */
@@ -157,7 +157,7 @@ async function linkOpened(): Promise<void> {
   await stageReady;
   if (!hasSession(location.hash)) return;
   // The page reports a bad link itself, and keeps the initial cluster.
-  await import("../keep/begin").then(({ openInitialUrl }) => openInitialUrl()).catch(() => undefined);
+  await import("../keep/startup").then(({ openInitialUrl }) => openInitialUrl()).catch(() => undefined);
 }
 
 const ready = linkOpened();

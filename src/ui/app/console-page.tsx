@@ -1,7 +1,7 @@
 /** The teacher's console page. Its cluster mirrors the stage's. */
 import type { ReactNode } from "react";
 import { Console } from "../console/console";
-import { connectConsole } from "../console/desk";
+import { connectConsole } from "../console/console-store";
 import { Stage } from "../stage/stage";
 import { Caption } from "../story/caption";
 import { Toasts } from "./toasts";

@@ -2,7 +2,7 @@
 import { DropdownMenu } from "radix-ui";
 import { Fragment } from "react";
 import type { KeyboardEvent, ReactNode } from "react";
-import { performByKey } from "../actions/ask-first";
+import { performByKey } from "../actions/confirmation";
 import { menuRows } from "../actions/host-actions";
 import { keyOf, menuActionForKey } from "../actions/keys";
 import { nameOf } from "../actions/names";

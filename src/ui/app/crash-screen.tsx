@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { text } from "../i18n/text";
 import { useCluster } from "../store/cluster-store";
-import { RecoveryButtons } from "./ways-back";
+import { RecoveryButtons } from "./recovery-buttons";
 
 export function CrashScreen(): ReactNode {
   const fatal = useCluster((state) => state.fatal);

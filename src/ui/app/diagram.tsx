@@ -2,7 +2,7 @@
 import { lazy, useEffect } from "react";
 import type { ReactNode } from "react";
 import { pathOfView } from "../../shared/views";
-import { LazyBoundary } from "../components/part";
+import { LazyBoundary } from "../components/lazy-boundary";
 import { text } from "../i18n/text";
 import { entityHandlers } from "../stage/entity";
 import { useHoverHighlight } from "../stage/use-pointed";
@@ -11,7 +11,7 @@ import { useUi } from "../store/ui-store";
 import { useViewState } from "../store/view";
 import { Caption } from "../story/caption";
 import { Offers } from "../story/offers";
-import { onPartError } from "./part-missing";
+import { onPartError } from "./part-error";
 import "./diagram.css";
 
 const Objects = lazy(() => import("../stage/objects/objects").then((m) => ({ default: m.Objects })));

@@ -3,7 +3,7 @@ import { lazy, useLayoutEffect, useRef, useState } from "react";
 import type { CSSProperties, KeyboardEvent, ReactNode } from "react";
 import { ChevronsDown, ChevronsUp, Ear, Globe, X } from "lucide-react";
 import { Button } from "../components/button";
-import { LazyBoundary } from "../components/part";
+import { LazyBoundary } from "../components/lazy-boundary";
 import { text } from "../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import { bufferTyped } from "../store/typing";
@@ -11,7 +11,7 @@ import { browse, useUi } from "../store/ui-store";
 import type { DockTab } from "../store/ui-store";
 import { Caption } from "../story/caption";
 import { DockHandle, RESERVED_STAGE_HEIGHT, setDockHeight } from "./dock-handle";
-import { onPartError } from "./part-missing";
+import { onPartError } from "./part-error";
 
 const StoryList = lazy(() => import("../story/story-list").then((m) => ({ default: m.StoryList })));
 const Gap = lazy(() => import("../gap/gap").then((m) => ({ default: m.Gap })));

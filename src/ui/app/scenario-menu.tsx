@@ -5,11 +5,11 @@ import { lazy, useState } from "react";
 import type { ReactNode } from "react";
 import { SITUATION_IDS, beginSituation } from "../actions/situations";
 import { Button } from "../components/button";
-import { LazyBoundary } from "../components/part";
+import { LazyBoundary } from "../components/lazy-boundary";
 import { text } from "../i18n/text";
 import { listsOf, useCluster } from "../store/cluster-store";
 import { recentre, select } from "../store/ui-store";
-import { onPartError } from "./part-missing";
+import { onPartError } from "./part-error";
 
 const NewClusterForm = lazy(() => import("./new-cluster-form").then((m) => ({ default: m.NewClusterForm })));
 

@@ -2,16 +2,16 @@
 import { lazy, type ReactNode } from "react";
 import { ClassBar, ClassWarning } from "../classroom/class-bar";
 import { ClassBoard } from "../classroom/class-board";
-import { joinClass, useStudent, type StudentState } from "../classroom/joining";
+import { joinClass, useStudent, type StudentState } from "../classroom/student";
 import { TryButton } from "../classroom/try-button";
 import { CatchingUp, PrivateClusterNote, OtherBuild, Waiting } from "../classroom/waiting";
 import { useCluster } from "../store/cluster-store";
 import { useLockstep } from "../store/lockstep";
-import { LazyBoundary } from "../components/part";
+import { LazyBoundary } from "../components/lazy-boundary";
 import { App } from "./app";
 import { HealthInBar } from "./health";
-import { onPartError } from "./part-missing";
-import { UnresponsiveNote } from "./silence-note";
+import { onPartError } from "./part-error";
+import { UnresponsiveNote } from "./unresponsive-note";
 import { ThemeAndHelp } from "./theme-and-help";
 import "../classroom/classroom.css";
 

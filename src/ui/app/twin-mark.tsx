@@ -5,7 +5,7 @@ import type { ReactNode } from "react";
 import { perform } from "../actions/registry";
 import { whatIfAction } from "../actions/what-if";
 import { Button } from "../components/button";
-import { Staggered } from "../components/in-turn";
+import { Staggered } from "../components/staggered";
 import { TwinFaultList } from "../components/twin-fault-list";
 import { text } from "../i18n/text";
 import { twinMessages } from "../i18n/twin";

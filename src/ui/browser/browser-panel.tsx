@@ -9,7 +9,7 @@ import { browserMessages as words } from "../i18n/browser";
 import { useClasses } from "../store/classes";
 import { useUi } from "../store/ui-store";
 import { navigateTo, goBack, retryWith, useBrowsing } from "./browsing";
-import { SanitizedPage } from "./sheet";
+import { SanitizedPage } from "./sanitized-page";
 import { hostsLine, StartPage } from "./start-page";
 import { promptsForPassword, typedAddress, type Page, type Visit } from "./visit";
 

@@ -2,7 +2,7 @@
 import { create } from "zustand";
 import { useCluster } from "../store/cluster-store";
 import { send } from "../store/session";
-import { onTerminalEvent } from "../store/terminal-news";
+import { onTerminalEvent } from "../store/terminal-events";
 import { curlCommandOf, pageOf, type Page, type SiteSettings, type Visit } from "./visit";
 
 /** The browser uses its own hidden terminal session. */

@@ -4,8 +4,8 @@ import { Button } from "../components/button";
 import { Logo } from "../components/glyphs";
 import { useCluster } from "../store/cluster-store";
 import { useLockstep } from "../store/lockstep";
-import { rejoinClass, useStudent } from "./joining";
-import { classroomMessages } from "./words";
+import { rejoinClass, useStudent } from "./student";
+import { classroomMessages } from "./messages";
 
 /** Shows the most severe current problem, if any. */
 export function ClassWarning(): ReactNode {

@@ -5,11 +5,11 @@ import type { ReactNode } from "react";
 import type { Board, BoardQuestion } from "../../class/board";
 import { Button } from "../components/button";
 import { Markdown } from "../components/markdown";
-import { markdownToText } from "../components/plain-words";
+import { markdownToText } from "../components/markdown-to-text";
 import { Votes } from "../components/votes";
 import { revealAndKeepInView, keepInView } from "../hooks/into-view";
-import { chooseAnswer, useStudent } from "./joining";
-import { classroomMessages } from "./words";
+import { chooseAnswer, useStudent } from "./student";
+import { classroomMessages } from "./messages";
 import "../theme/lesson.css";
 import "../theme/votes.css";
 

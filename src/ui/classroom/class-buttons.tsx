@@ -7,11 +7,11 @@ import { useClasses } from "../store/classes";
 import { useCluster } from "../store/cluster-store";
 import { Invitation } from "./invitation";
 import { invite, showAnswers, useTeaching } from "./teaching";
-import { retryPublishing, leadFromHere, useChannelStatus } from "./ways";
-import { classroomMessages } from "./words";
+import { retryPublishing, leadFromHere, useChannelStatus } from "./class-channels";
+import { classroomMessages } from "./messages";
 import "./classroom.css";
 
-export { beginLeading } from "./ways";
+export { beginLeading } from "./class-channels";
 
 /** Offers to take over when another stage leads. */
 function TakeOverNote({ taking }: { readonly taking: boolean }): ReactNode {

@@ -7,7 +7,7 @@ import { encode } from "uqr";
 import { Button } from "../components/button";
 import { Cross } from "../components/glyphs";
 import { bringBack, invite, useTeaching } from "./teaching";
-import { classroomMessages } from "./words";
+import { classroomMessages } from "./messages";
 
 /** Dark on white with a margin in every theme, as scanners need. */
 function QrCode({ text }: { readonly text: string }): ReactNode {

@@ -4,8 +4,8 @@ import type { TeacherConsoleState } from "../../class/entry";
 import { useBoard } from "../store/board";
 import { useClasses } from "../store/classes";
 import { useUi } from "../store/ui-store";
-import { Attendance, type AttendanceCount } from "./roll";
-import { recallStudents } from "./telling";
+import { Attendance, type AttendanceCount } from "./attendance";
+import { recallStudents } from "./broadcast";
 
 const COUNT_INTERVAL_MS = 500;
 

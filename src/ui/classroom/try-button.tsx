@@ -1,8 +1,8 @@
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { useCluster } from "../store/cluster-store";
-import { goAlone, useStudent } from "./joining";
-import { classroomMessages } from "./words";
+import { goAlone, useStudent } from "./student";
+import { classroomMessages } from "./messages";
 
 /** Detaches this device from the class, so that the student controls its cluster. */
 export function TryButton(): ReactNode {

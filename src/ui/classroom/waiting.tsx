@@ -3,8 +3,8 @@ import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { Logo } from "../components/glyphs";
 import { useCluster } from "../store/cluster-store";
-import { beginAlone, useClassTime, useStudent } from "./joining";
-import { classroomMessages } from "./words";
+import { beginAlone, useClassTime, useStudent } from "./student";
+import { classroomMessages } from "./messages";
 
 interface SheetProps {
   readonly title: string;

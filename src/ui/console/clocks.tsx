@@ -2,8 +2,8 @@
 import { Clock, Timer } from "lucide-react";
 import { useEffect, useState } from "react";
 import type { ReactNode } from "react";
-import { useConsoleStore } from "./desk";
-import { consoleMessages } from "./words";
+import { useConsoleStore } from "./console-store";
+import { consoleMessages } from "./messages";
 
 const pad2 = (count: number): string => String(count).padStart(2, "0");
 

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { TeacherConsoleState } from "../../class/entry";
 import { formatElapsed } from "./clocks";
-import { estimateClassStart, onConsoleEntry, useConsoleStore } from "./desk";
+import { estimateClassStart, onConsoleEntry, useConsoleStore } from "./console-store";
 import { formatCountdown } from "./story";
 
 describe("console times", () => {

@@ -8,15 +8,15 @@ import { useMedia } from "../hooks/use-media";
 import { readKey } from "../store/bridge";
 import { useCluster } from "../store/cluster-store";
 import { enableLookahead, useLockstep } from "../store/lockstep";
-import { QuizResults } from "./answers";
+import { QuizResults } from "./quiz-results";
 import { Clocks } from "./clocks";
 import { Controls } from "./controls";
-import { sendStageCommand, useConsoleStore } from "./desk";
+import { sendStageCommand, useConsoleStore } from "./console-store";
 import { onConsoleKey } from "./keys";
-import { StagePreview } from "./mirror";
+import { StagePreview } from "./stage-preview";
 import { Progress } from "./progress";
 import { PastCaptions, UpcomingCaptions } from "./story";
-import { consoleMessages } from "./words";
+import { consoleMessages } from "./messages";
 import "./console.css";
 
 function useKeys(): void {

@@ -16,8 +16,8 @@ import { isShortcutDisabled } from "../actions/keys";
 import { text } from "../i18n/text";
 import { keyText } from "../i18n/views";
 import { useCluster } from "../store/cluster-store";
-import { sendStageCommand, toggleStagePlayback, useConsoleStore } from "./desk";
-import { consoleMessages } from "./words";
+import { sendStageCommand, toggleStagePlayback, useConsoleStore } from "./console-store";
+import { consoleMessages } from "./messages";
 
 interface ControlProps {
   readonly icon: LucideIcon;

@@ -1,7 +1,7 @@
 /** Console shortcuts: the stage's presenter keys and those sent by a presentation clicker. */
 import type { ConsoleAction } from "../../class/entry";
 import { isShortcutDisabled } from "../actions/keys";
-import { sendStageCommand, toggleStagePlayback } from "./desk";
+import { sendStageCommand, toggleStagePlayback } from "./console-store";
 
 const KEYS: Readonly<Record<string, ConsoleAction | undefined>> = {
   PageDown: "next-beat",

@@ -1,8 +1,8 @@
 /** Anonymous progress per goal of students working alone, to show where they are stuck. */
 import type { ReactNode } from "react";
 import { Markdown } from "../components/markdown";
-import { useConsoleStore } from "./desk";
-import { consoleMessages } from "./words";
+import { useConsoleStore } from "./console-store";
+import { consoleMessages } from "./messages";
 
 export function Progress(): ReactNode {
   const goals = useConsoleStore(({ board }) => board?.goals);

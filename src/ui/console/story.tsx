@@ -1,15 +1,15 @@
 /** The current, upcoming and past captions of the stage. */
 import { useEffect, useRef } from "react";
 import type { ReactNode } from "react";
-import { formatCaption } from "../i18n/tell";
+import { formatCaption } from "../i18n/captions";
 import { clockText, spanText } from "../i18n/text";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
-import { useLookahead } from "../store/foreseen";
+import { useLookahead } from "../store/lookahead";
 import { onSlowPaint } from "../store/ticker";
 import type { CaptionView } from "../../worker/protocol/protocol";
-import { useConsoleStore } from "./desk";
-import { consoleMessages } from "./words";
+import { useConsoleStore } from "./console-store";
+import { consoleMessages } from "./messages";
 
 const MAX_CAPTIONS = 5;
 const MINUTE = 60_000_000;

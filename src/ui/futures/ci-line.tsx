@@ -4,7 +4,7 @@ import type { Question } from "../../futures/questions";
 import { attempt } from "../actions/requests";
 import { copyText } from "../components/copy-text";
 import { Button } from "../components/button";
-import { scenarioMessages } from "../i18n/futures";
+import { scenarioMessages } from "../i18n/scenarios";
 import { toast } from "../store/ui-store";
 
 /** Undefined for questions that `try` does not support. */

@@ -9,11 +9,11 @@ import {
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { intoView } from "../hooks/into-view";
-import { scenarioMessages } from "../i18n/futures";
+import { scenarioMessages } from "../i18n/scenarios";
 import { exactSpanText, text } from "../i18n/text";
-import { submitRecoveryGuess, isKnob, useScenarios, type Subject } from "../store/futures";
-import { nameOf } from "./asked";
-import { TimeAxis } from "./hours";
+import { submitRecoveryGuess, isKnob, useScenarios, type Subject } from "../store/scenarios";
+import { nameOf } from "./question-picker";
+import { TimeAxis } from "./time-axis";
 import { formatMinutesSeconds, TimeLine } from "./time-line";
 
 const isAboutResponses = (subject: Subject): boolean => isKnob(subject) && REQUEST_FAILURE_KNOBS.has(subject);

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { AVAILABILITY_LEVELS } from "../../futures/experiment";
-import { scenarioMessages } from "../i18n/futures";
+import { scenarioMessages } from "../i18n/scenarios";
 
 /** Legend for the strips' colours and patterns. */
 export const Legend = (): ReactNode => (

@@ -1,6 +1,6 @@
 import type { ScenarioResult, Scenario } from "../../futures/experiment";
 import { byHarm } from "../../futures/rank";
-import { isKnob, type WhatIfState } from "../store/futures";
+import { isKnob, type WhatIfState } from "../store/scenarios";
 
 export interface ScenarioRow {
   readonly variation: Scenario;

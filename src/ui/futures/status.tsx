@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import { scenarioMessages } from "../i18n/futures";
-import { useScenarios } from "../store/futures";
+import { scenarioMessages } from "../i18n/scenarios";
+import { useScenarios } from "../store/scenarios";
 
 /** Shows progress while scenarios run, then the result. Intermediate counts are not announced to screen readers. */
 export function Status({ result }: { readonly result: string }): ReactNode {

@@ -2,8 +2,8 @@
 import { Flag } from "lucide-react";
 import type { ReactNode } from "react";
 import { DEFAULT_SCENARIO_DURATION, type ScenarioResult, type Scenario } from "../../futures/experiment";
-import { scenarioMessages } from "../i18n/futures";
-import { useProgress } from "../store/futures";
+import { scenarioMessages } from "../i18n/scenarios";
+import { useProgress } from "../store/scenarios";
 import { formatMinutesSeconds, TimeLine } from "./time-line";
 
 function Segments({ strip, length }: Pick<ScenarioResult, "strip" | "length">): ReactNode {

@@ -13,7 +13,7 @@ import {
   scenarioMessages,
   scenarioReasonText,
   scenarioLabel,
-} from "../i18n/futures";
+} from "../i18n/scenarios";
 import { clockText, exactSpanText, spanText } from "../i18n/text";
 import { faultText } from "../i18n/twin-faults";
 import { currentScene } from "../store/cluster-store";
@@ -25,19 +25,19 @@ import {
   stopScenarios,
   runWithOtherSeeds,
   useScenarios,
-} from "../store/futures";
-import { QuestionPicker, nameOf } from "./asked";
+} from "../store/scenarios";
+import { QuestionPicker, nameOf } from "./question-picker";
 import { CiLine, TRY_FLAGS } from "./ci-line";
-import { ScenarioTable } from "./future-table";
+import { ScenarioTable } from "./scenario-table";
 import { GuessPrompt, GuessResult } from "./guess";
-import { TimeAxis } from "./hours";
+import { TimeAxis } from "./time-axis";
 import { Legend } from "./legend";
 import { rowsOf, type ScenarioRow } from "./row-order";
 import { Status } from "./status";
 import { GrowingStrip, Strip } from "./strip";
-import { VoteResults } from "./survived";
+import { VoteResults } from "./vote-results";
 import { useReorderAnimation } from "./use-reorder-animation";
-import "./futures.css";
+import "./scenarios.css";
 
 /** Progress, with buttons to stop or to run more scenarios. */
 function Progress(): ReactNode {

@@ -1,5 +1,5 @@
 /** Marks above the chart for user actions and captions. */
-import type { UserAction } from "../../scene/deeds";
+import type { UserAction } from "../../scene/user-actions";
 import type { GapView } from "../../scene/gap/types";
 import { firstPart } from "../../shared/path";
 import type { CaptionView } from "../../worker/protocol/protocol";

@@ -5,8 +5,8 @@ import type { GapView } from "../../scene/gap/types";
 import { gapMessages } from "../i18n/gap";
 import { exactSpanText } from "../i18n/units";
 import { useCluster } from "../store/cluster-store";
-import { currentRecording } from "../store/picture";
-import { lookAt, lookAtCaption, lookAtTime } from "../store/time-travel";
+import { currentRecording } from "../store/displayed-scene";
+import { lookAt, lookAtCaption, lookAtTime } from "../store/time-navigation";
 import type { Mark } from "./marks";
 import { SERIES } from "./scale";
 

@@ -4,7 +4,7 @@ import type { GapView } from "../../scene/gap/types";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { useUi } from "../store/ui-store";
 import { useQuery } from "../store/use-query";
-import { sendToWorker } from "../store/wire";
+import { sendToWorker } from "../store/worker-connection";
 import { faultedHosts } from "./marks";
 
 /** Only the first captions of a story determine the workload, so that the chart does not switch later. */

@@ -10,7 +10,7 @@ import type { Entity } from "../store/entity-mark";
 import { inspect, useUi } from "../store/ui-store";
 import { useDictionary } from "../words/dictionary";
 import { usePresentScale } from "./present-scale";
-import { openGlossaryTerm } from "./sought";
+import { openGlossaryTerm } from "./help-store";
 
 const MAX_ENTITIES = 300;
 

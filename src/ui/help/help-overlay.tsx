@@ -13,9 +13,9 @@ import { simulated as inEnglish } from "../i18n/en/simulated";
 import { setSingleKeys, useUi } from "../store/ui-store";
 import { usePresentScale } from "./present-scale";
 import { Simulated } from "./simulated";
-import { resetHelpStore, useHelpStore, type HelpTab } from "./sought";
+import { resetHelpStore, useHelpStore, type HelpTab } from "./help-store";
 import { TryList, tryMessages } from "./try-list";
-import { GlossaryList } from "./word-list";
+import { GlossaryList } from "./glossary-list";
 
 function KeyList({ rows }: { readonly rows: readonly KeyRow[] }): ReactNode {
   return (

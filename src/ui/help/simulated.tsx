@@ -4,7 +4,7 @@ import { useLanguage } from "../actions/language";
 import { simulated as inEnglish } from "../i18n/en/simulated";
 import { activeTranslations } from "../i18n/text";
 import { matches, searchProducts } from "./search";
-import "../theme/words.css";
+import "../theme/glossary.css";
 
 const HEADING = "mb-1 mt-4 text-[16px] font-[600]";
 

@@ -1,6 +1,6 @@
 import { text } from "./text";
 import { userActionText } from "./views";
-import type { UserAction } from "../../scene/deeds";
+import type { UserAction } from "../../scene/user-actions";
 
 interface Branch {
   readonly name: string;

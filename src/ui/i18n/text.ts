@@ -12,9 +12,9 @@ import { text as english } from "./en/text";
 import type { BrowserMessages } from "./en/browser";
 import type { ClassroomMessages } from "./en/classroom";
 import type { TeacherConsoleMessages } from "./en/console";
-import type { ScenarioMessages } from "./en/futures";
-import type { InsideMessages } from "./en/inside/words";
-import type { PersistenceMessages } from "./en/keeping";
+import type { ScenarioMessages } from "./en/scenarios";
+import type { InsideMessages } from "./en/inside/messages";
+import type { PersistenceMessages } from "./en/persistence";
 import type { LegendMessages } from "./en/legend";
 import type { LessonMessages } from "./en/lessons";
 import type { PhraseMessages } from "./en/phrases";
@@ -59,7 +59,7 @@ export interface Translations {
 }
 
 const TRANSLATION_LOADERS: Readonly<Record<Exclude<Language, "en">, () => Promise<Translations>>> = {
-  de: () => import("./de/words").then(({ german }) => german),
+  de: () => import("./de/translations").then(({ german }) => german),
 };
 
 /** Reassigned when the language changes. Read it at render time, never at module load. */

@@ -1,9 +1,9 @@
 /** Formats the scene's message keys and values as text. */
-import type { UserAction } from "../../scene/deeds";
+import type { UserAction } from "../../scene/user-actions";
 import type { Inspection, Row } from "../../scene/inspect-types";
 import type { Phrase } from "../../scene/phrases";
 import type { Compared, PodView, ProcessView, WorkloadView } from "../../scene/types";
-import { formatUserAction } from "./deed-words";
+import { formatUserAction } from "./action-messages";
 import { phrases as englishPhrases } from "./en/phrases";
 import type { PhraseMessages } from "./en/phrases";
 import { views as english } from "./en/views";

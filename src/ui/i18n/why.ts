@@ -1,12 +1,12 @@
 /** Formats the diagnoses of the "Why" view. */
 import type { Activity } from "../../scene/inspect-types";
 import type { Reason, ReasonKey, Reasons, Verdict } from "../../scene/why/reasons";
-import type { CaptionKey, CaptionMessages } from "../../scene/tellings";
+import type { CaptionKey, CaptionMessages } from "../../scene/caption-messages";
 import type { CaptionView } from "../../scene/types";
 import type { CaptionFormatter } from "./en/story";
 import { why as english } from "./en/why";
 import type { WhyMessages } from "./en/why";
-import { isByAutoscaler } from "./tell";
+import { isByAutoscaler } from "./captions";
 import { activeTranslations } from "./text";
 import { spanText } from "./units";
 

@@ -5,7 +5,7 @@ import { setQueryParam } from "../store/address";
 import { isHeld, sceneOf, useCluster } from "../store/cluster-store";
 import { focusEntity } from "../store/entity-mark";
 import { useInside } from "../store/inside";
-import { holdBeat } from "../store/time-travel";
+import { holdBeat } from "../store/time-navigation";
 
 const TIMING = { duration: 260, easing: "ease-out" };
 

@@ -3,7 +3,7 @@ import { useCallback, useEffect } from "react";
 import type { InsideView } from "../../scene/inside/types";
 import type { InsidePlace } from "../../shared/components";
 import { useQuery } from "../store/use-query";
-import { sendToWorker } from "../store/wire";
+import { sendToWorker } from "../store/worker-connection";
 
 export interface InsideResponse {
   readonly view: InsideView;

@@ -3,8 +3,8 @@ import { useEffect } from "react";
 import { readingTime } from "../components/reading-time";
 import { useCluster } from "../store/cluster-store";
 import { leaveInside, moveInside, registerStepper, useInside } from "../store/inside";
-import { nextBeat } from "../store/time-travel";
-import { sendToWorker } from "../store/wire";
+import { nextBeat } from "../store/time-navigation";
+import { sendToWorker } from "../store/worker-connection";
 import type { Station } from "./drawing";
 import type { InsideResponse } from "./use-view";
 

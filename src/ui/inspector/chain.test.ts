@@ -4,7 +4,7 @@ import { inspect } from "../../scene/inspect";
 import type { InspectTarget } from "../../scene/inspect-types";
 import { SceneBuilder } from "../../scene/scene-builder";
 import { SECOND } from "../../sim/kernel/time";
-import { ClusterHarness } from "../../sim/testing/world";
+import { ClusterHarness } from "../../sim/testing/cluster-harness";
 import { causalChainOf } from "./chain";
 
 /** Creates a test cluster whose story is recorded, and a function that returns a target's causal chain. */

@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from "react";
 import type { ReactNode } from "react";
 import { afterFirst } from "../../shared/path";
 import { clockText, spanText } from "../i18n/text";
-import { formatCaption } from "../i18n/tell";
+import { formatCaption } from "../i18n/captions";
 import {
   actorText,
   rootCauseText,
@@ -13,10 +13,10 @@ import {
   whyMessages,
 } from "../i18n/why";
 import { sceneOf, useCluster } from "../store/cluster-store";
-import { lookAtCaption } from "../store/time-travel";
+import { lookAtCaption } from "../store/time-navigation";
 import { inspect, useUi } from "../store/ui-store";
 import type { Inspection, Verdict, Why } from "../../worker/protocol/protocol";
-import { GlossaryText } from "../words/explained";
+import { GlossaryText } from "../words/glossary-text";
 import { causalChainOf } from "./chain";
 import type { Hop } from "./chain";
 

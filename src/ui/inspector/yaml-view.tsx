@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { stringify } from "yaml";
 import { own } from "../../shared/own";
 import { text } from "../i18n/text";
-import type { WhatIfHandlers } from "./asks";
+import type { WhatIfHandlers } from "./what-if-handlers";
 
 const LINE = /^(\s*(?:- )?)([A-Za-z0-9_./"-]+:)?(.*)$/s;
 const SCALAR = /^\s*(?:-?\d[\d.]*%?|true|false|null)\s*$/;

@@ -1,6 +1,6 @@
 /** Decodes a file as text, or throws a user-facing error that names its actual type. */
 import { detectFileFormat, textOf } from "../../twin/reading/text";
-import { persistenceMessages } from "../i18n/keeping";
+import { persistenceMessages } from "../i18n/persistence";
 
 export function decode(bytes: Uint8Array): string {
   const found = textOf(bytes);

@@ -10,7 +10,7 @@ import { useInside } from "../store/inside";
 import { toast } from "../store/ui-store";
 import { useMermaid, useViewState } from "../store/view";
 import { makeHandout } from "./handout";
-import { screenshotOfView } from "./picture";
+import { screenshotOfView } from "./screenshot";
 
 const nameOf = (extension: string): string =>
   fileName(`kubarium ${useInside.getState().place?.component ?? useViewState.getState().view}`, extension);

@@ -1,8 +1,8 @@
 /** Entry point for dropped or picked files. Detects each file's type from its content. */
-import { persistenceMessages } from "../i18n/keeping";
+import { persistenceMessages } from "../i18n/persistence";
 import { toast, useUi } from "../store/ui-store";
 import { decode } from "./decode";
-import { openWithConsent } from "./inside";
+import { openWithConsent } from "./sensitive-content";
 import { uploadFiles, uploadFolders, isManifest, type TextFile } from "./manifests";
 
 const MAX_FILE_BYTES = 50 * 1024 * 1024;

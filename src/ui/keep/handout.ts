@@ -2,21 +2,21 @@
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { download } from "../components/download";
 import { exportMessages } from "../i18n/exporting";
-import { persistenceMessages } from "../i18n/keeping";
-import { formatCaption as sentenceOf } from "../i18n/tell";
+import { persistenceMessages } from "../i18n/persistence";
+import { formatCaption as sentenceOf } from "../i18n/captions";
 import { text } from "../i18n/text";
 import { clockText } from "../i18n/units";
 import { userActionText } from "../i18n/views";
 import { isLoopbackUrl } from "../store/address";
 import { useCluster } from "../store/cluster-store";
-import { currentRecording } from "../store/picture";
-import { returnToPresent, lookAt, lookAtBeat } from "../store/time-travel";
+import { currentRecording } from "../store/displayed-scene";
+import { returnToPresent, lookAt, lookAtBeat } from "../store/time-navigation";
 import { dismiss, toast, useUi, type Theme } from "../store/ui-store";
-import { sendToWorker } from "../store/wire";
+import { sendToWorker } from "../store/worker-connection";
 import { handoutPage, type HandoutStep } from "./handout-page";
-import { findSensitiveContent } from "./inside";
+import { findSensitiveContent } from "./sensitive-content";
 import { MAX_LINK_LENGTH } from "./link";
-import { dataUrl, screenshotOfView } from "./picture";
+import { dataUrl, screenshotOfView } from "./screenshot";
 import { currentSessionLink } from "./share";
 
 /** Eight pages. A longer story keeps its first beats and its last. */

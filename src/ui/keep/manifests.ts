@@ -1,6 +1,6 @@
 /** Uploads files to the workstation's home directory and applies the manifests among them. */
 import { trimEnd } from "../../shared/trim";
-import { persistenceMessages } from "../i18n/keeping";
+import { persistenceMessages } from "../i18n/persistence";
 import { run } from "../store/session";
 import { enterLines } from "../store/typing";
 import { toast, useUi } from "../store/ui-store";

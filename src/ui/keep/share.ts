@@ -1,15 +1,15 @@
 /** Shares a session as a link or a transcript, and opens shared sessions. */
 import { addressWith, hasSession } from "../store/address";
 import { text } from "../i18n/text";
-import { captionToString } from "../i18n/tell";
+import { captionToString } from "../i18n/captions";
 import { clockText } from "../i18n/units";
 import { currentScene, useCluster } from "../store/cluster-store";
 import { lookInside, useInside } from "../store/inside";
 import { openSession } from "../store/session";
-import { lookAtTime } from "../store/time-travel";
+import { lookAtTime } from "../store/time-navigation";
 import { useUi } from "../store/ui-store";
 import { setView, showGap, useViewState } from "../store/view";
-import { sendToWorker } from "../store/wire";
+import { sendToWorker } from "../store/worker-connection";
 import { fragmentOf, readLink } from "./link";
 
 /** A URL that opens this session with the current view. */

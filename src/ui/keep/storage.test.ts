@@ -10,7 +10,7 @@ const disk = vi.hoisted(() => ({
   quota: Infinity,
 }));
 
-vi.mock("./holding", () => ({ isSessionLocked: async (id: string) => id === "open" }));
+vi.mock("./session-locks", () => ({ isSessionLocked: async (id: string) => id === "open" }));
 vi.mock("idb-keyval", () => ({
   createStore: (_: string, name: "about" | "texts") => disk[name],
   entries: async (store: Store) => [...store],

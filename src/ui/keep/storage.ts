@@ -1,7 +1,7 @@
 /** Sessions saved in IndexedDB. Metadata and serialized text are in separate stores. */
 import { createStore, del, entries, get, keys, set, update } from "idb-keyval";
 import type { UseStore } from "idb-keyval";
-import { isSessionLocked } from "./holding";
+import { isSessionLocked } from "./session-locks";
 
 export interface StoredSessionInfo {
   readonly id: string;

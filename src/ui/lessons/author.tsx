@@ -4,7 +4,7 @@ import { useState, type ReactNode } from "react";
 import template from "../../lessons/template.md?raw";
 import type { Condition } from "../../lessons/format/condition";
 import { suggestMissingName } from "../../lessons/judge/read-property";
-import { holds, valueOf, withNames, type CheckContext } from "../../lessons/judge/judge";
+import { holds, valueOf, withNames, type CheckContext } from "../../lessons/judge/check-evaluator";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { copyText } from "../components/copy-text";
@@ -15,9 +15,9 @@ import { useCluster } from "../store/cluster-store";
 import { lessonLink } from "./links";
 import { currentConditionContext, toStep } from "./player";
 import type { PlayerState } from "./player-state";
-import type { CatalogLesson } from "./shelf";
+import type { CatalogLesson } from "./catalog";
 import { formatConditionValue } from "./value";
-import { lessonMessages } from "./words";
+import { lessonMessages } from "./messages";
 
 /** Downloads a starter lesson. */
 export function TemplateButton(): ReactNode {

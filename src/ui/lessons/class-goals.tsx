@@ -7,10 +7,10 @@ import { EMPTY_STEP } from "../../lessons/format/lesson";
 import { ProblemCollector } from "../../lessons/format/problem";
 import { Markdown } from "../components/markdown";
 import { useCluster } from "../store/cluster-store";
-import { onSceneRecorded } from "../store/picture";
+import { onSceneRecorded } from "../store/displayed-scene";
 import { sceneNow } from "./moves";
 import { StepWatch } from "./step-watch";
-import { lessonMessages } from "./words";
+import { lessonMessages } from "./messages";
 
 /** Watches the goals from the current state on. Undefined if this build cannot parse a condition. */
 function watchOf({ checks, names, waits }: Goals): StepWatch | undefined {

@@ -3,18 +3,18 @@ import { useEffect, useRef, useState, type ReactNode } from "react";
 import type { Step } from "../../lessons/format/lesson";
 import { scrollColumnToTop } from "../hooks/into-view";
 import { story as english } from "../i18n/en/story";
-import { formatCaption } from "../i18n/tell";
+import { formatCaption } from "../i18n/captions";
 import { clockText } from "../i18n/text";
 import { sceneOf, useCluster } from "../store/cluster-store";
-import { lookAtCaption, lookAtTime } from "../store/time-travel";
-import { sendToWorker as ask } from "../store/wire";
-import { ContinueButtons } from "./played";
+import { lookAtCaption, lookAtTime } from "../store/time-navigation";
+import { sendToWorker as ask } from "../store/worker-connection";
+import { ContinueButtons } from "./lesson-step";
 import { currentStepActions, currentConditionContext } from "./player";
 import type { PlayerState } from "./player-state";
-import { LessonText } from "./told";
+import { LessonText } from "./lesson-text";
 import { linesOf } from "./typed-lines";
 import { useGapFrom } from "./use-incident-view";
-import { lessonMessages } from "./words";
+import { lessonMessages } from "./messages";
 import type { CaptionView, HistoryEntry, MarkView } from "../../worker/protocol/protocol";
 
 /** "You …" captions are omitted: actions get their own rows, and setup actions were not the learner's. */

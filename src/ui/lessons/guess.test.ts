@@ -8,19 +8,19 @@ import type { Step } from "../../lessons/format/lesson";
 import { useLanguage } from "../actions/language";
 import { activateLanguage } from "../i18n/text";
 import { useCluster } from "../store/cluster-store";
-import { onSnapshot } from "../store/picture";
-import { LessonStep } from "./played";
+import { onSnapshot } from "../store/displayed-scene";
+import { LessonStep } from "./lesson-step";
 import { openLesson, predict, toStep } from "./player";
 import { usePlayer } from "./player-state";
 import { useProgress } from "./progress";
-import { allLessons, type CatalogLesson } from "./shelf";
-import { LessonText } from "./told";
-import { lessonMessages } from "./words";
+import { allLessons, type CatalogLesson } from "./catalog";
+import { LessonText } from "./lesson-text";
+import { lessonMessages } from "./messages";
 
 /** Stubs whether the step's goals are met. The tests that play lessons verify that they can be, and only by acting. */
 const cluster = vi.hoisted(() => ({ isAsWanted: false, time: 0 }));
 
-vi.mock("../../lessons/judge/judge", async (original) => ({
+vi.mock("../../lessons/judge/check-evaluator", async (original) => ({
   ...(await original<object>()),
   hasWaited: () => cluster.isAsWanted,
   CheckEvaluator: class {
@@ -39,7 +39,10 @@ vi.mock("../store/session", () => ({
   startSession: () => Promise.resolve(),
   knownHistory: () => [],
 }));
-vi.mock("../store/time-travel", () => ({ goBack: () => Promise.resolve(), goTo: () => Promise.resolve() }));
+vi.mock("../store/time-navigation", () => ({
+  goBack: () => Promise.resolve(),
+  goTo: () => Promise.resolve(),
+}));
 vi.mock("./moves", async (original) => ({
   ...(await original<object>()),
   runMoves: (_moves: unknown, names: unknown) => Promise.resolve({ names, mishaps: [] }),

@@ -11,12 +11,12 @@ import { useCluster } from "../store/cluster-store";
 import { useUi } from "../store/ui-store";
 import { Debrief } from "./debrief";
 import { Notes } from "./notes";
-import { OffTrackNotice, StepNavigation } from "./played";
+import { OffTrackNotice, StepNavigation } from "./lesson-step";
 import { giveUp, fastForwardStep, resumeWork, currentConditionContext } from "./player";
 import { currentStepOf, type PlayerState } from "./player-state";
-import { LessonText } from "./told";
+import { LessonText } from "./lesson-text";
 import { hideStage, useHiddenStage, useRealTime } from "./use-incident-view";
-import { lessonMessages } from "./words";
+import { lessonMessages } from "./messages";
 import { Checks, FastForwardProgress } from "./work";
 import "./incident.css";
 

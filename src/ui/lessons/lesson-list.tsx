@@ -7,7 +7,7 @@ import { Button } from "../components/button";
 import { copyText } from "../components/copy-text";
 import { text } from "../i18n/text";
 import { isLoopbackUrl } from "../store/address";
-import { resume } from "./arrivals";
+import { resume } from "./lesson-sources";
 import { TemplateButton } from "./author";
 import { progressLink } from "./links";
 import { openLesson } from "./player";
@@ -24,8 +24,8 @@ import {
   partsOf,
   positionInCourse,
   type CatalogLesson,
-} from "./shelf";
-import { lessonMessages } from "./words";
+} from "./catalog";
+import { lessonMessages } from "./messages";
 
 function Entry({ shelved }: { readonly shelved: CatalogLesson }): ReactNode {
   const { id, lesson, lang } = shelved;

@@ -6,18 +6,18 @@ import { Button } from "../components/button";
 import { isTyping, useRestoreFocus } from "../hooks/focus";
 import { scrollColumnToTop } from "../hooks/into-view";
 import { useUi } from "../store/ui-store";
-import { watchLessonSources } from "./arrivals";
+import { watchLessonSources } from "./lesson-sources";
 import { AuthorTools, LessonErrors } from "./author";
 import { Incident } from "./incident";
 import { LessonList } from "./lesson-list";
-import { LessonStep, StepProgress } from "./played";
+import { LessonStep, StepProgress } from "./lesson-step";
 import { showLessonList, closeLessons } from "./player";
 import { usePlayer } from "./player-state";
-import { positionInCourse } from "./shelf";
-import "./tell-board";
+import { positionInCourse } from "./catalog";
+import "./publish-board";
 import "../theme/lesson.css";
 import "../theme/votes.css";
-import { lessonMessages } from "./words";
+import { lessonMessages } from "./messages";
 
 /** "45 minutes: 5 of 6". */
 function placeInCourse(): string {

@@ -4,8 +4,8 @@ import type { ReactNode } from "react";
 import { attempt } from "../actions/requests";
 import { useUi } from "../store/ui-store";
 import { openLesson } from "./player";
-import { allLessons, searchText } from "./shelf";
-import { lessonMessages } from "./words";
+import { allLessons, searchText } from "./catalog";
+import { lessonMessages } from "./messages";
 
 export function LessonSearch(): ReactNode {
   return allLessons().map((shelved) => {

@@ -2,12 +2,12 @@
 import type { Condition } from "../../lessons/format/condition";
 import { commandOf, type Move } from "../../lessons/format/move";
 import type { PropertyValue } from "../../lessons/judge/read-property";
-import { addName, holds, valueOf, withNames, type Names } from "../../lessons/judge/judge";
+import { addName, holds, valueOf, withNames, type Names } from "../../lessons/judge/check-evaluator";
 import type { Command } from "../../worker/protocol/protocol";
 import { currentScene, useCluster } from "../store/cluster-store";
-import { fromSnapshot, type MutableScene } from "../store/fold";
+import { fromSnapshot, type MutableScene } from "../store/indexed-scene";
 import { run, send } from "../store/session";
-import { cachedOutputOf, typeLine } from "./answers";
+import { cachedOutputOf, typeLine } from "./lesson-shell";
 
 export const SECOND = 1_000_000;
 /** In virtual time. */

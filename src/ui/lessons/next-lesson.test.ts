@@ -1,8 +1,8 @@
 import { expect, it, vi } from "vitest";
-import { lessonFromUrl, defaultCourseOf, syncLessonToUrl } from "./address";
+import { lessonFromUrl, defaultCourseOf, syncLessonToUrl } from "./lesson-url";
 import { lessonAfter } from "./player";
 import { usePlayer } from "./player-state";
-import { ALL_LESSONS, allLessons, lessonsOf, positionInCourse } from "./shelf";
+import { ALL_LESSONS, allLessons, lessonsOf, positionInCourse } from "./catalog";
 
 vi.mock("../store/session", () => ({ send: () => Promise.resolve(), startSession: () => Promise.resolve() }));
 

@@ -1,17 +1,17 @@
 /** Notices for the learner: recognized mistakes, failed moves, and work that was moved to another branch. */
 import type { ReactNode } from "react";
-import type { LearnerMistake } from "../../lessons/judge/slips";
+import type { LearnerMistake } from "../../lessons/judge/mistakes";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { Markdown } from "../components/markdown";
 import { revealAndKeepInView } from "../hooks/into-view";
-import { formatNameHint } from "../i18n/meant";
+import { formatNameHint } from "../i18n/name-hint";
 import { LESSON_WAIT_TIMEOUT, SECOND, type MoveFailure } from "./moves";
 import { restoreLearnerBranch } from "./player";
 import type { PlayerState } from "./player-state";
-import { LessonText } from "./told";
+import { LessonText } from "./lesson-text";
 import { formatConditionValue } from "./value";
-import { lessonMessages } from "./words";
+import { lessonMessages } from "./messages";
 
 function failureText(failure: MoveFailure): string {
   switch (failure.kind) {

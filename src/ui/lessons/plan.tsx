@@ -3,11 +3,11 @@ import { Printer } from "lucide-react";
 import { useEffect, useState, type ReactNode } from "react";
 import { createPortal } from "react-dom";
 import { isBreakQuestion, type Lesson, type Question, type Step } from "../../lessons/format/lesson";
-import { withPlaceholderPreviews } from "../../lessons/judge/shapes";
+import { withPlaceholderPreviews } from "../../lessons/judge/placeholder-previews";
 import { Button } from "../components/button";
 import { Markdown } from "../components/markdown";
-import { lessonsOf, type CatalogLesson } from "./shelf";
-import { lessonMessages } from "./words";
+import { lessonsOf, type CatalogLesson } from "./catalog";
+import { lessonMessages } from "./messages";
 import "../theme/plan.css";
 
 interface PlanTextProps {

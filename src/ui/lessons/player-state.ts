@@ -1,11 +1,11 @@
 /** State of the lesson player. */
 import { create } from "zustand";
 import type { Step } from "../../lessons/format/lesson";
-import type { Names, Verdict } from "../../lessons/judge/judge";
-import type { LearnerMistake } from "../../lessons/judge/slips";
+import type { Names, Verdict } from "../../lessons/judge/check-evaluator";
+import type { LearnerMistake } from "../../lessons/judge/mistakes";
 import type { Pace } from "../../worker/protocol/protocol";
 import type { MoveFailure } from "./moves";
-import { ALL_LESSONS, type LessonFileError, type CatalogLesson } from "./shelf";
+import { ALL_LESSONS, type LessonFileError, type CatalogLesson } from "./catalog";
 
 /** The phases of a step: question, task, explanation. */
 export type Phase = "predict" | "work" | "why";

@@ -5,7 +5,7 @@ import { readLesson } from "../../lessons/format/read-lesson";
 import type { ClockView } from "../../worker/protocol/protocol";
 import { runLessonAction } from "../store/board";
 import { useCluster } from "../store/cluster-store";
-import { forgetRecordings, onFrame, onSnapshot } from "../store/picture";
+import { forgetRecordings, onFrame, onSnapshot } from "../store/displayed-scene";
 import { startSession } from "../store/session";
 import { select, useUi } from "../store/ui-store";
 import { changeLesson, openLesson, predict } from "./player";

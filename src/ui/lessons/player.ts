@@ -3,28 +3,28 @@
  * goals. It uses only actions that are also available to users.
  */
 import { shallow } from "zustand/shallow";
-import { withNames, type CheckContext, type Verdict } from "../../lessons/judge/judge";
-import type { LearnerMistake } from "../../lessons/judge/slips";
+import { withNames, type CheckContext, type Verdict } from "../../lessons/judge/check-evaluator";
+import type { LearnerMistake } from "../../lessons/judge/mistakes";
 import type { MarkView } from "../../worker/protocol/protocol";
 import { attempt } from "../actions/requests";
 import { registerLessonActions } from "../store/board";
 import { useCluster } from "../store/cluster-store";
-import type { MutableScene } from "../store/fold";
+import type { MutableScene } from "../store/indexed-scene";
 import { leaveInside, lookInside } from "../store/inside";
-import { currentRecording, onSceneRecorded } from "../store/picture";
+import { currentRecording, onSceneRecorded } from "../store/displayed-scene";
 import { send } from "../store/session";
-import { switchToBranch } from "../store/time-travel";
+import { switchToBranch } from "../store/time-navigation";
 import { select, useUi } from "../store/ui-store";
 import { afterStory, isQuiet } from "./after-story";
-import { clearOutputCache } from "./answers";
-import { showFaultPollResults } from "./breaking";
-import { loadResumeState, persistResumeState } from "./left";
-import { closeDemoTerminal, openTerminalFor } from "./lent-terminal";
+import { clearOutputCache } from "./lesson-shell";
+import { showFaultPollResults } from "./fault-poll";
+import { loadResumeState, persistResumeState } from "./resume-state";
+import { closeDemoTerminal, openTerminalFor } from "./demo-terminal";
 import { passTime, LESSON_WAIT_TIMEOUT, sceneNow, SECOND } from "./moves";
 import { INITIAL_STEP_STATE, currentStepOf, usePlayer } from "./player-state";
 import { markLessonsDone, saveLessonPosition } from "./progress";
-import { LessonNavigator } from "./road";
-import { lessonsOf, type CatalogLesson } from "./shelf";
+import { LessonNavigator } from "./lesson-navigator";
+import { lessonsOf, type CatalogLesson } from "./catalog";
 import { resetView, showViewOf } from "./step-view";
 
 const { setState: set, getState: get } = usePlayer;

@@ -6,8 +6,8 @@ import { Votes } from "../components/votes";
 import { useBoard } from "../store/board";
 import { predict } from "./player";
 import type { PlayerState } from "./player-state";
-import { LessonText } from "./told";
-import { lessonMessages } from "./words";
+import { LessonText } from "./lesson-text";
+import { lessonMessages } from "./messages";
 
 export function QuestionForm({ question }: { readonly question: Question }): ReactNode {
   const [chosen, setChosen] = useState<number | null>(null);

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from "vitest";
 import { readLesson } from "../../lessons/format/read-lesson";
-import type { MutableScene } from "../store/fold";
+import type { MutableScene } from "../store/indexed-scene";
 import { useCluster } from "../store/cluster-store";
 import { StepWatch } from "./step-watch";
 

@@ -6,13 +6,13 @@ import {
   type Names,
   type CheckContext,
   type Verdict,
-} from "../../lessons/judge/judge";
-import { findLearnerMistake, type LearnerMistake } from "../../lessons/judge/slips";
+} from "../../lessons/judge/check-evaluator";
+import { findLearnerMistake, type LearnerMistake } from "../../lessons/judge/mistakes";
 import type { MarkView } from "../../worker/protocol/protocol";
 import { useCluster } from "../store/cluster-store";
-import type { MutableScene } from "../store/fold";
+import type { MutableScene } from "../store/indexed-scene";
 import { knownHistory } from "../store/session";
-import { cachedOutputOf, clearOutputCache, lastLearnerOutput } from "./answers";
+import { cachedOutputOf, clearOutputCache, lastLearnerOutput } from "./lesson-shell";
 
 const commandIn = (line: string): string => line.trim().replace(/^k /, "kubectl ").split(/\s+/, 2).join(" ");
 

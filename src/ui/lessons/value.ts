@@ -1,8 +1,8 @@
 /** Formats the current values shown beside a lesson's conditions. */
 import type { Condition, Value } from "../../lessons/format/condition";
 import type { PropertyValue } from "../../lessons/judge/read-property";
-import { holds, valueOf, type CheckContext } from "../../lessons/judge/judge";
-import { lessonMessages } from "./words";
+import { holds, valueOf, type CheckContext } from "../../lessons/judge/check-evaluator";
+import { lessonMessages } from "./messages";
 
 /** Returns "" for a missing value. */
 export function formatConditionValue(value: PropertyValue, of: Value): string {

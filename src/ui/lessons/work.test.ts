@@ -4,10 +4,10 @@ import { expect, it, vi } from "vitest";
 import { readCondition, type Condition } from "../../lessons/format/condition";
 import { ProblemCollector } from "../../lessons/format/problem";
 import { suggestMissingName } from "../../lessons/judge/read-property";
-import type { CheckContext } from "../../lessons/judge/judge";
+import type { CheckContext } from "../../lessons/judge/check-evaluator";
 import { Notes } from "./notes";
 import { usePlayer } from "./player-state";
-import { allLessons } from "./shelf";
+import { allLessons } from "./catalog";
 import { formatConditionProgress } from "./value";
 import { Work } from "./work";
 

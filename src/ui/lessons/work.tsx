@@ -2,7 +2,7 @@
 import { Check, Circle, FastForward, Split, Square, X } from "lucide-react";
 import { useEffect, useRef, useState, type ReactNode } from "react";
 import { isBreakQuestion, type KnobQuestion, type Step } from "../../lessons/format/lesson";
-import type { Verdict } from "../../lessons/judge/judge";
+import type { Verdict } from "../../lessons/judge/check-evaluator";
 import { attempt } from "../actions/requests";
 import { openWhatIf } from "../actions/what-if";
 import { Button } from "../components/button";
@@ -10,13 +10,13 @@ import { revealAndKeepInView, keepInView, scrollColumnToTop } from "../hooks/int
 import { isHeld, useCluster } from "../store/cluster-store";
 import { onSlowPaint } from "../store/ticker";
 import { useUi } from "../store/ui-store";
-import { showFaultPollResults } from "./breaking";
+import { showFaultPollResults } from "./fault-poll";
 import { SECOND } from "./moves";
 import { pauseFastForward, fastForwardStep, resumeWork, showMe, currentConditionContext } from "./player";
 import { usePlayer, type PlayerState } from "./player-state";
-import { LessonText } from "./told";
+import { LessonText } from "./lesson-text";
 import { formatConditionProgress } from "./value";
-import { lessonMessages } from "./words";
+import { lessonMessages } from "./messages";
 
 /** Freezes the verdicts while a caption is shown, so that they match its frame. */
 function useVerdicts({ verdicts, phase }: PlayerState): readonly Verdict[] {

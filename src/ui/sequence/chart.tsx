@@ -12,7 +12,7 @@ import { HEADER_HEIGHT, layoutOf, topOfRow, type Layout, type Section } from "./
 import { Legend } from "./legend";
 import { SequenceRow, type RowState } from "./row";
 import { useViewport, type Viewport } from "./use-viewport";
-import { timeText } from "./wording";
+import { timeText } from "./labels";
 
 /** Extra height rendered above and below the viewport, in em. */
 const OVERSCAN = 12;

@@ -4,7 +4,7 @@ import { openInside } from "../actions/inside-actions";
 import { styleVars } from "../components/style-vars";
 import { sequenceMessages } from "../i18n/sequence";
 import type { Section } from "./layout";
-import { fullName, isHub, nameOf } from "./wording";
+import { fullName, isHub, nameOf } from "./labels";
 
 interface LaneHeadersProps {
   readonly section: Section;

@@ -3,7 +3,7 @@
  * each with its own lane headers.
  */
 import type { Lane, Row } from "../../scene/sequence/types";
-import { nameOf } from "./wording";
+import { nameOf } from "./labels";
 
 /** Height of the lane headers, and padding below a section's last row. */
 export const HEADER_HEIGHT = 3.1;

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import type { Row } from "../../scene/sequence/types";
 import { sequenceMessages } from "../i18n/sequence";
 import type { Layout } from "./layout";
-import { rowText } from "./wording";
+import { rowText } from "./labels";
 
 const KINDS = ["request", "watch", "answer", "write"] as const;
 /** In em. */

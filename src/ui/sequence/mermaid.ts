@@ -2,7 +2,7 @@
 import type { Row, RowKind, SequenceView } from "../../scene/sequence/types";
 import { mermaidText, withinLimits } from "../../shared/mermaid";
 import { sequenceMessages } from "../i18n/sequence";
-import { fullName, rowText } from "./wording";
+import { fullName, rowText } from "./labels";
 
 const ARROWS: Readonly<Partial<Record<RowKind, string>>> = {
   write: "->>",

@@ -4,7 +4,7 @@ import type { Row } from "../../scene/sequence/types";
 import { styleVars } from "../components/style-vars";
 import { sequenceMessages } from "../i18n/sequence";
 import type { Section } from "./layout";
-import { fullName, rowText } from "./wording";
+import { fullName, rowText } from "./labels";
 
 /** Distance by which a lost message stops short of its receiver, in em. */
 const LOST_GAP = 1.6;

@@ -5,17 +5,17 @@ import type { Detail, SequenceView } from "../../scene/sequence/types";
 import { Button } from "../components/button";
 import { styleVars } from "../components/style-vars";
 import { sequenceMessages } from "../i18n/sequence";
-import type { CaptionText } from "../i18n/tell";
+import type { CaptionText } from "../i18n/captions";
 import { useCluster } from "../store/cluster-store";
-import { currentRecording } from "../store/picture";
-import { lookAt } from "../store/time-travel";
+import { currentRecording } from "../store/displayed-scene";
+import { lookAt } from "../store/time-navigation";
 import { setView, useMermaid, useViewState } from "../store/view";
 import { Chart } from "./chart";
 import { toMermaid } from "./mermaid";
 import { Tools } from "./tools";
 import { useSequence } from "./use-sequence";
 import { stepRow, useWalk } from "./use-walk";
-import { rowCaptionOf } from "./wording";
+import { rowCaptionOf } from "./labels";
 import "./sequence.css";
 
 /** Replaces the story caption. */

@@ -6,7 +6,7 @@ import { Button } from "../components/button";
 import { Choice, MenuButton } from "../components/menu";
 import { sequenceMessages } from "../i18n/sequence";
 import { setView, useViewState } from "../store/view";
-import { rootText } from "./wording";
+import { rootText } from "./labels";
 
 export function Tools({ view }: { readonly view: SequenceView | undefined }): ReactNode {
   const { depth, root } = useViewState();

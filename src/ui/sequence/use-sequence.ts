@@ -4,7 +4,7 @@ import type { SequenceQuery, SequenceView } from "../../scene/sequence/types";
 import { useCluster } from "../store/cluster-store";
 import { useQuery } from "../store/use-query";
 import { useViewState } from "../store/view";
-import { sendToWorker } from "../store/wire";
+import { sendToWorker } from "../store/worker-connection";
 
 interface SequenceResult {
   readonly view: SequenceView | undefined;

@@ -7,8 +7,8 @@ import type { CaptionView } from "../../worker/protocol/protocol";
 import { comparedText, wantHaveText } from "../i18n/views";
 import { bottom, right } from "./layout/geometry";
 import type { StageGeometry } from "./routes";
-import { useApplyHighlight, useHighlight } from "./use-lit";
-import { RADIUS, causalPathOf } from "./way";
+import { useApplyHighlight, useHighlight } from "./use-highlight";
+import { RADIUS, causalPathOf } from "./causal-path";
 
 /** Controllers whose comparison is not a count. */
 const NO_COUNT: ReadonlySet<string> = new Set(["taint-eviction-controller-pods"]);

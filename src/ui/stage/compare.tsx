@@ -9,17 +9,17 @@ import { Cross } from "../components/glyphs";
 import { sideScale, useWindowSize } from "../hooks/use-media";
 import { branchName } from "../i18n/branch-name";
 import { healthFacts } from "../i18n/health";
-import { formatCaption } from "../i18n/tell";
+import { formatCaption } from "../i18n/captions";
 import { clockText, text } from "../i18n/text";
 import { ClusterStoreContext, sceneOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
-import { recordedSceneAt } from "../store/picture";
-import { switchToBranch } from "../store/time-travel";
+import { recordedSceneAt } from "../store/displayed-scene";
+import { switchToBranch } from "../store/time-navigation";
 import { useUi } from "../store/ui-store";
 import "./compare.css";
 import { differences } from "./differences";
 import { entityHandlers } from "./entity";
-import { PhoneMachines } from "./pocket";
+import { PhoneMachines } from "./phone-stage";
 
 const SYNC_INTERVAL_MS = 200;
 

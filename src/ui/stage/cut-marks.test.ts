@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { LinkView } from "../../worker/protocol/protocol";
 import { cutMarks } from "./cut-marks";
-import { testStageGeometry } from "./testing/stage-picture";
+import { testStageGeometry } from "./testing/stage-geometry";
 
 const layout = testStageGeometry();
 

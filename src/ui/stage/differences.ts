@@ -1,7 +1,7 @@
 /** Computes the table of differences between two branches at the same instant. */
 import { baseName } from "../../shared/path";
 import { text } from "../i18n/text";
-import type { MutableScene } from "../store/fold";
+import type { MutableScene } from "../store/indexed-scene";
 
 export interface Difference {
   readonly what: string;

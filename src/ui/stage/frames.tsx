@@ -4,7 +4,7 @@ import { PartSign } from "../components/glyphs";
 import { text } from "../i18n/text";
 import { styleOf } from "./layout/geometry";
 import type { StageLayout } from "./layout/layout";
-import { processDisplayName } from "./process-marks";
+import { processDisplayName } from "./process-attributes";
 
 export function Frames({ layout }: { readonly layout: StageLayout }): ReactNode {
   return (

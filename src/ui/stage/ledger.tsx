@@ -12,10 +12,10 @@ import { canScaleTo, scaleBy, scaleTo, usePendingReplicas } from "../actions/sca
 import { Button } from "../components/button";
 import { PodStateIcon } from "../components/glyphs";
 import type { PodIconName } from "../components/glyphs";
-import { Staggered } from "../components/in-turn";
+import { Staggered } from "../components/staggered";
 import { text } from "../i18n/text";
 import { rolloutBlockerText } from "../i18n/views";
-import { useInViewport } from "../hooks/near";
+import { useInViewport } from "../hooks/use-in-viewport";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import { inspect, useUi } from "../store/ui-store";
 import type { PodView, ReplicaSetView, WorkloadView } from "../../worker/protocol/protocol";
@@ -23,7 +23,7 @@ import { entityMark } from "./entity";
 import { needsAttention } from "./ledger-attention";
 import { fillOf, lookOf } from "./pod-level";
 import { useSelected, useTruth } from "./use-scene";
-import { useWorkloadLetter } from "./workload-signs";
+import { useWorkloadLetter } from "./workload-letters";
 
 /** Above this count, squares are drawn small. Pods beyond `MAX_SQUARES` are only counted. */
 const MAX_LARGE_SQUARES = 16;

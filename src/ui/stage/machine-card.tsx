@@ -13,7 +13,7 @@ import { HostTimer, KubeletLease } from "./host-timer";
 import { styleOf } from "./layout/geometry";
 import { MachinePods, type MachineProps } from "./machine-pods";
 import { ProcessBox } from "./process-box";
-import { isStopped } from "./process-marks";
+import { isStopped } from "./process-attributes";
 import { Meters } from "./resources";
 import { useHost, useSelectedOf, useTruth } from "./use-scene";
 

@@ -3,7 +3,7 @@ import { Handle, Position } from "@xyflow/react";
 import type { Node, NodeProps } from "@xyflow/react";
 import { memo } from "react";
 import type { ComponentType, ReactNode } from "react";
-import { Staggered } from "../components/in-turn";
+import { Staggered } from "../components/staggered";
 import type { Rect } from "./layout/geometry";
 import { RACK_SIZE } from "./layout/layout";
 import { MachineCard } from "./machine-card";

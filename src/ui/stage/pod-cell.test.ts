@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { PodView } from "../../worker/protocol/protocol";
 import { truncatePodName } from "./pod-cell";
 import { podNeeds } from "./pod-needs";
-import { assignWorkloadLetters } from "./workload-signs";
+import { assignWorkloadLetters } from "./workload-letters";
 
 it.each([
   ["web-x7k2p", 9, "web-x7k2p"],

@@ -9,7 +9,7 @@ import { podProblemText } from "../i18n/views";
 import { entityMark } from "./entity";
 import { fillOf, isAbnormal, isGhost, lookOf } from "./pod-level";
 import type { PodLevel } from "./layout/pod-places";
-import { useWorkloadLetter } from "./workload-signs";
+import { useWorkloadLetter } from "./workload-letters";
 
 interface PodCellProps {
   readonly pod: PodView;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { HostView, PodView, WorkloadView } from "../../scene/types";
-import { hasPodChurn, slotsNeeded } from "./crowd";
+import { hasPodChurn, slotsNeeded } from "./pod-forecast";
 import { fillOf, isAbnormal, isGhost } from "./pod-level";
 
 const pod = (look: PodView["look"], actual: PodView["actual"], recorded = true): PodView =>

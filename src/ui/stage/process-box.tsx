@@ -6,7 +6,7 @@ import { Crown, PartSign } from "../components/glyphs";
 import { text } from "../i18n/text";
 import type { CardPlan } from "./layout/card-plans";
 import { styleOf, type Rect } from "./layout/geometry";
-import { isStopped, processDisplayName, processAttributes, processStateText } from "./process-marks";
+import { isStopped, processDisplayName, processAttributes, processStateText } from "./process-attributes";
 import { useSelected, useTruth } from "./use-scene";
 
 /** Widths of one etcd log entry with its gap, and of the name plus the crown. */

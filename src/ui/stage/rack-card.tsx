@@ -7,7 +7,7 @@ import { text } from "../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import type { HostView } from "../../worker/protocol/protocol";
 import { entityMark } from "./entity";
-import { DEFAULT_PODS_PER_NODE } from "./crowd";
+import { DEFAULT_PODS_PER_NODE } from "./pod-forecast";
 import { useSelectedOf, useTruth } from "./use-scene";
 import { FaultSigns, nodeStatusText } from "./host-card";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { testStageGeometry } from "./testing/stage-picture";
+import { testStageGeometry } from "./testing/stage-geometry";
 import { bottom, centreX, onCard, crossesRect, type Point } from "./layout/geometry";
 import { slotRect } from "./layout/pod-places";
 import type { RoutePoint } from "./routes";

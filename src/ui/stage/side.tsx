@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { sideScale, useWindowSize } from "../hooks/use-media";
 import { useUi } from "../store/ui-store";
 import { entityHandlers } from "./entity";
-import { captionHeight, isPortrait } from "./around";
+import { captionHeight, isPortrait } from "./insets";
 import { Ledger } from "./ledger";
 
 export function Side(): ReactNode {

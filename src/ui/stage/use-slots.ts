@@ -3,7 +3,7 @@ import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
 import type { HostView, WorkloadView } from "../../worker/protocol/protocol";
 import { isInSystemNamespace } from "../../shared/system-namespace";
-import { hasPodChurn, slotsNeeded } from "./crowd";
+import { hasPodChurn, slotsNeeded } from "./pod-forecast";
 
 const workloadsOf = (state: ClusterState): WorkloadView[] =>
   listsOf(state).workloads.flatMap((id) => sceneOf(state)?.workloads[id] ?? []);

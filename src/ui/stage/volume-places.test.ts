@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { PodView, VolumeView } from "../../worker/protocol/protocol";
-import { testStageGeometry } from "./testing/stage-picture";
+import { testStageGeometry } from "./testing/stage-geometry";
 import { volumePlaces } from "./volume-places";
 
 const layout = testStageGeometry({}, { slots: 2, volumes: true });

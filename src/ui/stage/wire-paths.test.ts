@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { testStageGeometry } from "./testing/stage-picture";
+import { testStageGeometry } from "./testing/stage-geometry";
 import { crosses, partitionedBy, controlWires, serviceWires } from "./wire-paths";
 import { bottom, centreX } from "./layout/geometry";
 import { railY } from "./layout/lanes";

@@ -1,8 +1,8 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { joinBridge, takeKey, takeTwin } from "./bridge";
-import { sendToWorker } from "./wire";
+import { sendToWorker } from "./worker-connection";
 
-vi.mock("./wire", () => ({ sendToWorker: vi.fn() }));
+vi.mock("./worker-connection", () => ({ sendToWorker: vi.fn() }));
 
 afterEach(() => vi.unstubAllGlobals());
 

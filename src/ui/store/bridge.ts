@@ -14,7 +14,7 @@ import {
 import { setAddress } from "./address";
 import { useClasses } from "./classes";
 import { useCluster } from "./cluster-store";
-import { sendToWorker } from "./wire";
+import { sendToWorker } from "./worker-connection";
 
 const OFFER_STORAGE_KEY = "kubarium.bridge";
 const USED_SECRETS_STORAGE_KEY = "kubarium.asked";

@@ -1,6 +1,6 @@
 /** Tracks whether a class or teacher's console is attached. Their code is loaded only if so. */
 import { create } from "zustand";
-import { onConsole } from "../../class/bell";
+import { onConsole } from "../../class/window-discovery";
 import { CLASS_META, type ClassOffer } from "../../class/offer";
 
 export interface Classes {

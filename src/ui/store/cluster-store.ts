@@ -12,7 +12,7 @@ import type {
   ClusterConfig,
   TwinView,
 } from "../../worker/protocol/protocol";
-import { type IndexedScene, type MutableScene, emptyLists, type SceneLists } from "./fold";
+import { type IndexedScene, type MutableScene, emptyLists, type SceneLists } from "./indexed-scene";
 
 /** The past instant that the stage shows instead of the present. */
 export interface PastView {

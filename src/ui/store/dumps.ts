@@ -1,8 +1,8 @@
 /** Replaces the cluster with a dump of a real one, which is parsed off the main thread. */
 import { create } from "zustand";
 import { nameOfTwin } from "../../shared/twin";
-import { readDumpInWorker } from "../../worker/client/reading";
-import type { ChosenFile } from "../../worker/protocol/reading";
+import { readDumpInWorker } from "../../worker/client/dump-reader";
+import type { ChosenFile } from "../../worker/protocol/dump-reader";
 import { openSession } from "./session";
 import { useUi } from "./ui-store";
 

@@ -4,7 +4,7 @@ import { useCluster } from "./cluster-store";
 import { followEntry, startLeading, useLockstep } from "./lockstep";
 
 const clock = { time: 0, playing: false };
-vi.mock("./wire", () => ({
+vi.mock("./worker-connection", () => ({
   sendToWorker: async () => ({ ...clock, hash: "", speed: 0, beat: null, engine: "e" }),
 }));
 

@@ -10,9 +10,9 @@ import {
 } from "../../worker/protocol/protocol";
 import { sceneOf, useCluster, type ClusterState } from "./cluster-store";
 import { followSession, knownHistory, onHistoryChanged } from "./session";
-import { returnToPresent, lookAt } from "./time-travel";
-import { currentPodPlaces } from "./picture";
-import { sendToWorker as ask } from "./wire";
+import { returnToPresent, lookAt } from "./time-navigation";
+import { currentPodPlaces } from "./displayed-scene";
+import { sendToWorker as ask } from "./worker-connection";
 
 /** Interval of time updates while time advances. */
 const PUBLISH_INTERVAL_MS = 1000;

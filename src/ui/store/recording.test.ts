@@ -1,7 +1,7 @@
 import { fc } from "../../sim/testing/property";
 import { describe, expect, it } from "vitest";
 import type { CaptionView, Moment, PodView, Scene, SceneDelta } from "../../worker/protocol/protocol";
-import { applyDelta, fromSnapshot } from "./fold";
+import { applyDelta, fromSnapshot } from "./indexed-scene";
 import { mergeDeltas, Recording } from "./recording";
 
 const SECOND = 1e6;

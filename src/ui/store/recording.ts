@@ -3,8 +3,8 @@
  * changed. Older instants are thinned out.
  */
 import type { CaptionView, MessageView, Moment, Scene, SceneDelta } from "../../worker/protocol/protocol";
-import { applyDelta, fromSnapshot } from "./fold";
-import type { IndexedScene } from "./fold";
+import { applyDelta, fromSnapshot } from "./indexed-scene";
+import type { IndexedScene } from "./indexed-scene";
 
 /** An instant of a run: its time, and how many entries of the history came before. */
 export interface Instant {

@@ -6,7 +6,7 @@ import { recoverSession, startSession } from "./session";
 
 const sent: PageRequest[] = [];
 let worker: ClientHandlers;
-vi.mock("./wire", () => ({
+vi.mock("./worker-connection", () => ({
   connectWorker: (handlers: ClientHandlers) => (worker = handlers),
   markDisconnected: () => undefined,
   sendToWorker: (request: PageRequest) => Promise.resolve(sent.push(request)),

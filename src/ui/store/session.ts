@@ -13,14 +13,14 @@ import type {
 } from "../../worker/protocol/protocol";
 import { joinBridge, offersBridge } from "./bridge";
 import { useCluster } from "./cluster-store";
-import { resetLookahead, setLookahead } from "./foreseen";
+import { resetLookahead, setLookahead } from "./lookahead";
 import { leaveInside } from "./inside";
-import { forgetRecordings, onBranches, onRecordedFrames, onFrame, onSnapshot } from "./picture";
-import { emitTerminalEvents } from "./terminal-news";
-import { returnToPresent, resetPlayback, branchAtViewedInstant } from "./time-travel";
+import { forgetRecordings, onBranches, onRecordedFrames, onFrame, onSnapshot } from "./displayed-scene";
+import { emitTerminalEvents } from "./terminal-events";
+import { returnToPresent, resetPlayback, branchAtViewedInstant } from "./time-navigation";
 import { useUi } from "./ui-store";
 import { setView } from "./view";
-import { connectWorker, markDisconnected, sendToWorker } from "./wire";
+import { connectWorker, markDisconnected, sendToWorker } from "./worker-connection";
 
 /**
  * Mirror of the history, for recovery from a crashed or unresponsive worker. Only the current branch's entries grow.

@@ -2,7 +2,7 @@
  * The page's only animation loop. Runs at the refresh rate while something moves, at 10 Hz while only clocks and
  * rings change, and not at all when idle.
  */
-import { prefersReducedMotion } from "../../worker/client/stillness";
+import { prefersReducedMotion } from "../../worker/client/reduced-motion";
 import { createDisplayClock } from "./display-clock";
 
 /** Draws at wall time `now` (ms) and virtual time `time` (µs). Returns true to request another frame. */

@@ -2,7 +2,7 @@
 import { create } from "zustand";
 import type { CaptionView, Verdict } from "../../worker/protocol/protocol";
 import type { Entity } from "./entity-mark";
-import { loadPreference, savePreference } from "./remembered";
+import { loadPreference, savePreference } from "./preferences";
 
 export type Density = "follow" | "important" | "everything";
 export type Theme = "dark" | "light";

@@ -4,21 +4,21 @@ import { Fragment, lazy, Suspense, useEffect, useState } from "react";
 import type { CSSProperties, ReactNode } from "react";
 import { attempt } from "../actions/requests";
 import { ignoreDoubleClick } from "../components/button";
-import { Staggered } from "../components/in-turn";
+import { Staggered } from "../components/staggered";
 import { readingTime } from "../components/reading-time";
 import { styleVars } from "../components/style-vars";
 import { text } from "../i18n/text";
 import { withShortNames } from "../i18n/short-names";
 import { momentText } from "../i18n/units";
-import { formatCaption } from "../i18n/tell";
-import type { CaptionText } from "../i18n/tell";
+import { formatCaption } from "../i18n/captions";
+import type { CaptionText } from "../i18n/captions";
 import { useBoard } from "../store/board";
 import { isHeld, listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import { run } from "../store/session";
-import { holdBeat } from "../store/time-travel";
+import { holdBeat } from "../store/time-navigation";
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { CourseOffer } from "./course-offer";
-import { HowButton } from "./how";
+import { HowButton } from "./how-button";
 import { ShowGap } from "./show-gap";
 
 let featuresLoaded = false;
@@ -160,7 +160,7 @@ const AriaHidden = ({ children }: { readonly children: string }): ReactNode => (
   <span aria-hidden>{children}</span>
 );
 const Explained = lazy(() =>
-  import("../words/explained").then(
+  import("../words/glossary-text").then(
     ({ GlossaryText }) => ({ default: GlossaryText }),
     () => ({ default: AriaHidden }),
   ),

@@ -8,7 +8,7 @@ import { useBoard } from "../store/board";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
 import { run } from "../store/session";
-import { goBack } from "../store/time-travel";
+import { goBack } from "../store/time-navigation";
 import { useUi } from "../store/ui-store";
 
 interface Offer {
@@ -60,7 +60,7 @@ function offersIn(now: string): readonly Offer[] {
   }
 }
 
-const RepairOffer = lazyExtra(async () => (await import("./mend-offer")).RepairOffer);
+const RepairOffer = lazyExtra(async () => (await import("./repair-offer")).RepairOffer);
 
 function canRepair(state: ClusterState): boolean {
   const scene = sceneOf(state);

@@ -6,11 +6,11 @@ import { intoView } from "../hooks/into-view";
 import { clockText, text } from "../i18n/text";
 import { currentScene, sceneOf, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
-import { lookAtCaption } from "../store/time-travel";
+import { lookAtCaption } from "../store/time-navigation";
 import { select } from "../store/ui-store";
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { Sentence } from "./caption";
-import { HowButton } from "./how";
+import { HowButton } from "./how-button";
 
 const MAX_ROWS = 120;
 /** Rows shown after the instant being viewed. */

@@ -1,7 +1,7 @@
 /** Maps lines of terminal output to entities on the stage. */
 import type { ObjectRef } from "../../worker/protocol/protocol";
 import type { Entity } from "../store/entity-mark";
-import type { MutableScene } from "../store/fold";
+import type { MutableScene } from "../store/indexed-scene";
 
 /** Kinds that the ledger may have a row for, by their plural. */
 const WORKLOADS: Readonly<Record<string, string>> = {

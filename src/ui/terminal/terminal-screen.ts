@@ -9,14 +9,14 @@ import { onDemonstration } from "../store/demonstration";
 import { focusEntity } from "../store/entity-mark";
 import { onKubectlNotes } from "../store/kubectl-log";
 import { send } from "../store/session";
-import { onTerminalEvent } from "../store/terminal-news";
+import { onTerminalEvent } from "../store/terminal-events";
 import { browse, select, useUi } from "../store/ui-store";
-import { trackOutputHeight } from "./answer-height";
+import { trackOutputHeight } from "./output-height";
 import { Console } from "./console";
 import { openEditor } from "./editing";
 import { LineRefIndex, entityOf } from "./object-refs";
-import { createBufferedWriter } from "./patient-writer";
-import { nameHintFor } from "./remark";
+import { createBufferedWriter } from "./buffered-writer";
+import { nameHintFor } from "./name-hint";
 
 const SESSION = "1";
 const SCROLLBACK = 5000;

@@ -3,14 +3,14 @@ import { beforeEach, expect, it, vi } from "vitest";
 import { stepAction } from "../actions/global-actions";
 import { contextOf } from "../actions/registry";
 import { openLesson, predict, showMe, toStep } from "../lessons/player";
-import { allLessons } from "../lessons/shelf";
+import { allLessons } from "../lessons/catalog";
 import { DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
 import { onDemonstration } from "../store/demonstration";
-import { openWhatIf } from "../store/futures";
+import { openWhatIf } from "../store/scenarios";
 import { openSession, run, send, startSession } from "../store/session";
 import { useUi } from "../store/ui-store";
 
-vi.mock("../store/wire", () => import("./same-thread"));
+vi.mock("../store/worker-connection", () => import("./same-thread"));
 vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);

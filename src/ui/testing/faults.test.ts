@@ -8,13 +8,13 @@ import { sequenceOf } from "../../scene/sequence/sequence";
 import type { Scene } from "../../scene/types";
 import { FAULT_TARGETS } from "../../shared/faults";
 import { SECOND } from "../../sim/kernel/time";
-import { ClusterHarness } from "../../sim/testing/world";
-import { userActionOf } from "../../worker/host/deeds";
+import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { userActionOf } from "../../worker/host/user-actions";
 import type { Command } from "../../worker/protocol/protocol";
 import { faultActions, recoveryActions } from "../actions/fault-actions";
 import { FAULT_SIGNS } from "../components/fault-signs";
 import { faults, type FaultMessages } from "../i18n/en/faults";
-import { captionToString } from "../i18n/tell";
+import { captionToString } from "../i18n/captions";
 import { reasonText } from "../i18n/why";
 import { podStatusLabel } from "../stage/pod-cell";
 

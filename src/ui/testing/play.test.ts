@@ -2,17 +2,17 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { Step } from "../../lessons/format/lesson";
 import template from "../../lessons/template.md?raw";
-import { cacheRun } from "../../lessons/testing/kept-runs";
-import { RecordedRun } from "../../sim/testing/told-run";
+import { cacheRun } from "../../lessons/testing/run-cache";
+import { RecordedRun } from "../../sim/testing/recorded-run";
 import { runMoves } from "../lessons/moves";
 import { giveUp, openLesson, predict, showMe, restoreLearnerBranch, toStep } from "../lessons/player";
 import { usePlayer } from "../lessons/player-state";
-import { allLessons, parseCustomLesson, type CatalogLesson } from "../lessons/shelf";
+import { allLessons, parseCustomLesson, type CatalogLesson } from "../lessons/catalog";
 import { currentScene, useCluster } from "../store/cluster-store";
 import { send, startSession } from "../store/session";
 import { clusterNow } from "./same-thread";
 
-vi.mock("../store/wire", () => import("./same-thread"));
+vi.mock("../store/worker-connection", () => import("./same-thread"));
 vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
 vi.mock("../lessons/moves", { spy: true });
 /** Do not wait for captions to be read. */

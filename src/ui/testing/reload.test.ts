@@ -2,11 +2,11 @@
 import { expect, it, vi } from "vitest";
 import { openLesson, predict, startSavingResumeState, reopenLesson, toStep } from "../lessons/player";
 import { usePlayer } from "../lessons/player-state";
-import { allLessons } from "../lessons/shelf";
+import { allLessons } from "../lessons/catalog";
 import { useCluster } from "../store/cluster-store";
 import { run, send, startSession } from "../store/session";
 
-vi.mock("../store/wire", () => import("./same-thread"));
+vi.mock("../store/worker-connection", () => import("./same-thread"));
 vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);

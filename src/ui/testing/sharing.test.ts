@@ -2,12 +2,12 @@
 import { beforeEach, expect, it, vi } from "vitest";
 import { navigateTo } from "../browser/browsing";
 import type { Visit } from "../browser/visit";
-import { findSensitiveContent, openWithConsent } from "../keep/inside";
+import { findSensitiveContent, openWithConsent } from "../keep/sensitive-content";
 import { useClasses } from "../store/classes";
 import { DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
 import { send, startSession } from "../store/session";
 
-vi.mock("../store/wire", () => import("./same-thread"));
+vi.mock("../store/worker-connection", () => import("./same-thread"));
 vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, vi } from "vitest";
-import { runScenariosInWorkers } from "../../worker/client/futures";
+import { runScenariosInWorkers } from "../../worker/client/scenario-pool";
 import type { ScenarioResult } from "../../worker/protocol/protocol";
 import { DEFAULT_CONFIG } from "../store/cluster-store";
 import {
@@ -9,13 +9,13 @@ import {
   runWithOtherSeeds,
   useScenarios,
   openWhatIf,
-} from "../store/futures";
+} from "../store/scenarios";
 import { startSession } from "../store/session";
 import { rowsOf } from "../futures/row-order";
 
-vi.mock("../store/wire", () => import("./same-thread"));
+vi.mock("../store/worker-connection", () => import("./same-thread"));
 vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
-vi.mock("../../worker/client/futures");
+vi.mock("../../worker/client/scenario-pool");
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 

@@ -8,8 +8,8 @@ import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { clockText, text } from "../i18n/text";
 import { sceneOf, useCluster } from "../store/cluster-store";
-import { sendToWorker } from "../store/wire";
-import { compareWith, switchToBranch } from "../store/time-travel";
+import { sendToWorker } from "../store/worker-connection";
+import { compareWith, switchToBranch } from "../store/time-navigation";
 import type { BranchView } from "../../worker/protocol/protocol";
 import { branchName } from "../i18n/branch-name";
 

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { clockText, text } from "../i18n/text";
 import { sceneOf, useCluster } from "../store/cluster-store";
-import { returnToPresent } from "../store/time-travel";
+import { returnToPresent } from "../store/time-navigation";
 
 export function PastNote(): ReactNode {
   const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);

@@ -5,7 +5,7 @@ import { titleText } from "../i18n/views";
 import { lastActText, reasonText } from "../i18n/why";
 import type { Entity } from "../store/entity-mark";
 import { useDictionary } from "./dictionary";
-import { useEntityTerms } from "./entity-words";
+import { useEntityTerms } from "./entity-terms";
 import { useInspection } from "../store/use-inspection";
 import "./about.css";
 

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import type { Word } from "../i18n/en/glossary";
 import { text } from "../i18n/text";
 import { followsClass } from "../store/classes";
-import { lessonByTerm } from "./met-in";
+import { lessonByTerm } from "./lesson-by-term";
 
 interface Props {
   readonly word: Word;

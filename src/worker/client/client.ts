@@ -2,8 +2,8 @@
  * The page's client for the worker. Starts it, matches replies to requests, passes snapshots and frames to the
  * store, and acknowledges each once it could be drawn. Reports an unresponsive worker.
  */
-import { REDUCED_MOTION_FRAME_MS } from "../../shared/stillness";
-import { prefersReducedMotion } from "./stillness";
+import { REDUCED_MOTION_FRAME_MS } from "../../shared/reduced-motion";
+import { prefersReducedMotion } from "./reduced-motion";
 import type {
   Ack,
   WorkerApiResponse,
@@ -24,7 +24,7 @@ import type {
   TerminalEvent,
   ToWorker,
 } from "../protocol/protocol";
-import { createChunkAssembler } from "../protocol/pieces";
+import { createChunkAssembler } from "../protocol/scene-chunks";
 import { startWorker } from "./start-worker";
 import { createWatchdog } from "./watchdog";
 

@@ -2,7 +2,7 @@ import { shortHash } from "../../sim/cluster/checkpoints";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { ClockView, HistoryEntry, LeaderState, PageRequest, LeaderPosition } from "../protocol/protocol";
 import { isAction } from "./actions";
-import { BEAT_CAPTURE_INTERVAL, type FrameRecorder } from "./film";
+import { BEAT_CAPTURE_INTERVAL, type FrameRecorder } from "./frame-recorder";
 import { BEAT_WINDOW } from "./pacer";
 
 /** Wall time in which to replay an update: slightly longer than the interval between updates. */

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { gapOf } from "../../scene/gap/gap";
 import { DEFAULT_CLUSTER } from "../../sim/cluster/default-cluster";
 import { SECOND } from "../../sim/kernel/time";
-import { HistoryNavigator } from "./travel";
+import { HistoryNavigator } from "./history-navigator";
 
 it.each([true, false])(
   "keeps the full gap curve of both branches after undo and reload (standby: %s)",

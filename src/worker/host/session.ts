@@ -8,15 +8,15 @@ import { twinByHash } from "../../sim/cluster/twin/twins";
 import type { WorkstationResponse } from "../../sim/cluster/workstation";
 import { SECOND } from "../../sim/kernel/time";
 import { reportFault } from "../report-fault";
-import { lazyLookInside } from "../../scene/inside/visitor";
+import { lazyLookInside } from "../../scene/inside/lazy-inside";
 import { inspector } from "../../scene/inspector";
 import { isAction } from "./actions";
-import { HistoryPublisher } from "./chronicle";
+import { HistoryPublisher } from "./history-publisher";
 import { ExternalClients } from "./clients";
-import { ClassSync } from "./company";
-import type { FrameRecorder } from "./film";
-import { runScenarioRequest, type ScenarioRequest } from "./future";
-import { FastForward, SLICE_MS } from "./goal";
+import { ClassSync } from "./class-sync";
+import type { FrameRecorder } from "./frame-recorder";
+import { runScenarioRequest, type ScenarioRequest } from "./run-scenario";
+import { FastForward, SLICE_MS } from "./fast-forward";
 import type {
   WorkerApiResponse,
   ClockView,
@@ -29,12 +29,12 @@ import type {
   TwinView,
 } from "../protocol/protocol";
 import { Pacer } from "./pacer";
-import { createHeartbeat } from "./pulse";
+import { createHeartbeat } from "./heartbeat";
 import { requireStarted, RequestError } from "./request-error";
 import { stepTo } from "./step";
-import { shellState, TerminalManager } from "./terminal-desk";
-import { HistoryNavigator, type NavigationResult } from "./travel";
-import { PendingRequests, type Refuse, type Reply } from "./waiting";
+import { shellState, TerminalManager } from "./terminal-manager";
+import { HistoryNavigator, type NavigationResult } from "./history-navigator";
+import { PendingRequests, type Refuse, type Reply } from "./pending-requests";
 
 /** A request may take this much simulated time while the cluster is otherwise paused. */
 const REQUEST_TIMEOUT = 70 * SECOND;

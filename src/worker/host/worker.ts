@@ -3,11 +3,11 @@
  * cluster is paused and no request is pending.
  */
 import { loadLazyModules } from "../../late/load";
-import { splitIntoChunks } from "../protocol/pieces";
+import { splitIntoChunks } from "../protocol/scene-chunks";
 import type { Ack, FromWorker, PageRequest, Ping, ToWorker } from "../protocol/protocol";
 import { startBridge, type Bridge } from "./bridge";
 import type { ExternalClients } from "./clients";
-import { LazyModuleLoader, mayNeedLazyModules } from "./late";
+import { LazyModuleLoader, mayNeedLazyModules } from "./lazy-modules";
 import { RequestError } from "./request-error";
 import { Session } from "./session";
 

@@ -8,13 +8,13 @@
 import type { GapQuery } from "../../scene/gap/types";
 import type { ObjectsQuery } from "../../scene/objects/types";
 import type { SequenceQuery } from "../../scene/sequence/types";
-import type { SceneChunk } from "./pieces";
+import type { SceneChunk } from "./scene-chunks";
 import type { TwinFault } from "../../scene/twin-faults";
 import type { Twin } from "../../shared/twin";
 import type { ClusterConfig, Command, History, HistoryEntry } from "../../sim/cluster/commands";
 import type { ScenarioResult, ScenarioProgress, Scenario } from "../../futures/experiment";
 import type { BridgeOffer, BridgeState } from "./bridge";
-import type { UserAction } from "../../scene/deeds";
+import type { UserAction } from "../../scene/user-actions";
 import type { InsideQuery } from "../../scene/inside/types";
 import type { InspectTarget } from "../../scene/inspect-types";
 import type { Places } from "../../scene/slots";
@@ -25,7 +25,7 @@ import type { ShellInput } from "../../sim/terminal/terminal";
 export type { ObjectRef, ShellInput };
 
 export type * from "../../sim/cluster/commands";
-export type * from "../../scene/deeds";
+export type * from "../../scene/user-actions";
 export type * from "../../scene/types";
 export type { Places };
 export type { ObjectsView } from "../../scene/objects/types";

@@ -1,11 +1,11 @@
 /** Reads a dump in a separate worker, so the stage and its cluster keep running. */
 import "../../late/parts/images";
 import "../../late/parts/kinds";
-import { classifyInput } from "../../twin/judge";
+import { classifyInput } from "../../twin/classify-input";
 import { twinOf } from "../../twin/read-twin";
 import { formatReadProblem } from "../../twin/reading/problem";
 import { readDump, type DumpFile } from "../../twin/reading/read-dump";
-import type { FromReader, ToReader } from "../protocol/reading";
+import type { FromReader, ToReader } from "../protocol/dump-reader";
 
 const post = (message: FromReader): void => self.postMessage(message);
 

@@ -1,5 +1,5 @@
 /** `agnhost crd-conversion-webhook`: `hostPort` of stable.example.com/v1 is `host` and `port` of v2. */
-import { bodyOf, json, plain } from "../kit/answers";
+import { bodyOf, json, plain } from "../kit/responses";
 import { klogLine } from "../kit/api";
 import { keyPairAt } from "../kit/certificates";
 import { behaviorWith } from "../kit/entry";

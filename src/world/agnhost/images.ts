@@ -1,5 +1,5 @@
 /** agnhost, the multi-purpose binary used in Kubernetes tests and tutorials. */
-import { plain } from "../kit/answers";
+import { plain } from "../kit/responses";
 import { formatTime, klogLine, parseGoDuration } from "../kit/api";
 import { alpine, behaviorWith, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";

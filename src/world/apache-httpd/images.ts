@@ -1,5 +1,5 @@
 /** Apache's web server. */
-import { html, withServerHeaders } from "../kit/answers";
+import { html, withServerHeaders } from "../kit/responses";
 import { debian, behaviorWith, type Entry } from "../kit/entry";
 import { MS } from "../kit/kernel";
 import { APACHE } from "../kit/log-formats";

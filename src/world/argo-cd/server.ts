@@ -1,5 +1,5 @@
 /** argocd-server: a simplified login page and Application list. */
-import { deferredResponse, plain } from "../kit/answers";
+import { deferredResponse, plain } from "../kit/responses";
 import { encodeBase64, secrets, utf8 } from "../kit/api";
 import { selfSigned } from "../kit/certificates";
 import type { RestClient } from "../kit/client";

@@ -1,5 +1,5 @@
 /** Azure quickstart apps: a Redis-backed voting app, and a shop that sends orders to RabbitMQ. */
-import { bodyOf, html, json, deferredResponse, plain } from "../kit/answers";
+import { bodyOf, html, json, deferredResponse, plain } from "../kit/responses";
 import { behaviorWith, runs, type Entry } from "../kit/entry";
 import { button, fieldsOf, form, sheet } from "../kit/forms";
 import { MS, type Process, type Task } from "../kit/kernel";

@@ -1,5 +1,5 @@
 /** Load generators for lessons on requests, limits and autoscaling. */
-import { plain } from "../kit/answers";
+import { plain } from "../kit/responses";
 import { parseGoDuration, quantityProblem, value } from "../kit/api";
 import { alpine, behaviorWith, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";

@@ -1,5 +1,5 @@
 /** Cassandra: a server, and a tool that lists its ring members. */
-import { NO_HTTP } from "../kit/answers";
+import { NO_HTTP } from "../kit/responses";
 import { debian, behaviorWith, type Entry } from "../kit/entry";
 import { SECOND } from "../kit/kernel";
 import { timestamp } from "../kit/log-formats";

@@ -1,5 +1,5 @@
 /** Cilium: the operator defines its kinds, the agent enforces them, and `cilium-dbg` shows the agent's state. */
-import { plain } from "../kit/answers";
+import { plain } from "../kit/responses";
 import {
   fitsRule,
   namespaces,

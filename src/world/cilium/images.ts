@@ -1,5 +1,5 @@
 /** Cilium's agent and operator, and the Star Wars demo from its tutorial. */
-import { plain } from "../kit/answers";
+import { plain } from "../kit/responses";
 import { controllerImage } from "../kit/controller-image";
 import type { Entry } from "../kit/entry";
 import { podClient } from "../kit/pod-client";

@@ -2,7 +2,7 @@
  * Consul: agents discover each other, detect failures and departures, and have a leader while a quorum of servers is
  * up.
  */
-import { json, deferredResponse, plain } from "../kit/answers";
+import { json, deferredResponse, plain } from "../kit/responses";
 import { formatTime, pods as PODS } from "../kit/api";
 import { alpine, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";

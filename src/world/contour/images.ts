@@ -2,7 +2,7 @@
 import { envoyByFile, envoyWith } from "../envoy/static-config";
 import { Controller } from "../ingress-nginx/controller";
 import { IngressProxy } from "../ingress-nginx/pass";
-import { plain } from "../kit/answers";
+import { plain } from "../kit/responses";
 import { selfSigned } from "../kit/certificates";
 import { behaviorWith, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";

@@ -1,5 +1,5 @@
 /** Lab apps that display their pod's settings, permissions and database access. */
-import { html, deferredResponse, plain } from "../kit/answers";
+import { html, deferredResponse, plain } from "../kit/responses";
 import { pods as PODS, serviceAccounts as ACCOUNTS, type Status } from "../kit/api";
 import type { RestClient } from "../kit/client";
 import { alpine, type Entry } from "../kit/entry";

@@ -3,7 +3,7 @@
  * them.
  */
 import { nginxWith } from "../base/nginx/images";
-import { html, json, deferredResponse, NO_HTTP } from "../kit/answers";
+import { html, json, deferredResponse, NO_HTTP } from "../kit/responses";
 import { runs, type Entry } from "../kit/entry";
 import { backTo, button, expressNotFound, fieldsOf, form, sheet } from "../kit/forms";
 import { MINUTE, SECOND, type Task } from "../kit/kernel";
@@ -11,7 +11,7 @@ import type { ProgramResponse, ProgramRequest, Call } from "../kit/runtime";
 import { textsIn } from "../kit/shared";
 import { hello } from "../kit/web-app";
 import { queryRedis } from "../redis/images";
-import { sendStatement } from "../sql-databases/talk";
+import { sendStatement } from "../sql-databases/client";
 
 function* redis(call: Call, ...words: readonly string[]): Task<readonly string[] | undefined> {
   const login = { port: Number(call.variables.get("REDIS_PORT")) || 6379, password: "" };

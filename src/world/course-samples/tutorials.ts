@@ -1,5 +1,5 @@
 /** Small servers from well-known courses. Each serves the text that its chapter expects. */
-import { bodyOf, html, JSON_TYPE, plain } from "../kit/answers";
+import { bodyOf, html, JSON_TYPE, plain } from "../kit/responses";
 import type { Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { SECOND } from "../kit/kernel";

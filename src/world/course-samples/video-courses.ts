@@ -1,6 +1,6 @@
 /** Apps from well-known video courses, which depend on a database or on each other. */
 import { nginxWith } from "../base/nginx/images";
-import { html, JSON_TYPE, deferredResponse, NO_HTTP, plain } from "../kit/answers";
+import { html, JSON_TYPE, deferredResponse, NO_HTTP, plain } from "../kit/responses";
 import { alpine, debian, behaviorWith, type Entry } from "../kit/entry";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import { isOpen } from "../kit/probes";
@@ -20,7 +20,7 @@ import { profile } from "../mongodb/applications";
 import { MONGO } from "../mongodb/server";
 import { MYSQL } from "../sql-databases/mysql";
 import { POSTGRES } from "../sql-databases/psql";
-import { sendStatement } from "../sql-databases/talk";
+import { sendStatement } from "../sql-databases/client";
 import { FIBONACCI } from "./fibonacci";
 
 /** A program of Express with one page. */

@@ -1,6 +1,6 @@
 /** Sample apps from courses and workshops, modeled as far as their exercises need. */
 import { nginxWith } from "../base/nginx/images";
-import { html, JSON_TYPE, plain } from "../kit/answers";
+import { html, JSON_TYPE, plain } from "../kit/responses";
 import { busybox, type Entry } from "../kit/entry";
 import { SECOND, type Process } from "../kit/kernel";
 import {

@@ -1,5 +1,5 @@
 /** The `registry` image: stores and lists pushed manifests, with optional authentication. */
-import { bodyOf, JSON_TYPE, plain } from "../kit/answers";
+import { bodyOf, JSON_TYPE, plain } from "../kit/responses";
 import { isLetIn } from "../kit/api";
 import { alpine, behaviorWith, type Entry } from "../kit/entry";
 import { MS, type Task } from "../kit/kernel";

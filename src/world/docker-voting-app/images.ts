@@ -1,5 +1,5 @@
 /** Docker's voting app: a page puts votes into redis, a worker takes them to PostgreSQL, another page counts them. */
-import { bodyOf, html, deferredResponse, newId } from "../kit/answers";
+import { bodyOf, html, deferredResponse, newId } from "../kit/responses";
 import { runs, type Entry } from "../kit/entry";
 import { button } from "../kit/forms";
 import { SECOND, type Task } from "../kit/kernel";
@@ -9,7 +9,7 @@ import { front, page } from "../kit/web-app";
 import { queryRedis, command } from "../redis/images";
 import type { Reply } from "../sql-databases/place";
 import { POSTGRES } from "../sql-databases/psql";
-import { sendStatement } from "../sql-databases/talk";
+import { sendStatement } from "../sql-databases/client";
 
 const QUEUE = "votes";
 const TABLE =

@@ -4,7 +4,7 @@ import { shimsOf } from "../kit/runtime";
 import { isRecord, textIn } from "../kit/shared";
 import { namesOfMachine, resolve, type Names } from "../kit/shell";
 import { kindNodesOf } from "./kind-nodes";
-import { loadDockerContainers, type DockerContainer, type Link } from "./known";
+import { loadDockerContainers, type DockerContainer, type Link } from "./container-records";
 
 const KEPT = "docker/networks";
 const DAEMON = "dockerd";

@@ -10,7 +10,7 @@ import { readCompose, wordsOf } from "./compose-file";
 import { exec, rowOf, turn } from "./containers";
 import { pathOfVolume, removed, statusOf } from "./engine";
 import { imageNamed, pulled } from "./image-commands";
-import { loadDockerContainers, type DockerContainer } from "./known";
+import { loadDockerContainers, type DockerContainer } from "./container-records";
 import { bridgeNamed, createBridge, removeBridge } from "./networks";
 import { run } from "./run";
 import { printTable } from "./table";

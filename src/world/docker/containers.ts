@@ -10,7 +10,7 @@ import { configOf, portProblem, refreshPorts, removed, statusOf } from "./engine
 import { filterOf } from "./filters";
 import { imageNamed, isMadeOf, shortName } from "./image-commands";
 import { idOf, kindNodesOf, NODE_IMAGE } from "./kind-nodes";
-import { saveDockerContainers, loadDockerContainers, type DockerContainer } from "./known";
+import { saveDockerContainers, loadDockerContainers, type DockerContainer } from "./container-records";
 import { printTable } from "./table";
 
 /** What docker or podman take. */

@@ -5,7 +5,12 @@ import { shimsOf, type ContainerConfig, type ContainerStatus } from "../kit/runt
 import { isRecord, longHash } from "../kit/shared";
 import type { ShellIo } from "../kit/shell";
 import { dnsFor } from "./bridges";
-import { saveDockerContainers, loadDockerContainers, type DockerContainer, type Port } from "./known";
+import {
+  saveDockerContainers,
+  loadDockerContainers,
+  type DockerContainer,
+  type Port,
+} from "./container-records";
 
 const RUNTIME = "containerd";
 /** For the steps of builds; `bridges` has the addresses of other containers. */

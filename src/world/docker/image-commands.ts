@@ -29,7 +29,7 @@ import {
 import { credentials, type ShellIo } from "../kit/shell";
 import { statusOf } from "./engine";
 import { filterOf } from "./filters";
-import { loadDockerContainers, type DockerContainer } from "./known";
+import { loadDockerContainers, type DockerContainer } from "./container-records";
 import { requestLocalManifest, isLocal, isLoopback, refusalAt } from "./local-registry";
 import { keepLogin, loginAt } from "./logins";
 import { printTable } from "./table";

@@ -8,7 +8,7 @@ import type { ShellIo } from "../kit/shell";
 import { stateOf } from "./containers";
 import { configOf, statusOf, volumeAt } from "./engine";
 import { imageNamed, inspected, settingsOf, shortName } from "./image-commands";
-import { loadDockerContainers, type DockerContainer } from "./known";
+import { loadDockerContainers, type DockerContainer } from "./container-records";
 
 /** What docker's templates have beside Go's own. */
 const DOCKERS: Readonly<Record<string, Fn>> = {

@@ -16,7 +16,7 @@ import {
 import { knownNamed } from "./containers";
 import { filterOf } from "./filters";
 import { printFound } from "./inspect";
-import { saveDockerContainers, loadDockerContainers, type DockerContainer } from "./known";
+import { saveDockerContainers, loadDockerContainers, type DockerContainer } from "./container-records";
 import { printTable } from "./table";
 
 const idOf = ({ name }: Bridge): string => longHash(`network ${name}`, 8);

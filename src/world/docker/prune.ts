@@ -6,7 +6,7 @@ import type { ShellIo } from "../kit/shell";
 import { bridgesOn } from "./bridges";
 import { removed, statusOf } from "./engine";
 import { isDangling, shortName, sizeText, userOf } from "./image-commands";
-import { loadDockerContainers } from "./known";
+import { loadDockerContainers } from "./container-records";
 import { removeBridge } from "./networks";
 
 /** Items listed in each command's warning. Anonymous volumes and the build cache are not simulated. */

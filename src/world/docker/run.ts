@@ -18,7 +18,7 @@ import {
   statusOf,
 } from "./engine";
 import { imageNamed, pulled } from "./image-commands";
-import { loadDockerContainers, type Link, type Port } from "./known";
+import { loadDockerContainers, type Link, type Port } from "./container-records";
 import { bridgeNamed } from "./networks";
 
 const FLAGS = `detach,d publish-all,P interactive,i tty,t rm read-only publish,p= env,e= env-file= volume,v= mount=

@@ -3,7 +3,7 @@ import { longHash, tryGoFlags, type GoFlags } from "../kit/shared";
 import type { ShellIo } from "../kit/shell";
 import { configOf, pathOfVolume, VOLUMES } from "./engine";
 import { printFound } from "./inspect";
-import { loadDockerContainers, type DockerContainer } from "./known";
+import { loadDockerContainers, type DockerContainer } from "./container-records";
 import { printTable } from "./table";
 
 const NAME = /^[a-zA-Z0-9][\w.-]+$/;

@@ -1,5 +1,5 @@
 /** DockerCoins from container.training: workers get bytes from `rng`, hash them with `hasher`, and count in Redis. */
-import { bodyOf, html, JSON_TYPE, newId, plain } from "../kit/answers";
+import { bodyOf, html, JSON_TYPE, newId, plain } from "../kit/responses";
 import { utf8 } from "../kit/api";
 import { alpine, type Entry } from "../kit/entry";
 import { sheet } from "../kit/forms";

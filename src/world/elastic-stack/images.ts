@@ -1,5 +1,5 @@
 /** Elasticsearch without TLS or authentication. With security enabled, a stand-in runs instead. */
-import { json, JSON_TYPE, deferredResponse } from "../kit/answers";
+import { json, JSON_TYPE, deferredResponse } from "../kit/responses";
 import { debian, type Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
 import {

@@ -1,5 +1,5 @@
 /** Elasticsearch indices: indexing, counting and word search. */
-import { bodyOf, json, plain } from "../kit/answers";
+import { bodyOf, json, plain } from "../kit/responses";
 import type { ProgramResponse, ProgramRequest } from "../kit/runtime";
 import {
   at,

@@ -1,5 +1,5 @@
 /** Kibana as one plain page: the indices of its Elasticsearch, and their newest documents. */
-import { html, json, deferredResponse, plain } from "../kit/answers";
+import { html, json, deferredResponse, plain } from "../kit/responses";
 import { debian, type Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
 import {

@@ -1,5 +1,5 @@
 /** A GatewayClass controller: creates and configures a proxy for each Gateway of its classes. */
-import { plain } from "../kit/answers";
+import { plain } from "../kit/responses";
 import {
   endpointSlices,
   gatewayClasses,
@@ -24,7 +24,7 @@ import { behave, type Executable } from "../kit/runtime";
 import { compareText } from "../kit/shared";
 import { asHttpRoute } from "./grpc";
 import { provide, remove, XDS_PORT } from "./infrastructure";
-import type { GatewayImplementation } from "./makers";
+import type { GatewayImplementation } from "./implementations";
 import { writeClassStatus, writeGatewayStatus, writeRouteStatus } from "./status";
 import type { PortTable } from "./table";
 import { translate, type RouteResult, type Translation } from "./translate";

@@ -1,5 +1,5 @@
 /** `envoy` as a Gateway's proxy, configured by its controller. */
-import { plain } from "../kit/answers";
+import { plain } from "../kit/responses";
 import { formatTime, type ServerCertificate } from "../kit/api";
 import { certificateFrom } from "../kit/certificates";
 import { behaviorWith } from "../kit/entry";

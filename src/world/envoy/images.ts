@@ -1,4 +1,4 @@
-import { JSON_TYPE } from "../kit/answers";
+import { JSON_TYPE } from "../kit/responses";
 import { parseGoDuration } from "../kit/api";
 import { debian, behaviorWith, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
@@ -14,7 +14,7 @@ import { standIn } from "../kit/stand-in";
 import { gatewayMaker } from "./controller";
 import { envoy } from "./envoy";
 import { yages } from "./grpc";
-import { ENVOY } from "./makers";
+import { ENVOY } from "./implementations";
 import { configOf, envoyByFile } from "./static-config";
 
 /** What arrived, and at whom: the back end of Gateway API's own examples. */

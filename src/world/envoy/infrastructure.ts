@@ -11,7 +11,7 @@ import {
 import { isAlreadyExists, isNotFound, type RestClient } from "../kit/client";
 import type { Task } from "../kit/kernel";
 import type { Result } from "../kit/shared";
-import type { GatewayImplementation } from "./makers";
+import type { GatewayImplementation } from "./implementations";
 
 /** The port from which proxies fetch their configuration. */
 export const XDS_PORT = 18_000;

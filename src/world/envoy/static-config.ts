@@ -1,5 +1,5 @@
 /** Standalone Envoy with a static configuration file: forwards each listener's requests to a cluster. */
-import { plain } from "../kit/answers";
+import { plain } from "../kit/responses";
 import { formatTime, readYaml } from "../kit/api";
 import { certificateFrom, selfSigned } from "../kit/certificates";
 import { debian, behaviorWith, type Entry } from "../kit/entry";

@@ -19,7 +19,7 @@ import {
 } from "../kit/api";
 import type { RestClient } from "../kit/client";
 import type { Task } from "../kit/kernel";
-import type { GatewayImplementation } from "./makers";
+import type { GatewayImplementation } from "./implementations";
 import type { ListenerResult, RouteResult, Verdict } from "./translate";
 
 type Whole = ApiObject & { readonly status?: unknown };

@@ -1,5 +1,5 @@
 /** A proxy's route table, and request matching against it. */
-import type { RandomDraw } from "../ingress-nginx/choice";
+import type { RandomDraw } from "../ingress-nginx/routing";
 import type { Filter, RouteMatch } from "../kit/api";
 import type { ProgramRequest } from "../kit/runtime";
 import { compareCodePoints, compileExpression, ExpressionError, own } from "../kit/shared";

@@ -1,5 +1,5 @@
 /** Sample apps from exam courses: CKAD-exercises, Benjamin Muschko, KodeKloud. */
-import { bodyOf, html, json, JSON_TYPE, deferredResponse, plain } from "../kit/answers";
+import { bodyOf, html, json, JSON_TYPE, deferredResponse, plain } from "../kit/responses";
 import { formatTime, queryOf } from "../kit/api";
 import { alpine, type Entry } from "../kit/entry";
 import { MINUTE, SECOND, type Micros, type Process, type Task } from "../kit/kernel";

@@ -6,7 +6,7 @@ import {
   type AdmissionDecision,
   type Review,
 } from "../kit/admission-review";
-import { bodyOf, json, plain } from "../kit/answers";
+import { bodyOf, json, plain } from "../kit/responses";
 import type { ServerCertificate } from "../kit/api";
 import { keyPairAt } from "../kit/certificates";
 import { alpine, behaviorWith, type Entry } from "../kit/entry";

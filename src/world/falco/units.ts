@@ -1,5 +1,5 @@
 /** Falco is installed on every node, but runs only once started. */
-import { Lazy } from "../../shared/late";
+import { Lazy } from "../../shared/lazy";
 import type { Program } from "../kit/kernel";
 import type { InstalledUnit } from "../kit/shell";
 import type { FALCO } from "./files";

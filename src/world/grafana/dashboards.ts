@@ -1,5 +1,5 @@
 /** Grafana dashboards, posted or provisioned from folders. Each panel is a table of current values. */
-import { bodyOf, json } from "../kit/answers";
+import { bodyOf, json } from "../kit/responses";
 import type { Task } from "../kit/kernel";
 import type { ProgramResponse, ProgramRequest, Call } from "../kit/runtime";
 import { at, escapeMarkup, isRecord, longHash, readJson, recordsIn, textIn, textsIn } from "../kit/shared";

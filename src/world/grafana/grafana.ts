@@ -1,5 +1,5 @@
 /** Grafana: the admin account, data sources and Prometheus queries. */
-import { json, JSON_TYPE, deferredResponse, newId, plain } from "../kit/answers";
+import { json, JSON_TYPE, deferredResponse, newId, plain } from "../kit/responses";
 import { decodeBase64, utf8 } from "../kit/api";
 import { SECOND, type Task } from "../kit/kernel";
 import {

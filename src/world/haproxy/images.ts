@@ -1,5 +1,5 @@
 /** HAProxy: balances requests round-robin from its configured ports to its configured servers. */
-import { html } from "../kit/answers";
+import { html } from "../kit/responses";
 import { debian, behaviorWith, type Entry } from "../kit/entry";
 import { MS, type Task } from "../kit/kernel";
 import { behave, MIB, namesOf, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";

@@ -1,5 +1,5 @@
 /** Hello-world web apps from tutorials. */
-import { html, JSON_TYPE, plain } from "../kit/answers";
+import { html, JSON_TYPE, plain } from "../kit/responses";
 import { formatTime } from "../kit/api";
 import { behaviorWith, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";

@@ -15,7 +15,7 @@ import { own } from "../kit/shared";
 import { nameOf, type Chart, type ChartFile } from "./chart";
 import { DATA_FUNCTIONS } from "./functions/data";
 import { FORMAT_FUNCTIONS } from "./functions/formats";
-import { generatorFunctions } from "./functions/made";
+import { generatorFunctions } from "./functions/generators";
 import { glob, TEXT_FUNCTIONS, textOf } from "./functions/text";
 import { checkValues } from "./schema";
 import { resolveSubcharts } from "./subcharts";

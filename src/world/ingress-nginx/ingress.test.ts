@@ -4,7 +4,7 @@ import { issue, makeAuthority } from "../../sim/api/pki/authorities";
 import { NO_NAMES } from "../../sim/api/pki/names";
 import { SECOND } from "../../sim/kernel/time";
 import { Operator } from "../../sim/testing/operator";
-import { ClusterHarness } from "../../sim/testing/world";
+import { ClusterHarness } from "../../sim/testing/cluster-harness";
 
 const CONTROLLER =
   "src/world/ingress-nginx/sites/raw.githubusercontent.com/" +

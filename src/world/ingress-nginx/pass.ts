@@ -3,9 +3,9 @@ import type { ServerCertificate } from "../kit/api";
 import { SECOND } from "../kit/kernel";
 import type { ProgramResponse, ProgramRequest, Call } from "../kit/runtime";
 import { longHash } from "../kit/shared";
-import { choose, serverFor, type RoutingDecision } from "./choice";
+import { choose, serverFor, type RoutingDecision } from "./routing";
 import { upstreamName, type Configuration, type Controller } from "./controller";
-import { AccessControl } from "./listener";
+import { AccessControl } from "./access-control";
 
 /** `proxy_next_upstream_tries`, `proxy_connect_timeout`. */
 const TRIES = 3;

@@ -1,6 +1,6 @@
 /** The main program of the image: a controller, and the nginx that it configures. */
 import { errorPage } from "../base/nginx/routes";
-import { plain } from "../kit/answers";
+import { plain } from "../kit/responses";
 import { klog, klogS } from "../kit/api";
 import { selfSigned } from "../kit/certificates";
 import { behaviorWith } from "../kit/entry";

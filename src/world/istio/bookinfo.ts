@@ -1,5 +1,5 @@
 /** Istio's Bookinfo: the product page calls details and reviews, and two versions of reviews call ratings. */
-import { bodyOf, html, json, deferredResponse, plain } from "../kit/answers";
+import { bodyOf, html, json, deferredResponse, plain } from "../kit/responses";
 import { decodeBase64, encodeBase64, queryOf } from "../kit/api";
 import type { Entry } from "../kit/entry";
 import { MS, SECOND, type Micros, type Task } from "../kit/kernel";

@@ -1,6 +1,6 @@
 /** The images of Istio. */
 import { admissionResponse, reviewIn, type AdmissionDecision, type Review } from "../kit/admission-review";
-import { plain } from "../kit/answers";
+import { plain } from "../kit/responses";
 import { debian, behaviorWith, type Entry } from "../kit/entry";
 import { podClient } from "../kit/pod-client";
 import {

@@ -1,6 +1,6 @@
 /** istiod: watches the API, configures each proxy and creates Gateway proxies. */
 import { GatewayController } from "../envoy/controller";
-import type { GatewayImplementation } from "../envoy/makers";
+import type { GatewayImplementation } from "../envoy/implementations";
 import type { Translation } from "../envoy/translate";
 import {
   configMaps,
@@ -21,7 +21,7 @@ import { MS, SECOND, Signal, type Exchange, type Task } from "../kit/kernel";
 import { compareText, textIn } from "../kit/shared";
 import { ROOT } from "./access";
 import { read, type Config, type Kind } from "./kinds";
-import { GATEWAY_NAME, proxyConfigFor, peerOf, type MeshState } from "./orders";
+import { GATEWAY_NAME, proxyConfigFor, peerOf, type MeshState } from "./proxy-config";
 import { READY, SCRAPE_ANNOTATIONS, XDS_PORT } from "./sidecar";
 
 /** Changes that come together are taken in together. */

@@ -1,5 +1,5 @@
 /** Kiali: shows mesh traffic from Prometheus, as a table instead of a graph. */
-import { html, deferredResponse, plain } from "../kit/answers";
+import { html, deferredResponse, plain } from "../kit/responses";
 import type { Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
 import { namesOf, type ProgramResponse, type Call } from "../kit/runtime";

@@ -1,7 +1,7 @@
 /** Istio's proxy: a sidecar that intercepts all of a pod's connections, or a standalone gateway. */
 import { certificateOf } from "../envoy/envoy";
 import { entryFor } from "../envoy/table";
-import { newId, plain } from "../kit/answers";
+import { newId, plain } from "../kit/responses";
 import { isHttp, type ApiRequest } from "../kit/api";
 import { behaviorWith } from "../kit/entry";
 import {
@@ -19,7 +19,7 @@ import { textIn } from "../kit/shared";
 import { ECHO_PORT } from "../kit/shell";
 import { subscribe } from "../kit/subscribe";
 import { denial, modeOf, normalPath } from "./access";
-import { ipOf, type ProxyConfig, type Outbound } from "./orders";
+import { ipOf, type ProxyConfig, type Outbound } from "./proxy-config";
 import { lineOf, seriesOf, type Done } from "./reports";
 import { plainRoute, type UpstreamCluster } from "./routes";
 import { ISTIOD, METRICS, READY } from "./sidecar";

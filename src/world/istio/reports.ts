@@ -1,7 +1,7 @@
 /** A proxy's access log lines and Prometheus counters. */
 import { formatMicroTime, type ApiRequest } from "../kit/api";
 import { MS, type Micros } from "../kit/kernel";
-import { ipOf, type ProxyConfig, type Peer } from "./orders";
+import { ipOf, type ProxyConfig, type Peer } from "./proxy-config";
 import type { UpstreamResult } from "./upstream";
 
 /** A request that is over. */

@@ -1,5 +1,5 @@
 /** Jenkins: generates an admin password, serves its pages and supports installing plugins. */
-import { html } from "../kit/answers";
+import { html } from "../kit/responses";
 import { debian, init, behaviorWith, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { SECOND } from "../kit/kernel";

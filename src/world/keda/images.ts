@@ -1,5 +1,5 @@
 /** KEDA: the operator collects metrics, and its server exposes them as `external.metrics.k8s.io`. */
-import { JSON_TYPE } from "../kit/answers";
+import { JSON_TYPE } from "../kit/responses";
 import { imageRunning } from "../kit/controller-image";
 import type { Entry } from "../kit/entry";
 import { podClient } from "../kit/pod-client";

@@ -1,5 +1,5 @@
 /** KEDA's operator: creates an HPA per ScaledObject, supplies its metrics and scales between 0 and 1. */
-import { JSON_TYPE } from "../kit/answers";
+import { JSON_TYPE } from "../kit/responses";
 import {
   decodeBase64,
   deployments,

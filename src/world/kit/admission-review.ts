@@ -1,5 +1,5 @@
 /** Admission webhook requests and responses (`admission.k8s.io/v1`). */
-import { JSON_TYPE, plain } from "./answers";
+import { JSON_TYPE, plain } from "./responses";
 import { encodeBase64, type ApiObject } from "./api";
 import type { ProgramResponse, ProgramRequest } from "./runtime";
 import { isRecord } from "./shared";

@@ -1,6 +1,6 @@
 /** Re-exports from the core: Kubernetes API types and helpers. */
 export { celValue } from "../../sim/api/cel/cel";
-export { failuresOf, scopeOf, type CelPolicy } from "../../sim/api/cel/judge";
+export { failuresOf, scopeOf, type CelPolicy } from "../../sim/api/cel/policy-evaluation";
 export { copyWith } from "../../sim/api/copy";
 export type { Schema } from "../../sim/api/custom/schema";
 export { validateSchema } from "../../sim/api/custom/structural";

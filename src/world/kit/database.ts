@@ -1,5 +1,5 @@
 /** Database images that initialize themselves from environment variables and then serve. */
-import { NO_HTTP } from "./answers";
+import { NO_HTTP } from "./responses";
 import { debian, behaviorWith, type Entry } from "./entry";
 import { gosu, standInPrograms, versioned } from "./helpers";
 import type { Micros, Task } from "./kernel";

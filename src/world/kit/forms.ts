@@ -1,5 +1,5 @@
 /** Helpers for script-free HTML forms and their submissions. */
-import { bodyOf, html } from "./answers";
+import { bodyOf, html } from "./responses";
 import { queryOf } from "./api";
 import type { ProgramResponse, ProgramRequest } from "./runtime";
 import { escapeMarkup, isRecord, readJson } from "./shared";

@@ -1,6 +1,6 @@
 /** Shared by policy engines, which evaluate writes against their custom resources. */
 import { admissionResponse, reviewIn, type AdmissionDecision, type Review } from "./admission-review";
-import { plain } from "./answers";
+import { plain } from "./responses";
 import { resources, type ApiObject, type ResourceDefinition } from "./api";
 import type { RestClient } from "./client";
 import { imageRunning } from "./controller-image";

@@ -1,5 +1,5 @@
 /** Images of small web programs. */
-import { html } from "./answers";
+import { html } from "./responses";
 import { alpine, debian, behaviorWith, type Entry } from "./entry";
 import { flagOf } from "./flags";
 import { standInPrograms } from "./helpers";

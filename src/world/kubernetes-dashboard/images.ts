@@ -2,7 +2,7 @@
  * The Kubernetes Dashboard, with simplified script-free pages. Calls the API with the user's token, or its own if
  * login is not required, so RBAC determines what it shows.
  */
-import { deferredResponse } from "../kit/answers";
+import { deferredResponse } from "../kit/responses";
 import { selfSigned } from "../kit/certificates";
 import { behaviorWith, type Entry } from "../kit/entry";
 import { button, form, postedFields } from "../kit/forms";

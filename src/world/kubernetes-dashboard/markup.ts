@@ -1,5 +1,5 @@
 /** HTML helpers for the dashboard. */
-import { html } from "../kit/answers";
+import { html } from "../kit/responses";
 import type { ResourceDefinition } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import type { ProgramResponse } from "../kit/runtime";

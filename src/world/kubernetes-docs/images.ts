@@ -1,5 +1,5 @@
 /** Guestbooks from the Kubernetes docs. They write to the Redis leader and read from its followers. */
-import { html, JSON_TYPE, deferredResponse, plain } from "../kit/answers";
+import { html, JSON_TYPE, deferredResponse, plain } from "../kit/responses";
 import type { Entry } from "../kit/entry";
 import { postedFields } from "../kit/forms";
 import type { Task } from "../kit/kernel";

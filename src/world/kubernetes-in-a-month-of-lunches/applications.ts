@@ -1,6 +1,6 @@
 /** Apps from "Learn Kubernetes in a Month of Lunches", modeled as far as its exercises need. */
 import { nginxWith } from "../base/nginx/images";
-import { html, JSON_TYPE, plain } from "../kit/answers";
+import { html, JSON_TYPE, plain } from "../kit/responses";
 import { formatTime } from "../kit/api";
 import { alpine, behaviorWith, type Entry } from "../kit/entry";
 import { MS, SECOND, type Task } from "../kit/kernel";

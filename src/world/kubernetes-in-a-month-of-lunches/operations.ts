@@ -1,5 +1,5 @@
 /** Apps from the proxy, limits, policy and user chapters of "Learn Kubernetes in a Month of Lunches". */
-import { html, json, plain } from "../kit/answers";
+import { html, json, plain } from "../kit/responses";
 import { alpine, behaviorWith, type Entry } from "../kit/entry";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import {

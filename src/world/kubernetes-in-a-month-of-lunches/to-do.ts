@@ -1,11 +1,11 @@
 /** The to-do app from "Learn Kubernetes in a Month of Lunches", backed by a file or PostgreSQL. */
-import { bodyOf, html, deferredResponse, plain } from "../kit/answers";
+import { bodyOf, html, deferredResponse, plain } from "../kit/responses";
 import type { Entry } from "../kit/entry";
 import type { Task } from "../kit/kernel";
 import type { ProgramResponse, ProgramRequest, Call } from "../kit/runtime";
 import { percentDecode, err, ok, readJson, resolvePath, textsIn, type Result } from "../kit/shared";
 import { FileError } from "../kit/shell";
-import { sendStatement } from "../sql-databases/talk";
+import { sendStatement } from "../sql-databases/client";
 import { dotnet, page, serve, settingsOf } from "./applications";
 
 type Settings = ReadonlyMap<string, string>;

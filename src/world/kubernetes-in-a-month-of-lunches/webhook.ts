@@ -1,6 +1,6 @@
 /** The admission webhook from "Learn Kubernetes in a Month of Lunches": pods must not mount tokens or run as root. */
 import { admissionResponse, reviewIn } from "../kit/admission-review";
-import { plain } from "../kit/answers";
+import { plain } from "../kit/responses";
 import { certificateFrom } from "../kit/certificates";
 import { alpine, behaviorWith, type Entry } from "../kit/entry";
 import { MS } from "../kit/kernel";

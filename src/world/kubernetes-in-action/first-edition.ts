@@ -1,5 +1,5 @@
 /** Apps from well-known books and courses, for their chapters on probes, updates and volumes. */
-import { bodyOf, deferredResponse, plain } from "../kit/answers";
+import { bodyOf, deferredResponse, plain } from "../kit/responses";
 import { behaviorWith, runs, type Entry } from "../kit/entry";
 import { MINUTE, SECOND, type Process, type Task } from "../kit/kernel";
 import {

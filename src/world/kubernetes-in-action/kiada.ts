@@ -1,6 +1,6 @@
 /** Kiada, the application that "Kubernetes in Action" (second edition) builds up: page, quotes, quiz, helpers. */
 import { envoyWith } from "../envoy/static-config";
-import { html, JSON_TYPE, plain } from "../kit/answers";
+import { html, JSON_TYPE, plain } from "../kit/responses";
 import { formatTime } from "../kit/api";
 import { alpine, busybox, debian, behaviorWith, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";

@@ -1,5 +1,5 @@
 /** The random generator from "Kubernetes Patterns", with configurable health, readiness and startup delay. */
-import { json, newId, plain } from "../kit/answers";
+import { json, newId, plain } from "../kit/responses";
 import { formatTime } from "../kit/api";
 import { debian, behaviorWith, type Entry } from "../kit/entry";
 import { MS, SECOND, type Process } from "../kit/kernel";

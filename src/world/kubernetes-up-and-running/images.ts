@@ -1,5 +1,5 @@
 /** kuard from "Kubernetes: Up and Running": controllable probes, a key generation workload and a queue. */
-import { bodyOf, html, JSON_TYPE, deferredResponse, plain } from "../kit/answers";
+import { bodyOf, html, JSON_TYPE, deferredResponse, plain } from "../kit/responses";
 import { formatTime } from "../kit/api";
 import { certificateFrom } from "../kit/certificates";
 import { alpine, behaviorWith, type Entry } from "../kit/entry";

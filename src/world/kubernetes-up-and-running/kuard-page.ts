@@ -1,5 +1,5 @@
 /** kuard's page. Its tabs call kuard's API, as the real page's script does. */
-import { html } from "../kit/answers";
+import { html } from "../kit/responses";
 import { queryOf } from "../kit/api";
 import { button, postedFields } from "../kit/forms";
 import type { Task } from "../kit/kernel";

@@ -2,7 +2,7 @@
  * The to-do app from Docker's workshop. Its simulated repository requires this module instead of containing the
  * code.
  */
-import { json, deferredResponse, newId, plain } from "../kit/answers";
+import { json, deferredResponse, newId, plain } from "../kit/responses";
 import { behaviorWith } from "../kit/entry";
 import { backTo, button, expressNotFound, fieldsOf, form, sheet } from "../kit/forms";
 import { MS, SECOND, type Task } from "../kit/kernel";
@@ -11,7 +11,7 @@ import { behave, MIB, type ProgramResponse, type ProgramRequest, type Call } fro
 import { escapeMarkup, readJson, recordsIn, resolvePath, textIn } from "../kit/shared";
 import { FileError } from "../kit/shell";
 import { MYSQL } from "../sql-databases/mysql";
-import { sendStatement } from "../sql-databases/talk";
+import { sendStatement } from "../sql-databases/client";
 
 export const isGettingStarted = (source: string): boolean =>
   /^require\("@kubarium\/todo-app"\)/m.test(source);

@@ -1,5 +1,5 @@
 /** Language runtime images. Small JavaScript, Python and Go programs are interpreted. */
-import { HTML, html } from "../kit/answers";
+import { HTML, html } from "../kit/responses";
 import { busybox, debian, behaviorWith, type Entry, type InUnknownImages } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { standInPrograms } from "../kit/helpers";

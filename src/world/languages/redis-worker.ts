@@ -1,5 +1,5 @@
 /** The worker from the Jobs lesson: processes items from a Redis list until it is empty. */
-import { newId } from "../kit/answers";
+import { newId } from "../kit/responses";
 import { SECOND, type Task } from "../kit/kernel";
 import type { Call } from "../kit/runtime";
 import { queryRedis } from "../redis/images";

@@ -1,5 +1,5 @@
 /** Course apps backed by MongoDB: mongo-express, and a crash course's profile page. */
-import { json, plain } from "../kit/answers";
+import { json, plain } from "../kit/responses";
 import { decodeBase64 } from "../kit/api";
 import { backTo, expressNotFound, fieldsOf, form, sheet } from "../kit/forms";
 import type { ProgramResponse, ProgramRequest, Call } from "../kit/runtime";

@@ -1,5 +1,5 @@
 /** mongod: authentication, replication and command handling. */
-import { NO_HTTP, plain } from "../kit/answers";
+import { NO_HTTP, plain } from "../kit/responses";
 import { flagOf } from "../kit/flags";
 import { SECOND } from "../kit/kernel";
 import { versionOf, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";

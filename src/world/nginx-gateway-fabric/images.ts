@@ -1,7 +1,7 @@
 /** NGINX Gateway Fabric, modeled by Envoy Gateway's controller and proxy under different names. */
 import { gatewayMaker } from "../envoy/controller";
 import { envoy } from "../envoy/envoy";
-import type { GatewayImplementation } from "../envoy/makers";
+import type { GatewayImplementation } from "../envoy/implementations";
 import type { Entry } from "../kit/entry";
 import { MIB } from "../kit/runtime";
 

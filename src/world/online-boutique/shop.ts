@@ -1,5 +1,5 @@
 /** Online Boutique's pages, catalog and cart. gRPC calls are simulated as JSON, and the products are invented. */
-import { bodyOf, json, deferredResponse, newId, plain } from "../kit/answers";
+import { bodyOf, json, deferredResponse, newId, plain } from "../kit/responses";
 import { backTo, button, fieldsOf, form, sheet } from "../kit/forms";
 import { SECOND, type Process, type Task } from "../kit/kernel";
 import { namesOf, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";

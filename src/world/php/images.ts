@@ -1,6 +1,6 @@
 /** PHP under Apache, FastCGI and the CLI. The images' other programs are stand-ins. */
 import { apachePage, apachePorts } from "../apache-httpd/images";
-import { deferredResponse, NO_HTTP, plain, withServerHeaders } from "../kit/answers";
+import { deferredResponse, NO_HTTP, plain, withServerHeaders } from "../kit/responses";
 import { debian, behaviorWith, type Entry } from "../kit/entry";
 import { MS } from "../kit/kernel";
 import {

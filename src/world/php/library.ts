@@ -1,10 +1,10 @@
 /** PHP built-ins for host and request information and database logins. */
-import { plain } from "../kit/answers";
+import { plain } from "../kit/responses";
 import type { Task } from "../kit/kernel";
 import { hostnameOf, versionOf, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { escapeMarkup, own } from "../kit/shared";
 import { MYSQL } from "../sql-databases/mysql";
-import { sendStatement } from "../sql-databases/talk";
+import { sendStatement } from "../sql-databases/client";
 import { Beyond, isTrue, Partly, runPage, textOf, type Run, type Value } from "./pages";
 
 const NEWEST = "8.5.1";

@@ -2,7 +2,7 @@
  * prometheus-adapter: serves `custom.metrics.k8s.io`. Scrapes annotated pods directly instead of querying
  * Prometheus. As in the default rules, a counter `X_total` becomes the rate `X`.
  */
-import { JSON_TYPE } from "../kit/answers";
+import { JSON_TYPE } from "../kit/responses";
 import {
   compileLabelMap,
   formatMilli,

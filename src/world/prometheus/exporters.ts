@@ -1,5 +1,5 @@
 /** node-exporter, kube-state-metrics and the config reloader. */
-import { plain } from "../kit/answers";
+import { plain } from "../kit/responses";
 import { deployments, milliValue, nodes, pods, type ApiObject } from "../kit/api";
 import { follow } from "../kit/custom-kinds";
 import { SECOND, type Task } from "../kit/kernel";

@@ -1,5 +1,5 @@
 /** Flag, server and HTML helpers shared by this folder's programs. */
-import { bodyOf, html, plain } from "../kit/answers";
+import { bodyOf, html, plain } from "../kit/responses";
 import { queryOf } from "../kit/api";
 import { busybox, behaviorWith, type Entry } from "../kit/entry";
 import { MS, type Task } from "../kit/kernel";

@@ -1,5 +1,5 @@
 /** A scrape target. */
-import { reasonOf } from "../kit/answers";
+import { reasonOf } from "../kit/responses";
 import { SECOND, type Micros, type Task } from "../kit/kernel";
 import { namesOf, type Call } from "../kit/runtime";
 import { at, own, memoize } from "../kit/shared";

@@ -1,5 +1,5 @@
 /** The program `prometheus`: its flags, its API and its pages. */
-import { json, plain } from "../kit/answers";
+import { json, plain } from "../kit/responses";
 import { formatMicroTime, parseTime } from "../kit/api";
 import { SECOND, type Micros } from "../kit/kernel";
 import {

@@ -1,5 +1,5 @@
 /** RabbitMQ: queues that deliver each message to one consumer. */
-import { NO_HTTP, plain } from "../kit/answers";
+import { NO_HTTP, plain } from "../kit/responses";
 import { SECOND } from "../kit/kernel";
 import { isOpen } from "../kit/probes";
 import type { ProgramResponse, ProgramRequest, Call, Executable } from "../kit/runtime";

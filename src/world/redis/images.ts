@@ -1,5 +1,5 @@
 /** The Redis server, client and protocol. */
-import { NO_HTTP, plain } from "../kit/answers";
+import { NO_HTTP, plain } from "../kit/responses";
 import { debian, behaviorWith, type Entry, type InUnknownImages } from "../kit/entry";
 import { standInPrograms, versioned } from "../kit/helpers";
 import { MS, SECOND, type Micros, type Process, type Task } from "../kit/kernel";

@@ -1,5 +1,5 @@
 /** The SealedSecrets controller: holds a key, serves its certificate and unseals Secrets. */
-import { plain } from "../kit/answers";
+import { plain } from "../kit/responses";
 import {
   decodeBase64,
   encodeBase64,

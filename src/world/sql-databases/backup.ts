@@ -1,5 +1,5 @@
 /** Percona XtraBackup, and the tools that stream its backups between pods. */
-import { plain } from "../kit/answers";
+import { plain } from "../kit/responses";
 import { debian, type Entry } from "../kit/entry";
 import { SECOND } from "../kit/kernel";
 import { MIB, namesOf, type Executable } from "../kit/runtime";

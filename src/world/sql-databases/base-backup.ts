@@ -4,7 +4,7 @@ import { resolvePath } from "../kit/shared";
 import { options, type Folders } from "../kit/shell";
 import { loginToPostgres, noPostgres } from "./psql";
 import { noteSource, restoreDataFiles } from "./replication";
-import { sendStatement } from "./talk";
+import { sendStatement } from "./client";
 
 const FOLDERS =
   "base global pg_commit_ts pg_dynshmem pg_logical pg_multixact pg_notify pg_replslot pg_serial pg_snapshots " +

@@ -3,7 +3,7 @@ import { expression } from "./expression";
 import { tableName, type Place, type Reply } from "./place";
 import type { Reader } from "./reader";
 import type { Column, Table } from "./tables";
-import { SqlError } from "./trouble";
+import { SqlError } from "./errors";
 
 /** Names of types that are short for others: in MySQL, and in PostgreSQL. */
 const MYSQL: Readonly<Record<string, string>> = {

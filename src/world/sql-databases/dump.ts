@@ -7,7 +7,7 @@ import { options, type OptionRules } from "../kit/shell";
 import { loginToMysql } from "./mysql";
 import type { Reply } from "./place";
 import { loginToPostgres, noPostgres, psql } from "./psql";
-import { sendStatement, type Login } from "./talk";
+import { sendStatement, type Login } from "./client";
 
 /** Why nothing more can be read, in the program's own words. */
 class Unreadable {

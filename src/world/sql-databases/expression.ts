@@ -1,7 +1,7 @@
 /** SQL expressions. */
 import { matchesWildcards, own } from "../kit/shared";
 import type { Reader } from "./reader";
-import { SqlError } from "./trouble";
+import { SqlError } from "./errors";
 
 export type Value = string | number | boolean | null;
 /** Values by their columns' names, in lower case. */

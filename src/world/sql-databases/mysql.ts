@@ -4,7 +4,7 @@ import type { Call, Executable } from "../kit/runtime";
 import { options, type Options } from "../kit/shell";
 import type { Reply } from "./place";
 import { statementsIn, type Statement } from "./reader";
-import { sendStatement, runSqlSession, widthsOf, type Login } from "./talk";
+import { sendStatement, runSqlSession, widthsOf, type Login } from "./client";
 
 export const MYSQL = 3306;
 

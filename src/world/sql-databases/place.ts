@@ -2,7 +2,7 @@
 import type { ExpressionContext } from "./expression";
 import type { Reader } from "./reader";
 import type { Table, Tables } from "./tables";
-import { SqlError } from "./trouble";
+import { SqlError } from "./errors";
 
 /** What came of a statement, as it goes over the network. */
 export interface Reply {

@@ -6,7 +6,7 @@ import { percentDecode } from "../kit/shared";
 import { options, type Options } from "../kit/shell";
 import type { Reply } from "./place";
 import { statementsIn, type Statement } from "./reader";
-import { sendStatement, runSqlSession, widthsOf, type Login } from "./talk";
+import { sendStatement, runSqlSession, widthsOf, type Login } from "./client";
 
 export const POSTGRES = 5432;
 

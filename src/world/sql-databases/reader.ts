@@ -1,5 +1,5 @@
 /** SQL tokenizer. */
-import { SqlError } from "./trouble";
+import { SqlError } from "./errors";
 
 interface Token {
   readonly kind: "word" | "name" | "text" | "number" | "sign" | "end";

@@ -1,5 +1,5 @@
 /** A SQL server's authentication, initial data and system variables. */
-import { NO_HTTP, plain } from "../kit/answers";
+import { NO_HTTP, plain } from "../kit/responses";
 import { formatTime } from "../kit/api";
 import { SECOND, type Process, type Task } from "../kit/kernel";
 import { versionOf, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
@@ -13,7 +13,7 @@ import { statementsIn } from "./reader";
 import { snapshotDataFiles, replicate, settingsOf, sourceOf, standBy, restoreDataFiles } from "./replication";
 import { run } from "./statements";
 import { Tables } from "./tables";
-import { SqlError } from "./trouble";
+import { SqlError } from "./errors";
 
 export type Product = "mysql" | "mariadb" | "postgres";
 

@@ -2,7 +2,7 @@
 import { compareText } from "../kit/shared";
 import { open, type Place, type Reply } from "./place";
 import type { Column, Table } from "./tables";
-import { SqlError } from "./trouble";
+import { SqlError } from "./errors";
 
 const listed = (columns: string, rows: readonly (readonly (string | null)[])[]): Reply => ({
   columns: columns.split("|"),

@@ -14,7 +14,7 @@ import { open, tableName, type Place, type Reply } from "./place";
 import { Reader } from "./reader";
 import { describe, meta, show } from "./show";
 import { isNumeric, put, rowOf, type Table } from "./tables";
-import { SqlError } from "./trouble";
+import { SqlError } from "./errors";
 
 /** There must be all columns that have been read. */
 function check({ used }: ExpressionContext, table: Table | undefined, titles: readonly string[] = []): void {

@@ -2,7 +2,7 @@
 import { isRecord, listIn, readJson } from "../kit/shared";
 import { FileError, type Folders } from "../kit/shell";
 import type { Row, Value } from "./expression";
-import { SqlError } from "./trouble";
+import { SqlError } from "./errors";
 
 export interface Column {
   readonly name: string;

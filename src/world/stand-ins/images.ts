@@ -1,5 +1,5 @@
 /** Minimally modeled products: a front page, a port, or a Secret that other pods wait for. */
-import { html } from "../kit/answers";
+import { html } from "../kit/responses";
 import { database } from "../kit/database";
 import { debian, type Entry } from "../kit/entry";
 import { SECOND } from "../kit/kernel";

@@ -1,5 +1,5 @@
 /** Tomcat: serves static pages from `webapps`. Does not execute dynamic pages. */
-import { html } from "../kit/answers";
+import { html } from "../kit/responses";
 import { debian, behaviorWith, type Entry } from "../kit/entry";
 import { SECOND } from "../kit/kernel";
 import {

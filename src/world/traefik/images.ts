@@ -2,7 +2,7 @@
 import { Controller } from "../ingress-nginx/controller";
 import { IngressProxy } from "../ingress-nginx/pass";
 import { updateStatus } from "../ingress-nginx/status";
-import { plain } from "../kit/answers";
+import { plain } from "../kit/responses";
 import { defineResource, type ApiObject, type Ingress } from "../kit/api";
 import { selfSigned } from "../kit/certificates";
 import { Informer, type RestClient } from "../kit/client";

@@ -1,5 +1,5 @@
 /** Vault's API under `/v1`: secrets, policies, and logins by ServiceAccounts. */
-import { JSON_TYPE } from "../kit/answers";
+import { JSON_TYPE } from "../kit/responses";
 import { decodeBase64Url, formatMicroTime } from "../kit/api";
 import { versionOf, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { at, isRecord, readJson, textIn, textsIn } from "../kit/shared";

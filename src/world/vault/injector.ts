@@ -1,6 +1,6 @@
 /** Vault's agent injector: adds a sidecar to annotated pods that writes their secrets. */
 import { admissionResponse, reviewIn, type Change } from "../kit/admission-review";
-import { plain } from "../kit/answers";
+import { plain } from "../kit/responses";
 import { encodeBase64, goText } from "../kit/api";
 import type { ProgramResponse, ProgramRequest, Call } from "../kit/runtime";
 import { at, isRecord, recordsIn } from "../kit/shared";

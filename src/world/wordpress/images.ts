@@ -1,13 +1,13 @@
 /** WordPress, modeled up to installation. The site title is stored in its database. */
 import { apachePorts } from "../apache-httpd/images";
-import { html } from "../kit/answers";
+import { html } from "../kit/responses";
 import type { Entry } from "../kit/entry";
 import { backTo, postedFields } from "../kit/forms";
 import type { Task } from "../kit/kernel";
 import { versionOf, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
 import { escapeMarkup } from "../kit/shared";
 import { front, page } from "../kit/web-app";
-import { sendStatement } from "../sql-databases/talk";
+import { sendStatement } from "../sql-databases/client";
 
 const INSTALL = "/wp-admin/install.php";
 const NO_DATABASE = html("<h1>Error establishing a database connection</h1>\n", 500);

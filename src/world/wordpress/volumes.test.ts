@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { SECOND } from "../../sim/kernel/time";
 import { KubectlStation } from "../../sim/testing/kubectl";
-import { ClusterHarness } from "../../sim/testing/world";
+import { ClusterHarness } from "../../sim/testing/cluster-harness";
 import { inspect } from "../../scene/inspect";
 import { SceneBuilder } from "../../scene/scene-builder";
 

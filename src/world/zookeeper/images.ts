@@ -1,5 +1,5 @@
 /** ZooKeeper: servers find each other by StatefulSet pod name and replicate every write. */
-import { NO_HTTP, plain } from "../kit/answers";
+import { NO_HTTP, plain } from "../kit/responses";
 import { debian, behaviorWith, type Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
 import { timestamp } from "../kit/log-formats";

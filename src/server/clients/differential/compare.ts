@@ -1,6 +1,6 @@
 /** Normalizes expected differences between the outputs of two clients. */
 import type { ClientResult } from "../programs";
-import type { TestClock } from "../world";
+import type { TestClock } from "../client-harness";
 
 /** Times in every notation that is printed: RFC 1123, Go's own, RFC 3339. */
 const TIME = new RegExp(

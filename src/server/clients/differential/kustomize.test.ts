@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { HAVE_CLIENTS } from "../programs";
-import { openClientHarness, type ClientHarness } from "../world";
+import { openClientHarness, type ClientHarness } from "../client-harness";
 import { BASE, KUSTOMIZATIONS } from "./kustomizations";
 import { PageShell } from "./page-shell";
 

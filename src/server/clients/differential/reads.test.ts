@@ -7,13 +7,13 @@ import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { HAVE_CLIENTS, type ClientResult } from "../programs";
-import { openClientHarness, type ClientHarness } from "../world";
+import { openClientHarness, type ClientHarness } from "../client-harness";
 import { normalizeResult, extractAges } from "./compare";
-import { KNOWN_DIFFERENT_COMMANDS } from "./different";
+import { KNOWN_DIFFERENT_COMMANDS } from "./known-differences";
 import { PageShell } from "./page-shell";
 import { READS } from "./reads";
-import { FIXTURES, FIXTURE_ORDER } from "./stock";
-import { INVALID_FILES } from "./wrong-files";
+import { FIXTURES, FIXTURE_ORDER } from "./fixtures";
+import { INVALID_FILES } from "./invalid-files";
 
 /** Commands whose ages kubectl computes itself. */
 const OWN_AGES = /^kubectl (describe|events)\b|--server-print=false|--subresource=/;

@@ -1,5 +1,5 @@
 /** Read-only commands. Both clients run each one against the same cluster at the same time. */
-import { AUTH_AND_TOP } from "./rights-and-use";
+import { AUTH_AND_TOP } from "./auth-and-top";
 
 const SHOP_TYPES = [
   "pods",

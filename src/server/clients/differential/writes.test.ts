@@ -7,13 +7,13 @@ import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { compareText } from "../../../shared/compare";
 import { HAVE_CLIENTS, type ClientResult } from "../programs";
-import { openClientHarness, type ClientHarness } from "../world";
-import { normalizeOutput, maskVolatile } from "./chance";
+import { openClientHarness, type ClientHarness } from "../client-harness";
+import { normalizeOutput, maskVolatile } from "./normalize";
 import { normalizeResult } from "./compare";
-import { KNOWN_DIFFERENT_COMMANDS } from "./different";
+import { KNOWN_DIFFERENT_COMMANDS } from "./known-differences";
 import { PageShell } from "./page-shell";
 import { SCRIPT_FILES } from "./script-files";
-import { FIXTURES } from "./stock";
+import { FIXTURES } from "./fixtures";
 import { SCRIPTS } from "./writes";
 
 /** Virtual seconds for controllers to settle after each command. */

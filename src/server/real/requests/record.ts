@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import type { Target } from "../target";
-import { RECORD_FILE, summarizeResponse, formatResponses, type RecordedResponse } from "./answers";
+import { RECORD_FILE, summarizeResponse, formatResponses, type RecordedResponse } from "./responses";
 import { generateRequests } from "./generator";
 
 /** Sends all generated requests. They create a Node, so they need exclusive use of the cluster. */

@@ -2,7 +2,7 @@ import { beforeAll, expect, it } from "vitest";
 import { resources } from "../../../sim/api/registry";
 import { checkDifferences } from "../check-differences";
 import { SimulatedTarget } from "../simulated-target";
-import { nameOf, parseResponses } from "./answers";
+import { nameOf, parseResponses } from "./responses";
 import { sendGeneratedRequests } from "./record";
 import recordText from "./record.txt?raw";
 

@@ -1,7 +1,7 @@
 /** Stories about ServiceAccounts, tokens and RBAC. */
 import { at, isRecord, listIn } from "../../../shared/record";
 import { object, onNode, pod } from "./manifests";
-import type { Step, Stories } from "./play";
+import type { Step, Stories } from "./story-runner";
 import { apply, note, unrecorded, ready, snapshot } from "./steps";
 
 const AS_ROBOT = "--as system:serviceaccount:accounts:robot";

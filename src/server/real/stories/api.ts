@@ -1,7 +1,7 @@
 /** Stories about the API server's own behaviour. */
 import { at, listIn, recordsIn, textIn } from "../../../shared/record";
 import { deployment, job, object, pod, service } from "./manifests";
-import { nameOf, type Step, type Stories } from "./play";
+import { nameOf, type Step, type Stories } from "./story-runner";
 import { apply, mark, note, patch, piped, request, timed } from "./steps";
 
 const GENERATION = "get deploy web -o 'jsonpath={.metadata.generation}'";

@@ -1,6 +1,6 @@
 /** A story that exceeds etcd's quota with old revisions of one large object, then recovers. */
 import { at } from "../../../shared/record";
-import type { Step, Stories } from "./play";
+import type { Step, Stories } from "./story-runner";
 import { note, unrecorded, request, until } from "./steps";
 
 export const QUOTA_BYTES = 12_000_000;

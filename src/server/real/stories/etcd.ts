@@ -1,6 +1,6 @@
 /** Stories about the API's responses when etcd loses its leader or its quorum. */
 import { at, textIn } from "../../../shared/record";
-import type { StoryRunner, Step, Stories } from "./play";
+import type { StoryRunner, Step, Stories } from "./story-runner";
 import { mark, note, power, timed, until } from "./steps";
 import type { HttpRequestSpec } from "../../../sim/cluster/commands";
 

@@ -1,6 +1,6 @@
 /** Stories about Jobs and CronJobs. */
 import { job, jobSpec, object } from "./manifests";
-import type { StoryRunner, Step, Stories } from "./play";
+import type { StoryRunner, Step, Stories } from "./story-runner";
 import { apply, gone, has, mark, patch, ready, snapshot, timed, until } from "./steps";
 
 const BY_INDEX = "exit $JOB_COMPLETION_INDEX";

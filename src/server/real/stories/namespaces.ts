@@ -1,6 +1,6 @@
 /** Stories about owner references, finalizers, namespace deletion and admission. */
 import { cpu, deployment, labelled, NEVER_READY, object, pod, service, SLEEPER } from "./manifests";
-import { nameOf, uidOf, type Step, type Stories } from "./play";
+import { nameOf, uidOf, type Step, type Stories } from "./story-runner";
 import { apply, gone, has, mark, patch, ready, rolledOut, snapshot, timed, until } from "./steps";
 
 const WITH_FINALIZER = { finalizers: ["example.com/hold"] };

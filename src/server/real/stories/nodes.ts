@@ -12,7 +12,7 @@ import {
   spread,
   statefulSet,
 } from "./manifests";
-import { nameOf, type StoryRunner, type Step, type Stories } from "./play";
+import { nameOf, type StoryRunner, type Step, type Stories } from "./story-runner";
 import {
   includeObjects,
   apply,

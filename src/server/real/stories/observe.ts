@@ -1,7 +1,7 @@
 /** Extracts the comparable observations from a story run. */
 import { at, recordsIn, textIn, textsIn } from "../../../shared/record";
 import { flatten, normalizeText } from "./normalize";
-import { nameOf, type Change, type StoryRun, type Timing } from "./play";
+import { nameOf, type Change, type StoryRun, type Timing } from "./story-runner";
 import { hasNoExecuteTaint, has, isDeleted } from "./steps";
 
 /** Sets of lines, keyed by subject. */

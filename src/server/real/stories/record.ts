@@ -1,7 +1,7 @@
 /** Reads, writes and compares recordings: a story's observations that held in every run on the real control plane. */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { ANY_NODE, observe, timingsOf, WATCHED, type Observations } from "./observe";
-import type { StoryRun } from "./play";
+import type { StoryRun } from "./story-runner";
 
 export const RECORDINGS_DIR = "src/server/real/stories/testdata";
 const SECONDS = "seconds";

@@ -13,7 +13,7 @@ import {
   SLEEPER,
   spread,
 } from "./manifests";
-import type { Step, Stories } from "./play";
+import type { Step, Stories } from "./story-runner";
 import { includeObjects, apply, gone, mark, note, patch, ready, snapshot, timed } from "./steps";
 
 const notePlacement = note("pods on each node", (play) => {

@@ -1,6 +1,6 @@
 import { SimulatedTarget } from "../simulated-target";
 import { daemonSet, SLEEPER } from "./manifests";
-import { StoryRunner, runSuite, type StoryRun } from "./play";
+import { StoryRunner, runSuite, type StoryRun } from "./story-runner";
 import { apply } from "./steps";
 import { suitesOf } from "./suites";
 

@@ -1,7 +1,7 @@
 /** Steps shared by the stories. */
 import { at, listIn, recordsIn } from "../../../shared/record";
 import type { HttpRequestSpec } from "../../../sim/cluster/commands";
-import type { StoryRunner, Step } from "./play";
+import type { StoryRunner, Step } from "./story-runner";
 
 type Predicate = (play: StoryRunner) => boolean | Promise<boolean>;
 

@@ -1,6 +1,6 @@
 /** Stories about PersistentVolumes and their claims. */
 import { hostTerm, object, onNode, pod, statefulSet } from "./manifests";
-import type { Stories } from "./play";
+import type { Stories } from "./story-runner";
 import { includeObjects, apply, patch, ready, snapshot } from "./steps";
 
 const accessModes = ["ReadWriteOnce"];

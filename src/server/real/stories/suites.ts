@@ -6,7 +6,7 @@ import { JOBS } from "./jobs";
 import { FROZEN_LEADERS, LEADERS } from "./leaders";
 import { DISCOVERY, NAMESPACES } from "./namespaces";
 import { NODES, UNREACHABLE_NODE, ZONES } from "./nodes";
-import type { Suite } from "./play";
+import type { Suite } from "./story-runner";
 import { SCHEDULING } from "./scheduling";
 import { STORAGE } from "./storage";
 import { WORKLOADS } from "./workloads";

@@ -13,7 +13,7 @@ import {
   service,
   statefulSet,
 } from "./manifests";
-import { nameOf, type Stories } from "./play";
+import { nameOf, type Stories } from "./story-runner";
 import { apply, has, isDeleted, mark, note, patch, ready, rolledOut, snapshot, timed } from "./steps";
 
 const IMAGES = "get pods -o 'custom-columns=N:.metadata.name,I:.spec.containers[0].image'";

@@ -12,7 +12,7 @@ import {
   service,
   statefulSet,
 } from "./manifests";
-import type { Step, Stories } from "./play";
+import type { Step, Stories } from "./story-runner";
 import { apply, gone, note, patch, unrecorded, ready, until } from "./steps";
 
 const CONTAINER = "/spec/template/spec/containers/0";

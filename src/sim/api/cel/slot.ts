@@ -1,4 +1,4 @@
-import { Lazy } from "../../../shared/late";
+import { Lazy } from "../../../shared/lazy";
 import type { Result } from "../../../shared/result";
 import type { Schema } from "../custom/schema";
 import type { FieldError } from "../field-error";

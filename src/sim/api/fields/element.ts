@@ -6,7 +6,7 @@
 import { compareText } from "../../../shared/compare";
 import { readJson } from "../../../shared/read-json";
 import { isRecord } from "../../../shared/record";
-import { memoize } from "../../../shared/remembered";
+import { memoize } from "../../../shared/memoize";
 
 /** Members of an object in their own order, as keys of list items have it. */
 type KeyFields = Readonly<Record<string, unknown>>;

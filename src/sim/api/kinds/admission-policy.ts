@@ -1,6 +1,6 @@
 /** Admission policies: CEL expressions that validate or mutate objects on write. */
 import { ageColumn, column, nameColumn } from "../columns";
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";
 import type {

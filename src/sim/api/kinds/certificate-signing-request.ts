@@ -3,7 +3,7 @@ import { isPathSegment } from "../validation/names";
 import { humanDuration } from "../notation/duration";
 import { duplicate, invalid, required } from "../field-error";
 import type { FieldError } from "../field-error";
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import { NONE } from "../printing/cells";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";

@@ -1,7 +1,7 @@
 import { templateWarnings } from "../warnings/workload";
 import { ageColumn, column, nameColumn } from "../columns";
 import { translateTimestamp } from "../notation/duration";
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import { integerColumn, NONE, orNone, selectorCell, templateColumns } from "../printing/cells";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";

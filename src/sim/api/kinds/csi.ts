@@ -1,6 +1,6 @@
 /** The kinds through which CSI drivers describe themselves. */
 import { ageColumn, column, nameColumn } from "../columns";
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import { NONE } from "../printing/cells";
 import { defineResource, nextGeneration } from "../resource";
 import type { CsiDriver, CsiNode, CsiStorageCapacity } from "../types";

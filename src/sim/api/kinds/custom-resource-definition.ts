@@ -1,5 +1,5 @@
 import { column, nameColumn } from "../columns";
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";
 import type { CustomResourceDefinition } from "../types";

@@ -2,7 +2,7 @@
 import { ageColumn, column, nameColumn } from "../columns";
 import { deepEqual } from "../deep-equal";
 import { invalid } from "../field-error";
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";
 import type { DeviceClass, ResourceClaim, ResourceClaimTemplate, ResourceSlice } from "../types";

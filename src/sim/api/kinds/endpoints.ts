@@ -1,6 +1,6 @@
 import { ageColumn, column, nameColumn } from "../columns";
 import { deepEqual } from "../deep-equal";
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import { NONE } from "../printing/cells";
 import { defineResource } from "../resource";
 import type { Endpoints } from "../types";

@@ -6,7 +6,7 @@ import type { Column } from "../columns";
 import { defineResource } from "../resource";
 import type { ApiObject, Event, EventV1 } from "../types";
 import { events } from "./event";
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 
 const RENAMED: readonly (readonly [core: string, v1: string])[] = [
   ["involvedObject", "regarding"],

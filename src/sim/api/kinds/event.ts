@@ -6,7 +6,7 @@ import { invalid } from "../field-error";
 import type { FieldError } from "../field-error";
 import { defineResource } from "../resource";
 import type { Event } from "../types";
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import { isPathSegment } from "../validation/names";
 
 function objectCell(event: Event): string {

@@ -1,6 +1,6 @@
 /** The `autoscaling/v1` view of autoscalers (converted in `rules/autoscaler-v1`). */
 import type { Column } from "../columns";
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";
 import type { HorizontalPodAutoscalerV1 } from "../types";

@@ -1,5 +1,5 @@
 import { ageColumn, classColumn, column } from "../columns";
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import { NONE } from "../printing/cells";
 import { defineResource } from "../resource";
 import type { IngressClass } from "../types";

@@ -1,6 +1,6 @@
 import { compareText } from "../../../shared/compare";
 import { ageColumn, column, nameColumn } from "../columns";
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import { NONE } from "../printing/cells";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";

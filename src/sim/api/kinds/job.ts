@@ -1,7 +1,7 @@
 import { templateWarnings } from "../warnings/workload";
 import { ageColumn, column, nameColumn } from "../columns";
 import { humanDuration } from "../notation/duration";
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import { conditionHolds } from "../objects/meta";
 import { workloadColumns } from "../printing/cells";
 import { defineResource } from "../resource";

@@ -1,5 +1,5 @@
 import { ageColumn, column, nameColumn } from "../columns";
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import { selectorCell } from "../printing/cells";
 import { defineResource } from "../resource";
 import type { NetworkPolicy } from "../types";

@@ -2,7 +2,7 @@ import { compareText } from "../../../shared/compare";
 import { ageColumn, column, nameColumn } from "../columns";
 import { duplicate, forbiddenField } from "../field-error";
 import type { FieldError } from "../field-error";
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import { findCondition } from "../objects/meta";
 import { NONE, orNone } from "../printing/cells";
 import { defineResource } from "../resource";

@@ -1,4 +1,4 @@
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import { nameWarnings } from "../warnings/workload";
 import { deepEqual } from "../deep-equal";
 import { defaultPodSpec } from "../defaults/pod-spec";

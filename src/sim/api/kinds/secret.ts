@@ -4,7 +4,7 @@ import { ageColumn, column, nameColumn } from "../columns";
 import { required } from "../field-error";
 import type { FieldError } from "../field-error";
 import { integerColumn } from "../printing/cells";
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import { defineResource } from "../resource";
 import type { Secret } from "../types";
 import { validateData, validateImmutable, validateSize } from "../validation/data";

@@ -1,6 +1,6 @@
 /** ServiceCIDR and IPAddress: the ranges for Service IPs, and each allocated IP. */
 import { ageColumn, column, nameColumn } from "../columns";
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import { NONE } from "../printing/cells";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";

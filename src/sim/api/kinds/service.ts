@@ -1,6 +1,6 @@
 import { deepEqual } from "../deep-equal";
 import { ageColumn, column, nameColumn } from "../columns";
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import { labelsCell, NONE } from "../printing/cells";
 import { defineResource } from "../resource";
 import { SERVICE_PROXY, STATUS } from "../requests/subresources";

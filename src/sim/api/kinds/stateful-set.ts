@@ -1,6 +1,6 @@
 import { templateWarnings } from "../warnings/workload";
 import { ageColumn, column, nameColumn } from "../columns";
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import { containerColumns } from "../printing/cells";
 import { defineResource } from "../resource";
 import { compileLabelSelector } from "../requests/selector";

@@ -1,5 +1,5 @@
 import { ageColumn, classColumn, column } from "../columns";
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import { youngest } from "../objects/meta";
 import { defineResource } from "../resource";
 import type { StorageClass } from "../types";

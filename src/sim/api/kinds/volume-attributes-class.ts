@@ -1,7 +1,7 @@
 import { ageColumn, column, nameColumn } from "../columns";
 import { deepEqual } from "../deep-equal";
 import { forbiddenField } from "../field-error";
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import { defineResource } from "../resource";
 import type { VolumeAttributesClass } from "../types";
 import { storedOnly } from "../warnings/stored-only";

@@ -1,5 +1,5 @@
 import { ageColumn, column, nameColumn } from "../columns";
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import { defineResource, type ResourceDefinition } from "../resource";
 import type { WebhookConfiguration } from "../types";
 

@@ -2,7 +2,7 @@
 import { isRecord, recordsIn } from "../../../shared/record";
 import type { ResourceDefinition } from "../resource";
 import { shapeOf } from "../schema/shapes";
-import { coerceToShape } from "./fitted";
+import { coerceToShape } from "./coerce";
 import { findMigratableKind } from "./kinds";
 
 type Fields = Readonly<Record<string, unknown>>;

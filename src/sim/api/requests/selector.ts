@@ -4,7 +4,7 @@
  */
 import { compareText } from "../../../shared/compare";
 import { assert } from "../../../shared/assert";
-import { memoize } from "../../../shared/remembered";
+import { memoize } from "../../../shared/memoize";
 import type { LabelSelector, Labels } from "../types";
 import { isLabelValue, isQualifiedName } from "../validation/names";
 

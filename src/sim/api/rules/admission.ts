@@ -13,7 +13,7 @@ import {
   tooMany,
   type FieldError,
 } from "../field-error";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import type {
   MutatingAdmissionPolicy,
   MutatingAdmissionPolicyBinding,

@@ -1,6 +1,6 @@
 /** `k8s.io/kube-aggregator/pkg/apis/apiregistration/{validation/validation,v1/defaults}.go`. */
 import { invalid, required, type FieldError } from "../field-error";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import { isDns1035Label, isDns1123Subdomain } from "../validation/names";
 
 const PRIORITY_MAX = { group: 20_000, version: 1000 };

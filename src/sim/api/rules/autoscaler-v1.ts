@@ -3,7 +3,7 @@
  * (`pkg/apis/autoscaling/v1/conversion.go`, `pkg/apis/autoscaling/annotations.go`).
  */
 import { isRecord } from "../../../shared/record";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import { decodeObject } from "../schema/decode";
 import type {
   ApiObject,

@@ -1,6 +1,6 @@
 import { forbiddenField, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import type { HorizontalPodAutoscaler, HpaScalingRules } from "../types";
 import { validateMetric } from "./autoscaler-metrics";
 import { validateObjectReference } from "../validation/object-reference";

@@ -1,7 +1,7 @@
 /** `pkg/apis/certificates/validation/validation.go`. */
 import { decodeBase64, utf8 } from "../notation/base64";
 import { duplicate, invalid, invalidBytes, notSupported, required, type FieldError } from "../field-error";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import { findBlock } from "../pki/read-pem";
 import { readRequest } from "../pki/request";
 import type { CertificateSigningRequest } from "../types";

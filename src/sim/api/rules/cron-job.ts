@@ -1,7 +1,7 @@
 import { defaultPodTemplate } from "../defaults/pod-spec";
 import { invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import { parseSchedule } from "../notation/cron";
 import { findTimeZone } from "../notation/time-zone";
 import type { CronJob } from "../types";

@@ -1,6 +1,6 @@
 /** Defaults and validation of ResourceClaim specs (`pkg/apis/resource/{validation/validation,v1/defaults}.go`). */
 import { duplicate, invalid, notSupported, required, type FieldError } from "../field-error";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import type { DeviceSubRequest } from "../types";
 import { isDns1123Label, isDns1123Subdomain } from "../validation/names";
 

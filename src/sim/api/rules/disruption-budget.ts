@@ -1,7 +1,7 @@
 /** Validation of PodDisruptionBudgets (`pkg/apis/policy/validation/validation.go`). */
 import { invalid, notSupported } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import { validateNonNegative } from "../validation/resources";
 import { validateLabelSelector } from "../validation/scheduling";
 import { validateMax100Percent, validateIntOrPercent } from "../validation/workload";

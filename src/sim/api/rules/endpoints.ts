@@ -1,7 +1,7 @@
 /** Validation of EndpointSlices and Endpoints (`pkg/apis/discovery/validation/validation.go`, `ValidateEndpoints`). */
 import { addInvalidErrors, duplicate, invalid, notSupported, required, tooMany } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import type { Endpoints, EndpointSlice } from "../types";
 import { isDns1123Label, isDns1123Subdomain, isLabelValue, isQualifiedName } from "../validation/names";
 import type { NameRule } from "../validation/names";

@@ -1,7 +1,7 @@
 /** Events of the newer form, which have an `eventTime` (`pkg/apis/core/validation/events.go`). */
 import { deepEqual } from "../deep-equal";
 import { addInvalidErrors, invalid, required, type FieldError } from "../field-error";
-import type { EventDraft, LazyRules } from "../late-rules";
+import type { EventDraft, LazyRules } from "../lazy-rules";
 import { isDns1123Subdomain, isQualifiedName } from "../validation/names";
 import { immutable } from "../validation/object-meta";
 

@@ -1,6 +1,6 @@
 import { addInvalidErrors, forbiddenField, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import type { IngressClass } from "../types";
 import { isDns1123Label, isDns1123Subdomain, isPathSegment } from "../validation/names";
 import { immutable } from "../validation/object-meta";

@@ -4,7 +4,7 @@
 import { addInvalidErrors, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
 import { INGRESS_CLASS_ANNOTATION } from "../kinds/ingress";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import type { Ingress, IngressBackend } from "../types";
 import { isDns1123Label, isDns1123Subdomain, isPortName, isPortNumber } from "../validation/names";
 import { validateObjectReference } from "../validation/object-reference";

@@ -1,7 +1,7 @@
 import { defaultPodTemplate } from "../defaults/pod-spec";
 import { invalid, required } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import { conditionStatus } from "../objects/meta";
 import { compileLabelSelector } from "../requests/selector";
 import type { Job, JobSpec } from "../types";

@@ -1,6 +1,6 @@
 import { duplicate, forbiddenField, invalid, required } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import { compareQuantities, milliValue, parseQuantity, quantityProblem } from "../notation/quantity";
 import type { LimitRange, LimitRangeItem } from "../types";
 import { isQualifiedName } from "../validation/names";

@@ -1,6 +1,6 @@
 import { forbiddenField, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import { isPartOf, parseCidr } from "../notation/cidr";
 import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from "../types";
 import { cidrErrors, withoutKeptAddresses } from "./addresses";

@@ -1,7 +1,7 @@
 /** Validation of a Node's status and pod CIDRs (`ValidateNode`). */
 import { addInvalidErrors, duplicate, invalid } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import type { Node } from "../types";
 import { isWholeResource } from "../validation/quota-names";
 import { validateQuantity } from "../validation/resources";

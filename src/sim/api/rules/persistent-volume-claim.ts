@@ -3,7 +3,7 @@ import { deepEqual } from "../deep-equal";
 import { addInvalidErrors, forbiddenField, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
 import { BETA_CLASS } from "../kinds/volume-parts";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import { compareQuantities } from "../notation/quantity";
 import type { PersistentVolumeClaim } from "../types";
 import { isDns1123Label, isDns1123Subdomain, isQualifiedName } from "../validation/names";
@@ -12,7 +12,7 @@ import { validatePositiveQuantity, validateQuantity } from "../validation/resour
 import { validateLabelSelector } from "../validation/scheduling";
 import { validateAccessModes, validateClassAndMode } from "../validation/volume-claim";
 import { isNative } from "./resources";
-import { formatUpdateDiff } from "./what-changed";
+import { formatUpdateDiff } from "./update-diff";
 
 type Spec = PersistentVolumeClaim["spec"];
 type Source = NonNullable<Spec["dataSourceRef"]>;

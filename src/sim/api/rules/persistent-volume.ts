@@ -2,7 +2,7 @@
 import { deepEqual } from "../deep-equal";
 import { forbiddenField, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import { resolvePath } from "../../../shared/path";
 import type { PersistentVolume } from "../types";
 import { isDns1123Label, isDns1123Subdomain } from "../validation/names";
@@ -12,7 +12,7 @@ import { validateAccessModes, validateClassAndMode } from "../validation/volume-
 import { validateNoBacksteps } from "./pod/paths";
 import { validateSource } from "./pod/sources";
 import { validateDriverName } from "./storage";
-import { formatUpdateDiff } from "./what-changed";
+import { formatUpdateDiff } from "./update-diff";
 import { goValue, NODE_SELECTOR_TERM } from "../go-value";
 
 type Spec = PersistentVolume["spec"];

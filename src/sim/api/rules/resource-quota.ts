@@ -1,6 +1,6 @@
 import { invalid, required } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import type { ResourceQuota } from "../types";
 import { isStandardQuota, isWholeResource, validateQuotaResource } from "../validation/quota-names";
 import { validateQuantity } from "../validation/resources";

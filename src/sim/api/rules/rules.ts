@@ -1,10 +1,10 @@
 import { customResources } from "../custom/custom-resources";
 import { validateDefinition, validateDefinitionUpdate } from "../custom/validate-definition";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import { goTypeOfField } from "../schema/go-types";
 import { podWarnings } from "../warnings/pod-spec";
 import { secretWarnings, storageWarnings } from "../warnings/data";
-import { ignoredFieldWarnings } from "../warnings/unheeded";
+import { ignoredFieldWarnings } from "../warnings/ignored-fields";
 import { mutatingPolicy, mutatingPolicyBinding, policy, policyBinding, webhooks } from "./admission";
 import { apiService } from "./api-service";
 import { autoscaler } from "./autoscaler";

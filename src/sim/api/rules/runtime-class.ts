@@ -2,7 +2,7 @@
 import { deepEqual } from "../deep-equal";
 import { addInvalidErrors, duplicate, type FieldError } from "../field-error";
 import { goValue } from "../go-value";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import { isDns1123Label } from "../validation/names";
 import { validateLabels } from "../validation/object-meta";
 import { validateTolerations } from "../validation/scheduling";

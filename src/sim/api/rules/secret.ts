@@ -1,7 +1,7 @@
 /** Validation of Secrets that hold registry credentials. */
 import { isRecord } from "../../../shared/record";
 import { invalid } from "../field-error";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import { decodeBase64 } from "../notation/base64";
 import { inspectJson } from "../text/json";
 

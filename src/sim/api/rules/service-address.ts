@@ -1,7 +1,7 @@
 /** Validation of ServiceCIDRs and IPAddresses (`pkg/apis/networking/validation`). */
 import { addInvalidErrors, invalid, required } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import type { ServiceCidr } from "../types";
 import { isDns1123Subdomain, isPathSegment } from "../validation/names";
 import { immutable } from "../validation/object-meta";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { create, createErrors, definitionOf, draft, service, updateErrors } from "../../testing/kinds";
 import { errorText } from "../field-error";
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import type { ApiObject } from "../types";
 
 const ports = [{ port: 80 }];

@@ -2,7 +2,7 @@
 import { duplicate, forbiddenField, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
 import { isExposed, isHealthChecked } from "../kinds/service";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import { addressBits } from "../notation/cidr";
 import type { Service, ServicePort } from "../types";
 import { isDns1123Label, isDns1123Subdomain, isQualifiedName } from "../validation/names";

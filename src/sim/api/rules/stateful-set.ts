@@ -3,7 +3,7 @@ import { defaultPodTemplate } from "../defaults/pod-spec";
 import { forbiddenField, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
 import { specDefaults } from "../kinds/workload-parts";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import type { PodTemplateSpec, StatefulSet } from "../types";
 import { isDns1123Label } from "../validation/names";
 import { validateNonNegative } from "../validation/resources";

@@ -14,7 +14,7 @@ import {
   tooLong,
 } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import type { CsiDriver, CsiNode, StorageClass } from "../types";
 import { isDns1123Subdomain, isQualifiedName } from "../validation/names";
 import { immutable } from "../validation/object-meta";

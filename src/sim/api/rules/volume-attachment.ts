@@ -1,7 +1,7 @@
 /** Validation of VolumeAttachments (`pkg/apis/storage/validation/validation.go`). */
 import { addInvalidErrors, forbiddenField, invalid, required, tooLong } from "../field-error";
 import type { FieldError } from "../field-error";
-import type { LazyRules } from "../late-rules";
+import type { LazyRules } from "../lazy-rules";
 import type { PersistentVolume, VolumeAttachment } from "../types";
 import { isDns1123Subdomain } from "../validation/names";
 import { persistentVolume } from "./persistent-volume";

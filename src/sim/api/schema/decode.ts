@@ -6,7 +6,7 @@
 import { afterFirst } from "../../../shared/path";
 import { isRecord } from "../../../shared/record";
 import { membersBefore } from "../copy";
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import type { ApiObject } from "../types";
 import {
   plainBase64,

@@ -2,7 +2,7 @@
  * Type and field descriptions for OpenAPI and `kubectl explain`. Loaded lazily, shared by all clusters, and without
  * effect on the simulation.
  */
-import { Lazy } from "../../../shared/late";
+import { Lazy } from "../../../shared/lazy";
 
 /** Texts by schema name and field; a type itself is under `""`. */
 export type Descriptions = Readonly<Record<string, Readonly<Record<string, string>>>>;

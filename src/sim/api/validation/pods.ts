@@ -2,7 +2,7 @@
  * Entry points for pod and pod template validation. The rules (`rules/pod`) load lazily: until the first user
  * request, only the cluster's own pods exist, and those are valid.
  */
-import { Lazy } from "../../../shared/late";
+import { Lazy } from "../../../shared/lazy";
 import type { FieldError } from "../field-error";
 import type { Pod, PodSpec, PodTemplateSpec } from "../types";
 

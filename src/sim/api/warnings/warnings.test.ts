@@ -6,7 +6,7 @@ import { pods } from "../kinds/pod";
 import { services } from "../kinds/service";
 import type { Deployment, Ingress, Pod, PodSpec, Service } from "../types";
 import { podWarnings } from "./pod-spec";
-import { ignoredFieldWarnings } from "./unheeded";
+import { ignoredFieldWarnings } from "./ignored-fields";
 
 const spec = (more: object = {}): PodSpec =>
   ({ containers: [{ name: "c", image: "i" }], ...more }) as PodSpec;

@@ -2,7 +2,7 @@
  * Warnings for created and updated workloads (`pkg/registry/apps`, `pkg/registry/batch`: WarningsOnCreate,
  * WarningsOnUpdate).
  */
-import { lazyRules } from "../late-rules";
+import { lazyRules } from "../lazy-rules";
 import type { ApiObject, PodTemplateSpec } from "../types";
 import { isDns1123Label } from "../validation/names";
 

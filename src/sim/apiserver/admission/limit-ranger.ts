@@ -2,7 +2,7 @@
  * Applies the defaults of a namespace's LimitRanges and enforces their bounds
  * (`plugin/pkg/admission/limitranger/admission.go`). Few namespaces have any, so the implementation loads lazily.
  */
-import { Lazy } from "../../../shared/late";
+import { Lazy } from "../../../shared/lazy";
 import { limitRanges } from "../../api/kinds/limit-range";
 import { persistentVolumeClaims } from "../../api/kinds/persistent-volume-claim";
 import { pods } from "../../api/kinds/pod";

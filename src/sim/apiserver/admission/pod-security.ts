@@ -2,7 +2,7 @@
  * Enforces the Pod Security Standards selected by namespace labels (`plugin/pkg/admission/security/podsecurity`).
  * Few namespaces have them, so the checks load lazily.
  */
-import { Lazy } from "../../../shared/late";
+import { Lazy } from "../../../shared/lazy";
 import { namespaces } from "../../api/kinds/namespace";
 import { pods } from "../../api/kinds/pod";
 import type { Labels } from "../../api/types";

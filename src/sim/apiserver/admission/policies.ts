@@ -2,7 +2,7 @@
  * The MutatingAdmissionPolicy and ValidatingAdmissionPolicy plugins (apiserver `pkg/admission/plugin/policy`). Few
  * clusters have policies, so the evaluator loads lazily.
  */
-import { Lazy } from "../../../shared/late";
+import { Lazy } from "../../../shared/lazy";
 import {
   mutatingAdmissionPolicyBindings,
   validatingAdmissionPolicyBindings,

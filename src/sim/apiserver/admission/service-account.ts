@@ -10,7 +10,7 @@ import { TOKEN_PATH, tokenVolume } from "../../api/objects/token-volume";
 import { storageKey } from "../../api/registry";
 import type { Container, Pod, ServiceAccount } from "../../api/types";
 import { MIRROR } from "../../api/validation/pods";
-import { seededHash } from "../../kernel/scatter";
+import { seededHash } from "../../kernel/seeded-hash";
 import type { Task } from "../../kernel/task";
 import { MS } from "../../kernel/time";
 import {

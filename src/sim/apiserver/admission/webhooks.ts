@@ -1,5 +1,5 @@
 /** The admission webhook plugins: each installed webhook is called for the writes that match its rules. */
-import { Lazy } from "../../../shared/late";
+import { Lazy } from "../../../shared/lazy";
 import {
   mutatingWebhookConfigurations,
   validatingWebhookConfigurations,

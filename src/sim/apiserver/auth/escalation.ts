@@ -11,7 +11,7 @@ import type { ResourceDefinition } from "../../api/resource";
 import { notFound } from "../../api/requests/status";
 import type { ApiObject, ClusterRole, PolicyRule, Role, RoleBinding, RoleRef, Status } from "../../api/types";
 import { RBAC_GROUP } from "../../api/validation/rbac";
-import { lazyHandlers } from "../http/late-doors";
+import { lazyHandlers } from "../http/lazy-handlers";
 import type { Authorizer } from "./authorizer";
 import { LOOPBACK, MASTERS, type User } from "./user";
 

@@ -11,7 +11,7 @@ import { TOKEN_SECONDS } from "../../api/objects/token-volume";
 import { EPOCH_SECONDS, YEAR } from "../../api/pki/authorities";
 import { isSignedToken, readClaims, signClaims } from "../../api/pki/signed-claims";
 import type { ApiObject } from "../../api/types";
-import { seededHash } from "../../kernel/scatter";
+import { seededHash } from "../../kernel/seeded-hash";
 import { SECOND, type Micros } from "../../kernel/time";
 import type { Caches } from "../cache/caches";
 import { uuid } from "../identity";

@@ -2,7 +2,7 @@
 import { isRecord } from "../../../shared/record";
 import { ok, type Result } from "../../../shared/result";
 import { formatMicroTime } from "../../api/notation/time";
-import { seededHash } from "../../kernel/scatter";
+import { seededHash } from "../../kernel/seeded-hash";
 import type { Process } from "../../kernel/process";
 import type { Micros } from "../../kernel/time";
 import { uuid } from "../identity";

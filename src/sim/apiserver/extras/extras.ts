@@ -1,5 +1,5 @@
 /** API server features that need a command line flag. No cluster starts with such a flag, so the code loads lazily. */
-import { Lazy } from "../../../shared/late";
+import { Lazy } from "../../../shared/lazy";
 import type { Result } from "../../../shared/result";
 import type { ApiRequest, ApiResponse } from "../../api/requests/http";
 import type { RequestInfo } from "../../api/requests/request-info";

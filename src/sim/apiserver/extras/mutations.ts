@@ -1,7 +1,7 @@
 /** Applies MutatingAdmissionPolicies to a write (apiserver `pkg/admission/plugin/policy/mutating`). */
 import { isRecord } from "../../../shared/record";
 import { celValue } from "../../api/cel/cel";
-import { failed, matchesConditions, scopeOf, type Failure } from "../../api/cel/judge";
+import { failed, matchesConditions, scopeOf, type Failure } from "../../api/cel/policy-evaluation";
 import { merge } from "../../api/fields/merge";
 import { mutatingAdmissionPolicies, mutatingAdmissionPolicyBindings } from "../../api/kinds/admission-policy";
 import { isApiObject } from "../../api/objects/meta";

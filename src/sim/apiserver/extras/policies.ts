@@ -1,5 +1,5 @@
 /** Evaluates ValidatingAdmissionPolicies against a write (apiserver `pkg/admission/plugin/policy/validating`). */
-import { failuresOf, scopeOf, type Failure } from "../../api/cel/judge";
+import { failuresOf, scopeOf, type Failure } from "../../api/cel/policy-evaluation";
 import {
   validatingAdmissionPolicies,
   validatingAdmissionPolicyBindings,

@@ -19,7 +19,7 @@ import {
   type BootstrapBinding,
   type BootstrapRole,
 } from "../auth/bootstrap-policy";
-import { lazyHandlers } from "../http/late-doors";
+import { lazyHandlers } from "../http/lazy-handlers";
 import { createObject } from "../registry/create";
 import { ownScope } from "../registry/scope";
 import type { Server } from "../server";

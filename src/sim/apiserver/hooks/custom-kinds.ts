@@ -1,5 +1,5 @@
 /** Watches CustomResourceDefinitions. Few clusters have any, so their controllers load lazily. */
-import { Lazy } from "../../../shared/late";
+import { Lazy } from "../../../shared/lazy";
 import { customResourceDefinitions } from "../../api/kinds/custom-resource-definition";
 import { Mailbox, type Task } from "../../kernel/task";
 import { SECOND, type Micros } from "../../kernel/time";

@@ -5,7 +5,7 @@
 import { copyWith } from "../../api/copy";
 import { leases } from "../../api/kinds/lease";
 import { formatMicroTime, parseTime } from "../../api/notation/time";
-import { seededHash } from "../../kernel/scatter";
+import { seededHash } from "../../kernel/seeded-hash";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
 import { uidOfUnique } from "../identity";

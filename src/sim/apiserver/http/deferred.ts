@@ -8,7 +8,7 @@ import type { Task } from "../../kernel/task";
 import type { Scope } from "../registry/scope";
 import type { Server } from "../server";
 import { METRICS, unregisteredMetrics } from "./aggregator";
-import { lazyHandlers } from "./late-doors";
+import { lazyHandlers } from "./lazy-handlers";
 
 const AUTHENTICATION = "extension-apiserver-authentication";
 

@@ -38,7 +38,7 @@ import { watchObjects } from "../registry/watch";
 import type { Server } from "../server";
 import { checkAccept } from "./accept";
 import { deferredFor } from "./deferred";
-import { lazyHandlers } from "./late-doors";
+import { lazyHandlers } from "./lazy-handlers";
 import {
   isPlain,
   presentationOf,

@@ -23,7 +23,7 @@ import { timeoutOf } from "../storage/retrying-etcd";
 import { remoteFor } from "./aggregator";
 import { dispatch } from "./dispatch";
 import type { Health } from "./health";
-import { lazyHandlers } from "./late-doors";
+import { lazyHandlers } from "./lazy-handlers";
 import { JSON_HEADERS, refusal, reply, TEXT_HEADERS } from "./reply";
 import { RequestRound, requestRound } from "../request-round";
 

@@ -2,7 +2,7 @@
  * Admission of CertificateSigningRequests: approval, signing and subject restrictions
  * (`plugin/pkg/admission/certificates/{approval,signing,subjectrestriction}`).
  */
-import { lazyRules } from "../../api/late-rules";
+import { lazyRules } from "../../api/lazy-rules";
 import { forbidden } from "../../api/requests/status";
 import { formatTime } from "../../api/notation/time";
 import type { CertificateSigningRequest, Status } from "../../api/types";

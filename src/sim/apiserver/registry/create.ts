@@ -13,7 +13,7 @@ import type { Task } from "../../kernel/task";
 import { checkEscalation } from "../auth/escalation";
 import { nameFrom, nextUid, noteUid, uidOfUnique } from "../identity";
 import type { Server } from "../server";
-import { lazyHandlers } from "../http/late-doors";
+import { lazyHandlers } from "../http/lazy-handlers";
 import { plainError, storageFailure } from "../storage/errors";
 import type { WriteExtras } from "../storage/storage";
 import { readObject } from "./body";

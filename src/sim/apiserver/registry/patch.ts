@@ -16,7 +16,7 @@ import {
 import type { ApiObject, Status } from "../../api/types";
 import type { Task } from "../../kernel/task";
 import type { Server } from "../server";
-import { lazyHandlers } from "../http/late-doors";
+import { lazyHandlers } from "../http/lazy-handlers";
 import { plainError } from "../storage/errors";
 import { applyObject } from "./apply";
 import { checkName, readObject } from "./body";

@@ -1,5 +1,5 @@
 /** ResourceQuota admission. Few namespaces have quotas, so the implementation loads lazily. */
-import { Lazy } from "../../../shared/late";
+import { Lazy } from "../../../shared/lazy";
 import { resourceQuotas } from "../../api/kinds/resource-quota";
 import type { ApiObject, Status } from "../../api/types";
 import type { Task } from "../../kernel/task";

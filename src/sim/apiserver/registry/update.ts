@@ -14,7 +14,7 @@ import { podRules } from "../../api/validation/pods";
 import type { Task } from "../../kernel/task";
 import type { AdmissionAttributes } from "../admission/plugin";
 import { checkEscalation } from "../auth/escalation";
-import { lazyHandlers } from "../http/late-doors";
+import { lazyHandlers } from "../http/lazy-handlers";
 import type { Server } from "../server";
 import { checkName, readObject } from "./body";
 import { createObject } from "./create";

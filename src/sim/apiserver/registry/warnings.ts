@@ -2,7 +2,7 @@
  * `Warning` response headers (apiserver `pkg/endpoints/filters/warning.go`, apimachinery `pkg/util/net/http.go`
  * NewWarningHeader).
  */
-import { lazyRules } from "../../api/late-rules";
+import { lazyRules } from "../../api/lazy-rules";
 import type { ApiResponse } from "../../api/requests/http";
 import type { ApiObject } from "../../api/types";
 import type { Scope } from "./scope";

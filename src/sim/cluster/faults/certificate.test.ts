@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { Operator } from "../../testing/operator";
-import { ClusterHarness } from "../../testing/world";
+import { ClusterHarness } from "../../testing/cluster-harness";
 
 const EXPIRED =
   "tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time";

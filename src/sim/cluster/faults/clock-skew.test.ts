@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { Operator } from "../../testing/operator";
-import { ClusterHarness } from "../../testing/world";
+import { ClusterHarness } from "../../testing/cluster-harness";
 
 const DAY = 86_400;
 

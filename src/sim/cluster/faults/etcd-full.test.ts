@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { SECOND } from "../../kernel/time";
 import { PageTerminal } from "../../testing/page-terminal";
-import { ClusterHarness } from "../../testing/world";
+import { ClusterHarness } from "../../testing/cluster-harness";
 
 const NO_SPACE = "etcdserver: mvcc: database space exceeded";
 const WRITE = "kubectl create configmap more";

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { SECOND } from "../../kernel/time";
 import { smallTerminal } from "../../testing/page-terminal";
-import { machinesOf } from "../../testing/swarm/deeds";
+import { machinesOf } from "../../testing/swarm/actions";
 import { healthViolations } from "../../testing/swarm/health";
-import { ClusterHarness } from "../../testing/world";
+import { ClusterHarness } from "../../testing/cluster-harness";
 import { memberOf } from "../member-of";
 
 const freeze = (world: ClusterHarness, target: string, on: boolean): void =>

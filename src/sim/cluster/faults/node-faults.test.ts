@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { FaultName } from "../../../shared/faults";
 import { SECOND } from "../../kernel/time";
 import { PageTerminal } from "../../testing/page-terminal";
-import { ClusterHarness } from "../../testing/world";
+import { ClusterHarness } from "../../testing/cluster-harness";
 
 const NODE = "worker-1";
 const FULL = "No space left on device";

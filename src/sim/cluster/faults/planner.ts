@@ -1,5 +1,5 @@
 import type { FaultCommand } from "../../../shared/faults";
-import { Lazy } from "../../../shared/late";
+import { Lazy } from "../../../shared/lazy";
 import type { Host } from "../../kernel/host";
 import type { Cluster } from "../cluster";
 import type { Plan } from "../plan";

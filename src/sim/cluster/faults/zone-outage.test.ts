@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { machinesOf } from "../../testing/swarm/deeds";
-import { ClusterHarness } from "../../testing/world";
+import { machinesOf } from "../../testing/swarm/actions";
+import { ClusterHarness } from "../../testing/cluster-harness";
 
 it("powers off a zone's machines, and lasts until all are powered on again", () => {
   const world = new ClusterHarness({ masters: 1, workload: "none" });

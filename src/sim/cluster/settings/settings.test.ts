@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { simulatedFlags, simulatedKubeletFields } from "../../../shared/simulated-settings";
 import { SETTINGS } from "../../node/kubelet/server/settings";
 import { Operator } from "../../testing/operator";
-import { ClusterHarness } from "../../testing/world";
+import { ClusterHarness } from "../../testing/cluster-harness";
 import { isFlag } from "./tables";
 
 const API = "kube-apiserver";

@@ -1,5 +1,5 @@
 /** Sends edited command lines of the control plane through the lazy settings check. */
-import { Lazy } from "../../../shared/late";
+import { Lazy } from "../../../shared/lazy";
 import type { ComponentName } from "../../../shared/simulated-settings";
 import type { Host } from "../../kernel/host";
 import type { Program } from "../../kernel/process";

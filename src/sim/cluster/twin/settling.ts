@@ -2,7 +2,7 @@
 import { objectKey } from "../../api/objects/meta";
 import { SECOND } from "../../kernel/time";
 import type { Cluster } from "../cluster";
-import type { RestoredTwin } from "./restored";
+import type { RestoredTwin } from "./restored-twin";
 
 /** Programs must have started by this time. */
 const STARTUP_TIMEOUT = 60 * SECOND;

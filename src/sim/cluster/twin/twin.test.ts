@@ -7,7 +7,7 @@ import { Cluster } from "../cluster";
 import { configError } from "../config";
 import { memberOf } from "../member-of";
 import { readSession } from "../read-session";
-import { historyOf, isUncomparable, writeSession } from "../saved";
+import { historyOf, isUncomparable, writeSession } from "../saved-session";
 import { twinConfig } from "./twin-config";
 import { forgetTwinsExcept, registerTwin, twinByHash } from "./twins";
 

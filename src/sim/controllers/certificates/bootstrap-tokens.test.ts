@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import type { ConfigMap } from "../../api/types";
 import { formatTime } from "../../api/notation/time";
 import { SECOND } from "../../kernel/time";
-import { ClusterHarness } from "../../testing/world";
+import { ClusterHarness } from "../../testing/cluster-harness";
 
 const SECRETS = "/api/v1/namespaces/kube-system/secrets";
 

@@ -9,7 +9,7 @@ import { requestText } from "../../api/pki/request";
 import type { CertificateSigningRequest, Status } from "../../api/types";
 import { MINUTE, SECOND } from "../../kernel/time";
 import { KubectlStation } from "../../testing/kubectl";
-import { ClusterHarness } from "../../testing/world";
+import { ClusterHarness } from "../../testing/cluster-harness";
 
 const PATH = "/apis/certificates.k8s.io/v1/certificatesigningrequests";
 const KEY = newKey("rsa:2048", "jane");

@@ -13,7 +13,7 @@ import { Engine, type SyncError } from "../framework/engine";
 import { ownerOf } from "../pods/owners";
 import type { Controller } from "../table";
 import { lazyWork } from "../work";
-import type { CronTools } from "./turn";
+import type { CronTools } from "./sync";
 
 const NAME = "cronjob-controller";
 const WORKERS = 5;

@@ -17,9 +17,9 @@ import { ownerOf } from "../pods/owners";
 import { PodControl } from "../pods/pod-control";
 import { revisionInformer } from "../pods/revision-informer";
 import type { Controller } from "../table";
-import { DaemonSetSync } from "./look";
+import { DaemonSetSync } from "./sync";
 import { placement } from "./placement";
-import type { DaemonTools } from "./look";
+import type { DaemonTools } from "./sync";
 
 const NAME = "daemonset-controller";
 const WORKERS = 2;

@@ -13,7 +13,7 @@ import { Engine, type SyncError } from "../framework/engine";
 import { OwnerScale } from "./owner-scale";
 import type { Controller } from "../table";
 import { lazyWork } from "../work";
-import type { BudgetTools } from "./look";
+import type { BudgetTools } from "./sync";
 import { selectorOf } from "./selector";
 
 const NAME = "disruption-controller";

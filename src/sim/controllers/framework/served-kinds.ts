@@ -3,7 +3,7 @@
  * polls discovery every 30 s.
  */
 import { customResourceDefinitions } from "../../api/kinds/custom-resource-definition";
-import { lazyRules } from "../../api/late-rules";
+import { lazyRules } from "../../api/lazy-rules";
 import { conditionStatus } from "../../api/objects/meta";
 import { findKind, resources } from "../../api/registry";
 import type { ResourceDefinition } from "../../api/resource";

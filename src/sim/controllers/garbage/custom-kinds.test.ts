@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from "vitest";
 import type { ApiList, ApiObject } from "../../api/types";
 import type { WorkstationResponse } from "../../cluster/workstation";
 import { SECOND } from "../../kernel/time";
-import { ClusterHarness } from "../../testing/world";
+import { ClusterHarness } from "../../testing/cluster-harness";
 
 const CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 const CRD = `${CRDS}/widgets.example.com`;

@@ -9,7 +9,7 @@ import { leases } from "../../api/kinds/lease";
 import type { ResourceDefinition } from "../../api/resource";
 import { internalError } from "../../api/requests/status";
 import type { Event } from "../../api/types";
-import { forever } from "../../kernel/test-world";
+import { forever } from "../../kernel/test-network";
 import { fakeWorld } from "../../testing/fake-world";
 import { runControllers } from "../../testing/run-controllers";
 import { garbageCollector } from "./garbage-collector";

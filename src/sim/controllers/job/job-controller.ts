@@ -18,7 +18,7 @@ import { PodControl } from "../pods/pod-control";
 import type { Controller } from "../table";
 import { lazyWork } from "../work";
 import type { FailureRecord } from "./backoff";
-import type { JobSyncTools } from "./look";
+import type { JobSyncTools } from "./sync";
 import { isTracked } from "../../api/objects/job-tracking";
 
 const NAME = "job-controller";

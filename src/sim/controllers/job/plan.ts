@@ -2,7 +2,7 @@
  * How many pods a Job wants now, and with which indexes (`pkg/controller/job/job_controller.go` manageJob).
  */
 import type { Job, Pod } from "../../api/types";
-import type { Tally } from "./outcome";
+import type { Tally } from "./job-outcome";
 import { hasFailed, indexFailures, indexOf, isIndexed } from "./pods";
 
 /** Pods that should be active. */

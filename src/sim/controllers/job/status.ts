@@ -2,7 +2,7 @@ import { findCondition } from "../../api/objects/meta";
 import { formatTime } from "../../api/notation/time";
 import type { Job, JobCondition, JobStatus } from "../../api/types";
 import type { Micros } from "../../kernel/time";
-import type { JobOutcome } from "./outcome";
+import type { JobOutcome } from "./job-outcome";
 
 /** A list of uids as the status has it: nothing when it is empty. */
 export function uncountedStatus(

@@ -6,7 +6,7 @@
 import { formatIndexes, readIndexes } from "../../api/objects/job-indexes";
 import type { Job, JobStatus, Pod } from "../../api/types";
 import { matchFailurePolicy } from "./failure-policy";
-import type { Tally } from "./outcome";
+import type { Tally } from "./job-outcome";
 import { failuresByIndex } from "./plan";
 import { activePods, hasFailed, hasSucceeded, indexOf, isIndexed } from "./pods";
 import { isTracked } from "../../api/objects/job-tracking";

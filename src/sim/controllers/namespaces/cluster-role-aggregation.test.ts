@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { ClusterRole } from "../../api/types";
 import { SECOND } from "../../kernel/time";
-import { ClusterHarness } from "../../testing/world";
+import { ClusterHarness } from "../../testing/cluster-harness";
 
 const ROLES = "/apis/rbac.authorization.k8s.io/v1/clusterroles";
 const RULE = { apiGroups: ["example.com"], resources: ["widgets"], verbs: ["get"] };

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from "vitest";
 import type { ApiList, Event, Pod, ResourceQuota, Status } from "../../api/types";
 import type { WorkstationResponse } from "../../cluster/workstation";
 import { SECOND } from "../../kernel/time";
-import { ClusterHarness } from "../../testing/world";
+import { ClusterHarness } from "../../testing/cluster-harness";
 
 const CORE = "/api/v1/namespaces/default";
 

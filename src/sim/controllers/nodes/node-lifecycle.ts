@@ -25,7 +25,7 @@ import { Engine, type SyncError } from "../framework/engine";
 import { NodeHealths, silencedConditions, type ReadyStatus } from "./node-health";
 import { PODS_BY_NODE, podsByNode } from "../pods/pods-by-node";
 import type { Controller } from "../table";
-import { clearCause } from "../../client/time-alone";
+import { clearCause } from "../../client/clear-cause";
 import { ZoneQueue } from "./zone-queue";
 import { EVICTION_RATE, evaluateZones, zoneKey, type ZoneCount, type ZoneState } from "./zone-state";
 

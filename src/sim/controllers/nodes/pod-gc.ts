@@ -10,7 +10,7 @@ import { formatTime } from "../../api/notation/time";
 import type { Node, Pod } from "../../api/types";
 import type { RestClient } from "../../client/rest-client";
 import { isNotFound } from "../../client/transport-error";
-import { clearCause } from "../../client/time-alone";
+import { clearCause } from "../../client/clear-cause";
 import type { KernelEvent } from "../../kernel/event-queue";
 import type { Task } from "../../kernel/task";
 import { SECOND, type Micros } from "../../kernel/time";

@@ -8,7 +8,7 @@ import { objectKey } from "../../api/objects/meta";
 import type { HorizontalPodAutoscaler } from "../../api/types";
 import type { Informer } from "../../client/informer";
 import { indexByNamespace } from "../../client/lister";
-import { clearCause } from "../../client/time-alone";
+import { clearCause } from "../../client/clear-cause";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
 import type { ControllerContext } from "../framework/context";
@@ -16,7 +16,7 @@ import { Engine, type SyncError } from "../framework/engine";
 import type { Controller } from "../table";
 import { lazyWork } from "../work";
 import type { ScaleHistory } from "./limits";
-import type { AutoscalerTools } from "./look";
+import type { AutoscalerTools } from "./sync";
 
 const NAME = "horizontal-pod-autoscaler-controller";
 /** `--horizontal-pod-autoscaler-sync-period`. */

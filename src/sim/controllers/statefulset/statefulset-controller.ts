@@ -9,7 +9,7 @@ import { ManagedPods } from "../pods/managed-pods";
 import { revisionInformer } from "../pods/revision-informer";
 import type { Controller } from "../table";
 import { lazyWork } from "../work";
-import type { SetTools } from "./look";
+import type { SetTools } from "./sync";
 
 const NAME = "statefulset-controller";
 const WORKERS = 5;

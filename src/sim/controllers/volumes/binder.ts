@@ -6,16 +6,16 @@ import { storageClasses } from "../../api/kinds/storage-class";
 import { joinKey, objectKey } from "../../api/objects/meta";
 import type { PersistentVolume, PersistentVolumeClaim } from "../../api/types";
 import type { Informer } from "../../client/informer";
-import { AssumeCache } from "../../client/newest";
+import { AssumeCache } from "../../client/assume-cache";
 import { Signal, type Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
 import type { ControllerContext } from "../framework/context";
 import { Engine, type SyncError } from "../framework/engine";
 import type { Controller } from "../table";
 import { Bindings } from "./bindings";
-import { syncClaim } from "./claim-look";
+import { syncClaim } from "./claim-sync";
 import { indexByClaim } from "./claims-of-pods";
-import { syncVolume, type VolumeTools } from "./volume-look";
+import { syncVolume, type VolumeTools } from "./volume-sync";
 
 const NAME = "persistentvolume-binder-controller";
 /** The resync period of unbound claims, which are not otherwise requeued for new volumes. */

@@ -9,7 +9,7 @@ import { formatTime } from "../../api/notation/time";
 import type { ApiObject, PersistentVolume, PersistentVolumeClaim, Status } from "../../api/types";
 import { annotationOf, BINDING, boundVolume } from "../../api/objects/volume-binding";
 import type { EventRecorder } from "../../client/event-recorder";
-import type { AssumeCache } from "../../client/newest";
+import type { AssumeCache } from "../../client/assume-cache";
 import type { RestClient } from "../../client/rest-client";
 import type { Task } from "../../kernel/task";
 import { ok, type Result } from "../../../shared/result";

@@ -1,7 +1,7 @@
 /** Names that no other run of the command has, as Go makes them for files in `/tmp`. */
 import { nthSuffix, randomSuffix } from "../../api/notation/names";
 import type { Process } from "../../kernel/process";
-import { seededHash } from "../../kernel/scatter";
+import { seededHash } from "../../kernel/seeded-hash";
 
 /** Up to ten digits: the time and the process, stirred. */
 export function randomNumber({ now, pid }: Pick<Process, "now" | "pid">): string {

@@ -3,7 +3,7 @@ import type { Command } from "../cli/command";
 import { fail } from "../cli/failure";
 import { goList } from "../cli/quote";
 import { completePods } from "../complete/objects";
-import { DETACH_FLAG, attachToContainer } from "./attached";
+import { DETACH_FLAG, attachToContainer } from "./attach-session";
 import { SESSION_FLAGS, sessionTarget } from "./exec";
 
 export const attach: Command = {

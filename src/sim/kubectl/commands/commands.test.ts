@@ -1,7 +1,7 @@
 /** Runs command lines against a booted cluster, and checks stdout, stderr and the resulting objects. */
 import { beforeAll, describe, expect, it } from "vitest";
 import { KubectlStation } from "../../testing/kubectl";
-import { ClusterHarness } from "../../testing/world";
+import { ClusterHarness } from "../../testing/cluster-harness";
 
 let station: KubectlStation;
 beforeAll(() => {

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { KubectlStation } from "../../testing/kubectl";
-import { ClusterHarness } from "../../testing/world";
+import { ClusterHarness } from "../../testing/cluster-harness";
 
 let station: KubectlStation;
 beforeAll(() => {

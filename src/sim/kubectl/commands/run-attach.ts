@@ -4,7 +4,7 @@ import { bare, fail, Failure } from "../cli/failure";
 import type { Context } from "../context";
 import { refOf, type AnyObject, type Info } from "../resource/info";
 import type { PodObject } from "../resource/pods-of";
-import { attachToContainer } from "./attached";
+import { attachToContainer } from "./attach-session";
 import { waitForObject } from "./waiting";
 
 type RunPod = PodObject & {

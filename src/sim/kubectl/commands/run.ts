@@ -11,7 +11,7 @@ import { withLastApplied } from "../resource/last-applied";
 import { parsePort } from "./expose";
 import { OVERRIDE_FLAGS, overridden, parseLabelList } from "./overrides";
 import { parsePairs } from "./pairs";
-import { DETACH_FLAG } from "./attached";
+import { DETACH_FLAG } from "./attach-session";
 import { attachTo } from "./run-attach";
 import { isStrictName } from "./set/env-arguments";
 

@@ -10,7 +10,7 @@ import type { FlagValues } from "../cli/flags";
 import { goQuote } from "../cli/quote";
 import { identityOf } from "./credentials";
 import { inCluster } from "./in-cluster";
-import { logConfigFiles } from "../rest/talk";
+import { logConfigFiles } from "../rest/verbose-log";
 import {
   kubeconfigFiles,
   loadKubeconfig,

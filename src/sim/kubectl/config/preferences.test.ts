@@ -1,7 +1,7 @@
 /** kuberc preferences change command behaviour unless overridden. */
 import { beforeAll, expect, it } from "vitest";
 import { KubectlStation } from "../../testing/kubectl";
-import { ClusterHarness } from "../../testing/world";
+import { ClusterHarness } from "../../testing/cluster-harness";
 
 const FILE = "/home/operator/.kube/kuberc";
 let station: KubectlStation;

@@ -4,7 +4,7 @@ import { at, isRecord, recordsIn } from "../../../shared/record";
 import type { Task } from "../../kernel/task";
 import type { ProgramIo } from "../../userland/io";
 import { fail } from "../cli/failure";
-import { outputOf } from "../others";
+import { outputOf } from "../subprocess";
 import { toYaml } from "../print/yaml";
 import { textOf, type Dict } from "./resource";
 

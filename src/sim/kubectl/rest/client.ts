@@ -21,7 +21,7 @@ import { SECOND } from "../../kernel/time";
 import type { ProgramIo } from "../../userland/io";
 import { fail, Failure, statusFailure } from "../cli/failure";
 import type { ClientConfig } from "../config/client-config";
-import { logRequest, REQUEST_LOG_LEVEL } from "./talk";
+import { logRequest, REQUEST_LOG_LEVEL } from "./verbose-log";
 
 export type Query = Readonly<Record<string, string>>;
 

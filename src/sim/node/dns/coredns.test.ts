@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Host } from "../../kernel/host";
 import type { Process } from "../../kernel/process";
-import { idle, createTestNetwork } from "../../kernel/test-world";
+import { idle, createTestNetwork } from "../../kernel/test-network";
 import { SECOND } from "../../kernel/time";
 import { corednsProgram } from "./coredns";
 

@@ -12,7 +12,7 @@ import type { Exchange } from "../../kernel/exchange";
 import type { Process, Program } from "../../kernel/process";
 import { within, type Task } from "../../kernel/task";
 import { MS, SECOND, type Micros } from "../../kernel/time";
-import { queryNameServer } from "../../sites/far";
+import { queryNameServer } from "../../sites/external-network";
 import type { DnsAnswer, DnsQuery } from "../../wire/dns";
 import { COREFILE, parseCorefile, type ServerBlock } from "./corefile";
 import { metricsText } from "./metrics";

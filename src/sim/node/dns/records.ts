@@ -1,5 +1,5 @@
 /** Resolves cluster names from cached API objects (CoreDNS `plugin/kubernetes`). */
-import { Lazy } from "../../../shared/late";
+import { Lazy } from "../../../shared/lazy";
 import type { EndpointSlice, Service } from "../../api/types";
 import type { DnsAnswer, DnsType } from "../../wire/dns";
 

@@ -10,7 +10,7 @@ import { versionOf } from "../../api/version";
 import { Informer } from "../../client/informer";
 import { RestClient } from "../../client/rest-client";
 import type { WatchChange } from "../../client/sync-round";
-import { introspectionOf } from "../../client/watched";
+import { introspectionOf } from "../../client/introspection";
 import type { Exchange } from "../../kernel/connection";
 import { Future } from "../../kernel/future";
 import type { Process, Program } from "../../kernel/process";

@@ -1,5 +1,5 @@
 /** Lazily loaded kubelet features, enabled only by editing its configuration files. */
-import { Lazy } from "../../../shared/late";
+import { Lazy } from "../../../shared/lazy";
 import { ok, type Result } from "../../../shared/result";
 import { klogS } from "../../api/klog";
 import type { Container, Pod } from "../../api/types";

@@ -1,4 +1,4 @@
-import { Lazy } from "../../../shared/late";
+import { Lazy } from "../../../shared/lazy";
 import { err } from "../../../shared/result";
 import { nodes } from "../../api/kinds/node";
 import { pods } from "../../api/kinds/pod";

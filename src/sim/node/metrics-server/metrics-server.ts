@@ -11,7 +11,7 @@ import type { Process, Program } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import { SECOND, type Micros } from "../../kernel/time";
 import type { ResourceMetrics } from "../../wire/resource-metrics";
-import { metricsApi } from "./late-api";
+import { metricsApi } from "./lazy-api";
 import { UsageStore } from "./usage-store";
 import { METRICS_SERVER_VERSION } from "./version";
 

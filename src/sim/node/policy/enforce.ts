@@ -6,7 +6,7 @@ import { Informer } from "../../client/informer";
 import type { Task } from "../../kernel/task";
 import { MS, type Micros } from "../../kernel/time";
 import { Firewall } from "./firewall";
-import { isolates, rulesOf, type PolicyDirection } from "./judgement";
+import { isolates, rulesOf, type PolicyDirection } from "./evaluate";
 import { reportRules, type Enforcing } from "./policy-agent";
 
 /** How long it takes to write rules. */

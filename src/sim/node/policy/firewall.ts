@@ -3,7 +3,7 @@ import { objectKey } from "../../api/objects/meta";
 import { fitsRule, type Attempt, type PluginPolicy } from "../../api/objects/plugin-policy";
 import type { Namespace, NetworkPolicy, Pod } from "../../api/types";
 import type { Host, Packet } from "../../kernel/host";
-import { isolates, blockingPolicies, type PolicyDirection } from "./judgement";
+import { isolates, blockingPolicies, type PolicyDirection } from "./evaluate";
 import type { Stopped } from "./stopped";
 
 /** What a node's firewall goes by, beside pods elsewhere. */

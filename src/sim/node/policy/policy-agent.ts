@@ -1,4 +1,4 @@
-import { Lazy } from "../../../shared/late";
+import { Lazy } from "../../../shared/lazy";
 import { networkPolicies } from "../../api/kinds/network-policy";
 import type { PluginPolicy } from "../../api/objects/plugin-policy";
 import { PORTS } from "../../api/ports";

@@ -1,4 +1,4 @@
-import { Lazy } from "../../../shared/late";
+import { Lazy } from "../../../shared/lazy";
 import type { Exchange } from "../../kernel/connection";
 import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { Operator } from "../../testing/operator";
-import { ClusterHarness } from "../../testing/world";
+import { ClusterHarness } from "../../testing/cluster-harness";
 
 it("a pod with hostPID sees the processes of its machine, and no other pod does", () => {
   const operator = new Operator(new ClusterHarness({ masters: 1, workers: 1 }));

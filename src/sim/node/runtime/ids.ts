@@ -1,5 +1,5 @@
 import type { Kernel } from "../../kernel/kernel";
-import { seededHash } from "../../kernel/scatter";
+import { seededHash } from "../../kernel/seeded-hash";
 
 /** 64 hexadecimal digits that nobody had before; they follow from what they are for, and from how many it had. */
 export function newId({ seed, tally }: Pick<Kernel, "seed" | "tally">, what: string): string {

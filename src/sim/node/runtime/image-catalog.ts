@@ -3,7 +3,7 @@
  * lazily. Sizes are the rounded compressed layer sizes of the real images. Shared layers are pulled and stored once.
  */
 import { MS, SECOND } from "../../kernel/time";
-import { Lazy } from "../../../shared/late";
+import { Lazy } from "../../../shared/lazy";
 import { longHash } from "../../../shared/hash";
 import { own } from "../../../shared/own";
 import { parseImageReference, type ImageReference } from "../../../shared/image-reference";

@@ -3,7 +3,7 @@
  * containers survive a containerd crash, and a new containerd recovers them along with the exit codes of any that
  * ended. All shim state is lost on power-off.
  */
-import { createLineBuffer } from "../../../shared/by-lines";
+import { createLineBuffer } from "../../../shared/line-buffer";
 import { Future } from "../../kernel/future";
 import type { Host } from "../../kernel/host";
 import type { ExitStatus, Process, Program } from "../../kernel/process";

@@ -10,7 +10,7 @@ import { isDeleting, joinKey, objectKey } from "../../api/objects/meta";
 import { matchesNodeSelectorTerm } from "../../api/objects/node-affinity";
 import type { DeviceClass, DeviceResult, Node, Pod, ResourceClaim, ResourceSlice } from "../../api/types";
 import type { Informer } from "../../client/informer";
-import { AssumeCache } from "../../client/newest";
+import { AssumeCache } from "../../client/assume-cache";
 import type { RestClient } from "../../client/rest-client";
 import type { Task } from "../../kernel/task";
 import { STORAGE } from "../framework/events";

@@ -2,7 +2,7 @@
  * Scheduling for pods with volume or device claims. Typical clusters have none, so the informers (claims, volumes,
  * classes) and lazily loaded plugins are created for the first such pod.
  */
-import { Lazy } from "../../../shared/late";
+import { Lazy } from "../../../shared/lazy";
 import { claimsDevices, deviceClaimsOf } from "../../api/objects/device-claims";
 import { claimKeysOf, hasClaims } from "../../api/objects/pod-claims";
 import type { Node, Pod } from "../../api/types";

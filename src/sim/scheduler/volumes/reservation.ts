@@ -4,7 +4,7 @@ import { persistentVolumes } from "../../api/kinds/persistent-volume";
 import { objectKey } from "../../api/objects/meta";
 import type { Node, PersistentVolume, PersistentVolumeClaim, Pod, Status } from "../../api/types";
 import { annotationOf, BINDING, boundVolume, isReachableFrom } from "../../api/objects/volume-binding";
-import { versionOf } from "../../client/newest";
+import { versionOf } from "../../client/assume-cache";
 import { Future } from "../../kernel/future";
 import { TIMED_OUT, within, type Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";

@@ -5,7 +5,7 @@ import { storageClasses } from "../../api/kinds/storage-class";
 import { objectKey } from "../../api/objects/meta";
 import { claimKeysOf } from "../../api/objects/pod-claims";
 import type { PersistentVolumeClaim, Pod } from "../../api/types";
-import { AssumeCache } from "../../client/newest";
+import { AssumeCache } from "../../client/assume-cache";
 import { STORAGE } from "../framework/events";
 import { volumeBinding } from "../plugins/volume-binding";
 import { volumeRestrictions } from "../plugins/volume-restrictions";

@@ -17,7 +17,7 @@ import {
   waitsForConsumer,
 } from "../../api/objects/volume-binding";
 import type { Informer } from "../../client/informer";
-import type { AssumeCache } from "../../client/newest";
+import type { AssumeCache } from "../../client/assume-cache";
 
 export interface Stores {
   readonly claims: AssumeCache<PersistentVolumeClaim>;

@@ -1,6 +1,6 @@
 /** User-defined systemd services. Their commands run on the machine and log to its journal. */
 import { parseTimespan } from "./timespan";
-import { createLineBuffer } from "../../../shared/by-lines";
+import { createLineBuffer } from "../../../shared/line-buffer";
 import { baseName } from "../../../shared/path";
 import { err, ok, type Result } from "../../../shared/result";
 import { quotedWords } from "../../../shared/shell-word";

@@ -6,7 +6,7 @@ import type { ShellIo } from "../../userland/shell-io";
 import { reportToolError } from "../../userland/tools/inputs";
 import { options, type Options } from "../../userland/tools/options";
 import type { SshFile } from "../sshd";
-import { unreachable, connectSsh, type SshConnection } from "./ssh-way";
+import { unreachable, connectSsh, type SshConnection } from "./ssh-connection";
 
 /** Options and open logins, which are reused to avoid a second password prompt. */
 interface ScpOptions extends Options {

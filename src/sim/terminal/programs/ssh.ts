@@ -1,7 +1,7 @@
 /** ssh: shells and commands on the machines of the cluster. Messages are OpenSSH's. */
 import { scp } from "./scp";
 import { sshCopyId, sshKeygen } from "./ssh-keygen";
-import { FAILED, unreachable, connectSsh, type SshConnection } from "./ssh-way";
+import { FAILED, unreachable, connectSsh, type SshConnection } from "./ssh-connection";
 import { shellLine } from "../../../shared/shell-word";
 import { openTunnel, tunnelsIn, type Tunnel } from "./tunnels";
 import { resolvePath } from "../../../shared/path";

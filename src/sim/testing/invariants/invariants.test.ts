@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { Pod } from "../../api/types";
 import { Future } from "../../kernel/future";
 import { SECOND } from "../../kernel/time";
-import { ClusterHarness } from "../world";
+import { ClusterHarness } from "../cluster-harness";
 import { Invariants } from "./invariants";
 
 /** Lets time pass under the eyes of the invariants. */

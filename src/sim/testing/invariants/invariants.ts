@@ -5,7 +5,7 @@ import { Consensus } from "./consensus";
 import { Course } from "./course";
 import { Ledger } from "./ledger";
 import { OrderedSets } from "./ordered-sets";
-import { PlacementInvariants } from "./places";
+import { PlacementInvariants } from "./placement";
 import { Rollouts } from "./rollouts";
 import { Running } from "./running";
 import type { Watcher } from "./watcher";

@@ -5,7 +5,7 @@ import type { Cluster } from "../../cluster/cluster";
 import { FAULT_DEFINITIONS } from "../../cluster/faults/plan-fault";
 import type { Host } from "../../kernel/host";
 import type { Rng } from "../../kernel/rng";
-import { machinesOf } from "./deeds";
+import { machinesOf } from "./actions";
 
 /** There are more processes than anything else. */
 const FAULTS: readonly FaultName[] = [...FAULT_NAMES, "process-frozen", "process-frozen"];

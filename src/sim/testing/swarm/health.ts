@@ -37,7 +37,7 @@ import type { Cluster } from "../../cluster/cluster";
 import { RuleTable } from "../../node/kube-proxy/rule-table";
 import { containersOn } from "../../node/runtime/shims";
 import { listOf } from "../invariants/list-of";
-import { machinesOf } from "./deeds";
+import { machinesOf } from "./actions";
 
 /** What is not so, in words. */
 type HealthCheck = (cluster: Cluster) => string[];

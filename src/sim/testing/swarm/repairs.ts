@@ -24,7 +24,7 @@ import type { Cluster } from "../../cluster/cluster";
 import { FAULT_DEFINITIONS } from "../../cluster/faults/plan-fault";
 import { CONFLICT } from "../../scheduler/volumes/volume-plan";
 import { listOf } from "../invariants/list-of";
-import { machinesOf, runningLines } from "./deeds";
+import { machinesOf, runningLines } from "./actions";
 import { waysBack } from "./faults";
 import { ASTRAY, BAD_IMAGE, GOOD_IMAGES, MAIN, SETTINGS } from "./workloads";
 

@@ -5,7 +5,7 @@ import { Rng } from "../../kernel/rng";
 import { MS, SECOND, type Micros } from "../../kernel/time";
 import { Invariants } from "../invariants/invariants";
 import { listOf } from "../invariants/list-of";
-import { performRandomAction } from "./deeds";
+import { performRandomAction } from "./actions";
 import { injectFault } from "./faults";
 import { healthViolations, unrest } from "./health";
 import { endFaults, repair } from "./repairs";

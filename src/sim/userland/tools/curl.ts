@@ -18,7 +18,7 @@ import {
   type Url,
 } from "../http";
 import { statusLine } from "../../api/requests/status-line";
-import { curlFailure } from "../http-words";
+import { curlFailure } from "../http-errors";
 import type { ShellIo } from "../shell-io";
 import { cookiesFor, withCookie } from "./cookies";
 import { reportToolError } from "./inputs";

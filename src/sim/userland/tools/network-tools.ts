@@ -9,7 +9,7 @@ import { MS, SECOND, type Micros } from "../../kernel/time";
 import { CONNECT_TIMEOUT, dialTcp, ECHO_PORT } from "../dial";
 import { fetchUrl, hintFor, nextUrl, parseUrl, type HttpOutcome, type Url } from "../http";
 import { statusLine } from "../../api/requests/status-line";
-import { wgetFailure } from "../http-words";
+import { wgetFailure } from "../http-errors";
 import { RAW_TEXT, rawTextOf } from "../raw-text";
 import { resolve } from "../resolver";
 import type { ShellIo, ShellProgram } from "../shell-io";

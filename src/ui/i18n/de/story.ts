@@ -1,8 +1,8 @@
 /** German story captions. */
-import type { CaptionMessages } from "../../../scene/tellings";
+import type { CaptionMessages } from "../../../scene/caption-messages";
 import { controllerName } from "../controllers";
 import type { StoryMessages, CaptionLines } from "../en/story";
-import { formatUserAction } from "../deed-words";
+import { formatUserAction } from "../action-messages";
 import { refusalReason, schedulerReasons, type RefusalReason } from "../refusal";
 import { exactSpanText } from "../units";
 import { faultCaptions } from "./faults";

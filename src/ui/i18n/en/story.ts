@@ -1,7 +1,7 @@
 /** English story captions: a sentence for the stage, and an optional detail line. */
-import type { CaptionKey, CaptionMessages } from "../../../scene/tellings";
+import type { CaptionKey, CaptionMessages } from "../../../scene/caption-messages";
 import { controllerName } from "../controllers";
-import { formatUserAction } from "../deed-words";
+import { formatUserAction } from "../action-messages";
 import { refusalReason, schedulerReasons, type RefusalReason } from "../refusal";
 import { exactSpanText } from "../units";
 import { faultCaptions } from "./fault-captions";

@@ -1,6 +1,6 @@
 /** Core English UI messages. */
 
-import { compare, sharing, situations } from "./keep";
+import { compare, sharing, situations } from "./sharing";
 import { panels } from "./panels";
 import { plural } from "./plural";
 import { status } from "./status";

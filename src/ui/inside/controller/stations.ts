@@ -1,7 +1,7 @@
 /** The five stations of a controller's round, each with its caption. */
 import type { RequestGroupView, SyncView } from "../../../scene/inside/controller-types";
 import { insideMessages } from "../../i18n/inside";
-import type { CaptionText } from "../../i18n/tell";
+import type { CaptionText } from "../../i18n/captions";
 import { phraseText } from "../../i18n/views";
 import type { Station } from "../drawing";
 

@@ -7,7 +7,7 @@ import { Button } from "../../components/button";
 import { insideMessages } from "../../i18n/inside";
 import { lookInside } from "../../store/inside";
 import { run, send } from "../../store/session";
-import { sendToWorker } from "../../store/wire";
+import { sendToWorker } from "../../store/worker-connection";
 
 export interface ProxyProps {
   readonly view: InsideView<ProxyPicture>;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { ServiceView, TrafficView } from "../../../worker/protocol/protocol";
 import { DEFAULT_CONFIG } from "../../store/cluster-store";
-import { machines, PROJECTOR, testStageGeometry } from "../testing/stage-picture";
+import { machines, PROJECTOR, testStageGeometry } from "../testing/stage-geometry";
 import { cameraInLink, cameraOnStage } from "./camera";
 import { MASTER_PARTS, NODE_PARTS } from "./card-plans";
 import { bottom, centreX, centreY, overlap, right, type Rect } from "./geometry";

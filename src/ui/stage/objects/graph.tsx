@@ -6,7 +6,7 @@ import type { ObjectsView } from "../../../scene/objects/types";
 import type { CaptionView } from "../../../scene/types";
 import { objectsMessages } from "../../i18n/objects";
 import { clearSelection } from "../entity";
-import { useBatches } from "../use-portions";
+import { useBatches } from "../use-batches";
 import { requestSlowPaint } from "../../store/ticker";
 import { onArrowKey } from "./arrow-keys";
 import { NODE_TYPES } from "./card-node";

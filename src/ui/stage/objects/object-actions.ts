@@ -1,6 +1,6 @@
 /** Delete actions for objects in the graph, either cascading or orphaning their dependents. */
 import type { ObjectNode, ObjectsView } from "../../../scene/objects/types";
-import { objectArgs } from "../../actions/kubectl-words";
+import { objectArgs } from "../../actions/kubectl-args";
 import { requestOrToast } from "../../actions/requests";
 import type { Action, ActionContext } from "../../actions/types";
 import { objectsMessages } from "../../i18n/objects";

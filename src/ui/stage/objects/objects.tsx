@@ -11,7 +11,7 @@ import { Graph } from "./graph";
 import { objectsMermaid } from "./mermaid";
 import { objectActions } from "./object-actions";
 import { useObjects } from "./use-objects";
-import { useHighlightedCaptions } from "./use-told";
+import { useHighlightedCaptions } from "./use-highlighted-captions";
 import { openWorkload, WorkloadList } from "./workload-list";
 import "./objects.css";
 

@@ -7,7 +7,7 @@ import { entityMark } from "../../store/entity-mark";
 import { useUi } from "../../store/ui-store";
 import { useQuery } from "../../store/use-query";
 import { useViewState } from "../../store/view";
-import { sendToWorker } from "../../store/wire";
+import { sendToWorker } from "../../store/worker-connection";
 
 export function useObjects(captions: readonly CaptionView[]): ObjectsView | Error | undefined {
   const namespace = useViewState((state) => state.namespace);

@@ -1,5 +1,5 @@
 /** Kinds and storage of kubernetes/sample-apiserver. */
-import { newId } from "../../kit/answers";
+import { newId } from "../../kit/responses";
 import {
   formatTime,
   isApiObject,

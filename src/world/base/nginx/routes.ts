@@ -1,5 +1,5 @@
 /** nginx request routing: selects a server and location, and applies their directives. */
-import { HTML, reasonOf, withServerHeaders } from "../../kit/answers";
+import { HTML, reasonOf, withServerHeaders } from "../../kit/responses";
 import type { ProgramResponse, ProgramRequest, Call } from "../../kit/runtime";
 import { baseName, compileExpression, ExpressionError } from "../../kit/shared";
 import { findPage, SCRIPT_HEADER } from "../../kit/site";

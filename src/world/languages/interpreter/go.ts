@@ -1,5 +1,5 @@
 /** Interprets small Go programs, with the packages that a basic server needs. Types are skipped. */
-import { plain, TEXT } from "../../kit/answers";
+import { plain, TEXT } from "../../kit/responses";
 import { slashed } from "../../kit/log-formats";
 import type { ProgramResponse, ProgramRequest } from "../../kit/runtime";
 import { baseName, own } from "../../kit/shared";
@@ -19,7 +19,7 @@ import {
   type Act,
   type Value,
 } from "./values";
-import { Exit, SERVES, type ProgramEnvironment } from "./world";
+import { Exit, SERVES, type ProgramEnvironment } from "./environment";
 
 class Go {
   readonly #tokens: Tokens;

@@ -2,7 +2,7 @@
 import { own } from "../../kit/shared";
 import { FileError } from "../../kit/shell";
 import { action, UNSUPPORTED, invoke, thing, type Act, type Thing, type Value } from "./values";
-import type { ProgramEnvironment } from "./world";
+import type { ProgramEnvironment } from "./environment";
 
 /** Names and numbers of errors, by the system's words. */
 const ERRORS: Readonly<Record<string, readonly [string, number]>> = {

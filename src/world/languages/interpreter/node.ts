@@ -1,5 +1,5 @@
 /** Node's built-in modules and Express, for interpreted programs. */
-import { html, JSON_TYPE } from "../../kit/answers";
+import { html, JSON_TYPE } from "../../kit/responses";
 import { queryOf } from "../../kit/api";
 import { SECOND } from "../../kit/kernel";
 import type { ProgramResponse, ProgramRequest } from "../../kit/runtime";
@@ -24,7 +24,7 @@ import {
   type Act,
   type Value,
 } from "./values";
-import { Exit, routeFor, SERVES, type Route, type ProgramEnvironment } from "./world";
+import { Exit, routeFor, SERVES, type Route, type ProgramEnvironment } from "./environment";
 
 export const NEWEST_NODE = "24.12.0";
 const HTML = "text/html; charset=utf-8";

@@ -1,5 +1,5 @@
 /** Runs a small user-written JavaScript, Python or Go program, if all of it is supported. */
-import { NO_HTTP, plain } from "../../kit/answers";
+import { NO_HTTP, plain } from "../../kit/responses";
 import { behaviorWith } from "../../kit/entry";
 import { MS, SECOND, TIMED_OUT, within, type Micros, type Task, type Thread } from "../../kit/kernel";
 import {
@@ -22,7 +22,7 @@ import { nodeNames } from "./node";
 import { pythonNames } from "./python";
 import { readProgram } from "./statements";
 import { UNSUPPORTED, bounded, fieldOf, invoke, Raised, Scope } from "./values";
-import { Exit, SERVES, ProgramEnvironment } from "./world";
+import { Exit, SERVES, ProgramEnvironment } from "./environment";
 
 export interface Source {
   readonly text: string;

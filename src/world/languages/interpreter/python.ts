@@ -1,5 +1,5 @@
 /** Parts of Python's standard library and Flask, for interpreted programs. */
-import { html } from "../../kit/answers";
+import { html } from "../../kit/responses";
 import type { ProgramResponse, ProgramRequest } from "../../kit/runtime";
 import { own } from "../../kit/shared";
 import { dateText, unixTime } from "../../kit/shell";
@@ -24,7 +24,7 @@ import {
   type Act,
   type Value,
 } from "./values";
-import { Exit, routeFor, SERVES, type Route, type ProgramEnvironment } from "./world";
+import { Exit, routeFor, SERVES, type Route, type ProgramEnvironment } from "./environment";
 
 const LONGEST_RANGE = 200;
 const DECIMAL = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i;

@@ -6,7 +6,7 @@ import type { Container, ContainerStatus, Pod, PodCondition, PodSpec, PodStatus 
 import { isDns1123Subdomain, isQualifiedName } from "../../validation/names";
 import { immutable } from "../../validation/object-meta";
 import { ipErrors, isIpv6, withoutKeptAddresses } from "../addresses";
-import { validateClaimStatuses } from "./claimed";
+import { validateClaimStatuses } from "./claim-statuses";
 import { validateHealth } from "./health";
 
 const typeIn = ({ type }: { readonly type?: string }): string => type ?? "";

@@ -3,7 +3,7 @@ import { deepEqual } from "../../deep-equal";
 import { forbiddenField, invalid } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import type { Container, NodeSelectorTerm, PodSpec, Toleration } from "../../types";
-import { formatUpdateDiff } from "../what-changed";
+import { formatUpdateDiff } from "../update-diff";
 import { goValue, NODE_SELECTOR_TERM } from "../../go-value";
 
 const UPDATE_FORBIDDEN =

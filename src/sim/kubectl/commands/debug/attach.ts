@@ -3,7 +3,7 @@ import type { Task } from "../../../kernel/task";
 import type { Context } from "../../context";
 import { pathOf, type AnyObject, type Info } from "../../resource/info";
 import type { PodObject } from "../../resource/pods-of";
-import { attachToContainer } from "../attached";
+import { attachToContainer } from "../attach-session";
 import { FOR_EVER, waitForObject } from "../waiting";
 
 interface ContainerStatus {

@@ -1,7 +1,7 @@
 /** `kubectl edit`: the text passed to the editor, and the handling of its result. */
 import { beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { KubectlStation, type KubectlRun } from "../../../testing/kubectl";
-import { ClusterHarness } from "../../../testing/world";
+import { ClusterHarness } from "../../../testing/cluster-harness";
 
 const HEAD =
   "# Please edit the object below. Lines beginning with a '#' will be ignored,\n" +

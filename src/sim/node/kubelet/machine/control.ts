@@ -1,5 +1,5 @@
 /** The kubelet interface used by its node managers. The disk and shutdown managers load lazily. */
-import { Lazy } from "../../../../shared/late";
+import { Lazy } from "../../../../shared/lazy";
 import type { Pod } from "../../../api/types";
 import type { EventRecorder } from "../../../client/event-recorder";
 import type { Process } from "../../../kernel/process";

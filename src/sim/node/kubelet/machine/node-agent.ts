@@ -1,4 +1,4 @@
-import { Lazy } from "../../../../shared/late";
+import { Lazy } from "../../../../shared/lazy";
 import { klogS } from "../../../api/klog";
 import { deepEqual } from "../../../api/deep-equal";
 import { nodes } from "../../../api/kinds/node";

@@ -7,7 +7,7 @@ import type { Task } from "../../../kernel/task";
 import { SECOND, type Micros } from "../../../kernel/time";
 import type { CriClient } from "../../runtime/cri/client";
 import type { PodStatus as CriPod } from "../../runtime/cri/types";
-import { devices } from "../devices/late";
+import { devices } from "../devices/lazy";
 import type { Allocations } from "../resize/allocations";
 import type { ContainerFacts } from "../status/container-statuses";
 import type { MirrorPods } from "./mirror-pods";

@@ -1,6 +1,6 @@
 import { assertDefined } from "../../../../shared/assert";
 import { longHash } from "../../../../shared/hash";
-import { Lazy } from "../../../../shared/late";
+import { Lazy } from "../../../../shared/lazy";
 import { ok, type Result } from "../../../../shared/result";
 import { klogS } from "../../../api/klog";
 import { errorText } from "../../../api/field-error";

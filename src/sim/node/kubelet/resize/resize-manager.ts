@@ -13,7 +13,7 @@ import { hasDesiredResources } from "../containers/container-resources";
 import { newest } from "../status/container-statuses";
 import { RESIZE_RETRY } from "../defaults";
 import { isSidecar } from "../pods/pod-kind";
-import { resizing } from "./late";
+import { resizing } from "./lazy";
 
 /** The status conditions of a pod's resize. Both are undefined once it is complete. */
 export interface ResizeConditions {

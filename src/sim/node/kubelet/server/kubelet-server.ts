@@ -2,16 +2,16 @@
  * The kubelet's server on port 10250 (`pkg/kubelet/server/server.go`): container logs, streaming sessions and
  * metrics.
  */
-import { Lazy } from "../../../../shared/late";
+import { Lazy } from "../../../../shared/lazy";
 import { PORTS } from "../../../api/ports";
 import { httpOnly, SELF_SIGNED, type ApiRequest, type ApiResponse } from "../../../api/requests/http";
 import type { Exchange } from "../../../kernel/connection";
 import type { Task } from "../../../kernel/task";
 import type { bearerOf } from "./bearer";
-import type { handleUserRequest } from "./people";
+import type { handleUserRequest } from "./user-handlers";
 import { text, type ServerParts } from "./parts";
 import { resourceMetrics } from "./resource-metrics";
-import { KubeletAuthorizer } from "./who";
+import { KubeletAuthorizer } from "./authorizer";
 
 const METRICS = "/metrics/resource";
 /** The header of requests that people send by way of the API server (`nodes/NAME/proxy`). */

@@ -2,7 +2,7 @@
  * Volumes that outlive their pods: claims, NFS exports and unsupported types. Few clusters use them, so the
  * implementation loads lazily and is instantiated for the first pod that has one.
  */
-import { Lazy } from "../../../../shared/late";
+import { Lazy } from "../../../../shared/lazy";
 import type { Pod, Volume } from "../../../api/types";
 import type { Task } from "../../../kernel/task";
 import type { VolumeParts } from "./volume-parts";

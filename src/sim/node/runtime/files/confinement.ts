@@ -1,5 +1,5 @@
 /** AppArmor and seccomp confinement. Few containers have a profile, so the parsers load lazily. */
-import { Lazy } from "../../../../shared/late";
+import { Lazy } from "../../../../shared/lazy";
 import type { Host } from "../../../kernel/host";
 import type { ContainerConfig } from "../cri/types";
 import { imageOf } from "../image-catalog";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { createTestNetwork } from "../../../kernel/test-world";
+import { createTestNetwork } from "../../../kernel/test-network";
 import { FileError } from "../../../userland/files";
 import { fileTree, makeFolders, mountsOf, type FolderNode } from "../cri/file-tree";
 import type { ContainerConfig, Mount, RunAs } from "../cri/types";

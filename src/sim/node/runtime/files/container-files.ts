@@ -1,7 +1,7 @@
 import { assertDefined } from "../../../../shared/assert";
 import { own } from "../../../../shared/own";
 import { baseName, resolvePath } from "../../../../shared/path";
-import { once } from "../../../../shared/remembered";
+import { once } from "../../../../shared/memoize";
 import { diskFiles } from "../../../userland/disk-files";
 import { FileError, mayDo, type FileStat, type Folders } from "../../../userland/files";
 import type { Host } from "../../../kernel/host";

@@ -11,12 +11,12 @@ import { parseGoDuration } from "../../../api/notation/go-duration";
 import { CriClient, criErrorText } from "../../../node/runtime/cri/client";
 import { logPath } from "../../../node/runtime/cri/log-file";
 import type { ImageRecord } from "../../../node/runtime/cri/types";
-import { relayLocalSession } from "../../../kubectl/commands/conversed";
+import { relayLocalSession } from "../../../kubectl/commands/local-session";
 import type { Task } from "../../../kernel/task";
 import { MS, SECOND } from "../../../kernel/time";
 import type { ShellIo } from "../../../userland/shell-io";
 import { all, allPods, Fatal, named, namedContainers, namedPods, type Call } from "./call";
-import { create, runPod, start } from "./making";
+import { create, runPod, start } from "./create";
 import {
   containerDetails,
   containerLabels,

@@ -14,7 +14,7 @@ import type { Task } from "../../../kernel/task";
 import type { ShellIo } from "../../shell-io";
 import { extensionsOf, readConfig, subjectOf, type Config, type Extensions } from "./config";
 import { dateError } from "./dates";
-import { OpensslInvocation, Refusal } from "./desk";
+import { OpensslInvocation, Refusal } from "./invocation";
 import { certificateText, extensionsText, namesText, requestText, timeText } from "./print";
 import { certificatesIn, TRUSTED } from "./trust";
 

@@ -7,7 +7,7 @@ import { CONNECT_TIMEOUT } from "../../dial";
 import { resolve } from "../../resolver";
 import type { ShellIo } from "../../shell-io";
 import { dateError } from "./dates";
-import { OpensslInvocation, Refusal } from "./desk";
+import { OpensslInvocation, Refusal } from "./invocation";
 
 export function* client(io: ShellIo): Task<number> {
   const invocation = new OpensslInvocation(

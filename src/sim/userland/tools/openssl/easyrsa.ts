@@ -10,7 +10,7 @@ import type { ShellIo } from "../../shell-io";
 import { options, type Options } from "../options";
 import { signCertificate } from "./certificates";
 import { extensionsOf, type Extensions } from "./config";
-import { OpensslInvocation, Refusal } from "./desk";
+import { OpensslInvocation, Refusal } from "./invocation";
 
 const LONG = { batch: "b", "req-cn": "c", "subject-alt-name": "s", days: "d", "pki-dir": "p" };
 

@@ -8,7 +8,7 @@ import type { Task } from "../../../kernel/task";
 import type { ShellIo, ShellProgram } from "../../shell-io";
 import { req, verify, x509 } from "./certificates";
 import { client } from "./client";
-import { OpensslInvocation, Refusal } from "./desk";
+import { OpensslInvocation, Refusal } from "./invocation";
 import { publicKeyText } from "./print";
 
 const MAX_BITS = 16_384;

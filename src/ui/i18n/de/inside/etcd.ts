@@ -1,5 +1,5 @@
-import type { InsideMessages } from "../../en/inside/words";
-import { markedCaption } from "../../spoken";
+import type { InsideMessages } from "../../en/inside/messages";
+import { markedCaption } from "../../marked-caption";
 import { plural } from "../plural";
 
 export const etcd: InsideMessages["etcd"] = {

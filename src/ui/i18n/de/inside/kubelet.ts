@@ -1,6 +1,6 @@
-import type { InsideMessages } from "../../en/inside/words";
+import type { InsideMessages } from "../../en/inside/messages";
 import { formatShortDuration } from "../../span";
-import { markedCaption } from "../../spoken";
+import { markedCaption } from "../../marked-caption";
 
 export const kubelet: InsideMessages["kubelet"] = {
   stations: {

@@ -1,5 +1,5 @@
-import type { InsideMessages } from "../../en/inside/words";
-import { markedCaption } from "../../spoken";
+import type { InsideMessages } from "../../en/inside/messages";
+import { markedCaption } from "../../marked-caption";
 
 export const scheduler: InsideMessages["scheduler"] = {
   stations: {

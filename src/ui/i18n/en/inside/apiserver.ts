@@ -1,5 +1,5 @@
 /** English messages for the API server's inside view. */
-import { markedCaption } from "../../spoken";
+import { markedCaption } from "../../marked-caption";
 import { plural } from "../plural";
 
 const PROOFS = { certificate: "by its certificate", token: "by its token", nothing: "with no proof" };

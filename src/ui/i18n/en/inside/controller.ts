@@ -1,6 +1,6 @@
 /** English messages for the controller manager's inside view. */
 import { formatShortDuration } from "../../span";
-import { markedCaption } from "../../spoken";
+import { markedCaption } from "../../marked-caption";
 import { plural } from "../plural";
 
 const CHANGES = { added: "is new", changed: "has changed", deleted: "is gone" };

@@ -1,5 +1,5 @@
 /** English messages for a fault's effects on a component. */
-import { markedCaption } from "../../spoken";
+import { markedCaption } from "../../marked-caption";
 import { plural } from "../plural";
 
 export const faults = {

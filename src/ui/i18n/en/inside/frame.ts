@@ -1,5 +1,5 @@
 /** English messages shared by all inside views. */
-import { markedCaption } from "../../spoken";
+import { markedCaption } from "../../marked-caption";
 import { plural } from "../plural";
 
 export const frame = {

@@ -1,6 +1,6 @@
 /** English messages for the inside views of the kubelet and containerd. */
 import { formatShortDuration } from "../../span";
-import { markedCaption } from "../../spoken";
+import { markedCaption } from "../../marked-caption";
 
 export const kubelet = {
   stations: {

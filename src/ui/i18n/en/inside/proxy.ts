@@ -1,5 +1,5 @@
 /** English messages for kube-proxy's inside view. */
-import { markedCaption } from "../../spoken";
+import { markedCaption } from "../../marked-caption";
 import { plural } from "../plural";
 
 export const proxy = {

@@ -1,5 +1,5 @@
 /** English messages for the scheduler's inside view. */
-import { markedCaption } from "../../spoken";
+import { markedCaption } from "../../marked-caption";
 import { plural } from "../plural";
 
 type ByPlugin<T> = Readonly<Record<string, T>>;

@@ -1,0 +1,28 @@
+/** Replaces a lesson's placeholders with generic names (`worker-?`, `web-?`) when there is no cluster yet. */
+import type { Lesson } from "../format/lesson";
+import type { Move } from "../format/move";
+import { withNames, type Names } from "./check-evaluator";
+
+/** By the property that the placeholder is bound to. */
+const PREVIEWS: Readonly<Record<string, (of: string) => string>> = {
+  node: () => "worker-?",
+  leader: () => "master-?",
+  pod: (workload) => `${workload}-?`,
+};
+
+type Let = Extract<Move, { readonly kind: "let" }>;
+
+function previewOf({ name, value }: Let): string {
+  if (value.kind === "plain") return String(value.value);
+  const preview = value.kind === "read" ? PREVIEWS[value.property]?.(value.name) : undefined;
+  // Otherwise the author's name for the placeholder is the most informative.
+  return preview ?? name;
+}
+
+export function withPlaceholderPreviews(text: string, { steps }: Lesson): string {
+  const lets = steps.flatMap(({ setup, moves }) =>
+    [...setup, ...moves].filter((move) => move.kind === "let"),
+  );
+  const previews: Names = Object.fromEntries(lets.map((binding) => [binding.name, previewOf(binding)]));
+  return withNames(text, previews);
+}

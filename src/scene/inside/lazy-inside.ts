@@ -1,0 +1,5 @@
+import { Lazy } from "../../shared/lazy";
+import type { lookInside } from "./inside";
+
+/** The lazily loaded builder of inside views. Only the recording of rounds is loaded at startup. */
+export const lazyLookInside = new Lazy<typeof lookInside>("what looks inside components");

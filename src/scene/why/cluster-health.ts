@@ -1,0 +1,33 @@
+import type { Source } from "../source";
+import { hasQuorum, isEtcdFull, isFirewalledFromApi } from "../cluster-health";
+import { faultReasons, isNodeAgent } from "./faults";
+import { because, type Reason } from "./reasons";
+
+/** Problems that block all writes: no etcd quorum, no API server, or a full etcd. */
+export function controlPlaneProblems({ standing }: Source): Reason[] {
+  if (standing === undefined) return [];
+  const { together: alive, members, api } = standing;
+  if (!hasQuorum(standing)) return [because("no-quorum", { alive, members })];
+  if (!api) return [because("no-api", {})];
+  return isEtcdFull(standing) ? [because("no-space", {})] : [];
+}
+
+/** Actual problems that take a machine out of service, whether or not the cluster has detected them. */
+export function hostProblems(source: Source, name: string): Reason[] {
+  const { cluster, standing } = source;
+  const host = standing && cluster.kernel.network.hosts.get(name);
+  if (host === undefined) return [];
+  if (!host.powered)
+    return [
+      because("no-power", { host: name }),
+      ...faultReasons(source, ["zone-outage"], (zone) => zone === cluster.machines.zoneOf(name)),
+    ];
+  const stopped = faultReasons(source, ["machine-frozen", "shutdown"], (target) => target === name);
+  if (stopped.length > 0) return stopped;
+  if (standing?.cutOff.has(name) === true) return [because("cut-off", { host: name })];
+  if (isFirewalledFromApi(host)) return [because("barred", { host: name })];
+  const process = "kubelet";
+  return host.processes.get(process)?.alive === true
+    ? faultReasons(source, ["process-frozen"], (target) => isNodeAgent(name, target))
+    : [because("process-down", { host: name, process })];
+}

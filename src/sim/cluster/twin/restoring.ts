@@ -1,8 +1,0 @@
-import { Lazy } from "../../../shared/late";
-import type { ClusterConfig } from "../commands";
-import type { RestoredTwin } from "./restored";
-
-/** Builds a cluster's initial state from the twin named in its configuration. */
-export const twinRestorer = new Lazy<(config: ClusterConfig, hash: string) => RestoredTwin>(
-  "what restores a cluster from its dump",
-);

@@ -1,9 +1,0 @@
-import { Lazy } from "../../../../shared/late";
-import type { resizeContainers } from "./pod-resize";
-import type { resizeMessage } from "./resize-messages";
-
-/** In-place pod resize and its Event messages, loaded on demand. */
-export const resizing = new Lazy<{
-  readonly resizeContainers: typeof resizeContainers;
-  readonly resizeMessage: typeof resizeMessage;
-}>("the resizing of pods");

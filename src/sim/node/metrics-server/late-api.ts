@@ -1,5 +1,0 @@
-import { Lazy } from "../../../shared/late";
-import type { MetricsApi } from "./metrics-api";
-
-/** Loaded on demand, because only users and autoscalers query metrics. */
-export const metricsApi = new Lazy<typeof MetricsApi>("the API of metrics");

@@ -1,0 +1,79 @@
+/**
+ * Confirms a destructive shortcut. Typing outside the terminal may open it by accident, so neither a character nor
+ * Enter alone confirms.
+ */
+import { useEffect, useRef } from "react";
+import type { ReactNode } from "react";
+import { resolveConfirmation, useConfirmation } from "../actions/confirmation";
+import { Button } from "../components/button";
+import { useRestoreFocus } from "../hooks/focus";
+import { text } from "../i18n/text";
+import { keyText } from "../i18n/views";
+
+/** Tab cycles the buttons until a character is typed. After that, Tab is assumed to be shell completion. */
+function keyHandler(panel: HTMLElement | null): (event: KeyboardEvent) => void {
+  let isTyping = false;
+  return (event) => {
+    const { key, ctrlKey, metaKey, shiftKey } = event;
+    const command = ctrlKey || metaKey;
+    const buttons = [...(panel?.querySelectorAll("button") ?? [])];
+    const at = buttons.findIndex((button) => button === document.activeElement);
+    event.stopPropagation();
+    // Let the browser handle its own shortcuts, and activate a focused button.
+    if (command ? key !== "Enter" : at >= 0 && (key === "Enter" || key === " ")) return;
+    event.preventDefault();
+    if (key === "Escape") resolveConfirmation(false);
+    if (key === "Enter" && command) resolveConfirmation(true);
+    if (key.length === 1 && !event.repeat) isTyping = true;
+    if (isTyping) panel?.focus();
+    else if (key === "Tab") buttons.at(shiftKey ? Math.max(at, 0) - 1 : (at + 1) % buttons.length)?.focus();
+  };
+}
+
+function ConfirmDialog({ label, name }: { readonly label: string; readonly name: string }): ReactNode {
+  const panel = useRef<HTMLDivElement>(null);
+  useRestoreFocus();
+  useEffect(() => {
+    panel.current?.focus();
+    const onKey = keyHandler(panel.current);
+    const onOutsidePress = ({ target }: Event): void => {
+      if (target instanceof Node && !panel.current?.contains(target)) resolveConfirmation(false);
+    };
+    window.addEventListener("keydown", onKey, { capture: true });
+    window.addEventListener("pointerdown", onOutsidePress, { capture: true });
+    return () => {
+      window.removeEventListener("keydown", onKey, { capture: true });
+      window.removeEventListener("pointerdown", onOutsidePress, { capture: true });
+    };
+  }, []);
+  return (
+    <div
+      ref={panel}
+      tabIndex={-1}
+      role="alertdialog"
+      aria-label={`${name}: ${label}?`}
+      aria-describedby="harm-typed"
+      className="panel fixed left-1/2 top-14 z-50 grid w-[380px] max-w-[94vw] -translate-x-1/2 gap-3 p-4"
+    >
+      <p className="m-0 font-semibold">
+        <span className="mono">{name}</span>: {label}?
+      </p>
+      <p id="harm-typed" className="m-0 text-mut">
+        {text.ask.typed}
+      </p>
+      <div className="flex justify-end gap-2">
+        <Button onClick={() => resolveConfirmation(false)}>
+          {text.ask.cancel} <kbd>{keyText("Esc")}</kbd>
+        </Button>
+        <Button tone="primary" onClick={() => resolveConfirmation(true)}>
+          {label} <kbd>{keyText("Ctrl+Enter")}</kbd>
+        </Button>
+      </div>
+    </div>
+  );
+}
+
+export function ConfirmShortcut(): ReactNode {
+  const pending = useConfirmation((state) => state.asked);
+  return pending && <ConfirmDialog label={pending.action.label(pending.context)} name={pending.name} />;
+}

@@ -1,0 +1,94 @@
+/** The worker's views as scripts see them: with English text, whatever the page's language. */
+import { text } from "../i18n/en/text";
+import { story } from "../i18n/en/story";
+import { views } from "../i18n/en/views";
+import { healthSentence } from "../i18n/health";
+import { formatCaption, captionToString } from "../i18n/captions";
+import { userActionText, detailText, rolloutBlockerText, podProblemText } from "../i18n/views";
+import type {
+  BranchesView,
+  BranchView,
+  CaptionView,
+  HostView,
+  PodView,
+  ProcessView,
+  Scene,
+  WorkloadView,
+} from "../../worker/protocol/protocol";
+
+type PublicPod = Omit<PodView, "word"> & { readonly word: string };
+type PublicProcess = Omit<ProcessView, "detail"> & { readonly detail: string };
+type PublicHost = Omit<HostView, "processes"> & { readonly processes: readonly PublicProcess[] };
+type PublicWorkload = Omit<WorkloadView, "blockedBy"> & { readonly blockedBy: string };
+type PublicCaption = CaptionView & { readonly subject: string; readonly text: string };
+
+export interface PublicScene extends Omit<Scene, "health" | "captions" | "pods" | "hosts" | "workloads"> {
+  readonly health: Scene["health"] & { readonly sentence: string };
+  readonly captions: readonly PublicCaption[];
+  readonly pods: Readonly<Record<string, PublicPod>>;
+  readonly hosts: Readonly<Record<string, PublicHost>>;
+  readonly workloads: Readonly<Record<string, PublicWorkload>>;
+}
+
+export interface PublicBranches extends Pick<BranchesView, "current"> {
+  /** `label`: the first action after the branch point; "" if there is none. */
+  readonly branches: readonly (BranchView & { readonly label: string })[];
+}
+
+/** Views are immutable, so each is converted once. */
+function memoize<View extends object, Converted>(
+  convert: (view: View) => Converted,
+): (view: View) => Converted {
+  const known = new WeakMap<View, Converted>();
+  return (view) => {
+    let converted = known.get(view);
+    if (converted === undefined) known.set(view, (converted = convert(view)));
+    return converted;
+  };
+}
+
+const toPublicPod = memoize((pod: PodView): PublicPod => ({
+  ...pod,
+  word: pod.unresponsive && pod.word === "ready" ? text.pod.unresponsive : text.pod.words[pod.word],
+  why: podProblemText(pod, text),
+}));
+const toPublicHost = memoize((host: HostView): PublicHost => ({
+  ...host,
+  processes: host.processes.map((process) => ({ ...process, detail: detailText(process, views) })),
+}));
+const toPublicWorkload = memoize((workload: WorkloadView): PublicWorkload => ({
+  ...workload,
+  blockedBy: rolloutBlockerText(workload, views),
+}));
+const toPublicCaption = memoize((caption: CaptionView): PublicCaption => ({
+  ...caption,
+  subject: formatCaption(caption, story).subject,
+  text: captionToString(caption, story),
+}));
+
+function mapViews<View, Converted>(
+  views: Readonly<Record<string, View>>,
+  convert: (view: View) => Converted,
+): Record<string, Converted> {
+  const converted: Record<string, Converted> = {};
+  for (const [id, view] of Object.entries(views)) converted[id] = convert(view);
+  return converted;
+}
+
+export const toPublicScene = (scene: Scene): PublicScene => ({
+  ...scene,
+  health: { ...scene.health, sentence: healthSentence(scene, true, text) },
+  captions: scene.captions.map(toPublicCaption),
+  hosts: mapViews(scene.hosts, toPublicHost),
+  pods: mapViews(scene.pods, toPublicPod),
+  workloads: mapViews(scene.workloads, toPublicWorkload),
+  services: { ...scene.services },
+  policies: { ...scene.policies },
+  links: { ...scene.links },
+  volumes: { ...scene.volumes },
+});
+
+export const toPublicBranches = ({ current, branches }: BranchesView): PublicBranches => ({
+  current,
+  branches: branches.map((one) => ({ ...one, label: one.deed ? userActionText(one.deed, views) : "" })),
+});

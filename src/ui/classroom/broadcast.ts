@@ -1,0 +1,62 @@
+/** The stage's outgoing log: all that a late joiner needs, kept so that it can be republished. */
+import { COMPACTION_KEYS, type ClassEntry } from "../../class/entry";
+import { MemoryLog } from "../../class/memory-log";
+import { splitClassEntry } from "../../class/split-entry";
+import { useBoard } from "../store/board";
+import { useInside } from "../store/inside";
+import { startLeading } from "../store/lockstep";
+import { useUi, type UiState } from "../store/ui-store";
+import { useViewState } from "../store/view";
+
+export const broadcastLog = new MemoryLog<ClassEntry>(COMPACTION_KEYS.class);
+
+function broadcast(entry: ClassEntry): void {
+  // Entries before the cluster's `begin` have nothing to refer to.
+  if (entry.t === "begin" || broadcastLog.size > 0)
+    for (const piece of splitClassEntry(entry)) void broadcastLog.append(piece);
+}
+
+function broadcastTally(): void {
+  const { board, tally } = useBoard.getState();
+  const question = board?.question?.id;
+  if (question !== undefined && tally !== null) broadcast({ t: "tally", question, counts: tally });
+}
+
+function broadcastInside(): void {
+  const { place, following, told: station } = useInside.getState();
+  broadcast({ t: "inside", inside: { place, following, told: station } });
+}
+
+const showsGap = ({ dock }: UiState = useUi.getState()): boolean => dock === "gap";
+
+const broadcastView = (): void => broadcast({ t: "view", view: useViewState.getState(), gap: showsGap() });
+
+/** A recall expires after this long, so that republishing the log does not repeat it. */
+const RECALL_TTL_MS = 10_000;
+
+export function recallStudents(): void {
+  broadcast({ t: "come-back", id: crypto.getRandomValues(new Uint32Array(4)).join("-") });
+  const call = broadcastLog.last;
+  setTimeout(() => broadcastLog.forget(call), RECALL_TTL_MS);
+}
+
+/** Broadcasts this page's changes for as long as it is open. */
+export function startBroadcasting(): void {
+  startLeading((entry) => {
+    broadcast(entry);
+    if (entry.t !== "begin") return;
+    broadcast({ t: "board", board: useBoard.getState().board });
+    broadcastTally();
+    if (useInside.getState().place) broadcastInside();
+    if (useViewState.getState().view !== "machines" || showsGap()) broadcastView();
+  });
+  useViewState.subscribe(broadcastView);
+  useUi.subscribe((now, before) => {
+    if (showsGap(now) !== showsGap(before)) broadcastView();
+  });
+  useInside.subscribe(broadcastInside);
+  useBoard.subscribe((now, before) => {
+    if (now.board !== before.board) broadcast({ t: "board", board: now.board });
+    if (now.tally !== before.tally) broadcastTally();
+  });
+}

@@ -1,0 +1,39 @@
+/** Performs the teacher console's actions on the stage, as a key or click there would. */
+import type { ConsoleAction } from "../../class/entry";
+import { togglePlay, undoAction } from "../actions/global-actions";
+import { stepBack } from "../actions/present";
+import { perform } from "../actions/registry";
+import { runLessonAction } from "../store/board";
+import { playbackOf, useCluster } from "../store/cluster-store";
+import { stepInside } from "../store/inside";
+import { nextBeat } from "../store/time-navigation";
+import { useUi } from "../store/ui-store";
+import { bringBack, invite, showAnswers, useTeaching } from "./teaching";
+
+/** Idempotent, unlike the toggle. */
+function setPlaying(playing: boolean): void {
+  if (playbackOf(useCluster.getState()).playing !== playing) togglePlay();
+}
+
+type StageAction = Exclude<ConsoleAction, "hand-over">;
+
+const HANDLERS: Readonly<Record<StageAction, () => void>> = {
+  play: () => setPlaying(true),
+  pause: () => setPlaying(false),
+  "next-beat": () => stepInside(1) || nextBeat(),
+  "previous-beat": stepBack,
+  undo: () => perform(undoAction),
+  // Blackout needs presenter mode, which has the keys to end it.
+  blackout: () =>
+    useUi.setState(({ present, blackout }) => ({ present: true, blackout: !(present && blackout) })),
+  invite: () => invite(!useTeaching.getState().inviting),
+  "show-answers": showAnswers,
+  "bring-back": bringBack,
+  "next-step": () => runLessonAction("next-step"),
+  "show-me": () => runLessonAction("show-me"),
+};
+
+/** Ignores unknown actions, which another version of the console may send. */
+export const performConsoleAction = (action: StageAction): void => {
+  if (Object.hasOwn(HANDLERS, action)) HANDLERS[action]();
+};

@@ -1,0 +1,43 @@
+import { afterEach, expect, it, vi } from "vitest";
+import type { ClassEntry } from "../../class/entry";
+import { DEFAULT_VIEW, type ViewState } from "../../shared/views";
+import { useCluster } from "../store/cluster-store";
+import { leaveInside, useInside } from "../store/inside";
+import { setView, useViewState } from "../store/view";
+import { joinClass, useStudent } from "./student";
+
+const view: ViewState = { ...DEFAULT_VIEW, view: "sequence", namespace: "shop", root: 4, row: 2 };
+const place = { component: "kube-apiserver" } as const;
+const LOG: ClassEntry[] = [
+  { t: "view", view, gap: false },
+  { t: "inside", inside: { place, following: false, told: null } },
+];
+
+vi.mock("../store/session", () => ({}));
+vi.mock("./reconnect", () => ({ stayConnected: (_: unknown, enter: () => void) => enter() }));
+vi.mock("../../class/open-logs", () => ({
+  fetchClassOffer: undefined,
+  openLogs: () => ({
+    onConnected: () => undefined,
+    class: { read: (_: number, hear: (entry: ClassEntry) => void) => LOG.map((entry) => hear(entry)) },
+    students: { append: () => Promise.resolve(1) },
+  }),
+}));
+
+afterEach(() => void vi.useRealTimers().unstubAllGlobals());
+
+function anotherSession(): void {
+  leaveInside();
+  setView({ namespace: null, root: null, row: null });
+  useCluster.setState(({ session }) => ({ session: session + 1 }));
+}
+
+it("restores the teacher's view when the cluster starts after the view was received", async () => {
+  vi.useFakeTimers().stubGlobal("document", new EventTarget());
+  await joinClass();
+  anotherSession();
+  expect([useViewState.getState(), useInside.getState().place]).toEqual([view, place]);
+  useStudent.setState({ alone: true });
+  anotherSession();
+  expect([useViewState.getState().root, useInside.getState().place]).toEqual([null, null]);
+});

@@ -1,0 +1,52 @@
+/** Shows the teacher the quiz votes and the correct answer before they are revealed to the class. */
+import { Check } from "lucide-react";
+import type { ReactNode } from "react";
+import { Button } from "../components/button";
+import { Markdown } from "../components/markdown";
+import { sendStageCommand, useConsoleStore } from "./console-store";
+import { consoleMessages } from "./messages";
+
+export function QuizResults(): ReactNode {
+  const question = useConsoleStore((state) => state.board?.question ?? null);
+  const desk = useConsoleStore((state) => state.desk);
+  if (question === null || desk === null) return null;
+  const { answered, right: isRight, question: title, show, shown, silent } = consoleMessages();
+  const all = desk.follow + desk.alone;
+  const right = desk.right ?? question.right;
+  const missing = all - desk.answered;
+  const maxCount = Math.max(1, ...desk.counts);
+  return (
+    <section className="desk-card desk-answers" aria-labelledby="desk-question">
+      <h2 id="desk-question">{all > 0 ? `${title} · ${answered(desk.answered, all)}` : title}</h2>
+      <Markdown text={question.text} />
+      <ol data-counted={all > 0}>
+        {question.answers.map((answer, i) => (
+          <li key={answer} data-right={i === right}>
+            <div>
+              {i === right && <Check aria-label={isRight} />}
+              <Markdown text={answer} />
+            </div>
+            {all > 0 && (
+              <>
+                <i style={{ width: `${(100 * (desk.counts[i] ?? 0)) / maxCount}%` }} aria-hidden />
+                <b>{desk.counts[i] ?? 0}</b>
+              </>
+            )}
+          </li>
+        ))}
+      </ol>
+      {all > 0 && (
+        <footer>
+          <Button
+            tone="primary"
+            disabled={desk.shown || desk.answered === 0}
+            onClick={() => sendStageCommand("show-answers")}
+          >
+            {desk.shown ? shown : show}
+          </Button>
+          {missing > 0 && <p>{silent(missing)}</p>}
+        </footer>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,63 @@
+/** German messages for saving, opening and sharing sessions. */
+import type { PersistenceMessages } from "../en/persistence";
+import { plural } from "./plural";
+
+export const persistence: PersistenceMessages = {
+  nameOf: (name) => `Name der Sitzung ${name}`,
+  unnamed: "noch ohne Namen",
+  link: "Ein Link zu diesem Moment",
+  copy: "Kopieren",
+  copied: "Kopiert",
+  tooLong: "Diese Sitzung ist zu lang für einen Link. Schicke die Datei.",
+  inside: {
+    twin:
+      "Das ist der Zwilling eines echten Clusters. Namen, Adressen und Einstellungen sind enthalten, " +
+      "darin vielleicht Geheimes.",
+    passwords: "Alles Getippte ist enthalten, auch Passwörter.",
+    secrets: "Secrets sind enthalten.",
+    files: "Dateien, die du geschrieben hast, sind enthalten.",
+  },
+  readable: "Wer den Link oder die Datei bekommt, kann das lesen.",
+  toClass:
+    "In dieser Sitzung wurde ein Passwort getippt. Jedes Gerät deiner Klasse bekommt es. Trotzdem öffnen?",
+  notToClass: "Das Passwort ging nicht an die Klasse.",
+  file: "Als Datei speichern",
+  picture: "Bild",
+  transcript: "Verlauf als Text",
+  sessions: "In diesem Browser gespeichert",
+  none: "Noch ist nichts gespeichert.",
+  here: "diese",
+  open: "Öffnen",
+  delete: "Löschen",
+  deleteOf: (name) => `Sitzung ${name} löschen`,
+  openFile: "Dateien öffnen…",
+  openFolder: "Ordner öffnen…",
+  drop: "Oder ziehe Dateien auf die Seite: Sitzungen, Manifeste, den Ordner eines Kurses oder andere Texte.",
+  line: (actions, span) => `${plural(actions, "Handlung", "Handlungen")} · ${span}`,
+  last: (deed) => `zuletzt: ${deed}`,
+  offer: "Dort weitermachen, wo du warst?",
+  goOn: "Weitermachen",
+  notNow: "Nicht jetzt",
+  gone: "Diese Sitzung ist nicht mehr gespeichert.",
+  cannot: "Dieser Browser kann keine Sitzungen speichern. Speichere eine Datei, bevor du gehst",
+  notText: "Das ist kein Text in UTF-8 oder UTF-16.",
+  tooLarge: (megabytes) => `Die Datei ist größer als ${megabytes} MB.`,
+  tooLongForWorkstation: (millions) =>
+    `Eine Datei auf der Workstation darf höchstens ${millions} Millionen Zeichen haben. Diese hat mehr.`,
+  isPicture: "Das ist ein Bild. Kubarium öffnet gespeicherte Sitzungen, Manifeste und andere Texte.",
+  isArchive: "Das ist ein Archiv: Entpacke es und öffne die Dateien darin.",
+  waits: "Das Terminal ist beschäftigt",
+  waitsWhy:
+    "Die Dateien liegen auf der Workstation. Sie werden angewandt, sobald der laufende Befehl endet " +
+    "(Strg+C beendet ihn).",
+  folderThere: "Der Ordner liegt auf der Workstation",
+  notApplied: (folder) =>
+    `Nichts wurde angewandt. So wendest du alle seine Manifeste an: kubectl apply -R -f ${folder}`,
+  folderWaits: "Der Ordner wird entpackt, sobald der laufende Befehl endet (Strg+C beendet ihn).",
+  leftOut: (count) => `${count} ${count === 1 ? "Datei" : "Dateien"} ausgelassen`,
+  leftOutWhy: (millions) =>
+    `Die Workstation nimmt Texte, die kleinsten zuerst, bis zu ${millions} Millionen Zeichen auf einmal.`,
+  notOpened: (name) => `${name} wurde nicht geöffnet`,
+  badLink: "Der Link wurde nicht geöffnet",
+  noPicture: "Der Browser konnte kein Bild zeichnen.",
+};

@@ -1,0 +1,49 @@
+/** The complete German translation. */
+import type { Translations } from "../text";
+import { browser } from "./browser";
+import { classroom } from "./classroom";
+import { teacherConsole } from "./console";
+import { exporting } from "./exporting";
+import { faults } from "./faults";
+import { scenarios } from "./scenarios";
+import { gap } from "./gap";
+import { inside } from "./inside/messages";
+import { lessonFiles } from "./lesson-files";
+import { persistence } from "./persistence";
+import { legend } from "./legend";
+import { lessons } from "./lessons";
+import { objects } from "./objects";
+import { phrases } from "./phrases";
+import { sequence } from "./sequence";
+import { simulated } from "./simulated";
+import { story } from "./story";
+import { text } from "./text";
+import { tries } from "./tries";
+import { twin } from "./twin";
+import { views } from "./views";
+import { why } from "./why";
+
+export const german: Translations = {
+  text,
+  views,
+  phrases,
+  story,
+  why,
+  simulated,
+  tries,
+  legend,
+  lessons,
+  lessonFiles,
+  classroom,
+  inside,
+  objects,
+  sequence,
+  faults,
+  gap,
+  exporting,
+  desk: teacherConsole,
+  twin,
+  browser,
+  keeping: persistence,
+  futures: scenarios,
+};

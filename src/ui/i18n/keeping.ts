@@ -1,5 +1,0 @@
-/** Messages for saving, opening and sharing sessions. Not part of the initial bundle. */
-import { persistence as english, type PersistenceMessages } from "./en/keeping";
-import { activeTranslations } from "./text";
-
-export const persistenceMessages = (): PersistenceMessages => activeTranslations?.keeping ?? english;

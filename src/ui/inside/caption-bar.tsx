@@ -1,0 +1,51 @@
+/** Shows the current station's caption in place of the story caption, with step buttons. */
+import type { ReactNode } from "react";
+import { Button } from "../components/button";
+import { styleVars } from "../components/style-vars";
+import { insideMessages } from "../i18n/inside";
+import { withShortNames } from "../i18n/short-names";
+import type { CaptionText } from "../i18n/captions";
+import { useCluster } from "../store/cluster-store";
+import { stepInside } from "../store/inside";
+
+interface InsideCaptionBarProps {
+  readonly said: CaptionText;
+  readonly canGoBack: boolean;
+  readonly canGoOn: boolean;
+  /** Additional buttons. */
+  readonly children: ReactNode;
+}
+
+export function InsideCaptionBar({ said, canGoBack, canGoOn, children }: InsideCaptionBarProps): ReactNode {
+  const short = withShortNames(useCluster((state) => state.config));
+  const [sentence, subject, more] = [short(said.sentence), short(said.subject), short(said.more)];
+  const at = subject === "" ? -1 : sentence.indexOf(subject);
+  const { frame } = insideMessages();
+  return (
+    <div className="band">
+      <div aria-live="polite" aria-atomic data-inside-caption>
+        <p className="said" style={styleVars({ "--letters": sentence.length })}>
+          {at < 0 ? (
+            sentence
+          ) : (
+            <>
+              {sentence.slice(0, at)}
+              <em>{subject}</em>
+              {sentence.slice(at + subject.length)}
+            </>
+          )}
+        </p>
+        <p className="more" style={styleVars({ "--letters": more.length })}>
+          {more}
+        </p>
+      </div>
+      {children}
+      <Button icon label={frame.previous} disabled={!canGoBack} onClick={() => stepInside(-1)}>
+        ‹
+      </Button>
+      <Button icon label={frame.next} disabled={!canGoOn} onClick={() => stepInside(1)}>
+        ›
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,60 @@
+import { renderToStaticMarkup } from "react-dom/server";
+import { createElement } from "react";
+import { afterEach, expect, it, vi } from "vitest";
+import { useLanguage } from "../actions/language";
+import { activateLanguage } from "../i18n/text";
+import { LessonList } from "./lesson-list";
+import { allLessons, byCourse, matchesSearch, numberOf, buildCatalog } from "./catalog";
+
+vi.mock("../store/session", () => ({ send: () => Promise.resolve(), startSession: () => Promise.resolve() }));
+
+afterEach(async () => {
+  await activateLanguage("en");
+  useLanguage.setState({ language: "en" });
+});
+
+it("has every lesson in every UI language", async () => {
+  const foreign = () => allLessons().filter(({ lang }) => lang !== undefined);
+  expect(foreign()).toEqual([]);
+  await activateLanguage("de");
+  useLanguage.setState({ language: "de" });
+  expect(allLessons()[0]?.lesson.title).toBe("Drei gewollt, drei da");
+  expect(foreign()).toEqual([]);
+  expect(renderToStaticMarkup(createElement(LessonList))).not.toContain("auf Englisch");
+});
+
+it("marks untranslated lessons", () => {
+  const file = (title: string) => `---\nformat: 1\ntitle: ${title}\nminutes: 1\n---\n\n## One\n\nTwo.\n`;
+  const catalog = buildCatalog(
+    { "a/1-a.md": file("One"), "a/2-b.md": file("Two") },
+    { "b/1-a.md": file("Eins") },
+  );
+  expect(catalog.map(({ lesson, lang }) => [lesson.title, lang])).toEqual([
+    ["Eins", undefined],
+    ["Two", "en"],
+  ]);
+});
+
+it("lists each lesson once, under a course", () => {
+  expect(
+    byCourse()
+      .flatMap(({ of }) => of.map(({ id }) => id))
+      .toSorted(),
+  ).toEqual(allLessons().map(({ id }) => id));
+});
+
+it.each([
+  ["en", "authentication", 33],
+  ["en", " Owner ref", 19],
+  ["de", "authentication", 33],
+  ["de", "besitzer", 19],
+] as const)("finds a lesson by its subject: %s, %s", async (language, query, number) => {
+  await activateLanguage(language);
+  useLanguage.setState({ language });
+  expect(allLessons().filter(({ lesson }) => !lesson.subject)).toEqual([]);
+  expect(
+    allLessons()
+      .filter((one) => matchesSearch(one, query))
+      .map(numberOf),
+  ).toEqual([number]);
+});

@@ -1,0 +1,304 @@
+/**
+ * Moves a cluster between the steps of a lesson. Going back restores the checkpoint at the start of a step. Skipping
+ * an unsolved step runs its solution. If the learner's earlier actions make the lesson's moves fail, the navigator
+ * restarts the lesson and solves the earlier steps itself.
+ */
+import type { Lesson, Step } from "../../lessons/format/lesson";
+import type { Move } from "../../lessons/format/move";
+import type { Names } from "../../lessons/judge/check-evaluator";
+import { useCluster } from "../store/cluster-store";
+import { applyDelta, type MutableScene } from "../store/indexed-scene";
+import { isSameCluster, currentRecording } from "../store/displayed-scene";
+import { knownHistory, openSession, send, startSession } from "../store/session";
+import { goBack, goTo } from "../store/time-navigation";
+import { runMoves, LESSON_WAIT_TIMEOUT, passTime, sceneNow, type MoveFailure } from "./moves";
+import { StepWatch } from "./step-watch";
+
+type Config = Lesson["cluster"];
+
+/** The state at the start of a step. */
+interface Checkpoint {
+  readonly time: number;
+  readonly watch: StepWatch;
+  /** Identifies the last history entry, to detect a switch to another branch. */
+  readonly last: string;
+  /** Whether earlier steps had more actions than the lesson calls for. */
+  readonly isStray: boolean;
+  /** Failures during the step's setup. */
+  readonly mishaps: readonly MoveFailure[];
+}
+
+/** Serializable form of a `Checkpoint`. */
+export interface Milestone extends Omit<Checkpoint, "watch"> {
+  readonly names: Names;
+  readonly begin: MutableScene;
+  readonly done: number;
+}
+
+/** Identifies the last of the first `done` history entries. */
+function entryBefore(done: number): string {
+  const entry = knownHistory()[done - 1];
+  if (entry === undefined) return "";
+  const { at, command } = entry;
+  return `${at} ${"id" in command ? command.id : command.type}`;
+}
+
+const isAction = ({ kind }: Move): boolean => kind === "typed" || kind === "done";
+
+/** Waits until a starting cluster is running and its opener has set its play state. */
+async function settled(): Promise<void> {
+  if (useCluster.getState().status === "starting")
+    await new Promise<void>((resolve) => {
+      const stop = useCluster.subscribe(({ status }) => {
+        if (status === "starting") return;
+        stop();
+        resolve();
+      });
+    });
+  // The worker responds in order, so follow-up requests of earlier callers come before ours.
+  if (useCluster.getState().status === "running") await send({ t: "pause" });
+}
+
+/**
+ * Provides a cluster without user actions, rewinding the current one if possible.
+ * @param previousSession a session that must not be reused, because its branches belong to another lesson
+ */
+async function ensureFreshCluster(config: Config, previousSession?: number): Promise<void> {
+  await settled();
+  const { status, config: now, clock, looking, session } = useCluster.getState();
+  if (status !== "running" || session === previousSession || !isSameCluster(now, config))
+    await startSession(config);
+  else if (clock.marks.length > 0 || looking !== null) await goBack("restart");
+}
+
+export class LessonNavigator {
+  #steps: readonly Step[];
+  readonly #config: Config;
+  #checkpoints: Checkpoint[] = [];
+  /** Failures from setting up or demonstrating the latest step. */
+  #failures: readonly MoveFailure[] = [];
+  /** Moves fail even on a fresh cluster, so restarting does not help. */
+  #isFaulty = false;
+  /** The step that was already demonstrated. A second request means that this did not work. */
+  #shown: Checkpoint | undefined;
+  /** The session that the lesson runs in. */
+  #session = -1;
+  #hasDiverged = false;
+  /** Watch of the current step. Undefined during navigation. */
+  #watch: StepWatch | undefined;
+  /** Serializes navigations. */
+  #queue: Promise<unknown> = Promise.resolve();
+
+  /** The previous lesson's session. */
+  readonly #previousSession: number | undefined;
+
+  constructor({ steps, cluster }: Lesson, previousSession?: number) {
+    this.#previousSession = previousSession;
+    this.#steps = steps;
+    this.#config = cluster;
+  }
+
+  get watch(): StepWatch | undefined {
+    return this.#watch;
+  }
+
+  /** The variables bound so far. */
+  get names(): Names {
+    return this.#checkpoints.at(-1)?.watch.names ?? {};
+  }
+
+  get failures(): readonly MoveFailure[] {
+    return this.#failures;
+  }
+
+  /** The checkpoints in the form that `resume` takes. */
+  get milestones(): readonly Milestone[] {
+    return this.#checkpoints.map(({ watch: { names, begin, done }, ...checkpoint }) => ({
+      ...checkpoint,
+      ...{ names, done, begin: { ...begin, captions: [], beat: null } },
+    }));
+  }
+
+  /** Reopens a saved session and replays its recorded frames through the step's watch. */
+  resume(milestones: readonly Milestone[], session: string): Promise<void> {
+    return this.#enqueue(async () => {
+      await settled();
+      await openSession(session);
+      this.#session = useCluster.getState().session;
+      this.#checkpoints = this.#steps.flatMap((step, i) => {
+        const milestone = milestones[i];
+        if (milestone === undefined) return [];
+        const { names, begin, done, ...checkpoint } = milestone;
+        return { ...checkpoint, watch: new StepWatch(step, names, begin, done) };
+      });
+      const newest = this.#checkpoints.at(-1);
+      const recording = currentRecording();
+      this.#watch = newest?.watch;
+      if (newest === undefined || recording === undefined) return;
+      const from = { time: newest.time, done: newest.watch.done };
+      const { folded } = recording.at(from);
+      for (const { delta } of recording.between(from, Infinity)) {
+        applyDelta(folded, delta);
+        newest.watch.observe(folded.scene);
+      }
+    });
+  }
+
+  /** Continues with an edited lesson if its moves lead to the current state. Returns whether they do. */
+  adoptEditedLesson({ steps, cluster }: Lesson): boolean {
+    const newest = this.#checkpoints.length - 1;
+    const scriptOf = (of: readonly Step[]): string =>
+      JSON.stringify(
+        of.slice(0, newest + 1).map(({ setup, moves }, i) => (i < newest ? [setup, moves] : setup)),
+      );
+    const { watch, time } = this.#checkpoints[newest] ?? {};
+    const step = steps[newest];
+    if (!watch || !step || !isSameCluster(cluster, this.#config) || scriptOf(steps) !== scriptOf(this.#steps))
+      return false;
+    this.#steps = steps;
+    this.#checkpoints = this.#checkpoints.map((checkpoint, i) => ({
+      ...checkpoint,
+      watch: checkpoint.watch.restartWith(steps[i] as Step),
+    }));
+    this.#watch = this.#checkpoints[newest]?.watch;
+    return time !== undefined && !this.isOffTrack;
+  }
+
+  /** Called for every frame. */
+  observe(scene: MutableScene): void {
+    // Latch the state: no later action can make this the step's cluster again.
+    if (this.isOffTrack) this.#hasDiverged = true;
+    else this.#watch?.observe(scene);
+  }
+
+  /** True if the user rewound to before the step or loaded another cluster. */
+  get isOffTrack(): boolean {
+    const { session, clock } = useCluster.getState();
+    const newest = this.#checkpoints.at(-1);
+    if (newest === undefined || this.#watch === undefined) return false;
+    if (this.#hasDiverged || session !== this.#session) return true;
+    // Setup may have run with the clock paused, so compare the entry count as well as the time.
+    if (clock.time < newest.time || clock.done < newest.watch.done) return true;
+    return entryBefore(newest.watch.done) !== newest.last;
+  }
+
+  /** Brings the cluster to the start of a step. Stops midway if `shouldContinue` returns false. */
+  toStep(at: number, shouldContinue: () => boolean): Promise<void> {
+    return this.#enqueue(() => this.#toStep(at, shouldContinue));
+  }
+
+  /**
+   * Runs the latest step's solution from its start, without waiting for the effects. Calls `begun` once the cluster
+   * is at the start.
+   */
+  show(begun: () => Promise<unknown>, shouldContinue: () => boolean): Promise<void> {
+    return this.#enqueue(() => this.#show(begun, shouldContinue));
+  }
+
+  #enqueue(work: () => Promise<void>): Promise<void> {
+    const done = this.#queue.then(work);
+    this.#queue = done.catch(() => undefined);
+    return done;
+  }
+
+  async #toStep(at: number, shouldContinue: () => boolean): Promise<void> {
+    if (!shouldContinue()) return;
+    if (this.#checkpoints.length === 0 || this.isOffTrack) await this.#restart(at, shouldContinue);
+    else if (at < this.#checkpoints.length) await this.#rewindTo(at);
+    else if (!(await this.#advance(at, shouldContinue)) && !this.#isFaulty)
+      await this.#restart(at, shouldContinue);
+  }
+
+  async #show(begun: () => Promise<unknown>, shouldContinue: () => boolean): Promise<void> {
+    const at = this.#checkpoints.length - 1;
+    const checkpoint = this.#checkpoints[at];
+    if (checkpoint === undefined || !shouldContinue()) return;
+    let mustRestart = this.isOffTrack || checkpoint.isStray || checkpoint === this.#shown;
+    for (;;) {
+      if (mustRestart) await this.#restart(at, shouldContinue);
+      else if (checkpoint.watch.actions.length > 0) await this.#rewindTo(at);
+      const now = this.#checkpoints[at];
+      if (now === undefined || !shouldContinue()) return;
+      await begun();
+      this.#shown = now;
+      this.#failures = (await runMoves(now.watch.step.moves, now.watch.names, shouldContinue, true)).mishaps;
+      if (this.#failures.length === 0 || mustRestart || this.#isFaulty || !shouldContinue()) return;
+      mustRestart = true;
+    }
+  }
+
+  /** Restarts the lesson on a fresh cluster and advances to step `at`. */
+  async #restart(at: number, shouldContinue: () => boolean): Promise<void> {
+    if (!shouldContinue()) return;
+    this.#watch = undefined;
+    this.#hasDiverged = false;
+    this.#checkpoints = [];
+    await ensureFreshCluster(this.#config, this.#previousSession);
+    this.#session = useCluster.getState().session;
+    await this.#begin({}, shouldContinue);
+    const isFine = this.#failures.length === 0;
+    this.#isFaulty = !(await this.#advance(at, shouldContinue)) || !isFine;
+  }
+
+  /**
+   * Advances to step `at`.
+   * @returns whether every setup and solution succeeded
+   */
+  async #advance(at: number, shouldContinue: () => boolean): Promise<boolean> {
+    let succeeded = true;
+    while (shouldContinue() && this.#checkpoints.length <= at) {
+      if (this.#watch?.isSolved !== true) succeeded = (await this.#solve(shouldContinue)) && succeeded;
+      await this.#begin(this.names, shouldContinue);
+      succeeded &&= this.#failures.length === 0;
+    }
+    return succeeded || !shouldContinue();
+  }
+
+  /** Runs the next step's setup and records its checkpoint. */
+  async #begin(known: Names, shouldContinue: () => boolean): Promise<void> {
+    const step = this.#steps[this.#checkpoints.length];
+    if (step === undefined || !shouldContinue()) return;
+    const before = this.#checkpoints.at(-1);
+    const expected = before?.watch.step.moves.filter(isAction).length ?? 0;
+    const isStray = before !== undefined && (before.isStray || before.watch.actions.length > expected);
+    this.#watch = undefined;
+    await send({ t: "pause" });
+    const { names, mishaps } = await runMoves(step.setup, known, shouldContinue);
+    if (!shouldContinue()) return;
+    this.#failures = mishaps;
+    const { clock } = useCluster.getState();
+    const watch = new StepWatch(step, names, sceneNow(), clock.done);
+    this.#checkpoints.push({ time: clock.time, watch, last: entryBefore(clock.done), isStray, mishaps });
+    this.#watch = watch;
+  }
+
+  async #rewindTo(at: number): Promise<void> {
+    const checkpoint = this.#checkpoints[at] as Checkpoint;
+    const { time, watch, mishaps } = checkpoint;
+    this.#watch = undefined;
+    this.#failures = mishaps;
+    await goTo({ done: watch.done, time });
+    await send({ t: "pause" });
+    const again = watch.restartWith(watch.step);
+    this.#checkpoints = [...this.#checkpoints.slice(0, at), { ...checkpoint, watch: again }];
+    this.#watch = again;
+  }
+
+  /**
+   * Runs the latest step's solution from its start.
+   * @returns whether that solved the step
+   */
+  async #solve(shouldContinue: () => boolean): Promise<boolean> {
+    if (this.#watch === undefined || this.#watch.actions.length > 0)
+      await this.#rewindTo(this.#checkpoints.length - 1);
+    const { step, names } = (this.#checkpoints.at(-1) as Checkpoint).watch;
+    await runMoves(step.moves, names, shouldContinue);
+    // A step without moves or a wait has no solution and is left as it is.
+    const isSolved = (): boolean => {
+      this.#watch?.observe(sceneNow());
+      return this.#watch?.isSolved ?? true;
+    };
+    if (step.moves.length === 0 && step.wait === undefined) return true;
+    return passTime(LESSON_WAIT_TIMEOUT, isSolved, shouldContinue);
+  }
+}

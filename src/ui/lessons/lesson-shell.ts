@@ -1,0 +1,78 @@
+/** Runs commands in the lesson's own shell session, for scripted moves and for checks that call `kubectl`. */
+import { demonstrate } from "../store/demonstration";
+import { send } from "../store/session";
+import { onTerminalEvent } from "../store/terminal-events";
+
+const SESSION = "lesson";
+const WIDTH = 160;
+const MAX_OUTPUT_CHARS = 4000;
+/** Virtual microseconds after which a check reruns its command. */
+const CACHE_TTL = 3_000_000;
+
+/** Output so far of the lesson's running command. */
+let printed = "";
+let learnerOutput = "";
+/** Length of the output already echoed to the terminal. Undefined if the command is hidden. */
+let shown: number | undefined;
+
+function showUpTo(end: number): void {
+  if (shown === undefined || end <= shown) return;
+  demonstrate({ t: "answer", text: printed.slice(shown, end).replace(/\n$/, "") });
+  shown = end;
+}
+
+onTerminalEvent((news) => {
+  if (news.session === SESSION) {
+    if (news.t === "output") printed += news.text;
+    showUpTo(printed.lastIndexOf("\n") + 1);
+  } else if (news.t === "started") learnerOutput = "";
+  // Errors appear early, so the start of a long output is enough.
+  else if (news.t === "output" && learnerOutput.length < MAX_OUTPUT_CHARS) learnerOutput += news.text;
+});
+
+/** Output of the learner's last command. */
+export const lastLearnerOutput = (): string => learnerOutput;
+
+/** Commands run one at a time. */
+let queue: Promise<unknown> = Promise.resolve();
+
+/** Exit code and output of a command. */
+interface LineResult {
+  readonly code: number;
+  readonly printed: string;
+}
+
+/** @param isShown echo the command and its output in the page's terminal */
+export function typeLine(line: string, isShown = false): Promise<LineResult> {
+  const typed = queue.then(async () => {
+    printed = "";
+    shown = isShown ? 0 : undefined;
+    if (isShown) demonstrate({ t: "line", text: line.replace(/ \|\| true$/, "") });
+    const { code } = await send({ t: "shell", session: SESSION, line, width: WIDTH });
+    showUpTo(printed.length);
+    return { code, printed };
+  });
+  queue = typed.catch(() => undefined);
+  return typed;
+}
+
+const outputCache = new Map<string, { text: string | undefined; at: number; asking: boolean }>();
+
+export function clearOutputCache(): void {
+  outputCache.clear();
+  learnerOutput = "";
+}
+
+/** Returns a command's cached output, and reruns it in the background if that is stale. */
+export function cachedOutputOf(line: string, time: number): string | undefined {
+  const cached = outputCache.get(line);
+  if (cached?.asking || (cached !== undefined && time >= cached.at && time < cached.at + CACHE_TTL))
+    return cached.text;
+  const entry = { text: cached?.text, at: time, asking: true };
+  outputCache.set(line, entry);
+  void typeLine(line)
+    .then((typed) => (entry.text = typed.printed))
+    .catch(() => undefined)
+    .finally(() => (entry.asking = false));
+  return entry.text;
+}

@@ -1,0 +1,58 @@
+/** Renders lesson text with its variables filled in and its glossary terms linked. */
+import { useMemo } from "react";
+import type { ReactNode } from "react";
+import { hintsIn } from "../../lessons/format/list";
+import { withNames } from "../../lessons/judge/check-evaluator";
+import { withPlaceholderPreviews } from "../../lessons/judge/placeholder-previews";
+import { Markdown, type TextRenderer } from "../components/markdown";
+import { writeAtPrompt } from "../store/typing";
+import { useGlossaryRenderers } from "../words/glossary-text";
+import { lessonMessages } from "./messages";
+import { currentStepOf, usePlayer, type PlayerState } from "./player-state";
+
+/** The step's text before this one. Undefined for answers and checks, which get no glossary links. */
+function precedingText(text: string, state: PlayerState): string | undefined {
+  const step = currentStepOf(state);
+  if (step === undefined) return undefined;
+  const read = [step.see, step.question?.text ?? "", step.task, state.hint ? step.hint : "", step.why];
+  const at = read.indexOf(text);
+  if (at < 0 && state.playing?.lesson.kind === "incident" && hintsIn(step.hint).includes(text))
+    return step.see;
+  return at < 0 ? undefined : read.slice(0, at).join("\n\n");
+}
+
+/** Button that puts a command at the terminal's prompt. */
+const toTerminal = (line: string): ReactNode => (
+  <button type="button" className="btn to-terminal" onClick={() => writeAtPrompt(line)}>
+    {lessonMessages().toTerminal}
+  </button>
+);
+
+interface LessonTextProps {
+  readonly text: string;
+  /** Whether the text's code consists of commands to type. */
+  readonly typed?: boolean;
+}
+
+export function LessonText({ text, typed = false }: LessonTextProps): ReactNode {
+  const full = usePlayer(({ names, ready, playing }) => {
+    const known = withNames(text, names);
+    // Some variables are unbound during setup.
+    return ready || !playing ? known : withPlaceholderPreviews(known, playing.lesson);
+  });
+  const above = usePlayer((state) => precedingText(text, state));
+  const pens = useGlossaryRenderers();
+  const taught = useMemo(() => {
+    const plainly: TextRenderer = (fragment) => fragment;
+    return typed ? () => Object.assign(pens?.() ?? plainly, { below: toTerminal }) : pens;
+  }, [typed, pens]);
+  const lang = usePlayer(({ playing }) => playing?.lang);
+  const content = <Markdown text={full} above={above} pens={above === undefined ? undefined : taught} />;
+  return lang === undefined ? (
+    content
+  ) : (
+    <span lang={lang} className="contents">
+      {content}
+    </span>
+  );
+}

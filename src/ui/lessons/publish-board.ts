@@ -1,0 +1,64 @@
+/** Publishes the lesson's current content to the board store, for display on other screens. */
+import type { Board, Goals } from "../../class/board";
+import { isBreakQuestion, type Step } from "../../lessons/format/lesson";
+import { withNames } from "../../lessons/judge/check-evaluator";
+import { useBoard, type BoardState } from "../store/board";
+import { currentStepOf, usePlayer, type PlayerState } from "./player-state";
+
+type BoardUpdate = Pick<BoardState, "board" | "say" | "right" | "shown">;
+
+const goalsOf = (
+  { checks, moves }: Step,
+  { asked, names }: PlayerState,
+  interpolate: (text: string) => string,
+): Goals => ({
+  at: asked,
+  checks: checks.map(({ text, condition }) => ({ text: interpolate(text), condition: condition.text })),
+  names,
+  waits: moves.length === 0,
+});
+
+function boardUpdateOf(state: PlayerState): BoardUpdate {
+  const { playing, phase, names, asked, ready } = state;
+  const step = currentStepOf(state);
+  if (playing === null || step === undefined) return { board: null, say: "", right: null, shown: null };
+  // Variables are not all bound until the cluster is ready.
+  const interpolate = (text: string): string => (ready ? withNames(text, names).trim() : "");
+  const { question } = step;
+  const breaks = question !== undefined && isBreakQuestion(question);
+  const right = breaks ? null : (question?.answers.findIndex((answer) => answer.right) ?? null);
+  const board: Board = {
+    lesson: playing.lesson.title,
+    step: state.step,
+    steps: playing.lesson.steps.length,
+    phase: ready ? phase : "prepare",
+    title: step.title,
+    see: interpolate(step.see),
+    question:
+      question !== undefined && ready
+        ? {
+            id: asked,
+            text: interpolate(question.text),
+            answers: question.answers.map(({ text }) => interpolate(text)),
+            right: phase === "why" ? right : null,
+            ...(breaks && { breaks }),
+          }
+        : null,
+    task: phase === "predict" ? "" : interpolate(step.task),
+    why: phase === "why" ? interpolate(step.why) : "",
+    ...(ready &&
+      phase !== "predict" &&
+      step.checks.length > 0 && { goals: goalsOf(step, state, interpolate) }),
+  };
+  const picture = ready ? step.show : undefined;
+  return { board, say: interpolate(step.say), right, shown: picture ? { at: asked, picture } : null };
+}
+
+let last = "";
+usePlayer.subscribe((state) => {
+  const now = boardUpdateOf(state);
+  const text = JSON.stringify(now);
+  // Most player state changes do not affect the board.
+  if (text !== last) useBoard.setState(now);
+  last = text;
+});

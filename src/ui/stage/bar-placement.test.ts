@@ -1,0 +1,33 @@
+import { expect, it } from "vitest";
+import { placeBar } from "./bar-placement";
+
+const AROUND = { x: 0, y: 0, w: 1000, h: 600 };
+const BAR = { w: 300, h: 40 };
+const box = (x: number, y: number, w = 110, h = 60) => ({ x, y, w, h, worth: 1 });
+/** The label at the left of a pod. */
+const label = (x: number, y: number) => ({ ...box(x, y, 90), worth: 3 });
+
+it.each([
+  ["below a pod", box(200, 100), [], { x: 200, y: 170 }],
+  ["in it, beside its name, where there is room", box(200, 100, 420), [], { x: 310, y: 110 }],
+  ["above it, where others stand below", box(200, 300), [box(200, 370)], { x: 200, y: 250 }],
+  ["below others, where they stand all around", box(200, 300), [box(0, 0, 1000, 440)], { x: 210, y: 442 }],
+  ["in a machine, below its pods", box(200, 100, 400, 400), [box(200, 100, 400)], { x: 290, y: 280 }],
+  ["within the screen at its right edge", box(950, 100), [], { x: 690, y: 170 }],
+  ["above what stands at the lower edge", box(200, 540), [], { x: 200, y: 490 }],
+] as const)("%s", (_where, anchor, others, place) => {
+  expect(placeBar(anchor, BAR, AROUND, [...others, label(anchor.x, anchor.y)])).toEqual(place);
+});
+
+it("stays on screen in a small viewport", () => {
+  const { x, y } = placeBar(box(5, 5), BAR, { x: 0, y: 0, w: 320, h: 200 }, [box(5, 70)]);
+  expect(x).toBeGreaterThanOrEqual(0);
+  expect(x + BAR.w).toBeLessThanOrEqual(320);
+  expect(y + BAR.h).toBeLessThanOrEqual(200);
+});
+
+it("does not move for a small improvement", () => {
+  const [anchor, last] = [box(200, 300), { x: 200, y: 370 }];
+  expect(placeBar(anchor, BAR, AROUND, [box(490, 370, 20)], last)).toEqual(last);
+  expect(placeBar(anchor, BAR, AROUND, [box(200, 370)], last)).not.toEqual(last);
+});

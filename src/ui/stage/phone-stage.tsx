@@ -1,0 +1,352 @@
+/** The phone stage: the cluster in one scrolling column, with the actions at the bottom. */
+import { clsx } from "clsx";
+import { memo, useEffect, useMemo, useRef } from "react";
+import type { ReactNode } from "react";
+import { useShallow } from "zustand/react/shallow";
+import { isInSystemNamespace } from "../../shared/system-namespace";
+import { useUi } from "../store/ui-store";
+import { Crown } from "../components/glyphs";
+import { Staggered, useAllMounted } from "../components/staggered";
+import { intoView } from "../hooks/into-view";
+import { text } from "../i18n/text";
+import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
+import type { HostView } from "../../worker/protocol/protocol";
+import { entityHandlers } from "./entity";
+import { HostTimer } from "./host-timer";
+import { Ledger } from "./ledger";
+import { isStopped, processDisplayName, processAttributes } from "./process-attributes";
+import { OutsideCard } from "./outside-card";
+import { PodGrid } from "./pod-grid";
+import type { PodLevel } from "./layout/pod-places";
+import { PodStack } from "./pod-stack";
+import { shownServices } from "./layout/service-places";
+import { ProcessBox } from "./process-box";
+import { ServiceCard } from "./service-card";
+import { useUnfolded } from "./unfolded";
+import { SelectionBar } from "./selection-bar";
+import { useApplyHighlight, useHighlight } from "./use-highlight";
+import { useSlots } from "./use-slots";
+import { useHoverHighlight } from "./use-pointed";
+import { useHost, usePodsOf, useSelectedOf, useTruth } from "./use-scene";
+import { VolumesOf } from "./volumes";
+import { WaitingRow } from "./waiting-row";
+import { HostCard, HostHead, isRunning } from "./host-card";
+
+/** With more workers, each is shown as one line with a bar. */
+const MAX_CARDS = 12;
+/** Same limit as the list view. More lines would only be scrolled past. */
+const MAX_LINES = 200;
+
+/** Pod grids by pod count. Cells share the available width. */
+const GRIDS: readonly { readonly level: PodLevel; readonly columns: number; readonly most: number }[] = [
+  { level: "card", columns: 3, most: 9 },
+  { level: "square", columns: 6, most: 24 },
+];
+
+interface PodsShown {
+  readonly level: PodLevel;
+  readonly slots: number;
+}
+
+function podsShown(slots: number): PodsShown | undefined {
+  const fitting = GRIDS.find(({ most }) => slots <= most);
+  if (!fitting) return undefined;
+  const { level, columns } = fitting;
+  const rows = Math.max(1, Math.ceil(slots / columns));
+  return { level, slots: rows * columns };
+}
+
+function Etcd({ host }: { readonly host: HostView }): ReactNode {
+  const truth = useTruth();
+  const selected = useSelectedOf("process");
+  const process = host.processes.find(({ name }) => name === "etcd");
+  const { etcd } = host;
+  if (!process) return null;
+  const dead = truth && isStopped(process);
+  const leads = !dead && etcd?.role === "leader";
+  return (
+    <button type="button" {...processAttributes(process, dead, process.id === selected)}>
+      <span className={clsx(leads && "lead")}>
+        {leads && <Crown />}
+        {dead && process.frozen
+          ? `etcd ${text.stage.frozen}`
+          : dead || !etcd
+            ? text.pocket.noEtcd
+            : text.pocket.etcd[etcd.role]}
+      </span>
+      {etcd && !dead && (
+        <span className="log" aria-hidden>
+          {etcd.log.map(({ index, committed }) => (
+            <i key={index} className={committed ? undefined : "loose"} />
+          ))}
+        </span>
+      )}
+    </button>
+  );
+}
+
+/** Names the master's acting component, or else the components that are leaders. */
+function MasterRole(props: { readonly host: HostView; readonly actor: string }): ReactNode {
+  const { host, actor } = props;
+  const acting = host.processes.find(({ id, name }) => id === actor && name !== "etcd");
+  const leading = host.processes.filter(
+    ({ name, role, alive }) => alive && role === "leading" && name !== "etcd",
+  );
+  if (acting) return <b className="duty acting">{processDisplayName(acting.name)}</b>;
+  return (
+    <span className="duty">
+      {leading.length > 0
+        ? text.pocket.leads(leading.map(({ name }) => processDisplayName(name)).join(", "))
+        : ""}
+    </span>
+  );
+}
+
+function Parts({ parts }: { readonly parts: HostView["processes"] }): ReactNode {
+  return (
+    parts.length > 0 && (
+      <div className="parts">
+        {parts.map((process) => (
+          <ProcessBox key={process.id} process={process} rect={undefined} form="small" />
+        ))}
+      </div>
+    )
+  );
+}
+
+/** Tapping a running machine expands its components. Until then, only stopped ones are shown. */
+function useParts(host: HostView | undefined): Record<"opened" | "stopped", HostView["processes"]> {
+  const truth = useTruth();
+  const parts =
+    host && (isRunning(host) || !truth) ? host.processes.filter(({ name }) => name !== "etcd") : [];
+  const isOpen = useUi(
+    ({ selected }) => selected?.id === host?.id || parts.some(({ id }) => id === selected?.id),
+  );
+  return {
+    opened: isOpen ? parts : [],
+    stopped: parts.filter((part) => truth && isStopped(part) && !isOpen),
+  };
+}
+
+/** Collapsed system pods: one dot for each of the first few. */
+function SystemDots({ host }: { readonly host: string }): ReactNode {
+  const pods = usePodsOf(host).filter(isInSystemNamespace);
+  const { systemPods, toggleSystemPods } = useUnfolded();
+  if (pods.length === 0) return null;
+  return (
+    <button
+      type="button"
+      className="system-dots"
+      aria-expanded={systemPods.includes(host)}
+      aria-label={text.stage.systemPods(pods.length, host)}
+      onClick={(event) => {
+        event.stopPropagation();
+        toggleSystemPods(host);
+      }}
+    >
+      {pods.slice(0, 4).map(({ uid }) => (
+        <i key={uid} />
+      ))}
+    </button>
+  );
+}
+
+const Master = memo(function Master(props: { readonly id: string; readonly actor: string }): ReactNode {
+  const { id, actor } = props;
+  const host = useHost(id);
+  const { opened, stopped } = useParts(host);
+  if (!host) return null;
+  return (
+    <>
+      <HostCard host={host}>
+        <HostHead host={host} wordBelow>
+          <SystemDots host={id} />
+        </HostHead>
+        <Etcd host={host} />
+        <MasterRole host={host} actor={actor} />
+        <PodGrid host={id} level="name" slots={0} />
+        <Parts parts={stopped} />
+      </HostCard>
+      <Parts parts={opened} />
+    </>
+  );
+});
+
+interface WorkerProps {
+  readonly id: string;
+  /** Undefined to draw the pods as bars. */
+  readonly shown: PodsShown | undefined;
+  /** Draws all pods as a single bar. */
+  readonly single: boolean;
+}
+
+const Worker = memo(function Worker({ id, shown, single }: WorkerProps): ReactNode {
+  const host = useHost(id);
+  const { opened, stopped } = useParts(host);
+  const pods = usePodsOf(id);
+  if (!host) return null;
+  return (
+    <>
+      <HostCard host={host}>
+        <HostHead host={host}>
+          <span className="timer">
+            <HostTimer host={host} />
+          </span>
+          {shown && !single && <SystemDots host={id} />}
+        </HostHead>
+        {shown && !single ? <PodGrid host={id} {...shown} /> : <PodStack pods={pods} single={single} />}
+        {!single && <VolumesOf host={id} />}
+        <Parts parts={stopped} />
+      </HostCard>
+      <Parts parts={opened} />
+    </>
+  );
+});
+
+function Workers(): ReactNode {
+  const workers = useCluster((state) => listsOf(state).workers);
+  const slots = useSlots();
+  const shown = useMemo(() => podsShown(slots), [slots]);
+  return (
+    <div className="workers">
+      <div className="over">
+        <h2>{text.outline.workers}</h2>
+        <WaitingRow />
+      </div>
+      {workers.slice(0, MAX_LINES).map((id) => (
+        <Staggered key={id}>
+          <Worker id={id} shown={shown} single={workers.length > MAX_CARDS} />
+        </Staggered>
+      ))}
+      {workers.length > MAX_LINES && <p>{text.outline.more(workers.length - MAX_LINES)}</p>}
+    </div>
+  );
+}
+
+function Masters({ actor }: { readonly actor: string }): ReactNode {
+  const masters = useCluster((state) => listsOf(state).masters);
+  return (
+    <div className="masters">
+      <h2>{text.outline.masters}</h2>
+      {masters.map((id) => (
+        <Staggered key={id}>
+          <Master id={id} actor={actor} />
+        </Staggered>
+      ))}
+    </div>
+  );
+}
+
+function Services(): ReactNode {
+  const selected = useSelectedOf("service");
+  const ids = useCluster(
+    useShallow((state) => {
+      const scene = sceneOf(state);
+      return scene ? shownServices(scene, [selected, ...(scene.beat?.about ?? [])]).map(({ id }) => id) : [];
+    }),
+  );
+  return ids.map((id) => <ServiceCard key={id} id={id} />);
+}
+
+function Outside(): ReactNode {
+  const cloud = useCluster((state) => sceneOf(state)?.cloud.present ?? false);
+  return (
+    <div className="beyond">
+      <h2>{text.pocket.outside}</h2>
+      <OutsideCard id="users" />
+      {cloud && <OutsideCard id="cloud" />}
+    </div>
+  );
+}
+
+/**
+ * Scrolls to the highlighted elements, preferring pods, if none is visible. A highlighted workload causes no scroll,
+ * so that its newest pod stays in view.
+ */
+function scrollToHighlighted(cluster: HTMLElement): void {
+  const lit = [...cluster.querySelectorAll("[data-lit]")];
+  const pods = lit.filter((element) => element.matches(".pod"));
+  if (pods.length === 0 && lit.some((element) => element.matches(".ledger *"))) return;
+  const wanted = pods.length > 0 ? pods : lit;
+  const { top, bottom } = cluster.getBoundingClientRect();
+  const seen = wanted.some((element) => {
+    const box = element.getBoundingClientRect();
+    return box.top >= top && box.bottom <= bottom;
+  });
+  if (!seen) wanted[0]?.scrollIntoView({ block: "center" });
+}
+
+/** Machines, pods and Services alone. */
+export function PhoneMachines(): ReactNode {
+  return (
+    <div className="cluster">
+      <Masters actor="" />
+      <Workers />
+      <Services />
+    </div>
+  );
+}
+
+interface PhoneStageProps {
+  /** The caption, shown above the cluster. */
+  readonly told: ReactNode;
+  /** Content above the machines that scrolls with them. */
+  readonly first: ReactNode;
+  /** Content below the cluster. */
+  readonly children: ReactNode;
+}
+
+export function PhoneStage({ told, first, children }: PhoneStageProps): ReactNode {
+  const root = useRef<HTMLElement>(null);
+  const cluster = useRef<HTMLDivElement>(null);
+  useHoverHighlight();
+  const lit = useHighlight();
+  useApplyHighlight(root, lit);
+  useEffect(() => {
+    if (lit && cluster.current) scrollToHighlighted(cluster.current);
+  }, [lit]);
+  // A machine can be selected without a tap, such as the one that a scenario took down.
+  const host = useSelectedOf("host");
+  const areAllThere = useAllMounted();
+  useEffect(() => {
+    if (host !== "" && areAllThere) intoView(cluster.current?.querySelector(".card.selected") ?? null);
+  }, [host, areAllThere]);
+  const actor = lit?.first === undefined ? lit?.captions[0]?.path?.[0] : undefined;
+  // Mount from the top down, so that incremental rendering does not shift content.
+  const hasMasters = useCluster((state) => listsOf(state).masters.length > 0);
+  return (
+    <section
+      ref={root}
+      id="stage"
+      data-view="machines"
+      className="stage pocket"
+      aria-label={text.stage.label}
+      tabIndex={-1}
+      {...entityHandlers}
+    >
+      <div className="told">{told}</div>
+      <div ref={cluster} className="cluster">
+        {hasMasters && (
+          <>
+            {first}
+            <Masters actor={actor ?? ""} />
+            <Staggered>
+              <Workers />
+              <Services />
+            </Staggered>
+            <Staggered>
+              <Ledger />
+            </Staggered>
+            <Staggered>
+              <Outside />
+            </Staggered>
+          </>
+        )}
+      </div>
+      <div className="thumb">
+        {children}
+        <SelectionBar plain />
+      </div>
+    </section>
+  );
+}

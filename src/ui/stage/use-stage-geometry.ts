@@ -1,0 +1,93 @@
+/** Lays out the stage in two steps: first the machines, which stay fixed, then pods and Services. */
+import { useMemo, useState } from "react";
+import { currentScene, DEFAULT_CONFIG, listsOf, sceneOf, useCluster } from "../store/cluster-store";
+import type { ClusterState } from "../store/cluster-store";
+import { useUi } from "../store/ui-store";
+import type { CardPlan } from "./layout/card-plans";
+import { stageLayout, type StageLayout } from "./layout/layout";
+import { placePods, type PodNeeds, type PodPlaces } from "./layout/pod-places";
+import { placeServices, shownServices, type ShownService } from "./layout/service-places";
+import { zonesOf } from "./layout/worker-grid";
+import { podNameLength, podNeeds } from "./pod-needs";
+import type { StageGeometry } from "./routes";
+import { useUnfolded } from "./unfolded";
+import type { StageArea } from "./use-stage-area";
+import { useTruth } from "./use-scene";
+import { maxUsedSlots, useSlots } from "./use-slots";
+
+export function useLayout({ w, h, zoom, figures }: StageArea): StageLayout {
+  const masters = useCluster((state) => listsOf(state).masters);
+  const workers = useCluster((state) => listsOf(state).workers);
+  const cloud = useCluster((state) => sceneOf(state)?.cloud.present ?? DEFAULT_CONFIG.cloud);
+  const config = useCluster((state) => state.config);
+  const session = useCluster((state) => state.session);
+  const isUsed = useCluster((state) => maxUsedSlots(state, listsOf(state).masters) > 0);
+  // Masters keep their pod area even while their last pod is being replaced.
+  const [usedIn, setUsedIn] = useState<string>();
+  const cluster = `${session} ${config.seed} ${masters.join()}`;
+  if (isUsed && usedIn !== cluster) setUsedIn(cluster);
+  const podsOnMasters = isUsed || usedIn === cluster;
+  return useMemo(() => {
+    const zones = zonesOf(
+      config,
+      workers.flatMap((id) => currentScene()?.hosts[id] ?? []),
+    );
+    const sized = config.machines !== undefined;
+    return stageLayout({ room: { w, h }, zoom, figures, masters, zones, cloud, podsOnMasters, sized });
+  }, [w, h, zoom, figures, masters, workers, cloud, config, podsOnMasters]);
+}
+
+/** Above this count, pods are drawn as bars. */
+const MAX_DRAWN_PODS = 600;
+const AS_BARS: PodPlaces = new Map();
+
+interface Needs {
+  /** By machine. */
+  readonly pods: Readonly<Record<string, PodNeeds>>;
+  readonly services: readonly ShownService[];
+}
+
+const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
+
+/** Recomputes only cards whose requirements changed, so the others do not re-render. */
+function createGeometryBuilder(layout: StageLayout): (needs: Needs) => StageGeometry {
+  let last: { readonly needs: Needs; readonly picture: StageGeometry } | undefined;
+  return (needs) => {
+    if (last && isSame(last.needs, needs)) return last.picture;
+    const placesOn = (id: string, plan: CardPlan, own = needs.pods[id]): PodPlaces =>
+      (isSame(last?.needs.pods[id], own) ? last?.picture.pods.get(id) : own && placePods(plan, own)) ??
+      AS_BARS;
+    const pods = new Map([...layout.plans].map(([id, plan]) => [id, placesOn(id, plan)]));
+    last = { needs, picture: { ...layout, pods, shown: placeServices(layout, needs.services) } };
+    return last.picture;
+  };
+}
+
+export function useStageGeometry(layout: StageLayout): StageGeometry {
+  const make = useMemo(() => createGeometryBuilder(layout), [layout]);
+  const onWorkers = useSlots();
+  const truth = useTruth();
+  const selected = useUi((state) => state.selected?.id ?? "");
+  const unfolded = useUnfolded((state) => state.systemPods);
+  return useCluster((state: ClusterState) => {
+    const scene = sceneOf(state);
+    const { podsOf, podCount, volumes } = listsOf(state);
+    const told = [selected, ...(scene?.beat?.about ?? [])];
+    const machines = podCount > MAX_DRAWN_PODS ? layout.masters : [...layout.plans.keys()];
+    const letters = podNameLength(machines.flatMap((id) => podsOf[id] ?? []));
+    const withVolumes = new Set(volumes.map((id) => scene?.volumes[id]?.node));
+    const onMasters = maxUsedSlots(state, listsOf(state).masters);
+    const pods = machines.map((id): [string, PodNeeds] => {
+      const own = podNeeds(podsOf[id] ?? [], { told, truth, unfolded: unfolded.includes(id) });
+      // Expanded system pods use the empty slots.
+      const slots =
+        own.opened.length > 0
+          ? maxUsedSlots(state, [id])
+          : layout.masters.includes(id)
+            ? onMasters
+            : onWorkers;
+      return [id, { ...own, slots, letters, volumes: withVolumes.has(id) }];
+    });
+    return make({ pods: Object.fromEntries(pods), services: scene ? shownServices(scene, told) : [] });
+  });
+}

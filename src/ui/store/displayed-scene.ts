@@ -1,0 +1,198 @@
+/**
+ * Controls which scene the stage shows. That is usually the present, but each branch is recorded, so any instant can
+ * be shown without moving the cluster.
+ */
+import type { RecordingChunk, Frame, Snapshot } from "../../worker/client/client";
+import type {
+  BranchesView,
+  CaptionView,
+  ClockView,
+  ClusterConfig,
+  Moment,
+  Places,
+  Scene,
+} from "../../worker/protocol/protocol";
+import { isHeld, listsOf, useCluster } from "./cluster-store";
+import type { PastView } from "./cluster-store";
+import type { IndexedScene, MutableScene } from "./indexed-scene";
+import { applyDelta, reuseEqualLists } from "./indexed-scene";
+import { addMessages, clearMessages } from "./messages";
+import { Recording } from "./recording";
+import type { Instant } from "./recording";
+import { displayClock, requestPaint, requestSlowPaint } from "./ticker";
+
+const recordings = new Map<number, Recording>();
+/** The current branch. */
+let branch = 0;
+
+type SceneListener = (scene: MutableScene) => void;
+const sceneListeners = new Set<SceneListener>();
+/** Reports each new recorded instant, even those never drawn. @returns a function that unsubscribes */
+export function onSceneRecorded(listener: SceneListener): () => void {
+  sceneListeners.add(listener);
+  return () => void sceneListeners.delete(listener);
+}
+
+function record(recording: Recording, moment: Moment): void {
+  recording.add(moment);
+  for (const listener of sceneListeners) listener(recording.head.scene);
+}
+
+/** The recording of the current branch. */
+export const currentRecording = (): Recording | undefined => recordings.get(branch);
+
+export const isRecorded = (of: number): boolean => recordings.has(of);
+
+/** A branch's scene at a time, or at its end if that is earlier; undefined if it is not recorded. */
+export const recordedSceneAt = (of: number, time: number): IndexedScene | undefined =>
+  recordings.get(of)?.at({ time, done: Infinity }).folded;
+
+/** Call when the session is replaced. */
+export function forgetRecordings(): void {
+  recordings.clear();
+}
+
+export const isSameCluster = (a: ClusterConfig, b: ClusterConfig): boolean =>
+  (Object.keys({ ...a, ...b }) as (keyof ClusterConfig)[]).every(
+    (key) => a[key] === b[key] || JSON.stringify(a[key]) === JSON.stringify(b[key]),
+  );
+
+/** Records and shows a full scene from the worker. */
+export function onSnapshot(snapshot: Snapshot): void {
+  const { scene, clock, config, branch: to, parent, differsFrom = null, twin = null } = snapshot;
+  const { time } = scene;
+  const { done } = clock;
+  // The opening has no past; a recording may begin with the actions taken at that instant.
+  const isOpening = time <= scene.openedAt && !clock.canUndo;
+  const past = isOpening ? undefined : recordings.get(parent?.branch ?? to);
+  const recording =
+    past?.branch({ time, done: parent?.done ?? done }, scene, done) ?? new Recording(scene, done);
+  recordings.set(to, recording);
+  branch = to;
+  // Another seek is pending, and the stage already shows its target.
+  if (useCluster.getState().rewinding > 1) {
+    useCluster.setState(({ clock: { playing } }) => ({ clock: { ...clock, playing } }));
+    return;
+  }
+  reuseEqualLists(recording.head, listsOf(useCluster.getState()));
+  clearMessages();
+  displayClock.reset(clock, performance.now());
+  useCluster.setState((state) => ({
+    status: "running",
+    looking: null,
+    epoch: state.epoch + 1,
+    frame: state.frame + 1,
+    folded: recording.head,
+    story: recording.captions,
+    clock,
+    differsFrom,
+    mayDiffer: snapshot.mayDiffer === true,
+    twin,
+    // Preserve the identity of an unchanged configuration.
+    config: isSameCluster(state.config, config) ? state.config : config,
+    fatal: null,
+  }));
+  requestPaint();
+}
+
+/** Preserves the identity of unchanged marks, so the track re-renders only for a new one. */
+function keepMarks(before: ClockView, clock: ClockView): ClockView {
+  const { marks } = before;
+  const same = marks.length === clock.marks.length && marks.at(-1)?.at === clock.marks.at(-1)?.at;
+  return same ? { ...clock, marks } : clock;
+}
+
+export function onFrame({ delta, clock, messages, passed }: Frame): void {
+  const recording = currentRecording();
+  if (!recording) return;
+  for (const moment of passed ?? []) record(recording, moment);
+  record(recording, { done: clock.done, delta, messages });
+  const { folded, frame, clock: before, rewinding, looking } = useCluster.getState();
+  // A seek is pending, so this frame is stale.
+  if (rewinding > 0) return;
+  const known = { clock: keepMarks(before, clock), story: recording.captions };
+  const held = isHeld({ clock, looking: null });
+  if (looking || (held && !delta.beat)) {
+    useCluster.setState(known);
+    return;
+  }
+  const shown = held && delta.beat ? sceneAtBeat(recording, delta.beat) : recording.head;
+  if (shown !== folded) reuseEqualLists(shown, listsOf(useCluster.getState()));
+  if (held && delta.beat) displayClock.lead(delta.beat.at, performance.now());
+  else displayClock.frame(clock, performance.now());
+  addMessages(messages);
+  useCluster.setState({ ...known, folded: shown, frame: frame + 1 });
+  if (messages.length > 0 || !clock.playing) requestPaint();
+  else requestSlowPaint();
+}
+
+/** The scene just after a beat; the cluster may be slightly ahead. */
+export function sceneAtBeat(recording: Recording, beat: CaptionView): IndexedScene {
+  const { folded } = recording.at(recording.after(beat.until ?? beat.at));
+  folded.scene.beat = beat;
+  return folded;
+}
+
+/** An action at the opening instant precedes the first recorded frame, so it has no beat yet. */
+function firstBeat({ beat, captions, openedAt }: Scene): CaptionView | null {
+  const action = captions.find(({ key, at }) => at >= openedAt && key.startsWith("you-"));
+  return beat ?? captions.findLast(({ id, weight }) => weight > 0 && id >= (action?.id ?? Infinity)) ?? null;
+}
+
+/** Stores frames of a branch that ran elsewhere, or before the page knew of it. */
+export function onRecordedFrames({ branch: of, scene, moments }: RecordingChunk): void {
+  if (scene) recordings.set(of, new Recording({ ...scene, beat: firstBeat(scene) }, 0));
+  const recording = recordings.get(of);
+  for (const moment of moments) recording?.add(moment);
+}
+
+export function onBranches(branches: BranchesView): void {
+  const known = new Set(branches.branches.map(({ id }) => id));
+  for (const id of recordings.keys()) if (!known.has(id)) recordings.delete(id);
+  useCluster.setState({ branches });
+}
+
+/** Shows a recorded instant instead of the present. */
+export function showInstant(instant: Instant, looking: PastView | null, beat?: CaptionView): void {
+  const recording = currentRecording();
+  if (!recording) return;
+  const { folded, messages } = recording.at(instant);
+  if (beat) folded.scene.beat = beat;
+  reuseEqualLists(folded, listsOf(useCluster.getState()));
+  clearMessages();
+  displayClock.reset(instant, performance.now());
+  addMessages(messages);
+  useCluster.setState(({ frame }) => ({ folded, looking, frame: frame + 1 }));
+  requestPaint();
+}
+
+export function showPresent(): void {
+  const recording = currentRecording();
+  if (!recording) return;
+  clearMessages();
+  displayClock.reset(useCluster.getState().clock, performance.now());
+  useCluster.setState(({ frame }) => ({ folded: recording.head, looking: null, frame: frame + 1 }));
+  requestPaint();
+}
+
+/** Advances the displayed scene by recorded moments. */
+export function applyRecordedMoments(
+  folded: IndexedScene,
+  moments: readonly Moment[],
+  looking: PastView,
+): void {
+  for (const { delta, messages } of moments) {
+    applyDelta(folded, delta);
+    addMessages(messages);
+  }
+  displayClock.frame(looking, performance.now());
+  useCluster.setState(({ frame }) => ({ looking, frame: frame + 1 }));
+  requestPaint();
+}
+
+/** Node and slot of each pod, so that pods keep their positions after a seek. */
+export function currentPodPlaces(folded: IndexedScene | null): Places {
+  const found: Record<string, readonly [string, number]> = {};
+  for (const { uid, node, slot } of Object.values(folded?.scene.pods ?? {})) found[uid] = [node, slot];
+  return found;
+}

@@ -1,0 +1,306 @@
+/**
+ * Navigation through time. Viewing the past only shows the recording, while the cluster is paused. Acting there
+ * rewinds the cluster to that instant, and keeps the later history as a branch.
+ */
+import { Director } from "../../worker/pace/director";
+import type { CaptionView, HistoryEntry, Pace } from "../../worker/protocol/protocol";
+import { useCluster } from "./cluster-store";
+import {
+  applyRecordedMoments,
+  isRecorded,
+  currentPodPlaces,
+  currentRecording,
+  showInstant,
+  showPresent,
+} from "./displayed-scene";
+import type { Instant } from "./recording";
+import { useUi } from "./ui-store";
+import { sendToWorker } from "./worker-connection";
+
+const FRAME_MS = 16;
+/** Maximum wall time that one playback step catches up on. */
+const MAX_STEP_MS = 100;
+/** Virtual seconds per wall second at the `max` pace. */
+const MAX_SPEED = 1000;
+
+/** The cluster was playing when the user started viewing the past. */
+let shouldResume = false;
+let playbackTimer: ReturnType<typeof setTimeout> | undefined;
+const director = new Director();
+
+/** Shows a recorded instant and pauses the cluster. The latest instant returns to the present. */
+export function lookAt(instant: Instant, beat?: CaptionView): void {
+  const recording = currentRecording();
+  const { clock, looking, rewinding } = useCluster.getState();
+  // A pending seek takes precedence.
+  if (!recording || rewinding > 0) return;
+  stopPlayback();
+  const found = recording.find(instant);
+  if (!beat && found.time >= recording.end.time && found.done >= recording.end.done) {
+    returnToPresent();
+    return;
+  }
+  if (looking === null) {
+    shouldResume = clock.playing;
+    if (shouldResume) void sendToWorker({ t: "pause" }).catch(() => undefined);
+  }
+  showInstant(found, { ...found, playing: false, speed: 0 }, beat);
+}
+
+/** Also resumes the cluster if it was playing. */
+export function returnToPresent(): void {
+  stopPlayback();
+  if (useCluster.getState().looking === null) return;
+  showPresent();
+  if (shouldResume) {
+    void sendToWorker({ t: "play" }).catch(() => undefined);
+    useCluster.setState(({ clock }) => ({ clock: { ...clock, playing: true } }));
+  }
+  shouldResume = false;
+}
+
+/** Call when the session is replaced, so that the new one does not resume by itself. */
+export function resetPlayback(): void {
+  stopPlayback();
+  shouldResume = false;
+}
+
+/** Plays or pauses the recording. When playback reaches the present, the cluster resumes. */
+export function toggleRecordingPlayback(): void {
+  const { looking, folded } = useCluster.getState();
+  if (!looking || !folded) return;
+  if (looking.playing) {
+    stopPlayback();
+    useCluster.setState({ looking: { ...looking, playing: false, speed: 0 } });
+    return;
+  }
+  director.reset(looking.time);
+  shouldResume = true;
+  let last = performance.now();
+  const step = (): void => {
+    const now = performance.now();
+    playbackTimer = undefined;
+    if (advancePlayback(Math.min(MAX_STEP_MS, now - last))) playbackTimer = setTimeout(step, FRAME_MS);
+    last = now;
+  };
+  playbackTimer = setTimeout(step, FRAME_MS);
+  useCluster.setState({ looking: { ...looking, playing: true } });
+}
+
+/** @returns whether playback continues */
+function advancePlayback(wallMs: number): boolean {
+  const { looking, folded, clock } = useCluster.getState();
+  const recording = currentRecording();
+  if (!looking || !folded || !recording) return false;
+  const directed = clock.pace.mode === "director";
+  if (directed) director.elapse(wallMs);
+  if (directed && director.holding) return true;
+  const speed = speedOf(clock.pace, looking.time);
+  const until = looking.time + speed * wallMs * 1000;
+  if (until >= recording.end.time) {
+    returnToPresent();
+    return false;
+  }
+  let moments = recording.between(looking, until);
+  // Pause at a new beat so that it can be read.
+  const known = folded.scene.beat?.id;
+  const beatIndex = directed ? moments.findIndex(({ delta: { beat } }) => beat && beat.id !== known) : -1;
+  if (beatIndex >= 0) moments = moments.slice(0, beatIndex + 1);
+  const time = beatIndex >= 0 ? (moments.at(-1)?.delta.time ?? until) : until;
+  if (beatIndex >= 0) director.hold(time);
+  applyRecordedMoments(folded, moments, {
+    time,
+    done: moments.at(-1)?.done ?? looking.done,
+    playing: true,
+    speed,
+  });
+  return true;
+}
+
+function speedOf(pace: Pace, time: number): number {
+  if (pace.mode !== "director") return pace.mode === "max" ? MAX_SPEED : pace.speed;
+  const next = useCluster.getState().story.find(({ at, weight }) => weight > 0 && at > time);
+  return director.speed(time, { until: next?.at, unsettled: false });
+}
+
+/** Holds the current beat for a reading time of `ms`. */
+export function holdBeat(beat: number, ms: number): void {
+  if (useCluster.getState().looking) director.setReadingTime(ms);
+  else void sendToWorker({ t: "linger", beat, ms }).catch(() => undefined);
+}
+
+function stopPlayback(): void {
+  clearTimeout(playbackTimer);
+  playbackTimer = undefined;
+}
+
+/** Shows the recording at `time`, or the present if `time` is not in the past. */
+export function lookAtTime(time: number): void {
+  const recording = currentRecording();
+  if (!recording) return;
+  if (time >= recording.end.time) returnToPresent();
+  else lookAt({ time: Math.max(time, recording.beginning.time), done: Infinity });
+}
+
+/** Shows the instant at which a caption's effect is visible. */
+export function lookAtCaption(caption: Pick<CaptionView, "id" | "at">): void {
+  const recording = currentRecording();
+  if (recording) lookAt(recording.instantOfCaption(caption));
+}
+
+/** Returns to the present if there is no later caption. */
+export function lookAtNextCaption(): void {
+  const { looking, story } = useCluster.getState();
+  const next = looking && story.find(({ at, weight }) => weight > 0 && at > looking.time);
+  if (next) lookAtCaption(next);
+  else returnToPresent();
+}
+
+export function lookAtBeat(beat: CaptionView): void {
+  const recording = currentRecording();
+  if (recording) lookAt(recording.after(beat.until ?? beat.at), beat);
+}
+
+const countBeatChange = (): void => useCluster.setState(({ turned }) => ({ turned: turned + 1 }));
+
+/** Shows the previous beat, or the beginning if there is none. */
+export function previousBeat(): void {
+  countBeatChange();
+  const recording = currentRecording();
+  const found = recording?.beatAtOffset(useCluster.getState().folded?.scene.beat ?? null, -1);
+  if (found) lookAtBeat(found);
+  else if (recording) lookAt(recording.beginning);
+}
+
+/** Shows the next recorded beat, or plays on if in the present. */
+export function nextBeat(): void {
+  countBeatChange();
+  const { looking, folded, clock } = useCluster.getState();
+  const beat = folded?.scene.beat ?? null;
+  if (!looking) {
+    holdBeat(beat?.id ?? 0, 0);
+    if (!clock.playing) void sendToWorker({ t: "play" }).catch(() => undefined);
+    return;
+  }
+  const found = currentRecording()?.beatAtOffset(beat, 1);
+  if (found) lookAtBeat(found);
+  else returnToPresent();
+}
+
+/**
+ * Call before an action. If the past is shown, rewinds the cluster to that instant and keeps the later history as a
+ * branch.
+ */
+export function branchAtViewedInstant(): void {
+  const { looking, branches, folded } = useCluster.getState();
+  if (!looking) return;
+  const { time, done } = looking;
+  stopPlayback();
+  useCluster.setState({ looking: null });
+  const plays = shouldResume;
+  shouldResume = false;
+  const at = { time: Math.floor(time), done };
+  // No need to wait: the worker handles requests in order.
+  seek({ t: "go", branch: branches.current, at, places: currentPodPlaces(folded) }).catch(() => undefined);
+  if (plays) void sendToWorker({ t: "play" }).catch(() => undefined);
+}
+
+/** State just after entering a scenario. Until the user acts, undo reverts the whole scenario to `from`, its start. */
+let entered:
+  | { readonly session: number; readonly branch: number; readonly done: number; readonly from: Moment }
+  | undefined;
+
+/** Set while a scenario is being entered; an undo or restart waits for it. */
+let entering: Promise<void> | undefined;
+
+function isAsEntered(): boolean {
+  const { session, branches, clock, rewinding } = useCluster.getState();
+  return (
+    rewinding === 0 &&
+    session === entered?.session &&
+    branches.current === entered.branch &&
+    clock.done === entered.done
+  );
+}
+
+/** Rewinds to just before the last action, or to the opening. The stage updates at once; the cluster follows. */
+export async function goBack(how: "undo" | "restart"): Promise<void> {
+  if (entering !== undefined) await entering.catch(() => undefined);
+  returnToPresent();
+  const from = isAsEntered() ? entered?.from : undefined;
+  entered = undefined;
+  if (how === "undo" && from !== undefined) return goTo(from);
+  const recording = currentRecording();
+  const { clock, rewinding } = useCluster.getState();
+  const action = clock.marks.at(-1 - rewinding);
+  const to = how === "restart" ? recording?.beginning : action && recording?.before(action);
+  // A restart leaves the cluster paused, so Space must mean "play" immediately.
+  const playing = how === "undo" && clock.playing;
+  useCluster.setState({ clock: { ...clock, playing } });
+  if (to) showInstant(to, null);
+  await seek({ t: how, places: currentPodPlaces(useCluster.getState().folded) });
+}
+
+/** A number of history entries and a virtual time. */
+interface Moment {
+  readonly done: number;
+  readonly time: number;
+}
+
+/** Rewinds the cluster to an instant, where a new branch starts. */
+export async function goTo(at: Moment): Promise<void> {
+  returnToPresent();
+  const { branches, folded } = useCluster.getState();
+  await seek({ t: "go", branch: branches.current, at, places: currentPodPlaces(folded) });
+}
+
+/**
+ * Opens a scenario that ran elsewhere as a new branch at `time`. The current branch is kept.
+ * @param entries the scenario's full history, since its parent branch may no longer exist
+ */
+export function enterScenarioBranch(
+  from: Moment,
+  time: number,
+  entries: readonly HistoryEntry[],
+): Promise<void> {
+  entering = enter(from, time, entries).finally(() => (entering = undefined));
+  return entering;
+}
+
+async function enter(from: Moment, time: number, entries: readonly HistoryEntry[]): Promise<void> {
+  returnToPresent();
+  const branch = useCluster.getState().branches.current;
+  const at = { done: 0, time, more: entries };
+  await seek({ t: "go", branch, at, film: true, places: currentPodPlaces(useCluster.getState().folded) });
+  const { session, branches, clock } = useCluster.getState();
+  entered = { session, branch: branches.current, done: clock.done, from };
+}
+
+/** Continues at the end of another branch. */
+export async function switchToBranch(branch: number): Promise<void> {
+  returnToPresent();
+  await seek({ t: "go", branch, film: !isRecorded(branch) });
+}
+
+/** Shows another branch beside the current one. */
+export async function compareWith(branch: number): Promise<void> {
+  if (!isRecorded(branch)) await sendToWorker({ t: "film", branch });
+  useUi.setState({ comparing: branch, list: false });
+}
+
+/** The worker sends the snapshot before the response. */
+async function seek(request: Parameters<typeof sendToWorker>[0]): Promise<void> {
+  useCluster.setState(({ rewinding }) => ({ rewinding: rewinding + 1 }));
+  const arrive = (): number => {
+    const rewinding = Math.max(0, useCluster.getState().rewinding - 1);
+    useCluster.setState({ rewinding });
+    return rewinding;
+  };
+  try {
+    await sendToWorker(request);
+    arrive();
+  } catch (error) {
+    if (arrive() === 0) showPresent();
+    throw error;
+  }
+}
