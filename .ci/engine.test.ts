@@ -4,7 +4,7 @@ import { hashSources, enginePackages, isEngineFile } from "./engine.mjs";
 it("includes only files that affect a run", () => {
   const files = [
     "src/sim/kernel/rng.ts",
-    "src/shared/own.ts",
+    "src/shared/data/own.ts",
     ".ci/schema-facts.txt",
     "src/world/istio/images.ts",
     "src/world/kubernetes-docs/sites/kubernetes.io/examples/pods/simple-pod.yaml",

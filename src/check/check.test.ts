@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
 import { afterAll, afterEach, describe, expect, it, vi } from "vitest";
-import { readSession } from "../sim/cluster/read-session";
+import { readSession } from "../sim/cluster/history/read-session";
 import { generateMissing } from "./environment/generated-objects";
 import { objectsIn, readManifests } from "./input/manifests";
 import { parseTryOptions } from "./input/options";

@@ -4,7 +4,7 @@ import process from "node:process";
 import { inspect } from "node:util";
 import { isUserError, UserError } from "../shared/user-error";
 import type { History } from "../sim/cluster/commands";
-import { sessionOf, writeSession } from "../sim/cluster/saved-session";
+import { sessionOf, writeSession } from "../sim/cluster/history/saved-session";
 import { SECOND } from "../sim/kernel/time";
 import { faultText } from "../ui/i18n/twin-faults";
 import { printableJson, printableLines } from "../server/printable";

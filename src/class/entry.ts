@@ -2,8 +2,8 @@
  * Entries of the class logs. They let every device replay the teacher's cluster exactly. Late joiners read from the
  * latest `begin`, and need only the last entry for each compaction key.
  */
-import type { InsideState } from "../shared/components";
-import type { ViewState } from "../shared/views";
+import type { InsideState } from "../shared/contracts/components";
+import type { ViewState } from "../shared/contracts/views";
 import type { CaptionView, ClusterConfig, HistoryEntry, LeaderPosition } from "../worker/protocol/protocol";
 import type { Board } from "./board";
 

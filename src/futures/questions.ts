@@ -1,7 +1,7 @@
 /** The "What if" questions. Each expands to one scenario per target, such as a power loss for each machine. */
 import type { HostView, Scene, WorkloadView } from "../scene/types";
-import { drainCommandLine } from "../shared/kubectl-drain";
-import { restartCommandLine, ROLLOUT_KINDS } from "../shared/kubectl-rollout";
+import { drainCommandLine } from "../shared/kubernetes/kubectl-drain";
+import { restartCommandLine, ROLLOUT_KINDS } from "../shared/kubernetes/kubectl-rollout";
 import type { Command } from "../sim/cluster/commands";
 import { PLACEHOLDER_COMMAND_ID, type Scenario, type ScenarioDescription } from "./experiment";
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import "../late/whole";
-import { compareText } from "../shared/compare";
+import { compareText } from "../shared/text/compare";
 import { resources } from "../sim/api/registry";
 import type { ResourceDefinition } from "../sim/api/resource";
 import type { Shape, StructShape } from "../sim/api/schema/shape";

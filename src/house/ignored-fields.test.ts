@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { IGNORED_API_FIELDS } from "../shared/ignored-fields";
+import { IGNORED_API_FIELDS } from "../shared/kubernetes/ignored-fields";
 import { resources } from "../sim/api/registry";
 import type { Shape } from "../sim/api/schema/shape";
 import { shapeOf } from "../sim/api/schema/shapes";

@@ -1,6 +1,6 @@
 /** Lists and parses source files for the repository checks. */
 import { readdirSync, readFileSync } from "node:fs";
-import { compareText } from "../shared/compare";
+import { compareText } from "../shared/text/compare";
 
 const TEXT = /\.(ts|tsx|mjs|css|md|html)$/;
 

@@ -1,7 +1,7 @@
 import { afterAll, expect, it, vi } from "vitest";
 import type { Command } from "../sim/cluster/commands";
 import { DEFAULT_CONFIG as config } from "../sim/cluster/config";
-import { ENGINE } from "../sim/cluster/engine";
+import { ENGINE } from "../sim/cluster/history/engine";
 import { SECOND } from "../sim/kernel/time";
 import { mayNeedLazyModules } from "../worker/host/lazy-modules";
 import { Session } from "../worker/host/session";

@@ -1,5 +1,5 @@
 /** The pods that actually run on each host, read from the container shims. */
-import { isRecord } from "../shared/record";
+import { isRecord } from "../shared/data/record";
 import type { Host } from "../sim/kernel/host";
 import type { Process } from "../sim/kernel/process";
 import type { ProgramView } from "../sim/node/runtime/programs/interpreter";

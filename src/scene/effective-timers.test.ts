@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { SECOND } from "../sim/kernel/time";
 import { TunedCluster } from "../sim/testing/tuned-cluster";
-import { leaderOf } from "./path";
+import { leaderOf } from "./narration/path";
 import { SceneBuilder } from "./scene-builder";
 
 test("the countdown, the caption and the workload show the timers in force", () => {

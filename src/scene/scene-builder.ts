@@ -2,36 +2,41 @@ import { deepEqual } from "../sim/api/deep-equal";
 import type { Cluster } from "../sim/cluster/cluster";
 import type { Message } from "../sim/kernel/message";
 import type { Fact } from "../sim/kernel/trace";
-import { FaultEffectTracker } from "./fault-effects";
-import { Narrator } from "./beats";
-import { reconcileBeat, describesState } from "./reconcile-beat";
-import { captionOf } from "./captions";
+import { FaultEffectTracker } from "./narration/fault-effects";
+import { Narrator } from "./narration/beats";
+import { reconcileBeat, describesState } from "./narration/reconcile-beat";
+import { captionOf } from "./narration/captions";
 import { withToleration } from "./effective-timers";
 import { makeSentence, type Sentence } from "./captions/sentence";
-import type { FirewallNarrator } from "./firewall-narrator";
+import type { FirewallNarrator } from "./views/firewall-narrator";
 import { ConvergenceCaptions } from "./gap/endings";
 import { gapLogOf } from "./gap/recorder";
-import { healthView } from "./health-view";
-import { addFaults } from "./host-faults";
-import { HostViews } from "./host-views";
-import { linkViews } from "./link-view";
-import { comparedFor } from "./loops";
-import { lazyPolicyNarration } from "./lazy-policy-narration";
-import { messageView } from "./message-view";
-import { outlookOf, type Outlook } from "./outlook";
-import { cloudView, trafficView } from "./outside-view";
-import { pathOf, writeOf } from "./path";
-import { PodViews } from "./pod-views";
-import { PolicyViews } from "./policy-views";
-import { rejectionCaption } from "./rejection-caption";
-import { serviceView } from "./service-view";
-import { lazyIngress } from "./lazy-ingress";
-import type { Places } from "./slots";
-import { hasQuorum, healthChangeCaptions, clusterHealthOf, type ClusterHealth } from "./cluster-health";
-import type { VisibleState } from "./beat-conditions";
+import { healthView } from "./views/health-view";
+import { addFaults } from "./views/host-faults";
+import { HostViews } from "./views/host-views";
+import { linkViews } from "./views/link-view";
+import { comparedFor } from "./narration/loops";
+import { lazyPolicyNarration } from "./narration/lazy-policy-narration";
+import { messageView } from "./views/message-view";
+import { outlookOf, type Outlook } from "./narration/outlook";
+import { cloudView, trafficView } from "./views/outside-view";
+import { pathOf, writeOf } from "./narration/path";
+import { PodViews } from "./views/pod-views";
+import { PolicyViews } from "./views/policy-views";
+import { rejectionCaption } from "./narration/rejection-caption";
+import { serviceView } from "./views/service-view";
+import { lazyIngress } from "./views/lazy-ingress";
+import type { Places } from "./views/slots";
+import {
+  hasQuorum,
+  healthChangeCaptions,
+  clusterHealthOf,
+  type ClusterHealth,
+} from "./narration/cluster-health";
+import type { VisibleState } from "./narration/beat-conditions";
 import type { CaptionView, MessageView, Scene, SceneDelta } from "./types";
-import { VolumeViews } from "./volume-views";
-import { workloadViews } from "./workload-views";
+import { VolumeViews } from "./views/volume-views";
+import { workloadViews } from "./views/workload-views";
 
 const MAX_CAPTIONS = 300;
 /** Number of recent facts whose position in the story is retained. */

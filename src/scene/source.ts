@@ -1,7 +1,7 @@
 import type { Cluster } from "../sim/cluster/cluster";
 import type { Micros } from "../sim/kernel/time";
-import { recordsAt, type Records } from "./archive";
-import { clusterHealthOf, type ClusterHealth } from "./cluster-health";
+import { recordsAt, type Records } from "./inspection/archive";
+import { clusterHealthOf, type ClusterHealth } from "./narration/cluster-health";
 
 /** The recorded table for each kind, named after its resource. */
 const TABLES = {

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import { SECOND } from "../sim/kernel/time";
 import { ClusterHarness } from "../sim/testing/cluster-harness";
-import { updateArchive } from "./archive";
-import { nodeGraceTimer } from "./outlook";
-import { podTimers } from "./pod-timers";
-import { clusterHealthOf } from "./cluster-health";
+import { updateArchive } from "./inspection/archive";
+import { nodeGraceTimer } from "./narration/outlook";
+import { podTimers } from "./views/pod-timers";
+import { clusterHealthOf } from "./narration/cluster-health";
 
 /** End times, in seconds, of the timers after a machine failure. Each is read once the clocks are correct again. */
 function ends(seconds: number): number[] {

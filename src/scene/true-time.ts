@@ -7,7 +7,7 @@ import type { ApiObject, Lease } from "../sim/api/types";
 import type { Cluster } from "../sim/cluster/cluster";
 import type { Host } from "../sim/kernel/host";
 import { SECOND, type Micros } from "../sim/kernel/time";
-import { versionsOf } from "./archive";
+import { versionsOf } from "./inspection/archive";
 
 const written = new WeakMap<ApiObject, Map<string, Micros | undefined>>();
 

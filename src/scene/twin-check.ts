@@ -2,7 +2,7 @@
  * A twin's self-check: the scheduler and controller manager have leaders, and every pod that was ready in the dump
  * works.
  */
-import { isRecord } from "../shared/record";
+import { isRecord } from "../shared/data/record";
 import { parseTime } from "../sim/api/notation/time";
 import { isPodReady } from "../sim/api/objects/meta";
 import type { Pod } from "../sim/api/types";
@@ -11,15 +11,15 @@ import { SECOND } from "../sim/kernel/time";
 import { containersOn } from "../sim/node/runtime/shims";
 import { LogFile, logPath } from "../sim/node/runtime/cri/log-file";
 import { actualPods } from "./actual";
-import { leaderOf } from "./path";
-import { hostUid } from "./pod-timers";
-import { actualOf } from "./pod-view";
+import { leaderOf } from "./narration/path";
+import { hostUid } from "./views/pod-timers";
+import { actualOf } from "./views/pod-view";
 import { currentSource, subjectOf, type Source } from "./source";
 import type { TwinFault } from "./twin-faults";
 import { podProblemsOf } from "./why/pod";
 import { because, type Reason } from "./why/reasons";
 import { controlPlaneProblems } from "./why/cluster-health";
-import { workloadOf } from "./workload-views";
+import { workloadOf } from "./views/workload-views";
 
 const ELECTED = ["kube-scheduler", "kube-controller-manager"];
 /** A crash-looping container is intermittently ready, so it counts only after running this long. */

@@ -6,9 +6,9 @@
  * entity's lifetime.
  */
 
-import type { FaultName } from "../shared/faults";
-import type { Phrase } from "./phrases";
-import type { CaptionMessage } from "./caption-messages";
+import type { FaultName } from "../shared/contracts/faults";
+import type { Phrase } from "./narration/phrases";
+import type { CaptionMessage } from "./narration/caption-messages";
 
 /** A pod's visual state, which determines its shape, glyph and label (see "State encoding" in the design). */
 export type PodLook =

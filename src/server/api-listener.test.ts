@@ -2,7 +2,7 @@ import { request as httpRequest, type IncomingMessage } from "node:http";
 import { connect } from "node:net";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import type { HttpRequestSpec } from "../sim/cluster/commands";
-import type { StreamSink } from "../sim/cluster/workstation";
+import type { StreamSink } from "../sim/cluster/machines/workstation";
 import { MAX_BODY_BYTES } from "./body";
 import { ApiListener } from "./api-listener";
 

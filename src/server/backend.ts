@@ -1,6 +1,6 @@
 import type { StreamInput } from "../sim/api/requests/http";
 import type { HttpRequestSpec } from "../sim/cluster/commands";
-import type { StreamSink } from "../sim/cluster/workstation";
+import type { StreamSink } from "../sim/cluster/machines/workstation";
 
 /** An in-flight request. */
 export interface Call {

@@ -1,6 +1,6 @@
 import { err, ok, type Result } from "../shared/result";
 import { badRequest, requestEntityTooLarge, unsupportedMediaType } from "../sim/api/requests/status";
-import { isTooDeep, TOO_DEEP } from "../shared/max-depth";
+import { isTooDeep, TOO_DEEP } from "../shared/data/max-depth";
 import { inspectJson } from "../sim/api/text/json";
 import { readYaml } from "../sim/api/text/yaml";
 import type { Status } from "../sim/api/types";

@@ -5,7 +5,7 @@ import { fc } from "../sim/testing/property";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { formatTime } from "../sim/api/notation/time";
 import { Cluster } from "../sim/cluster/cluster";
-import type { StreamCall } from "../sim/cluster/workstation";
+import type { StreamCall } from "../sim/cluster/machines/workstation";
 import type { Backend } from "./backend";
 import { ClientTime } from "./client-time";
 import { ApiListener } from "./api-listener";

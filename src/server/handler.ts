@@ -1,4 +1,4 @@
-import { textOfBytes } from "../shared/bytes-text";
+import { textOfBytes } from "../shared/encoding/bytes-text";
 import { ok } from "../shared/result";
 import { findResource } from "../sim/api/registry";
 import { parseRequestInfo } from "../sim/api/requests/request-info";

@@ -2,7 +2,7 @@ import { STATUS_CODES } from "node:http";
 import type { Duplex } from "node:stream";
 import { serviceUnavailable } from "../sim/api/requests/status";
 import type { Status } from "../sim/api/types";
-import type { WorkstationResponse } from "../sim/cluster/workstation";
+import type { WorkstationResponse } from "../sim/cluster/machines/workstation";
 
 /** Rejects a protocol upgrade with an HTTP response, and closes the connection. */
 export function rejectUpgrade(socket: Duplex, status: Status): void {

@@ -4,8 +4,8 @@ import { expect, it } from "vitest";
 import { Cluster } from "../sim/cluster/cluster";
 import { DEFAULT_CONFIG } from "../sim/cluster/config";
 import type { History } from "../sim/cluster/commands";
-import { ENGINE } from "../sim/cluster/engine";
-import { sessionOf, writeSession } from "../sim/cluster/saved-session";
+import { ENGINE } from "../sim/cluster/history/engine";
+import { sessionOf, writeSession } from "../sim/cluster/history/saved-session";
 import { SECOND } from "../sim/kernel/time";
 import { replaySession } from "./replay-session";
 

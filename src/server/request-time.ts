@@ -1,5 +1,5 @@
-import { readJson } from "../shared/read-json";
-import { isRecord } from "../shared/record";
+import { readJson } from "../shared/data/read-json";
+import { isRecord } from "../shared/data/record";
 import { findResource } from "../sim/api/registry";
 import { isTrue, parseRequestInfo, type RequestInfo } from "../sim/api/requests/request-info";
 import { serialized } from "../sim/api/requests/serialized";

@@ -1,9 +1,9 @@
 /** Converts a simulated response to a web-standard Response. */
-import { bytesOfText } from "../shared/bytes-text";
+import { bytesOfText } from "../shared/encoding/bytes-text";
 import { serviceUnavailable } from "../sim/api/requests/status";
 import type { Status } from "../sim/api/types";
 import type { HttpRequestSpec } from "../sim/cluster/commands";
-import type { WorkstationResponse } from "../sim/cluster/workstation";
+import type { WorkstationResponse } from "../sim/cluster/machines/workstation";
 import type { Backend } from "./backend";
 import type { RequestTime } from "./request-time";
 

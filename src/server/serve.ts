@@ -1,7 +1,7 @@
 import { Cluster } from "../late/whole";
 import { parseRequestInfo } from "../sim/api/requests/request-info";
 import { reportFault } from "../worker/report-fault";
-import type { StreamCall, StreamSink } from "../sim/cluster/workstation";
+import type { StreamCall, StreamSink } from "../sim/cluster/machines/workstation";
 import { ApiListener } from "./api-listener";
 import { secret } from "./guard";
 import { writeKubeconfig } from "./kubeconfig";

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
 import type { StreamInput } from "../sim/api/requests/http";
 import type { HttpRequestSpec } from "../sim/cluster/commands";
-import type { StreamSink } from "../sim/cluster/workstation";
+import type { StreamSink } from "../sim/cluster/machines/workstation";
 import { ApiListener } from "./api-listener";
 
 const TOKEN = "secret-token";

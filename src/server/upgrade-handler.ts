@@ -6,12 +6,12 @@
 import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
 import { WebSocketServer, type RawData, type WebSocket } from "ws";
-import { BytesReader, bytesOfText } from "../shared/bytes-text";
+import { BytesReader, bytesOfText } from "../shared/encoding/bytes-text";
 import { CHANNEL, type StreamInput, type StreamOutput } from "../sim/api/requests/http";
 import { badRequest, methodNotSupported, forbidden } from "../sim/api/requests/status";
 import type { Status } from "../sim/api/types";
 import type { HttpRequestSpec } from "../sim/cluster/commands";
-import type { WorkstationResponse } from "../sim/cluster/workstation";
+import type { WorkstationResponse } from "../sim/cluster/machines/workstation";
 import type { Backend } from "./backend";
 import { Tunnel } from "./forward/tunnel";
 import type { Guard } from "./guard";

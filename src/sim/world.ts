@@ -4,8 +4,8 @@ import type { Host } from "./kernel/host";
 import type { Program } from "./kernel/process";
 import type { Registries } from "./node/runtime/image-catalog";
 import type { Sites } from "./sites/sites";
-import type { ShellProgram } from "./userland/shell-io";
-import { own } from "../shared/own";
+import type { ShellProgram } from "./userland/shell/shell-io";
+import { own } from "../shared/data/own";
 
 /** A program that people type. */
 export interface Tool {

@@ -2,8 +2,8 @@
  * Anonymizes a twin. Each word of a name is replaced everywhere by the same word of equal length, so pod names still
  * start with their owner's name and Services still select their pods.
  */
-import type { Twin } from "../shared/twin";
-import { isRecord } from "../shared/record";
+import type { Twin } from "../shared/contracts/twin";
+import { isRecord } from "../shared/data/record";
 import { resources } from "../sim/api/registry";
 import { imageOf } from "../sim/node/runtime/image-catalog";
 

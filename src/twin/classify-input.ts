@@ -1,5 +1,5 @@
 /** Decides whether the user's files are a cluster dump or manifests to apply. */
-import { isRecord } from "../shared/record";
+import { isRecord } from "../shared/data/record";
 import type { DumpObject } from "./reading/objects";
 
 export type InputKind = "cluster" | "manifests" | "in doubt";

@@ -1,7 +1,7 @@
 import { strToU8 } from "fflate";
 import { expect, it } from "vitest";
 import { Cluster } from "../sim/cluster/cluster";
-import { readSession } from "../sim/cluster/read-session";
+import { readSession } from "../sim/cluster/history/read-session";
 import { PageTerminal } from "../sim/testing/page-terminal";
 import { readTwin } from "./read-twin";
 

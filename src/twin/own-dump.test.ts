@@ -1,9 +1,9 @@
 import { strToU8 } from "fflate";
 import { expect, it } from "vitest";
-import { DUMP_REQUEST } from "../shared/twin";
+import { DUMP_REQUEST } from "../shared/contracts/twin";
 import { Cluster } from "../sim/cluster/cluster";
 import { DEFAULT_CLUSTER } from "../sim/cluster/default-cluster";
-import { readSession } from "../sim/cluster/read-session";
+import { readSession } from "../sim/cluster/history/read-session";
 import { MINUTE, SECOND } from "../sim/kernel/time";
 import { PageTerminal } from "../sim/testing/page-terminal";
 import { readTwin } from "./read-twin";

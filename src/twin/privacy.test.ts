@@ -1,12 +1,12 @@
 import { strToU8 } from "fflate";
 import { describe, expect, it } from "vitest";
-import type { Twin } from "../shared/twin";
+import type { Twin } from "../shared/contracts/twin";
 import { resources } from "../sim/api/registry";
 import { isTaken } from "../sim/api/renewal/kinds";
 import type { Shape } from "../sim/api/schema/shape";
 import { shapeOf } from "../sim/api/schema/shapes";
 import { Cluster } from "../sim/cluster/cluster";
-import { readSession } from "../sim/cluster/read-session";
+import { readSession } from "../sim/cluster/history/read-session";
 import { MINUTE, SECOND } from "../sim/kernel/time";
 import { PageTerminal } from "../sim/testing/page-terminal";
 import { twinOf } from "./read-twin";

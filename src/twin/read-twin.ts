@@ -1,6 +1,6 @@
 /** Builds a twin from the files of a dump. */
 import { UserError } from "../shared/user-error";
-import { GUESS_KEYS, type Guess, type Twin } from "../shared/twin";
+import { GUESS_KEYS, type Guess, type Twin } from "../shared/contracts/twin";
 import { formatTime } from "../sim/api/notation/time";
 import { readDump, type Dump, type DumpFile, type Progress } from "./reading/read-dump";
 import { formatReadProblem } from "./reading/problem";

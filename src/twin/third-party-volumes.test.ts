@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { isPodReady } from "../sim/api/objects/meta";
 import { DISKS_PER_MACHINE } from "../sim/api/kinds/storage-class";
 import { Cluster } from "../sim/cluster/cluster";
-import { readSession } from "../sim/cluster/read-session";
+import { readSession } from "../sim/cluster/history/read-session";
 import { MINUTE } from "../sim/kernel/time";
 import { readTwin } from "./read-twin";
 

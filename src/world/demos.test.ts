@@ -3,7 +3,7 @@
  * and Service names match the real manifests; the rest is abbreviated.
  */
 import { expect, it } from "vitest";
-import { inspect } from "../scene/inspect";
+import { inspect } from "../scene/inspection/inspect";
 import type { Container, Deployment, Pod, PodSpec } from "../sim/api/types";
 import { SECOND } from "../sim/kernel/time";
 import { ClusterHarness } from "../sim/testing/cluster-harness";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { lookUpInRegistry } from "../sim/node/runtime/image-catalog";
-import { parseImageReference } from "../shared/image-reference";
+import { parseImageReference } from "../shared/kubernetes/image-reference";
 
 /** Returns `known`, `stand-in`, or the reason that the image is absent. */
 function lookupResult(name: string): string {

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { ContainerMachine } from "../sim/testing/containers";
-import { parseImageReference } from "../shared/image-reference";
+import { parseImageReference } from "../shared/kubernetes/image-reference";
 import { watchSyscalls } from "../sim/node/runtime/cri/syscalls";
 import { findImage } from "../sim/node/runtime/image-catalog";
 import type { Entry } from "./kit/entry";

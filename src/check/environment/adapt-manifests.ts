@@ -1,5 +1,5 @@
 /** Removes fields that the simulated cluster does not support, and Helm hooks that an install does not run. */
-import { at, isRecord, textIn } from "../../shared/record";
+import { at, isRecord, textIn } from "../../shared/data/record";
 import type { Fields } from "../../twin/reading/objects";
 import { isReadable, listOf, objectsIn, type Manifest } from "../input/manifests";
 

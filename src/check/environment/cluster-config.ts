@@ -1,10 +1,10 @@
 /** Builds the twin and the configuration that a check starts from. */
 import { Cluster } from "../../late/whole";
-import { DUMP_REQUEST, type Twin, type StubBehavior } from "../../shared/twin";
+import { DUMP_REQUEST, type Twin, type StubBehavior } from "../../shared/contracts/twin";
 import type { ClusterConfig } from "../../sim/cluster/commands";
 import { twinConfig } from "../../sim/cluster/twin/twin-config";
 import { registerTwin } from "../../sim/cluster/twin/twins";
-import { textIn } from "../../shared/record";
+import { textIn } from "../../shared/data/record";
 import type { DumpObject } from "../../twin/reading/objects";
 import { readDump } from "../../twin/reading/read-dump";
 import { twinOf } from "../../twin/read-twin";

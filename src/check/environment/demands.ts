@@ -1,5 +1,5 @@
 /** The scheduling demands of the manifests' workloads, as they are after admission. */
-import { at } from "../../shared/record";
+import { at } from "../../shared/data/record";
 import { horizontalPodAutoscalers } from "../../sim/api/kinds/horizontal-pod-autoscaler";
 import { limitRanges } from "../../sim/api/kinds/limit-range";
 import { runtimeClasses } from "../../sim/api/kinds/runtime-class";

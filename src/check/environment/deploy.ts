@@ -6,7 +6,7 @@ import { SceneBuilder } from "../../scene/scene-builder";
 import { twinFaultsOf } from "../../scene/twin-check";
 import type { TwinFault } from "../../scene/twin-faults";
 import type { Scene } from "../../scene/types";
-import type { Twin } from "../../shared/twin";
+import type { Twin } from "../../shared/contracts/twin";
 import { err, ok, type Result } from "../../shared/result";
 import type { ClusterConfig } from "../../sim/cluster/commands";
 import { reportFault } from "../../worker/report-fault";

@@ -2,8 +2,8 @@
 import { sourceOf } from "../../scene/source";
 import { whyPod } from "../../scene/why/pod";
 import { containersAwaitingLiveness } from "../../scene/why/probes";
-import { workloadOf } from "../../scene/workload-views";
-import { resolvePath } from "../../shared/path";
+import { workloadOf } from "../../scene/views/workload-views";
+import { resolvePath } from "../../shared/text/path";
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { ContainerRun, RecentRuns, RecordedGap } from "../../sim/cluster/container-runs";

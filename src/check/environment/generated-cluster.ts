@@ -1,5 +1,5 @@
 /** Generates a cluster with the node labels, the number of workers and the machine size that the manifests need. */
-import type { Twin } from "../../shared/twin";
+import type { Twin } from "../../shared/contracts/twin";
 import { nodes } from "../../sim/api/kinds/node";
 import { persistentVolumes } from "../../sim/api/kinds/persistent-volume";
 import { pods } from "../../sim/api/kinds/pod";

@@ -1,5 +1,5 @@
 /** Generates CustomResourceDefinitions for the custom resources in the manifests. */
-import { isRecord, textIn } from "../../shared/record";
+import { isRecord, textIn } from "../../shared/data/record";
 import { APPROVAL } from "../../sim/api/custom/validate-definition";
 import { resources } from "../../sim/api/registry";
 import type { Fields } from "../../twin/reading/objects";

@@ -1,6 +1,6 @@
 /** Generates placeholders for objects that the manifests refer to and do not contain. */
-import { at, isRecord, textIn } from "../../shared/record";
-import type { Twin } from "../../shared/twin";
+import { at, isRecord, textIn } from "../../shared/data/record";
+import type { Twin } from "../../shared/contracts/twin";
 import { formatTime } from "../../sim/api/notation/time";
 import type { StoredObject } from "../../sim/api/types";
 import { ObjectCollector, type Fields } from "../../twin/reading/objects";

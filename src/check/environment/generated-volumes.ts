@@ -1,5 +1,5 @@
 /** Generates StorageClasses and PersistentVolumes for claims that would otherwise stay pending. */
-import { isRecord } from "../../shared/record";
+import { isRecord } from "../../shared/data/record";
 import { persistentVolumeClaims } from "../../sim/api/kinds/persistent-volume-claim";
 import { persistentVolumes } from "../../sim/api/kinds/persistent-volume";
 import { statefulSets } from "../../sim/api/kinds/stateful-set";

@@ -1,5 +1,5 @@
 /** Which programs and files a real image may have although its model does not. */
-import { parseImageReference } from "../../shared/image-reference";
+import { parseImageReference } from "../../shared/kubernetes/image-reference";
 
 /** BusyBox applets, C library tools and shell built-ins of the busybox and alpine images that may lack a model. */
 const UNMODELLED_APPLETS: ReadonlySet<string> = new Set(

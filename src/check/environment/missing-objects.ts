@@ -1,5 +1,5 @@
 /** Decides whether a missing object is declared, an assumption, or a failure. */
-import { groupBy } from "../../shared/group-by";
+import { groupBy } from "../../shared/data/group-by";
 import type { Fields } from "../../twin/reading/objects";
 import type { Assumption } from "../assumptions";
 import type { StartupFailure } from "../evaluation/readiness";

@@ -1,6 +1,6 @@
 /** Finds the object that a dangling reference may have been intended for. */
-import { editDistance } from "../../shared/edit-distance";
-import { at, isRecord, textIn } from "../../shared/record";
+import { editDistance } from "../../shared/text/edit-distance";
+import { at, isRecord, textIn } from "../../shared/data/record";
 import type { Fields } from "../../twin/reading/objects";
 import { customResourceOf } from "../evaluation/operators";
 import { idOf } from "../input/manifests";

@@ -1,5 +1,5 @@
 /** Stubs: containers that are assumed to work, because they depend on something that is not modelled. */
-import type { StubBehavior } from "../../shared/twin";
+import type { StubBehavior } from "../../shared/contracts/twin";
 import type { Container, PodSpec, Volume } from "../../sim/api/types";
 import { containerFingerprint } from "../../sim/cluster/twin/container-fingerprint";
 import type { RecordedGap } from "../../sim/cluster/container-runs";

@@ -8,7 +8,7 @@ import type {
 } from "../../futures/experiment";
 import { isReplacementBlocked } from "../../futures/living/verdict";
 import { byHarm } from "../../futures/rank";
-import { groupBy } from "../../shared/group-by";
+import { groupBy } from "../../shared/data/group-by";
 import { findingText, scenarioReasonText } from "../../ui/i18n/scenarios";
 import type { StartupFailure } from "./readiness";
 import type { Minimum } from "../input/min-replicas";

@@ -1,6 +1,6 @@
 /** Findings: one for each workload, kind of scenario and kind of problem. */
-import { compareText } from "../../shared/compare";
-import { groupBy } from "../../shared/group-by";
+import { compareText } from "../../shared/text/compare";
+import { groupBy } from "../../shared/data/group-by";
 
 /** Baselines store these keys. `apply` is the startup, before any fault is injected. */
 export const SCENARIO_KINDS = {

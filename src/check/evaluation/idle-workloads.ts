@@ -1,6 +1,6 @@
 /** Finds workloads and budgets without pods, which no scenario can evaluate. */
 import { because } from "../../scene/why/reasons";
-import { workloadOf } from "../../scene/workload-views";
+import { workloadOf } from "../../scene/views/workload-views";
 import { podDisruptionBudgets } from "../../sim/api/kinds/pod-disruption-budget";
 import type { StoredObject } from "../../sim/api/types";
 import type { Fields } from "../../twin/reading/objects";

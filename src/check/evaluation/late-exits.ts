@@ -1,5 +1,5 @@
 /** Containers that become ready and crash later. A scenario would wrongly attribute that to its own fault. */
-import { workloadOf } from "../../scene/workload-views";
+import { workloadOf } from "../../scene/views/workload-views";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { RecentRuns } from "../../sim/cluster/container-runs";
 import { hasPendingTimer } from "../../sim/cluster/pending-timers";

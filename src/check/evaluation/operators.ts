@@ -1,5 +1,5 @@
 /** Finds objects that depend on pods which an operator would create. Operators do not run in a check. */
-import { isRecord } from "../../shared/record";
+import { isRecord } from "../../shared/data/record";
 import { findKind } from "../../sim/api/registry";
 import { ingresses } from "../../sim/api/kinds/ingress";
 import { podDisruptionBudgets } from "../../sim/api/kinds/pod-disruption-budget";

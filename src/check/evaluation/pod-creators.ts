@@ -1,5 +1,5 @@
 /** Finds the workload that may create the pods behind a selector at run time, judging by its RBAC permissions. */
-import { at, recordsIn, textIn, textsIn } from "../../shared/record";
+import { at, recordsIn, textIn, textsIn } from "../../shared/data/record";
 import type { Labels, StoredObject } from "../../sim/api/types";
 import type { Fields } from "../../twin/reading/objects";
 import { templateOf } from "../../twin/repair/templates";

@@ -6,7 +6,7 @@ import { deadEnds } from "../../scene/why/ingress";
 import { whyService } from "../../scene/why/service";
 import { whyWorkload } from "../../scene/why/workload";
 import { fatalProbe, containersAwaitingLiveness } from "../../scene/why/probes";
-import { workloadOf } from "../../scene/workload-views";
+import { workloadOf } from "../../scene/views/workload-views";
 import { whyPod } from "../../scene/why/pod";
 import { findCondition, isPodReady } from "../../sim/api/objects/meta";
 import { isReachable, whyUnreachable, type StubsOf } from "./service-reachability";

@@ -5,7 +5,7 @@ import { runRolloutScenarios } from "../../futures/living/rollouts";
 import "../../late/whole";
 import type { ScenarioResult, Scenario } from "../../futures/experiment";
 import { runScenario, type BranchPoint } from "../../futures/living/run-scenario";
-import { isRecord } from "../../shared/record";
+import { isRecord } from "../../shared/data/record";
 import { registerTwin, twinByHash } from "../../sim/cluster/twin/twins";
 import { reportFault } from "../../worker/report-fault";
 

@@ -1,5 +1,5 @@
 /** Finds Services that select a label which a program sets on its own pod, such as a leader's. Stubs set none. */
-import { shellWord } from "../../shared/shell-word";
+import { shellWord } from "../../shared/text/shell-word";
 import { compileLabelMap } from "../../sim/api/requests/selector";
 import type { Service } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";

@@ -1,7 +1,7 @@
 /** Checks that the requests to a Service reach a listening pod. */
 import { actualPods } from "../../scene/actual";
-import { hostUid } from "../../scene/pod-timers";
-import { workloadOf } from "../../scene/workload-views";
+import { hostUid } from "../../scene/views/pod-timers";
+import { workloadOf } from "../../scene/views/workload-views";
 import { serviceOfSlice } from "../../sim/api/kinds/endpoint-slice";
 import { selectsPod } from "../../sim/api/objects/policy-selection";
 import { compileLabelMap } from "../../sim/api/requests/selector";

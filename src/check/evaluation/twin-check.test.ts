@@ -9,7 +9,7 @@ import { applicableQuestion, powerLossScenario } from "../../futures/questions";
 import { Cluster } from "../../late/whole";
 import { SceneBuilder } from "../../scene/scene-builder";
 import { twinFaultsOf } from "../../scene/twin-check";
-import type { Twin } from "../../shared/twin";
+import type { Twin } from "../../shared/contracts/twin";
 import { SECOND } from "../../sim/kernel/time";
 import { readTwin } from "../../twin/read-twin";
 import { parseTryOptions } from "../input/options";

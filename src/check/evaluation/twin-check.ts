@@ -3,7 +3,7 @@ import { setImmediate } from "node:timers/promises";
 import { Cluster } from "../../late/whole";
 import { twinFaultsOf } from "../../scene/twin-check";
 import type { TwinFault } from "../../scene/twin-faults";
-import type { Twin } from "../../shared/twin";
+import type { Twin } from "../../shared/contracts/twin";
 import { twinMessages } from "../../ui/i18n/twin";
 import { faultText } from "../../ui/i18n/twin-faults";
 import { reportFault } from "../../worker/report-fault";

@@ -1,8 +1,8 @@
 /** Findings that a repository has accepted: only what is new or worse fails. */
 import { existsSync } from "node:fs";
 import { UserError } from "../../shared/user-error";
-import { compareText } from "../../shared/compare";
-import { isRecord } from "../../shared/record";
+import { compareText } from "../../shared/text/compare";
+import { isRecord } from "../../shared/data/record";
 import { printableJson } from "../../server/printable";
 import {
   FINDING_KINDS,

@@ -1,7 +1,7 @@
 /** Helm names a template by its chart, whose folder may have another name and lie anywhere. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { textIn } from "../../shared/record";
+import { textIn } from "../../shared/data/record";
 import { readYaml } from "../../sim/api/text/yaml";
 
 /** Bounds the search when the working directory is large, such as a home directory. */

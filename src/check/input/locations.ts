@@ -1,6 +1,6 @@
 /** Maps findings to files and lines. */
 import { readFileSync, statSync } from "node:fs";
-import { at, isRecord } from "../../shared/record";
+import { at, isRecord } from "../../shared/data/record";
 import { sourceObjects, type SourceObject } from "../../sim/api/text/source-lines";
 import type { Fields } from "../../twin/reading/objects";
 import type { WorkloadFinding } from "../evaluation/findings";

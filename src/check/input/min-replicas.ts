@@ -1,6 +1,6 @@
 /** The minimum number of working replicas for each workload. */
 import { UserError } from "../../shared/user-error";
-import { at, isRecord } from "../../shared/record";
+import { at, isRecord } from "../../shared/data/record";
 import type { Fields } from "../../twin/reading/objects";
 import { numberIn } from "../../server/options";
 import { idOf } from "./manifests";

@@ -1,7 +1,7 @@
 /** `.kubarium.yaml`: the flags of a repository. */
 import { existsSync } from "node:fs";
 import { UserError } from "../../shared/user-error";
-import { isRecord } from "../../shared/record";
+import { isRecord } from "../../shared/data/record";
 import { readVersioned } from "./versioned-file";
 
 export const SETTINGS_FILE = ".kubarium.yaml";

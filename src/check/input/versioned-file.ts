@@ -1,7 +1,7 @@
 /** Reads settings and baselines: YAML or JSON with a `version` key. */
 import { readFileSync, statSync } from "node:fs";
 import { UserError } from "../../shared/user-error";
-import { isRecord } from "../../shared/record";
+import { isRecord } from "../../shared/data/record";
 import { readYaml } from "../../sim/api/text/yaml";
 import type { Fields } from "../../twin/reading/objects";
 import { textOf } from "../../twin/reading/text";

@@ -1,6 +1,6 @@
 /** The report as JUnit XML: one test case for the startup, and one for each scenario. */
 import { printable } from "../../server/printable";
-import { escapeMarkup } from "../../shared/markup";
+import { escapeMarkup } from "../../shared/text/markup";
 import type { Report } from "./report";
 import { titleOf } from "./sections";
 import { neverWorking } from "./verdict";

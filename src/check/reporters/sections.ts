@@ -1,5 +1,5 @@
 /** Parts of the report that several output formats share. */
-import { groupBy } from "../../shared/group-by";
+import { groupBy } from "../../shared/data/group-by";
 import { plural } from "../../ui/i18n/en/plural";
 import { twinMessages } from "../../ui/i18n/twin";
 import { fails, type WorkloadFinding } from "../evaluation/findings";

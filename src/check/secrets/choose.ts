@@ -1,5 +1,5 @@
 /** Runs with placeholders for secrets, unless the manifests behave differently with them. */
-import { compareText } from "../../shared/compare";
+import { compareText } from "../../shared/text/compare";
 import type { Manifest } from "../input/manifests";
 import type { Deployed } from "../environment/deploy";
 import { err, ok, type Result } from "../../shared/result";

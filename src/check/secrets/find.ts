@@ -1,7 +1,7 @@
 /** Finds the secret values in manifests. */
-import { isRecord, textIn } from "../../shared/record";
+import { isRecord, textIn } from "../../shared/data/record";
 import { decodeBase64 } from "../../sim/api/notation/base64";
-import { readJson } from "../../shared/read-json";
+import { readJson } from "../../shared/data/read-json";
 
 const SECRET_NAME = new RegExp(
   "passw|passphrase|secret|token|credential|authorization|cookie|connection_?string|webhook" +

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { at } from "../../shared/record";
+import { at } from "../../shared/data/record";
 import { encodeBase64 } from "../../sim/api/notation/base64";
 import { isSignedBy, readCertificate } from "../../sim/api/pki/read-certificate";
 import { readKey } from "../../sim/api/pki/read-key";

@@ -1,6 +1,6 @@
 /** Manifests without their secrets. */
-import { readJson } from "../../shared/read-json";
-import { isRecord, textIn } from "../../shared/record";
+import { readJson } from "../../shared/data/read-json";
+import { isRecord, textIn } from "../../shared/data/record";
 import { LAST_APPLIED } from "../../sim/api/fields/last-applied";
 import { decodeBase64, encodeBase64 } from "../../sim/api/notation/base64";
 import { objectsIn, type Manifest } from "../input/manifests";

@@ -1,5 +1,5 @@
 /** One placeholder for each secret value. Placeholders are sequential, so they reveal nothing about the value. */
-import { percentDecode } from "../../shared/percent-decode";
+import { percentDecode } from "../../shared/text/percent-decode";
 
 const NUMBER_OR_BOOLEAN = /^(?:-?\d{1,15}(?:\.\d{1,15})?|true|false|yes|no|on|off|)$/i;
 /** `db`, `db.shop.svc:5432`. */

@@ -1,10 +1,10 @@
 import { actualPods } from "../../scene/actual";
-import { hostUid } from "../../scene/pod-timers";
-import { actualOf } from "../../scene/pod-view";
-import { hasQuorum, isEtcdFull, clusterHealthOf } from "../../scene/cluster-health";
-import { isMachinePart } from "../../scene/machine-part";
+import { hostUid } from "../../scene/views/pod-timers";
+import { actualOf } from "../../scene/views/pod-view";
+import { hasQuorum, isEtcdFull, clusterHealthOf } from "../../scene/narration/cluster-health";
+import { isMachinePart } from "../../scene/views/machine-part";
 import { failsReadinessProbe } from "../../scene/why/probes";
-import { workloadOf } from "../../scene/workload-views";
+import { workloadOf } from "../../scene/views/workload-views";
 import { isPodReady, isPodTerminal } from "../../sim/api/objects/meta";
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";

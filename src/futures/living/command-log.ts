@@ -1,5 +1,5 @@
 /** Applies a scenario's commands and records their results. */
-import { at, textIn } from "../../shared/record";
+import { at, textIn } from "../../shared/data/record";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Command } from "../../sim/cluster/commands";
 import type { Micros } from "../../sim/kernel/time";

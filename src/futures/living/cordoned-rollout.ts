@@ -2,7 +2,7 @@
  * A rolling update with a ReadWriteOnce disk finishes only if the new pod lands on the old pod's node. Cordoning
  * that node makes the result independent of the scheduler's choice.
  */
-import { restartCommandLine } from "../../shared/kubectl-rollout";
+import { restartCommandLine } from "../../shared/kubernetes/kubectl-rollout";
 import { podCondition } from "../../sim/api/objects/meta";
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";

@@ -1,10 +1,10 @@
 /** Finds the workloads whose pods block a drain. */
-import { isMachinePart } from "../../scene/machine-part";
+import { isMachinePart } from "../../scene/views/machine-part";
 import { sourceOf } from "../../scene/source";
-import { isProcessRunning } from "../../scene/cluster-health";
+import { isProcessRunning } from "../../scene/narration/cluster-health";
 import { graceEndsAt } from "../../scene/true-time";
 import { mostAffectedPod } from "../../scene/why/workload";
-import { workloadOf } from "../../scene/workload-views";
+import { workloadOf } from "../../scene/views/workload-views";
 import { controllerOf, isPodTerminal } from "../../sim/api/objects/meta";
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";

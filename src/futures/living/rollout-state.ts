@@ -1,5 +1,5 @@
 /** Reads the state of a workload's rollout from its API objects. */
-import { workloadOf } from "../../scene/workload-views";
+import { workloadOf } from "../../scene/views/workload-views";
 import { isPodTerminal } from "../../sim/api/objects/meta";
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { Cluster } from "../../late/whole";
-import { compareText } from "../../shared/compare";
+import { compareText } from "../../shared/text/compare";
 import { SceneBuilder } from "../../scene/scene-builder";
 import { DEFAULT_CONFIG } from "../../sim/cluster/config";
 import { SECOND } from "../../sim/kernel/time";

@@ -1,5 +1,5 @@
 /** Translates a workload setting into the command that applies it. */
-import { autoscalerOf, budgetOf } from "../../scene/workload-settings";
+import { autoscalerOf, budgetOf } from "../../scene/views/workload-settings";
 import type { Container, Deployment, Probe, StatefulSet, Toleration } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Command, HttpRequestSpec } from "../../sim/cluster/commands";

@@ -1,9 +1,9 @@
 /** Decides whether a scenario can stop early. In doubt it runs to its end. */
-import { isMachinePart } from "../../scene/machine-part";
-import { nodeGraceTimer } from "../../scene/outlook";
-import { clusterHealthOf } from "../../scene/cluster-health";
+import { isMachinePart } from "../../scene/views/machine-part";
+import { nodeGraceTimer } from "../../scene/narration/outlook";
+import { clusterHealthOf } from "../../scene/narration/cluster-health";
 import { changedAt } from "../../scene/true-time";
-import { isInSystemNamespace } from "../../shared/system-namespace";
+import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
 import { controllerOf, isPodReady, isPodTerminal, podCondition } from "../../sim/api/objects/meta";
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";

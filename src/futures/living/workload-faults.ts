@@ -1,9 +1,9 @@
 /** Translates a workload fault into commands, based on where its pods run. */
 import { actualPods } from "../../scene/actual";
-import { hostUid } from "../../scene/pod-timers";
-import { actualOf } from "../../scene/pod-view";
-import { workloadOf } from "../../scene/workload-views";
-import { compareText } from "../../shared/compare";
+import { hostUid } from "../../scene/views/pod-timers";
+import { actualOf } from "../../scene/views/pod-view";
+import { workloadOf } from "../../scene/views/workload-views";
+import { compareText } from "../../shared/text/compare";
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Command } from "../../sim/cluster/commands";

@@ -12,9 +12,12 @@ import { evaluateValidatingPolicies } from "../../sim/apiserver/extras/policies"
 import { extrasOf } from "../../sim/apiserver/extras/read";
 import { chargeQuotas } from "../../sim/apiserver/registry/quota";
 import { chargeQuotas as charge } from "../../sim/apiserver/registry/quota/charge";
-import { postFrom } from "../../sim/cluster/backends";
-import { readApiServerKeys, readControllerManagerKey } from "../../sim/cluster/service-account-key-files";
-import { keyFileReader } from "../../sim/cluster/service-account-keys";
+import { postFrom } from "../../sim/cluster/components/backends";
+import {
+  readApiServerKeys,
+  readControllerManagerKey,
+} from "../../sim/cluster/components/service-account-key-files";
+import { keyFileReader } from "../../sim/cluster/components/service-account-keys";
 import { apiReferenceOf } from "../../sim/node/kubelet/pods/api-references";
 import { apiReference } from "../../sim/node/kubelet/pods/static-pods";
 import { confinement } from "../../sim/node/runtime/files/confinement";

@@ -1,8 +1,8 @@
 /** Simulation and scene code that is only needed for less common kinds. */
-import { FirewallNarrator, policiesBlockingUsers } from "../../scene/firewall-narrator";
-import { lazyPolicyNarration } from "../../scene/lazy-policy-narration";
-import { ingressViews } from "../../scene/ingress-views";
-import { lazyIngress } from "../../scene/lazy-ingress";
+import { FirewallNarrator, policiesBlockingUsers } from "../../scene/views/firewall-narrator";
+import { lazyPolicyNarration } from "../../scene/narration/lazy-policy-narration";
+import { ingressViews } from "../../scene/views/ingress-views";
+import { lazyIngress } from "../../scene/views/lazy-ingress";
 import { whyIngressOrGateway } from "../../scene/why/ingress";
 import { guardsOf, explainPolicy, whyShutOut, whyStopped } from "../../scene/why/policy";
 import { lazyRules } from "../../sim/api/lazy-rules";
@@ -34,8 +34,8 @@ import { rareRecords } from "../../sim/node/dns/records";
 import { ownersOf, servicesAt } from "../../sim/node/dns/rare-records";
 import { enforce } from "../../sim/node/policy/enforce";
 import { enforcement } from "../../sim/node/policy/policy-agent";
-import { siteByName } from "../../sim/cluster/named-sites";
-import { namedSites } from "../../sim/cluster/published-site";
+import { siteByName } from "../../sim/cluster/traffic/named-sites";
+import { namedSites } from "../../sim/cluster/traffic/published-site";
 import { lastingVolumes } from "../../sim/node/kubelet/volumes/lasting-volumes";
 import { Lasting } from "../../sim/node/kubelet/volumes/lasting/lasting";
 import { devices } from "../../sim/node/kubelet/devices/lazy";

@@ -1,6 +1,6 @@
 /** API server, kubelet and page features that only users and their tools request. */
-import { inspect } from "../../scene/inspect";
-import { inspector } from "../../scene/inspector";
+import { inspect } from "../../scene/inspection/inspect";
+import { inspector } from "../../scene/inspection/inspector";
 import { applyJsonPatch } from "../../sim/api/patch/json-patch";
 import { onlyResize } from "../../sim/api/validation/pod-resize";
 import { callWebhooks } from "../../sim/apiserver/admission/webhook-calls";

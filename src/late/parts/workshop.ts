@@ -23,7 +23,7 @@ import { httping } from "../../sim/userland/tools/httping";
 import { loadTools } from "../../sim/userland/tools/hey";
 import { socat } from "../../sim/userland/tools/socat";
 import { workshopPrograms } from "../../sim/userland/programs";
-import type { ShellProgram } from "../../sim/userland/shell-io";
+import type { ShellProgram } from "../../sim/userland/shell/shell-io";
 import { browsers } from "../../sim/terminal/programs/xdg-open";
 
 workshopPrograms.provide(

@@ -2,7 +2,7 @@
  * What can be asked of a cluster: `web.ready is 3`, `always users.ok at least 98 %`, `kubectl get pdb prints web`.
  * docs/writing-lessons.md has the whole grammar, for those who write lessons.
  */
-import { own } from "../../shared/own";
+import { own } from "../../shared/data/own";
 import { nearest } from "./nearest";
 import { normalizeTypography } from "./normalize";
 import type { ProblemCollector } from "./problem";

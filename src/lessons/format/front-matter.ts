@@ -2,8 +2,8 @@
 import { Lexer, parseDocument, Parser } from "yaml";
 import { readConfig } from "../../sim/cluster/config";
 import { DEFAULT_CLUSTER } from "../../sim/cluster/default-cluster";
-import { isTooDeep, shallowYamlTokens, TOO_DEEP } from "../../shared/max-depth";
-import { describeInput } from "../../shared/describe-input";
+import { isTooDeep, shallowYamlTokens, TOO_DEEP } from "../../shared/data/max-depth";
+import { describeInput } from "../../shared/text/describe-input";
 import type { ClusterConfig } from "../../worker/protocol/protocol";
 import type { Course, Lesson } from "./lesson";
 import { LESSON_FORMAT } from "./lesson";

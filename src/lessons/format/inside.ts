@@ -1,5 +1,5 @@
 /** Parses the component that a step opens, as in `show: inside kubelet on worker-2`. */
-import { placeOfPath, type InsidePlace } from "../../shared/components";
+import { placeOfPath, type InsidePlace } from "../../shared/contracts/components";
 
 const MANAGER = "kube-controller-manager";
 

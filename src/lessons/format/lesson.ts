@@ -1,6 +1,6 @@
 /** Types of a parsed lesson. */
-import type { InsidePlace } from "../../shared/components";
-import type { ViewState } from "../../shared/views";
+import type { InsidePlace } from "../../shared/contracts/components";
+import type { ViewState } from "../../shared/contracts/views";
 import type { ClusterConfig } from "../../worker/protocol/protocol";
 import type { Knob } from "../../futures/experiment";
 import type { Condition } from "./condition";

@@ -1,6 +1,12 @@
 /** Parses moves, one per line: shell commands (`$ kubectl …`) and stage actions (`power off worker-2`). */
 import { PLACEHOLDER_COMMAND_ID } from "../../futures/experiment";
-import { LOSSY_LINK, SLOW_DISK, SLOW_LINK, VERY_SLOW_DISK, type FaultName } from "../../shared/faults";
+import {
+  LOSSY_LINK,
+  SLOW_DISK,
+  SLOW_LINK,
+  VERY_SLOW_DISK,
+  type FaultName,
+} from "../../shared/contracts/faults";
 import type { Command } from "../../worker/protocol/protocol";
 import { readCondition, readValue, type Condition, type Value } from "./condition";
 import { nearest } from "./nearest";

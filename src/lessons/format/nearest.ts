@@ -1,5 +1,5 @@
 /** Suggests the closest known word for a misspelled one. */
-import { editDistance } from "../../shared/edit-distance";
+import { editDistance } from "../../shared/text/edit-distance";
 
 /** Detects two transposed neighbouring characters, which count as one edit. */
 function isSwapped(a: string, b: string): boolean {

@@ -1,5 +1,5 @@
 /** The properties that lesson conditions can use. They are evaluated in src/lessons/judge. */
-import { own } from "../../shared/own";
+import { own } from "../../shared/data/own";
 import { nearest } from "./nearest";
 
 export type PropertyType = "number" | "yes or no" | "text";

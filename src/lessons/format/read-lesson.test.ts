@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { COMPONENTS } from "../../shared/components";
+import { COMPONENTS } from "../../shared/contracts/components";
 import { INSIDE_NAMES } from "./inside";
 import type { Lesson } from "./lesson";
 import { commandOf } from "./move";

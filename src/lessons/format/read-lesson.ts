@@ -1,6 +1,6 @@
 /** Parses a lesson file: front matter, steps under `##` headings, and fenced blocks that control the player. */
 import { KNOBS } from "../../futures/experiment";
-import { viewOfPath, VIEWS } from "../../shared/views";
+import { viewOfPath, VIEWS } from "../../shared/contracts/views";
 import { readCondition } from "./condition";
 import { readFrontMatter, type FrontMatter } from "./front-matter";
 import { INSIDE_NAMES, readInside } from "./inside";

@@ -2,7 +2,7 @@
  * Detects common learner mistakes: near misses of a step's task. They are derived from the step's moves and
  * conditions and from the scene, so lessons need not declare them.
  */
-import { suggestPod, type PodSuggestion } from "../../shared/pod-suggestion";
+import { suggestPod, type PodSuggestion } from "../../shared/kubernetes/pod-suggestion";
 import type { MarkView, Scene } from "../../worker/protocol/protocol";
 import type { Value } from "../format/condition";
 import type { Step } from "../format/lesson";

@@ -1,5 +1,5 @@
 /** Reads the properties used by lesson conditions from a scene. */
-import { own } from "../../shared/own";
+import { own } from "../../shared/data/own";
 import type {
   HistoryEntry,
   HostView,

@@ -3,7 +3,7 @@
  * build of the simulation are ignored.
  */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { ENGINE } from "../../sim/cluster/engine";
+import { ENGINE } from "../../sim/cluster/history/engine";
 import type { RecordedRun } from "../../sim/testing/recorded-run";
 
 const FOLDER = "node_modules/.cache/runs";

@@ -1,4 +1,4 @@
-import { afterFirst, firstPart } from "../../shared/path";
+import { afterFirst, firstPart } from "../../shared/text/path";
 import { serviceOfSlice } from "../../sim/api/kinds/endpoint-slice";
 import { isRolledOut } from "../../sim/api/objects/rolled-out";
 import { conditionHolds, findCondition, isPodReady } from "../../sim/api/objects/meta";
@@ -17,7 +17,7 @@ import type { ObjectFact } from "../../sim/apiserver/storage/stored-value";
 import type { Fact } from "../../sim/kernel/trace";
 import { makeSentence, type Sentence } from "./sentence";
 import { attachmentChange, claimChange } from "./volume-caption";
-import { isMachinePart } from "../machine-part";
+import { isMachinePart } from "../views/machine-part";
 
 /** Captions a change to a stored object. */
 export function objectCaption(fact: Fact<"object">): Sentence | undefined {

@@ -1,5 +1,5 @@
 import type { CaptionView } from "../types";
-import type { CaptionKey, CaptionMessages } from "../caption-messages";
+import type { CaptionKey, CaptionMessages } from "../narration/caption-messages";
 
 /** The content of a caption. Its ID, time and cause come from the fact. */
 export type Sentence = Omit<CaptionView, "id" | "at" | "cause">;

@@ -1,5 +1,5 @@
 /** Builds the Gap chart from the log. */
-import { compareText } from "../../shared/compare";
+import { compareText } from "../../shared/text/compare";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { SECOND } from "../../sim/kernel/time";
 import { hasSameNumbers } from "./counter";

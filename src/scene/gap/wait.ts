@@ -1,7 +1,7 @@
 import { findCondition, isPodReady } from "../../sim/api/objects/meta";
 import type { Node, Pod } from "../../sim/api/types";
 import { SECOND } from "../../sim/kernel/time";
-import { evictionTimer } from "../pod-timers";
+import { evictionTimer } from "../views/pod-timers";
 import type { Wait } from "./types";
 
 /** The reason why a pod is not a ready replica, according to its stored state. */

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
-import { SAMPLE_REQUESTS } from "../../shared/sample-requests";
+import { SAMPLE_REQUESTS } from "../../shared/kubernetes/sample-requests";
 import { RequestRound } from "../../sim/apiserver/request-round";
 import { Rng } from "../../sim/kernel/rng";
 import { SECOND } from "../../sim/kernel/time";
 import { performRandomAction } from "../../sim/testing/swarm/actions";
 import { ClusterHarness } from "../../sim/testing/cluster-harness";
-import { rejectionCaption } from "../rejection-caption";
+import { rejectionCaption } from "../narration/rejection-caption";
 import { lookInside } from "./inside";
 import { requestView } from "./request-view";
 

@@ -1,6 +1,6 @@
 /** View types for the controller manager and the cloud controller manager. */
-import type { AddressDiff } from "../../shared/address-diff";
-import type { Phrase } from "../phrases";
+import type { AddressDiff } from "../../shared/contracts/address-diff";
+import type { Phrase } from "../narration/phrases";
 
 /** An object field under its API name. `was` is its value before the watch event. */
 export interface FieldView {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { InsidePlace } from "../../shared/components";
+import type { InsidePlace } from "../../shared/contracts/components";
 import { SECOND } from "../../sim/kernel/time";
 import { ClusterHarness } from "../../sim/testing/cluster-harness";
 import { lookInside } from "./inside";

@@ -1,8 +1,8 @@
 /** The inside view of etcd: the latest log entries on all members, and one member's keys. */
-import { at } from "../../shared/record";
+import { at } from "../../shared/data/record";
 import { LOOPBACK } from "../../sim/apiserver/auth/user";
 import { StoredValue } from "../../sim/apiserver/storage/stored-value";
-import { memberOf } from "../../sim/cluster/member-of";
+import { memberOf } from "../../sim/cluster/components/member-of";
 import { EntryRound } from "../../sim/etcd/entry-round";
 import { REQUEST_TIMEOUT } from "../../sim/etcd/options";
 import type { Op } from "../../sim/etcd/records";

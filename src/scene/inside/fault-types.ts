@@ -1,4 +1,4 @@
-import type { FaultName } from "../../shared/faults";
+import type { FaultName } from "../../shared/contracts/faults";
 
 /** Faults that affect a running component. Frozen ones have a backlog instead; powered-off ones show nothing. */
 export type ComponentFault =

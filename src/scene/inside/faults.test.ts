@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import type { Component } from "../../shared/components";
-import type { FaultName } from "../../shared/faults";
+import type { Component } from "../../shared/contracts/components";
+import type { FaultName } from "../../shared/contracts/faults";
 import { SECOND } from "../../sim/kernel/time";
 import { ClusterHarness } from "../../sim/testing/cluster-harness";
 import { lookInside } from "./inside";

@@ -1,11 +1,11 @@
 /** Determines which faults affect a component. */
-import type { FaultName } from "../../shared/faults";
-import { baseName, firstPart } from "../../shared/path";
+import type { FaultName } from "../../shared/contracts/faults";
+import { baseName, firstPart } from "../../shared/text/path";
 import type { Cluster } from "../../sim/cluster/cluster";
-import { memberOf } from "../../sim/cluster/member-of";
+import { memberOf } from "../../sim/cluster/components/member-of";
 import type { Host } from "../../sim/kernel/host";
 import type { Message } from "../../sim/kernel/message";
-import { messageView } from "../message-view";
+import { messageView } from "../views/message-view";
 import type { Backlog, ComponentFault } from "./fault-types";
 
 /** The process on the same machine that each component depends on. */

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { COMPONENTS, isComponent } from "../../shared/components";
-import { textIn } from "../../shared/record";
+import { COMPONENTS, isComponent } from "../../shared/contracts/components";
+import { textIn } from "../../shared/data/record";
 import { Rng } from "../../sim/kernel/rng";
 import { SECOND } from "../../sim/kernel/time";
 import { performRandomAction } from "../../sim/testing/swarm/actions";

@@ -1,11 +1,11 @@
 /** Builds the inside view of a component: finds the requested round and passes it to the component's reader. */
-import { COMPONENTS, isComponent, type Component } from "../../shared/components";
-import { firstPart } from "../../shared/path";
+import { COMPONENTS, isComponent, type Component } from "../../shared/contracts/components";
+import { firstPart } from "../../shared/text/path";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Host } from "../../sim/kernel/host";
 import type { Round } from "../../sim/kernel/round";
 import { ROUND_LOG_LIMITS, type RoundRing, type RoundLog } from "../../sim/kernel/round-log";
-import { leaderOf } from "../path";
+import { leaderOf } from "../narration/path";
 import { backlogOf, faultsAffecting } from "./faults";
 import { headOf } from "./reader";
 import { isSignificantRound, readerOf, READERS } from "./readers";

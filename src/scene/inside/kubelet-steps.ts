@@ -1,5 +1,5 @@
 /** Derives the progress of a kubelet's round from its notes. */
-import { baseName } from "../../shared/path";
+import { baseName } from "../../shared/text/path";
 import { conditionHolds } from "../../sim/api/objects/meta";
 import type { Container, Pod, PodStatus } from "../../sim/api/types";
 import type { PodNote, PodRound } from "../../sim/node/kubelet/pod-round";

@@ -1,5 +1,5 @@
 /** The inside view of a kubelet: one pod sync, with the desired and running pods of its machine. */
-import { compareText } from "../../shared/compare";
+import { compareText } from "../../shared/text/compare";
 import type { Pod } from "../../sim/api/types";
 import type { Host } from "../../sim/kernel/host";
 import type { Round } from "../../sim/kernel/round";
@@ -11,7 +11,7 @@ import { containerdView } from "../../sim/node/runtime/containerd";
 import type { PodStatus as CriPod } from "../../sim/node/runtime/cri/types";
 import { containersOn, shimsOf } from "../../sim/node/runtime/shims";
 import { shortPodName } from "../pod-name";
-import { kubeletOf } from "../pod-timers";
+import { kubeletOf } from "../views/pod-timers";
 import { containersOf, lastOf, reasonOf, reportOf, stepsOf } from "./kubelet-steps";
 import type { KubeletPicture, PodLine, PodSyncView, SandboxView } from "./kubelet-types";
 import type { Reader, ReaderContext } from "./reader";

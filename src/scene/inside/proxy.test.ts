@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { parseHistory } from "../../sim/cluster/history";
+import { parseHistory } from "../../sim/cluster/history/history";
 import { Rng } from "../../sim/kernel/rng";
 import { SECOND } from "../../sim/kernel/time";
 import { RuleTable } from "../../sim/node/kube-proxy/rule-table";

@@ -1,6 +1,6 @@
 /** The inside view of kube-proxy: one Service's rules, and the actual state of their endpoints. */
-import { compareText } from "../../shared/compare";
-import { at } from "../../shared/record";
+import { compareText } from "../../shared/text/compare";
+import { at } from "../../shared/data/record";
 import { conditionHolds } from "../../sim/api/objects/meta";
 import type { Host } from "../../sim/kernel/host";
 import type { Round } from "../../sim/kernel/round";

@@ -1,4 +1,4 @@
-import { COMPONENTS, isComponent, type PictureKind } from "../../shared/components";
+import { COMPONENTS, isComponent, type PictureKind } from "../../shared/contracts/components";
 import type { Round } from "../../sim/kernel/round";
 import { apiserverReader } from "./apiserver";
 import { controllerReader } from "./controller";

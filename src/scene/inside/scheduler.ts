@@ -1,6 +1,6 @@
 /** The inside view of a scheduler: one scheduling attempt, and the queued pods. */
-import { baseName } from "../../shared/path";
-import { textIn } from "../../shared/record";
+import { baseName } from "../../shared/text/path";
+import { textIn } from "../../shared/data/record";
 import { toleratesAny } from "../../sim/api/objects/taints";
 import type { Decision } from "../../sim/scheduler/decision";
 import type { QueuedKeys } from "../../sim/scheduler/queue/scheduling-queue";

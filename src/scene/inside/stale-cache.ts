@@ -1,5 +1,5 @@
 /** Compares a process's informer caches with the writes to etcd. */
-import { firstPart } from "../../shared/path";
+import { firstPart } from "../../shared/text/path";
 import { compileFieldSelector } from "../../sim/api/requests/field-selector";
 import { parseLabelSelector } from "../../sim/api/requests/selector";
 import type { ApiObject } from "../../sim/api/types";

@@ -1,6 +1,6 @@
 /** Builds the view of a controller's round from its recorded objects and requests. */
-import { baseName } from "../../shared/path";
-import { at, isRecord, recordsIn, textIn } from "../../shared/record";
+import { baseName } from "../../shared/text/path";
+import { at, isRecord, recordsIn, textIn } from "../../shared/data/record";
 import type { ApiObject } from "../../sim/api/types";
 import type { CacheRead, SyncRound } from "../../sim/client/sync-round";
 import type { Call } from "../../sim/kernel/round";

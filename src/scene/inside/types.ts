@@ -1,5 +1,5 @@
 /** The inside view of a component as sent to the page: plain data, without display text. */
-import type { Component, InsidePlace } from "../../shared/components";
+import type { Component, InsidePlace } from "../../shared/contracts/components";
 import type { ApiserverPicture } from "./apiserver-types";
 import type { ControllerPicture } from "./controller-types";
 import type { EtcdPicture } from "./etcd-types";

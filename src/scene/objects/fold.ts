@@ -1,5 +1,5 @@
 /** Folds objects into cards: large pod groups become squares, old revisions a pile, and duplicate edges are merged. */
-import { groupBy } from "../../shared/group-by";
+import { groupBy } from "../../shared/data/group-by";
 import type { Card, ObjectEdge, ObjectNode } from "./types";
 import type { Workloads } from "./workloads";
 

@@ -1,8 +1,8 @@
 /** Builds the unfolded graph of owner references, selectors and name references in one namespace. */
-import { compareText } from "../../shared/compare";
-import { editDistance } from "../../shared/edit-distance";
-import { groupBy } from "../../shared/group-by";
-import { at, isRecord, textIn } from "../../shared/record";
+import { compareText } from "../../shared/text/compare";
+import { editDistance } from "../../shared/text/edit-distance";
+import { groupBy } from "../../shared/data/group-by";
+import { at, isRecord, textIn } from "../../shared/data/record";
 import { controllerOf } from "../../sim/api/objects/meta";
 import type { ApiObject } from "../../sim/api/types";
 import { endpointState, objectNode, roleOf, selectorOf, shortNameOf } from "./object-node";

@@ -1,8 +1,8 @@
 /** Builds the graph node for one API object. */
-import { own } from "../../shared/own";
-import { afterFirst, baseName } from "../../shared/path";
-import { at, textIn, textsIn } from "../../shared/record";
-import { isInSystemNamespace } from "../../shared/system-namespace";
+import { own } from "../../shared/data/own";
+import { afterFirst, baseName } from "../../shared/text/path";
+import { at, textIn, textsIn } from "../../shared/data/record";
+import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
 import { controllerOf } from "../../sim/api/objects/meta";
 import { podSummary } from "../../sim/api/printing/pod";
 import { compileLabelMap, compileLabelSelector, type Selector } from "../../sim/api/requests/selector";

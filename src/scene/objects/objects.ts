@@ -1,7 +1,7 @@
 /** Builds the Objects view for a point in time. */
-import { compareText } from "../../shared/compare";
-import { FNV_START, hex8, mixText } from "../../shared/hash";
-import { isInSystemNamespace } from "../../shared/system-namespace";
+import { compareText } from "../../shared/text/compare";
+import { FNV_START, hex8, mixText } from "../../shared/encoding/hash";
+import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { fold } from "./fold";
 import { graphOf } from "./graph";

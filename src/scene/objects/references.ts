@@ -2,8 +2,8 @@
  * Extracts an object's references to other objects. Custom resources may hold anything, so no field is assumed to
  * exist.
  */
-import { firstPart } from "../../shared/path";
-import { at, isRecord, recordsIn, textIn } from "../../shared/record";
+import { firstPart } from "../../shared/text/path";
+import { at, isRecord, recordsIn, textIn } from "../../shared/data/record";
 import { claimNameOf } from "../../sim/api/objects/pod-claims";
 import type { ApiObject } from "../../sim/api/types";
 import { isKind } from "./stored";

@@ -11,7 +11,7 @@ import type {
 import { decode, StoredValue } from "../../sim/apiserver/storage/stored-value";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { SECOND } from "../../sim/kernel/time";
-import { recordsAt, subjectsOf } from "../archive";
+import { recordsAt, subjectsOf } from "../inspection/archive";
 
 /** Keyed by fact subject: `pods/default/web-1`, `shirts.example.com/default/blue`. */
 export type StoredObjects = ReadonlyMap<string, ApiObject>;

@@ -1,5 +1,5 @@
 /** Groups graph nodes into workloads: an owner, its descendants, and the objects that select or serve them. */
-import { groupBy } from "../../shared/group-by";
+import { groupBy } from "../../shared/data/group-by";
 import type { ObjectEdge, ObjectGraph, ObjectNode } from "./types";
 
 /** Built-in kinds that get a card even without edges. */

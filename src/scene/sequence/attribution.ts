@@ -2,12 +2,12 @@
  * Timers detect a fault, so no chain of causes leads back to it. This module links each detection to the fault that
  * affected its subject: the node, the previous holder of the lease, the previous etcd leader.
  */
-import { baseName, firstPart } from "../../shared/path";
-import { at, recordsIn, textIn } from "../../shared/record";
+import { baseName, firstPart } from "../../shared/text/path";
+import { at, recordsIn, textIn } from "../../shared/data/record";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { MINUTE, SECOND } from "../../sim/kernel/time";
 import type { Fact } from "../../sim/kernel/trace";
-import { captionOf } from "../captions";
+import { captionOf } from "../narration/captions";
 import { faultsAmong, isLoopFact, type Fault } from "./faults";
 
 /** For this long a fault can explain a detection. One that still stops its target has no limit. */

@@ -1,5 +1,5 @@
 /** Formats the request and response behind an arrow. */
-import { at, textIn } from "../../shared/record";
+import { at, textIn } from "../../shared/data/record";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Message } from "../../sim/kernel/message";
 import { requestBehind } from "./lanes";

@@ -1,5 +1,5 @@
 /** Finds the commands that changed machines or links, and the parts that each one affected. */
-import { isComponent } from "../../shared/components";
+import { isComponent } from "../../shared/contracts/components";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Command } from "../../sim/cluster/commands";
 import type { Fact } from "../../sim/kernel/trace";

@@ -1,10 +1,10 @@
 /** Row labels for facts. */
-import { baseName, firstPart } from "../../shared/path";
-import { at, textIn } from "../../shared/record";
+import { baseName, firstPart } from "../../shared/text/path";
+import { at, textIn } from "../../shared/data/record";
 import type { Fact } from "../../sim/kernel/trace";
-import { captionOf } from "../captions";
+import { captionOf } from "../narration/captions";
 import { shortPodName } from "../pod-name";
-import type { CaptionKey, CaptionMessage } from "../caption-messages";
+import type { CaptionKey, CaptionMessage } from "../narration/caption-messages";
 import { label } from "./step";
 import type { Label, WriteKey } from "./types";
 

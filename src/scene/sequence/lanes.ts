@@ -1,12 +1,12 @@
 /** The participants of a sequence diagram and their left-to-right order. */
-import { isComponent } from "../../shared/components";
-import { afterFirst, baseName, firstPart } from "../../shared/path";
-import { at, textIn } from "../../shared/record";
+import { isComponent } from "../../shared/contracts/components";
+import { afterFirst, baseName, firstPart } from "../../shared/text/path";
+import { at, textIn } from "../../shared/data/record";
 import { RequestRound } from "../../sim/apiserver/request-round";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Round } from "../../sim/kernel/round";
 import type { Fact } from "../../sim/kernel/trace";
-import { pathOf } from "../path";
+import { pathOf } from "../narration/path";
 import { shortPodName } from "../pod-name";
 import type { Lane } from "./types";
 

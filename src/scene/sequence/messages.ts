@@ -1,10 +1,10 @@
 /** Steps for the "Every message" depth and for etcd elections. */
-import { at, listIn, textIn } from "../../shared/record";
+import { at, listIn, textIn } from "../../shared/data/record";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Message } from "../../sim/kernel/message";
 import { SECOND } from "../../sim/kernel/time";
 import type { Fact } from "../../sim/kernel/trace";
-import { messageView } from "../message-view";
+import { messageView } from "../views/message-view";
 import { shortPodName } from "../pod-name";
 import type { Consequences } from "./causes";
 import { processParticipant } from "./lanes";

@@ -1,7 +1,7 @@
 /** Note rows: the user action, and machine and process events. */
 import type { Fact } from "../../sim/kernel/trace";
-import { captionOf } from "../captions";
-import type { UserAction } from "../user-actions";
+import { captionOf } from "../narration/captions";
+import type { UserAction } from "../narration/user-actions";
 import { labelOf } from "./labels";
 import { YOU } from "./lanes";
 import { label, type Step } from "./step";

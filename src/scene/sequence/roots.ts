@@ -2,8 +2,8 @@
 import type { Cluster } from "../../sim/cluster/cluster";
 import { SECOND } from "../../sim/kernel/time";
 import type { Fact } from "../../sim/kernel/trace";
-import { captionOf } from "../captions";
-import type { UserAction } from "../user-actions";
+import { captionOf } from "../narration/captions";
+import type { UserAction } from "../narration/user-actions";
 import { isLoopFact } from "./faults";
 import { labelOf } from "./labels";
 import { label } from "./step";

@@ -1,8 +1,8 @@
 /** Groups steps into rows: similar pods share an arrow, and a long wait gets its own row. */
-import { at, textsIn } from "../../shared/record";
+import { at, textsIn } from "../../shared/data/record";
 import { MS, SECOND } from "../../sim/kernel/time";
-import { captionOf } from "../captions";
-import type { CaptionMessage } from "../caption-messages";
+import { captionOf } from "../narration/captions";
+import type { CaptionMessage } from "../narration/caption-messages";
 import { label, type Step } from "./step";
 import type { Row, WaitKey } from "./types";
 

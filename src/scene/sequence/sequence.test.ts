@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { at } from "../../shared/record";
-import { DEPTHS } from "../../shared/views";
+import { at } from "../../shared/data/record";
+import { DEPTHS } from "../../shared/contracts/views";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { Rng } from "../../sim/kernel/rng";
 import { SECOND } from "../../sim/kernel/time";

@@ -1,5 +1,5 @@
 /** Builds the sequence diagram of the effects of one user action or timer-driven event. */
-import type { Depth } from "../../shared/views";
+import type { Depth } from "../../shared/contracts/views";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { detailOf } from "./detail";
 import { lanesOf } from "./lanes";

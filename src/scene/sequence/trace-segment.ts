@@ -1,6 +1,6 @@
 /** Selects the trace segment that follows from a root, and builds its steps. */
-import { baseName } from "../../shared/path";
-import type { Depth } from "../../shared/views";
+import { baseName } from "../../shared/text/path";
+import type { Depth } from "../../shared/contracts/views";
 import { parsePath } from "../../sim/api/requests/request-info";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Message } from "../../sim/kernel/message";

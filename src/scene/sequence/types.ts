@@ -1,7 +1,7 @@
-import type { InsidePlace } from "../../shared/components";
-import type { Depth } from "../../shared/views";
-import type { UserAction } from "../user-actions";
-import type { CaptionMessage } from "../caption-messages";
+import type { InsidePlace } from "../../shared/contracts/components";
+import type { Depth } from "../../shared/contracts/views";
+import type { UserAction } from "../narration/user-actions";
+import type { CaptionMessage } from "../narration/caption-messages";
 
 export interface SequenceQuery {
   /** Without `root`, the sequence starts at the last action before this time. */

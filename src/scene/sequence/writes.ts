@@ -1,10 +1,10 @@
 /** Steps for the "Decisions" and "All writes" depths: each write, and the watch event that triggered it. */
-import { baseName } from "../../shared/path";
+import { baseName } from "../../shared/text/path";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Message } from "../../sim/kernel/message";
 import { SECOND } from "../../sim/kernel/time";
 import type { Fact } from "../../sim/kernel/trace";
-import { captionOf } from "../captions";
+import { captionOf } from "../narration/captions";
 import { shortPodName } from "../pod-name";
 import type { Consequences } from "./causes";
 import { isLoopFact } from "./faults";

@@ -1,5 +1,5 @@
 import type { Source } from "../source";
-import { hasQuorum, isEtcdFull, isFirewalledFromApi } from "../cluster-health";
+import { hasQuorum, isEtcdFull, isFirewalledFromApi } from "../narration/cluster-health";
 import { faultReasons, isNodeAgent } from "./faults";
 import { because, type Reason } from "./reasons";
 

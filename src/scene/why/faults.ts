@@ -1,5 +1,5 @@
-import type { FaultName } from "../../shared/faults";
-import { firstPart } from "../../shared/path";
+import type { FaultName } from "../../shared/contracts/faults";
+import { firstPart } from "../../shared/text/path";
 import { SECOND } from "../../sim/kernel/time";
 import type { Source } from "../source";
 import { because, type Reason } from "./reasons";

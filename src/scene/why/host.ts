@@ -1,8 +1,8 @@
 import { conditionHolds, findCondition } from "../../sim/api/objects/meta";
 import type { Node, Service } from "../../sim/api/types";
 import { SECOND } from "../../sim/kernel/time";
-import { policyNarrationOf } from "../lazy-policy-narration";
-import { trafficView } from "../outside-view";
+import { policyNarrationOf } from "../narration/lazy-policy-narration";
+import { trafficView } from "../views/outside-view";
 import type { Source } from "../source";
 import { changedAt } from "../true-time";
 import { faultReasons, minorFaults } from "./faults";

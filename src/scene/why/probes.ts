@@ -2,8 +2,8 @@
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { KubeletPodView } from "../../sim/node/kubelet/view";
-import { newestEvent } from "../events";
-import { hostUid, kubeletOf } from "../pod-timers";
+import { newestEvent } from "../inspection/events";
+import { hostUid, kubeletOf } from "../views/pod-timers";
 import type { Source } from "../source";
 
 const probesOf = (cluster: Cluster, pod: Pod): KubeletPodView["probes"] =>

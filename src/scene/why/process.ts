@@ -1,5 +1,5 @@
 import { SECOND } from "../../sim/kernel/time";
-import { leaderOf } from "../path";
+import { leaderOf } from "../narration/path";
 import type { Source } from "../source";
 import { faultReasons, slowDisk } from "./faults";
 import { because, type Reason, type Why } from "./reasons";

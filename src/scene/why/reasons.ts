@@ -1,5 +1,5 @@
 /** Diagnosis reasons by key, with the values that each message needs. */
-import type { FaultName } from "../../shared/faults";
+import type { FaultName } from "../../shared/contracts/faults";
 
 interface OfHost {
   readonly host: string;

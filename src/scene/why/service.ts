@@ -1,8 +1,8 @@
 import { isPodReady } from "../../sim/api/objects/meta";
 import { compileLabelMap } from "../../sim/api/requests/selector";
 import type { Service } from "../../sim/api/types";
-import { SITE } from "../../sim/cluster/published-site";
-import { policyNarrationOf } from "../lazy-policy-narration";
+import { SITE } from "../../sim/cluster/traffic/published-site";
+import { policyNarrationOf } from "../narration/lazy-policy-narration";
 import type { Source } from "../source";
 import { because, type Reason, type Why } from "./reasons";
 import { mostAffectedPod } from "./workload";

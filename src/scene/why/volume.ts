@@ -1,11 +1,11 @@
 /** Diagnoses claims and their volumes. */
-import { baseName } from "../../shared/path";
+import { baseName } from "../../shared/text/path";
 import { conditionHolds } from "../../sim/api/objects/meta";
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from "../../sim/api/types";
-import type { Row } from "../inspect-types";
-import { eventsOf } from "../events";
+import type { Row } from "../inspection/inspect-types";
+import { eventsOf } from "../inspection/events";
 import type { Source } from "../source";
-import { volumesOf } from "../volume-views";
+import { volumesOf } from "../views/volume-views";
 import { because, type Reason, type Why } from "./reasons";
 
 const claimOf = (source: Source, id: string): PersistentVolumeClaim | undefined =>

@@ -4,8 +4,8 @@ import type { Pod } from "../../sim/api/types";
 import { SECOND } from "../../sim/kernel/time";
 import { PageTerminal } from "../../sim/testing/page-terminal";
 import { ClusterHarness } from "../../sim/testing/cluster-harness";
-import { inspect } from "../inspect";
-import type { InspectTarget } from "../inspect-types";
+import { inspect } from "../inspection/inspect";
+import type { InspectTarget } from "../inspection/inspect-types";
 import { SceneBuilder } from "../scene-builder";
 import type { Reason, Why } from "./reasons";
 

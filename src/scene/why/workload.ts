@@ -3,7 +3,7 @@ import type { ApiObject, Deployment, Pod, ReplicaSet } from "../../sim/api/types
 import { shortPodName } from "../captions/object-caption";
 import type { Source } from "../source";
 import { subjectOf } from "../source";
-import { deploymentView, rolloutBlockerOf } from "../workload-view";
+import { deploymentView, rolloutBlockerOf } from "../views/workload-view";
 import { podProblemsOf } from "./pod";
 import { because, type Reason, type Why } from "./reasons";
 import { controlPlaneProblems } from "./cluster-health";

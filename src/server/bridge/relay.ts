@@ -2,7 +2,7 @@ import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
 import { WebSocketServer, type WebSocket } from "ws";
 import type { HttpRequestSpec } from "../../sim/cluster/commands";
-import type { StreamSink } from "../../sim/cluster/workstation";
+import type { StreamSink } from "../../sim/cluster/machines/workstation";
 import { BRIDGE_PATH } from "../../worker/protocol/bridge";
 import type { Backend, Call } from "../backend";
 import { constantTimeEqual, secret } from "../guard";

@@ -1,7 +1,7 @@
 import type { WebSocket } from "ws";
 import type { StreamInput, StreamOutput } from "../../sim/api/requests/http";
 import type { HttpRequestSpec } from "../../sim/cluster/commands";
-import type { StreamSink } from "../../sim/cluster/workstation";
+import type { StreamSink } from "../../sim/cluster/machines/workstation";
 import { decodeFromTab, type FromTab, type PayloadForm, type ToTab } from "../../worker/protocol/bridge";
 import type { Call } from "../backend";
 

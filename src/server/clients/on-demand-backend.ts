@@ -1,5 +1,5 @@
 import type { Cluster } from "../../sim/cluster/cluster";
-import type { StreamSink } from "../../sim/cluster/workstation";
+import type { StreamSink } from "../../sim/cluster/machines/workstation";
 import type { HttpRequestSpec } from "../../sim/cluster/commands";
 import type { Backend, Call } from "../backend";
 

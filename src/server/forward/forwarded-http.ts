@@ -4,8 +4,8 @@
  */
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
-import { bytesOfText, textOfBytes } from "../../shared/bytes-text";
-import { jsonOrText } from "../../shared/read-json";
+import { bytesOfText, textOfBytes } from "../../shared/encoding/bytes-text";
+import { jsonOrText } from "../../shared/data/read-json";
 import { queryOf } from "../../sim/api/requests/http";
 import { toLatin1Headers } from "../response";
 

@@ -3,7 +3,7 @@
  *
  * Envelope and rules: apimachinery `pkg/runtime/serializer/protobuf`, and the JSON tags of the Go types.
  */
-import { parseJson } from "../../shared/read-json";
+import { parseJson } from "../../shared/data/read-json";
 import { BinaryReader, WireType } from "@bufbuild/protobuf/wire";
 import { err, ok, type Result } from "../../shared/result";
 import { isPlain, messageOf, type Field, type Message, type PlainType } from "./table";

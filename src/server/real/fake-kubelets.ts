@@ -1,7 +1,7 @@
 /** Stands in for the kubelets of a real control plane, on nodes like the simulated ones. It runs no containers. */
-import { at, textIn } from "../../shared/record";
+import { at, textIn } from "../../shared/data/record";
 import type { HttpRequestSpec } from "../../sim/cluster/commands";
-import type { WorkstationResponse } from "../../sim/cluster/workstation";
+import type { WorkstationResponse } from "../../sim/cluster/machines/workstation";
 import { FakePod, timestamp } from "./fake-pod";
 import { retryWatch } from "./retry-watch";
 import type { Target } from "./target";

@@ -1,4 +1,4 @@
-import { at, recordsIn, textIn, textsIn } from "../../shared/record";
+import { at, recordsIn, textIn, textsIn } from "../../shared/data/record";
 
 export const timestamp = (): string => new Date().toISOString().replace(/\.\d+/, "");
 

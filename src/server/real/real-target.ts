@@ -7,7 +7,7 @@ import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { setTimeout } from "node:timers/promises";
 import type { HttpRequestSpec } from "../../sim/cluster/commands";
-import type { WorkstationResponse } from "../../sim/cluster/workstation";
+import type { WorkstationResponse } from "../../sim/cluster/machines/workstation";
 import type { ClientResult } from "../clients/programs";
 import { findKubectl } from "./binaries";
 import { ControlPlane, LOOPBACK } from "./control-plane";

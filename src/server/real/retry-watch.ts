@@ -1,4 +1,4 @@
-import { at, isRecord, textIn } from "../../shared/record";
+import { at, isRecord, textIn } from "../../shared/data/record";
 import type { Target } from "./target";
 
 /**

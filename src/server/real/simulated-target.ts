@@ -3,7 +3,7 @@ import { serialized } from "../../sim/api/requests/serialized";
 import { Cluster } from "../../sim/cluster/cluster";
 import type { Command, HttpRequestSpec } from "../../sim/cluster/commands";
 import { ADDRESSES } from "../../sim/cluster/topology";
-import { Workstation, type WorkstationResponse } from "../../sim/cluster/workstation";
+import { Workstation, type WorkstationResponse } from "../../sim/cluster/machines/workstation";
 import { SECOND } from "../../sim/kernel/time";
 import type { ClientResult } from "../clients/programs";
 import { headersOf, type FrozenProcess, type Layout, type Manager, type Target } from "./target";

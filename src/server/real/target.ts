@@ -1,5 +1,5 @@
 import type { HttpRequestSpec } from "../../sim/cluster/commands";
-import type { WorkstationResponse } from "../../sim/cluster/workstation";
+import type { WorkstationResponse } from "../../sim/cluster/machines/workstation";
 import type { ClientResult } from "../clients/programs";
 
 /** The size of a cluster. Nodes master-1 to master-3 always exist. */

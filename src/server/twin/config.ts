@@ -1,4 +1,4 @@
-import { readSession } from "../../sim/cluster/read-session";
+import { readSession } from "../../sim/cluster/history/read-session";
 import type { ClusterConfig } from "../../sim/cluster/commands";
 import { fromFiles } from "./sources";
 

@@ -2,7 +2,7 @@
 import { spawn } from "node:child_process";
 import process from "node:process";
 import { err, ok, type Result } from "../../shared/result";
-import { DUMP_COMMAND, DUMP_REQUEST } from "../../shared/twin";
+import { DUMP_COMMAND, DUMP_REQUEST } from "../../shared/contracts/twin";
 
 export interface ClusterListing {
   readonly json: Uint8Array;

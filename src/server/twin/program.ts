@@ -2,7 +2,7 @@
 import process from "node:process";
 import { parseArgs } from "node:util";
 import { err, ok, type Result } from "../../shared/result";
-import { DUMP_COMMAND, type Twin } from "../../shared/twin";
+import { DUMP_COMMAND, type Twin } from "../../shared/contracts/twin";
 import { anonymizeTwin } from "../../twin/anonymize";
 import { printable, printableLines } from "../printable";
 import { selfCheck } from "../../check/program";

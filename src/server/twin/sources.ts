@@ -1,7 +1,7 @@
 /** Builds a twin from files, or from a cluster read with the user's kubectl. */
 import path from "node:path";
 import { UserError } from "../../shared/user-error";
-import { nameOfTwin, type Guess, type Twin } from "../../shared/twin";
+import { nameOfTwin, type Guess, type Twin } from "../../shared/contracts/twin";
 import "../../late/whole";
 import { classifyInput } from "../../twin/classify-input";
 import { formatReadProblem } from "../../twin/reading/problem";

@@ -1,5 +1,5 @@
 /** Per-field validation errors with upstream's messages (apimachinery `pkg/util/validation/field/errors.go`). */
-import { isRecord } from "../../shared/record";
+import { isRecord } from "../../shared/data/record";
 import type { StatusCause } from "./types";
 
 type FieldErrorType =

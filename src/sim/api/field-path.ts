@@ -1,5 +1,5 @@
-import { compareText } from "../../shared/compare";
-import { own } from "../../shared/own";
+import { compareText } from "../../shared/text/compare";
+import { own } from "../../shared/data/own";
 import type { Pod } from "./types";
 
 /** A map as the files of a volume have it: `key="value"` on a line each, in the order of the keys. */

@@ -1,4 +1,4 @@
-import { isRecord } from "../../shared/record";
+import { isRecord } from "../../shared/data/record";
 
 /**
  * A value as refusals show it: with the names, the order and the zeros of the server's own Go struct.

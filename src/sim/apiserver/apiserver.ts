@@ -1,5 +1,5 @@
 /** The kube-apiserver process: the cluster's only client of etcd. All its state can be reloaded. */
-import { at } from "../../shared/record";
+import { at } from "../../shared/data/record";
 import { apiServices } from "../api/kinds/api-service";
 import { PORTS } from "../api/ports";
 import { httpOnly } from "../api/requests/http";

@@ -1,5 +1,5 @@
 /** Records one request's path through an API server, for the inside view. */
-import { isRecord, listIn, textIn } from "../../shared/record";
+import { isRecord, listIn, textIn } from "../../shared/data/record";
 import type { ApiResponse } from "../api/requests/http";
 import type { RequestInfo } from "../api/requests/request-info";
 import type { ApiObject, Status } from "../api/types";

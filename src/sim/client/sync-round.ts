@@ -1,5 +1,5 @@
 /** Records a controller's sync of one key, for the inside view. */
-import type { AddressDiff } from "../../shared/address-diff";
+import type { AddressDiff } from "../../shared/contracts/address-diff";
 import type { ResourceDefinition } from "../api/resource";
 import type { ApiObject } from "../api/types";
 import type { Process } from "../kernel/process";

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { compareText } from "../../shared/compare";
+import { compareText } from "../../shared/text/compare";
 import { nodes } from "../api/kinds/node";
 import { services } from "../api/kinds/service";
 import type { Event, Node, Service } from "../api/types";

@@ -1,5 +1,5 @@
 import { assert } from "../../shared/assert";
-import { FNV_START, hex8, mixText } from "../../shared/hash";
+import { FNV_START, hex8, mixText } from "../../shared/encoding/hash";
 import { Lazy } from "../../shared/lazy";
 import { ok, type Result } from "../../shared/result";
 import { muteEvents } from "../client/event-recorder";
@@ -7,17 +7,17 @@ import { Kernel, type OnFault } from "../kernel/kernel";
 import type { Process } from "../kernel/process";
 import { MS, SECOND, type Micros } from "../kernel/time";
 import type { ClusterConfig, Command, History, HistoryEntry, HttpRequestSpec } from "./commands";
-import { ExternalCalls, callOutcomeOf } from "./external-calls";
-import { Checkpoints } from "./checkpoints";
+import { ExternalCalls, callOutcomeOf } from "./traffic/external-calls";
+import { Checkpoints } from "./history/checkpoints";
 import { definitionOf } from "./commands";
 import { configError } from "./config";
-import { ENGINE, HISTORY_VERSION } from "./engine";
+import { ENGINE, HISTORY_VERSION } from "./history/engine";
 import { slimFact } from "./facts";
-import { Installer } from "./installer";
-import { replayHistoryEntries, type ReplayLog } from "./replay-history";
-import { Machines } from "./machines";
+import { Installer } from "./bootstrap/installer";
+import { replayHistoryEntries, type ReplayLog } from "./history/replay-history";
+import { Machines } from "./machines/machines";
 import { Recorded } from "./recorded";
-import type { WorkstationResponse, StreamCall, StreamSink } from "./workstation";
+import type { WorkstationResponse, StreamCall, StreamSink } from "./machines/workstation";
 
 /** The stage opens after this time even if the cluster has not settled. */
 const BOOT_TIMEOUT = 240 * SECOND;

@@ -1,6 +1,6 @@
 /** Validators for command fields. Each `…Error` returns a message, or undefined for valid input. */
-import { isTooDeep } from "../../shared/max-depth";
-import { describeInput } from "../../shared/describe-input";
+import { isTooDeep } from "../../shared/data/max-depth";
+import { describeInput } from "../../shared/text/describe-input";
 import type { HttpRequestSpec } from "./commands";
 
 /** Maximum length of a path with its query, in characters; above any server's limit. */

@@ -5,19 +5,19 @@
  * No other external input may affect a cluster.
  */
 
-import { FAULT_TARGETS, type FaultCommand } from "../../shared/faults";
-import type { MachineSpec } from "../../shared/machine-spec";
+import { FAULT_TARGETS, type FaultCommand } from "../../shared/contracts/faults";
+import type { MachineSpec } from "../../shared/contracts/machine-spec";
 import { err, ok } from "../../shared/result";
-import { describeInput } from "../../shared/describe-input";
+import { describeInput } from "../../shared/text/describe-input";
 import type { ShellInput } from "../terminal/terminal";
 import { CHANNEL, type StreamInput } from "../api/requests/http";
 import type { Cluster } from "./cluster";
 import { rangeError, requestError } from "./command-validation";
-import type { HISTORY_VERSION } from "./engine";
+import type { HISTORY_VERSION } from "./history/engine";
 import { faultPlanner } from "./faults/planner";
 import { changeLinks, withCall, withHost, withMachine, type Plan } from "./plan";
-import { sendRequest } from "./send-request";
-import { planTerminal, terminalError } from "./terminal-commands";
+import { sendRequest } from "./traffic/send-request";
+import { planTerminal, terminalError } from "./machines/terminal-commands";
 
 /** A cluster's initial setup. Together with the commands, it fully determines a run. */
 export interface ClusterConfig {

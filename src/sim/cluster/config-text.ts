@@ -1,5 +1,5 @@
 /** Parses a cluster configuration file: JSON, or YAML as in a lesson's front matter. */
-import { isRecord } from "../../shared/record";
+import { isRecord } from "../../shared/data/record";
 import { err, ok, type Result } from "../../shared/result";
 import { readYaml } from "../api/text/yaml";
 import type { ClusterConfig } from "./commands";

@@ -1,6 +1,6 @@
-import { isRecord } from "../../shared/record";
-import { own } from "../../shared/own";
-import { describeInput } from "../../shared/describe-input";
+import { isRecord } from "../../shared/data/record";
+import { own } from "../../shared/data/own";
+import { describeInput } from "../../shared/text/describe-input";
 import type { ClusterConfig } from "./commands";
 import { DEFAULT_CLUSTER } from "./default-cluster";
 import {

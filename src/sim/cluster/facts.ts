@@ -1,7 +1,7 @@
 import type { ObjectFact } from "../apiserver/storage/stored-value";
 import type { Fact } from "../kernel/trace";
 import type { Decision } from "../scheduler/decision";
-import type { CallOutcome } from "./external-calls";
+import type { CallOutcome } from "./traffic/external-calls";
 import type { Command } from "./commands";
 
 declare module "../kernel/trace" {

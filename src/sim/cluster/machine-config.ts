@@ -1,6 +1,6 @@
 /** Normalizes and validates the `machines` of a cluster configuration. */
-import { isRecord } from "../../shared/record";
-import type { MachineSpec } from "../../shared/machine-spec";
+import { isRecord } from "../../shared/data/record";
+import type { MachineSpec } from "../../shared/contracts/machine-spec";
 import { milliValue, quantityProblem } from "../api/notation/quantity";
 import { isDns1123Subdomain, isLabelValue, isQualifiedName } from "../api/validation/names";
 

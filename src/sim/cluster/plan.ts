@@ -3,7 +3,7 @@ import type { Host } from "../kernel/host";
 import type { Network } from "../kernel/network";
 import type { Cluster } from "./cluster";
 import type { Command } from "./commands";
-import type { StreamCall } from "./workstation";
+import type { StreamCall } from "./machines/workstation";
 
 /** A function that executes a command, or the reason why the command is rejected. */
 export type Plan = Result<() => void, string>;

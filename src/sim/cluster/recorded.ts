@@ -1,4 +1,4 @@
-import { FNV_START, hex8, mixText } from "../../shared/hash";
+import { FNV_START, hex8, mixText } from "../../shared/encoding/hash";
 import { serviceOfSlice } from "../api/kinds/endpoint-slice";
 import { conditionStatus, isPodReady } from "../api/objects/meta";
 import type {
@@ -29,7 +29,7 @@ import type { Network } from "../kernel/network";
 import type { Gateway, HttpRoute } from "../api/gateway-api";
 import type { KeyValue } from "../etcd/records";
 import type { EtcdView } from "../etcd/view";
-import { memberOf } from "./member-of";
+import { memberOf } from "./components/member-of";
 
 /** The etcd key prefixes of the kinds that read models use. */
 const PREFIXES = {

@@ -1,4 +1,4 @@
-import type { MachineSpec } from "../../shared/machine-spec";
+import type { MachineSpec } from "../../shared/contracts/machine-spec";
 import { milliValue, value } from "../api/notation/quantity";
 import { PORTS } from "../api/ports";
 import type { Host } from "../kernel/host";

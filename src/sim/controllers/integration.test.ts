@@ -1,6 +1,6 @@
 /** Controllers with a real API server, etcd, scheduler and kubelets. */
 import { beforeEach, describe, expect, it } from "vitest";
-import { compareText } from "../../shared/compare";
+import { compareText } from "../../shared/text/compare";
 import type {
   ApiList,
   ApiObject,

@@ -1,5 +1,5 @@
 /** The size of a member's database, against its quota. Models etcd: server/storage/quota.go, backend. */
-import { isRecord } from "../../shared/record";
+import { isRecord } from "../../shared/data/record";
 import { prefixRange } from "./records";
 import type { ReplicatedBody } from "./state-machine";
 import type { Store } from "./store";

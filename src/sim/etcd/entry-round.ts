@@ -1,5 +1,5 @@
 /** Records the replication of one entry to all members, for the inside view. */
-import { isRecord } from "../../shared/record";
+import { isRecord } from "../../shared/data/record";
 import type { Process } from "../kernel/process";
 import { Round } from "../kernel/round";
 import type { Micros } from "../kernel/time";

@@ -1,4 +1,4 @@
-import { compareText } from "../../shared/compare";
+import { compareText } from "../../shared/text/compare";
 import type { Micros } from "../kernel/time";
 import { SECOND } from "../kernel/time";
 

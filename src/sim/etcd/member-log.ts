@@ -2,7 +2,7 @@
  * A member's log, in etcd's zap JSON format. Per-request and per-heartbeat messages are omitted. Models etcd:
  * client/pkg/logutil, and raft's own messages.
  */
-import { isRecord } from "../../shared/record";
+import { isRecord } from "../../shared/data/record";
 import { formatMicroTime } from "../api/notation/time";
 import type { Process } from "../kernel/process";
 import { MS, SECOND, type Micros } from "../kernel/time";

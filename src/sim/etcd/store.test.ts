@@ -1,4 +1,4 @@
-import { compareText } from "../../shared/compare";
+import { compareText } from "../../shared/text/compare";
 import { ERR_COMPACTED, NO_END, prefixEnd } from "./client/wire";
 import { describe, expect, it } from "vitest";
 import { Rng } from "../kernel/rng";

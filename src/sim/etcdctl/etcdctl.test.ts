@@ -4,7 +4,7 @@ import { TestGroup } from "../etcd/test-group";
 import { ETCD, issue } from "../api/pki/authorities";
 import type { StateImage } from "../etcd/state-machine";
 import { dataFiles } from "../etcd/wal";
-import { diskFiles } from "../userland/disk-files";
+import { diskFiles } from "../userland/filesystem/disk-files";
 import { Terminals } from "../terminal/terminal";
 
 const HOLDER = issue(ETCD, [["CN", "client"]]);

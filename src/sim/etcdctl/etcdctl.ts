@@ -1,5 +1,5 @@
 /** etcdctl v3.6 as a program of the workstation. */
-import { own } from "../../shared/own";
+import { own } from "../../shared/data/own";
 import { ETCD_VERSION } from "../etcd/client/version";
 import type { Task } from "../kernel/task";
 import type { ProgramIo, WorkstationProgram } from "../userland/io";

@@ -1,4 +1,4 @@
-import { tryGoFlags } from "../../shared/go-flags";
+import { tryGoFlags } from "../../shared/programs/go-flags";
 import { CommandFailure } from "./failure";
 
 const FLAGS = `prefix keys-only print-value-only count-only cluster learner prev-kv physical hex help,h from-key

@@ -1,5 +1,5 @@
-import { twoHashes } from "../../shared/hash";
-import { isRecord } from "../../shared/record";
+import { twoHashes } from "../../shared/encoding/hash";
+import { isRecord } from "../../shared/data/record";
 import { decodeBase64, encodeBase64 } from "../api/notation/base64";
 import { formatMicroTime } from "../api/notation/time";
 import { ETCD_VERSION } from "../etcd/client/version";

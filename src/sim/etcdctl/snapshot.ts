@@ -1,5 +1,5 @@
 /** The `snapshot save` and `snapshot status` commands. */
-import { FNV_START, mixText } from "../../shared/hash";
+import { FNV_START, mixText } from "../../shared/encoding/hash";
 import type { StateImage } from "../etcd/state-machine";
 import type { Task } from "../kernel/task";
 import { CommandFailure, EXIT } from "./failure";

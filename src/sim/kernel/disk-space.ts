@@ -1,6 +1,6 @@
 /** Disk space accounting. It starts only when usage is queried or a large file is written. */
 import { Lazy } from "../../shared/lazy";
-import { isRecord } from "../../shared/record";
+import { isRecord } from "../../shared/data/record";
 import type { Disk } from "./disk";
 import type { Host } from "./host";
 

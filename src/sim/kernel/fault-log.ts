@@ -1,4 +1,4 @@
-import type { FaultName } from "../../shared/faults";
+import type { FaultName } from "../../shared/contracts/faults";
 import type { Kernel } from "./kernel";
 
 export interface ActiveFault {

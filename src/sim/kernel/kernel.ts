@@ -1,5 +1,5 @@
 import { assert, AssertionError } from "../../shared/assert";
-import { FNV_PRIME, FNV_START, hex8, mixText } from "../../shared/hash";
+import { FNV_PRIME, FNV_START, hex8, mixText } from "../../shared/encoding/hash";
 import { EventQueue, KernelEvent } from "./event-queue";
 import { FaultLog } from "./fault-log";
 import { Future, type Waiter } from "./future";

@@ -1,5 +1,5 @@
 /** A seeded stream of random integers (sfc32); the same seed and name give the same draws everywhere. */
-import { FNV_START, mixText } from "../../shared/hash";
+import { FNV_START, mixText } from "../../shared/encoding/hash";
 
 export class Rng {
   #a: number;

@@ -1,5 +1,5 @@
 /** Four unsigned 32-bit integers. */
-import { FNV_PRIME } from "../../shared/hash";
+import { FNV_PRIME } from "../../shared/encoding/hash";
 
 export type SeededHash = readonly [number, number, number, number];
 

@@ -1,4 +1,4 @@
-import type { FaultName } from "../../shared/faults";
+import type { FaultName } from "../../shared/contracts/faults";
 import type { LinkFault } from "./links";
 import type { Message } from "./message";
 import type { ExitStatus } from "./process";

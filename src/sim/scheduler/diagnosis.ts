@@ -1,4 +1,4 @@
-import { compareText } from "../../shared/compare";
+import { compareText } from "../../shared/text/compare";
 import type { Rejection } from "./framework/plugin";
 import type { NodeInfo } from "./node-info";
 

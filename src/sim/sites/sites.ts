@@ -1,5 +1,5 @@
 /** Names and addresses of the simulated internet. Site content loads lazily. */
-import { ipNumber, ipText } from "../../shared/ipv4";
+import { ipNumber, ipText } from "../../shared/encoding/ipv4";
 import { world } from "../world";
 
 /** A documentation range (RFC 5737; the cloud uses the others), shared by DNS lookups and HTTP requests. */

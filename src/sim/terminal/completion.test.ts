@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { shellWord } from "../../shared/shell-word";
+import { shellWord } from "../../shared/text/shell-word";
 import { completeFiles, completePrograms, cursorAt, parseCobraCompletions, withoutAlias } from "./completion";
-import { diskFiles } from "../userland/disk-files";
-import { newState } from "../userland/shell-state";
+import { diskFiles } from "../userland/filesystem/disk-files";
+import { newState } from "../userland/shell/shell-state";
 import { TestTerminal } from "./test-terminal";
 
 describe("the command at the cursor", () => {

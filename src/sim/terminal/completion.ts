@@ -1,8 +1,8 @@
 /** The shell's own tab completion: programs, files and variables. */
-import { compareText } from "../../shared/compare";
-import { resolvePath } from "../../shared/path";
-import { type Folders } from "../userland/files";
-import type { ShellState } from "../userland/shell-io";
+import { compareText } from "../../shared/text/compare";
+import { resolvePath } from "../../shared/text/path";
+import { type Folders } from "../userland/filesystem/files";
+import type { ShellState } from "../userland/shell/shell-io";
 
 /** The command that the cursor stands in. */
 export interface Cursor {

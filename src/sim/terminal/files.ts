@@ -1,6 +1,6 @@
 /** Files present on every machine for administrators to inspect. The simulation ignores their content. */
 import type { Host } from "../kernel/host";
-import { ProgramFile, type Folders } from "../userland/files";
+import { ProgramFile, type Folders } from "../userland/filesystem/files";
 import { Lazy } from "../../shared/lazy";
 
 /** The text of one, on a machine; `api`: where its API server is. */

@@ -1,15 +1,15 @@
 import { Lazy } from "../../shared/lazy";
-import { baseName } from "../../shared/path";
+import { baseName } from "../../shared/text/path";
 import type { Host } from "../kernel/host";
 import type { Process, Program } from "../kernel/process";
-import { GNU } from "../userland/dialect";
-import type { ShellProgram } from "../userland/shell-io";
+import { GNU } from "../userland/text/dialect";
+import type { ShellProgram } from "../userland/shell/shell-io";
 import { machinePrograms, programs, workshopPrograms } from "../userland/programs";
-import { Child } from "../userland/signals";
+import { Child } from "../userland/process/signals";
 import type { System } from "../userland/system";
-import { diskFiles } from "../userland/disk-files";
+import { diskFiles } from "../userland/filesystem/disk-files";
 import { lazyProcFiles } from "./files";
-import { namesOfMachine } from "../userland/resolver";
+import { namesOfMachine } from "../userland/network/resolver";
 import { world } from "../world";
 
 /** No interpreters are installed: scripts can detect a missing one, but would break on a partial one. */

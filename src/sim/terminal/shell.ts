@@ -1,10 +1,10 @@
 import type { Process } from "../kernel/process";
 import { Signal, type Task } from "../kernel/task";
 import { programs } from "../userland/programs";
-import type { ShellState } from "../userland/shell-io";
-import { newState } from "../userland/shell-state";
-import { Group } from "../userland/signals";
-import type { Streams } from "../userland/streams";
+import type { ShellState } from "../userland/shell/shell-io";
+import { newState } from "../userland/shell/shell-state";
+import { Group } from "../userland/process/signals";
+import type { Streams } from "../userland/shell/streams";
 import type { Screen, System } from "../userland/system";
 import { machineSystem, type Machine } from "./machine-system";
 

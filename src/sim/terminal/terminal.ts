@@ -3,7 +3,7 @@ import { Future, type Waiter } from "../kernel/future";
 import type { ExitStatus, Process } from "../kernel/process";
 import { Mailbox, type Task } from "../kernel/task";
 import type { ObjectRef } from "../userland/io";
-import { Pipe } from "../userland/pipe";
+import { Pipe } from "../userland/shell/pipe";
 import type { Screen } from "../userland/system";
 import type { Machine } from "./machine-system";
 import { Shell } from "./shell";

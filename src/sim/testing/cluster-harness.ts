@@ -1,6 +1,6 @@
 import { Cluster, type ClusterOptions } from "../cluster/cluster";
 import type { ClusterConfig, Command, HttpRequestSpec } from "../cluster/commands";
-import type { WorkstationResponse } from "../cluster/workstation";
+import type { WorkstationResponse } from "../cluster/machines/workstation";
 import { MS, SECOND } from "../kernel/time";
 
 const DEFAULTS: ClusterConfig = { seed: 1, masters: 3, workers: 3, cloud: true, workload: "web", traffic: 0 };

@@ -6,7 +6,7 @@ import { SECOND } from "../kernel/time";
 import { idle, createTestNetwork } from "../kernel/test-network";
 import type { ContainerContext } from "../node/runtime/container-context";
 import { containerFiles } from "../node/runtime/files/container-files";
-import { emptyPipe, filled } from "../userland/pipe";
+import { emptyPipe, filled } from "../userland/shell/pipe";
 import { runCommand, type Streams } from "../node/runtime/programs/shell/session";
 
 interface Place {

@@ -6,7 +6,7 @@ import { containerdProgram } from "../node/runtime/containerd";
 import { CriClient } from "../node/runtime/cri/client";
 import type { ContainerConfig, ExecResult, SandboxConfig } from "../node/runtime/cri/types";
 import { containersOn, type ContainerShim } from "../node/runtime/shims";
-import { fetchUrl, parseUrl, type HttpOutcome, type Url } from "../userland/http";
+import { fetchUrl, parseUrl, type HttpOutcome, type Url } from "../userland/network/http";
 
 const GIB = 1024 * 1024 * 1024;
 const dns = { servers: [], searches: [], ndots: 5 };

@@ -6,7 +6,7 @@
 import { parseFieldRequirements } from "../api/requests/field-selector";
 import type { ApiRequest, ApiResponse, WatchEvent } from "../api/requests/http";
 import { generateName } from "../api/notation/names";
-import { applyMergePatch } from "../../shared/merge-patch";
+import { applyMergePatch } from "../../shared/data/merge-patch";
 import { mergeSchemaOf } from "../api/patch/merge-keys";
 import { applyStrategicMergePatch } from "../api/patch/strategic-merge-patch";
 import { findResource } from "../api/registry";

@@ -1,13 +1,13 @@
-import { compareText } from "../../shared/compare";
+import { compareText } from "../../shared/text/compare";
 import { encodeBase64 } from "../api/notation/base64";
 import { issue, KUBERNETES } from "../api/pki/authorities";
 import { ADDRESSES } from "../cluster/topology";
 import { kubectl } from "../kubectl/kubectl";
 import type { Task } from "../kernel/task";
 import { SECOND } from "../kernel/time";
-import { download } from "../userland/download";
+import { download } from "../userland/network/download";
 import type { ObjectRef, ProgramIo } from "../userland/io";
-import type { Names } from "../userland/resolver";
+import type { Names } from "../userland/network/resolver";
 import type { ClusterHarness } from "./cluster-harness";
 
 /** What a run of kubectl printed and how it ended. */

@@ -1,7 +1,7 @@
-import { shortHash } from "../cluster/checkpoints";
+import { shortHash } from "../cluster/history/checkpoints";
 import type { Cluster } from "../cluster/cluster";
 import type { ClusterConfig, HistoryEntry } from "../cluster/commands";
-import { ENGINE } from "../cluster/engine";
+import { ENGINE } from "../cluster/history/engine";
 import type { Micros } from "../kernel/time";
 
 /** One look at a cluster: how it came there since the last one, and the hash of its run. */

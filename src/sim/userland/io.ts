@@ -4,7 +4,7 @@
  */
 import type { Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
-import type { Files } from "./files";
+import type { Files } from "./filesystem/files";
 
 /** An object that a line of output is about, for the stage to light up. */
 export interface ObjectRef {

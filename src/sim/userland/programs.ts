@@ -1,8 +1,8 @@
 /** The shell and programs for machines and containers, shared by all clusters. */
 import { Lazy } from "../../shared/lazy";
 import type { Result } from "../../shared/result";
-import type { Interpreter } from "./interpreter";
-import type { ShellProgram } from "./shell-io";
+import type { Interpreter } from "./shell/interpreter";
+import type { ShellProgram } from "./shell/shell-io";
 
 export interface Programs {
   /** Runs scripts. */

@@ -1,12 +1,12 @@
 import type { Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
-import type { Dialect } from "./dialect";
-import type { Folders } from "./files";
+import type { Dialect } from "./text/dialect";
+import type { Folders } from "./filesystem/files";
 import type { ObjectRef } from "./io";
-import type { Pipe } from "./pipe";
-import type { Names } from "./resolver";
-import type { ShellProgram } from "./shell-io";
-import type { Child } from "./signals";
+import type { Pipe } from "./shell/pipe";
+import type { Names } from "./network/resolver";
+import type { ShellProgram } from "./shell/shell-io";
+import type { Child } from "./process/signals";
 
 /** What shells and programs run on: a machine, or a container. */
 export interface System {

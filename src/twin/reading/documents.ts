@@ -1,6 +1,6 @@
 /** Extracts JSON or YAML documents from a file's text, skipping other output between them. */
-import { MAX_DEPTH } from "../../shared/max-depth";
-import { endOfString, readJson } from "../../shared/read-json";
+import { MAX_DEPTH } from "../../shared/data/max-depth";
+import { endOfString, readJson } from "../../shared/data/read-json";
 import { inspectJson } from "../../sim/api/text/json";
 import { readYaml } from "../../sim/api/text/yaml";
 import { readPlainYaml, UnsupportedYaml } from "./plain-yaml";

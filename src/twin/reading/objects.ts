@@ -1,5 +1,5 @@
 /** Collects and deduplicates the objects of imported kinds from a dump's documents. */
-import { isRecord } from "../../shared/record";
+import { isRecord } from "../../shared/data/record";
 import type { ResourceDefinition } from "../../sim/api/resource";
 import { findMigratableKind } from "../../sim/api/renewal/kinds";
 import { kindNamed } from "../kinds";

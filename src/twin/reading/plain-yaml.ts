@@ -2,7 +2,7 @@
  * A fast parser for the YAML subset that kubectl and similar tools write: blocks, strings and numbers. Anchors,
  * tags, flow style and trailing comments throw `UnsupportedYaml`, and are left to the full parser.
  */
-import { MAX_DEPTH } from "../../shared/max-depth";
+import { MAX_DEPTH } from "../../shared/data/max-depth";
 import { resolvePlain } from "../../sim/api/text/yaml-scalar";
 
 /** The input needs the full parser. */

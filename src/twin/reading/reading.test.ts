@@ -1,7 +1,7 @@
 import { gzipSync, strToU8, zipSync } from "fflate";
 import { describe, expect, it } from "vitest";
-import { bytesOfText } from "../../shared/bytes-text";
-import { writeTar } from "../../shared/tar";
+import { bytesOfText } from "../../shared/encoding/bytes-text";
+import { writeTar } from "../../shared/encoding/tar";
 import { readYaml } from "../../sim/api/text/yaml";
 import { toYaml as yaml } from "../../sim/kubectl/print/yaml";
 import { classifyInput } from "../classify-input";

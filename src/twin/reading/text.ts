@@ -1,5 +1,5 @@
 /** Detects a file's format and text encoding. */
-import { trimEnd } from "../../shared/trim";
+import { trimEnd } from "../../shared/text/trim";
 
 export type FileFormat =
   | "gzip"

@@ -1,6 +1,6 @@
 /** Extracts files from archives, including nested ones. */
-import { gunzip, inflate, type Gunzipped } from "../../shared/gunzip";
-import { unpackTar } from "../../shared/tar";
+import { gunzip, inflate, type Gunzipped } from "../../shared/encoding/gunzip";
+import { unpackTar } from "../../shared/encoding/tar";
 import { UnreadableError, type ReadProblem } from "./problem";
 import { detectFileFormat } from "./text";
 import { crc32, readZip, type ZipEntry } from "./zip";

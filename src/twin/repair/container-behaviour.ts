@@ -1,5 +1,5 @@
 /** Derives stub behaviour from the dump's container statuses, for images without a model. */
-import type { StubBehavior } from "../../shared/twin";
+import type { StubBehavior } from "../../shared/contracts/twin";
 import { horizontalPodAutoscalers } from "../../sim/api/kinds/horizontal-pod-autoscaler";
 import { pods } from "../../sim/api/kinds/pod";
 import { milliValue, value } from "../../sim/api/notation/quantity";

@@ -1,5 +1,5 @@
 /** Stubs modelled programs that would fail because the twin omits some of their settings. */
-import type { StubBehavior } from "../../shared/twin";
+import type { StubBehavior } from "../../shared/contracts/twin";
 import { pods } from "../../sim/api/kinds/pod";
 import { replicaSets } from "../../sim/api/kinds/replica-set";
 import { isPodTerminal } from "../../sim/api/objects/meta";

@@ -1,5 +1,5 @@
 /** Derives a twin's machines, and the state of their Nodes before power-on. */
-import type { TwinMachine } from "../../shared/twin";
+import type { TwinMachine } from "../../shared/contracts/twin";
 import { nodes } from "../../sim/api/kinds/node";
 import { pods } from "../../sim/api/kinds/pod";
 import { value } from "../../sim/api/notation/quantity";

@@ -1,6 +1,6 @@
 /** Converts a dumped object to its stored form: current API version, with defaults. */
 import { assert } from "../../shared/assert";
-import { isRecord, recordsIn } from "../../shared/record";
+import { isRecord, recordsIn } from "../../shared/data/record";
 import { formatTime } from "../../sim/api/notation/time";
 import { coerceToShape } from "../../sim/api/renewal/coerce";
 import { renewed, renewedRef } from "../../sim/api/renewal/renew";

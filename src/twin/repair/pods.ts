@@ -1,5 +1,5 @@
 /** Pod repairs: drops state that kubelets recompute, and applies what admission would have done. */
-import { APPARMOR_CONTAINER } from "../../shared/profile-annotations";
+import { APPARMOR_CONTAINER } from "../../shared/kubernetes/profile-annotations";
 import { isPodTerminal } from "../../sim/api/objects/meta";
 import { TOKEN_PATH, tokenVolume } from "../../sim/api/objects/token-volume";
 import { qosClass } from "../../sim/api/objects/qos";

@@ -2,7 +2,7 @@
  * Redacts user data. Each object is walked by its schema, and a string is kept only if `allowlist.ts` allows it.
  * Equal values stay equal, so clients still authenticate and controllers see no new revisions.
  */
-import { isRecord } from "../../shared/record";
+import { isRecord } from "../../shared/data/record";
 import { configMaps } from "../../sim/api/kinds/config-map";
 import { controllerRevisions } from "../../sim/api/kinds/controller-revision";
 import { daemonSets } from "../../sim/api/kinds/daemon-set";

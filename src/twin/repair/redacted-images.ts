@@ -1,5 +1,5 @@
 /** Tools that redact addresses leave image names that the kubelet rejects, such as `***HIDDEN***:5000/shop`. */
-import { parseImageReference } from "../../shared/image-reference";
+import { parseImageReference } from "../../shared/kubernetes/image-reference";
 import { pods } from "../../sim/api/kinds/pod";
 import { isPodReady } from "../../sim/api/objects/meta";
 import type { Container } from "../../sim/api/types";

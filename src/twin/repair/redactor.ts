@@ -1,5 +1,5 @@
 /** Replaces values with numbered placeholders. Equal values get the same placeholder. */
-import { percentDecode } from "../../shared/percent-decode";
+import { percentDecode } from "../../shared/text/percent-decode";
 import { ADDRESS_NAMES, COMMON_WORDS, SETTING_NAMES } from "./allowlist";
 
 export interface Redacted<T = string> {

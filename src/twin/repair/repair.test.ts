@@ -1,8 +1,8 @@
 import { strToU8 } from "fflate";
 import { describe, expect, it } from "vitest";
-import type { Twin, TwinObject } from "../../shared/twin";
-import { isRecord } from "../../shared/record";
-import { readSession } from "../../sim/cluster/read-session";
+import type { Twin, TwinObject } from "../../shared/contracts/twin";
+import { isRecord } from "../../shared/data/record";
+import { readSession } from "../../sim/cluster/history/read-session";
 import { decodeObject } from "../../sim/api/schema/decode";
 import { syntheticClusterDump } from "../synthetic-dump";
 import { readTwin } from "../read-twin";

@@ -1,5 +1,5 @@
 /** Renames Nodes whose names collide with the simulation's external hosts, and all references to them. */
-import { isRecord } from "../../shared/record";
+import { isRecord } from "../../shared/data/record";
 import type { DumpObject } from "../reading/objects";
 
 const RESERVED: ReadonlySet<string> = new Set(["load-balancer", "cloud", "workstation", "users"]);

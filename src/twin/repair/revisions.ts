@@ -2,7 +2,7 @@
  * Restores the ControllerRevisions of DaemonSets and StatefulSets. Their controllers replace every pod unless the
  * revision in its label exists and has the template as decoded here.
  */
-import { compareText } from "../../shared/compare";
+import { compareText } from "../../shared/text/compare";
 import { controllerRevisions } from "../../sim/api/kinds/controller-revision";
 import { daemonSets } from "../../sim/api/kinds/daemon-set";
 import { pods } from "../../sim/api/kinds/pod";

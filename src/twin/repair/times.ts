@@ -1,5 +1,5 @@
 /** Shifts a dump's timestamps, so that objects have the same age when the twin starts. */
-import { isRecord } from "../../shared/record";
+import { isRecord } from "../../shared/data/record";
 import { nodes } from "../../sim/api/kinds/node";
 import { pods } from "../../sim/api/kinds/pod";
 import { formatMicroTime, formatTime, parseTime } from "../../sim/api/notation/time";

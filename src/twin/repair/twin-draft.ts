@@ -1,6 +1,6 @@
 /** A twin under construction: a cluster's objects, and the types of the repairs applied to them. */
-import { longHash } from "../../shared/hash";
-import type { Guess } from "../../shared/twin";
+import { longHash } from "../../shared/encoding/hash";
+import type { Guess } from "../../shared/contracts/twin";
 import type { ResourceDefinition } from "../../sim/api/resource";
 import type { ApiObject, StoredObject } from "../../sim/api/types";
 

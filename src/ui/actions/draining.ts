@@ -1,6 +1,6 @@
 /** Drains a node by running kubectl on the workstation, and shows its errors as toasts. */
 import { create } from "zustand";
-import { parseDrainError, drainCommandLine } from "../../shared/kubectl-drain";
+import { parseDrainError, drainCommandLine } from "../../shared/kubernetes/kubectl-drain";
 import { text } from "../i18n/text";
 import { noteKubectl } from "../store/kubectl-log";
 import { send } from "../store/session";

@@ -7,8 +7,8 @@ import {
   SLOW_LINK,
   VERY_SLOW_DISK,
   type FaultName,
-} from "../../shared/faults";
-import { afterFirst, firstPart } from "../../shared/path";
+} from "../../shared/contracts/faults";
+import { afterFirst, firstPart } from "../../shared/text/path";
 import type { Command, HostView } from "../../worker/protocol/protocol";
 import type { FaultMessages } from "../i18n/en/faults";
 import { faultMessages } from "../i18n/faults";

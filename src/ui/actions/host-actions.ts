@@ -1,8 +1,8 @@
 /** Actions on machines and their network links. */
 import type { Command, HostView } from "../../worker/protocol/protocol";
-import { SLOW_DISK } from "../../shared/faults";
-import { drainCommandLine } from "../../shared/kubectl-drain";
-import { firstPart } from "../../shared/path";
+import { SLOW_DISK } from "../../shared/contracts/faults";
+import { drainCommandLine } from "../../shared/kubernetes/kubectl-drain";
+import { firstPart } from "../../shared/text/path";
 import { text } from "../i18n/text";
 import { run } from "../store/session";
 import { noteKubectl } from "../store/kubectl-log";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import "../../late/whole";
 import { findImage } from "../../sim/node/runtime/image-catalog";
-import { parseImageReference } from "../../shared/image-reference";
+import { parseImageReference } from "../../shared/kubernetes/image-reference";
 import { text } from "../i18n/text";
 import { imageChoices } from "./images";
 

@@ -1,5 +1,5 @@
 /** Actions that open a component's inside view. */
-import { placeOfPath, type InsidePlace } from "../../shared/components";
+import { placeOfPath, type InsidePlace } from "../../shared/contracts/components";
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { text } from "../i18n/text";
 import { currentScene, useCluster } from "../store/cluster-store";

@@ -1,4 +1,4 @@
-import { baseName } from "../../shared/path";
+import { baseName } from "../../shared/text/path";
 import { text } from "../i18n/text";
 import { currentScene } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";

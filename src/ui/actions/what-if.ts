@@ -1,7 +1,7 @@
 /** The "What if" actions. The scenario store is loaded lazily. */
 import type { Knob, Scenario } from "../../futures/experiment";
 import type { Question } from "../../futures/questions";
-import { ROLLOUT_KINDS } from "../../shared/kubectl-rollout";
+import { ROLLOUT_KINDS } from "../../shared/kubernetes/kubectl-rollout";
 import { text } from "../i18n/text";
 import { followsClass } from "../store/classes";
 import type { BreakQuestion } from "../store/scenarios";

@@ -1,11 +1,11 @@
 /** Shows the Objects or Sequence view instead of the machines, with the same caption and actions. */
 import { lazy, useEffect } from "react";
 import type { ReactNode } from "react";
-import { pathOfView } from "../../shared/views";
+import { pathOfView } from "../../shared/contracts/views";
 import { LazyBoundary } from "../components/lazy-boundary";
 import { text } from "../i18n/text";
-import { entityHandlers } from "../stage/entity";
-import { useHoverHighlight } from "../stage/use-pointed";
+import { entityHandlers } from "../stage/selection/entity";
+import { useHoverHighlight } from "../stage/selection/use-pointed";
 import { setQueryParam } from "../store/address";
 import { useUi } from "../store/ui-store";
 import { useViewState } from "../store/view";

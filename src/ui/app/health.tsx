@@ -4,7 +4,7 @@ import { text as english } from "../i18n/en/text";
 import { activeTranslations, text } from "../i18n/text";
 import { summarizeHealthFacts, healthFacts, healthSentence } from "../i18n/health";
 import { sceneOf, useCluster } from "../store/cluster-store";
-import { useStateAbove } from "../stage/use-state-above";
+import { useStateAbove } from "../stage/camera/use-state-above";
 import { useUi } from "../store/ui-store";
 
 export function Health(): ReactNode {

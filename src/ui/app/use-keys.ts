@@ -2,7 +2,7 @@
 import { useEffect } from "react";
 import { isForTerminal, pressKey } from "../actions/keys";
 import { isTyping } from "../hooks/focus";
-import { isEntityFocused } from "../stage/entity";
+import { isEntityFocused } from "../stage/selection/entity";
 import { useCluster } from "../store/cluster-store";
 
 /** A focused button handles Space and Enter, unless it represents an entity on the stage. */

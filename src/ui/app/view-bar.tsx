@@ -2,7 +2,7 @@
 import { Download } from "lucide-react";
 import { lazy } from "react";
 import type { ReactNode } from "react";
-import { VIEWS } from "../../shared/views";
+import { VIEWS } from "../../shared/contracts/views";
 import { labelWithKey } from "../actions/keys";
 import { showView } from "../actions/view-actions";
 import { Button } from "../components/button";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { shellWord } from "../../shared/shell-word";
+import { shellWord } from "../../shared/text/shell-word";
 import { addressesOf } from "./start-page";
 import { addressOf, curlCommandOf, pageOf, typedAddress, visitOfForm } from "./visit";
 

@@ -1,5 +1,5 @@
 /** A page visit runs curl on the workstation, so it takes the same network path and is recorded in the history. */
-import { shellLine } from "../../shared/shell-word";
+import { shellLine } from "../../shared/text/shell-word";
 import { PASSWORD_MARK } from "../store/password-mark";
 
 export interface Visit {

@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from "vitest";
 import type { ClassEntry } from "../../class/entry";
-import { DEFAULT_VIEW, type ViewState } from "../../shared/views";
+import { DEFAULT_VIEW, type ViewState } from "../../shared/contracts/views";
 import { useCluster } from "../store/cluster-store";
 import { leaveInside, useInside } from "../store/inside";
 import { setView, useViewState } from "../store/view";

@@ -6,7 +6,7 @@ import { MemoryLog } from "../../class/memory-log";
 import type { ClassLogs } from "../../class/log";
 import type { ClassOffer } from "../../class/offer";
 import { fetchClassOffer, openLogs } from "../../class/open-logs";
-import { DEFAULT_VIEW } from "../../shared/views";
+import { DEFAULT_VIEW } from "../../shared/contracts/views";
 import { useCluster } from "../store/cluster-store";
 import { leaveInside, moveInside } from "../store/inside";
 import { followEntry, stopFollowing, useLockstep } from "../store/lockstep";

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, type RefObject } from "react";
-import { REDUCED_MOTION_QUERY } from "../../shared/reduced-motion";
+import { REDUCED_MOTION_QUERY } from "../../shared/contracts/reduced-motion";
 
 const TIMING = { duration: 450, easing: "ease-in-out" };
 

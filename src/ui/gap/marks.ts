@@ -1,7 +1,7 @@
 /** Marks above the chart for user actions and captions. */
-import type { UserAction } from "../../scene/user-actions";
+import type { UserAction } from "../../scene/narration/user-actions";
 import type { GapView } from "../../scene/gap/types";
-import { firstPart } from "../../shared/path";
+import { firstPart } from "../../shared/text/path";
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { gapMessages } from "../i18n/gap";
 import { userActionText } from "../i18n/views";

@@ -1,5 +1,5 @@
 import { createContext, useContext, useSyncExternalStore } from "react";
-import { REDUCED_MOTION_QUERY } from "../../shared/reduced-motion";
+import { REDUCED_MOTION_QUERY } from "../../shared/contracts/reduced-motion";
 
 /** Subscribes to a media query. */
 export function useMedia(query: string): boolean {

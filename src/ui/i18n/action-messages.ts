@@ -1,4 +1,4 @@
-import type { UserAction, UserActionKey, UserActionValues } from "../../scene/user-actions";
+import type { UserAction, UserActionKey, UserActionValues } from "../../scene/narration/user-actions";
 import type { views } from "./en/views";
 
 /** Describes a user action using the given translations. */

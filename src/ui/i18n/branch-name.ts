@@ -1,6 +1,6 @@
 import { text } from "./text";
 import { userActionText } from "./views";
-import type { UserAction } from "../../scene/user-actions";
+import type { UserAction } from "../../scene/narration/user-actions";
 
 interface Branch {
   readonly name: string;

@@ -1,5 +1,5 @@
 /** Formats story captions in the current language. */
-import type { CaptionKey, CaptionMessage } from "../../scene/caption-messages";
+import type { CaptionKey, CaptionMessage } from "../../scene/narration/caption-messages";
 import { story as english } from "./en/story";
 import type { StoryMessages, CaptionFormatter, CaptionLines } from "./en/story";
 import { activeTranslations } from "./text";

@@ -1,6 +1,6 @@
 /** Summarizes cluster health as short phrases. */
 import type { HealthView, TrafficView } from "../../scene/types";
-import { afterFirst } from "../../shared/path";
+import { afterFirst } from "../../shared/text/path";
 import { text } from "./text";
 
 export interface HealthFact {

@@ -1,7 +1,7 @@
 import { afterEach, beforeAll, describe, expect, it } from "vitest";
-import type { UserActionValues } from "../../scene/user-actions";
-import type { CaptionMessages } from "../../scene/caption-messages";
-import type { Phrases } from "../../scene/phrases";
+import type { UserActionValues } from "../../scene/narration/user-actions";
+import type { CaptionMessages } from "../../scene/narration/caption-messages";
+import type { Phrases } from "../../scene/narration/phrases";
 import type { Reasons } from "../../scene/why/reasons";
 import { german } from "./de/translations";
 import { classroom } from "./en/classroom";

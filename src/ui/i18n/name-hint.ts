@@ -1,5 +1,5 @@
 /** Markdown hint for a user who typed a pod name that does not exist in the namespace. */
-import type { PodSuggestion } from "../../shared/pod-suggestion";
+import type { PodSuggestion } from "../../shared/kubernetes/pod-suggestion";
 import { text } from "./text";
 
 export function formatNameHint(hint: PodSuggestion): string {

@@ -1,5 +1,5 @@
 /** Shortens the long machine names of cloud providers for display. Requests to the cluster use the full name. */
-import type { MachineSpec } from "../../shared/machine-spec";
+import type { MachineSpec } from "../../shared/contracts/machine-spec";
 
 /** Longer names are reduced to their distinguishing part. */
 const MAX_LENGTH = 16;

@@ -1,7 +1,7 @@
 /** Formats the scene's message keys and values as text. */
-import type { UserAction } from "../../scene/user-actions";
-import type { Inspection, Row } from "../../scene/inspect-types";
-import type { Phrase } from "../../scene/phrases";
+import type { UserAction } from "../../scene/narration/user-actions";
+import type { Inspection, Row } from "../../scene/inspection/inspect-types";
+import type { Phrase } from "../../scene/narration/phrases";
 import type { Compared, PodView, ProcessView, WorkloadView } from "../../scene/types";
 import { formatUserAction } from "./action-messages";
 import { phrases as englishPhrases } from "./en/phrases";

@@ -1,7 +1,7 @@
 /** Formats the diagnoses of the "Why" view. */
-import type { Activity } from "../../scene/inspect-types";
+import type { Activity } from "../../scene/inspection/inspect-types";
 import type { Reason, ReasonKey, Reasons, Verdict } from "../../scene/why/reasons";
-import type { CaptionKey, CaptionMessages } from "../../scene/caption-messages";
+import type { CaptionKey, CaptionMessages } from "../../scene/narration/caption-messages";
 import type { CaptionView } from "../../scene/types";
 import type { CaptionFormatter } from "./en/story";
 import { why as english } from "./en/why";

@@ -2,7 +2,7 @@
 import { useEffect, useMemo, useRef } from "react";
 import type { ReactNode } from "react";
 import type { InsideView } from "../../scene/inside/types";
-import type { InsidePlace } from "../../shared/components";
+import type { InsidePlace } from "../../shared/contracts/components";
 import { Button } from "../components/button";
 import { insideMessages } from "../i18n/inside";
 import type { CaptionText } from "../i18n/captions";

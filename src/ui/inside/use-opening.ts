@@ -1,6 +1,6 @@
 /** Effects of an open inside view: animate its card, put it in the URL, and mute the story. */
 import { useEffect, useLayoutEffect, type RefObject } from "react";
-import { pathOfPlace, type InsidePlace } from "../../shared/components";
+import { pathOfPlace, type InsidePlace } from "../../shared/contracts/components";
 import { setQueryParam } from "../store/address";
 import { isHeld, sceneOf, useCluster } from "../store/cluster-store";
 import { focusEntity } from "../store/entity-mark";

@@ -1,7 +1,7 @@
 /** Queries the worker for the open component's state, and refreshes it as time passes. */
 import { useCallback, useEffect } from "react";
 import type { InsideView } from "../../scene/inside/types";
-import type { InsidePlace } from "../../shared/components";
+import type { InsidePlace } from "../../shared/contracts/components";
 import { useQuery } from "../store/use-query";
 import { sendToWorker } from "../store/worker-connection";
 

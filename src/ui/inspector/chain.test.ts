@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import "../../late/whole";
-import { inspect } from "../../scene/inspect";
-import type { InspectTarget } from "../../scene/inspect-types";
+import { inspect } from "../../scene/inspection/inspect";
+import type { InspectTarget } from "../../scene/inspection/inspect-types";
 import { SceneBuilder } from "../../scene/scene-builder";
 import { SECOND } from "../../sim/kernel/time";
 import { ClusterHarness } from "../../sim/testing/cluster-harness";

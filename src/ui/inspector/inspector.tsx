@@ -13,7 +13,7 @@ import { openMenu, useUi } from "../store/ui-store";
 import type { InspectorTab } from "../store/ui-store";
 import type { Inspection } from "../../worker/protocol/protocol";
 import { GlossaryText } from "../words/glossary-text";
-import type { Row } from "../../scene/inspect-types";
+import type { Row } from "../../scene/inspection/inspect-types";
 import { About } from "../words/about";
 import { whatIfHandlersOf } from "./what-if-handlers";
 import { CardTerms } from "./card-terms";

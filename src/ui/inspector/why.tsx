@@ -1,7 +1,7 @@
 /** The "Why" panel: explains an entity's current state, followed by the causal chain. */
 import { useEffect, useMemo, useState } from "react";
 import type { ReactNode } from "react";
-import { afterFirst } from "../../shared/path";
+import { afterFirst } from "../../shared/text/path";
 import { clockText, spanText } from "../i18n/text";
 import { formatCaption } from "../i18n/captions";
 import {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { DEFAULT_VIEW } from "../../shared/views";
+import { DEFAULT_VIEW } from "../../shared/contracts/views";
 import { decode } from "./decode";
 import { hasSession } from "../store/address";
 import { fragmentOf, readLink } from "./link";

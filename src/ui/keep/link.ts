@@ -2,8 +2,8 @@
  * Encodes a deflated session in the URL fragment, which browsers never send to a server.
  * `#s=1.DATA&at=TIME&on=KIND:ID&eye=X,Y,ZOOM&inside=HOST/COMPONENT&view=VIEW&workload=KIND/NAME&gap=1`
  */
-import { pathOfPlace, placeOfPath, type InsidePlace } from "../../shared/components";
-import { pathOfView, viewOfPath, type ViewState } from "../../shared/views";
+import { pathOfPlace, placeOfPath, type InsidePlace } from "../../shared/contracts/components";
+import { pathOfView, viewOfPath, type ViewState } from "../../shared/contracts/views";
 import { type Entity, ENTITY_KINDS, entityMark, entityOfMark } from "../store/entity-mark";
 import { pack, unpack } from "../store/packed";
 import type { Camera } from "../store/ui-store";

@@ -1,5 +1,5 @@
 /** Uploads files to the workstation's home directory and applies the manifests among them. */
-import { trimEnd } from "../../shared/trim";
+import { trimEnd } from "../../shared/text/trim";
 import { persistenceMessages } from "../i18n/persistence";
 import { run } from "../store/session";
 import { enterLines } from "../store/typing";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { readTar } from "../../shared/tar";
+import { readTar } from "../../shared/encoding/tar";
 import type { PickedFile } from "./files";
 import { MAX_WORKSTATION_FILE_CHARS } from "./manifests";
 import { isRepository, pack } from "./repository";

@@ -1,5 +1,5 @@
 /** Packs a course or project folder for the workstation as one archive, so that it takes one history entry. */
-import { writeTar, type TarEntry } from "../../shared/tar";
+import { writeTar, type TarEntry } from "../../shared/encoding/tar";
 import { textOf } from "../../twin/reading/text";
 import type { PickedFile } from "./files";
 import { MAX_WORKSTATION_FILE_CHARS, shellSafeName, normalizeNewlines } from "./manifests";

@@ -4,7 +4,7 @@ import { Dialog } from "radix-ui";
 import { useEffect, useLayoutEffect, useRef, useState } from "react";
 import type { ReactNode } from "react";
 import { attempt } from "../actions/requests";
-import { DUMP_COMMAND } from "../../shared/twin";
+import { DUMP_COMMAND } from "../../shared/contracts/twin";
 import { Button } from "../components/button";
 import { download, fileName } from "../components/download";
 import { copyText } from "../components/copy-text";

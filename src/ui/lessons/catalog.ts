@@ -1,7 +1,7 @@
 /** The lesson catalog: built-in lessons, translated where possible, and parsing of custom lessons. */
 import type { Lesson } from "../../lessons/format/lesson";
 import { frontMatterOf, readLesson } from "../../lessons/format/read-lesson";
-import { compareText } from "../../shared/compare";
+import { compareText } from "../../shared/text/compare";
 import { useLanguage } from "../actions/language";
 import { activeTranslations } from "../i18n/text";
 import { lessonMessages } from "./messages";

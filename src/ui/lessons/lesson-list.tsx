@@ -1,7 +1,7 @@
 /** The lessons to choose from, by course. */
 import { Check, Link } from "lucide-react";
 import { Fragment, useState, type ReactNode } from "react";
-import { own } from "../../shared/own";
+import { own } from "../../shared/data/own";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { copyText } from "../components/copy-text";

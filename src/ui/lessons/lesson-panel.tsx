@@ -1,7 +1,7 @@
 /** The lesson panel beside the stage: introduction, prediction, task and explanation. */
 import { ArrowLeft, X } from "lucide-react";
 import { useEffect, useRef, type ReactNode, type RefObject } from "react";
-import { own } from "../../shared/own";
+import { own } from "../../shared/data/own";
 import { Button } from "../components/button";
 import { isTyping, useRestoreFocus } from "../hooks/focus";
 import { scrollColumnToTop } from "../hooks/into-view";

@@ -1,6 +1,6 @@
 /** Applies a step's view. The default is the machines view. */
 import type { Step } from "../../lessons/format/lesson";
-import { DEFAULT_VIEW } from "../../shared/views";
+import { DEFAULT_VIEW } from "../../shared/contracts/views";
 import { useUi } from "../store/ui-store";
 import { setView, showGap } from "../store/view";
 

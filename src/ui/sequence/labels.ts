@@ -1,6 +1,6 @@
 /** Labels and captions for lanes and rows. */
 import type { Lane, Root, Row, SequenceView } from "../../scene/sequence/types";
-import { capitalize } from "../../shared/capitalize";
+import { capitalize } from "../../shared/text/capitalize";
 import { controllerName } from "../i18n/controllers";
 import { sequenceMessages } from "../i18n/sequence";
 import { withShortNames } from "../i18n/short-names";

@@ -1,7 +1,7 @@
 /** Toolbar that selects the sequence's root event and level of detail. */
 import type { ReactNode } from "react";
 import type { SequenceView } from "../../scene/sequence/types";
-import { DEPTHS } from "../../shared/views";
+import { DEPTHS } from "../../shared/contracts/views";
 import { Button } from "../components/button";
 import { Choice, MenuButton } from "../components/menu";
 import { sequenceMessages } from "../i18n/sequence";

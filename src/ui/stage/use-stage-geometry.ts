@@ -8,12 +8,12 @@ import { stageLayout, type StageLayout } from "./layout/layout";
 import { placePods, type PodNeeds, type PodPlaces } from "./layout/pod-places";
 import { placeServices, shownServices, type ShownService } from "./layout/service-places";
 import { zonesOf } from "./layout/worker-grid";
-import { podNameLength, podNeeds } from "./pod-needs";
-import type { StageGeometry } from "./routes";
-import { useUnfolded } from "./unfolded";
-import type { StageArea } from "./use-stage-area";
+import { podNameLength, podNeeds } from "./pods/pod-needs";
+import type { StageGeometry } from "./wires/routes";
+import { useUnfolded } from "./cards/unfolded";
+import type { StageArea } from "./camera/use-stage-area";
 import { useTruth } from "./use-scene";
-import { maxUsedSlots, useSlots } from "./use-slots";
+import { maxUsedSlots, useSlots } from "./pods/use-slots";
 
 export function useLayout({ w, h, zoom, figures }: StageArea): StageLayout {
   const masters = useCluster((state) => listsOf(state).masters);

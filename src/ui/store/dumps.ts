@@ -1,6 +1,6 @@
 /** Replaces the cluster with a dump of a real one, which is parsed off the main thread. */
 import { create } from "zustand";
-import { nameOfTwin } from "../../shared/twin";
+import { nameOfTwin } from "../../shared/contracts/twin";
 import { readDumpInWorker } from "../../worker/client/dump-reader";
 import type { ChosenFile } from "../../worker/protocol/dump-reader";
 import { openSession } from "./session";

@@ -16,7 +16,7 @@ import type {
   VolumeView,
   WorkloadView,
 } from "../../scene/types";
-import { compareText } from "../../shared/compare";
+import { compareText } from "../../shared/text/compare";
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 

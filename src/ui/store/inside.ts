@@ -1,6 +1,6 @@
 /** State of the inside view: the open component and the position in its round. */
 import { create } from "zustand";
-import { placeOfPath, type InsidePlace, type InsideState } from "../../shared/components";
+import { placeOfPath, type InsidePlace, type InsideState } from "../../shared/contracts/components";
 
 interface Opening {
   /** Bounds of the card that was opened. */

@@ -1,6 +1,6 @@
 /** The stage's current view (one of three) and its selection. */
 import { create } from "zustand";
-import { DEFAULT_VIEW, viewOfPath, type ViewState } from "../../shared/views";
+import { DEFAULT_VIEW, viewOfPath, type ViewState } from "../../shared/contracts/views";
 import { useUi } from "./ui-store";
 
 const initialPath = new URLSearchParams(typeof location === "undefined" ? "" : location.search).get("view");

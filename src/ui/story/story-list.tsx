@@ -1,7 +1,7 @@
 /** The causal log: one caption per row, indented under its cause. */
 import { useMemo, useState } from "react";
 import type { ReactNode } from "react";
-import { firstPart } from "../../shared/path";
+import { firstPart } from "../../shared/text/path";
 import { intoView } from "../hooks/into-view";
 import { clockText, text } from "../i18n/text";
 import { currentScene, sceneOf, useCluster } from "../store/cluster-store";

@@ -1,5 +1,5 @@
 /** Adds a hint to kubectl's output when the user typed a name as the stage shortens it. */
-import { suggestPod } from "../../shared/pod-suggestion";
+import { suggestPod } from "../../shared/kubernetes/pod-suggestion";
 import { formatNameHint } from "../i18n/name-hint";
 import { shortNames } from "../i18n/short-names";
 import { text } from "../i18n/text";

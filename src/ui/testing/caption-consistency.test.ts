@@ -1,8 +1,8 @@
 /** No caption may contradict the scene that is shown with it. */
 import "../../late/whole";
 import { expect, it, vi } from "vitest";
-import { describesState } from "../../scene/reconcile-beat";
-import { beatHolds, type VisibleState } from "../../scene/beat-conditions";
+import { describesState } from "../../scene/narration/reconcile-beat";
+import { beatHolds, type VisibleState } from "../../scene/narration/beat-conditions";
 import { Rng } from "../../sim/kernel/rng";
 import { SECOND } from "../../sim/kernel/time";
 import { performRandomAction } from "../../sim/testing/swarm/actions";

@@ -2,11 +2,11 @@
 import { expect, it, vi } from "vitest";
 import "../../late/whole";
 import { gapLogOf } from "../../scene/gap/recorder";
-import { inspect } from "../../scene/inspect";
+import { inspect } from "../../scene/inspection/inspect";
 import { SceneBuilder } from "../../scene/scene-builder";
 import { sequenceOf } from "../../scene/sequence/sequence";
 import type { Scene } from "../../scene/types";
-import { FAULT_TARGETS } from "../../shared/faults";
+import { FAULT_TARGETS } from "../../shared/contracts/faults";
 import { SECOND } from "../../sim/kernel/time";
 import { ClusterHarness } from "../../sim/testing/cluster-harness";
 import { userActionOf } from "../../worker/host/user-actions";
@@ -16,7 +16,7 @@ import { FAULT_SIGNS } from "../components/fault-signs";
 import { faults, type FaultMessages } from "../i18n/en/faults";
 import { captionToString } from "../i18n/captions";
 import { reasonText } from "../i18n/why";
-import { podStatusLabel } from "../stage/pod-cell";
+import { podStatusLabel } from "../stage/pods/pod-cell";
 
 const sent = vi.hoisted((): Command[] => []);
 vi.mock("../store/session", () => ({ run: (command: Command) => Promise.resolve(sent.push(command)) }));

@@ -1,5 +1,5 @@
 /** The glossary terms related to an entity. The first one defines it. */
-import { afterFirst } from "../../shared/path";
+import { afterFirst } from "../../shared/text/path";
 import type { Word } from "../i18n/en/glossary";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";

@@ -2,7 +2,7 @@
  * The page's client for the worker. Starts it, matches replies to requests, passes snapshots and frames to the
  * store, and acknowledges each once it could be drawn. Reports an unresponsive worker.
  */
-import { REDUCED_MOTION_FRAME_MS } from "../../shared/reduced-motion";
+import { REDUCED_MOTION_FRAME_MS } from "../../shared/contracts/reduced-motion";
 import { prefersReducedMotion } from "./reduced-motion";
 import type {
   Ack,

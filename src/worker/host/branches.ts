@@ -1,7 +1,7 @@
 import type { BranchesView, BranchRecord, BranchView, HistoryEntry } from "../protocol/protocol";
 import { isAction } from "./actions";
 import { userActionOf } from "./user-actions";
-import type { UserAction } from "../../scene/user-actions";
+import type { UserAction } from "../../scene/narration/user-actions";
 
 /** Excludes the current branch. The oldest unnamed branch is evicted first. */
 export const MAX_BRANCHES = 12;

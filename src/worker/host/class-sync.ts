@@ -1,8 +1,8 @@
-import { shortHash } from "../../sim/cluster/checkpoints";
+import { shortHash } from "../../sim/cluster/history/checkpoints";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { configError } from "../../sim/cluster/config";
-import { ENGINE } from "../../sim/cluster/engine";
-import { parseEntries } from "../../sim/cluster/history";
+import { ENGINE } from "../../sim/cluster/history/engine";
+import { parseEntries } from "../../sim/cluster/history/history";
 import type {
   ClockView,
   FromWorker,

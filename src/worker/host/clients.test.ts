@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { Cluster } from "../../sim/cluster/cluster";
-import type { WorkstationResponse, StreamSink } from "../../sim/cluster/workstation";
+import type { WorkstationResponse, StreamSink } from "../../sim/cluster/machines/workstation";
 import type { ClusterConfig, HttpRequestSpec } from "../protocol/protocol";
 import { Session } from "./session";
 

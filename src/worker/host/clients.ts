@@ -1,6 +1,6 @@
 import type { Cluster } from "../../sim/cluster/cluster";
-import { commandError, MAX_ENTRIES } from "../../sim/cluster/history";
-import type { StreamSink } from "../../sim/cluster/workstation";
+import { commandError, MAX_ENTRIES } from "../../sim/cluster/history/history";
+import type { StreamSink } from "../../sim/cluster/machines/workstation";
 import { MS, SECOND } from "../../sim/kernel/time";
 import type { Command, HttpRequestSpec } from "../protocol/protocol";
 import { isAction } from "./actions";

@@ -1,4 +1,4 @@
-import { shortHash } from "../../sim/cluster/checkpoints";
+import { shortHash } from "../../sim/cluster/history/checkpoints";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { ClockView, HistoryEntry, LeaderState, PageRequest, LeaderPosition } from "../protocol/protocol";
 import { isAction } from "./actions";

@@ -1,6 +1,6 @@
 import type { Cluster } from "../../sim/cluster/cluster";
 import { MS, SECOND, type Micros } from "../../sim/kernel/time";
-import { updateArchive } from "../../scene/archive";
+import { updateArchive } from "../../scene/inspection/archive";
 import { SceneBuilder } from "../../scene/scene-builder";
 import type { Outlook } from "../pace/director";
 import type { CaptionView, MessageView, Moment, Places, Scene, SceneDelta } from "../protocol/protocol";

@@ -1,13 +1,13 @@
 import { Cluster, type ClusterOptions } from "../../sim/cluster/cluster";
-import { ENGINE, HISTORY_VERSION } from "../../sim/cluster/engine";
+import { ENGINE, HISTORY_VERSION } from "../../sim/cluster/history/engine";
 import { forgetTwinsExcept } from "../../sim/cluster/twin/twins";
 import {
   isUncomparable,
   sessionReader,
   writeSession,
   type SavedBranch,
-} from "../../sim/cluster/saved-session";
-import { updateArchive } from "../../scene/archive";
+} from "../../sim/cluster/history/saved-session";
+import { updateArchive } from "../../scene/inspection/archive";
 import { gapLogOf } from "../../scene/gap/recorder";
 import type { GapLog } from "../../scene/gap/types";
 import type {

@@ -1,6 +1,6 @@
 import { reportFault } from "../report-fault";
 import { Cluster } from "../../sim/cluster/cluster";
-import { ENGINE, HISTORY_VERSION } from "../../sim/cluster/engine";
+import { ENGINE, HISTORY_VERSION } from "../../sim/cluster/history/engine";
 import { MS, SECOND, type Micros } from "../../sim/kernel/time";
 import type { CaptionView } from "../protocol/protocol";
 import { isAction } from "./actions";

@@ -1,5 +1,5 @@
 import { lazyScenarioRunner } from "../../futures/lazy-runner";
-import { historyOf, sessionReader } from "../../sim/cluster/saved-session";
+import { historyOf, sessionReader } from "../../sim/cluster/history/saved-session";
 import { reportFault } from "../report-fault";
 import type { FromWorker, ScenarioResult, PageRequest } from "../protocol/protocol";
 import { RequestError } from "./request-error";

@@ -1,6 +1,6 @@
 import { Cluster, type ClusterOptions } from "../../sim/cluster/cluster";
-import { ENGINE, HISTORY_VERSION } from "../../sim/cluster/engine";
-import { updateArchive } from "../../scene/archive";
+import { ENGINE, HISTORY_VERSION } from "../../sim/cluster/history/engine";
+import { updateArchive } from "../../scene/inspection/archive";
 import type { ClusterConfig } from "../protocol/protocol";
 import { commonEntryCount, type BranchState } from "./branches";
 

@@ -1,6 +1,6 @@
 import type { Cluster } from "../../sim/cluster/cluster";
 import { SECOND, type Micros } from "../../sim/kernel/time";
-import { captionOf } from "../../scene/captions";
+import { captionOf } from "../../scene/narration/captions";
 import { UNSETTLED_TIMEOUT, type Outlook } from "../pace/director";
 import type { StepKind } from "../protocol/protocol";
 

@@ -1,4 +1,4 @@
-import { shellWord } from "../../shared/shell-word";
+import { shellWord } from "../../shared/text/shell-word";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { SECOND, type Micros } from "../../sim/kernel/time";
 import { lines } from "../../sim/terminal/lines";

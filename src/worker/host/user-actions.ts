@@ -1,6 +1,6 @@
-import type { UserAction } from "../../scene/user-actions";
+import type { UserAction } from "../../scene/narration/user-actions";
 import type { Command } from "../protocol/protocol";
-import { requestAction } from "../../scene/request-action";
+import { requestAction } from "../../scene/narration/request-action";
 
 /** Summarizes a command as a key and a few values. */
 export function userActionOf(command: Command): UserAction {

@@ -1,11 +1,11 @@
 import { PageTerminal } from "../../sim/testing/page-terminal";
-import { ingressViews } from "../../scene/ingress-views";
+import { ingressViews } from "../../scene/views/ingress-views";
 import type { Recorded } from "../../sim/cluster/recorded";
 import { expect, it } from "vitest";
 import { SECOND } from "../../sim/kernel/time";
 import { KubectlStation } from "../../sim/testing/kubectl";
 import { ClusterHarness } from "../../sim/testing/cluster-harness";
-import { inspect } from "../../scene/inspect";
+import { inspect } from "../../scene/inspection/inspect";
 import { SceneBuilder } from "../../scene/scene-builder";
 
 const DEPLOY =

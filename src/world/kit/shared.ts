@@ -1,11 +1,11 @@
 /** Re-exports of utilities shared with the core. */
-export { bytesOfText, textOfBytes } from "../../shared/bytes-text";
-export { capitalize } from "../../shared/capitalize";
-export { compareCodePoints, compareText } from "../../shared/compare";
-export { goBinaryFrom, GO_LOADER, goSourceOf } from "../../shared/go-binary";
-export { percentDecode } from "../../shared/percent-decode";
-export { md5, sha1, sha256, sha512 } from "../../shared/digests";
-export { compileExpression, ExpressionError, type Expression } from "../../shared/expression";
+export { bytesOfText, textOfBytes } from "../../shared/encoding/bytes-text";
+export { capitalize } from "../../shared/text/capitalize";
+export { compareCodePoints, compareText } from "../../shared/text/compare";
+export { goBinaryFrom, GO_LOADER, goSourceOf } from "../../shared/programs/go-binary";
+export { percentDecode } from "../../shared/text/percent-decode";
+export { md5, sha1, sha256, sha512 } from "../../shared/encoding/digests";
+export { compileExpression, ExpressionError, type Expression } from "../../shared/text/expression";
 export {
   FlagError,
   goFlags,
@@ -13,22 +13,22 @@ export {
   KUBECONFIG_FLAGS,
   tryGoFlags,
   type GoFlags,
-} from "../../shared/go-flags";
-export { gunzip } from "../../shared/gunzip";
-export { gzip } from "../../shared/gzip";
-export { longHash } from "../../shared/hash";
-export { originOf, parseImageReference, type ImageReference } from "../../shared/image-reference";
-export { ipNumber, ipText } from "../../shared/ipv4";
-export { escapeMarkup } from "../../shared/markup";
-export { applyMergePatch } from "../../shared/merge-patch";
-export { own } from "../../shared/own";
-export { afterFirst, baseName, firstPart, resolvePath } from "../../shared/path";
-export { CNI_PLUGINS, programText } from "../../shared/program-text";
-export { jsonOrText, parseJson, readJson, textOrJson } from "../../shared/read-json";
-export { at, isRecord, listIn, recordsIn, textIn, textsIn } from "../../shared/record";
-export { memoize } from "../../shared/memoize";
+} from "../../shared/programs/go-flags";
+export { gunzip } from "../../shared/encoding/gunzip";
+export { gzip } from "../../shared/encoding/gzip";
+export { longHash } from "../../shared/encoding/hash";
+export { originOf, parseImageReference, type ImageReference } from "../../shared/kubernetes/image-reference";
+export { ipNumber, ipText } from "../../shared/encoding/ipv4";
+export { escapeMarkup } from "../../shared/text/markup";
+export { applyMergePatch } from "../../shared/data/merge-patch";
+export { own } from "../../shared/data/own";
+export { afterFirst, baseName, firstPart, resolvePath } from "../../shared/text/path";
+export { CNI_PLUGINS, programText } from "../../shared/programs/program-text";
+export { jsonOrText, parseJson, readJson, textOrJson } from "../../shared/data/read-json";
+export { at, isRecord, listIn, recordsIn, textIn, textsIn } from "../../shared/data/record";
+export { memoize } from "../../shared/data/memoize";
 export { err, ok, type Result } from "../../shared/result";
-export { quotedWords, shellWord } from "../../shared/shell-word";
-export { readTar, writeTar, type TarEntry } from "../../shared/tar";
-export { matchesWildcards, parseWildcards } from "../../shared/wildcards";
-export { lengthOf, spend, withBudget, WorkBudget } from "../../shared/work-budget";
+export { quotedWords, shellWord } from "../../shared/text/shell-word";
+export { readTar, writeTar, type TarEntry } from "../../shared/encoding/tar";
+export { matchesWildcards, parseWildcards } from "../../shared/text/wildcards";
+export { lengthOf, spend, withBudget, WorkBudget } from "../../shared/programs/work-budget";

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { SECOND } from "../../sim/kernel/time";
 import { KubectlStation } from "../../sim/testing/kubectl";
 import { ClusterHarness } from "../../sim/testing/cluster-harness";
-import { inspect } from "../../scene/inspect";
+import { inspect } from "../../scene/inspection/inspect";
 import { SceneBuilder } from "../../scene/scene-builder";
 
 /** WordPress and its database as the documentation has them: each with a claim, one pod each. */

@@ -1,5 +1,5 @@
 /** Masks random and time-dependent values, the only differences between two clusters with the same seed. */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 
 /** Letters of generated names (apimachinery `pkg/util/rand`). */
 const GENERATED = "[bcdfghjklmnpqrstvwxz2456789]";

@@ -5,7 +5,7 @@
 import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { HAVE_CLIENTS, type ClientResult } from "../programs";
 import { openClientHarness, type ClientHarness } from "../client-harness";
 import { normalizeOutput, maskVolatile } from "./normalize";

@@ -1,5 +1,5 @@
 /** Generates mutations of an object, one field at a time. */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import { namedString } from "../../../sim/api/schema/named-strings";
 import type { ScalarShape, Shape } from "../../../sim/api/schema/shape";
 

@@ -1,6 +1,6 @@
 /** Response summaries and their file format: one line per subject, then one indented line per request. */
-import { compareText } from "../../../shared/compare";
-import { isRecord } from "../../../shared/record";
+import { compareText } from "../../../shared/text/compare";
+import { isRecord } from "../../../shared/data/record";
 import type { GeneratedRequest } from "./generator";
 
 /** Relative to the repository root. */

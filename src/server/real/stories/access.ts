@@ -1,5 +1,5 @@
 /** Stories about ServiceAccounts, tokens and RBAC. */
-import { at, isRecord, listIn } from "../../../shared/record";
+import { at, isRecord, listIn } from "../../../shared/data/record";
 import { object, onNode, pod } from "./manifests";
 import type { Step, Stories } from "./story-runner";
 import { apply, note, unrecorded, ready, snapshot } from "./steps";

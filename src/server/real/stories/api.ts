@@ -1,5 +1,5 @@
 /** Stories about the API server's own behaviour. */
-import { at, listIn, recordsIn, textIn } from "../../../shared/record";
+import { at, listIn, recordsIn, textIn } from "../../../shared/data/record";
 import { deployment, job, object, pod, service } from "./manifests";
 import { nameOf, type Step, type Stories } from "./story-runner";
 import { apply, mark, note, patch, piped, request, timed } from "./steps";

@@ -1,5 +1,5 @@
 /** A story that exceeds etcd's quota with old revisions of one large object, then recovers. */
-import { at } from "../../../shared/record";
+import { at } from "../../../shared/data/record";
 import type { Step, Stories } from "./story-runner";
 import { note, unrecorded, request, until } from "./steps";
 

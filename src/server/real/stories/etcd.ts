@@ -1,5 +1,5 @@
 /** Stories about the API's responses when etcd loses its leader or its quorum. */
-import { at, textIn } from "../../../shared/record";
+import { at, textIn } from "../../../shared/data/record";
 import type { StoryRunner, Step, Stories } from "./story-runner";
 import { mark, note, power, timed, until } from "./steps";
 import type { HttpRequestSpec } from "../../../sim/cluster/commands";

@@ -1,5 +1,5 @@
 /** Stories that kill or freeze the leading scheduler and controller-manager. */
-import { at, listIn, textIn } from "../../../shared/record";
+import { at, listIn, textIn } from "../../../shared/data/record";
 import type { Step, Stories } from "./story-runner";
 import { mark, note, ready, timed } from "./steps";
 import type { Manager } from "../target";

@@ -1,5 +1,5 @@
 /** Stories about unreachable, drained and deleted nodes. */
-import { at, listIn } from "../../../shared/record";
+import { at, listIn } from "../../../shared/data/record";
 import {
   budget,
   daemonSet,

@@ -1,5 +1,5 @@
 /** Removes values that always differ between clusters, and fields written by kubelets and the cloud provider. */
-import { isRecord, textIn } from "../../../shared/record";
+import { isRecord, textIn } from "../../../shared/data/record";
 
 const LETTER = "[bcdfghjklmnpqrstvwxz2456789]";
 const REPLACEMENTS: readonly (readonly [RegExp, string])[] = [

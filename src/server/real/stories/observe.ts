@@ -1,5 +1,5 @@
 /** Extracts the comparable observations from a story run. */
-import { at, recordsIn, textIn, textsIn } from "../../../shared/record";
+import { at, recordsIn, textIn, textsIn } from "../../../shared/data/record";
 import { flatten, normalizeText } from "./normalize";
 import { nameOf, type Change, type StoryRun, type Timing } from "./story-runner";
 import { hasNoExecuteTaint, has, isDeleted } from "./steps";

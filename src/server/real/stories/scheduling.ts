@@ -1,5 +1,5 @@
 /** Stories about the scheduler's placements and messages. Each needs exclusive use of the nodes. */
-import { at, textIn } from "../../../shared/record";
+import { at, textIn } from "../../../shared/data/record";
 import {
   budget,
   cpu,

@@ -1,5 +1,5 @@
 /** Steps shared by the stories. */
-import { at, listIn, recordsIn } from "../../../shared/record";
+import { at, listIn, recordsIn } from "../../../shared/data/record";
 import type { HttpRequestSpec } from "../../../sim/cluster/commands";
 import type { StoryRunner, Step } from "./story-runner";
 

@@ -1,5 +1,5 @@
 /** Runs stories on a cluster and collects the raw observations. */
-import { at, textIn } from "../../../shared/record";
+import { at, textIn } from "../../../shared/data/record";
 import type { ClientResult } from "../../clients/programs";
 import { retryWatch } from "../retry-watch";
 import type { Layout, Target } from "../target";

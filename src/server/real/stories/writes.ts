@@ -1,5 +1,5 @@
 /** Stories about patches, rejected updates and deletions of several kinds. */
-import { at } from "../../../shared/record";
+import { at } from "../../../shared/data/record";
 import {
   budget,
   daemonSet,

@@ -1,5 +1,5 @@
 /** CEL expressions of policies and CRD schemas: parsed once, evaluated for each object. */
-import { own } from "../../../shared/own";
+import { own } from "../../../shared/data/own";
 import { err, ok, type Result } from "../../../shared/result";
 import { evaluate, TYPES, variablesOf, type Scope } from "./evaluate";
 import { FUNCTIONS, METHODS, SPACES } from "./functions";

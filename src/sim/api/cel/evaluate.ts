@@ -1,6 +1,6 @@
 /** Evaluates CEL expressions (cel-spec "Runtime"). */
-import { own } from "../../../shared/own";
-import { isRecord, listIn } from "../../../shared/record";
+import { own } from "../../../shared/data/own";
+import { isRecord, listIn } from "../../../shared/data/record";
 import { FUNCTIONS, METHODS, SPACES } from "./functions";
 import type { Node } from "./syntax";
 import {

@@ -1,6 +1,6 @@
 /** The CEL function library (cel-spec "Standard Definitions", apiserver `pkg/cel/library`). */
-import { compileExpression, ExpressionError } from "../../../shared/expression";
-import { listIn } from "../../../shared/record";
+import { compileExpression, ExpressionError } from "../../../shared/text/expression";
+import { listIn } from "../../../shared/data/record";
 import { milliValue, quantityProblem } from "../notation/quantity";
 import { parseGoDuration } from "../notation/go-duration";
 import { formatTime, parseTime } from "../notation/time";

@@ -2,8 +2,8 @@
  * Static checks of a CRD's validation rules (apiextensions-apiserver `pkg/apiserver/schema/cel/compilation.go`).
  * Types come only from the schema and costs are a lower bound, so some rules pass that a real API server rejects.
  */
-import { own } from "../../../shared/own";
-import { recordsIn, textIn } from "../../../shared/record";
+import { own } from "../../../shared/data/own";
+import { recordsIn, textIn } from "../../../shared/data/record";
 import { additionalOf, propertyOf, type Schema } from "../custom/schema";
 import { forbiddenField, invalid, type FieldError } from "../field-error";
 import { compileError, readCel } from "./cel";

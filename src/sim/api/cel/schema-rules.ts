@@ -1,6 +1,6 @@
 /** The rules of custom kinds, `x-kubernetes-validations` (apiextensions-apiserver `pkg/apiserver/schema/cel`). */
-import { compareText } from "../../../shared/compare";
-import { isRecord, listIn, recordsIn, textIn } from "../../../shared/record";
+import { compareText } from "../../../shared/text/compare";
+import { isRecord, listIn, recordsIn, textIn } from "../../../shared/data/record";
 import { additionalOf, propertyOf, type Schema } from "../custom/schema";
 import { invalid, type FieldError } from "../field-error";
 import { celValue } from "./cel";

@@ -1,5 +1,5 @@
 /** Parser for the Common Expression Language (cel-spec `doc/langdef.md`, "Syntax"). */
-import { isRecord, listIn } from "../../../shared/record";
+import { isRecord, listIn } from "../../../shared/data/record";
 
 export type Node =
   | { readonly kind: "value"; readonly value: unknown; readonly isReal?: boolean }

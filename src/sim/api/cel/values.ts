@@ -1,5 +1,5 @@
 /** CEL value types beyond JSON, and operations common to all values. */
-import { isRecord, listIn } from "../../../shared/record";
+import { isRecord, listIn } from "../../../shared/data/record";
 import { deepEqual } from "../deep-equal";
 
 /** An expression that has no value: `no such key: replicas`. */

@@ -2,7 +2,7 @@
  * Applies schema defaults (apiextensions-apiserver `pkg/apiserver/schema/defaulting`). A null in a non-nullable
  * field counts as absent if the field has a default.
  */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import { additionalOf, propertyOf, type Schema } from "./schema";
 
 /** The value with its defaults; the same reference if none was missing. */

@@ -2,7 +2,7 @@
  * The part of JSONPath that definitions of custom kinds may use (client-go `util/jsonpath`): fields, indexes, wildcards
  * and filters that compare a field.
  */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 
 type Step =
   | { readonly field: string }

@@ -1,6 +1,6 @@
 /** Schema patterns, which use Go's regular expression syntax. */
-import { compileExpression, ExpressionError, type Expression } from "../../../shared/expression";
-import { memoize } from "../../../shared/memoize";
+import { compileExpression, ExpressionError, type Expression } from "../../../shared/text/expression";
+import { memoize } from "../../../shared/data/memoize";
 
 /** The expression, or what is wrong with it. */
 export const patternOf: (text: string) => Expression | ExpressionError = memoize(512, read);

@@ -1,5 +1,5 @@
 /** Drops unknown fields, and nulls in non-nullable fields (apiextensions-apiserver `pkg/apiserver/schema/pruning`). */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import { additionalOf, propertyOf, type Schema } from "./schema";
 
 const ROOT = new Set(["apiVersion", "kind", "metadata"]);

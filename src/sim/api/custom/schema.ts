@@ -2,7 +2,7 @@
  * A CRD schema (`apiextensions.k8s.io/v1` JSONSchemaProps): the structural subset of OpenAPI v3, plus the Kubernetes
  * extensions.
  */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 
 export interface Schema {
   readonly type?: string;

@@ -2,7 +2,7 @@
  * Checks that a CRD schema is structural: every field has a type (apiextensions-apiserver
  * `pkg/apiserver/schema/validation.go`, `pkg/apis/apiextensions/validation`).
  */
-import { ExpressionError } from "../../../shared/expression";
+import { ExpressionError } from "../../../shared/text/expression";
 import { cel } from "../cel/slot";
 import { forbiddenField, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";

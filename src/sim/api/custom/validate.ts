@@ -2,14 +2,14 @@
  * Validates values against a schema, with kube-openapi's messages (`pkg/validation/{validate,errors}`,
  * apiextensions-apiserver `pkg/apiserver/validation/validation.go`).
  */
-import { compareText } from "../../../shared/compare";
-import { isRecord } from "../../../shared/record";
+import { compareText } from "../../../shared/text/compare";
+import { isRecord } from "../../../shared/data/record";
 import { deepEqual } from "../deep-equal";
 import { duplicate, invalid, notSupported, required, tooLong, tooMany } from "../field-error";
 import type { FieldError } from "../field-error";
 import { formatProblem } from "./formats";
 import { patternOf } from "./pattern";
-import { Expression } from "../../../shared/expression";
+import { Expression } from "../../../shared/text/expression";
 import { additionalOf, propertyOf, type Schema } from "./schema";
 
 /** Checks a value; `path` is its field, `""` for a whole object. */

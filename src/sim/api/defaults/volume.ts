@@ -1,7 +1,7 @@
 /**
  * Defaults of volumes (`pkg/apis/core/v1/defaults.go`).
  */
-import { parseImageReference } from "../../../shared/image-reference";
+import { parseImageReference } from "../../../shared/kubernetes/image-reference";
 import type { Volume } from "../types";
 
 /** 0644, as JSON has no octal numbers. */

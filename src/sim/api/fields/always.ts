@@ -3,8 +3,8 @@
  * (from `staging/src/k8s.io/api`; in the OpenAPI documents the former have `default: {}`). An object that leaves one
  * out owns it empty, and one that fills it does not add it.
  */
-import { compareText } from "../../../shared/compare";
-import { isRecord } from "../../../shared/record";
+import { compareText } from "../../../shared/text/compare";
+import { isRecord } from "../../../shared/data/record";
 import type { ListShape, MapShape, Shape, StructShape } from "../schema/shape";
 
 const EMPTY: object = Object.freeze({});

@@ -2,8 +2,8 @@
  * Validates an apply configuration against its schema, with the messages of structured-merge-diff
  * `typed/validate.go`.
  */
-import { textOrJson } from "../../../shared/read-json";
-import { isRecord } from "../../../shared/record";
+import { textOrJson } from "../../../shared/data/read-json";
+import { isRecord } from "../../../shared/data/record";
 import type { ListShape, ScalarShape, Shape } from "../schema/shape";
 import { itemElement } from "./compare";
 import { describeElement, fieldElement } from "./element";

@@ -2,7 +2,7 @@
  * Fields that an applier wants to change and another manager owns
  * (apimachinery `pkg/util/managedfields/internal/conflict.go`).
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { applyConflict } from "../requests/status";
 import type { Status, StatusCause } from "../types";
 import { describeElement } from "./element";

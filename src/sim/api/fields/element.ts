@@ -3,10 +3,10 @@
  * `f:name` a member of an object, `k:{"name":"web"}` an item of a list of type map, `v:"a"` a value of a list of type
  * set, `i:3` an index.
  */
-import { compareText } from "../../../shared/compare";
-import { readJson } from "../../../shared/read-json";
-import { isRecord } from "../../../shared/record";
-import { memoize } from "../../../shared/memoize";
+import { compareText } from "../../../shared/text/compare";
+import { readJson } from "../../../shared/data/read-json";
+import { isRecord } from "../../../shared/data/record";
+import { memoize } from "../../../shared/data/memoize";
 
 /** Members of an object in their own order, as keys of list items have it. */
 type KeyFields = Readonly<Record<string, unknown>>;

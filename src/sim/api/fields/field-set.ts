@@ -5,7 +5,7 @@
  * comparisons. Interned nodes are eventually evicted; an equal node created later is a different object, which is
  * slightly slower but still correct.
  */
-import { FNV_PRIME, FNV_START, mixText } from "../../../shared/hash";
+import { FNV_PRIME, FNV_START, mixText } from "../../../shared/encoding/hash";
 import { sameItems } from "../deep-equal";
 import { compareElements } from "./element";
 

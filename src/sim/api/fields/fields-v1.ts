@@ -2,7 +2,7 @@
  * Field sets as FieldsV1, the JSON that objects carry in `metadata.managedFields`
  * (structured-merge-diff `fieldpath/serialize.go`).
  */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import { canonicalElement } from "./element";
 import { LEAF, makeUnordered, union, type FieldSet, type MaybeSet } from "./field-set";
 

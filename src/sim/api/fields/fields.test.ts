@@ -1,4 +1,4 @@
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { fc } from "../../testing/property";
 import { describe, expect, it } from "vitest";
 import type { Shape, StructShape } from "../schema/shape";

@@ -2,9 +2,9 @@
  * Handles the annotation of client-side `kubectl apply` in server-side apply (apimachinery
  * `pkg/util/managedfields/internal/{lastapplied,lastappliedmanager,lastappliedupdater}.go`).
  */
-import { compareText } from "../../../shared/compare";
-import { readJson } from "../../../shared/read-json";
-import { isRecord } from "../../../shared/record";
+import { compareText } from "../../../shared/text/compare";
+import { readJson } from "../../../shared/data/read-json";
+import { isRecord } from "../../../shared/data/record";
 import type { StructShape } from "../schema/shape";
 import type { ApiObject } from "../types";
 import { compare } from "./compare";

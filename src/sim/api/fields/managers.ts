@@ -2,8 +2,8 @@
  * The managers of an object's fields: `metadata.managedFields` read, checked and written
  * (apimachinery `pkg/util/managedfields/internal/{managedfields,capmanagers,buildmanagerinfo}.go`).
  */
-import { compareText } from "../../../shared/compare";
-import { isRecord } from "../../../shared/record";
+import { compareText } from "../../../shared/text/compare";
+import { isRecord } from "../../../shared/data/record";
 import { copyWith } from "../copy";
 import { parseTime } from "../notation/time";
 import type { ApiObject } from "../types";

@@ -1,5 +1,5 @@
 /** The fields that a configuration sets, which its applier owns (structured-merge-diff `typed/tofieldset.go`). */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import type { ListShape, Shape } from "../schema/shape";
 import { granularityOf, memberShape, type Granularity } from "./always";
 import { byElement } from "./compare";

@@ -2,7 +2,7 @@
  * FlowSchemas: which requests to the API server make up a flow, and which priority level they are of
  * (`pkg/apis/flowcontrol/validation`, `pkg/apis/flowcontrol/v1/defaults.go`).
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { ageColumn, column, nameColumn } from "../columns";
 import { deepEqual } from "../deep-equal";
 import { invalid, notSupported, required } from "../field-error";

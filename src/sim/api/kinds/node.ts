@@ -1,4 +1,4 @@
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { ageColumn, column, nameColumn } from "../columns";
 import { duplicate, forbiddenField } from "../field-error";
 import type { FieldError } from "../field-error";

@@ -1,4 +1,4 @@
-import { own } from "../../../shared/own";
+import { own } from "../../../shared/data/own";
 import { ageColumn, column, nameColumn } from "../columns";
 import { forbiddenField, notSupported } from "../field-error";
 import type { FieldError } from "../field-error";

@@ -1,4 +1,4 @@
-import { own } from "../../../shared/own";
+import { own } from "../../../shared/data/own";
 import { decodeBase64, encodeBase64 } from "../notation/base64";
 import { ageColumn, column, nameColumn } from "../columns";
 import { required } from "../field-error";

@@ -1,4 +1,4 @@
-import { textOfUnits } from "../../../shared/bytes-text";
+import { textOfUnits } from "../../../shared/encoding/bytes-text";
 
 const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 const PADDING = "=".charCodeAt(0);

@@ -1,4 +1,4 @@
-import { hex8, twoHashes } from "../../../shared/hash";
+import { hex8, twoHashes } from "../../../shared/encoding/hash";
 
 /** A short digest of a text, for ETags and the hashes of documents: 16 hexadecimal digits. Not for secrets. */
 export function digest(text: string): string {

@@ -1,4 +1,4 @@
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 
 /** A number that Go holds as a float64, as all are that come from JSON or YAML: `%v` writes large ones as `1e+06`. */
 export class GoFloat {

@@ -1,6 +1,6 @@
 /** JSON values as Go prints them with `%v`. */
-import { compareCodePoints } from "../../../shared/compare";
-import { isRecord } from "../../../shared/record";
+import { compareCodePoints } from "../../../shared/text/compare";
+import { isRecord } from "../../../shared/data/record";
 import { GoFloat } from "./go-float";
 
 /** `map[a:1 b:[x y]]`, `<nil>`. */

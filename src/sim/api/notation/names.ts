@@ -1,6 +1,6 @@
 /** Generated names: random suffixes and pod template hashes. */
-import { compareText } from "../../../shared/compare";
-import { FNV_PRIME, FNV_START } from "../../../shared/hash";
+import { compareText } from "../../../shared/text/compare";
+import { FNV_PRIME, FNV_START } from "../../../shared/encoding/hash";
 import type { PodTemplateSpec } from "../types";
 
 /** No vowels and no look-alikes (apimachinery `pkg/util/rand/rand.go`). */

@@ -4,7 +4,7 @@
  * Values are exact: a bigint of billionths, the notation's finest unit. The same strings recur, so parsing uses a
  * bounded cache and the hot path is one map lookup.
  */
-import { memoize } from "../../../shared/memoize";
+import { memoize } from "../../../shared/data/memoize";
 
 type QuantityFormat = "BinarySI" | "DecimalSI" | "DecimalExponent";
 

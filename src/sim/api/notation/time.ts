@@ -6,7 +6,7 @@
  * current day and second is kept because most calls in a row fall into the same second.
  */
 import { assert } from "../../../shared/assert";
-import { memoize } from "../../../shared/memoize";
+import { memoize } from "../../../shared/data/memoize";
 import { civilFromDays, daysFromCivil } from "./civil";
 
 const SECOND = 1_000_000;

@@ -1,5 +1,5 @@
 /** Object helpers shared by all components: keys, owners, conditions, pod state. */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import { parseTime } from "../notation/time";
 import type { ApiObject, IntOrString, OwnerReference, PodCondition, PodSpec, PodStatus } from "../types";
 

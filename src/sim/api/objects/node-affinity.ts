@@ -2,7 +2,7 @@
  * Which nodes a pod may run on by labels: `nodeSelector` and required node affinity
  * (`staging/src/k8s.io/component-helpers/scheduling/corev1/nodeaffinity`). Shared by scheduler and kubelet.
  */
-import { own } from "../../../shared/own";
+import { own } from "../../../shared/data/own";
 import { integer } from "../requests/selector";
 import type { Labels, Node, NodeSelectorTerm, PodSpec } from "../types";
 

@@ -2,7 +2,7 @@
  * Matches claims to volumes (`staging/src/k8s.io/component-helpers/storage/volume`). Shared by the binding
  * controller and the scheduler.
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { accessModesCell, storageClassOf } from "../kinds/volume-parts";
 import { isDeleting } from "./meta";
 import { matchesNodeSelectorTerm } from "./node-affinity";

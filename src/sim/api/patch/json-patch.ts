@@ -2,7 +2,7 @@
  * JSON patch (RFC 6902), copying only what lies on the paths that change. As lenient as the library that Kubernetes
  * uses (evanphx/json-patch v4): an absent key or value is null, and a negative index counts from the end.
  */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import { deepEqual } from "../deep-equal";
 import { PatchError } from "./patch-error";
 import type { JsonObject } from "./patch-error";

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { applyJsonPatch } from "./json-patch";
 import { PatchError } from "./patch-error";
 import { mergeSchemaOf } from "./merge-keys";
-import { applyMergePatch } from "../../../shared/merge-patch";
+import { applyMergePatch } from "../../../shared/data/merge-patch";
 import { applyStrategicMergePatch } from "./strategic-merge-patch";
 
 /** Freezes deeply, so that a patch that mutates its input fails the test. */

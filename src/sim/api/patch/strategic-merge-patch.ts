@@ -3,7 +3,7 @@
  * by key, with the directives `$patch`, `$retainKeys`, `$setElementOrder/x` and `$deleteFromPrimitiveList/x`.
  * Copies only what changes; a patch that changes nothing returns its target.
  */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import { membersBefore } from "../copy";
 import { deepEqual, sameItems } from "../deep-equal";
 import { goText } from "../notation/go-text";

@@ -1,5 +1,5 @@
 /** How `cluster-info` is signed with a bootstrap token. */
-import { sha256Bytes } from "../../../shared/digests";
+import { sha256Bytes } from "../../../shared/encoding/digests";
 import { utf8 } from "../notation/base64";
 import { encodeBase64Url } from "../notation/base64url";
 

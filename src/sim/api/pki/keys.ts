@@ -2,7 +2,7 @@
  * Simulated keys, with real encodings but random numbers. Nothing is encrypted, and a signature is a digest of the
  * payload and the signer's public key. This distinguishes signers but does not prevent forgery.
  */
-import { twoHashes } from "../../../shared/hash";
+import { twoHashes } from "../../../shared/encoding/hash";
 import { bits, element, integer, NULL, octets, oid, sequence, TAG, type Bytes } from "./der";
 import { pemText } from "./pem";
 

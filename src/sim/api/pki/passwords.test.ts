@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { md5 } from "../../../shared/digests";
+import { md5 } from "../../../shared/encoding/digests";
 import { encodeBase64, utf8 } from "../notation/base64";
 import { apr1, bySha, isLetIn } from "./passwords";
 

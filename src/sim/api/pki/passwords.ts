@@ -1,6 +1,6 @@
 /** Password files in `htpasswd` format: lines of `NAME:HASH`. */
-import { md5Bytes, sha1 } from "../../../shared/digests";
-import { memoize } from "../../../shared/memoize";
+import { md5Bytes, sha1 } from "../../../shared/encoding/digests";
+import { memoize } from "../../../shared/data/memoize";
 import { decodeBase64, encodeBytes, utf8 } from "../notation/base64";
 
 export const SALT_LETTERS = "./0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";

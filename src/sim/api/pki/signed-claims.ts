@@ -3,7 +3,7 @@
  *
  * The signature is a keyed hash. It rejects invented tokens, but is not secure against an attacker.
  */
-import { FNV_PRIME, FNV_START, hex8 } from "../../../shared/hash";
+import { FNV_PRIME, FNV_START, hex8 } from "../../../shared/encoding/hash";
 import { decodeBase64Url, encodeBase64Url } from "../notation/base64url";
 
 const HEADER = encodeBase64Url('{"alg":"HS256","kid":"cluster"}');

@@ -1,7 +1,7 @@
 /**
  * Lists of quantities by name, and sums of them (apiserver `pkg/quota/v1/resources.go`).
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { compareQuantities, sumQuantities } from "../notation/quantity";
 
 export type Amounts = Readonly<Record<string, string>>;

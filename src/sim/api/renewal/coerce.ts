@@ -2,7 +2,7 @@
  * Coerces values written by other tools to API types: `yes` to true, 5 to "5", a timestamp with a space to RFC 3339.
  * Drops only the values that cannot be coerced.
  */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import { quantityProblem } from "../notation/quantity";
 import { parseTime } from "../notation/time";
 import { fits, plainBase64 } from "../schema/scalars";

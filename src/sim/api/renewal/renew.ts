@@ -1,5 +1,5 @@
 /** Migrates objects from older API versions to the current ones. */
-import { isRecord, recordsIn } from "../../../shared/record";
+import { isRecord, recordsIn } from "../../../shared/data/record";
 import type { ResourceDefinition } from "../resource";
 import { shapeOf } from "../schema/shapes";
 import { coerceToShape } from "./coerce";

@@ -1,7 +1,7 @@
 /**
  * Field selectors: `spec.nodeName=worker-1,status.phase!=Failed` (apimachinery `pkg/fields/selector.go`).
  */
-import { memoize } from "../../../shared/memoize";
+import { memoize } from "../../../shared/data/memoize";
 import type { ResourceDefinition } from "../resource";
 import { SelectorError } from "./selector";
 import type { ApiObject } from "../types";

@@ -7,7 +7,7 @@
  * `StreamInput`s from the client. An error is an ordinary response.
  */
 
-import { isRecord, textIn } from "../../../shared/record";
+import { isRecord, textIn } from "../../../shared/data/record";
 import type { Validity } from "../pki/certificate";
 
 export type HttpMethod = "GET" | "POST" | "PUT" | "PATCH" | "DELETE";

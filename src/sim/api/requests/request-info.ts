@@ -1,7 +1,7 @@
 /**
  * Derives a request's verb and resource from its method and path (apiserver `pkg/endpoints/request/requestinfo.go`).
  */
-import { memoize } from "../../../shared/memoize";
+import { memoize } from "../../../shared/data/memoize";
 import type { Verb } from "../resource";
 import { isPathSegment } from "../validation/names";
 import { parseFieldRequirements } from "./field-selector";

@@ -2,9 +2,9 @@
  * Label selectors: the string form of queries and the object form of specs, compiled once to a predicate
  * (apimachinery `pkg/labels/selector.go`).
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { assert } from "../../../shared/assert";
-import { memoize } from "../../../shared/memoize";
+import { memoize } from "../../../shared/data/memoize";
 import type { LabelSelector, Labels } from "../types";
 import { isLabelValue, isQualifiedName } from "../validation/names";
 

@@ -2,7 +2,7 @@
  * Mimics Go's JSON encoding of a response. Needed only where a response becomes text: inside the simulation objects
  * are shared by reference.
  */
-import { at, isRecord } from "../../../shared/record";
+import { at, isRecord } from "../../../shared/data/record";
 import { resources } from "../registry";
 
 /** Takes an object, a list or a watch event. List items of built-in kinds omit `apiVersion` and `kind`. */

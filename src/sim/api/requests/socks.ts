@@ -1,5 +1,5 @@
 /** SOCKS: the first request on a connection names the destination of all later ones. */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 
 export interface Destination {
   readonly host: string;

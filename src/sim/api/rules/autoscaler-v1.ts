@@ -2,7 +2,7 @@
  * Autoscalers as `autoscaling/v1` shows them: one target of CPU as a field, everything else in annotations
  * (`pkg/apis/autoscaling/v1/conversion.go`, `pkg/apis/autoscaling/annotations.go`).
  */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import type { LazyRules } from "../lazy-rules";
 import { decodeObject } from "../schema/decode";
 import type {

@@ -3,7 +3,7 @@ import { deepEqual } from "../deep-equal";
 import { forbiddenField, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
 import type { LazyRules } from "../lazy-rules";
-import { resolvePath } from "../../../shared/path";
+import { resolvePath } from "../../../shared/text/path";
 import type { PersistentVolume } from "../types";
 import { isDns1123Label, isDns1123Subdomain } from "../validation/names";
 import { validatePositiveQuantity } from "../validation/resources";

@@ -1,5 +1,5 @@
 /** Validation of container and pod-level resources (`validateResourceRequirements`). */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { duplicate, forbiddenField, invalid, notFoundField, required } from "../field-error";
 import type { FieldError } from "../field-error";
 import { compareQuantities, parseQuantity, quantityProblem } from "../notation/quantity";

@@ -1,5 +1,5 @@
 /** Validation of Secrets that hold registry credentials. */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import { invalid } from "../field-error";
 import type { LazyRules } from "../lazy-rules";
 import { decodeBase64 } from "../notation/base64";

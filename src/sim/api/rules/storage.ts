@@ -2,7 +2,7 @@
  * Defaults and validation of CSI kinds and storage classes
  * (`pkg/apis/storage/{validation/validation,v1/defaults}.go`).
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { deepEqual } from "../deep-equal";
 import {
   addInvalidErrors,

@@ -2,8 +2,8 @@
  * The diff appended to the error for a rejected update. Upstream diffs whole Go structs; this lists only the
  * differing members, in the same format.
  */
-import { own } from "../../../shared/own";
-import { isRecord } from "../../../shared/record";
+import { own } from "../../../shared/data/own";
+import { isRecord } from "../../../shared/data/record";
 import { deepEqual } from "../deep-equal";
 import type { Shape } from "../schema/shape";
 import { shapeOf } from "../schema/shapes";

@@ -3,8 +3,8 @@
  * values of optional fields, and canonicalizes quantities and times. Later steps never see an empty string where a
  * default belongs.
  */
-import { afterFirst } from "../../../shared/path";
-import { isRecord } from "../../../shared/record";
+import { afterFirst } from "../../../shared/text/path";
+import { isRecord } from "../../../shared/data/record";
 import { membersBefore } from "../copy";
 import { lazyRules } from "../lazy-rules";
 import type { ApiObject } from "../types";

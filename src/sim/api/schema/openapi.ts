@@ -2,7 +2,7 @@
  * Types as schemas of OpenAPI 3.0, in the form of the documents that kube-openapi makes
  * (`pkg/builder3`, `pkg/generators`).
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { descriptionOf } from "./descriptions";
 import { namedString } from "./named-strings";
 import { schemaOfKind, specialSchemas, structRecord, zeroOf } from "./structure";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { afterFirst } from "../../../shared/path";
+import { afterFirst } from "../../../shared/text/path";
 import { resources } from "../registry";
 import type { Shape, StructShape } from "./shape";
 import { shapeOf } from "./shapes";

@@ -8,7 +8,7 @@
  */
 import text from "virtual:kubernetes-schema";
 import { assert } from "../../../shared/assert";
-import { afterFirst } from "../../../shared/path";
+import { afterFirst } from "../../../shared/text/path";
 
 /** A type: a letter, a struct by its schema's name, or a list or map of types. */
 export type TypeRecord =

@@ -3,7 +3,7 @@
  * even if they look like times.
  */
 import { assertDefined } from "../../../shared/assert";
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import type { Shape, StructShape } from "./shape";
 import { shapeOf } from "./shapes";
 

@@ -2,7 +2,7 @@
  * Scans JSON text for what `JSON.parse` does not report: duplicate keys, numbers that JavaScript cannot represent,
  * and syntax errors with the API server's messages (Go's `encoding/json`, scanner.go).
  */
-import { MAX_DEPTH, TOO_DEEP } from "../../../shared/max-depth";
+import { MAX_DEPTH, TOO_DEEP } from "../../../shared/data/max-depth";
 
 export interface JsonFindings {
   /** Paths of fields that are there more than once, as `spec.containers[0].name`. */

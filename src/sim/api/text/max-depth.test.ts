@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { MAX_DEPTH } from "../../../shared/max-depth";
-import { readJson } from "../../../shared/read-json";
+import { MAX_DEPTH } from "../../../shared/data/max-depth";
+import { readJson } from "../../../shared/data/read-json";
 import { inspectJson } from "./json";
 import { valuesIn } from "./manifest";
 import { readYaml } from "./yaml";

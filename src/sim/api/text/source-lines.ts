@@ -1,6 +1,6 @@
 /** The source lines of the objects in a manifest and of their fields, from the YAML parser's ranges. */
 import { isMap, isNode, isScalar, isSeq, LineCounter } from "yaml";
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import { endOfJson, itemsOf, valuesIn } from "./manifest";
 import { parseYaml } from "./yaml";
 

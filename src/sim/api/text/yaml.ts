@@ -12,7 +12,7 @@ import {
   type YAMLMap,
 } from "yaml";
 import { assertDefined } from "../../../shared/assert";
-import { MAX_DEPTH, MaxDepthError, shallowYamlTokens } from "../../../shared/max-depth";
+import { MAX_DEPTH, MaxDepthError, shallowYamlTokens } from "../../../shared/data/max-depth";
 import { numberProblem } from "./json";
 import { yamlProblem } from "./yaml-problem";
 import { resolvePlain } from "./yaml-scalar";

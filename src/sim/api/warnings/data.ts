@@ -1,5 +1,5 @@
 /** Warnings about deprecated or probably unintended values in volumes, claims and Secrets. */
-import { own } from "../../../shared/own";
+import { own } from "../../../shared/data/own";
 import { textIn } from "../kinds/secret";
 import { BETA_CLASS } from "../kinds/volume-parts";
 import type { PersistentVolume, PersistentVolumeClaim, Secret } from "../types";

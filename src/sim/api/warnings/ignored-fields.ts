@@ -1,6 +1,6 @@
-import { compareText } from "../../../shared/compare";
-import { isRecord } from "../../../shared/record";
-import { IGNORED_API_FIELDS } from "../../../shared/ignored-fields";
+import { compareText } from "../../../shared/text/compare";
+import { isRecord } from "../../../shared/data/record";
+import { IGNORED_API_FIELDS } from "../../../shared/kubernetes/ignored-fields";
 import type { Shape } from "../schema/shape";
 import { shapeOf } from "../schema/shapes";
 import type { ApiObject } from "../types";

@@ -2,7 +2,11 @@
  * Warnings about deprecated or probably unintended values in pods and pod templates (`pkg/api/pod/warnings.go`,
  * `pkg/api/node/util.go`).
  */
-import { APPARMOR_CONTAINER, SECCOMP_CONTAINER, SECCOMP_POD } from "../../../shared/profile-annotations";
+import {
+  APPARMOR_CONTAINER,
+  SECCOMP_CONTAINER,
+  SECCOMP_POD,
+} from "../../../shared/kubernetes/profile-annotations";
 import { milliValue } from "../notation/quantity";
 import type { Container, ContainerPort, Labels, ObjectMeta, PodSpec } from "../types";
 

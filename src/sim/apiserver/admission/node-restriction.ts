@@ -2,7 +2,7 @@
  * A kubelet may only change its own Node and Lease and the pods bound to it
  * (`plugin/pkg/admission/noderestriction/admission.go`). The node authorizer looks at requests, this at objects.
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { deepEqual } from "../../api/deep-equal";
 import { csiNodes } from "../../api/kinds/csi";
 import { leases } from "../../api/kinds/lease";

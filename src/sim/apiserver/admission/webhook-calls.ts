@@ -1,7 +1,7 @@
 /** Calls admission webhooks (apiserver `pkg/admission/plugin/webhook`). */
 import { klog } from "../../api/klog";
-import { readJson } from "../../../shared/read-json";
-import { isRecord, textsIn } from "../../../shared/record";
+import { readJson } from "../../../shared/data/read-json";
+import { isRecord, textsIn } from "../../../shared/data/record";
 import { decodeBase64 } from "../../api/notation/base64";
 import { endpoints } from "../../api/kinds/endpoints";
 import { mutatingWebhookConfigurations } from "../../api/kinds/webhook-configuration";

@@ -1,5 +1,5 @@
 /** Proxies requests for an aggregated group version (kube-aggregator `pkg/apiserver/handler_proxy.go`). */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import type { ApiRequest, ApiResponse } from "../../api/requests/http";
 import type { Task } from "../../kernel/task";
 import type { User } from "../auth/user";

@@ -2,7 +2,7 @@
  * Probes the availability and resources of the server behind each APIService (kube-aggregator
  * `pkg/controllers/status`).
  */
-import { at, recordsIn } from "../../../shared/record";
+import { at, recordsIn } from "../../../shared/data/record";
 import { ok, type Result } from "../../../shared/result";
 import { apiServices } from "../../api/kinds/api-service";
 import { endpoints } from "../../api/kinds/endpoints";

@@ -1,5 +1,5 @@
 /** The API server's client for webhooks and extension servers (apiserver `pkg/util/webhook/client.go`). */
-import { at } from "../../../shared/record";
+import { at } from "../../../shared/data/record";
 import { err, ok, type Result } from "../../../shared/result";
 import { decodeBase64 } from "../../api/notation/base64";
 import { verifyDates } from "../../api/pki/validity";

@@ -1,5 +1,5 @@
 /** Adds aggregated APIs to the discovery documents (kube-aggregator `pkg/apiserver/handler_{apis,discovery}.go`). */
-import { textIn } from "../../../shared/record";
+import { textIn } from "../../../shared/data/record";
 import { digest } from "../../api/notation/digest";
 import type { ApiRequest, ApiResponse } from "../../api/requests/http";
 import { defineResource, type ResourceDefinition } from "../../api/resource";

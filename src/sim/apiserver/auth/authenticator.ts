@@ -5,7 +5,7 @@
 import { BOOTSTRAP_TOKEN } from "../../api/pki/bootstrap-token";
 import { validityError } from "../../api/pki/validity";
 import type { ClientCertificate } from "../../api/requests/http";
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { parseTime } from "../../api/notation/time";
 import { isDeleting } from "../../api/objects/meta";
 import { isBootstrapToken, secrets, textIn } from "../../api/kinds/secret";

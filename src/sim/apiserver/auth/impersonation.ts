@@ -4,7 +4,7 @@
  *
  * A repeated header arrives as one, with comma-separated values.
  */
-import { percentDecode } from "../../../shared/percent-decode";
+import { percentDecode } from "../../../shared/text/percent-decode";
 import { err, ok, type Result } from "../../../shared/result";
 import { internalError } from "../../api/requests/status";
 import type { Status } from "../../api/types";

@@ -2,7 +2,7 @@
  * The short form in which built-in roles are written. A role is `[namespace/]name`, then one indented line for each
  * rule: `verbs groups: resources =names`, or `verbs paths`. A line that is indented further goes on with the last.
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { splitKey } from "../../api/objects/meta";
 import type { PolicyRule } from "../../api/types";
 

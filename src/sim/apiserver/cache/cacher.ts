@@ -5,7 +5,7 @@
  * Watchers that select one value of the trigger field (pods: `spec.nodeName`; nodes, leases, secrets, config maps:
  * the name) are indexed by it, so unrelated events cost them nothing.
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { copyWith } from "../../api/copy";
 import type { WatchEvent } from "../../api/requests/http";
 import { joinKey } from "../../api/objects/meta";

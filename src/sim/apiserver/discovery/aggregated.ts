@@ -2,7 +2,7 @@
  * Discovery in two documents, one for the core group and one for all others (apidiscovery.k8s.io, apiserver
  * `pkg/endpoints/discovery/aggregated`).
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import type { ResourceDefinition, Subresource } from "../../api/resource";
 import { groupsOf, resourcesOf, type GroupVersions } from "./groups";
 

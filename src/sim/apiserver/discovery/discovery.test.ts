@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import type { ApiResponse } from "../../api/requests/http";
 import { resources } from "../../api/registry";
 import { defineResource } from "../../api/resource";

@@ -2,7 +2,7 @@
  * Orders groups and versions for discovery, highest priority first (`cmd/kube-apiserver/app/server.go`
  * apiVersionPriorities, `apimachinery/pkg/version/helpers.go`).
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import type { ResourceDefinition } from "../../api/resource";
 
 export interface GroupVersions {

@@ -2,7 +2,7 @@
  * The documents by which clients learn what is served, one for each group and each version (apiserver
  * `pkg/endpoints/discovery`): `/api`, `/apis`, `/api/v1`, `/apis/GROUP`, `/apis/GROUP/VERSION`.
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import type { ResourceDefinition, Subresource } from "../../api/resource";
 import { groupsOf, resourcesOf } from "./groups";
 

@@ -1,5 +1,5 @@
 /** Decides which requests are audited, and at which level (apiserver `pkg/audit/policy/checker.go`). */
-import { isRecord, listIn, recordsIn, textsIn } from "../../../shared/record";
+import { isRecord, listIn, recordsIn, textsIn } from "../../../shared/data/record";
 import { err, ok, type Result } from "../../../shared/result";
 import type { OwnFiles, ServedRequest } from "./extras";
 

@@ -1,5 +1,5 @@
 /** The audit log, with one JSON line per event (apiserver `plugin/pkg/audit/log/backend.go`). */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import { ok, type Result } from "../../../shared/result";
 import { formatMicroTime } from "../../api/notation/time";
 import { seededHash } from "../../kernel/seeded-hash";

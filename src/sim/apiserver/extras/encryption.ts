@@ -1,5 +1,5 @@
 /** Reads the configuration for encryption at rest (apiserver `pkg/server/options/encryptionconfig`). */
-import { isRecord, listIn, textIn, textsIn } from "../../../shared/record";
+import { isRecord, listIn, textIn, textsIn } from "../../../shared/data/record";
 import { err, ok, type Result } from "../../../shared/result";
 import { decodeBytes } from "../../api/notation/base64";
 import type { ApiObject } from "../../api/types";

@@ -2,7 +2,7 @@
  * The ImagePolicyWebhook plugin: a backend decides whether a pod's images may run
  * (`plugin/pkg/admission/imagepolicy`).
  */
-import { at, recordsIn, textIn } from "../../../shared/record";
+import { at, recordsIn, textIn } from "../../../shared/data/record";
 import { ok, type Result } from "../../../shared/result";
 import { pods } from "../../api/kinds/pod";
 import type { Process } from "../../kernel/process";

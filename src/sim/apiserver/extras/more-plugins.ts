@@ -1,5 +1,5 @@
 /** Admission plugins that are disabled by default (`plugin/pkg/admission`). */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import { namespaces } from "../../api/kinds/namespace";
 import { pods } from "../../api/kinds/pod";
 import type { PodSpec } from "../../api/types";

@@ -1,5 +1,5 @@
 /** Applies MutatingAdmissionPolicies to a write (apiserver `pkg/admission/plugin/policy/mutating`). */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import { celValue } from "../../api/cel/cel";
 import { failed, matchesConditions, scopeOf, type Failure } from "../../api/cel/policy-evaluation";
 import { merge } from "../../api/fields/merge";

@@ -1,5 +1,5 @@
 /** Selects and configures admission plugins from flags (`pkg/kubeapiserver/options/plugins.go`). */
-import { isRecord, recordsIn, textIn, textsIn } from "../../../shared/record";
+import { isRecord, recordsIn, textIn, textsIn } from "../../../shared/data/record";
 import { err, ok, type Result } from "../../../shared/result";
 import { namespaces } from "../../api/kinds/namespace";
 import type { AdmissionPlugin } from "../admission/plugin";

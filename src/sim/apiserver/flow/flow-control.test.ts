@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { requestInfoOf } from "../../api/requests/request-info";
 import type { FlowSchema, PriorityLevelConfiguration, Status } from "../../api/types";
 import { MINUTE, SECOND } from "../../kernel/time";

@@ -2,8 +2,8 @@
  * Objects that real clusters have from the start. Here they are created on first request (see `http/deferred`) and
  * backdated.
  */
-import { readJson } from "../../../shared/read-json";
-import { textsIn } from "../../../shared/record";
+import { readJson } from "../../../shared/data/read-json";
+import { textsIn } from "../../../shared/data/record";
 import { ok } from "../../../shared/result";
 import { configMaps } from "../../api/kinds/config-map";
 import { namespaces } from "../../api/kinds/namespace";

@@ -1,5 +1,5 @@
 /** Detects requests that need objects created on demand (`hooks/deferred`). */
-import { textIn } from "../../../shared/record";
+import { textIn } from "../../../shared/data/record";
 import { apiServices } from "../../api/kinds/api-service";
 import { configMaps } from "../../api/kinds/config-map";
 import { secrets } from "../../api/kinds/secret";

@@ -2,7 +2,7 @@
  * `/metrics` in Prometheus format, limited to what the simulation counts (apiserver
  * `pkg/endpoints/metrics/metrics.go`).
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import type { ApiResponse } from "../../api/requests/http";
 import { versionInfo, versionOf } from "../../api/version";
 import { EPOCH_SECONDS } from "../../api/pki/authorities";

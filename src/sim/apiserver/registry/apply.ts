@@ -1,7 +1,7 @@
 /**
  * Server-side apply (apiserver `pkg/endpoints/handlers/patch.go` applyPatcher).
  */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import { err, ok, type Result } from "../../../shared/result";
 import { applyConfiguration } from "../../api/fields/apply";
 import { isTrue } from "../../api/requests/request-info";

@@ -2,9 +2,9 @@
  * Checks on what clients send, before any strategy sees it
  * (apiserver `pkg/endpoints/handlers/{create,update,rest}.go`).
  */
-import { afterFirst } from "../../../shared/path";
-import { textOrJson } from "../../../shared/read-json";
-import { isRecord } from "../../../shared/record";
+import { afterFirst } from "../../../shared/text/path";
+import { textOrJson } from "../../../shared/data/read-json";
+import { isRecord } from "../../../shared/data/record";
 import { err, ok, type Result } from "../../../shared/result";
 import { copyWith } from "../../api/copy";
 import { cannotBeHandled, decodeObject } from "../../api/schema/decode";

@@ -2,8 +2,8 @@
  * Converts objects to another version through a webhook (apiextensions-apiserver
  * `pkg/apiserver/conversion/webhook_converter.go`).
  */
-import { readJson } from "../../../shared/read-json";
-import { at, listIn, textIn } from "../../../shared/record";
+import { readJson } from "../../../shared/data/read-json";
+import { at, listIn, textIn } from "../../../shared/data/record";
 import { err, ok, type Result } from "../../../shared/result";
 import { endpoints } from "../../api/kinds/endpoints";
 import { services } from "../../api/kinds/service";

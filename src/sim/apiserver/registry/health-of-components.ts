@@ -2,7 +2,7 @@
  * Serves `componentstatuses` by probing the local components on each request
  * (`pkg/registry/core/componentstatus/rest.go`).
  */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import { err, ok, type Result } from "../../../shared/result";
 import { PORTS } from "../../api/ports";
 import type { ApiRequest } from "../../api/requests/http";

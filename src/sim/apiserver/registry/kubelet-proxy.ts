@@ -2,7 +2,7 @@
  * The API server's kubelet client (`pkg/kubelet/client/kubelet_client.go`). Connects to the Node's address with the
  * `apiserver-kubelet-client` certificate, and relays responses.
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { err, ok, type Result } from "../../../shared/result";
 import { PORTS } from "../../api/ports";
 import type { ApiRequest, ApiResponse, ClientCertificate } from "../../api/requests/http";

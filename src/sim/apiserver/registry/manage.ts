@@ -2,7 +2,7 @@
  * Updates an object's managed fields on every write (apimachinery `pkg/util/managedfields/fieldmanager.go`,
  * apiserver `pkg/endpoints/handlers/{create,update,patch}.go`).
  */
-import { memoize } from "../../../shared/memoize";
+import { memoize } from "../../../shared/data/memoize";
 import { copyWith } from "../../api/copy";
 import { forbiddenField, invalid as invalidField, required, tooLong } from "../../api/field-error";
 import type { FieldError } from "../../api/field-error";

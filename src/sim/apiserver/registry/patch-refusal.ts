@@ -2,8 +2,8 @@
  * Errors for patches whose result cannot be decoded or has unknown fields (apiserver
  * `pkg/endpoints/handlers/patch.go`).
  */
-import { compareText } from "../../../shared/compare";
-import { isRecord } from "../../../shared/record";
+import { compareText } from "../../../shared/text/compare";
+import { isRecord } from "../../../shared/data/record";
 import { goText } from "../../api/notation/go-text";
 import { invalid as invalidField } from "../../api/field-error";
 import type { Problem } from "../../api/schema/scalars";

@@ -1,10 +1,10 @@
 /**
  * Patches of all types (apiserver `pkg/endpoints/handlers/patch.go`).
  */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import { err, ok, type Result } from "../../../shared/result";
 import { mergeSchemaOf } from "../../api/patch/merge-keys";
-import { applyMergePatch } from "../../../shared/merge-patch";
+import { applyMergePatch } from "../../../shared/data/merge-patch";
 import { PatchError, type JsonObject } from "../../api/patch/patch-error";
 import { applyStrategicMergePatch } from "../../api/patch/strategic-merge-patch";
 import {

@@ -10,7 +10,7 @@ import { formatTime } from "../../api/notation/time";
 import { fits } from "../../api/schema/scalars";
 import type { ApiObject, Lease } from "../../api/types";
 import type { Micros } from "../../kernel/time";
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import { managerOf, withManagers } from "./manage";
 import type { Scope } from "./scope";
 

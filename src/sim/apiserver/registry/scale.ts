@@ -1,5 +1,5 @@
 /** The scale subresource (`pkg/registry/apps/deployment/storage/storage.go` ScaleREST). */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import { err, ok, type Result } from "../../../shared/result";
 import { invalid as invalidField } from "../../api/field-error";
 import { ageColumn, column, nameColumn } from "../../api/columns";

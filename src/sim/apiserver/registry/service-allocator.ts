@@ -5,7 +5,7 @@
  * holds an object that clients can read (`kubectl get ipaddresses`). So API servers never allocate an address twice
  * or leak one in a crash, and no repair loop is needed.
  */
-import { ipNumber, ipText } from "../../../shared/ipv4";
+import { ipNumber, ipText } from "../../../shared/encoding/ipv4";
 import { err, ok, type Result } from "../../../shared/result";
 import { invalid as invalidField } from "../../api/field-error";
 import { services } from "../../api/kinds/service";

@@ -1,11 +1,11 @@
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { DISK_DRIVER } from "../../api/kinds/storage-class";
 import { value } from "../../api/notation/quantity";
 import type { ProvisionFailure, ProvisionRequest, VolumeBackend } from "../../client/provisioner";
 import type { Informer } from "../../client/informer";
 import type { Node, PersistentVolume } from "../../api/types";
 import type { Task } from "../../kernel/task";
-import { own } from "../../../shared/own";
+import { own } from "../../../shared/data/own";
 import { err, ok, type Result } from "../../../shared/result";
 import { HOST_PATH_PROVISIONERS, OTHERS } from "./others";
 import { REGION, type CloudClient, type CloudError } from "../cloud-api";

@@ -1,7 +1,7 @@
 import { ok } from "../../../shared/result";
 import type { Host } from "../../kernel/host";
 import { diskUsageOf, RunawayLog } from "../../node/runtime/disk-usage";
-import { diskFiles, FILE_LIMIT } from "../../userland/disk-files";
+import { diskFiles, FILE_LIMIT } from "../../userland/filesystem/disk-files";
 import { DISK_BYTES, statedSize, usedBy } from "../../kernel/disk-space";
 import type { MachineFaultPlanner } from "./planner";
 

@@ -4,7 +4,7 @@ import { smallTerminal } from "../../testing/page-terminal";
 import { machinesOf } from "../../testing/swarm/actions";
 import { healthViolations } from "../../testing/swarm/health";
 import { ClusterHarness } from "../../testing/cluster-harness";
-import { memberOf } from "../member-of";
+import { memberOf } from "../components/member-of";
 
 const freeze = (world: ClusterHarness, target: string, on: boolean): void =>
   world.do({ type: "fault", fault: target.includes("/") ? "process-frozen" : "machine-frozen", target, on });

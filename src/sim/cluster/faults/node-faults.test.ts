@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { FaultName } from "../../../shared/faults";
+import type { FaultName } from "../../../shared/contracts/faults";
 import { SECOND } from "../../kernel/time";
 import { PageTerminal } from "../../testing/page-terminal";
 import { ClusterHarness } from "../../testing/cluster-harness";

@@ -1,5 +1,5 @@
-import { FAULT_TARGETS, type FaultName } from "../../../shared/faults";
-import { firstPart } from "../../../shared/path";
+import { FAULT_TARGETS, type FaultName } from "../../../shared/contracts/faults";
+import { firstPart } from "../../../shared/text/path";
 import { err, ok } from "../../../shared/result";
 import { SECOND } from "../../kernel/time";
 import { planExpiredCertificate } from "./certificate";

@@ -1,4 +1,4 @@
-import type { FaultCommand } from "../../../shared/faults";
+import type { FaultCommand } from "../../../shared/contracts/faults";
 import { Lazy } from "../../../shared/lazy";
 import type { Host } from "../../kernel/host";
 import type { Cluster } from "../cluster";

@@ -1,5 +1,5 @@
 import { err, ok } from "../../../shared/result";
-import { bootAfterShutdown, shutDown } from "../machine-shutdown";
+import { bootAfterShutdown, shutDown } from "../machines/machine-shutdown";
 import type { MachineFaultPlanner } from "./planner";
 
 /**

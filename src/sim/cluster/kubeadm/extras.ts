@@ -1,8 +1,8 @@
 /** Applies a ClusterConfiguration's extra settings to the static pods (cmd/kubeadm/app/phases/controlplane). */
 import type { Pod } from "kubernetes-types/core/v1";
-import { compareText } from "../../../shared/compare";
-import { own } from "../../../shared/own";
-import { at, isRecord, recordsIn, textIn } from "../../../shared/record";
+import { compareText } from "../../../shared/text/compare";
+import { own } from "../../../shared/data/own";
+import { at, isRecord, recordsIn, textIn } from "../../../shared/data/record";
 
 /** The path of each static pod's section in the configuration. */
 const CONFIG_PATHS: Readonly<Record<string, string>> = {

@@ -1,6 +1,6 @@
 /** `kubeadm init`: turns a blank master into a new cluster with the standard files and add-ons. */
-import { tryGoFlags, type GoFlags } from "../../../shared/go-flags";
-import { baseName, resolvePath } from "../../../shared/path";
+import { tryGoFlags, type GoFlags } from "../../../shared/programs/go-flags";
+import { baseName, resolvePath } from "../../../shared/text/path";
 import { err, ok, type Result } from "../../../shared/result";
 import { parseCidr } from "../../api/notation/cidr";
 import { tokenProblem } from "../../api/pki/bootstrap-token";
@@ -12,9 +12,9 @@ import { KUBECONFIG } from "../../node/kubelet/launch";
 import { machineFile } from "../../terminal/files";
 import { readKubeadmConfig } from "../../terminal/programs/kubeadm/cluster-configuration";
 import { programs } from "../../userland/programs";
-import { resolve } from "../../userland/resolver";
-import type { ShellIo } from "../../userland/shell-io";
-import { dns, markControlPlane, policyAgentAccess } from "../addons";
+import { resolve } from "../../userland/network/resolver";
+import type { ShellIo } from "../../userland/shell/shell-io";
+import { dns, markControlPlane, policyAgentAccess } from "../bootstrap/addons";
 import {
   ADMIN_CONF,
   kubeconfig,
@@ -22,11 +22,11 @@ import {
   writeEtcdClient,
   writeMasterCertificates,
   writeLazyCredentials,
-} from "../certificates";
+} from "../bootstrap/certificates";
 import type { HttpRequestSpec } from "../commands";
-import { kubeadmConfig, post } from "../kubeadm-config";
-import { DATA_DIRECTORY, MANIFEST_DIRECTORY, masterManifests } from "../manifests";
-import { kubeProxy } from "../proxy-addon";
+import { kubeadmConfig, post } from "../bootstrap/kubeadm-config";
+import { DATA_DIRECTORY, MANIFEST_DIRECTORY, masterManifests } from "../bootstrap/manifests";
+import { kubeProxy } from "../bootstrap/proxy-addon";
 import { ADDRESSES, defaultClusterNetwork, type ClusterNetwork } from "../topology";
 import { withExtras } from "./extras";
 import {

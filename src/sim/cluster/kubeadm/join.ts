@@ -1,6 +1,6 @@
 /** `kubeadm join`: discovers and verifies a cluster, then adds a blank machine to it as a worker. */
-import { sha256 } from "../../../shared/digests";
-import { tryGoFlags, type GoFlags } from "../../../shared/go-flags";
+import { sha256 } from "../../../shared/encoding/digests";
+import { tryGoFlags, type GoFlags } from "../../../shared/programs/go-flags";
 import { err, ok, type Result } from "../../../shared/result";
 import { BOOTSTRAP_TOKEN } from "../../api/pki/bootstrap-token";
 import { configMaps } from "../../api/kinds/config-map";
@@ -15,9 +15,9 @@ import { TIMED_OUT, within, type Task } from "../../kernel/task";
 import { MINUTE } from "../../kernel/time";
 import { requestCertificate } from "../../node/kubelet/certificates";
 import { KUBECONFIG } from "../../node/kubelet/launch";
-import { resolve } from "../../userland/resolver";
-import type { ShellIo } from "../../userland/shell-io";
-import { PKI } from "../certificates";
+import { resolve } from "../../userland/network/resolver";
+import type { ShellIo } from "../../userland/shell/shell-io";
+import { PKI } from "../bootstrap/certificates";
 import {
   COMMON_FLAGS,
   fail,

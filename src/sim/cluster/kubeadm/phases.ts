@@ -7,9 +7,9 @@ import { CONFIG_FILE } from "../../node/kubelet/configuration";
 import { KUBECONFIG, KUBELET_PAIR } from "../../node/kubelet/launch";
 import { CriClient } from "../../node/runtime/cri/client";
 import { MACHINE_FILES, machineFile } from "../../terminal/files";
-import type { ShellIo } from "../../userland/shell-io";
+import type { ShellIo } from "../../userland/shell/shell-io";
 import type { HttpRequestSpec } from "../commands";
-import { kubeletPair } from "../node-disk";
+import { kubeletPair } from "../machines/node-disk";
 
 const FLAGS_FILE = "/var/lib/kubelet/kubeadm-flags.env";
 const IP_FORWARD_FILE = "/proc/sys/net/ipv4/ip_forward";

@@ -1,10 +1,10 @@
 /** `kubeadm reset`: removes a machine's local cluster state, without notifying the cluster. */
-import { tryGoFlags } from "../../../shared/go-flags";
+import { tryGoFlags } from "../../../shared/programs/go-flags";
 import type { Task } from "../../kernel/task";
 import { CriClient } from "../../node/runtime/cri/client";
-import type { ShellIo } from "../../userland/shell-io";
-import { PKI } from "../certificates";
-import { DATA_DIRECTORY, MANIFEST_DIRECTORY } from "../manifests";
+import type { ShellIo } from "../../userland/shell/shell-io";
+import { PKI } from "../bootstrap/certificates";
+import { DATA_DIRECTORY, MANIFEST_DIRECTORY } from "../bootstrap/manifests";
 import { COMMON_FLAGS, fail, logPhase } from "./phases";
 
 const KUBECONFIGS = "admin super-admin kubelet bootstrap-kubelet controller-manager scheduler"

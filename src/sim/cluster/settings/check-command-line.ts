@@ -1,9 +1,9 @@
 /** Rejects unknown flags of a control plane component, and warns of those that are not simulated. */
-import { isRecord, recordsIn } from "../../../shared/record";
+import { isRecord, recordsIn } from "../../../shared/data/record";
 import type { Program } from "../../kernel/process";
 import type { ContainerContext, ImageProgram } from "../../node/runtime/container-context";
 import { programs } from "../../userland/programs";
-import { parseFlags, type FlagEntry } from "../component-flags";
+import { parseFlags, type FlagEntry } from "../components/component-flags";
 import { configLeaves } from "./config-leaves";
 import type { ComponentStart } from "./startup";
 import { isFlag, unsimulatedParts } from "./tables";

@@ -1,4 +1,4 @@
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 
 export type ConfigLeaf = readonly [path: string, value: unknown];
 

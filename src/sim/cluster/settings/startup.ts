@@ -5,7 +5,7 @@ import type { Host } from "../../kernel/host";
 import type { Program } from "../../kernel/process";
 import type { ContainerContext, ImageProgram } from "../../node/runtime/container-context";
 import type { ImagePrograms } from "../../node/runtime/container-program";
-import { controlPlane } from "../manifests";
+import { controlPlane } from "../bootstrap/manifests";
 import type { ClusterNetwork } from "../topology";
 
 export interface ComponentStart {

@@ -1,9 +1,9 @@
 /** Looks up whether a component knows a flag, and whether its value is simulated. */
-import { own } from "../../../shared/own";
+import { own } from "../../../shared/data/own";
 import { simulatedFlags, type ComponentName } from "../../../shared/simulated-settings";
 import { parseCidr } from "../../api/notation/cidr";
 import { ON_BY_DEFAULT } from "../../apiserver/extras/plugin-names";
-import type { FlagEntry } from "../component-flags";
+import type { FlagEntry } from "../components/component-flags";
 import { API_SERVER_FLAGS } from "./api-server-flags";
 import { CLOUD_CONTROLLER_MANAGER_FLAGS } from "./cloud-controller-manager-flags";
 import { CONTROLLER_MANAGER_FLAGS } from "./controller-manager-flags";

@@ -1,4 +1,4 @@
-import { longHash } from "../../../shared/hash";
+import { longHash } from "../../../shared/encoding/hash";
 import type { Container } from "../../api/types";
 
 /** Distinguishes containers with the same name and image. It is equal for a template and for its pods. */

@@ -1,5 +1,5 @@
 /** Builds the data that etcd holds before its members first start. */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { formatTime } from "../../api/notation/time";
 import { findKind, hubOf, storageKey } from "../../api/registry";
 import { decodeObject } from "../../api/schema/decode";

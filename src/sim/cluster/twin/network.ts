@@ -1,5 +1,5 @@
 /** Derives a twin's address ranges from its dump, where the simulation can use them. */
-import { ipNumber, ipText } from "../../../shared/ipv4";
+import { ipNumber, ipText } from "../../../shared/encoding/ipv4";
 import type { Node, Service } from "../../api/types";
 import { defaultClusterNetwork, type ClusterNetwork } from "../topology";
 

@@ -1,8 +1,8 @@
 /** The initial state of a cluster restored from a dump: its machines' disk contents and programs. */
 import { assertDefined } from "../../../shared/assert";
-import { longHash } from "../../../shared/hash";
-import { isRecord } from "../../../shared/record";
-import type { Twin, TwinMachine } from "../../../shared/twin";
+import { longHash } from "../../../shared/encoding/hash";
+import { isRecord } from "../../../shared/data/record";
+import type { Twin, TwinMachine } from "../../../shared/contracts/twin";
 import { value } from "../../api/notation/quantity";
 import { controllerOf, isPodReady, isPodTerminal, objectKey } from "../../api/objects/meta";
 import type { ApiObject, Node, PersistentVolume, Pod, Service } from "../../api/types";
@@ -16,10 +16,10 @@ import type { Host } from "../../kernel/host";
 import type { KubeletOptions } from "../../node/kubelet/options";
 import { isMirror } from "../../node/kubelet/pods/pod-kind";
 import { CNI_CONFIG } from "../../node/runtime/cni";
-import { originOf, parseImageReference } from "../../../shared/image-reference";
-import { policyAgentAccess, workloadRequests } from "../addons";
+import { originOf, parseImageReference } from "../../../shared/kubernetes/image-reference";
+import { policyAgentAccess, workloadRequests } from "../bootstrap/addons";
 import type { ClusterConfig } from "../commands";
-import { DATA_DIRECTORY, initialCluster, MANIFEST_DIRECTORY, type Manifests } from "../manifests";
+import { DATA_DIRECTORY, initialCluster, MANIFEST_DIRECTORY, type Manifests } from "../bootstrap/manifests";
 import type { Recorded } from "../recorded";
 import { masterIp, DEFAULT_ZONE, defaultClusterNetwork, workerIp, type ClusterNetwork } from "../topology";
 import { TwinStubRegistry } from "./stub-registry";

@@ -1,5 +1,5 @@
 /** A stub program that behaves as the dump describes its container. */
-import type { StubBehavior } from "../../../shared/twin";
+import type { StubBehavior } from "../../../shared/contracts/twin";
 import { MS, SECOND } from "../../kernel/time";
 import type { ContainerContext, ImageProgram } from "../../node/runtime/container-context";
 import { MIB, DEFAULT_BEHAVIOR } from "../../node/runtime/image-catalog";

@@ -1,12 +1,12 @@
 /** Decides which program runs in each container of a twin. */
-import type { Twin, StubBehavior } from "../../../shared/twin";
+import type { Twin, StubBehavior } from "../../../shared/contracts/twin";
 import { controllerOf, objectKey } from "../../api/objects/meta";
 import type { Container, Pod } from "../../api/types";
 import type { Cast } from "../../node/runtime/cast";
 import type { ImageProgram } from "../../node/runtime/container-context";
 import type { Entrypoint } from "../../node/runtime/container-program";
 import type { ContainerConfig, SandboxConfig } from "../../node/runtime/cri/types";
-import { parseImageReference } from "../../../shared/image-reference";
+import { parseImageReference } from "../../../shared/kubernetes/image-reference";
 import { twinStubProgram, STUB_STARTUP } from "./stub-program";
 import { containerFingerprint } from "./container-fingerprint";
 

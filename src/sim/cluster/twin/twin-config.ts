@@ -1,5 +1,5 @@
-import { isRecord, textIn } from "../../../shared/record";
-import type { Twin, TwinObject } from "../../../shared/twin";
+import { isRecord, textIn } from "../../../shared/data/record";
+import type { Twin, TwinObject } from "../../../shared/contracts/twin";
 import { milliValue, value } from "../../api/notation/quantity";
 import { DISK_DRIVER } from "../../api/kinds/storage-class";
 import type { ClusterConfig } from "../commands";

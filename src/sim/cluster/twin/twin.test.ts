@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
-import type { Twin, TwinObject } from "../../../shared/twin";
+import type { Twin, TwinObject } from "../../../shared/contracts/twin";
 import { isPodReady } from "../../api/objects/meta";
 import type { ApiObject, Node, Pod } from "../../api/types";
 import { SECOND } from "../../kernel/time";
 import { Cluster } from "../cluster";
 import { configError } from "../config";
-import { memberOf } from "../member-of";
-import { readSession } from "../read-session";
-import { historyOf, isUncomparable, writeSession } from "../saved-session";
+import { memberOf } from "../components/member-of";
+import { readSession } from "../history/read-session";
+import { historyOf, isUncomparable, writeSession } from "../history/saved-session";
 import { twinConfig } from "./twin-config";
 import { forgetTwinsExcept, registerTwin, twinByHash } from "./twins";
 

@@ -1,8 +1,8 @@
 /** The registry of loaded twins. Each is stored once and shared by all runs that use it. */
-import { longHash } from "../../../shared/hash";
-import { isRecord } from "../../../shared/record";
+import { longHash } from "../../../shared/encoding/hash";
+import { isRecord } from "../../../shared/data/record";
 import { err, ok, type Result } from "../../../shared/result";
-import type { Twin } from "../../../shared/twin";
+import type { Twin } from "../../../shared/contracts/twin";
 
 interface StoredTwin {
   readonly text: string;

@@ -1,5 +1,5 @@
 /** Signs approved requests with the cluster's authority (`pkg/controller/certificates/signer/signer.go`). */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { decodeBase64, encodeBase64 } from "../../api/notation/base64";
 import { digest } from "../../api/notation/digest";
 import { parseGoDuration } from "../../api/notation/go-duration";

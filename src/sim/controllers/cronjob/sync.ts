@@ -1,5 +1,5 @@
 /** One sync of a CronJob (`pkg/controller/cronjob/cronjob_controllerv2.go` syncCronJob). */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { deepEqual } from "../../api/deep-equal";
 import { cronJobs } from "../../api/kinds/cron-job";
 import { jobs } from "../../api/kinds/job";

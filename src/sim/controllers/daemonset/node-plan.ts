@@ -2,7 +2,7 @@
  * Plans a DaemonSet's pod creations and deletions for one node (`pkg/controller/daemon/daemon_controller.go`
  * podsShouldBeOnNode).
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { isPodAvailable, isPodReady } from "../../api/objects/meta";
 import { parseTime } from "../../api/notation/time";
 import type { Pod } from "../../api/types";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { sameTemplate } from "../../api/objects/pod-template";
 import type { Deployment, ReplicaSet } from "../../api/types";
 import { findActiveOrLatest, newReplicaSetSize, proportionalSizes } from "./replica-sets";

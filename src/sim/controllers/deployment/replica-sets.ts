@@ -1,5 +1,5 @@
 /** Pure helpers over a Deployment's ReplicaSets. */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { sameTemplate } from "../../api/objects/pod-template";
 import { parseTime } from "../../api/notation/time";
 import type { Deployment, ReplicaSet } from "../../api/types";

@@ -2,7 +2,7 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import type { ApiList, Pod, PodDisruptionBudget, Status } from "../../api/types";
 import { SECOND } from "../../kernel/time";
-import type { WorkstationResponse } from "../../cluster/workstation";
+import type { WorkstationResponse } from "../../cluster/machines/workstation";
 import { ClusterHarness } from "../../testing/cluster-harness";
 
 const CORE = "/api/v1/namespaces/default";

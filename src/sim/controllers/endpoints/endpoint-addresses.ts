@@ -1,4 +1,4 @@
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { isPodReady } from "../../api/objects/meta";
 import type { Endpoints, Pod, Service } from "../../api/types";
 import { isListed } from "./service-members";

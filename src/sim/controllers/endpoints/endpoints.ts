@@ -2,7 +2,7 @@
  * Lists the addresses of each Service's pods in its Endpoints object, the older of the two lists
  * (`pkg/controller/endpoint/endpoints_controller.go`).
  */
-import { diffAddresses } from "../../../shared/address-diff";
+import { diffAddresses } from "../../../shared/contracts/address-diff";
 import { endpoints } from "../../api/kinds/endpoints";
 import { deepEqual } from "../../api/deep-equal";
 import { objectKey, splitKey } from "../../api/objects/meta";

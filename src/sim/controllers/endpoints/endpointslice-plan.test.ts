@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import type { EndpointSlice } from "../../api/types";
 import { Kernel } from "../../kernel/kernel";
 import {

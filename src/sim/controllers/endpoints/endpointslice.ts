@@ -2,7 +2,7 @@
  * Lists the addresses of each Service's pods in EndpointSlices
  * (`pkg/controller/endpointslice/endpointslice_controller.go`).
  */
-import { diffAddresses } from "../../../shared/address-diff";
+import { diffAddresses } from "../../../shared/contracts/address-diff";
 import { endpointSlices } from "../../api/kinds/endpoint-slice";
 import { nodes } from "../../api/kinds/node";
 import { deepEqual } from "../../api/deep-equal";

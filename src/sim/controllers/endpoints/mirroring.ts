@@ -2,7 +2,7 @@
  * Copies the Endpoints of a Service without a selector into EndpointSlices, which alone kube-proxy and the DNS read
  * (`pkg/controller/endpointslicemirroring`).
  */
-import { longHash } from "../../../shared/hash";
+import { longHash } from "../../../shared/encoding/hash";
 import { deepEqual } from "../../api/deep-equal";
 import { endpointSlices, SERVICE_NAME_LABEL } from "../../api/kinds/endpoint-slice";
 import { endpoints, SKIP_MIRROR } from "../../api/kinds/endpoints";

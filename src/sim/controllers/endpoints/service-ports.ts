@@ -1,4 +1,4 @@
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import type { Pod, Service, ServicePort } from "../../api/types";
 
 /** A port of an endpoint. */

@@ -1,7 +1,7 @@
 /** Controllers and kinds that are defined while they run. */
 import { beforeEach, describe, expect, it } from "vitest";
 import type { ApiList, ApiObject } from "../../api/types";
-import type { WorkstationResponse } from "../../cluster/workstation";
+import type { WorkstationResponse } from "../../cluster/machines/workstation";
 import { SECOND } from "../../kernel/time";
 import { ClusterHarness } from "../../testing/cluster-harness";
 

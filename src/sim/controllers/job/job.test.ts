@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { jobs } from "../../api/kinds/job";
 import { formatTime } from "../../api/notation/time";
 import type { Event, Job, Pod } from "../../api/types";

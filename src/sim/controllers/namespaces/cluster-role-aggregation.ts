@@ -2,7 +2,7 @@
  * Fills in the rules of aggregated ClusterRoles
  * (`pkg/controller/clusterroleaggregation/clusterroleaggregation_controller.go`).
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { deepEqual } from "../../api/deep-equal";
 import { clusterRoles } from "../../api/kinds/cluster-role";
 import { compileLabelSelector } from "../../api/requests/selector";

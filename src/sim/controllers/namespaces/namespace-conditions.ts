@@ -1,4 +1,4 @@
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import type { Status } from "../../api/types";
 import type { Remaining } from "./namespace-content";
 import type { DiscoveryFailure } from "./namespace-discovery";

@@ -1,5 +1,5 @@
-import { compareText } from "../../../shared/compare";
-import { at, recordsIn, textIn } from "../../../shared/record";
+import { compareText } from "../../../shared/text/compare";
+import { at, recordsIn, textIn } from "../../../shared/data/record";
 import { serviceUnavailable } from "../../api/requests/status";
 import type { Status } from "../../api/types";
 import type { RestClient } from "../../client/rest-client";

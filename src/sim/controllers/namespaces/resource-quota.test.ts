@@ -1,7 +1,7 @@
 /** Quotas and limits with a real API server, controllers and kubelets. */
 import { beforeEach, describe, expect, it } from "vitest";
 import type { ApiList, Event, Pod, ResourceQuota, Status } from "../../api/types";
-import type { WorkstationResponse } from "../../cluster/workstation";
+import type { WorkstationResponse } from "../../cluster/machines/workstation";
 import { SECOND } from "../../kernel/time";
 import { ClusterHarness } from "../../testing/cluster-harness";
 

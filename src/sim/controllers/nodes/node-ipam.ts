@@ -1,5 +1,5 @@
 /** Assigns each node a pod CIDR: a /24 of the cluster's range (`pkg/controller/nodeipam/ipam/range_allocator.go`). */
-import { ipNumber, ipText } from "../../../shared/ipv4";
+import { ipNumber, ipText } from "../../../shared/encoding/ipv4";
 import { nodes } from "../../api/kinds/node";
 import type { Node } from "../../api/types";
 import { objectRef } from "../../client/event-recorder";

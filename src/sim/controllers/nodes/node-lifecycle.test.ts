@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { leases } from "../../api/kinds/lease";
 import { nodes } from "../../api/kinds/node";
 import { pods } from "../../api/kinds/pod";

@@ -2,7 +2,7 @@
  * Garbage-collects pods: excess terminated pods, pods of deleted nodes, terminating pods that were never scheduled,
  * and pods on out-of-service nodes (`pkg/controller/podgc/gc_controller.go`).
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { nodes } from "../../api/kinds/node";
 import { pods } from "../../api/kinds/pod";
 import { isPodTerminal, setCondition } from "../../api/objects/meta";

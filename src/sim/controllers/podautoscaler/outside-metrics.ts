@@ -1,5 +1,5 @@
 /** Custom and external metrics (`pkg/controller/podautoscaler/{replica_calculator,metrics/client}.go`). */
-import { at, recordsIn, textIn } from "../../../shared/record";
+import { at, recordsIn, textIn } from "../../../shared/data/record";
 import { err, ok, type Result } from "../../../shared/result";
 import { formatMilli, milliValue, quantityProblem } from "../../api/notation/quantity";
 import { compileLabelSelector, SelectorError } from "../../api/requests/selector";

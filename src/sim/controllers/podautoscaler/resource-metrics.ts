@@ -1,5 +1,5 @@
 import { parseGoDuration } from "../../api/notation/go-duration";
-import { textIn } from "../../../shared/record";
+import { textIn } from "../../../shared/data/record";
 import { err, ok, type Result } from "../../../shared/result";
 import { milliValue } from "../../api/notation/quantity";
 import { parseTime } from "../../api/notation/time";

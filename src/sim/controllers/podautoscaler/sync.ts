@@ -2,7 +2,7 @@
  * One sync of an autoscaler: evaluates its metrics and scales the target
  * (`pkg/controller/podautoscaler/horizontal.go` reconcileAutoscaler).
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { deepEqual } from "../../api/deep-equal";
 import { klogS } from "../../api/klog";
 import { horizontalPodAutoscalers } from "../../api/kinds/horizontal-pod-autoscaler";

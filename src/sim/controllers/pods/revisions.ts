@@ -2,7 +2,7 @@
  * The history of StatefulSets and DaemonSets: each template that they have had, as a ControllerRevision
  * (`pkg/controller/history/controller_history.go`).
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { deepEqual } from "../../api/deep-equal";
 import { controllerRevisions } from "../../api/kinds/controller-revision";
 import { controllerRef } from "../../api/objects/meta";

@@ -1,7 +1,7 @@
 /**
  * Which pods go first when there are too many (`pkg/controller/controller_utils.go`, ActivePodsWithRanks).
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { isPodActive, podCondition } from "../../api/objects/meta";
 import { parseTime } from "../../api/notation/time";
 import type { Pod } from "../../api/types";

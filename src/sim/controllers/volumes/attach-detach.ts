@@ -2,7 +2,7 @@
  * Has volumes attached to the nodes whose pods need them, and detached again
  * (`pkg/controller/volume/attachdetach`).
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { volumeAttachments } from "../../api/kinds/volume-attachment";
 import { deepEqual } from "../../api/deep-equal";
 import { nodes } from "../../api/kinds/node";

@@ -1,6 +1,6 @@
 /** Parses `--initial-cluster`: the founding members' names and peer URLs. */
-import { compareText } from "../../../shared/compare";
-import { FNV_START, mixText } from "../../../shared/hash";
+import { compareText } from "../../../shared/text/compare";
+import { FNV_START, mixText } from "../../../shared/encoding/hash";
 import type { Result } from "../../../shared/result";
 import { err, ok } from "../../../shared/result";
 import type { MemberInfo } from "../records";

@@ -1,6 +1,6 @@
 /** The values of flags: parsed by type, with pflag's messages, and read by name. */
 import { assert } from "../../../shared/assert";
-import { parseBool } from "../../../shared/pflag";
+import { parseBool } from "../../../shared/programs/pflag";
 import type { Flag } from "./command";
 import { durationOrProblem } from "./duration";
 import { fail } from "./failure";

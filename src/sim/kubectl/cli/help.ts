@@ -1,5 +1,5 @@
 /** Help of commands, in kubectl's layout and in our own words. */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import type { Command, Flag, Group } from "./command";
 import { commandPath } from "./parse";
 

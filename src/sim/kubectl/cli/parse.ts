@@ -1,5 +1,5 @@
 /** Parses a command line as cobra and pflag do: resolves the command, then its flags and arguments. */
-import { normalize, scanFlags } from "../../../shared/pflag";
+import { normalize, scanFlags } from "../../../shared/programs/pflag";
 import type { Command, Flag } from "./command";
 import { Failure, fail, usageFailure } from "./failure";
 import { FlagValues } from "./flags";

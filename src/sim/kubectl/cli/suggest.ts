@@ -1,5 +1,5 @@
 /** "Did you mean this?": suggestions for a mistyped command (cobra SuggestionsFor). */
-import { editDistance } from "../../../shared/edit-distance";
+import { editDistance } from "../../../shared/text/edit-distance";
 import type { Command } from "./command";
 
 const MAX_EDIT_DISTANCE = 2;

@@ -1,5 +1,5 @@
 /** `kubectl cluster-info` (kubectl `pkg/cmd/clusterinfo`). */
-import { trimEnd } from "../../../shared/trim";
+import { trimEnd } from "../../../shared/text/trim";
 import type { Task } from "../../kernel/task";
 import type { Command } from "../cli/command";
 import { Failure } from "../cli/failure";

@@ -15,7 +15,7 @@ import {
 } from "../config/edit-kubeconfig";
 import { EMPTY_KUBECONFIG, loadKubeconfig, type Kubeconfig } from "../config/kubeconfig";
 import { resolvePath } from "../config/paths";
-import { at, recordsIn, textIn } from "../../../shared/record";
+import { at, recordsIn, textIn } from "../../../shared/data/record";
 import { literal } from "./create/maker";
 import type { Context } from "../context";
 

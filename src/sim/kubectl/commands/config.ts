@@ -1,5 +1,5 @@
 /** `kubectl config` (kubectl `pkg/cmd/config`). */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import type { Command, Flag } from "../cli/command";
 import { aggregate, fail } from "../cli/failure";
 import { helpText } from "../cli/help";

@@ -1,5 +1,5 @@
 /** `kubectl cordon` and `uncordon` (kubectl `pkg/cmd/drain/drain.go`). */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import type { Task } from "../../kernel/task";
 import type { Command, Flag } from "../cli/command";
 import { DRY_RUN_FLAG, dryRunOf, operation } from "../cli/dry-run";

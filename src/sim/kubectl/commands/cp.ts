@@ -1,6 +1,6 @@
 /** `kubectl cp` (kubectl `pkg/cmd/cp/cp.go`): archives that `tar` in the container reads or writes. */
-import { baseName } from "../../../shared/path";
-import { readTar, writeTar, type TarEntry } from "../../../shared/tar";
+import { baseName } from "../../../shared/text/path";
+import { readTar, writeTar, type TarEntry } from "../../../shared/encoding/tar";
 import { CHANNEL, type StreamOutput } from "../../api/requests/http";
 import type { Status } from "../../api/types";
 import type { Task } from "../../kernel/task";

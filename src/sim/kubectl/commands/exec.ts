@@ -1,5 +1,5 @@
 /** `kubectl exec` (kubectl `pkg/cmd/exec/exec.go`), and what it has in common with `attach`. */
-import { editorMark, textsOfMark } from "../../../shared/editor-mark";
+import { editorMark, textsOfMark } from "../../../shared/programs/editor-mark";
 import { CHANNEL, type StreamOutput } from "../../api/requests/http";
 import type { Status } from "../../api/types";
 import type { Task } from "../../kernel/task";

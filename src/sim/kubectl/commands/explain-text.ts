@@ -1,6 +1,6 @@
 /** OpenAPI schemas as plain text (kubectl `pkg/explain/v2`). */
-import { own } from "../../../shared/own";
-import { baseName } from "../../../shared/path";
+import { own } from "../../../shared/data/own";
+import { baseName } from "../../../shared/text/path";
 import { sortedKeys } from "../print/json";
 import { indent, wrap } from "../print/wrap";
 

@@ -1,5 +1,5 @@
 /** `kubectl explain`: documents a kind and its fields from the server's OpenAPI. */
-import { trimEnd } from "../../../shared/trim";
+import { trimEnd } from "../../../shared/text/trim";
 import type { Task } from "../../kernel/task";
 import type { Command } from "../cli/command";
 import { bare, fail } from "../cli/failure";

@@ -1,9 +1,9 @@
 /** `kubectl patch` (kubectl `pkg/cmd/patch/patch.go`). */
-import { MaxDepthError, TOO_DEEP } from "../../../shared/max-depth";
-import { parseJson } from "../../../shared/read-json";
+import { MaxDepthError, TOO_DEEP } from "../../../shared/data/max-depth";
+import { parseJson } from "../../../shared/data/read-json";
 import { applyJsonPatch } from "../../api/patch/json-patch";
 import { mergeSchemaOf } from "../../api/patch/merge-keys";
-import { applyMergePatch } from "../../../shared/merge-patch";
+import { applyMergePatch } from "../../../shared/data/merge-patch";
 import { PatchError, type JsonObject } from "../../api/patch/patch-error";
 import { applyStrategicMergePatch } from "../../api/patch/strategic-merge-patch";
 import type { Task } from "../../kernel/task";

@@ -1,5 +1,5 @@
 /** Small commands: version, api-versions, options, completion. */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { versionInfo, versionOf } from "../../api/version";
 import type { Task } from "../../kernel/task";
 import type { Command } from "../cli/command";

@@ -1,6 +1,6 @@
 /** `kubectl proxy` (kubectl `pkg/cmd/proxy/proxy.go`, `pkg/proxy`): the API at a port of this machine. */
 import { httpOnly, type ApiRequest, type ApiResponse } from "../../api/requests/http";
-import { compileExpression, type Expression } from "../../../shared/expression";
+import { compileExpression, type Expression } from "../../../shared/text/expression";
 import { type Exchange } from "../../kernel/connection";
 import { Future } from "../../kernel/future";
 import type { Task } from "../../kernel/task";

@@ -1,6 +1,6 @@
 /** `kubectl replace` (kubectl `pkg/cmd/replace/replace.go`). */
-import { MaxDepthError, TOO_DEEP } from "../../../shared/max-depth";
-import { parseJson } from "../../../shared/read-json";
+import { MaxDepthError, TOO_DEEP } from "../../../shared/data/max-depth";
+import { parseJson } from "../../../shared/data/read-json";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
 import type { Command } from "../cli/command";

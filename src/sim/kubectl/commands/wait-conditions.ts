@@ -1,5 +1,5 @@
 /** The conditions of `kubectl wait --for`. */
-import { trimEnd } from "../../../shared/trim";
+import { trimEnd } from "../../../shared/text/trim";
 import { fail } from "../cli/failure";
 import { goQuote } from "../cli/quote";
 import { goText } from "../../api/notation/go-text";

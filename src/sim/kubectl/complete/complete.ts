@@ -2,7 +2,7 @@
  * `kubectl __complete WORDS… TYPED`: prints one completion of the last word per line, then cobra's directive.
  * Candidates come from the command table and the API.
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import type { Task } from "../../kernel/task";
 import type { ProgramIo } from "../../userland/io";
 import type { Command, Flag } from "../cli/command";

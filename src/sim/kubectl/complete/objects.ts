@@ -1,5 +1,5 @@
 /** Completers for kind and name arguments. */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { resourceName } from "../../api/requests/status";
 import type { Task } from "../../kernel/task";
 import type { Context } from "../context";

@@ -2,7 +2,7 @@
  * Changes kubeconfig files (client-go `tools/clientcmd/config.go` ModifyConfig): a stanza in the file that holds it,
  * a new one in the first file that there is.
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import type { ProgramIo } from "../../userland/io";
 import { toYaml } from "../print/yaml";
 import { EMPTY_KUBECONFIG, kubeconfigFiles, parseKubeconfig, type Kubeconfig } from "./kubeconfig";

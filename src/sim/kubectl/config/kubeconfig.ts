@@ -3,8 +3,8 @@
  * `tools/clientcmd`). Read from the workstation's disk for every command.
  */
 import { Lexer, parse as parseYaml, Parser } from "yaml";
-import { isTooDeep, MaxDepthError, shallowYamlTokens, TOO_DEEP } from "../../../shared/max-depth";
-import { isRecord } from "../../../shared/record";
+import { isTooDeep, MaxDepthError, shallowYamlTokens, TOO_DEEP } from "../../../shared/data/max-depth";
+import { isRecord } from "../../../shared/data/record";
 import { fail } from "../cli/failure";
 import { durationOrProblem } from "../cli/duration";
 import { goQuote } from "../cli/quote";

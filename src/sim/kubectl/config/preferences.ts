@@ -1,5 +1,5 @@
 /** User preferences in `~/.kube/kuberc`: flag defaults and command aliases (kubectl `pkg/kuberc`). */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import { readYaml, splitDocuments } from "../../api/text/yaml";
 import type { ProgramIo } from "../../userland/io";
 import type { Command, Flag } from "../cli/command";

@@ -1,5 +1,5 @@
 /** ConfigMaps, Secrets, ServiceAccounts and rights (kubectl `pkg/describe/describe.go`). */
-import { compareCodePoints } from "../../../shared/compare";
+import { compareCodePoints } from "../../../shared/text/compare";
 import { decodeBase64 } from "../../api/notation/base64";
 import type {
   ClusterRole,

@@ -1,5 +1,5 @@
 /** Containers of pods and of templates (kubectl `pkg/describe/describe.go` describeContainers). */
-import { compareCodePoints } from "../../../shared/compare";
+import { compareCodePoints } from "../../../shared/text/compare";
 import { metadataField } from "../../api/field-path";
 import { canonicalQuantity } from "../../api/notation/quantity";
 import type { Container, ContainerPort, ContainerStatus, Pod, Probe } from "../../api/types";

@@ -1,5 +1,5 @@
 /** Events of an object (kubectl `pkg/describe/describe.go` searchEvents, DescribeEvents). */
-import { compareCodePoints } from "../../../shared/compare";
+import { compareCodePoints } from "../../../shared/text/compare";
 import { translateTimestamp } from "../../api/notation/duration";
 import type { ApiObject, Event } from "../../api/types";
 import type { Task } from "../../kernel/task";

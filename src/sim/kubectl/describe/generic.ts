@@ -1,5 +1,5 @@
 /** Any other object, field by field (kubectl `pkg/describe/describe.go` genericDescriber). */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import type { ApiObject } from "../../api/types";
 import type { Task } from "../../kernel/task";
 import { describeEvents, eventsOf } from "./events";

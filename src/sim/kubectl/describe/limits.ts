@@ -1,5 +1,5 @@
 /** Namespaces and what bounds them: quotas, limits, budgets, priorities (kubectl `pkg/describe/describe.go`). */
-import { compareCodePoints } from "../../../shared/compare";
+import { compareCodePoints } from "../../../shared/text/compare";
 import type * as core from "kubernetes-types/core/v1";
 import { inNotationOf } from "../../api/notation/quantity";
 import type { Namespace, PodDisruptionBudget, PriorityClass, Stored } from "../../api/types";

@@ -1,5 +1,5 @@
 /** Services, endpoints, Ingresses and NetworkPolicies (kubectl `pkg/describe/describe.go`). */
-import { compareCodePoints } from "../../../shared/compare";
+import { compareCodePoints } from "../../../shared/text/compare";
 import type * as networking from "kubernetes-types/networking/v1";
 import type {
   Endpoints,

@@ -1,5 +1,5 @@
 /** Nodes (kubectl `pkg/describe/describe.go` describeNode). */
-import { compareCodePoints } from "../../../shared/compare";
+import { compareCodePoints } from "../../../shared/text/compare";
 import { translateTimestamp } from "../../api/notation/duration";
 import { effectiveSpec } from "../../api/objects/effective-spec";
 import { specRequests, type Resources } from "../../api/objects/pod-requests";

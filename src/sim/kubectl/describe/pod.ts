@@ -1,5 +1,5 @@
 /** Pods and templates of pods (kubectl `pkg/describe/describe.go` describePod, DescribePodTemplate). */
-import { compareCodePoints } from "../../../shared/compare";
+import { compareCodePoints } from "../../../shared/text/compare";
 import { translateTimestamp } from "../../api/notation/duration";
 import { qosClass } from "../../api/objects/qos";
 import type { ApiObject, Container, Pod, PodSpec, PodTemplateSpec, Toleration } from "../../api/types";

@@ -1,5 +1,5 @@
 /** Volumes, claims and classes (kubectl `pkg/describe/describe.go`). */
-import { compareCodePoints } from "../../../shared/compare";
+import { compareCodePoints } from "../../../shared/text/compare";
 import type * as core from "kubernetes-types/core/v1";
 import type * as storage from "kubernetes-types/storage/v1";
 import { translateTimestamp } from "../../api/notation/duration";

@@ -1,7 +1,7 @@
 /** Describers for workloads (kubectl `pkg/describe/describe.go`). */
-import { compareCodePoints } from "../../../shared/compare";
+import { compareCodePoints } from "../../../shared/text/compare";
 import type * as apps from "kubernetes-types/apps/v1";
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import type {
   ApiObject,
   Deployment,

@@ -1,4 +1,4 @@
-import { compareCodePoints } from "../../../shared/compare";
+import { compareCodePoints } from "../../../shared/text/compare";
 import { escapeTerminal } from "../print/escaped";
 import { Tabwriter } from "../print/tabwriter";
 

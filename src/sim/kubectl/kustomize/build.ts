@@ -1,7 +1,7 @@
 /** Builds a kustomization: its objects in the order in which they are applied (kustomize `api/internal/target`). */
-import { compareText } from "../../../shared/compare";
-import { isBelow, resolvePath as resolveFrom } from "../../../shared/path";
-import { isRecord } from "../../../shared/record";
+import { compareText } from "../../../shared/text/compare";
+import { isBelow, resolvePath as resolveFrom } from "../../../shared/text/path";
+import { isRecord } from "../../../shared/data/record";
 import type { Task } from "../../kernel/task";
 import { fail, Failure } from "../cli/failure";
 import { resolvePath } from "../config/paths";

@@ -1,6 +1,6 @@
 /** `transformers` and `helmCharts`: explicit configuration of kustomize's built-in plugins. */
-import { resolvePath } from "../../../shared/path";
-import { at, isRecord, recordsIn } from "../../../shared/record";
+import { resolvePath } from "../../../shared/text/path";
+import { at, isRecord, recordsIn } from "../../../shared/data/record";
 import type { Task } from "../../kernel/task";
 import type { ProgramIo } from "../../userland/io";
 import { fail } from "../cli/failure";

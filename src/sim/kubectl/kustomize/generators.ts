@@ -1,7 +1,7 @@
 /** `configMapGenerator` and `secretGenerator`, and the hashes at the ends of their names (kustomize `api/hasher`). */
-import { sha256 } from "../../../shared/digests";
-import { resolvePath } from "../../../shared/path";
-import { isRecord } from "../../../shared/record";
+import { sha256 } from "../../../shared/encoding/digests";
+import { resolvePath } from "../../../shared/text/path";
+import { isRecord } from "../../../shared/data/record";
 import { encodeBase64, utf8 } from "../../api/notation/base64";
 import { fail } from "../cli/failure";
 import { compactJson } from "../print/json";

@@ -1,5 +1,5 @@
 /** The file of a kustomization (kustomize `api/types/kustomization.go`). */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import { readYaml } from "../../api/text/yaml";
 import { fail } from "../cli/failure";
 import { goQuote } from "../cli/quote";

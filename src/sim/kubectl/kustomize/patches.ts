@@ -1,6 +1,6 @@
 /** `patches`, strategic and JSON 6902, also under their old names (kustomize `PatchTransformer.go`). */
-import { isBelow, resolvePath } from "../../../shared/path";
-import { isRecord } from "../../../shared/record";
+import { isBelow, resolvePath } from "../../../shared/text/path";
+import { isRecord } from "../../../shared/data/record";
 import { applyJsonPatch } from "../../api/patch/json-patch";
 import { listSchema, memberSchema, mergeSchemaOf, type MergeSchema } from "../../api/patch/merge-keys";
 import { PatchError } from "../../api/patch/patch-error";

@@ -1,5 +1,5 @@
 /** Updates name references when their targets are renamed (kustomize `namereference.go`). */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import {
   isCalled,
   isText,

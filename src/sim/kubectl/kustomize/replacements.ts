@@ -1,5 +1,5 @@
 /** `replacements` and the older `vars`: copy a value from one object into fields of others. */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import { fail } from "../cli/failure";
 import { dictsOf, listOf } from "./kustomization";
 import { isCalled, kindOf, namespaceOf, scalarText, textOf, type Dict, type Resource } from "./resource";

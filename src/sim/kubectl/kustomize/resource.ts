@@ -1,5 +1,5 @@
-import { firstPart } from "../../../shared/path";
-import { isRecord } from "../../../shared/record";
+import { firstPart } from "../../../shared/text/path";
+import { isRecord } from "../../../shared/data/record";
 import { findKind } from "../../api/registry";
 
 export type Dict = Record<string, unknown>;

@@ -1,5 +1,5 @@
 /** The transformers that a kustomization applies to all its objects (kustomize `builtinpluginconsts`). */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import { fail } from "../cli/failure";
 import { dictsOf, textsOf } from "./kustomization";
 import { moveSubjects, templateOf } from "./references";

@@ -1,6 +1,6 @@
 /** Whether two strategic merge patches set a field differently (`strategicpatch`, MergingMapsHaveConflicts). */
-import { compareCodePoints } from "../../../shared/compare";
-import { isRecord } from "../../../shared/record";
+import { compareCodePoints } from "../../../shared/text/compare";
+import { isRecord } from "../../../shared/data/record";
 import { isReplaced, listSchema, memberSchema, type MergeSchema } from "../../api/patch/merge-keys";
 import { type JsonObject } from "../../api/patch/patch-error";
 import { goText } from "../../api/notation/go-text";

@@ -3,8 +3,8 @@
  * and changed fields, `null` for removed ones, and the directives `$setElementOrder/x`,
  * `$deleteFromPrimitiveList/x`, `$retainKeys` and `$patch: delete` for merged lists.
  */
-import { compareCodePoints } from "../../../shared/compare";
-import { isRecord } from "../../../shared/record";
+import { compareCodePoints } from "../../../shared/text/compare";
+import { isRecord } from "../../../shared/data/record";
 import {
   isReplaced,
   listSchema,

@@ -2,7 +2,7 @@
  * JSON merge patches that kubectl sends for kinds whose types it does not know (apimachinery
  * `pkg/util/jsonmergepatch/patch.go`).
  */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import { type JsonObject } from "../../api/patch/patch-error";
 import { sameJson } from "./differences";
 import { conflict } from "./strategic";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { mergeSchemaOf } from "../../api/patch/merge-keys";
-import { applyMergePatch } from "../../../shared/merge-patch";
+import { applyMergePatch } from "../../../shared/data/merge-patch";
 import { applyStrategicMergePatch } from "../../api/patch/strategic-merge-patch";
 import type { JsonObject } from "../../api/patch/patch-error";
 import { threeWayMergePatch, twoWayMergePatch } from "./merge";

@@ -2,7 +2,7 @@
  * Creates two-way and three-way strategic merge patches; the latter preserve fields set by other writers
  * (apimachinery `pkg/util/strategicpatch/patch.go`). Inputs are never mutated.
  */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 import { listSchema, memberSchema, isReplaced, type MergeSchema } from "../../api/patch/merge-keys";
 import { type JsonObject } from "../../api/patch/patch-error";
 import { inOrder } from "../../api/patch/strategic-merge-patch";

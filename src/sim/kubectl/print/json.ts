@@ -1,6 +1,6 @@
 /** JSON as Go's encoder writes it: keys sorted, `<`, `>` and `&` escaped. */
-import { compareCodePoints } from "../../../shared/compare";
-import { isRecord } from "../../../shared/record";
+import { compareCodePoints } from "../../../shared/text/compare";
+import { isRecord } from "../../../shared/data/record";
 
 export { compareCodePoints };
 

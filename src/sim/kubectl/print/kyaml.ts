@@ -1,5 +1,5 @@
 /** KYAML: YAML in braces with quoted texts (`sigs.k8s.io/yaml/kyaml`). */
-import { compareCodePoints } from "../../../shared/compare";
+import { compareCodePoints } from "../../../shared/text/compare";
 import { resolvesToString } from "../../api/text/yaml-scalar";
 import { goNumber } from "../../api/notation/go-text";
 

@@ -1,7 +1,7 @@
 /** The formats of `-o`: from an object to its text (cli-runtime `genericclioptions/print_flags.go`). */
-import { compareText } from "../../../shared/compare";
-import { own } from "../../../shared/own";
-import { firstPart } from "../../../shared/path";
+import { compareText } from "../../../shared/text/compare";
+import { own } from "../../../shared/data/own";
+import { firstPart } from "../../../shared/text/path";
 import type { Flag } from "../cli/command";
 import { fail } from "../cli/failure";
 import { goQuote } from "../cli/quote";

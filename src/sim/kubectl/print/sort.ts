@@ -1,5 +1,5 @@
 /** `--sort-by` (kubectl `pkg/cmd/get/sorter.go`). */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { compareQuantities, quantityProblem } from "../../api/notation/quantity";
 import { fail } from "../cli/failure";
 import { goQuote } from "../cli/quote";

@@ -2,9 +2,9 @@
  * Tables that the server prints, with the columns that the client adds: namespace, labels, kinds before names
  * (cli-runtime `printers/tableprinter.go`).
  */
-import { compareCodePoints } from "../../../shared/compare";
-import { own as ownValue } from "../../../shared/own";
-import { baseName } from "../../../shared/path";
+import { compareCodePoints } from "../../../shared/text/compare";
+import { own as ownValue } from "../../../shared/data/own";
+import { baseName } from "../../../shared/text/path";
 import { translateTimestamp } from "../../api/notation/duration";
 import type { ObjectRef } from "../../userland/io";
 import type { ResourceInfo } from "../rest/discovery";

@@ -5,7 +5,7 @@
  * Cells end with a tab; text after a line's last tab belongs to no column. A column is a run of adjacent lines that
  * have a cell there.
  */
-import { countCodePoints } from "../../../shared/code-points";
+import { countCodePoints } from "../../../shared/text/code-points";
 
 export interface TabwriterOptions {
   readonly minWidth: number;

@@ -2,8 +2,8 @@
  * YAML to the byte as `sigs.k8s.io/yaml` writes it (go-yaml v2: encode.go, emitterc.go, resolve.go): keys sorted,
  * lists not indented, a text plain if it reads back as the same text.
  */
-import { countCodePoints } from "../../../shared/code-points";
-import { isRecord } from "../../../shared/record";
+import { countCodePoints } from "../../../shared/text/code-points";
+import { isRecord } from "../../../shared/data/record";
 import { resolvesToString } from "../../api/text/yaml-scalar";
 import { naturalOrder } from "./natural-order";
 

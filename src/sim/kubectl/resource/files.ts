@@ -1,6 +1,6 @@
 /** `-f`, `-R` and `-k`: which files, and the objects in them. */
-import { matchesWildcards, parseWildcards } from "../../../shared/wildcards";
-import { trimEnd } from "../../../shared/trim";
+import { matchesWildcards, parseWildcards } from "../../../shared/text/wildcards";
+import { trimEnd } from "../../../shared/text/trim";
 import type { Task } from "../../kernel/task";
 import { parseLabelSelector, SelectorError, type Selector } from "../../api/requests/selector";
 import { fail, Failure } from "../cli/failure";

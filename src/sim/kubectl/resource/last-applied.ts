@@ -1,8 +1,8 @@
 /** The annotation in which `kubectl apply` remembers what it applied (kubectl `pkg/util/apply.go`). */
-import { readJson } from "../../../shared/read-json";
+import { readJson } from "../../../shared/data/read-json";
 import { fail } from "../cli/failure";
-import { compareText } from "../../../shared/compare";
-import { isRecord } from "../../../shared/record";
+import { compareText } from "../../../shared/text/compare";
+import { isRecord } from "../../../shared/data/record";
 import type { AnyObject } from "./info";
 
 export const LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";

@@ -1,5 +1,5 @@
 /** Client-side validation before any request (kubectl `pkg/validation/schema.go`). */
-import { isRecord } from "../../../shared/record";
+import { isRecord } from "../../../shared/data/record";
 
 /** Why a value is no object, or no list of objects; undefined if it is. */
 export function objectProblem(value: unknown): string | undefined {

@@ -1,5 +1,5 @@
 /** Pod specifications in objects (kubectl `pkg/polymorphichelpers/updatepodspec.go`). */
-import { matchesWildcards, parseWildcards } from "../../../shared/wildcards";
+import { matchesWildcards, parseWildcards } from "../../../shared/text/wildcards";
 import type { Container, PodSpec } from "../../api/types";
 import { fail } from "../cli/failure";
 import type { AnyObject, Info } from "./info";

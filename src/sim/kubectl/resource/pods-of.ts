@@ -2,7 +2,7 @@
  * Resolves the target of `logs`, `exec` and `attach`, a pod or an object with a selector, to pods (kubectl
  * `pkg/polymorphichelpers`, `pkg/util/podutils`).
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { parseTime } from "../../api/notation/time";
 import type { Task } from "../../kernel/task";
 import { fail } from "../cli/failure";

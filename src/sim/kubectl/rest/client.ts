@@ -4,8 +4,8 @@
  */
 import { verifyDates } from "../../api/pki/validity";
 import { isOpened, type Destination, type SocksRequest } from "../../api/requests/socks";
-import { isRecord } from "../../../shared/record";
-import { trimEnd } from "../../../shared/trim";
+import { isRecord } from "../../../shared/data/record";
+import { trimEnd } from "../../../shared/text/trim";
 import {
   isHttp,
   type ApiRequest,

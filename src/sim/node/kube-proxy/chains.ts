@@ -1,5 +1,5 @@
 /** kube-proxy's rules as netfilter chains (`pkg/proxy/iptables/proxier.go`), computed on demand. */
-import { sha256 } from "../../../shared/digests";
+import { sha256 } from "../../../shared/encoding/digests";
 import type { Host } from "../../kernel/host";
 import { SECOND } from "../../kernel/time";
 import type { Endpoint } from "./endpoints";

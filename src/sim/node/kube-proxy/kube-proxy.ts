@@ -1,4 +1,4 @@
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { endpointSlices, serviceOfSlice } from "../../api/kinds/endpoint-slice";
 import { services } from "../../api/kinds/service";
 import { klogS } from "../../api/klog";

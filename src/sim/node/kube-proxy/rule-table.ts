@@ -1,4 +1,4 @@
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { addressBits, isWithin, type Block } from "../../api/notation/cidr";
 import type { Host, Translation } from "../../kernel/host";
 import type { Process } from "../../kernel/process";

@@ -1,8 +1,8 @@
 /** The `KubeletConfiguration` file, which a kubelet reads from disk at startup. */
-import { compareText } from "../../../shared/compare";
-import { isRecord, textsIn } from "../../../shared/record";
+import { compareText } from "../../../shared/text/compare";
+import { isRecord, textsIn } from "../../../shared/data/record";
 import { ok } from "../../../shared/result";
-import { applyMergePatch } from "../../../shared/merge-patch";
+import { applyMergePatch } from "../../../shared/data/merge-patch";
 import { isPortNumber } from "../../api/validation/names";
 import type { Disk } from "../../kernel/disk";
 import type { Process } from "../../kernel/process";

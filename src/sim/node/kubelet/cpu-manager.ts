@@ -1,5 +1,5 @@
 /** The `static` policy: containers of Guaranteed pods that request whole CPUs get exclusive use of them. */
-import { mixText, FNV_START } from "../../../shared/hash";
+import { mixText, FNV_START } from "../../../shared/encoding/hash";
 import { milliValue } from "../../api/notation/quantity";
 import type { Container, Pod } from "../../api/types";
 import { qosClass } from "../../api/objects/qos";

@@ -1,6 +1,6 @@
 /** Applies user edits to the kubelet's systemd unit and kubeconfig at startup. */
-import { machinePath } from "../../../shared/path";
-import { isRecord, textsIn } from "../../../shared/record";
+import { machinePath } from "../../../shared/text/path";
+import { isRecord, textsIn } from "../../../shared/data/record";
 import type { Disk } from "../../kernel/disk";
 import type { KubeletOptions } from "./options";
 import { DROP_IN, editedFlags, flagFiles } from "./reserved";

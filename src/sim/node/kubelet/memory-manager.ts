@@ -1,7 +1,7 @@
 /** The `Static` policy: reserves memory for Guaranteed pods on the single NUMA node, recorded in a state file. */
-import { FNV_START, mixText } from "../../../shared/hash";
-import { readJson } from "../../../shared/read-json";
-import { at, isRecord, recordsIn, textIn } from "../../../shared/record";
+import { FNV_START, mixText } from "../../../shared/encoding/hash";
+import { readJson } from "../../../shared/data/read-json";
+import { at, isRecord, recordsIn, textIn } from "../../../shared/data/record";
 import { formatBytes, quantityProblem, value } from "../../api/notation/quantity";
 import { qosClass } from "../../api/objects/qos";
 import type { Container, Pod } from "../../api/types";

@@ -1,5 +1,5 @@
 /** Resources withheld from pods: system-reserved, kube-reserved and the eviction threshold. */
-import { isRecord, textsIn } from "../../../shared/record";
+import { isRecord, textsIn } from "../../../shared/data/record";
 import { milliValue, quantityProblem, value } from "../../api/notation/quantity";
 import type { Disk } from "../../kernel/disk";
 import type { Host } from "../../kernel/host";

@@ -2,7 +2,7 @@
  * The `metrics.k8s.io/v1beta1` API (metrics-server `pkg/api/{node,pod,table}.go`). Unlike upstream, it fetches pods
  * per request instead of caching them.
  */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import type { ApiRequest, ApiResponse } from "../../api/requests/http";
 import { pods } from "../../api/kinds/pod";
 import { parsePath } from "../../api/requests/request-info";

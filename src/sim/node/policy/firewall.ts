@@ -1,4 +1,4 @@
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { objectKey } from "../../api/objects/meta";
 import { fitsRule, type Attempt, type PluginPolicy } from "../../api/objects/plugin-policy";
 import type { Namespace, NetworkPolicy, Pod } from "../../api/types";

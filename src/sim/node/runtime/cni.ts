@@ -1,4 +1,4 @@
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import type { Host } from "../../kernel/host";
 import { CNI_FOLDER } from "./cri/network";
 import { traitOf } from "../../world";

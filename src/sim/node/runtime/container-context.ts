@@ -2,8 +2,8 @@ import type { Future } from "../../kernel/future";
 import type { Host } from "../../kernel/host";
 import type { Program } from "../../kernel/process";
 import type { Micros } from "../../kernel/time";
-import type { Folders } from "../../userland/files";
-import type { Pipe } from "../../userland/pipe";
+import type { Folders } from "../../userland/filesystem/files";
+import type { Pipe } from "../../userland/shell/pipe";
 import type { ContainerConfig, RunAs, SandboxConfig } from "./cri/types";
 import type { Terminal } from "./programs/shell/terminal";
 

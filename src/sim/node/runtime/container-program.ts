@@ -1,13 +1,13 @@
-import { baseName } from "../../../shared/path";
+import { baseName } from "../../../shared/text/path";
 import { err, ok, type Result } from "../../../shared/result";
 import type { Program } from "../../kernel/process";
-import type { Folders } from "../../userland/files";
+import type { Folders } from "../../userland/filesystem/files";
 import type { ContainerContext, ImageProgram, StopAction } from "./container-context";
 import type { ContainerConfig } from "./cri/types";
 import { COMPONENT_STOP } from "./defaults";
 import { userOf } from "./files/container-user";
 import { imageOf } from "./image-catalog";
-import { originOf, parseImageReference } from "../../../shared/image-reference";
+import { originOf, parseImageReference } from "../../../shared/kubernetes/image-reference";
 import { firstProcessOf } from "./programs/shell/environment";
 import { takeMemory } from "./programs/usage";
 import { misfit } from "./files/mount-points";

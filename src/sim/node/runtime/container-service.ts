@@ -32,7 +32,7 @@ import { profileProblem, startProblem } from "./files/confinement";
 import { containerFiles } from "./files/container-files";
 import { userOf } from "./files/container-user";
 import { ContainerShim, shimsOf, type SandboxShim } from "./shims";
-import type { Folders } from "../../userland/files";
+import type { Folders } from "../../userland/filesystem/files";
 import type { ContainerRecord, Store } from "./store";
 import { buildScopeOf } from "./image-catalog";
 import { startObservers } from "./start-observer";

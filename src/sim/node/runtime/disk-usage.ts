@@ -1,6 +1,6 @@
 /** Computes a machine's disk usage: files, emptyDirs, images and container writes. */
 import type { Host } from "../../kernel/host";
-import { FILE_LIMIT } from "../../userland/disk-files";
+import { FILE_LIMIT } from "../../userland/filesystem/disk-files";
 import { BLOCK, DISK_BYTES, diskSpaces, usedBy, type DiskSpace } from "../../kernel/disk-space";
 import { imagesOn } from "./image-store";
 import { containersOn } from "./shims";

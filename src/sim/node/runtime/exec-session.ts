@@ -10,7 +10,7 @@ import type { Future } from "../../kernel/future";
 import type { Process } from "../../kernel/process";
 import { race, type Task } from "../../kernel/task";
 import type { ContainerContext } from "./container-context";
-import { emptyPipe, Pipe } from "../../userland/pipe";
+import { emptyPipe, Pipe } from "../../userland/shell/pipe";
 import type { Output } from "./programs/shell/io";
 import { runCommand, type Streams } from "./programs/shell/session";
 import { Terminal } from "./programs/shell/terminal";

@@ -1,7 +1,7 @@
 /** Reads `docker save` archives. */
-import { readJson } from "../../../shared/read-json";
-import { isRecord, listIn } from "../../../shared/record";
-import { readTar } from "../../../shared/tar";
+import { readJson } from "../../../shared/data/read-json";
+import { isRecord, listIn } from "../../../shared/data/record";
+import { readTar } from "../../../shared/encoding/tar";
 import type { Host } from "../../kernel/host";
 import type { ImageRecord } from "./cri/types";
 import { loadImage } from "./image-store";

@@ -4,9 +4,9 @@
  */
 import { MS, SECOND } from "../../kernel/time";
 import { Lazy } from "../../../shared/lazy";
-import { longHash } from "../../../shared/hash";
-import { own } from "../../../shared/own";
-import { parseImageReference, type ImageReference } from "../../../shared/image-reference";
+import { longHash } from "../../../shared/encoding/hash";
+import { own } from "../../../shared/data/own";
+import { parseImageReference, type ImageReference } from "../../../shared/kubernetes/image-reference";
 import type { Behaviour, Serving } from "./programs/behaviour";
 import type { Executable } from "./programs/call";
 import { PLAIN } from "./programs/log-lines";

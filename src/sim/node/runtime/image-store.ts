@@ -1,5 +1,5 @@
-import { baseName } from "../../../shared/path";
-import { longHash } from "../../../shared/hash";
+import { baseName } from "../../../shared/text/path";
+import { longHash } from "../../../shared/encoding/hash";
 import { err, ok, type Result } from "../../../shared/result";
 import { Future } from "../../kernel/future";
 import type { Host } from "../../kernel/host";
@@ -19,7 +19,7 @@ import {
   type Absent,
   type Image,
 } from "./image-catalog";
-import { parseImageReference, type ImageReference } from "../../../shared/image-reference";
+import { parseImageReference, type ImageReference } from "../../../shared/kubernetes/image-reference";
 import type { CriCalls, CriError, CriResult, ImageRecord, RegistryLogin } from "./cri/types";
 import { standInRecord } from "./stand-in";
 

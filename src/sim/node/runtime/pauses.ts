@@ -1,6 +1,6 @@
 /** Each sandbox's `pause` process. Appears in process listings, but is not simulated. */
 import type { Host } from "../../kernel/host";
-import { Child } from "../../userland/signals";
+import { Child } from "../../userland/process/signals";
 import { CriClient } from "./cri/client";
 import { pausePid } from "./cri/pause";
 import { shimsOf } from "./shims";

@@ -2,7 +2,7 @@ import { err, ok } from "../../../shared/result";
 import type { Process } from "../../kernel/process";
 import type { Rng } from "../../kernel/rng";
 import type { Task } from "../../kernel/task";
-import { diskFiles } from "../../userland/disk-files";
+import { diskFiles } from "../../userland/filesystem/disk-files";
 import type { Cni } from "./cni";
 import type { ContainerService } from "./container-service";
 import type { CriError, CriResult, SandboxConfig } from "./cri/types";

@@ -3,14 +3,14 @@
  * containers survive a containerd crash, and a new containerd recovers them along with the exit codes of any that
  * ended. All shim state is lost on power-off.
  */
-import { createLineBuffer } from "../../../shared/line-buffer";
+import { createLineBuffer } from "../../../shared/text/line-buffer";
 import { Future } from "../../kernel/future";
 import type { Host } from "../../kernel/host";
 import type { ExitStatus, Process, Program } from "../../kernel/process";
 import type { Micros } from "../../kernel/time";
-import type { Folders } from "../../userland/files";
-import { emptyPipe, Pipe } from "../../userland/pipe";
-import { parseImageReference } from "../../../shared/image-reference";
+import type { Folders } from "../../userland/filesystem/files";
+import { emptyPipe, Pipe } from "../../userland/shell/pipe";
+import { parseImageReference } from "../../../shared/kubernetes/image-reference";
 import { titleOf } from "./programs/shell/environment";
 import type { Output } from "./programs/shell/io";
 import { Terminal } from "./programs/shell/terminal";

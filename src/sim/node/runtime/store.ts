@@ -1,4 +1,4 @@
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import type { Host } from "../../kernel/host";
 import type { Process } from "../../kernel/process";
 import { FLUSH_DELAY, LOST_CONTAINER } from "./defaults";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import type { Node, Pod } from "../../api/types";
 import { makeNode, makePod, SchedulerBench } from "../../testing/scheduling";
 import { PodInfo } from "../pod-info";

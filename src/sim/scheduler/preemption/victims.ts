@@ -1,4 +1,4 @@
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import { compileLabelSelector } from "../../api/requests/selector";
 import { parseTime } from "../../api/notation/time";
 import type { PodDisruptionBudget } from "../../api/types";

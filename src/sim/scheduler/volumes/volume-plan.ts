@@ -3,7 +3,7 @@
  * `FindPodVolumes`).
  */
 import { storageClassOf } from "../../api/kinds/volume-parts";
-import { own } from "../../../shared/own";
+import { own } from "../../../shared/data/own";
 import { claimNameOf, notMadeFor } from "../../api/objects/pod-claims";
 import { compareQuantities } from "../../api/notation/quantity";
 import type { Node, PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from "../../api/types";

@@ -1,7 +1,7 @@
 /** User account tools: `useradd -m will`, `usermod -aG docker will`. */
 import type { Task } from "../../kernel/task";
-import { secretOf } from "../../userland/accounts";
-import type { ShellIo, ShellProgram } from "../../userland/shell-io";
+import { secretOf } from "../../userland/process/accounts";
+import type { ShellIo, ShellProgram } from "../../userland/shell/shell-io";
 import { reportToolError, notSimulated } from "../../userland/tools/inputs";
 import { options, type Options } from "../../userland/tools/options";
 

@@ -1,6 +1,6 @@
 /** apparmor_parser and aa-status: manage and list the kernel's profiles. */
 import type { Task } from "../../kernel/task";
-import type { ShellIo } from "../../userland/shell-io";
+import type { ShellIo } from "../../userland/shell/shell-io";
 import { notSimulated, opened } from "../../userland/tools/inputs";
 import { options } from "../../userland/tools/options";
 

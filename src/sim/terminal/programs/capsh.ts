@@ -1,7 +1,7 @@
 /** `capsh --decode=MASK`: the capabilities of a line of /proc/PID/status, by their names. */
 import type { Task } from "../../kernel/task";
-import { CAPABILITIES } from "../../userland/capabilities";
-import type { ShellIo } from "../../userland/shell-io";
+import { CAPABILITIES } from "../../userland/process/capabilities";
+import type { ShellIo } from "../../userland/shell/shell-io";
 import { reportToolError } from "../../userland/tools/inputs";
 
 export function* capsh(io: ShellIo): Task<number> {

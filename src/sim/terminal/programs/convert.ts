@@ -1,12 +1,12 @@
 /** The `kubectl convert` plugin: upgrades manifests from API versions that are no longer served. */
-import { tryGoFlags } from "../../../shared/go-flags";
+import { tryGoFlags } from "../../../shared/programs/go-flags";
 import { modern } from "../../api/renewal/renew";
 import type { Task } from "../../kernel/task";
 import { fail, Failure } from "../../kubectl/cli/failure";
 import { toYaml } from "../../kubectl/print/yaml";
 import { flattened, readObjects, type LoadedObject } from "../../kubectl/resource/documents";
 import { readFiles } from "../../kubectl/resource/files";
-import type { ShellIo } from "../../userland/shell-io";
+import type { ShellIo } from "../../userland/shell/shell-io";
 
 type Fields = Readonly<Record<string, unknown>>;
 

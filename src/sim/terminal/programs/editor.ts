@@ -1,6 +1,6 @@
-import { resolvePath } from "../../../shared/path";
+import { resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
-import type { ShellIo } from "../../userland/shell-io";
+import type { ShellIo } from "../../userland/shell/shell-io";
 import { reportToolError } from "../../userland/tools/inputs";
 
 /** `vi`, `vim`, `nano`: opens the editor on a file. */

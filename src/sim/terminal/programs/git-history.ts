@@ -1,12 +1,12 @@
 /** Local git commands. `.git` stores a full snapshot per commit. Remotes are read-only. */
-import { compareText } from "../../../shared/compare";
-import { longHash } from "../../../shared/hash";
-import { isRecord } from "../../../shared/record";
-import { readJson } from "../../../shared/read-json";
-import { resolvePath } from "../../../shared/path";
+import { compareText } from "../../../shared/text/compare";
+import { longHash } from "../../../shared/encoding/hash";
+import { isRecord } from "../../../shared/data/record";
+import { readJson } from "../../../shared/data/read-json";
+import { resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
-import { dateText, unixTime } from "../../userland/dates";
-import type { ShellIo } from "../../userland/shell-io";
+import { dateText, unixTime } from "../../userland/text/dates";
+import type { ShellIo } from "../../userland/shell/shell-io";
 import { options, type Options } from "../../userland/tools/options";
 
 type Files = Readonly<Record<string, string>>;

@@ -1,7 +1,7 @@
 /** `git clone` from the simulated GitHub. Other commands are in `git-history`. */
-import { baseName, resolvePath } from "../../../shared/path";
+import { baseName, resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
-import type { ShellIo } from "../../userland/shell-io";
+import type { ShellIo } from "../../userland/shell/shell-io";
 import { options } from "../../userland/tools/options";
 import { begin, inFolder } from "./git-history";
 

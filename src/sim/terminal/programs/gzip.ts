@@ -1,10 +1,10 @@
 /** gzip, gunzip, zcat and zgrep, compatible with the real file format. */
-import { bytesOfText, textOfBytes } from "../../../shared/bytes-text";
-import { gunzip } from "../../../shared/gunzip";
-import { gzip as packed } from "../../../shared/gzip";
-import { resolvePath } from "../../../shared/path";
+import { bytesOfText, textOfBytes } from "../../../shared/encoding/bytes-text";
+import { gunzip } from "../../../shared/encoding/gunzip";
+import { gzip as packed } from "../../../shared/encoding/gzip";
+import { resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
-import type { ShellIo } from "../../userland/shell-io";
+import type { ShellIo } from "../../userland/shell/shell-io";
 import { grepped } from "../../userland/tools/grep";
 import { reportToolError } from "../../userland/tools/inputs";
 import { options, type OptionRules, type Options } from "../../userland/tools/options";

@@ -1,5 +1,5 @@
 import type { Task } from "../../kernel/task";
-import type { ShellIo } from "../../userland/shell-io";
+import type { ShellIo } from "../../userland/shell/shell-io";
 import { world } from "../../world";
 
 const HELP = `  kubectl (alias k)          talks to the API servers, as the real one does

@@ -1,8 +1,8 @@
 /** htpasswd: writes password files for HTTP basic authentication. */
-import { resolvePath } from "../../../shared/path";
+import { resolvePath } from "../../../shared/text/path";
 import { apr1, bySha, SALT_LETTERS } from "../../api/pki/passwords";
 import type { Task } from "../../kernel/task";
-import type { ShellIo } from "../../userland/shell-io";
+import type { ShellIo } from "../../userland/shell/shell-io";
 import { reportToolError } from "../../userland/tools/inputs";
 import { options } from "../../userland/tools/options";
 

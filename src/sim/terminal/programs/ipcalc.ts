@@ -1,7 +1,7 @@
 /** `ipcalc 10.0.0.11/24`: shows an address's subnet. */
-import { ipNumber, ipText } from "../../../shared/ipv4";
+import { ipNumber, ipText } from "../../../shared/encoding/ipv4";
 import type { Task } from "../../kernel/task";
-import type { ShellIo } from "../../userland/shell-io";
+import type { ShellIo } from "../../userland/shell/shell-io";
 
 export function* ipcalc(io: ShellIo): Task<number> {
   const [text = "", length = "24"] = io.args

@@ -1,6 +1,6 @@
 /** Tools that prepare a machine for Kubernetes: kernel modules, swap and hostname. */
 import type { Task } from "../../kernel/task";
-import type { ShellIo } from "../../userland/shell-io";
+import type { ShellIo } from "../../userland/shell/shell-io";
 import { reportToolError, notSimulated } from "../../userland/tools/inputs";
 
 const LOADED: readonly string[] = ["overlay", "br_netfilter", "nf_conntrack", "xt_comment"];

@@ -1,11 +1,11 @@
 /** Programs named `kubectl-…` on the disk add commands to kubectl. */
-import { resolvePath } from "../../../shared/path";
+import { resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
 import { commandPath, findCommand } from "../../kubectl/cli/parse";
 import { ROOT } from "../../kubectl/commands/table";
 import { kubectl } from "../../kubectl/kubectl";
-import { withNames } from "../../userland/with-names";
-import type { ShellIo } from "../../userland/shell-io";
+import { withNames } from "../../userland/network/with-names";
+import type { ShellIo } from "../../userland/shell/shell-io";
 import { reportToolError } from "../../userland/tools/inputs";
 import { labHint } from "./lab-names";
 

@@ -1,5 +1,5 @@
 /** Maps machine names from course labs to this cluster's machines. */
-import type { ShellIo } from "../../userland/shell-io";
+import type { ShellIo } from "../../userland/shell/shell-io";
 
 /** `controlplane`, `kube-control-plane`, `cluster1-node01`, `minikube-m02`, `kind-worker2` */
 const LAB_NAME =

@@ -1,7 +1,7 @@
 /** `lsof -i :6443`: which process listens on a port of this machine. */
-import { baseName } from "../../../shared/path";
+import { baseName } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
-import type { ShellIo } from "../../userland/shell-io";
+import type { ShellIo } from "../../userland/shell/shell-io";
 import { reportToolError } from "../../userland/tools/inputs";
 import { options } from "../../userland/tools/options";
 

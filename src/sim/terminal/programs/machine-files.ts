@@ -1,11 +1,11 @@
 /** The texts of `MACHINE_FILES`, as kubeadm and Debian have them. */
-import { RESOLVER } from "../../userland/resolver";
-import { longHash } from "../../../shared/hash";
+import { RESOLVER } from "../../userland/network/resolver";
+import { longHash } from "../../../shared/encoding/hash";
 import { issue, makeAuthority } from "../../api/pki/authorities";
 import { NO_NAMES } from "../../api/pki/names";
 import { KUBERNETES_VERSION } from "../../api/version";
 import type { Host } from "../../kernel/host";
-import { unixTime } from "../../userland/dates";
+import { unixTime } from "../../userland/text/dates";
 import { KERNEL_CONFIG, type MACHINE_FILES } from "../files";
 import { lineOf } from "./journalctl";
 

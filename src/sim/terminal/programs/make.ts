@@ -2,9 +2,9 @@
  * make: runs makefile recipes. Disks have no timestamps, so an existing target is up to date unless a prerequisite
  * was rebuilt.
  */
-import { resolvePath } from "../../../shared/path";
+import { resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
-import type { ShellIo } from "../../userland/shell-io";
+import type { ShellIo } from "../../userland/shell/shell-io";
 import { options } from "../../userland/tools/options";
 
 const NAMES = ["GNUmakefile", "makefile", "Makefile"];

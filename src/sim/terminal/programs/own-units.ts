@@ -1,20 +1,20 @@
 /** User-defined systemd services. Their commands run on the machine and log to its journal. */
 import { parseTimespan } from "./timespan";
-import { createLineBuffer } from "../../../shared/line-buffer";
-import { baseName } from "../../../shared/path";
+import { createLineBuffer } from "../../../shared/text/line-buffer";
+import { baseName } from "../../../shared/text/path";
 import { err, ok, type Result } from "../../../shared/result";
-import { quotedWords } from "../../../shared/shell-word";
+import { quotedWords } from "../../../shared/text/shell-word";
 import { Future } from "../../kernel/future";
 import { unitExitMessage, EXIT_EXEC } from "../../kernel/host";
 import type { Process, Program } from "../../kernel/process";
 import { Signal, TIMED_OUT, within, type Task } from "../../kernel/task";
 import { MS, SECOND, type Micros } from "../../kernel/time";
-import { systemFor } from "../../userland/accounts";
-import { emptyPipe, filled } from "../../userland/pipe";
+import { systemFor } from "../../userland/process/accounts";
+import { emptyPipe, filled } from "../../userland/shell/pipe";
 import { programs } from "../../userland/programs";
-import type { Place, ShellIo } from "../../userland/shell-io";
-import { newState } from "../../userland/shell-state";
-import { Group, type Child } from "../../userland/signals";
+import type { Place, ShellIo } from "../../userland/shell/shell-io";
+import { newState } from "../../userland/shell/shell-state";
+import { Group, type Child } from "../../userland/process/signals";
 import type { Screen, System } from "../../userland/system";
 import { streamsOf } from "../shell";
 import { endsOn, OWN_UNITS, settingsOf, writtenOn, type Settings } from "./units";

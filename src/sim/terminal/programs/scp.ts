@@ -1,8 +1,8 @@
 /** scp: files to and from the machines of the cluster. */
-import { baseName, resolvePath } from "../../../shared/path";
-import { isRecord } from "../../../shared/record";
+import { baseName, resolvePath } from "../../../shared/text/path";
+import { isRecord } from "../../../shared/data/record";
 import type { Task } from "../../kernel/task";
-import type { ShellIo } from "../../userland/shell-io";
+import type { ShellIo } from "../../userland/shell/shell-io";
 import { reportToolError } from "../../userland/tools/inputs";
 import { options, type Options } from "../../userland/tools/options";
 import type { SshFile } from "../sshd";

@@ -3,8 +3,8 @@ import { Future } from "../../kernel/future";
 import type { Host } from "../../kernel/host";
 import type { Task } from "../../kernel/task";
 import { MINUTE, MS, SECOND, type Micros } from "../../kernel/time";
-import { dateText, unixTime } from "../../userland/dates";
-import type { ShellIo, ShellProgram } from "../../userland/shell-io";
+import { dateText, unixTime } from "../../userland/text/dates";
+import type { ShellIo, ShellProgram } from "../../userland/shell/shell-io";
 import { reportToolError } from "../../userland/tools/inputs";
 import { options } from "../../userland/tools/options";
 

@@ -1,13 +1,13 @@
 /** Host resolution and login for ssh and scp. */
-import { resolvePath } from "../../../shared/path";
-import { isRecord } from "../../../shared/record";
+import { resolvePath } from "../../../shared/text/path";
+import { isRecord } from "../../../shared/data/record";
 import { PORTS } from "../../api/ports";
 import type { Connection, TransportError } from "../../kernel/connection";
 import type { Task } from "../../kernel/task";
 import { SECOND, type Micros } from "../../kernel/time";
-import { CONNECT_TIMEOUT } from "../../userland/dial";
-import { resolve } from "../../userland/resolver";
-import type { ShellIo } from "../../userland/shell-io";
+import { CONNECT_TIMEOUT } from "../../userland/network/dial";
+import { resolve } from "../../userland/network/resolver";
+import type { ShellIo } from "../../userland/shell/shell-io";
 import type { Options } from "../../userland/tools/options";
 import type { SshLogin, SshLoginResult } from "../sshd";
 import { labHint } from "./lab-names";

@@ -1,13 +1,13 @@
 /** ssh-keygen and ssh-copy-id. Like all simulated keys, these contain only random bytes. */
-import { sha256Bytes } from "../../../shared/digests";
+import { sha256Bytes } from "../../../shared/encoding/digests";
 import { decodeBytes, encodeBytes, utf8 } from "../../api/notation/base64";
 import { pemText } from "../../api/pki/pem";
-import { resolvePath } from "../../../shared/path";
+import { resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
-import type { ShellIo } from "../../userland/shell-io";
+import type { ShellIo } from "../../userland/shell/shell-io";
 import { reportToolError } from "../../userland/tools/inputs";
 import { options } from "../../userland/tools/options";
-import { shellLine } from "../../../shared/shell-word";
+import { shellLine } from "../../../shared/text/shell-word";
 
 type Bytes = readonly number[];
 

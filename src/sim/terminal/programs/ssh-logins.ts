@@ -1,11 +1,11 @@
 /** sshd authentication by key or password, using `sshd_config` as read at service start. */
-import { compareText } from "../../../shared/compare";
-import { resolvePath } from "../../../shared/path";
+import { compareText } from "../../../shared/text/compare";
+import { resolvePath } from "../../../shared/text/path";
 import type { Connection } from "../../kernel/connection";
 import type { Process } from "../../kernel/process";
-import { accountOf, groupNamesOf, isPasswordOf, type Account } from "../../userland/accounts";
-import type { Files } from "../../userland/files";
-import { matches } from "../../userland/glob";
+import { accountOf, groupNamesOf, isPasswordOf, type Account } from "../../userland/process/accounts";
+import type { Files } from "../../userland/filesystem/files";
+import { matches } from "../../userland/shell/glob";
 import { sshdFiles, type SshLogin, type SshLoginResult } from "../sshd";
 
 /** All values of a keyword; the first one counts, but for lists. */

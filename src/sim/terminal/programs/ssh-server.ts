@@ -1,19 +1,19 @@
 /** sshd request handlers: sessions, file transfers and tunnels. */
-import { FILE_LIMIT } from "../../userland/disk-files";
+import { FILE_LIMIT } from "../../userland/filesystem/disk-files";
 import { diskSpaceOf, usedBy } from "../../kernel/disk-space";
-import { FileError } from "../../userland/files";
-import { resolvePath } from "../../../shared/path";
+import { FileError } from "../../userland/filesystem/files";
+import { resolvePath } from "../../../shared/text/path";
 import { STREAM_END, type Exchange } from "../../kernel/connection";
 import { Future } from "../../kernel/future";
 import type { Process } from "../../kernel/process";
 import { tryRelay } from "../../kernel/relay";
 import { Signal, type Task } from "../../kernel/task";
-import { accountOf, refusalOf, systemFor } from "../../userland/accounts";
+import { accountOf, refusalOf, systemFor } from "../../userland/process/accounts";
 import type { ObjectRef } from "../../userland/io";
-import { Pipe } from "../../userland/pipe";
+import { Pipe } from "../../userland/shell/pipe";
 import { programs } from "../../userland/programs";
-import { newState } from "../../userland/shell-state";
-import { Group } from "../../userland/signals";
+import { newState } from "../../userland/shell/shell-state";
+import { Group } from "../../userland/process/signals";
 import type { Screen } from "../../userland/system";
 import { machineSystem, type Machine } from "../machine-system";
 import { environment, streamsOf } from "../shell";

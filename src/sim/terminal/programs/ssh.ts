@@ -2,22 +2,22 @@
 import { scp } from "./scp";
 import { sshCopyId, sshKeygen } from "./ssh-keygen";
 import { FAILED, unreachable, connectSsh, type SshConnection } from "./ssh-connection";
-import { shellLine } from "../../../shared/shell-word";
+import { shellLine } from "../../../shared/text/shell-word";
 import { openTunnel, tunnelsIn, type Tunnel } from "./tunnels";
-import { resolvePath } from "../../../shared/path";
+import { resolvePath } from "../../../shared/text/path";
 import { PORTS } from "../../api/ports";
 import { STREAM_END, type Connection, type Exchange, type TransportError } from "../../kernel/connection";
 import { Future } from "../../kernel/future";
 import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import type { Thread } from "../../kernel/thread";
-import { CONNECT_TIMEOUT } from "../../userland/dial";
-import { emptyPipe } from "../../userland/pipe";
-import type { ShellIo, ShellProgram } from "../../userland/shell-io";
+import { CONNECT_TIMEOUT } from "../../userland/network/dial";
+import { emptyPipe } from "../../userland/shell/pipe";
+import type { ShellIo, ShellProgram } from "../../userland/shell/shell-io";
 import type { SshInput, SshOutput, SshRequest } from "../sshd";
 import { reportToolError } from "../../userland/tools/inputs";
 import { CriClient } from "../../node/runtime/cri/client";
-import { sh } from "../../userland/sh";
+import { sh } from "../../userland/shell/sh";
 import type { System } from "../../userland/system";
 import { options, type Options, type OptionRules } from "../../userland/tools/options";
 

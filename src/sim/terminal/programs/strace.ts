@@ -1,12 +1,12 @@
 /** strace: traces the file, process and signal calls of a command or running container. */
-import { compareText } from "../../../shared/compare";
-import { baseName, resolvePath } from "../../../shared/path";
+import { compareText } from "../../../shared/text/compare";
+import { baseName, resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
 import { MS } from "../../kernel/time";
 import { CriClient } from "../../node/runtime/cri/client";
 import { watchSyscalls, type Syscall } from "../../node/runtime/cri/syscalls";
-import { interpreterOf, type Folders } from "../../userland/files";
-import type { ShellIo } from "../../userland/shell-io";
+import { interpreterOf, type Folders } from "../../userland/filesystem/files";
+import type { ShellIo } from "../../userland/shell/shell-io";
 import type { System } from "../../userland/system";
 import { reportToolError } from "../../userland/tools/inputs";
 import { options } from "../../userland/tools/options";

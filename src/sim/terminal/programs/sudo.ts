@@ -1,11 +1,11 @@
 /** sudo, visudo and su. Root can become any user; others need a password or a `sudoers` entry. */
-import { resolvePath } from "../../../shared/path";
-import { shellLine } from "../../../shared/shell-word";
+import { resolvePath } from "../../../shared/text/path";
+import { shellLine } from "../../../shared/text/shell-word";
 import type { Task } from "../../kernel/task";
 import { SECOND, type Micros } from "../../kernel/time";
-import { accountOf, isPasswordOf, refusalOf, systemFor, type Account } from "../../userland/accounts";
-import { sh } from "../../userland/sh";
-import type { ShellIo } from "../../userland/shell-io";
+import { accountOf, isPasswordOf, refusalOf, systemFor, type Account } from "../../userland/process/accounts";
+import { sh } from "../../userland/shell/sh";
+import type { ShellIo } from "../../userland/shell/shell-io";
 import type { Screen } from "../../userland/system";
 import { reportToolError } from "../../userland/tools/inputs";
 import { options, type Options } from "../../userland/tools/options";

@@ -1,8 +1,8 @@
 /** Parses and evaluates `/etc/sudoers`. Programs match by name, ignoring their path. */
-import { baseName } from "../../../shared/path";
-import { groupNamesOf } from "../../userland/accounts";
-import type { Files } from "../../userland/files";
-import { matches } from "../../userland/glob";
+import { baseName } from "../../../shared/text/path";
+import { groupNamesOf } from "../../userland/process/accounts";
+import type { Files } from "../../userland/filesystem/files";
+import { matches } from "../../userland/shell/glob";
 import type { System } from "../../userland/system";
 
 export const SUDOERS = "/etc/sudoers";

@@ -1,6 +1,6 @@
 /** Commands that print information about a machine and its programs. */
 import type { Task } from "../../kernel/task";
-import type { ShellIo, ShellProgram } from "../../userland/shell-io";
+import type { ShellIo, ShellProgram } from "../../userland/shell/shell-io";
 import { reportToolError, notSimulated } from "../../userland/tools/inputs";
 
 const CONFIG = "/etc/containerd/config.toml";

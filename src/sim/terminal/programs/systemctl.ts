@@ -1,10 +1,10 @@
 /** systemctl: the services of the machine. */
-import { compareText } from "../../../shared/compare";
-import { own } from "../../../shared/own";
+import { compareText } from "../../../shared/text/compare";
+import { own } from "../../../shared/data/own";
 import type { Task } from "../../kernel/task";
-import { inColumns } from "../../userland/columns";
-import { matches } from "../../userland/glob";
-import type { ShellIo } from "../../userland/shell-io";
+import { inColumns } from "../../userland/text/columns";
+import { matches } from "../../userland/shell/glob";
+import type { ShellIo } from "../../userland/shell/shell-io";
 import { reportToolError, notSimulated } from "../../userland/tools/inputs";
 import { options, type Options } from "../../userland/tools/options";
 import { readSshdFiles, sshdFiles } from "../sshd";

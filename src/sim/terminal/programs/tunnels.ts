@@ -5,7 +5,7 @@ import type { Connection, Exchange } from "../../kernel/connection";
 import type { Process } from "../../kernel/process";
 import { tryRelay, linkConnections } from "../../kernel/relay";
 import type { Task } from "../../kernel/task";
-import { resolve, type Names } from "../../userland/resolver";
+import { resolve, type Names } from "../../userland/network/resolver";
 import type { Options } from "../../userland/tools/options";
 import type { SshRequest } from "../sshd";
 

@@ -1,6 +1,6 @@
 /** systemd unit state and `systemctl status` output. */
-import { dateText, unixTime } from "../../userland/dates";
-import type { ShellIo } from "../../userland/shell-io";
+import { dateText, unixTime } from "../../userland/text/dates";
+import type { ShellIo } from "../../userland/shell/shell-io";
 import { isRemoved, UNITS } from "../../userland/tools/servers";
 import type { Host } from "../../kernel/host";
 import { SECOND, type Micros } from "../../kernel/time";

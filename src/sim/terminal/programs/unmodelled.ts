@@ -1,5 +1,5 @@
 /** Stubs for unsupported programs that exercises use. Each prints a notice and an alternative. */
-import type { ShellProgram } from "../../userland/shell-io";
+import type { ShellProgram } from "../../userland/shell/shell-io";
 import { reportToolError } from "../../userland/tools/inputs";
 
 const MACHINES =

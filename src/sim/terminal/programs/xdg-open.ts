@@ -1,7 +1,7 @@
 /** `xdg-open` and its equivalents: open a URL in the workstation's browser. */
 import type { Task } from "../../kernel/task";
-import { parseUrl } from "../../userland/http";
-import type { ShellIo, ShellProgram } from "../../userland/shell-io";
+import { parseUrl } from "../../userland/network/http";
+import type { ShellIo, ShellProgram } from "../../userland/shell/shell-io";
 import { reportToolError } from "../../userland/tools/inputs";
 
 function* xdgOpen(io: ShellIo): Task<number> {

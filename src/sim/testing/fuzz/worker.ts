@@ -1,7 +1,7 @@
 /** A worker thread that executes fuzz runs. */
 import { parentPort } from "node:worker_threads";
 import type { HistoryEntry } from "../../cluster/commands";
-import { sessionOf, writeSession } from "../../cluster/saved-session";
+import { sessionOf, writeSession } from "../../cluster/history/saved-session";
 import { SECOND } from "../../kernel/time";
 import { shrink } from "../swarm/shrink";
 import { swarm, type SwarmRun } from "../swarm/swarm";

@@ -1,5 +1,5 @@
 import type { Cluster } from "../../cluster/cluster";
-import { memberOf } from "../../cluster/member-of";
+import { memberOf } from "../../cluster/components/member-of";
 import type { Report, Watcher } from "./watcher";
 
 /** One leader a term; what was committed stays committed, with the same term, on every member; revisions only grow. */

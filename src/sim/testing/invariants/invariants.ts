@@ -1,4 +1,4 @@
-import { firstPart } from "../../../shared/path";
+import { firstPart } from "../../../shared/text/path";
 import type { Cluster } from "../../cluster/cluster";
 import { Budgets } from "./budgets";
 import { Consensus } from "./consensus";

@@ -2,7 +2,7 @@ import type { ResourceDefinition } from "../../api/resource";
 import type { ApiObject } from "../../api/types";
 import { decode } from "../../apiserver/storage/stored-value";
 import type { Cluster } from "../../cluster/cluster";
-import { memberOf } from "../../cluster/member-of";
+import { memberOf } from "../../cluster/components/member-of";
 import type { EtcdView } from "../../etcd/view";
 
 /** The objects of a kind as they are recorded, of kinds that `Recorded` has no table for. */

@@ -1,6 +1,6 @@
 /** Injects random partial failures into machines. */
-import type { FaultCommand, FaultName } from "../../../shared/faults";
-import { FAULT_NAMES, FAULT_TARGETS, VERY_SLOW_DISK } from "../../../shared/faults";
+import type { FaultCommand, FaultName } from "../../../shared/contracts/faults";
+import { FAULT_NAMES, FAULT_TARGETS, VERY_SLOW_DISK } from "../../../shared/contracts/faults";
 import type { Cluster } from "../../cluster/cluster";
 import { FAULT_DEFINITIONS } from "../../cluster/faults/plan-fault";
 import type { Host } from "../../kernel/host";

@@ -1,5 +1,5 @@
 /** Conditions that must hold once all faults have ended and the desired state is achievable. */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import {
   conditionStatus,
   controllerOf,

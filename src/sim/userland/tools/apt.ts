@@ -1,13 +1,13 @@
 /** Debian's package managers: apt, apt-get, apt-cache, apt-mark, dpkg. */
-import { compareText } from "../../../shared/compare";
-import { own } from "../../../shared/own";
-import { resolvePath } from "../../../shared/path";
-import { programOfText } from "../../../shared/program-text";
+import { compareText } from "../../../shared/text/compare";
+import { own } from "../../../shared/data/own";
+import { resolvePath } from "../../../shared/text/path";
+import { programOfText } from "../../../shared/programs/program-text";
 import { minorOf } from "../../api/version";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
-import { matches } from "../glob";
-import type { ShellIo, ShellProgram } from "../shell-io";
+import { matches } from "../shell/glob";
+import type { ShellIo, ShellProgram } from "../shell/shell-io";
 import { reportToolError, notSimulated, readNamed } from "./inputs";
 import { fetchLists, packageVersion, repositoryOf, sourcesOf, versionsOf } from "./kube-packages";
 import { apk, install, isPackage, reportUnknownPackage, refresh, toolsIn, uninstall } from "./packages";

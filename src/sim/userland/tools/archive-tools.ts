@@ -1,7 +1,7 @@
 /** tar, checksums, and gpg for package repository keys. */
-import { resolvePath } from "../../../shared/path";
+import { resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
-import type { ShellIo, ShellProgram } from "../shell-io";
+import type { ShellIo, ShellProgram } from "../shell/shell-io";
 import { reportToolError, readNamed, unsupported } from "./inputs";
 import { options } from "./options";
 import { sums } from "./sums";

@@ -1,15 +1,15 @@
 /** Tools for file attributes: permissions, owners, links, names and sizes. */
-import { resolvePath } from "../../../shared/path";
+import { resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
 import { MINUTE } from "../../kernel/time";
-import { dateText, timeOfFile } from "../dates";
-import { writeSynced } from "../disk-load";
+import { dateText, timeOfFile } from "../text/dates";
+import { writeSynced } from "../filesystem/disk-load";
 import { NO_SPACE, usedBy } from "../../kernel/disk-space";
-import { isEndless } from "../endless";
-import { FileError } from "../files";
-import { DISK_SPEED, fill, pour } from "../large-files";
-import type { ShellIo, ShellProgram } from "../shell-io";
-import { appendTo, MAX_FILE_CHARS } from "../streams";
+import { isEndless } from "../filesystem/endless";
+import { FileError } from "../filesystem/files";
+import { DISK_SPEED, fill, pour } from "../filesystem/large-files";
+import type { ShellIo, ShellProgram } from "../shell/shell-io";
+import { appendTo, MAX_FILE_CHARS } from "../shell/streams";
 import { du } from "./du";
 import { modeText, owner } from "./file-tools";
 import { baseName, find } from "./find";

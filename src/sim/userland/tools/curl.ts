@@ -1,4 +1,4 @@
-import { resolvePath } from "../../../shared/path";
+import { resolvePath } from "../../../shared/text/path";
 import { deepEqual } from "../../api/deep-equal";
 import { utf8 } from "../../api/notation/base64";
 import { holderOf } from "../../api/pki/holder";
@@ -16,10 +16,10 @@ import {
   urlText,
   type HttpOutcome,
   type Url,
-} from "../http";
+} from "../network/http";
 import { statusLine } from "../../api/requests/status-line";
-import { curlFailure } from "../http-errors";
-import type { ShellIo } from "../shell-io";
+import { curlFailure } from "../network/http-errors";
+import type { ShellIo } from "../shell/shell-io";
 import { cookiesFor, withCookie } from "./cookies";
 import { reportToolError } from "./inputs";
 import { options, type Options } from "./options";

@@ -1,7 +1,7 @@
 /** diff and cmp. */
 import { diffArrays } from "diff";
 import type { Task } from "../../kernel/task";
-import type { ShellIo, ShellProgram } from "../shell-io";
+import type { ShellIo, ShellProgram } from "../shell/shell-io";
 import { reportToolError, opened, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 

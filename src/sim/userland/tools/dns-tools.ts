@@ -3,8 +3,8 @@ import { formatTime } from "../../api/notation/time";
 import type { Task } from "../../kernel/task";
 import { MS, SECOND } from "../../kernel/time";
 import { recordsOf, type DnsAnswer, type DnsRecord, type DnsType } from "../../wire/dns";
-import { candidates, queryNameServers, resolve, serversOf } from "../resolver";
-import type { ShellIo, ShellProgram } from "../shell-io";
+import { candidates, queryNameServers, resolve, serversOf } from "../network/resolver";
+import type { ShellIo, ShellProgram } from "../shell/shell-io";
 import { reportToolError } from "./inputs";
 
 /** Longest wait for all servers and tries. */

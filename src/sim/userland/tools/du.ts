@@ -1,10 +1,10 @@
 /** du: disk usage of files and folders. */
-import { isBelow, resolvePath } from "../../../shared/path";
+import { isBelow, resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
 import { BLOCK, diskSpaceOf, RUNTIME_FOLDER, usedBy } from "../../kernel/disk-space";
-import { mayDo } from "../files";
-import { humanSize } from "../large-files";
-import type { ShellIo } from "../shell-io";
+import { mayDo } from "../filesystem/files";
+import { humanSize } from "../filesystem/large-files";
+import type { ShellIo } from "../shell/shell-io";
 import { missingFile, reportToolError, unsupported } from "./inputs";
 import { options } from "./options";
 

@@ -1,12 +1,12 @@
 /** Byte-level inspection tools: hexdump, od, xxd, strings and file. */
-import { own } from "../../../shared/own";
-import { resolvePath } from "../../../shared/path";
-import { isProgramText } from "../../../shared/program-text";
-import { readJson } from "../../../shared/read-json";
+import { own } from "../../../shared/data/own";
+import { resolvePath } from "../../../shared/text/path";
+import { isProgramText } from "../../../shared/programs/program-text";
+import { readJson } from "../../../shared/data/read-json";
 import { fromUtf8, utf8 } from "../../api/notation/base64";
 import type { Task } from "../../kernel/task";
-import type { ShellIo, ShellProgram } from "../shell-io";
-import { MAX_FILE_CHARS } from "../streams";
+import type { ShellIo, ShellProgram } from "../shell/shell-io";
+import { MAX_FILE_CHARS } from "../shell/streams";
 import { opened, unsupported } from "./inputs";
 import { options } from "./options";
 

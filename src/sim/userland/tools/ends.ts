@@ -1,11 +1,11 @@
 /** cat, head, tail and tac. Lines keep their object references. */
-import { resolvePath } from "../../../shared/path";
+import { resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
-import { isEndless } from "../endless";
-import { pour } from "../large-files";
-import type { Pipe, Row } from "../pipe";
-import type { ShellIo, ShellProgram } from "../shell-io";
+import { isEndless } from "../filesystem/endless";
+import { pour } from "../filesystem/large-files";
+import type { Pipe, Row } from "../shell/pipe";
+import type { ShellIo, ShellProgram } from "../shell/shell-io";
 import { emit, Lines, reportToolError, opened, textOf, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 

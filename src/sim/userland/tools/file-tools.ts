@@ -1,12 +1,12 @@
 /** File management tools: cat, ls, cp, mv, rm, mkdir, touch, tee. */
-import { baseName, resolvePath } from "../../../shared/path";
+import { baseName, resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
-import { dateText, timeOfFile } from "../dates";
-import { FileError, nameOf, statOf, type FileStat } from "../files";
-import { humanSize } from "../large-files";
-import type { ShellIo, ShellProgram } from "../shell-io";
-import { kernelLogOf } from "../devices";
-import { KERNEL_LOG, appendTo } from "../streams";
+import { dateText, timeOfFile } from "../text/dates";
+import { FileError, nameOf, statOf, type FileStat } from "../filesystem/files";
+import { humanSize } from "../filesystem/large-files";
+import type { ShellIo, ShellProgram } from "../shell/shell-io";
+import { kernelLogOf } from "../filesystem/devices";
+import { KERNEL_LOG, appendTo } from "../shell/streams";
 import { missingFile, reportToolError, unsupported } from "./inputs";
 import { touch } from "./touch";
 import { options, type OptionRules, type Options } from "./options";

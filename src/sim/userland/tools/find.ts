@@ -1,10 +1,10 @@
 /** find */
-import { resolvePath } from "../../../shared/path";
+import { resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
-import { timeOfFile, unixTime } from "../dates";
-import { statOf, type FileStat } from "../files";
-import { matches } from "../glob";
-import type { ShellIo } from "../shell-io";
+import { timeOfFile, unixTime } from "../text/dates";
+import { statOf, type FileStat } from "../filesystem/files";
+import { matches } from "../shell/glob";
+import type { ShellIo } from "../shell/shell-io";
 import { below } from "./folders";
 import { missingFile, reportToolError } from "./inputs";
 

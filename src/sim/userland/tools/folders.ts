@@ -1,5 +1,5 @@
-import { resolvePath } from "../../../shared/path";
-import type { ShellIo } from "../shell-io";
+import { resolvePath } from "../../../shared/text/path";
+import type { ShellIo } from "../shell/shell-io";
 
 /** All that lies in a folder, each before what is in it; no more than so many. */
 export function* below(io: ShellIo, path: string): Generator<string> {

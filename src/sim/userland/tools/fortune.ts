@@ -1,6 +1,6 @@
-import { resolvePath } from "../../../shared/path";
+import { resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
-import type { ShellIo } from "../shell-io";
+import type { ShellIo } from "../shell/shell-io";
 import { reportToolError } from "./inputs";
 
 const SAYINGS = [

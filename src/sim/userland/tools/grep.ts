@@ -1,10 +1,10 @@
 /** grep, with basic, extended (-E), fixed (-F) and some of Perl's (-P) patterns. */
-import { resolvePath } from "../../../shared/path";
+import { resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
-import { matches } from "../glob";
-import { readPattern, type Search } from "../pattern";
-import type { Pipe, Row } from "../pipe";
-import type { ShellIo } from "../shell-io";
+import { matches } from "../shell/glob";
+import { readPattern, type Search } from "../text/pattern";
+import type { Pipe, Row } from "../shell/pipe";
+import type { ShellIo } from "../shell/shell-io";
 import { below } from "./folders";
 import { reportToolError, opened, readNamed, unsupported } from "./inputs";
 import { options, type Options } from "./options";

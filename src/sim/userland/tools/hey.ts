@@ -1,8 +1,8 @@
 import { parseGoDuration } from "../../api/notation/go-duration";
 import type { Task } from "../../kernel/task";
 import { MS, SECOND, type Micros } from "../../kernel/time";
-import { fetchUrl, parseUrl } from "../http";
-import type { ShellIo, ShellProgram } from "../shell-io";
+import { fetchUrl, parseUrl } from "../network/http";
+import type { ShellIo, ShellProgram } from "../shell/shell-io";
 import { unsupported } from "./inputs";
 import { options } from "./options";
 

@@ -1,5 +1,5 @@
 /** Converts between HTTP text, for raw TCP tools, and the records that the simulated network carries. */
-import { isRecord, textIn } from "../../../shared/record";
+import { isRecord, textIn } from "../../../shared/data/record";
 import { fromUtf8, utf8 } from "../../api/notation/base64";
 import { headerName, headOf } from "./curl";
 

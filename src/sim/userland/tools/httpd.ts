@@ -1,10 +1,10 @@
 /** busybox's `httpd -f -p 8080 -h /www`: serves the files of a folder. */
-import { resolvePath } from "../../../shared/path";
-import { textIn } from "../../../shared/record";
+import { resolvePath } from "../../../shared/text/path";
+import { textIn } from "../../../shared/data/record";
 import type { ApiResponse } from "../../api/requests/http";
 import { Future } from "../../kernel/future";
 import type { Task } from "../../kernel/task";
-import type { ShellIo } from "../shell-io";
+import type { ShellIo } from "../shell/shell-io";
 import { reportToolError, unsupported } from "./inputs";
 import { options } from "./options";
 

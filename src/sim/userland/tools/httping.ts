@@ -1,8 +1,8 @@
 /** httping: measures a web server's latency every second. */
 import type { Task } from "../../kernel/task";
 import { MS, SECOND } from "../../kernel/time";
-import { fetchUrl, parseUrl } from "../http";
-import type { ShellIo } from "../shell-io";
+import { fetchUrl, parseUrl } from "../network/http";
+import type { ShellIo } from "../shell/shell-io";
 import { unsupported } from "./inputs";
 import { options } from "./options";
 

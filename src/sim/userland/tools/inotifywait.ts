@@ -1,9 +1,9 @@
 /** `inotifywait -e modify /etc/config`: waits for a file change, as used by reloader sidecars. */
-import { resolvePath } from "../../../shared/path";
+import { resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
-import type { Folders } from "../files";
-import type { ShellIo } from "../shell-io";
+import type { Folders } from "../filesystem/files";
+import type { ShellIo } from "../shell/shell-io";
 import { unsupported } from "./inputs";
 import { options } from "./options";
 

@@ -1,9 +1,9 @@
-import { resolvePath } from "../../../shared/path";
+import { resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
-import { endless } from "../endless";
-import { filled, type Pipe, type Row } from "../pipe";
-import type { ShellIo } from "../shell-io";
-import { absence } from "../streams";
+import { endless } from "../filesystem/endless";
+import { filled, type Pipe, type Row } from "../shell/pipe";
+import type { ShellIo } from "../shell/shell-io";
+import { absence } from "../shell/streams";
 
 /** Limit on the input that a program retains. */
 const MAX_BUFFERED_CHARS = 16_000_000;

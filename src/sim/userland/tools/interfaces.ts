@@ -1,10 +1,10 @@
 /** The network as a machine or a pod sees it: ip, ifconfig, route, arp. */
-import { longHash } from "../../../shared/hash";
+import { longHash } from "../../../shared/encoding/hash";
 import type { Task } from "../../kernel/task";
 import { world } from "../../world";
-import { isCapableOf } from "../capabilities";
-import { inColumns } from "../columns";
-import type { ShellIo, ShellProgram } from "../shell-io";
+import { isCapableOf } from "../process/capabilities";
+import { inColumns } from "../text/columns";
+import type { ShellIo, ShellProgram } from "../shell/shell-io";
 import { reportToolError, notSimulated } from "./inputs";
 
 interface Device {

@@ -1,6 +1,6 @@
 /** Kubernetes package versions available to a machine. Each minor version has its own repository. */
 import { KUBERNETES_VERSION, minorOf } from "../../api/version";
-import type { ShellIo } from "../shell-io";
+import type { ShellIo } from "../shell/shell-io";
 
 const SOURCES = "/etc/apt/sources.list.d";
 /** The minor versions whose lists `apt-get update` has fetched. */

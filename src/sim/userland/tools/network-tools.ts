@@ -1,18 +1,18 @@
 /** Network tools other than curl: wget, nc, getent, ping. */
-import { quotedForShell } from "../printing";
-import { resolvePath } from "../../../shared/path";
+import { quotedForShell } from "../shell/printing";
+import { resolvePath } from "../../../shared/text/path";
 import type { Connection, Exchange } from "../../kernel/connection";
 import { Future } from "../../kernel/future";
 import type { Process } from "../../kernel/process";
 import { race, type Task } from "../../kernel/task";
 import { MS, SECOND, type Micros } from "../../kernel/time";
-import { CONNECT_TIMEOUT, dialTcp, ECHO_PORT } from "../dial";
-import { fetchUrl, hintFor, nextUrl, parseUrl, type HttpOutcome, type Url } from "../http";
+import { CONNECT_TIMEOUT, dialTcp, ECHO_PORT } from "../network/dial";
+import { fetchUrl, hintFor, nextUrl, parseUrl, type HttpOutcome, type Url } from "../network/http";
 import { statusLine } from "../../api/requests/status-line";
-import { wgetFailure } from "../http-errors";
-import { RAW_TEXT, rawTextOf } from "../raw-text";
-import { resolve } from "../resolver";
-import type { ShellIo, ShellProgram } from "../shell-io";
+import { wgetFailure } from "../network/http-errors";
+import { RAW_TEXT, rawTextOf } from "../network/raw-text";
+import { resolve } from "../network/resolver";
+import type { ShellIo, ShellProgram } from "../shell/shell-io";
 import { curl, limitOf } from "./curl";
 import { requestIn, requestText, responseIn, responseText } from "./http-text";
 import { reportToolError, unsupported } from "./inputs";

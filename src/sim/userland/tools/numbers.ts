@@ -1,8 +1,8 @@
 /** Numeric tools: seq, expr. */
 import type { Task } from "../../kernel/task";
-import { filledFormat, shownFloat } from "../format";
-import { readPattern } from "../pattern";
-import type { ShellIo, ShellProgram } from "../shell-io";
+import { filledFormat, shownFloat } from "../text/format";
+import { readPattern } from "../text/pattern";
+import type { ShellIo, ShellProgram } from "../shell/shell-io";
 import { reportToolError, unsupported } from "./inputs";
 import { options } from "./options";
 

@@ -1,6 +1,6 @@
 /** Programs that do one small thing each. */
-import { resolvePath } from "../../../shared/path";
-import type { ShellIo, ShellProgram } from "../shell-io";
+import { resolvePath } from "../../../shared/text/path";
+import type { ShellIo, ShellProgram } from "../shell/shell-io";
 import { reportToolError } from "./inputs";
 
 const atOnce = (run: (io: ShellIo) => number): ShellProgram =>

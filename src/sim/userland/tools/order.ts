@@ -1,8 +1,8 @@
 /** Line ordering tools: sort, uniq, comm, join, shuf. */
-import { resolvePath } from "../../../shared/path";
+import { resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
-import type { Row } from "../pipe";
-import type { ShellIo, ShellProgram } from "../shell-io";
+import type { Row } from "../shell/pipe";
+import type { ShellIo, ShellProgram } from "../shell/shell-io";
 import { byVersion, generalNumber, humanNumber, monthNumber, plainNumber } from "./order-keys";
 import { emit, Lines, reportToolError, opened, textOf, unsupported } from "./inputs";
 import { options, type Options } from "./options";

@@ -1,9 +1,9 @@
 /** Packages that install modeled tools, and Alpine's `apk`. */
-import { own } from "../../../shared/own";
+import { own } from "../../../shared/data/own";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
-import { INSTALLED } from "../files";
-import type { ShellIo } from "../shell-io";
+import { INSTALLED } from "../filesystem/files";
+import type { ShellIo } from "../shell/shell-io";
 import { reportToolError } from "./inputs";
 import { installedUnit } from "../../world";
 

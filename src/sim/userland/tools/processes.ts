@@ -1,10 +1,10 @@
 /** pgrep, pkill, killall and pidof: select processes by name. */
-import { baseName } from "../../../shared/path";
+import { baseName } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
-import { readPattern } from "../pattern";
-import { sendSignal } from "../send-signal";
-import type { ShellIo, ShellProgram } from "../shell-io";
-import { signalName, type Child } from "../signals";
+import { readPattern } from "../text/pattern";
+import { sendSignal } from "../process/send-signal";
+import type { ShellIo, ShellProgram } from "../shell/shell-io";
+import { signalName, type Child } from "../process/signals";
 import { reportToolError, unsupported } from "./inputs";
 import { options, type OptionRules, type Options } from "./options";
 

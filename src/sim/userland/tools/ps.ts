@@ -1,14 +1,14 @@
 /** `ps`, `ps aux`, `ps -ef`, `ps -eo pid,cmd`, with procps columns. */
-import { compareText } from "../../../shared/compare";
-import { baseName } from "../../../shared/path";
+import { compareText } from "../../../shared/text/compare";
+import { baseName } from "../../../shared/text/path";
 import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import { SECOND, type Micros } from "../../kernel/time";
-import { loadOf } from "../busy";
-import { dateText, unixTime } from "../dates";
-import { isStopped } from "../send-signal";
-import type { ShellIo } from "../shell-io";
-import type { Child } from "../signals";
+import { loadOf } from "../process/busy";
+import { dateText, unixTime } from "../text/dates";
+import { isStopped } from "../process/send-signal";
+import type { ShellIo } from "../shell/shell-io";
+import type { Child } from "../process/signals";
 import { reportToolError } from "./inputs";
 
 interface Row {

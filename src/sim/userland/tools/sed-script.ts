@@ -1,5 +1,5 @@
 /** Parser for sed scripts. */
-import { readPattern, type Search, type Spans } from "../pattern";
+import { readPattern, type Search, type Spans } from "../text/pattern";
 
 /** `$` is the last line; `again`: the pattern that was looked for last. */
 export type Address =

@@ -1,10 +1,10 @@
 /** GNU sed, with all commands except `e`. */
-import { resolvePath } from "../../../shared/path";
+import { resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
-import { LimitExceededError } from "../effort";
-import type { Search } from "../pattern";
-import type { Row } from "../pipe";
-import type { ShellIo } from "../shell-io";
+import { LimitExceededError } from "../process/effort";
+import type { Search } from "../text/pattern";
+import type { Row } from "../shell/pipe";
+import type { ShellIo } from "../shell/shell-io";
 import { emit, Lines, reportToolError, readNamed, rowsIn, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 import { Reader, SedFault, type Address, type Command } from "./sed-script";

@@ -1,12 +1,12 @@
 /**
  * Packages that install a service. It only listens on its ports and sends a greeting, ignoring other configuration.
  */
-import { own } from "../../../shared/own";
+import { own } from "../../../shared/data/own";
 import type { ApiResponse } from "../../api/requests/http";
 import { Future } from "../../kernel/future";
 import type { Program } from "../../kernel/process";
 import { SECOND } from "../../kernel/time";
-import type { ShellIo } from "../shell-io";
+import type { ShellIo } from "../shell/shell-io";
 import { installedUnit } from "../../world";
 
 export const UNITS = "/usr/lib/systemd/system";

@@ -1,11 +1,11 @@
 /** `ss -tlnp`, `netstat -plnt`: list listening sockets and, with `-a`, connections. */
-import { baseName } from "../../../shared/path";
+import { baseName } from "../../../shared/text/path";
 import type { Host } from "../../kernel/host";
 import { ANY_PORT } from "../../kernel/listener";
 import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
-import { inColumns } from "../columns";
-import type { ShellIo } from "../shell-io";
+import { inColumns } from "../text/columns";
+import type { ShellIo } from "../shell/shell-io";
 
 const PORTS = 65_535;
 /** Where Linux takes ports for those who connect from. */

@@ -1,11 +1,11 @@
 /** System status tools: df, free, top. */
-import { isBelow, resolvePath } from "../../../shared/path";
+import { isBelow, resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
-import { loadOf } from "../busy";
-import { inColumns } from "../columns";
+import { loadOf } from "../process/busy";
+import { inColumns } from "../text/columns";
 import { DISK_BYTES, diskSpaceOf } from "../../kernel/disk-space";
-import type { ShellIo, ShellProgram } from "../shell-io";
+import type { ShellIo, ShellProgram } from "../shell/shell-io";
 import { unsupported } from "./inputs";
 import { interfaceTools } from "./interfaces";
 import { options } from "./options";

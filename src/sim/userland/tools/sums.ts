@@ -1,8 +1,8 @@
 /** `sha256sum FILE`, `sha512sum --check`: compute and verify checksums. */
-import { bytesOfText } from "../../../shared/bytes-text";
-import { md5, sha1, sha256, sha512 } from "../../../shared/digests";
+import { bytesOfText } from "../../../shared/encoding/bytes-text";
+import { md5, sha1, sha256, sha512 } from "../../../shared/encoding/digests";
 import type { Task } from "../../kernel/task";
-import type { ShellIo, ShellProgram } from "../shell-io";
+import type { ShellIo, ShellProgram } from "../shell/shell-io";
 import { reportToolError, opened, unsupported } from "./inputs";
 import { options } from "./options";
 

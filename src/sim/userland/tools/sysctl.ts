@@ -1,7 +1,7 @@
-import { resolvePath } from "../../../shared/path";
+import { resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
-import { FileError } from "../files";
-import type { ShellIo } from "../shell-io";
+import { FileError } from "../filesystem/files";
+import type { ShellIo } from "../shell/shell-io";
 import { reportToolError, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 

@@ -1,14 +1,14 @@
 /** Small machine and terminal utilities. */
-import { resolvePath } from "../../../shared/path";
-import { isCapableOf } from "../capabilities";
-import { dateText, readDate, timeOfFile, unixTime } from "../dates";
+import { resolvePath } from "../../../shared/text/path";
+import { isCapableOf } from "../process/capabilities";
+import { dateText, readDate, timeOfFile, unixTime } from "../text/dates";
 import { TIMED_OUT, within, type Task } from "../../kernel/task";
 import { MS, SECOND } from "../../kernel/time";
-import { pour } from "../large-files";
-import type { ShellIo, ShellProgram } from "../shell-io";
-import { signalName, type Child } from "../signals";
+import { pour } from "../filesystem/large-files";
+import type { ShellIo, ShellProgram } from "../shell/shell-io";
+import { signalName, type Child } from "../process/signals";
 import { owner } from "./file-tools";
-import { accountOf } from "../accounts";
+import { accountOf } from "../process/accounts";
 import { reportToolError, notSimulated, unsupported } from "./inputs";
 import { options } from "./options";
 import { ps } from "./ps";

@@ -1,11 +1,11 @@
 /** `tar`, with GNU or BusyBox messages. Real tar can read its archives, but `-z` does not reduce their size. */
-import { resolvePath } from "../../../shared/path";
-import { readTar, writeTar, type TarEntry } from "../../../shared/tar";
+import { resolvePath } from "../../../shared/text/path";
+import { readTar, writeTar, type TarEntry } from "../../../shared/encoding/tar";
 import { formatTime } from "../../api/notation/time";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
-import { FileError } from "../files";
-import type { ShellIo, ShellProgram } from "../shell-io";
+import { FileError } from "../filesystem/files";
+import type { ShellIo, ShellProgram } from "../shell/shell-io";
 import { modeText, owner } from "./file-tools";
 import { missingFile, reportToolError, unsupported } from "./inputs";
 import { options, type Options } from "./options";

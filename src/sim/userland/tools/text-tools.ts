@@ -1,12 +1,12 @@
 /** Text tools: wc, cut, tr, paste, rev, nl, fold, column, base64. */
-import { textOfBytes } from "../../../shared/bytes-text";
+import { textOfBytes } from "../../../shared/encoding/bytes-text";
 import { decodeBytes, encodeBase64, utf8 } from "../../api/notation/base64";
 import { unescaped } from "../../shell/escapes";
 import type { Task } from "../../kernel/task";
-import { LimitExceededError } from "../effort";
-import type { Pipe } from "../pipe";
-import { MAX_FILE_CHARS } from "../streams";
-import type { ShellIo, ShellProgram } from "../shell-io";
+import { LimitExceededError } from "../process/effort";
+import type { Pipe } from "../shell/pipe";
+import { MAX_FILE_CHARS } from "../shell/streams";
+import type { ShellIo, ShellProgram } from "../shell/shell-io";
 import { emit, Lines, reportToolError, opened, unsupported } from "./inputs";
 import { options } from "./options";
 import { letterSet } from "./letter-set";

@@ -1,7 +1,7 @@
 /** All Unix tools. Each machine and image has a subset. */
-import { printing } from "../printing";
-import { sh } from "../sh";
-import type { ShellProgram } from "../shell-io";
+import { printing } from "../shell/printing";
+import { sh } from "../shell/sh";
+import type { ShellProgram } from "../shell/shell-io";
 import { attributeTools } from "./attribute-tools";
 import { diffTools } from "./diff";
 import { dnsTools } from "./dns-tools";

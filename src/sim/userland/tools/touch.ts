@@ -1,8 +1,8 @@
-import { resolvePath } from "../../../shared/path";
+import { resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
-import { readDate, timeOfFile, unixTime } from "../dates";
-import type { ShellIo } from "../shell-io";
+import { readDate, timeOfFile, unixTime } from "../text/dates";
+import type { ShellIo } from "../shell/shell-io";
 import { reportToolError, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 

@@ -1,7 +1,7 @@
 /** `tree`: lists folders recursively. */
-import { resolvePath } from "../../../shared/path";
+import { resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
-import type { ShellIo } from "../shell-io";
+import type { ShellIo } from "../shell/shell-io";
 import { unsupported } from "./inputs";
 import { options } from "./options";
 

@@ -1,8 +1,8 @@
 /** Programs that run another one: at a lower priority, in a session of its own, or one at a time. */
-import { resolvePath } from "../../../shared/path";
+import { resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
 import { MS, SECOND } from "../../kernel/time";
-import type { ShellIo, ShellProgram } from "../shell-io";
+import type { ShellIo, ShellProgram } from "../shell/shell-io";
 import { reportToolError, unsupported } from "./inputs";
 import { options, type OptionRules } from "./options";
 

@@ -1,5 +1,5 @@
 /** German phrases for controllers' comparisons and actions. */
-import type { Noun } from "../../../scene/phrases";
+import type { Noun } from "../../../scene/narration/phrases";
 import type { Translations } from "../text";
 import { plural } from "./plural";
 

@@ -1,6 +1,6 @@
 /** German notes on the simulation's scope. Must match the English ones in number and order. */
 import { describeSettings } from "../../../shared/simulated-settings";
-import { IGNORED_API_FIELD_NAMES } from "../../../shared/ignored-fields";
+import { IGNORED_API_FIELD_NAMES } from "../../../shared/kubernetes/ignored-fields";
 import { KINDS } from "../kinds";
 import type { Translations } from "../text";
 

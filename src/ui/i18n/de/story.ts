@@ -1,5 +1,5 @@
 /** German story captions. */
-import type { CaptionMessages } from "../../../scene/caption-messages";
+import type { CaptionMessages } from "../../../scene/narration/caption-messages";
 import { controllerName } from "../controllers";
 import type { StoryMessages, CaptionLines } from "../en/story";
 import { formatUserAction } from "../action-messages";

@@ -1,6 +1,6 @@
 /** English messages for the replica chart. */
 import type { Stretch } from "../../../scene/gap/types";
-import type { CaptionKey } from "../../../scene/caption-messages";
+import type { CaptionKey } from "../../../scene/narration/caption-messages";
 
 /** Long and short labels. `took` is the elapsed time; `seconds` is a toleration's duration. */
 type StretchLabels = (took: string, seconds: number) => readonly [long: string, short: string];

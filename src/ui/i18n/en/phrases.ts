@@ -1,5 +1,5 @@
 /** English phrases for controllers' comparisons and actions. */
-import type { Noun, Phrases, FixedPhrase } from "../../../scene/phrases";
+import type { Noun, Phrases, FixedPhrase } from "../../../scene/narration/phrases";
 import { plural } from "./plural";
 
 export interface PhraseMessages {

@@ -1,6 +1,6 @@
 /** The simulation's scope and its differences from real Kubernetes v1.36. Update it with every change. */
 import { describeSettings } from "../../../shared/simulated-settings";
-import { IGNORED_API_FIELD_NAMES } from "../../../shared/ignored-fields";
+import { IGNORED_API_FIELD_NAMES } from "../../../shared/kubernetes/ignored-fields";
 import { KINDS } from "../kinds";
 
 /** Statements by their heading. What concerns another product stands in its `product.yaml`. */

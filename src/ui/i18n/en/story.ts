@@ -1,5 +1,5 @@
 /** English story captions: a sentence for the stage, and an optional detail line. */
-import type { CaptionKey, CaptionMessages } from "../../../scene/caption-messages";
+import type { CaptionKey, CaptionMessages } from "../../../scene/narration/caption-messages";
 import { controllerName } from "../controllers";
 import { formatUserAction } from "../action-messages";
 import { refusalReason, schedulerReasons, type RefusalReason } from "../refusal";

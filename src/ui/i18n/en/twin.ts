@@ -1,6 +1,6 @@
 /** English messages for imported clusters. */
 import type { TwinFault } from "../../../scene/twin-faults";
-import type { Guess } from "../../../shared/twin";
+import type { Guess } from "../../../shared/contracts/twin";
 import { plural } from "./plural";
 
 export const twin = {

@@ -1,6 +1,6 @@
 /** English descriptions of user actions, mostly in kubectl's terms, and of entity states. */
-import type { UserActionValues } from "../../../scene/user-actions";
-import type { RowKey } from "../../../scene/inspect-types";
+import type { UserActionValues } from "../../../scene/narration/user-actions";
+import type { RowKey } from "../../../scene/inspection/inspect-types";
 import type { ActualPod, RolloutBlocker, ProcessRole } from "../../../scene/types";
 import { faultCaptions } from "./fault-captions";
 

@@ -1,7 +1,7 @@
 /** English messages for the "Why" view. */
-import type { ActKey, Relation } from "../../../scene/inspect-types";
+import type { ActKey, Relation } from "../../../scene/inspection/inspect-types";
 import type { PolicyPeerView, Reasons } from "../../../scene/why/reasons";
-import type { CaptionKey } from "../../../scene/caption-messages";
+import type { CaptionKey } from "../../../scene/narration/caption-messages";
 import { bytesText, coresText, spanText } from "../units";
 import { plural } from "./plural";
 import { story, type CaptionFormatter } from "./story";

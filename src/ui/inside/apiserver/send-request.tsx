@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { SAMPLE_REQUESTS } from "../../../shared/sample-requests";
+import { SAMPLE_REQUESTS } from "../../../shared/kubernetes/sample-requests";
 import { attempt } from "../../actions/requests";
 import { insideMessages } from "../../i18n/inside";
 import { followAction } from "../../store/inside";

@@ -1,7 +1,7 @@
 /** Contents of the stations of a controller's round. */
 import type { ReactNode } from "react";
 import type { ControllerPicture, SyncView } from "../../../scene/inside/controller-types";
-import type { AddressDiff } from "../../../shared/address-diff";
+import type { AddressDiff } from "../../../shared/contracts/address-diff";
 import { insideMessages } from "../../i18n/inside";
 import { phraseText } from "../../i18n/views";
 import { TruncatedList } from "../lists";

@@ -1,5 +1,5 @@
 /** The grid of the workers. Each zone has columns of its own. */
-import { compareText } from "../../../shared/compare";
+import { compareText } from "../../../shared/text/compare";
 import type { ClusterConfig, HostView } from "../../../worker/protocol/protocol";
 import type { CardPlan } from "./card-plans";
 import { rect, type Rect, type Size } from "./geometry";

@@ -6,7 +6,7 @@ import { DropdownMenu } from "radix-ui";
 import { memo, useId } from "react";
 import type { ReactNode } from "react";
 import type { Card, ObjectNode } from "../../../scene/objects/types";
-import { own } from "../../../shared/own";
+import { own } from "../../../shared/data/own";
 import { entityMark } from "../../store/entity-mark";
 import { inspect, useUi } from "../../store/ui-store";
 import { aroundCount, cardText, headOf, linesOf } from "./card-text";

@@ -2,7 +2,7 @@
 import { Position } from "@xyflow/react";
 import type { Card, ObjectNode, ObjectsView } from "../../../scene/objects/types";
 import type { CaptionView } from "../../../scene/types";
-import { groupBy } from "../../../shared/group-by";
+import { groupBy } from "../../../shared/data/group-by";
 import { entityOfMark } from "../../store/entity-mark";
 import type { CardNode } from "./card-node";
 import { cardText, edgeText, headOf } from "./card-text";

@@ -3,7 +3,7 @@
  * card keeps its previous position unless one above needs the space, or gaps would push others out of view.
  */
 import type { Card, ObjectsView } from "../../../scene/objects/types";
-import { groupBy } from "../../../shared/group-by";
+import { groupBy } from "../../../shared/data/group-by";
 import { columnOf, columnsOf, type Column, type Columns } from "./columns";
 
 export interface Place extends Column {

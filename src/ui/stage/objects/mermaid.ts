@@ -1,5 +1,5 @@
 import type { ObjectsView } from "../../../scene/objects/types";
-import { mermaidText, withinLimits } from "../../../shared/mermaid";
+import { mermaidText, withinLimits } from "../../../shared/text/mermaid";
 import { objectsMessages } from "../../i18n/objects";
 import { cardText, edgeText } from "./card-text";
 

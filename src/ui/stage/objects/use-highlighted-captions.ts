@@ -1,7 +1,7 @@
 import { useMemo } from "react";
 import { useShallow } from "zustand/react/shallow";
 import type { CaptionView } from "../../../scene/types";
-import { useHighlight } from "../use-highlight";
+import { useHighlight } from "../selection/use-highlight";
 import { sceneOf, useCluster, type ClusterState } from "../../store/cluster-store";
 
 /** How long a ReplicaSet shows its previous replica count (µs). */

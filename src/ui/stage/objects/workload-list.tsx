@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import type { WorkloadRow } from "../../../scene/objects/types";
 import { objectsMessages } from "../../i18n/objects";
-import { useBatches } from "../use-batches";
+import { useBatches } from "../cards/use-batches";
 import { setView } from "../../store/view";
 import { ObjectName } from "./object-name";
 

@@ -2,7 +2,7 @@
 import { stageLayout, type LayoutInput } from "../layout/layout";
 import { placePods, type PodNeeds } from "../layout/pod-places";
 import { placeServices } from "../layout/service-places";
-import type { StageGeometry } from "../routes";
+import type { StageGeometry } from "../wires/routes";
 
 export const machines = (kind: string, count: number): string[] =>
   Array.from({ length: count }, (_, at) => `${kind}-${at + 1}`);

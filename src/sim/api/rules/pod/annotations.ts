@@ -1,5 +1,9 @@
 /** Validation of the pod annotations that the server interprets (`ValidatePodSpecificAnnotations`). */
-import { APPARMOR_CONTAINER, SECCOMP_CONTAINER, SECCOMP_POD } from "../../../../shared/profile-annotations";
+import {
+  APPARMOR_CONTAINER,
+  SECCOMP_CONTAINER,
+  SECCOMP_POD,
+} from "../../../../shared/kubernetes/profile-annotations";
 import { forbiddenField, invalid } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import type { Container, Labels, PodSpec } from "../../types";

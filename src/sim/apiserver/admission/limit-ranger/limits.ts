@@ -1,5 +1,5 @@
 /** Applies a namespace's LimitRanges to a pod or claim. */
-import { compareText } from "../../../../shared/compare";
+import { compareText } from "../../../../shared/text/compare";
 import { pods } from "../../../api/kinds/pod";
 import { compareQuantities, milliValue } from "../../../api/notation/quantity";
 import type { Amounts } from "../../../api/quota/amounts";

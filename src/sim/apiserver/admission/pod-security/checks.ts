@@ -2,9 +2,9 @@
  * The checks of the Pod Security Standards, with upstream's messages
  * (`k8s.io/pod-security-admission/policy/check_*.go`).
  */
-import { APPARMOR_CONTAINER } from "../../../../shared/profile-annotations";
+import { APPARMOR_CONTAINER } from "../../../../shared/kubernetes/profile-annotations";
 import { SAFE_SYSCTLS } from "../../../api/objects/sysctls";
-import { compareText } from "../../../../shared/compare";
+import { compareText } from "../../../../shared/text/compare";
 import type { Container, ObjectMeta, PodSpec } from "../../../api/types";
 
 /** What a check has against a pod: why in a word or two, and what exactly. */

@@ -1,5 +1,5 @@
 /** Parses a namespace's Pod Security labels (`k8s.io/pod-security-admission/api/helpers.go`). */
-import { own } from "../../../../shared/own";
+import { own } from "../../../../shared/data/own";
 import { invalid, type FieldError } from "../../../api/field-error";
 import type { Labels } from "../../../api/types";
 

@@ -2,7 +2,7 @@
  * Evaluates writes against the Pod Security Standards
  * (`k8s.io/pod-security-admission/{admission/admission,policy/registry}.go`).
  */
-import { compareText } from "../../../../shared/compare";
+import { compareText } from "../../../../shared/text/compare";
 import { namespaces } from "../../../api/kinds/namespace";
 import { pods } from "../../../api/kinds/pod";
 import { invalid } from "../../../api/requests/status";

@@ -2,8 +2,8 @@
  * Charges what is written to the quotas of its namespace, before it is written
  * (apiserver `pkg/admission/plugin/resourcequota/controller.go`).
  */
-import { compareText } from "../../../../shared/compare";
-import { own } from "../../../../shared/own";
+import { compareText } from "../../../../shared/text/compare";
+import { own } from "../../../../shared/data/own";
 import { ok } from "../../../../shared/result";
 import { pods } from "../../../api/kinds/pod";
 import { resourceQuotas } from "../../../api/kinds/resource-quota";

@@ -1,6 +1,6 @@
 /** `kubectl apply --prune --applyset`: a parent remembers which kinds were applied, and a label which objects. */
-import { compareText } from "../../../../shared/compare";
-import { sha256 } from "../../../../shared/digests";
+import { compareText } from "../../../../shared/text/compare";
+import { sha256 } from "../../../../shared/encoding/digests";
 import { encodeBytes, utf8 } from "../../../api/notation/base64";
 import { KUBERNETES_VERSION } from "../../../api/version";
 import type { Task } from "../../../kernel/task";

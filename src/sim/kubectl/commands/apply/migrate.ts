@@ -1,5 +1,5 @@
 /** Fields of client-side apply become fields of server-side apply (client-go `util/csaupgrade/upgrade.go`). */
-import { isRecord } from "../../../../shared/record";
+import { isRecord } from "../../../../shared/data/record";
 import { type JsonObject } from "../../../api/patch/patch-error";
 import type { AnyObject } from "../../resource/info";
 import { LAST_APPLIED } from "../../resource/last-applied";

@@ -1,6 +1,6 @@
 /** Patches an object to match its manifest (kubectl `pkg/cmd/apply/patcher.go`). */
 import { mergeSchemaOf } from "../../../api/patch/merge-keys";
-import { applyMergePatch } from "../../../../shared/merge-patch";
+import { applyMergePatch } from "../../../../shared/data/merge-patch";
 import type { JsonObject } from "../../../api/patch/patch-error";
 import { applyStrategicMergePatch } from "../../../api/patch/strategic-merge-patch";
 import type { Task } from "../../../kernel/task";

@@ -2,7 +2,7 @@
  * `kubectl auth reconcile` (kubectl `pkg/cmd/auth/reconcile.go`): makes roles and bindings grant at least what the
  * files define.
  */
-import { isRecord, recordsIn, textIn, textsIn } from "../../../../shared/record";
+import { isRecord, recordsIn, textIn, textsIn } from "../../../../shared/data/record";
 import { breakDown, uncovered } from "../../../api/objects/policy-rules";
 import type { PolicyRule } from "../../../api/types";
 import type { Task } from "../../../kernel/task";

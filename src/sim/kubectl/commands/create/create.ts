@@ -1,6 +1,6 @@
 /** `kubectl create` (kubectl `pkg/cmd/create/create.go`). */
-import { MaxDepthError, TOO_DEEP } from "../../../../shared/max-depth";
-import { parseJson } from "../../../../shared/read-json";
+import { MaxDepthError, TOO_DEEP } from "../../../../shared/data/max-depth";
+import { parseJson } from "../../../../shared/data/read-json";
 import type { Task } from "../../../kernel/task";
 import type { Command } from "../../cli/command";
 import { dryRunOf, operation, writeQuery } from "../../cli/dry-run";

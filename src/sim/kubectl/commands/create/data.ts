@@ -1,5 +1,5 @@
 /** `kubectl create configmap` and `secret` (kubectl `pkg/cmd/create/create_{configmap,secret*}.go`). */
-import { baseName } from "../../../../shared/path";
+import { baseName } from "../../../../shared/text/path";
 import { encodeBase64 } from "../../../api/notation/base64";
 import type { Command, Flag } from "../../cli/command";
 import { fail } from "../../cli/failure";

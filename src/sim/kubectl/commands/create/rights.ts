@@ -2,7 +2,7 @@
  * `kubectl create role`, `clusterrole`, `rolebinding`, `clusterrolebinding`, `serviceaccount`, `token`
  * (kubectl `pkg/cmd/create/create_{role,clusterrole,rolebinding,serviceaccount,token}.go`).
  */
-import { compareText } from "../../../../shared/compare";
+import { compareText } from "../../../../shared/text/compare";
 import type { Task } from "../../../kernel/task";
 import type { Command, Flag } from "../../cli/command";
 import { fail, Failure } from "../../cli/failure";

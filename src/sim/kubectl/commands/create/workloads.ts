@@ -1,5 +1,5 @@
 /** `kubectl create deployment`, `job`, `cronjob` (kubectl `pkg/cmd/create/create_{deployment,job,cronjob}.go`). */
-import { baseName } from "../../../../shared/path";
+import { baseName } from "../../../../shared/text/path";
 import type { Process } from "../../../kernel/process";
 import type { Task } from "../../../kernel/task";
 import { fail } from "../../cli/failure";

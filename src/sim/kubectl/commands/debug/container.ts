@@ -1,5 +1,5 @@
 /** Builds the debug container. */
-import { isRecord, recordsIn } from "../../../../shared/record";
+import { isRecord, recordsIn } from "../../../../shared/data/record";
 import { mergeSchemaOf } from "../../../api/patch/merge-keys";
 import type { JsonObject } from "../../../api/patch/patch-error";
 import { applyStrategicMergePatch } from "../../../api/patch/strategic-merge-patch";

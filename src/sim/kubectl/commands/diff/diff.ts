@@ -1,5 +1,5 @@
 /** `kubectl diff` (kubectl `pkg/cmd/diff/diff.go`): what `apply` would change. */
-import { compareCodePoints } from "../../../../shared/compare";
+import { compareCodePoints } from "../../../../shared/text/compare";
 import { formatMicroTime } from "../../../api/notation/time";
 import type { Task } from "../../../kernel/task";
 import type { Command } from "../../cli/command";

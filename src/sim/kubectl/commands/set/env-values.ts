@@ -1,5 +1,5 @@
 /** Describes and resolves the sources of environment variables (kubectl `pkg/cmd/set/env/env_resolve.go`). */
-import { compareText } from "../../../../shared/compare";
+import { compareText } from "../../../../shared/text/compare";
 import { decodeBase64 } from "../../../api/notation/base64";
 import type { EnvVarSource } from "kubernetes-types/core/v1";
 import type { Container } from "../../../api/types";

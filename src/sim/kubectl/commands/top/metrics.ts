@@ -5,7 +5,7 @@ import type { Flag } from "../../cli/command";
 import { fail, Failure } from "../../cli/failure";
 import type { Context } from "../../context";
 import { goSort } from "../../print/go-sort";
-import { compareCodePoints } from "../../../../shared/compare";
+import { compareCodePoints } from "../../../../shared/text/compare";
 
 /** Quantities by resource. */
 export type Amounts = Readonly<Record<string, string>>;

@@ -1,5 +1,5 @@
 /** Evaluates JSONPath templates (client-go `util/jsonpath/jsonpath.go`). */
-import { isRecord } from "../../../../shared/record";
+import { isRecord } from "../../../../shared/data/record";
 import { compactJson, indentedJson, sortedKeys } from "../json";
 import { goText } from "../../../api/notation/go-text";
 import { goType } from "../go-value";

@@ -1,5 +1,5 @@
 /** Executes Go templates (Go `text/template/exec.go`). */
-import { lengthOf, spend, withBudget, WorkBudget } from "../../../../shared/work-budget";
+import { lengthOf, spend, withBudget, WorkBudget } from "../../../../shared/programs/work-budget";
 import { assertNever } from "../../../../shared/assert";
 import { isGoMap } from "../../../api/notation/go-float";
 import { goQuote } from "../../cli/quote";

@@ -2,7 +2,7 @@
  * Guards against cyclic maps, which templates can build with `set`. Charts do hold such maps; only traversing one
  * would not terminate.
  */
-import { lengthOf, spend } from "../../../../shared/work-budget";
+import { lengthOf, spend } from "../../../../shared/programs/work-budget";
 import { isGoMap } from "../../../api/notation/go-float";
 import { goText } from "../../../api/notation/go-text";
 import { TemplateError } from "./parse";

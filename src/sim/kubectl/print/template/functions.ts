@@ -1,6 +1,6 @@
 /** Functions of Go templates: Go's own, and kubectl's `exists` and `base64decode`. */
-import { textOfBytes } from "../../../../shared/bytes-text";
-import { own } from "../../../../shared/own";
+import { textOfBytes } from "../../../../shared/encoding/bytes-text";
+import { own } from "../../../../shared/data/own";
 import { decodeBytes } from "../../../api/notation/base64";
 import { GoFloat, isGoMap } from "../../../api/notation/go-float";
 import { goType } from "../go-value";

@@ -1,5 +1,5 @@
 /** Go's Sprintf for template values: strings, numbers, booleans, lists and maps. */
-import { spend } from "../../../../shared/work-budget";
+import { spend } from "../../../../shared/programs/work-budget";
 import { goQuote } from "../../cli/quote";
 import { GoFloat } from "../../../api/notation/go-float";
 import { goSyntax, goType } from "../go-value";

@@ -1,5 +1,5 @@
 /** Tokens of Go templates (Go `text/template/parse/lex.go`). */
-import { trimEnd } from "../../../../shared/trim";
+import { trimEnd } from "../../../../shared/text/trim";
 import { GoFloat } from "../../../api/notation/go-float";
 
 export interface Token {

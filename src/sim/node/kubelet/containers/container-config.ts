@@ -1,5 +1,5 @@
 /** Builds the CRI sandbox and container configs for a pod. */
-import { APPARMOR_CONTAINER } from "../../../../shared/profile-annotations";
+import { APPARMOR_CONTAINER } from "../../../../shared/kubernetes/profile-annotations";
 import type { Container, Pod } from "../../../api/types";
 import { err, ok, type Result } from "../../../../shared/result";
 import type { ContainerConfig, DnsConfig, EnvVar, SandboxConfig } from "../../runtime/cri/types";

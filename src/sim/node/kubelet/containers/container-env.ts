@@ -1,6 +1,6 @@
 import type { Container, Pod } from "../../../api/types";
 import type { RestClient } from "../../../client/rest-client";
-import { own } from "../../../../shared/own";
+import { own } from "../../../../shared/data/own";
 import { err, ok, type Result } from "../../../../shared/result";
 import type { Host } from "../../../kernel/host";
 import type { Task } from "../../../kernel/task";

@@ -1,9 +1,9 @@
 /** Kubelet plugins that provide registry credentials (`pkg/credentialprovider/plugin`). */
-import { parseImageReference } from "../../../../shared/image-reference";
-import { own } from "../../../../shared/own";
-import { firstPart } from "../../../../shared/path";
-import { readJson } from "../../../../shared/read-json";
-import { at, isRecord, recordsIn, textIn, textsIn } from "../../../../shared/record";
+import { parseImageReference } from "../../../../shared/kubernetes/image-reference";
+import { own } from "../../../../shared/data/own";
+import { firstPart } from "../../../../shared/text/path";
+import { readJson } from "../../../../shared/data/read-json";
+import { at, isRecord, recordsIn, textIn, textsIn } from "../../../../shared/data/record";
 import { err, ok, type Result } from "../../../../shared/result";
 import { klog } from "../../../api/klog";
 import { parseGoDuration } from "../../../api/notation/go-duration";

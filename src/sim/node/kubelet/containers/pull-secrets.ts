@@ -1,4 +1,4 @@
-import { readJson } from "../../../../shared/read-json";
+import { readJson } from "../../../../shared/data/read-json";
 import { decodeBase64 } from "../../../api/notation/base64";
 import { secrets } from "../../../api/kinds/secret";
 import type { Pod, Secret } from "../../../api/types";

@@ -1,4 +1,4 @@
-import { compareText } from "../../../../shared/compare";
+import { compareText } from "../../../../shared/text/compare";
 import { services } from "../../../api/kinds/service";
 import type { Pod, Service } from "../../../api/types";
 import { Informer } from "../../../client/informer";

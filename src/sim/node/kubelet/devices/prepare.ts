@@ -1,6 +1,6 @@
 /** Calls DRA drivers to prepare and release a pod's claimed devices (`pkg/kubelet/cm/dra/manager.go`). */
-import { readJson } from "../../../../shared/read-json";
-import { isRecord, recordsIn, textIn, textsIn } from "../../../../shared/record";
+import { readJson } from "../../../../shared/data/read-json";
+import { isRecord, recordsIn, textIn, textsIn } from "../../../../shared/data/record";
 import { err, ok, type Result } from "../../../../shared/result";
 import { resourceClaims } from "../../../api/kinds/device";
 import { deviceClaimsOf, isReservedFor } from "../../../api/objects/device-claims";

@@ -1,4 +1,4 @@
-import { compareText } from "../../../../shared/compare";
+import { compareText } from "../../../../shared/text/compare";
 import { formatBytes, formatMilli, value } from "../../../api/notation/quantity";
 import { setCondition } from "../../../api/objects/meta";
 import { formatTime } from "../../../api/notation/time";

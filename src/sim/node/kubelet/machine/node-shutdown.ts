@@ -1,5 +1,5 @@
 /** Graceful node shutdown (`pkg/kubelet/nodeshutdown`): pods end in groups, the lowest priority first. */
-import { at } from "../../../../shared/record";
+import { at } from "../../../../shared/data/record";
 import { klogS } from "../../../api/klog";
 import type { Pod } from "../../../api/types";
 import type { Task } from "../../../kernel/task";

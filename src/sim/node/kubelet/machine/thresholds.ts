@@ -1,5 +1,5 @@
 /** Disk eviction thresholds (`pkg/kubelet/eviction/defaults_linux.go`, `helpers.go`). */
-import { isRecord } from "../../../../shared/record";
+import { isRecord } from "../../../../shared/data/record";
 import { parseGoDuration } from "../../../api/notation/go-duration";
 import { quantityProblem, value } from "../../../api/notation/quantity";
 import type { Micros } from "../../../kernel/time";

@@ -2,7 +2,7 @@
  * Finds a pod's references to API objects, which static pods must not have (`pkg/api/pod/util.go`
  * HasAPIObjectReference).
  */
-import { at } from "../../../../shared/record";
+import { at } from "../../../../shared/data/record";
 import type { Pod } from "../../../api/types";
 
 /** By the fields of volumes, of their projected sources, and of variables; in the order in which upstream looks. */

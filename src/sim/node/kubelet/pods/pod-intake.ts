@@ -1,4 +1,4 @@
-import { compareText } from "../../../../shared/compare";
+import { compareText } from "../../../../shared/text/compare";
 import { qosClass } from "../../../api/objects/qos";
 import { findCondition, isPodTerminal } from "../../../api/objects/meta";
 import { klogS } from "../../../api/klog";

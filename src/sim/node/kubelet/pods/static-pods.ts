@@ -1,5 +1,5 @@
 import { assertDefined } from "../../../../shared/assert";
-import { longHash } from "../../../../shared/hash";
+import { longHash } from "../../../../shared/encoding/hash";
 import { Lazy } from "../../../../shared/lazy";
 import { ok, type Result } from "../../../../shared/result";
 import { klogS } from "../../../api/klog";

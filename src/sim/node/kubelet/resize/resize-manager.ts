@@ -1,4 +1,4 @@
-import { compareText } from "../../../../shared/compare";
+import { compareText } from "../../../../shared/text/compare";
 import { qosClass } from "../../../api/objects/qos";
 import { specRequests } from "../../../api/objects/pod-requests";
 import { formatTime } from "../../../api/notation/time";

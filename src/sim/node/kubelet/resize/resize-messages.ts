@@ -1,4 +1,4 @@
-import { compareText } from "../../../../shared/compare";
+import { compareText } from "../../../../shared/text/compare";
 import type { Container, Pod } from "../../../api/types";
 import type { Requirements } from "../containers/container-resources";
 

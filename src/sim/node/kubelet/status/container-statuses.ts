@@ -1,5 +1,5 @@
-import { parseImageReference } from "../../../../shared/image-reference";
-import { compareText } from "../../../../shared/compare";
+import { parseImageReference } from "../../../../shared/kubernetes/image-reference";
+import { compareText } from "../../../../shared/text/compare";
 import { formatTime } from "../../../api/notation/time";
 import { restartsAfter } from "../../../api/objects/restarts";
 import type { Container, ContainerStatus, Pod } from "../../../api/types";

@@ -1,4 +1,4 @@
-import { machinePath } from "../../../../shared/path";
+import { machinePath } from "../../../../shared/text/path";
 import type { Disk } from "../../../kernel/disk";
 import { ALL_DEVICES } from "../../runtime/cri/devices";
 

@@ -4,7 +4,7 @@ import { serviceAccounts } from "../../../api/kinds/service-account";
 import type { Pod, TokenRequest, Volume } from "../../../api/types";
 import type { RestClient } from "../../../client/rest-client";
 import type { Task } from "../../../kernel/task";
-import { own } from "../../../../shared/own";
+import { own } from "../../../../shared/data/own";
 import { err, ok, type Result } from "../../../../shared/result";
 import type { ConfigKind, ConfigSources } from "../containers/config-data";
 import { fieldValue, resourceValue, type PodPlace } from "../containers/pod-fields";

@@ -1,6 +1,6 @@
 import type { Container, Pod, Volume } from "../../../api/types";
 import type { EnvVar, Mount } from "../../runtime/cri/types";
-import { compareText } from "../../../../shared/compare";
+import { compareText } from "../../../../shared/text/compare";
 import { err, ok, type Result } from "../../../../shared/result";
 import { expand, valuesOf } from "../containers/expansion";
 import type { LastingVolumes } from "./lasting-volumes";

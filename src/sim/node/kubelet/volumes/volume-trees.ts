@@ -1,5 +1,5 @@
 /** Creates the file trees of volumes on a node, with their ownership and content. */
-import { twoHashes } from "../../../../shared/hash";
+import { twoHashes } from "../../../../shared/encoding/hash";
 import { formatTime } from "../../../api/notation/time";
 import { value } from "../../../api/notation/quantity";
 import type { Pod, Volume } from "../../../api/types";

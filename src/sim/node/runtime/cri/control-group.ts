@@ -1,4 +1,4 @@
-import { memoize } from "../../../../shared/memoize";
+import { memoize } from "../../../../shared/data/memoize";
 
 /** Under which name a host accounts for a container's processes; the kubelet reads use by these, as cAdvisor does. */
 export function containerGroup(podUid: string, container: string): string {

@@ -1,6 +1,6 @@
 /** The CPU manager's state file: written by the kubelet, it assigns CPUs to containers. */
-import { readJson } from "../../../../shared/read-json";
-import { at, isRecord, textIn } from "../../../../shared/record";
+import { readJson } from "../../../../shared/data/read-json";
+import { at, isRecord, textIn } from "../../../../shared/data/record";
 import type { Host } from "../../../kernel/host";
 
 export const CPU_STATE = "/var/lib/kubelet/cpu_manager_state";

@@ -1,4 +1,4 @@
-import { FNV_START, mixText } from "../../../../shared/hash";
+import { FNV_START, mixText } from "../../../../shared/encoding/hash";
 
 /** The number of a sandbox's process on its machine. It follows from the id, far from those that are counted. */
 export const pausePid = (sandboxId: string): number =>

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { createTestNetwork } from "../../../kernel/test-network";
-import { FileError } from "../../../userland/files";
+import { FileError } from "../../../userland/filesystem/files";
 import { fileTree, makeFolders, mountsOf, type FolderNode } from "../cri/file-tree";
 import type { ContainerConfig, Mount, RunAs } from "../cri/types";
 import { containerFiles } from "./container-files";

@@ -1,9 +1,9 @@
 import { assertDefined } from "../../../../shared/assert";
-import { own } from "../../../../shared/own";
-import { baseName, resolvePath } from "../../../../shared/path";
-import { once } from "../../../../shared/memoize";
-import { diskFiles } from "../../../userland/disk-files";
-import { FileError, mayDo, type FileStat, type Folders } from "../../../userland/files";
+import { own } from "../../../../shared/data/own";
+import { baseName, resolvePath } from "../../../../shared/text/path";
+import { once } from "../../../../shared/data/memoize";
+import { diskFiles } from "../../../userland/filesystem/disk-files";
+import { FileError, mayDo, type FileStat, type Folders } from "../../../userland/filesystem/files";
 import type { Host } from "../../../kernel/host";
 import type { Micros } from "../../../kernel/time";
 import { reportSyscall, type Syscall } from "../cri/syscalls";

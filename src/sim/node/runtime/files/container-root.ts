@@ -1,4 +1,4 @@
-import { serversOf } from "../../../userland/resolver";
+import { serversOf } from "../../../userland/network/resolver";
 import type { Host } from "../../../kernel/host";
 import { fileTree, makeFolders, type FileTree } from "../cri/file-tree";
 import type { SandboxConfig } from "../cri/types";

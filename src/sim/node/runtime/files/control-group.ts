@@ -1,6 +1,6 @@
 /** A container's `/sys/fs/cgroup`: requests, limits and usage. */
 import type { Process } from "../../../kernel/process";
-import type { Folders } from "../../../userland/files";
+import type { Folders } from "../../../userland/filesystem/files";
 import type { ContainerContext } from "../container-context";
 import { cpusOf } from "../cri/cpu-state";
 import { fileTree } from "../cri/file-tree";

@@ -1,6 +1,6 @@
 /** Locates and validates a container's mount points. */
-import { resolvePath } from "../../../../shared/path";
-import type { Folders } from "../../../userland/files";
+import { resolvePath } from "../../../../shared/text/path";
+import type { Folders } from "../../../userland/filesystem/files";
 import type { ContainerConfig } from "../cri/types";
 import { imageOf } from "../image-catalog";
 

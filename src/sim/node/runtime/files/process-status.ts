@@ -1,5 +1,5 @@
 /** A container's `/proc/1`: command line, user and privileges. */
-import { CAPABILITIES } from "../../../userland/capabilities";
+import { CAPABILITIES } from "../../../userland/process/capabilities";
 import type { ContainerContext } from "../container-context";
 import type { ContainerConfig } from "../cri/types";
 import { imageOf } from "../image-catalog";

@@ -1,9 +1,9 @@
 /** Evaluates a seccomp profile for the few simulated system calls. */
-import { baseName } from "../../../../shared/path";
-import { readJson } from "../../../../shared/read-json";
-import { at, recordsIn, textIn, textsIn } from "../../../../shared/record";
+import { baseName } from "../../../../shared/text/path";
+import { readJson } from "../../../../shared/data/read-json";
+import { at, recordsIn, textIn, textsIn } from "../../../../shared/data/record";
 import type { Host } from "../../../kernel/host";
-import { unixTime } from "../../../userland/dates";
+import { unixTime } from "../../../userland/text/dates";
 import type { ContainerConfig } from "../cri/types";
 import { containersOn } from "../shims";
 import { seccompOf, type SystemCall } from "./confinement";

@@ -1,8 +1,8 @@
-import { compareText } from "../../../../shared/compare";
+import { compareText } from "../../../../shared/text/compare";
 import type { Kernel } from "../../../kernel/kernel";
 import type { Micros } from "../../../kernel/time";
 import { diskSpaces, largeFile, NO_SPACE, statedSize, usedBy } from "../../../kernel/disk-space";
-import { FileError, ProgramFile, type Folders, type FileStat } from "../../../userland/files";
+import { FileError, ProgramFile, type Folders, type FileStat } from "../../../userland/filesystem/files";
 import { folderNode, nodeAt, TEXTS, type FileTree, type FolderNode, type TreeNode } from "../cri/file-tree";
 import type { RunAs } from "../cri/types";
 

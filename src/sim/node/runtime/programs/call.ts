@@ -1,8 +1,8 @@
 import type { Process } from "../../../kernel/process";
 import type { Task } from "../../../kernel/task";
-import { ProgramFile, type Folders } from "../../../userland/files";
+import { ProgramFile, type Folders } from "../../../userland/filesystem/files";
 import type { Input } from "../../../userland/io";
-import type { Names } from "../../../userland/resolver";
+import type { Names } from "../../../userland/network/resolver";
 import type { ContainerContext } from "../container-context";
 import type { Output } from "./shell/io";
 

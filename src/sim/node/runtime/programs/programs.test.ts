@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { parseImageReference } from "../../../../shared/image-reference";
+import { parseImageReference } from "../../../../shared/kubernetes/image-reference";
 import { findImage } from "../image-catalog";
 import type { Behaviour } from "./behaviour";
 import { configure } from "./configure";

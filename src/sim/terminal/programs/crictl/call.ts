@@ -1,9 +1,9 @@
 /** Shared by crictl commands: runtime calls and lookup of pods and containers. */
-import type { GoFlags } from "../../../../shared/go-flags";
+import type { GoFlags } from "../../../../shared/programs/go-flags";
 import type { Task } from "../../../kernel/task";
 import type { CriClient } from "../../../node/runtime/cri/client";
 import type { CriCalls, CriMethod, SandboxStatus } from "../../../node/runtime/cri/types";
-import type { ShellIo } from "../../../userland/shell-io";
+import type { ShellIo } from "../../../userland/shell/shell-io";
 import type { Found } from "./tables";
 
 /** Something that the runtime has refused, or does not have. */

@@ -1,6 +1,6 @@
 /** `crictl runp`, `create` and `start`. A running kubelet removes the pods and containers that they create. */
-import { resolvePath } from "../../../../shared/path";
-import { at, isRecord, listIn, recordsIn, textIn } from "../../../../shared/record";
+import { resolvePath } from "../../../../shared/text/path";
+import { at, isRecord, listIn, recordsIn, textIn } from "../../../../shared/data/record";
 import type { Task } from "../../../kernel/task";
 import type { ContainerConfig, SandboxConfig } from "../../../node/runtime/cri/types";
 import { programs } from "../../../userland/programs";

@@ -1,6 +1,6 @@
 /** crictl: inspects a node's container runtime without the API server. */
-import { goFlags, tryGoFlags } from "../../../../shared/go-flags";
-import { own } from "../../../../shared/own";
+import { goFlags, tryGoFlags } from "../../../../shared/programs/go-flags";
+import { own } from "../../../../shared/data/own";
 import { formatMicroTime } from "../../../api/notation/time";
 import { KUBERNETES_VERSION, minorOf } from "../../../api/version";
 import { durationOrProblem } from "../../../kubectl/cli/duration";
@@ -14,7 +14,7 @@ import type { ImageRecord } from "../../../node/runtime/cri/types";
 import { relayLocalSession } from "../../../kubectl/commands/local-session";
 import type { Task } from "../../../kernel/task";
 import { MS, SECOND } from "../../../kernel/time";
-import type { ShellIo } from "../../../userland/shell-io";
+import type { ShellIo } from "../../../userland/shell/shell-io";
 import { all, allPods, Fatal, named, namedContainers, namedPods, type Call } from "./call";
 import { create, runPod, start } from "./create";
 import {

@@ -1,15 +1,15 @@
 /** ctr: containerd's client. Kubernetes containers are in the `k8s.io` namespace. */
-import { bytesOfText, textOfBytes } from "../../../../shared/bytes-text";
-import { tryGoFlags } from "../../../../shared/go-flags";
-import { resolvePath } from "../../../../shared/path";
+import { bytesOfText, textOfBytes } from "../../../../shared/encoding/bytes-text";
+import { tryGoFlags } from "../../../../shared/programs/go-flags";
+import { resolvePath } from "../../../../shared/text/path";
 import type { Host } from "../../../kernel/host";
 import type { Task } from "../../../kernel/task";
 import { SECOND } from "../../../kernel/time";
 import { CriClient, criErrorText } from "../../../node/runtime/cri/client";
 import { pausePid } from "../../../node/runtime/cri/pause";
 import type { ImageRecord } from "../../../node/runtime/cri/types";
-import { inColumns } from "../../../userland/columns";
-import type { ShellIo } from "../../../userland/shell-io";
+import { inColumns } from "../../../userland/text/columns";
+import type { ShellIo } from "../../../userland/shell/shell-io";
 import { reportToolError } from "../../../userland/tools/inputs";
 import { gzipped } from "../../files";
 import { RUNTIME } from "./records";

@@ -1,5 +1,5 @@
 /** crictl's JSON output: CRI messages (cri-api `pkg/apis/runtime/v1/api.proto`). */
-import { readJson } from "../../../../shared/read-json";
+import { readJson } from "../../../../shared/data/read-json";
 import { formatMicroTime } from "../../../api/notation/time";
 import type { ContainerDetails, ImageRecord, RunAs, SandboxStatus } from "../../../node/runtime/cri/types";
 import type { Micros } from "../../../kernel/time";

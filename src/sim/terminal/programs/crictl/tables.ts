@@ -1,7 +1,7 @@
 /** crictl's table output (cri-tools `cmd/crictl/display.go`). */
 import type { ContainerStatus, ImageRecord, PodStatus, SandboxStatus } from "../../../node/runtime/cri/types";
 import { SECOND, type Micros } from "../../../kernel/time";
-import type { ShellIo } from "../../../userland/shell-io";
+import type { ShellIo } from "../../../userland/shell/shell-io";
 
 /** IDs are shown so long. */
 const SHORT = 13;

@@ -1,14 +1,14 @@
 /** `iptables-save` and `iptables`: the packet rules of the machine, kube-proxy's and its own. */
-import { compareText } from "../../../../shared/compare";
-import { own } from "../../../../shared/own";
+import { compareText } from "../../../../shared/text/compare";
+import { own } from "../../../../shared/data/own";
 import type { Task } from "../../../kernel/task";
-import { isCapableOf } from "../../../userland/capabilities";
-import { dateText, unixTime } from "../../../userland/dates";
-import type { ShellIo } from "../../../userland/shell-io";
+import { isCapableOf } from "../../../userland/process/capabilities";
+import { dateText, unixTime } from "../../../userland/text/dates";
+import type { ShellIo } from "../../../userland/shell/shell-io";
 import { reportToolError, notSimulated } from "../../../userland/tools/inputs";
 import { options } from "../../../userland/tools/options";
 import { tablesOn, type ChainRule } from "../../../node/kube-proxy/chains";
-import { resolve } from "../../../userland/resolver";
+import { resolve } from "../../../userland/network/resolver";
 import { CHANGES, NO_CHAIN, PROXY_RULES } from "./changes";
 import { chainsOn, enforce, FILTER_CHAINS } from "./own-rules";
 import { asListed, blockIn } from "./rule";

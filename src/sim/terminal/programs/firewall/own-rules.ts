@@ -1,6 +1,6 @@
 /** User-defined rules in a machine's `filter` table. Lost on power-off. */
 import type { Host, HostFirewall, Packet } from "../../../kernel/host";
-import { ECHO_PORT } from "../../../userland/dial";
+import { ECHO_PORT } from "../../../userland/network/dial";
 import { matchesPacket, type PacketFields, type Rule } from "./rule";
 
 export const FILTER_CHAINS: readonly string[] = ["INPUT", "FORWARD", "OUTPUT"];

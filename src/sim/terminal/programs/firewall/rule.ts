@@ -1,5 +1,5 @@
 /** Parses, matches and formats user-defined iptables rules. */
-import { own } from "../../../../shared/own";
+import { own } from "../../../../shared/data/own";
 import { err, ok, type Result } from "../../../../shared/result";
 import { addressBits, isWithin, parseCidr } from "../../../api/notation/cidr";
 import type { ChainRule } from "../../../node/kube-proxy/chains";

@@ -1,11 +1,11 @@
 /** ufw: stores rules in files and compiles them to iptables chains, on change and at boot. */
-import { own } from "../../../../shared/own";
+import { own } from "../../../../shared/data/own";
 import { Future } from "../../../kernel/future";
 import type { Host } from "../../../kernel/host";
 import type { Task } from "../../../kernel/task";
 import { SECOND } from "../../../kernel/time";
-import { diskFiles } from "../../../userland/disk-files";
-import type { ShellIo } from "../../../userland/shell-io";
+import { diskFiles } from "../../../userland/filesystem/disk-files";
+import type { ShellIo } from "../../../userland/shell/shell-io";
 import { CHANGES } from "./changes";
 import { chainsOn, enforce } from "./own-rules";
 import { cellsOf, conditionsOf, lineOf, readUfwRule, rulesIn, TARGETS, type UfwRule } from "./ufw-rules";

@@ -1,7 +1,7 @@
 /** `kubeadm certs`: checks expiration of control plane certificates and renews them. */
-import { KLOG_FLAGS, tryGoFlags } from "../../../../shared/go-flags";
-import { resolvePath } from "../../../../shared/path";
-import { textIn } from "../../../../shared/record";
+import { KLOG_FLAGS, tryGoFlags } from "../../../../shared/programs/go-flags";
+import { resolvePath } from "../../../../shared/text/path";
+import { textIn } from "../../../../shared/data/record";
 import { formatTime } from "../../../api/notation/time";
 import { MONTH_NAMES } from "../../../api/notation/civil";
 import { decodeBase64, encodeBase64 } from "../../../api/notation/base64";
@@ -13,7 +13,7 @@ import { readCertificate } from "../../../api/pki/read-certificate";
 import type { Task } from "../../../kernel/task";
 import { SECOND } from "../../../kernel/time";
 import { durationOrProblem } from "../../../kubectl/cli/duration";
-import type { ShellIo } from "../../../userland/shell-io";
+import type { ShellIo } from "../../../userland/shell/shell-io";
 import { notSimulated } from "../../../userland/tools/inputs";
 import { readKubeadmConfig } from "./cluster-configuration";
 

@@ -1,8 +1,8 @@
 /** Reads the configuration passed to kubeadm with `--config`. */
-import { resolvePath } from "../../../../shared/path";
-import { isRecord, textIn } from "../../../../shared/record";
+import { resolvePath } from "../../../../shared/text/path";
+import { isRecord, textIn } from "../../../../shared/data/record";
 import { readYaml, splitDocuments } from "../../../api/text/yaml";
-import type { ShellIo } from "../../../userland/shell-io";
+import type { ShellIo } from "../../../userland/shell/shell-io";
 
 /** That of a kind in the file which `--config` names; undefined: there is none. */
 export function readKubeadmConfig(io: ShellIo, kind = "ClusterConfiguration"): object | undefined {

@@ -2,7 +2,7 @@
 import { minorOf, versionOf } from "../../../api/version";
 import type { Task } from "../../../kernel/task";
 import { CriClient } from "../../../node/runtime/cri/client";
-import type { ShellIo, ShellProgram } from "../../../userland/shell-io";
+import type { ShellIo, ShellProgram } from "../../../userland/shell/shell-io";
 
 const REGISTRY = "registry.k8s.io";
 /** In kubeadm's order. Those of Kubernetes itself have its version. */

@@ -1,10 +1,10 @@
 /** `kubeadm init phase certs apiserver`: regenerates missing certificates. */
-import { at, textsIn } from "../../../../shared/record";
+import { at, textsIn } from "../../../../shared/data/record";
 import { ETCD, issue, KUBERNETES, makeAuthority, type Authority } from "../../../api/pki/authorities";
 import { NO_NAMES, type AltNames } from "../../../api/pki/names";
-import { unixTime } from "../../../userland/dates";
+import { unixTime } from "../../../userland/text/dates";
 import type { Task } from "../../../kernel/task";
-import type { ShellIo } from "../../../userland/shell-io";
+import type { ShellIo } from "../../../userland/shell/shell-io";
 import { PKI } from "./certs";
 import { readKubeadmConfig } from "./cluster-configuration";
 import { MANIFESTS } from "./upgrade";

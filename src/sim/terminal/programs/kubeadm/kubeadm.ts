@@ -1,6 +1,6 @@
 /** kubeadm for an existing cluster: tokens, certificates and upgrades. */
-import { sha256 } from "../../../../shared/digests";
-import { goFlags, KLOG_FLAGS, tryGoFlags } from "../../../../shared/go-flags";
+import { sha256 } from "../../../../shared/encoding/digests";
+import { goFlags, KLOG_FLAGS, tryGoFlags } from "../../../../shared/programs/go-flags";
 import { tokenProblem } from "../../../api/pki/bootstrap-token";
 import { readCertificate } from "../../../api/pki/read-certificate";
 import { versionInfo, versionOf } from "../../../api/version";
@@ -9,7 +9,7 @@ import { toYaml } from "../../../kubectl/print/yaml";
 import type { Task } from "../../../kernel/task";
 import { MINUTE, SECOND } from "../../../kernel/time";
 import { formatTime, parseTime } from "../../../api/notation/time";
-import type { ShellIo, ShellProgram } from "../../../userland/shell-io";
+import type { ShellIo, ShellProgram } from "../../../userland/shell/shell-io";
 import { notSimulated } from "../../../userland/tools/inputs";
 import { checkExpiration, generateRequests, PKI, renew, userConfig } from "./certs";
 import { makeCertificates } from "./init-certs";

@@ -1,9 +1,9 @@
 /** `kubeadm upgrade`: updates the images of a machine's static pods one at a time. */
-import { goFlags, KLOG_FLAGS, tryGoFlags } from "../../../../shared/go-flags";
+import { goFlags, KLOG_FLAGS, tryGoFlags } from "../../../../shared/programs/go-flags";
 import { minorOf, versionOf } from "../../../api/version";
 import type { Task } from "../../../kernel/task";
 import { MINUTE, SECOND } from "../../../kernel/time";
-import type { ShellIo } from "../../../userland/shell-io";
+import type { ShellIo } from "../../../userland/shell/shell-io";
 import { compareVersions, releasesOf } from "../../../userland/tools/kube-packages";
 
 export const MANIFESTS = "/etc/kubernetes/manifests";

@@ -1,6 +1,6 @@
 import type { Task } from "../../../kernel/task";
 import { unescaped } from "../../../shell/escapes";
-import type { ShellIo } from "../../shell-io";
+import type { ShellIo } from "../../shell/shell-io";
 import { reportToolError, readNamed, unsupported } from "../inputs";
 import { options } from "../options";
 import { AwkError } from "./memory";

@@ -1,5 +1,5 @@
 /** awk functions that depend only on their arguments and the program's variables. */
-import { filledFormat, shownFloat, shownInteger, shownText } from "../../format";
+import { filledFormat, shownFloat, shownInteger, shownText } from "../../text/format";
 import * as calculus from "../calculus";
 import type { Expression, Place } from "./ast";
 import { AwkError, bounded, read, type Memory } from "./memory";

@@ -1,5 +1,5 @@
-import { LimitExceededError } from "../../effort";
-import { readPattern, type Search } from "../../pattern";
+import { LimitExceededError } from "../../process/effort";
+import { readPattern, type Search } from "../../text/pattern";
 import { Cell, numberOf, Read, textOf, type List, type Value } from "./values";
 
 export const MAX_STRING_LENGTH = 10_000_000;

@@ -1,7 +1,7 @@
 /** The awk interpreter. */
 import type { Task } from "../../../kernel/task";
 import type { ObjectRef } from "../../io";
-import type { ShellIo } from "../../shell-io";
+import type { ShellIo } from "../../shell/shell-io";
 import type { Expression, Place, Program, Rule, Statement } from "./ast";
 import { calculated, formatted, FUNCTIONS } from "./functions";
 import { AwkError, bounded, Memory } from "./memory";

@@ -1,7 +1,7 @@
-import { resolvePath } from "../../../../shared/path";
+import { resolvePath } from "../../../../shared/text/path";
 import type { Task } from "../../../kernel/task";
-import { filled, type Pipe, type Row } from "../../pipe";
-import type { ShellIo } from "../../shell-io";
+import { filled, type Pipe, type Row } from "../../shell/pipe";
+import type { ShellIo } from "../../shell/shell-io";
 import { opened, rowsIn } from "../inputs";
 import { AwkError, read, type Memory } from "./memory";
 import { numberOf } from "./values";

@@ -1,5 +1,5 @@
 /** awk values: numbers, strings, and input strings that may compare as numbers. */
-import { filledFormat, shownFloat } from "../../format";
+import { filledFormat, shownFloat } from "../../text/format";
 
 /** A text that came in from outside: it counts as a number if it looks like one. */
 export class Read {

@@ -1,7 +1,7 @@
 /** `echo "scale=2; 10/3" | bc`: expressions and variables only. No loops, user functions or other bases. */
-import { own } from "../../../../shared/own";
+import { own } from "../../../../shared/data/own";
 import type { Task } from "../../../kernel/task";
-import type { ShellIo } from "../../shell-io";
+import type { ShellIo } from "../../shell/shell-io";
 import { Lines, reportToolError, unsupported } from "../inputs";
 import { options } from "../options";
 import {

@@ -1,10 +1,10 @@
 /** Native jq functions. Those written in jq are in `prelude`. */
-import { parseJson } from "../../../../shared/read-json";
-import { lengthOf, spend } from "../../../../shared/work-budget";
-import { isRecord } from "../../../../shared/record";
+import { parseJson } from "../../../../shared/data/read-json";
+import { lengthOf, spend } from "../../../../shared/programs/work-budget";
+import { isRecord } from "../../../../shared/data/record";
 import { utf8 } from "../../../api/notation/base64";
 import { civilFromDays, daysFromCivil } from "../../../api/notation/civil";
-import { compileExpression, ExpressionError } from "../../../../shared/expression";
+import { compileExpression, ExpressionError } from "../../../../shared/text/expression";
 import { type At, type Native, type Results } from "./evaluate";
 import { textOf } from "./formats";
 import { deletePaths, getPath, indexes, setPath, type Path } from "./paths";

@@ -1,6 +1,6 @@
 /** Evaluates filters. Each yields any number of values with their input paths, for `|=` and `del`. */
-import { lengthOf, spend } from "../../../../shared/work-budget";
-import { isRecord } from "../../../../shared/record";
+import { lengthOf, spend } from "../../../../shared/programs/work-budget";
+import { isRecord } from "../../../../shared/data/record";
 import type { Definition, Filter, Pattern } from "./ast";
 import { formatted } from "./formats";
 import { deletePaths, get, getPath, setPath, withKey, type Path, type Step } from "./paths";

@@ -1,5 +1,5 @@
 /** `@base64`, `@csv` and the like. */
-import { spend } from "../../../../shared/work-budget";
+import { spend } from "../../../../shared/programs/work-budget";
 import { decodeBase64, encodeBase64 } from "../../../api/notation/base64";
 import { JqError, shown, toJson, typeOf } from "./values";
 

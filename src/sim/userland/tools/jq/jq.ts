@@ -1,9 +1,9 @@
 /** `jq` 1.7: filters for JSON, on files and in pipes. */
-import { parseJson } from "../../../../shared/read-json";
-import { withBudget, WorkBudget } from "../../../../shared/work-budget";
+import { parseJson } from "../../../../shared/data/read-json";
+import { withBudget, WorkBudget } from "../../../../shared/programs/work-budget";
 import type { Task } from "../../../kernel/task";
 import { SECOND } from "../../../kernel/time";
-import type { ShellIo } from "../../shell-io";
+import type { ShellIo } from "../../shell/shell-io";
 import { readNamed } from "../inputs";
 import type { Filter } from "./ast";
 import { NATIVES } from "./builtins";

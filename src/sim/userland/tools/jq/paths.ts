@@ -1,6 +1,6 @@
 /** Gets, sets and deletes values by path. */
-import { lengthOf, spend } from "../../../../shared/work-budget";
-import { isRecord } from "../../../../shared/record";
+import { lengthOf, spend } from "../../../../shared/programs/work-budget";
+import { isRecord } from "../../../../shared/data/record";
 import { compare, JqError, payForFields, shown, typeOf, visit, type Dict } from "./values";
 
 /** A name, a number, or a part of a list. */

@@ -1,7 +1,7 @@
 /** Comparison, arithmetic and type names of jq values. */
-import { lengthOf, spend } from "../../../../shared/work-budget";
-import { compareCodePoints } from "../../../../shared/compare";
-import { isRecord } from "../../../../shared/record";
+import { lengthOf, spend } from "../../../../shared/programs/work-budget";
+import { compareCodePoints } from "../../../../shared/text/compare";
+import { isRecord } from "../../../../shared/data/record";
 
 export type Dict = Readonly<Record<string, unknown>>;
 

@@ -1,5 +1,5 @@
 /** `openssl req`, `x509` and `verify`. */
-import { sha256 } from "../../../../shared/digests";
+import { sha256 } from "../../../../shared/encoding/digests";
 import { EXTENSIONS, writeCertificate, type Certificate } from "../../../api/pki/certificate";
 import type { Bytes } from "../../../api/pki/der";
 import type { KeyKind, PrivateKey } from "../../../api/pki/keys";
@@ -11,7 +11,7 @@ import { parseSubject, subjectText } from "../../../api/pki/read-names";
 import { findBlock } from "../../../api/pki/read-pem";
 import { readRequest, requestText as writeRequest, type CertificateRequest } from "../../../api/pki/request";
 import type { Task } from "../../../kernel/task";
-import type { ShellIo } from "../../shell-io";
+import type { ShellIo } from "../../shell/shell-io";
 import { extensionsOf, readConfig, subjectOf, type Config, type Extensions } from "./config";
 import { dateError } from "./dates";
 import { OpensslInvocation, Refusal } from "./invocation";

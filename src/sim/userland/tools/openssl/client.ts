@@ -3,9 +3,9 @@ import { readCertificate } from "../../../api/pki/read-certificate";
 import { subjectText } from "../../../api/pki/read-names";
 import { certificateFor } from "../../../api/requests/http";
 import type { Task } from "../../../kernel/task";
-import { CONNECT_TIMEOUT } from "../../dial";
-import { resolve } from "../../resolver";
-import type { ShellIo } from "../../shell-io";
+import { CONNECT_TIMEOUT } from "../../network/dial";
+import { resolve } from "../../network/resolver";
+import type { ShellIo } from "../../shell/shell-io";
 import { dateError } from "./dates";
 import { OpensslInvocation, Refusal } from "./invocation";
 

@@ -1,12 +1,12 @@
 /** easyrsa 3.0: manages a CA and its certificates in the `pki` folder. */
-import { own } from "../../../../shared/own";
-import { resolvePath } from "../../../../shared/path";
+import { own } from "../../../../shared/data/own";
+import { resolvePath } from "../../../../shared/text/path";
 import { keyText } from "../../../api/pki/keys";
 import type { Subject } from "../../../api/pki/names";
 import { readCertificate } from "../../../api/pki/read-certificate";
 import { requestText } from "../../../api/pki/request";
 import type { Task } from "../../../kernel/task";
-import type { ShellIo } from "../../shell-io";
+import type { ShellIo } from "../../shell/shell-io";
 import { options, type Options } from "../options";
 import { signCertificate } from "./certificates";
 import { extensionsOf, type Extensions } from "./config";

@@ -1,11 +1,11 @@
 /** Shared by openssl commands: options, file I/O, time and randomness. */
-import { resolvePath } from "../../../../shared/path";
+import { resolvePath } from "../../../../shared/text/path";
 import { EPOCH_SECONDS } from "../../../api/pki/authorities";
 import { newKey, type KeyKind, type PrivateKey } from "../../../api/pki/keys";
 import { readKey } from "../../../api/pki/read-key";
 import type { Task } from "../../../kernel/task";
 import { SECOND } from "../../../kernel/time";
-import type { ShellIo } from "../../shell-io";
+import type { ShellIo } from "../../shell/shell-io";
 
 /** Ends a command: what it writes to standard error. */
 export class Refusal extends Error {}

@@ -5,7 +5,7 @@ import { keyText, type KeyKind } from "../../../api/pki/keys";
 import { pemText } from "../../../api/pki/pem";
 import { SUMS } from "../sums";
 import type { Task } from "../../../kernel/task";
-import type { ShellIo, ShellProgram } from "../../shell-io";
+import type { ShellIo, ShellProgram } from "../../shell/shell-io";
 import { req, verify, x509 } from "./certificates";
 import { client } from "./client";
 import { OpensslInvocation, Refusal } from "./invocation";

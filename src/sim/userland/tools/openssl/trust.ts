@@ -1,7 +1,7 @@
 /** `update-ca-certificates`: bundles locally installed CA certificates into one file. */
 import type { Task } from "../../../kernel/task";
-import type { Folders } from "../../files";
-import type { ShellIo } from "../../shell-io";
+import type { Folders } from "../../filesystem/files";
+import type { ShellIo } from "../../shell/shell-io";
 
 export const TRUSTED = "/etc/ssl/certs/ca-certificates.crt";
 const LOCAL = "/usr/local/share/ca-certificates";

@@ -1,7 +1,7 @@
 /** The commands available in a container: its image family's tools and the image's own programs. */
-import { own } from "../../../../../shared/own";
-import { baseName } from "../../../../../shared/path";
-import { INSTALLED } from "../../../../userland/files";
+import { own } from "../../../../../shared/data/own";
+import { baseName } from "../../../../../shared/text/path";
+import { INSTALLED } from "../../../../userland/filesystem/files";
 import type { ContainerContext } from "../../container-context";
 import { isTaken } from "../../files/container-files";
 import { imageOf } from "../../image-catalog";

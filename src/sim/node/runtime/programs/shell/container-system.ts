@@ -1,9 +1,9 @@
 import type { Process } from "../../../../kernel/process";
 import { MS } from "../../../../kernel/time";
-import { nameOf } from "../../../../userland/files";
+import { nameOf } from "../../../../userland/filesystem/files";
 import { machinePrograms, programs, workshopPrograms } from "../../../../userland/programs";
-import type { ShellProgram } from "../../../../userland/shell-io";
-import { Child } from "../../../../userland/signals";
+import type { ShellProgram } from "../../../../userland/shell/shell-io";
+import { Child } from "../../../../userland/process/signals";
 import type { System } from "../../../../userland/system";
 import type { ContainerContext } from "../../container-context";
 import { reportSyscall } from "../../cri/syscalls";

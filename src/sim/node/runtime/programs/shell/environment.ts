@@ -1,5 +1,5 @@
-import { own } from "../../../../../shared/own";
-import { baseName } from "../../../../../shared/path";
+import { own } from "../../../../../shared/data/own";
+import { baseName } from "../../../../../shared/text/path";
 import type { ContainerContext } from "../../container-context";
 import type { ContainerConfig } from "../../cri/types";
 import { imageOf, type Image } from "../../image-catalog";

@@ -1,6 +1,6 @@
 import type { Process } from "../../../../kernel/process";
 import type { Task } from "../../../../kernel/task";
-import { emptyPipe } from "../../../../userland/pipe";
+import { emptyPipe } from "../../../../userland/shell/pipe";
 import type { ContainerContext } from "../../container-context";
 import type { ExecResult } from "../../cri/types";
 import type { Output } from "./io";

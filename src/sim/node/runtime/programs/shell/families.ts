@@ -1,5 +1,5 @@
 /** Image families, with their tools and tool dialects. */
-import { BUSYBOX_DIALECT, GNU, OLD_BUSYBOX_DIALECT, type Dialect } from "../../../../userland/dialect";
+import { BUSYBOX_DIALECT, GNU, OLD_BUSYBOX_DIALECT, type Dialect } from "../../../../userland/text/dialect";
 import type { ContainerContext } from "../../container-context";
 import { imageOf, type Tools } from "../../image-catalog";
 

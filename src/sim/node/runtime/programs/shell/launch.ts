@@ -1,7 +1,7 @@
 /** Checks whether a container can execute an image program or a user-supplied file. */
-import { resolvePath } from "../../../../../shared/path";
-import { programOfText } from "../../../../../shared/program-text";
-import { interpreterOf, mayDo, type Folders } from "../../../../userland/files";
+import { resolvePath } from "../../../../../shared/text/path";
+import { programOfText } from "../../../../../shared/programs/program-text";
+import { interpreterOf, mayDo, type Folders } from "../../../../userland/filesystem/files";
 import type { ContainerContext } from "../../container-context";
 import { isMounted } from "../../files/mount-points";
 import { PortableProgram, type Executable } from "../call";

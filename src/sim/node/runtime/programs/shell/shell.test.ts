@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../../kernel/time";
-import { emptyPipe } from "../../../../userland/pipe";
+import { emptyPipe } from "../../../../userland/shell/pipe";
 import { obstacle } from "./launch";
 import { runCommand, type Streams } from "./session";
 import { Terminal } from "./terminal";

@@ -1,8 +1,8 @@
-import { editorMark, textsOfMark } from "../../../../../shared/editor-mark";
+import { editorMark, textsOfMark } from "../../../../../shared/programs/editor-mark";
 import { Future } from "../../../../kernel/future";
 import type { Kernel } from "../../../../kernel/kernel";
 import { Signal, type Task } from "../../../../kernel/task";
-import { Pipe } from "../../../../userland/pipe";
+import { Pipe } from "../../../../userland/shell/pipe";
 import type { Output } from "./io";
 
 /**

@@ -1,0 +1,122 @@
+import type { LoopView } from "../types";
+import type { Reason, Why } from "../why/reasons";
+
+/** The subject of an inspection. */
+export type InspectTarget =
+  | { readonly kind: "pod"; readonly uid: string }
+  | { readonly kind: "host"; readonly host: string }
+  | { readonly kind: "process"; readonly host: string; readonly process: string }
+  | { readonly kind: "workload"; readonly id: string }
+  | { readonly kind: "service"; readonly id: string }
+  | { readonly kind: "policy"; readonly id: string }
+  /** An object of any kind, by its trace subject: `configmaps/default/settings`. */
+  | { readonly kind: "object"; readonly id: string }
+  | { readonly kind: "volume"; readonly id: string };
+
+/** The label key of a summary row. */
+export type RowKey =
+  | "kind"
+  | "name"
+  | "namespace"
+  | "created"
+  | "revision"
+  | "labels"
+  /** Node and address of a pod; "" for none yet. */
+  | "node"
+  | "ip"
+  | "phase"
+  /** The termination deadline of a deleted pod. */
+  | "end"
+  | "qos-class"
+  | "image"
+  /** Containers that run a stand-in for an unknown program. */
+  | "stand-in"
+  | "size"
+  | "class"
+  | "access"
+  /** A claim's volume and its reclaim policy; "" for none yet. */
+  | "volume"
+  | "policy"
+  /** The machines that the disk is attached to; "" for none. */
+  | "attached"
+  | "address"
+  /** A machine's boot time, and a process's start time; "" if it is not running. */
+  | "power"
+  | "state"
+  | "boots"
+  | "processes"
+  | "cpu"
+  | "memory"
+  | "pid";
+
+/** An "own" row is a named field from a component's own view. */
+export type Row = readonly [key: RowKey, value: string] | readonly [key: "own", value: string, name: string];
+
+export type ActKey =
+  | "started"
+  | "elected"
+  | "resigned"
+  | "created"
+  | "updated"
+  | "deleted"
+  | "accepted"
+  | "stored"
+  | "reported"
+  | "placed"
+  | "unplaced"
+  | "container-start"
+  | "container-exit"
+  | "rules"
+  | "healthy"
+  | "unhealthy"
+  | "balanced"
+  | "forwarded"
+  | "endpoints";
+
+/** An action of a component, with the arguments for its message. */
+export type Act = readonly [key: ActKey, first?: string, second?: string];
+
+export interface Activity {
+  /** Reasons for being inactive: down, isolated or on standby. */
+  readonly state: readonly Reason[];
+  /** Undefined if the trace has no activity. `ago` is in microseconds. */
+  readonly last: { readonly act: Act; readonly ago: number } | undefined;
+}
+
+/** A link from an object to others; "" for none. */
+export type Relation = readonly [
+  key: "owner" | "selector" | "clusterIP" | "external" | "ports" | "endpoints",
+  value: string,
+];
+
+/** The result of `inspect`. */
+export interface Inspection {
+  readonly title: string;
+  /** The machine of an inspected process. */
+  readonly host?: string;
+  readonly summary: readonly Row[];
+  /** The object as recorded in etcd; null where there is none (a process, a host without Node). */
+  readonly object: unknown;
+  readonly conditions: readonly {
+    readonly type: string;
+    readonly status: string;
+    readonly reason: string;
+    readonly message: string;
+    readonly since: number;
+  }[];
+  readonly events: readonly {
+    readonly at: number;
+    readonly type: string;
+    readonly reason: string;
+    readonly message: string;
+    readonly count: number;
+    readonly source: string;
+  }[];
+  readonly why: Why;
+  readonly activity?: Activity;
+  readonly relations?: readonly Relation[];
+  /** A plain-language explanation of the object. */
+  readonly says?: readonly Reason[];
+  /** The control loops of a controller process. */
+  readonly loops?: readonly LoopView[];
+}

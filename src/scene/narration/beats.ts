@@ -1,0 +1,274 @@
+/**
+ * Selects beats: the captions about decisions that are narrated one at a time. Merges simultaneous events and
+ * suppresses repeats.
+ */
+import { actorsFromPaths, actorPathsOf } from "../../shared/contracts/actors";
+import { reconcileBeat } from "./reconcile-beat";
+import type { CaptionKey, CaptionMessages } from "./caption-messages";
+import type { VisibleState } from "./beat-conditions";
+import type { CaptionView } from "../types";
+
+type Values<K extends CaptionKey> = CaptionMessages[K];
+/** Captions that appear in the story but never become beats. */
+type StoryOnlyKey =
+  | "you-cut-power"
+  | "you-gave-power"
+  | "you-killed-process"
+  | "you-killed-container"
+  | "you-typed"
+  | "you-sent"
+  | "you-did"
+  | "processes-run"
+  | "leases-lost"
+  | "backend-back"
+  | "backend-out"
+  | "backends-out"
+  | "node-tainted"
+  | "node-untainted"
+  | "pods-gone"
+  | "claims-made"
+  | "claims-bound"
+  | "claims-lost"
+  | "claims-gone"
+  | "volumes-attached"
+  | "volumes-detached"
+  | "replicaset-scaled";
+/** Keys of the captions that can become beats. */
+export type BeatKey = Exclude<CaptionKey, StoryOnlyKey>;
+/** Computes a deduplication key for each beat. A caption with a known key is suppressed. */
+type DedupKeys = { readonly [K in BeatKey]: (values: Values<K>) => string };
+
+/** The shared name prefix: `web` for `web-x7k2p` and `web-q9w4z`. */
+const family = ({ pods }: { readonly pods: readonly string[] }): string =>
+  (pods[0] ?? "").slice(0, Math.max(0, (pods[0] ?? "").lastIndexOf("-")));
+const host = (values: { readonly host: string }): string => values.host;
+const name = (values: { readonly name: string }): string => values.name;
+const fault = (values: Values<"fault-began">): string => `${values.fault} ${values.target}`;
+const always = (): string => "";
+
+const BEATS: DedupKeys = {
+  "you-added-worker": always,
+  "you-removed-worker": host,
+  "you-slowed-disk": ({ host: at, factor }) => `${at} ${factor}`,
+  "you-set-traffic": ({ rate }) => `${rate}`,
+  "no-answer": always,
+  refused: ({ status, message }) => `${status} ${message}`,
+  "power-lost": host,
+  "power-back": host,
+  "container-died": ({ pod }) => family({ pods: [pod] }),
+  "processes-died": ({ host: at, processes }) => `${at}/${processes.join()}`,
+  "link-bad": ({ from, to }) => (from < to ? `${from} ${to}` : `${to} ${from}`),
+  "link-cut": always,
+  "link-back": always,
+  "network-set": host,
+  "fault-began": fault,
+  "fault-ended": fault,
+  "woke-late": host,
+  "cut-off": host,
+  "in-touch": host,
+  "cloud-silent": always,
+  "cloud-back": always,
+  "leases-taken": ({ processes }) => processes.join(),
+  "etcd-leads": ({ term }) => `${term}`,
+  "settings-unsimulated": ({ process, settings }) => `${process} ${settings.join()}`,
+  "etcd-restored": host,
+  "quorum-lost": always,
+  "quorum-back": always,
+  "api-gone": always,
+  "api-back": always,
+  "node-registered": host,
+  "node-deleted": host,
+  "node-ready": host,
+  "node-silent": host,
+  "node-unready": ({ host: at, message }) => `${at} ${message.includes("PLEG")}`,
+  "disk-pressure": ({ host: at, on }) => `${at} ${on}`,
+  "node-cordoned": host,
+  "node-uncordoned": host,
+  "pods-created": family,
+  "pods-placed": family,
+  "pods-bound": family,
+  "pods-rejected": family,
+  "pods-found": family,
+  "pods-unplaced": family,
+  "pods-ready": family,
+  "pods-back": family,
+  "pods-unready": family,
+  "pods-restarted": family,
+  // A failed pull and its backoff are one event.
+  "pods-waiting": (values) =>
+    `${family(values)} ${values.reason.replace("ErrImagePull", "ImagePullBackOff")}`,
+  "pods-done": family,
+  "pods-evicted": host,
+  "pods-ended": family,
+  "pods-preempted": family,
+  "pods-deleted": family,
+  "pods-moved-on": host,
+  "deployment-made": name,
+  "deployment-scaled": ({ name: of, want }) => `${of} ${want}`,
+  "deployment-image": ({ name: of, images }) => `${of} ${images}`,
+  "deployments-done": ({ names }) => names.join(" "),
+  "workloads-settled": ({ names }) => names.join(" "),
+  "deployment-gone": name,
+  "replicaset-made": name,
+  "service-empty": name,
+  "service-served": name,
+  "service-address": name,
+  "namespace-ending": name,
+  "namespace-gone": name,
+  "policy-made": name,
+  "policy-gone": name,
+  "users-shut-out": name,
+  "users-let-in": name,
+  "users-fail": always,
+  "not-let-in": ({ from, to }) => `${from} ${to}`,
+  "not-let-out": ({ from, to }) => `${from} ${to}`,
+};
+
+/** The same table, indexable by any caption key. */
+const DEDUP_KEYS: { readonly [K in CaptionKey]?: (values: Values<K>) => string } = BEATS;
+
+/** For each key, the simultaneous captions that it makes redundant. */
+const SUPERSEDES: { readonly [K in CaptionKey]?: readonly CaptionKey[] } = {
+  "deployments-done": ["pods-ready", "workloads-settled"],
+  "pods-restarted": ["container-died"],
+  "cut-off": ["link-bad", "link-cut"],
+  "network-set": ["link-bad", "link-back", "link-cut"],
+  "in-touch": ["link-back"],
+};
+
+/** A zone outage is one beat, regardless of its number of machines. */
+const isOfZone = ({ values, at }: CaptionView, other: CaptionView): boolean =>
+  "fault" in values && values.fault === "zone-outage" && at === other.at && other.key.startsWith("power-");
+
+/** True if the beat makes the other caption redundant. */
+const covers = (beat: CaptionView, other: CaptionView): boolean =>
+  isOfZone(beat, other) ||
+  (SUPERSEDES[beat.key]?.includes(other.key) === true && beat.about.some((id) => other.about.includes(id)));
+
+const isEnding = ({ values }: CaptionView): boolean => "wants" in values;
+const isSystemEnding = (caption: CaptionView): boolean =>
+  isEnding(caption) && caption.about.every((id) => id.includes("/kube-system/"));
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** Merges two captions about the same event on different objects; undefined if the events differ. */
+function mergeCaptions(one: CaptionView, other: CaptionView): CaptionView | undefined {
+  if (one.key !== other.key) return undefined;
+  // Do not count objects twice when a caption repeats them.
+  const isAgain = other.about.length > 0 && other.about.every((id) => one.about.includes(id));
+  const values: Record<string, unknown> = {};
+  for (const [field, value] of Object.entries(one.values as Fields)) {
+    const more = (other.values as Fields)[field];
+    if (Array.isArray(value) && Array.isArray(more))
+      values[field] = isAgain ? value : [...value, ...(more as unknown[])];
+    else if (value === more) values[field] = value;
+    else return undefined;
+  }
+  const { compared, path: _path, besides: _besides, ...rest } = one;
+  // A comparison for only some of the objects does not apply to the merged caption.
+  const isShared = compared?.by === other.compared?.by && compared?.key === other.compared?.key;
+  return {
+    ...rest,
+    ...(isShared && compared && { compared }),
+    ...actorsFromPaths([...actorPathsOf(one), ...actorPathsOf(other)]),
+    until: other.at,
+    values,
+    about: [...new Set([...one.about, ...other.about])],
+  } as CaptionView;
+}
+
+interface PendingBeat {
+  /** The full merged caption. */
+  readonly heard: CaptionView;
+  /** The caption reconciled with its scene; undefined until there is a scene. */
+  readonly told?: CaptionView;
+  /** The deduplication key. */
+  readonly news: string;
+}
+
+const last = ({ at, until = at }: CaptionView): number => until;
+/** A beat is shown with the scene at its end, when all its events have happened. */
+const sceneTime = ({ heard, told = heard }: PendingBeat): number => last(told);
+
+/** Selects beats and queues them until they are narrated. */
+export class Narrator {
+  readonly #narrated = new Set<string>();
+  #pending: PendingBeat[] = [];
+  /** True once a user workload has had its closing beat. */
+  #hasEnded = false;
+
+  get hasPending(): boolean {
+    return this.#pending.length > 0;
+  }
+
+  /** True if a pending beat has no scene yet. */
+  get needsReconcile(): boolean {
+    return this.#pending.some(({ told }) => told === undefined);
+  }
+
+  /** Called after a user action: drops pending beats and allows repeats again. */
+  reset(): void {
+    this.#narrated.clear();
+    this.#hasEnded = false;
+    this.#pending = [];
+  }
+
+  add(caption: CaptionView): void {
+    const nameOf = DEDUP_KEYS[caption.key] as ((values: object) => string) | undefined;
+    if (nameOf === undefined || caption.weight === 0 || this.#yieldsToUserWorkloads(caption)) return;
+    for (const [i, { heard, news }] of this.#pending.entries()) {
+      const both = mergeCaptions(heard, caption);
+      if (both === undefined) continue;
+      this.#pending[i] = { heard: both, news };
+      return;
+    }
+    const news = `${caption.key} ${nameOf(caption.values)}`;
+    if (this.#narrated.has(news) || this.#pending.some(({ heard }) => covers(heard, caption))) return;
+    this.#narrated.add(news);
+    const also = SUPERSEDES[caption.key] ?? [];
+    const others = this.#pending.filter(
+      ({ heard }) => !also.includes(heard.key) && !isOfZone(caption, heard),
+    );
+    this.#pending = [...others, { heard: caption, news }];
+  }
+
+  /** A story ends with the user's workloads, not with coredns. */
+  #yieldsToUserWorkloads(caption: CaptionView): boolean {
+    if (!isEnding(caption)) return false;
+    const isOfSystem = isSystemEnding(caption);
+    this.#hasEnded ||= !isOfSystem;
+    if (!this.#hasEnded) return false;
+    this.#pending = this.#pending.filter(({ heard }) =>
+      isOfSystem ? heard.key !== "pods-ready" : !isSystemEnding(heard),
+    );
+    return isOfSystem;
+  }
+
+  /** Reconciles new beats with this scene, and drops those that are no longer true. */
+  reconcile(seen: VisibleState, now: number): void {
+    if (!this.needsReconcile) return;
+    this.#pending = this.#pending.flatMap((one) => {
+      if (one.told !== undefined) return one;
+      const told = reconcileBeat(one.heard, seen);
+      if (told !== undefined) return { ...one, told: { ...told, until: now } };
+      this.#narrated.delete(one.news);
+      return [];
+    });
+  }
+
+  /** Dequeues the beat with the earliest scene, so that playback never goes backwards. */
+  next(): CaptionView | undefined {
+    const next = this.#pending.toSorted(
+      (a, b) => sceneTime(a) - sceneTime(b) || last(a.heard) - last(b.heard),
+    )[0];
+    this.#pending = this.#pending.filter((beat) => beat !== next);
+    return next?.told;
+  }
+
+  /** Skips to the newest beat, preferring a decision to a remark. */
+  newest(): CaptionView | undefined {
+    const beat = this.#pending.findLast(({ heard }) => heard.weight === 2) ?? this.#pending.at(-1);
+    this.#pending = [];
+    return beat?.told;
+  }
+}

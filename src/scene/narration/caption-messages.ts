@@ -1,0 +1,210 @@
+import type { FaultName } from "../../shared/contracts/faults";
+import type { UserAction } from "./user-actions";
+import type { Convergence } from "../gap/types";
+
+/** One host, by name. */
+interface OfHost {
+  readonly host: string;
+}
+
+/** Short pod names. Simultaneous events for several pods share one caption. */
+interface OfPods {
+  readonly pods: readonly string[];
+}
+
+/** `isFault`: the exit was caused by a bug in the simulation. */
+interface Ended {
+  readonly code: number;
+  readonly isFault?: true;
+}
+
+interface OfFault {
+  readonly fault: FaultName;
+  readonly target: string;
+}
+
+interface OfClaims {
+  readonly claims: readonly string[];
+}
+
+interface OfWorkload {
+  readonly name: string;
+}
+
+/**
+ * Workloads reached their desired state. `gaps` describes how each converged, and is omitted if that is only
+ * believed.
+ */
+interface Settled {
+  readonly names: readonly string[];
+  readonly wants: readonly number[];
+  readonly gaps?: readonly Convergence[];
+}
+
+interface BlockedConnection {
+  readonly from: string;
+  readonly to: string;
+  readonly port: number;
+  readonly policies: readonly string[];
+}
+
+/** `all`: the total that the controller creates or deletes in sequence, if greater. */
+interface PodBatch extends OfPods {
+  readonly all?: number;
+}
+
+/**
+ * The values of every caption, by key. The page supplies the text. List values grow when simultaneous events are
+ * merged.
+ */
+export interface CaptionMessages {
+  // User actions.
+  "you-cut-power": OfHost;
+  "you-gave-power": OfHost;
+  "you-killed-process": OfHost & { readonly process: string };
+  "you-killed-container": { readonly pod: string; readonly hangs?: true };
+  "you-added-worker": object;
+  "you-removed-worker": OfHost;
+  "you-slowed-disk": OfHost & { readonly factor: number };
+  "you-set-traffic": { readonly rate: number };
+  /** `byLesson`: run automatically in the lesson's own terminal. */
+  "you-typed": { readonly line: string; readonly byLesson?: true; readonly noMajority?: true };
+  /** `client`: the client's name, or "" for the page's own requests, which `deed` describes. */
+  "you-sent": {
+    readonly client: string;
+    readonly method: string;
+    readonly path: string;
+    readonly deed?: UserAction;
+    readonly noMajority?: true;
+  };
+  /** Any other action, described further by `insteadOf`. */
+  "you-did": object;
+  /** `noMajority`: etcd had no quorum at the time. */
+  "no-answer": { readonly error: string; readonly noMajority?: true };
+  refused: { readonly status: number; readonly message: string; readonly noMajority?: true };
+
+  // Machines, processes and links.
+  /** `known`: the node is already marked not ready. */
+  "power-lost": OfHost & { readonly known?: boolean; readonly shutDown?: true };
+  "power-back": OfHost;
+  "container-died": OfHost & Ended & { readonly pod: string; readonly reason: string };
+  "processes-died": OfHost & Ended & { readonly processes: readonly string[] };
+  "processes-run": OfHost & { readonly processes: readonly string[] };
+  "link-cut": { readonly from: string; readonly to: string };
+  "link-bad": { readonly from: string; readonly to: string };
+  "link-back": { readonly from: string; readonly to: string };
+  /** Applies to all of the host's links. Both numbers are 0 when they are restored. */
+  "network-set": OfHost & { readonly ms: number; readonly percent: number };
+  "fault-began": OfFault;
+  "fault-ended": OfFault;
+  "cut-off": OfHost;
+  "in-touch": OfHost;
+  "cloud-silent": object;
+  "cloud-back": object;
+
+  // Leadership and write availability.
+  "leases-lost": OfHost & { readonly processes: readonly string[] };
+  /** The processes were frozen for longer than their lease duration. */
+  "woke-late": CaptionMessages["leases-lost"];
+  "leases-taken": { readonly hosts: readonly string[]; readonly processes: readonly string[] };
+  /** `votes` out of `members`; 0 if no vote was needed. */
+  "etcd-leads": OfHost & { readonly term: number; readonly votes: number; readonly members: number };
+  "settings-unsimulated": OfHost & { readonly process: string; readonly settings: readonly string[] };
+  "etcd-restored": OfHost & { readonly revision: number };
+  "quorum-lost": { readonly alive: number; readonly members: number };
+  "quorum-back": { readonly alive: number; readonly members: number };
+  "backend-back": OfHost;
+  "backend-out": OfHost;
+  "backends-out": OfHost;
+  "api-gone": object;
+  "api-back": object;
+
+  // Nodes.
+  "node-registered": OfHost;
+  "node-deleted": OfHost;
+  "node-ready": OfHost;
+  "node-silent": OfHost;
+  "node-unready": OfHost & { readonly message: string };
+  "disk-pressure": OfHost & { readonly on: boolean };
+  "node-cordoned": OfHost;
+  "node-uncordoned": OfHost;
+  /** `seconds`: the shortest toleration of its pods. */
+  "node-tainted": OfHost & { readonly seconds?: number };
+  "node-untainted": OfHost;
+
+  // Pods.
+  /** `owner`: the controller's kind, or "" for a bare pod. `placed`: how many are already scheduled. */
+  "pods-created": PodBatch & { readonly owner: string; readonly placed?: number };
+  "pods-placed": OfPods & { readonly nodes: readonly string[] };
+  /** Bound manually, not by a scheduler. */
+  "pods-bound": OfPods & OfHost;
+  /** Rejected by kubelet admission. */
+  "pods-rejected": OfPods & OfHost & { readonly reason: string };
+  /** The kubelets have observed the binding and are starting the pods. */
+  "pods-found": OfPods & { readonly nodes: readonly string[] };
+  "pods-unplaced": OfPods & { readonly message: string };
+  "pods-ready": OfPods & { readonly nodes: readonly string[] };
+  "pods-unready": OfPods;
+  "pods-restarted": OfPods & { readonly times: number };
+  /** `message`: the kubelet's message, if it adds to the reason. */
+  "pods-waiting": OfPods & { readonly reason: string; readonly image?: string; readonly message?: string };
+  "pods-done": OfPods;
+  /** `seconds`: how long the pods tolerated the node's taint. */
+  "pods-evicted": OfPods & OfHost & { readonly seconds: number };
+  /** Terminated by their kubelet. */
+  "pods-ended": OfPods & OfHost & { readonly because: "disk" | "shutdown" };
+  "pods-preempted": OfPods;
+  /** `by`: the deleting controller, e.g. `replicaset-controller`. */
+  "pods-deleted": PodBatch & { readonly seconds: number; readonly byYou: boolean; readonly by?: string };
+  /** Evicted through the Eviction API, as in a drain. */
+  "pods-moved-on": OfPods & OfHost;
+  "pods-gone": OfPods;
+
+  /** Ready on a different machine, together with their volumes. */
+  "pods-back": OfPods & { readonly nodes: readonly string[]; readonly from: string };
+
+  // Storage.
+  "claims-made": OfClaims & { readonly size: string };
+  "claims-bound": OfClaims & { readonly size: string };
+  "claims-lost": OfClaims;
+  "claims-gone": OfClaims;
+  "volumes-attached": OfClaims & OfHost;
+  "volumes-detached": OfClaims & OfHost;
+
+  // Workloads and Services.
+  "deployment-made": OfWorkload & { readonly want: number };
+  "deployment-scaled": OfWorkload & { readonly want: number; readonly before: number };
+  "deployment-image": OfWorkload & { readonly images: string };
+  "deployments-done": Settled;
+  /** Like "deployments-done", for other kinds and for a Deployment that was scaled down. */
+  "workloads-settled": Settled;
+  "deployment-gone": OfWorkload;
+  "replicaset-made": OfWorkload & { readonly want: number };
+  "replicaset-scaled": OfWorkload & { readonly want: number; readonly before: number };
+  /** The Service lost its last ready pod, or regained one. */
+  "service-empty": OfWorkload;
+  "service-served": OfWorkload;
+  "service-address": OfWorkload & { readonly address: string };
+  /** The namespace is terminating and remains until it is empty. */
+  "namespace-ending": OfWorkload;
+  "namespace-gone": OfWorkload;
+
+  // NetworkPolicies.
+  "policy-made": OfWorkload;
+  "policy-gone": OfWorkload;
+  /** `nobody`: the policies deny all ingress. */
+  "users-shut-out": OfWorkload & { readonly policies: readonly string[]; readonly nobody: boolean };
+  "users-let-in": OfWorkload;
+  /** User requests fail for a reason other than a policy. */
+  "users-fail": { readonly error: string };
+  /** Blocked by the receiver's or the sender's policies. A name is "" for an unknown address. */
+  "not-let-in": BlockedConnection;
+  "not-let-out": BlockedConnection;
+}
+
+export type CaptionKey = keyof CaptionMessages;
+
+/** A caption key with its values. */
+export type CaptionMessage = {
+  readonly [K in CaptionKey]: { readonly key: K; readonly values: CaptionMessages[K] };
+}[CaptionKey];

@@ -1,0 +1,112 @@
+import { PORTS } from "../../sim/api/ports";
+import type { Cluster } from "../../sim/cluster/cluster";
+import { memberOf } from "../../sim/cluster/components/member-of";
+import type { Host } from "../../sim/kernel/host";
+import { isBlockedByFirewall, type Network } from "../../sim/kernel/network";
+import { makeSentence, type Sentence } from "../captions/sentence";
+import type { FaultView } from "../types";
+
+/** Actual cluster health, which no single component knows: etcd quorum, API availability and connectivity. */
+export interface ClusterHealth {
+  /** Number of voting etcd members. */
+  readonly members: number;
+  /** Size of the largest group of running voters that can reach each other. */
+  readonly together: number;
+  readonly api: boolean;
+  /** Control plane machines that are powered on; `masters` lists all. */
+  readonly mastersUp: readonly string[];
+  readonly masters: readonly string[];
+  /** Powered machines that cannot reach any other. */
+  readonly cutOff: ReadonlySet<string>;
+  readonly faults?: readonly FaultView[];
+}
+
+/** True if the process is alive and not frozen. */
+export function isProcessRunning(host: Host, name: string): boolean {
+  const process = host.processes.get(name);
+  return process?.alive === true && !process.frozen;
+}
+
+export const isEtcdFull = ({ faults = [] }: ClusterHealth): boolean =>
+  faults.some(({ fault }) => fault === "etcd-full");
+
+export function clusterHealthOf({ kernel: { network, faults } }: Cluster): ClusterHealth {
+  const machines = [...network.hosts.values()].filter(({ kind }) => kind === "master" || kind === "worker");
+  const up = machines.filter(({ powered }) => powered);
+  const distrusted = new Set(
+    faults.active.flatMap(({ fault, target }) => (fault === "certificate-expired" ? target : [])),
+  );
+  const apiUp = up.some((host) => isProcessRunning(host, "kube-apiserver") && !distrusted.has(host.name));
+  const masters = machines.filter(({ kind }) => kind === "master").map(({ name }) => name);
+  const mastersUp = masters.filter((name) => up.some((host) => host.name === name));
+  return {
+    ...etcdOf(up, network),
+    api: apiUp,
+    masters,
+    mastersUp,
+    cutOff: cutOff(up, network),
+    ...(faults.active.length > 0 && { faults: faults.active }),
+  };
+}
+
+function etcdOf(up: readonly Host[], network: Network): Pick<ClusterHealth, "members" | "together"> {
+  const running = up.flatMap((host) => {
+    const member = memberOf(host);
+    return member === undefined || member.lost ? [] : [{ host, member }];
+  });
+  const newest = running.toSorted((a, b) => b.member.applied - a.member.applied)[0];
+  const voters = running.filter(
+    ({ host, member }) =>
+      isProcessRunning(host, "etcd") && newest?.member.voters.includes(member.id) === true,
+  );
+  const isReachable = (a: Host, b: Host): boolean =>
+    a === b || !(isCut(network, a, b) || arePeersBarred(a, b));
+  const groups = voters.map(({ host }) => voters.filter((other) => isReachable(host, other.host)).length);
+  return { members: newest?.member.voters.length ?? 0, together: Math.max(0, ...groups) };
+}
+
+/** True if the link is cut in either direction. */
+const isCut = (network: Network, a: Host, b: Host): boolean =>
+  network.fault(a, b)?.cut === true || network.fault(b, a)?.cut === true;
+
+const arePeersBarred = (a: Host, b: Host): boolean =>
+  isBlockedByFirewall(a, a.ip, b, b.ip, PORTS.etcdPeers.port) ||
+  isBlockedByFirewall(b, b.ip, a, a.ip, PORTS.etcdPeers.port);
+
+/** True if the host's own firewall blocks the API load balancer. */
+export function isFirewalledFromApi(host: Host): boolean {
+  const loadBalancer = host.firewall && host.kernel.network.hosts.get("load-balancer");
+  return (
+    loadBalancer !== undefined &&
+    isBlockedByFirewall(host, host.ip, loadBalancer, loadBalancer.ip, PORTS.loadBalancer.port)
+  );
+}
+
+function cutOff(up: readonly Host[], network: Network): ReadonlySet<string> {
+  if (!network.faulty || up.length < 3) return new Set();
+  const alone = up.filter((host) => up.every((other) => other === host || isCut(network, host, other)));
+  return new Set(alone.map(({ name }) => name));
+}
+
+export const hasQuorum = ({ members, together }: Pick<ClusterHealth, "members" | "together">): boolean =>
+  2 * together > members;
+
+/** Returns captions for a change in cluster health. */
+export function healthChangeCaptions(before: ClusterHealth, now: ClusterHealth): Sentence[] {
+  const captions: Sentence[] = [];
+  const { together: alive } = now;
+  // With all members down, the member count is known only from the previous state.
+  const members = Math.max(before.members, now.members);
+  const all = (process: string): string[] => now.masters.map((host) => `${host}/${process}`);
+  if (hasQuorum(before) && !hasQuorum({ ...now, members }))
+    captions.push(makeSentence("quorum-lost", { alive, members }, 2, all("etcd")));
+  if (!hasQuorum(before) && hasQuorum(now))
+    captions.push(makeSentence("quorum-back", { alive, members }, 2, all("etcd")));
+  if (before.api !== now.api)
+    captions.push(makeSentence(now.api ? "api-back" : "api-gone", {}, 2, all("kube-apiserver")));
+  for (const host of now.cutOff)
+    if (!before.cutOff.has(host)) captions.push(makeSentence("cut-off", { host }, 2, [host]));
+  for (const host of before.cutOff)
+    if (!now.cutOff.has(host)) captions.push(makeSentence("in-touch", { host }, 2, [host]));
+  return captions;
+}

@@ -1,0 +1,53 @@
+import { MINUTE, type Micros } from "../../sim/kernel/time";
+import type { Outlook } from "./outlook";
+import type { CaptionView } from "../types";
+
+/** Delays until a kubelet reports an unhealthy PLEG, and the end of disk pressure. */
+const PLEG_THRESHOLD = 3 * MINUTE;
+const PRESSURE_TRANSITION_PERIOD = 5 * MINUTE;
+
+/** Tracks the delayed effects of faults that began or ended. */
+export class FaultEffectTracker {
+  /** The last start or end time of each fault, by `key fault target`. */
+  readonly #times = new Map<string, Micros>();
+  /** The time of the kubelet's next expected report, by fault target. */
+  readonly #deadlines = new Map<string, Micros>();
+  readonly #shuttingDown = new Set<string>();
+
+  /** Records a caption. @returns the caption, adjusted for earlier faults */
+  annotate(caption: CaptionView): CaptionView {
+    const { key, values, at } = caption;
+    if (key === "fault-began" || key === "fault-ended") {
+      const { fault, target } = values;
+      const on = key === "fault-began";
+      this.#times.set(`${key} ${fault} ${target}`, at);
+      if (target.endsWith("/containerd")) this.#deadlines.set(target, on ? at + PLEG_THRESHOLD : -Infinity);
+      if (fault === "disk-full")
+        this.#deadlines.set(target, on ? -Infinity : at + PRESSURE_TRANSITION_PERIOD);
+      if (fault === "shutdown") this.#shuttingDown[on ? "add" : "delete"](target);
+    }
+    const since = (what: string): Micros => at - (this.#times.get(`fault-ended ${what}`) ?? -Infinity);
+    if (
+      key === "power-lost" &&
+      (this.#shuttingDown.has(values.host) || since(`shutdown ${values.host}`) === 0)
+    )
+      return { ...caption, values: { ...values, shutDown: true } };
+    if ((key === "processes-died" || key === "container-died") && this.#shuttingDown.has(values.host))
+      return { ...caption, weight: 0 };
+    if (key !== "leases-lost") return caption;
+    const awake = Math.min(
+      since(`machine-frozen ${values.host}`),
+      since(`process-frozen ${caption.about[0]}`),
+    );
+    return awake < MINUTE / 3 ? { ...caption, key: "woke-late" } : caption;
+  }
+
+  /** Most effects appear within a minute. */
+  outlook(now: Micros): Outlook {
+    const waits = [...this.#deadlines.values()];
+    return {
+      until: waits.filter((at) => at > now).sort((a, b) => a - b)[0],
+      unsettled: [...waits, ...this.#times.values()].some((at) => now - at < MINUTE),
+    };
+  }
+}

@@ -1,0 +1,88 @@
+import { VERY_SLOW_DISK } from "../../shared/contracts/faults";
+import type { Cluster } from "../../sim/cluster/cluster";
+import type { Host } from "../../sim/kernel/host";
+import { SECOND, type Micros } from "../../sim/kernel/time";
+import { nodeMonitorGrace } from "../effective-timers";
+import {
+  isFirewalledFromApi,
+  hasQuorum,
+  isEtcdFull,
+  isProcessRunning,
+  type ClusterHealth,
+} from "./cluster-health";
+import { renewedAt } from "../true-time";
+import type { PodView, TimerView, WorkloadView } from "../types";
+
+/** The changes expected without further user action. */
+export interface Outlook {
+  /** End of the next relevant timer, or undefined if there is none. */
+  readonly until: Micros | undefined;
+  /** True if an operation of unknown duration is in progress. */
+  readonly unsettled: boolean;
+}
+
+const LEADER_LEASES = ["kube-scheduler", "kube-controller-manager", "cloud-controller-manager"];
+
+/** The timer until the node controller notices missing heartbeats. Undefined while the kubelet can send them. */
+export function nodeGraceTimer(cluster: Cluster, host: Host, health: ClusterHealth): TimerView | undefined {
+  const { recorded } = cluster;
+  const ready = recorded.nodes.get(host.name)?.status.conditions?.find(({ type }) => type === "Ready");
+  const lease = recorded.leases.get(`kube-node-lease/${host.name}`);
+  if (ready?.status !== "True" || lease?.spec.renewTime === undefined) return undefined;
+  const sendsHeartbeats =
+    host.powered &&
+    isProcessRunning(host, "kubelet") &&
+    !health.cutOff.has(host.name) &&
+    !isFirewalledFromApi(host);
+  const grace = sendsHeartbeats ? undefined : nodeMonitorGrace(cluster);
+  if (grace === undefined) return undefined;
+  const start = renewedAt(lease, host);
+  return { name: "node-monitor-grace-period", start, end: start + grace };
+}
+
+/** Expiry times of leader election leases whose holder is down. */
+function leaseExpiries({ recorded, kernel }: Cluster): Micros[] {
+  return LEADER_LEASES.flatMap((name) => {
+    const lease = recorded.leases.get(`kube-system/${name}`);
+    const holder = lease?.spec.holderIdentity?.split("_", 1)[0] ?? "";
+    const host = kernel.network.hosts.get(holder);
+    if (lease?.spec.renewTime === undefined || host === undefined || isProcessRunning(host, name)) return [];
+    return [renewedAt(lease, host) + (lease.spec.leaseDurationSeconds ?? 0) * SECOND];
+  });
+}
+
+const STARTING = new Set<PodView["look"]>(["creating", "pending", "not-ready"]);
+
+export function outlookOf(
+  cluster: Cluster,
+  health: ClusterHealth,
+  pods: Iterable<PodView>,
+  workloads: Iterable<WorkloadView>,
+  afterFaults: Outlook,
+): Outlook {
+  const { kernel } = cluster;
+  // Without quorum or an API server, no timer can take effect.
+  if (!hasQuorum(health) || !health.api) return { until: undefined, unsettled: false };
+  if (isEtcdFull(health)) return { ...afterFaults, until: undefined };
+  const ends = leaseExpiries(cluster);
+  let unsettled = ends.length > 0 || afterFaults.unsettled;
+  ends.push(afterFaults.until ?? 0);
+  for (const host of kernel.network.hosts.values()) {
+    unsettled ||= host.disk.slowdown >= VERY_SLOW_DISK;
+    const timer = host.kind === "worker" ? nodeGraceTimer(cluster, host, health) : undefined;
+    if (timer === undefined) continue;
+    ends.push(timer.end);
+    // The end is inexact: the controller checks once per monitor period, counting from when it observed the last
+    // heartbeat.
+    unsettled = true;
+  }
+  for (const { system, timers, look } of pods) {
+    if (system) continue;
+    for (const { start, end } of timers) if (start <= kernel.now) ends.push(end);
+    if (STARTING.has(look)) unsettled = true;
+  }
+  for (const { want, believedReady, rolling } of workloads)
+    if (rolling || want !== believedReady) unsettled = true;
+  const ahead = ends.filter((end) => end > kernel.now);
+  return { until: ahead.length > 0 ? Math.min(...ahead) : undefined, unsettled };
+}

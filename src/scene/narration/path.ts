@@ -1,0 +1,53 @@
+import { firstPart } from "../../shared/text/path";
+import { isRecord } from "../../shared/data/record";
+import type { Cluster } from "../../sim/cluster/cluster";
+import type { Fact } from "../../sim/kernel/trace";
+import type { WriteView } from "../types";
+
+/** The leading instance of a component, as `host/name`: the lease holder, or one that runs without leader election. */
+export function leaderOf({ recorded, kernel }: Cluster, process: string): string | undefined {
+  for (const host of kernel.network.hosts.values()) {
+    const view = host.processes.get(process)?.view;
+    if (isRecord(view) && view["leading"] === true && view["leader"] === "" && host.kind === "master")
+      return `${host.name}/${process}`;
+  }
+  const holder = recorded.leases.get(`kube-system/${process}`)?.spec.holderIdentity?.split("_", 1)[0];
+  return holder === undefined || holder === "" ? undefined : `${holder}/${process}`;
+}
+
+const ACCOUNT = "system:serviceaccount:kube-system:";
+
+/** The process behind a user of the API, as `host/name`. */
+function actorOf(cluster: Cluster, user: string): string | undefined {
+  if (user.startsWith("system:node:")) return `${user.slice("system:node:".length)}/kubelet`;
+  if (user === "kubernetes-admin") return "workstation/kubectl";
+  if (user === "system:kube-scheduler") return leaderOf(cluster, "kube-scheduler");
+  if (user.includes("cloud")) return leaderOf(cluster, "cloud-controller-manager");
+  const controls = user === "system:kube-controller-manager" || user.startsWith(ACCOUNT);
+  return controls ? leaderOf(cluster, "kube-controller-manager") : undefined;
+}
+
+/** The processes involved in a fact, in order, as `host/name`. */
+export function pathOf(cluster: Cluster, { kind, host, process, data }: Fact): readonly string[] {
+  if (process === "") return [];
+  const here = `${host}/${process}`;
+  if (kind !== "object") return [here];
+  const actor = actorOf(cluster, data.user);
+  return actor === undefined ? [here] : [actor, here];
+}
+
+const METHODS: Readonly<Record<string, string>> = {
+  create: "POST",
+  update: "PUT",
+  patch: "PATCH",
+  delete: "DELETE",
+  bind: "POST",
+};
+
+/** The request that wrote an object, and the resulting revision. */
+export function writeOf({ kind, subject, data }: Fact): WriteView | undefined {
+  if (kind !== "object") return undefined;
+  const { verb, next } = data;
+  const resource = firstPart(subject);
+  return { method: METHODS[verb] ?? verb, resource, revision: Number(next?.metadata.resourceVersion ?? 0) };
+}

@@ -1,0 +1,1 @@
+export type { Noun, Phrase, Phrases, FixedPhrase } from "../../sim/client/phrases";

@@ -1,0 +1,129 @@
+/** Reconciles a beat with the scene shown beside it, so that it counts only what is visible. */
+import { actorsFromPaths, actorPathsOf } from "../../shared/contracts/actors";
+import { firstPart } from "../../shared/text/path";
+import type { BeatKey } from "./beats";
+import { isPodBeatKey, beatHolds, POD_BEAT_CONDITIONS, uidsIn, type VisibleState } from "./beat-conditions";
+import type { CaptionView, PodView } from "../types";
+
+type Beat = Extract<CaptionView, { readonly key: BeatKey }>;
+type Of<K extends BeatKey> = Extract<CaptionView, { readonly key: K }>;
+
+/** Beats that describe an ongoing state. All others describe a past action. */
+const STATE_BEATS: ReadonlySet<string> = new Set<BeatKey>([
+  "cloud-silent",
+  "link-bad",
+  "link-cut",
+  "fault-began",
+  "disk-pressure",
+  "cut-off",
+  "quorum-lost",
+  "quorum-back",
+  "api-gone",
+  "node-ready",
+  "node-silent",
+  "node-unready",
+  "node-cordoned",
+  "node-uncordoned",
+  "pods-created",
+  "pods-unplaced",
+  "pods-ready",
+  "pods-unready",
+  "pods-waiting",
+  "deployments-done",
+  "workloads-settled",
+  "service-empty",
+  "service-served",
+  "users-fail",
+]);
+
+/** True if a beat describes a state, and so is recounted while it is displayed. */
+export const describesState = ({ key }: CaptionView): boolean => STATE_BEATS.has(key);
+
+/** @returns the part of the beat that is true in this scene, or undefined if none is */
+export function reconcileBeat(beat: CaptionView, seen: VisibleState): CaptionView | undefined {
+  const counted = recount(beat as Beat, seen);
+  return beatHolds(counted, seen) ? counted : undefined;
+}
+
+function recount(beat: Beat, seen: VisibleState): Beat {
+  switch (beat.key) {
+    case "power-lost": {
+      const { host } = beat.values;
+      const known = seen.hosts.get(host)?.node?.word !== "Ready";
+      return known ? { ...beat, values: { ...beat.values, known } } : beat;
+    }
+    case "quorum-lost":
+    case "quorum-back":
+      return { ...beat, values: { ...beat.values, alive: seen.health.etcdUp } };
+    case "replicaset-made": {
+      const { name } = beat.values;
+      const sets = [...seen.workloads.values()].flatMap(({ replicaSets }) => replicaSets);
+      const want = sets.find((set) => set.name === name)?.want ?? beat.values.want;
+      return { ...beat, values: { name, want } };
+    }
+    case "pods-unplaced":
+      return withSiblings(beat, seen);
+    case "pods-ready":
+      return beat.values.pods.length > 1 ? withSiblings(beat, seen) : dropStalePods(beat, seen);
+    case "pods-created": {
+      const there = dropStalePods(beat, seen) as Of<"pods-created">;
+      const placed = uidsIn(there.about).filter((uid) => seen.pods.get(uid)?.node !== "").length;
+      const { placed: _before, ...values } = there.values;
+      return withPlannedTotal({ ...there, values: { ...values, ...(placed > 0 && { placed }) } });
+    }
+    case "pods-deleted":
+      return withPlannedTotal(dropStalePods(beat, seen) as Of<"pods-deleted">);
+    default:
+      return isPodBeatKey(beat.key) ? dropStalePods(beat, seen) : beat;
+  }
+}
+
+/** Drops pods that no longer match, along with their entries in per-pod lists. */
+function dropStalePods(beat: Beat, { pods }: VisibleState): Beat {
+  if (!isPodBeatKey(beat.key)) return beat;
+  const matches = POD_BEAT_CONDITIONS[beat.key];
+  const uids = uidsIn(beat.about);
+  const stays = uids.map((uid) => matches(pods.get(uid)));
+  if (!stays.includes(false)) return beat;
+  const values = Object.entries(beat.values).map(([name, value]: [string, unknown]) => [
+    name,
+    Array.isArray(value) && value.length === uids.length ? value.filter((_, at) => stays[at]) : value,
+  ]);
+  const about = beat.about.filter((id) => stays[uids.indexOf(id)] !== false);
+  return dropStaleActors({ ...beat, about, values: Object.fromEntries(values) as unknown } as Beat);
+}
+
+/** Drops kubelets whose pods are no longer mentioned. */
+function dropStaleActors(beat: Beat): Beat {
+  if (beat.besides === undefined || !("nodes" in beat.values)) return beat;
+  const { nodes } = beat.values;
+  const { path: _path, besides: _besides, ...rest } = beat;
+  const ways = actorPathsOf(beat).filter(
+    ([first = ""]) => !first.endsWith("/kubelet") || nodes.includes(firstPart(first)),
+  );
+  return { ...rest, ...actorsFromPaths(ways) } as Beat;
+}
+
+/** Controllers create and delete in batches, so take the total from the controller's comparison. */
+function withPlannedTotal<B extends Of<"pods-created" | "pods-deleted">>(beat: B): B {
+  const [does, all] = beat.compared?.action ?? [];
+  const isMore = (does === "create" || does === "delete") && Number(all) > beat.values.pods.length;
+  return isMore ? { ...beat, values: { ...beat.values, all: Number(all) } } : beat;
+}
+
+/** Adds matching pods of the same owners, since viewers count all that they see. */
+function withSiblings(beat: Of<"pods-ready" | "pods-unplaced">, { pods }: VisibleState): Beat {
+  const matches = POD_BEAT_CONDITIONS[beat.key];
+  const mentioned = uidsIn(beat.about);
+  const owners = new Set(mentioned.flatMap((uid) => pods.get(uid)?.owner || []));
+  const isIncluded = (pod: PodView): boolean =>
+    matches(pod) && (owners.has(pod.owner) || mentioned.includes(pod.uid));
+  const all = [...pods.values()].filter(isIncluded);
+  const names = new Map(mentioned.map((uid, at) => [uid, beat.values.pods[at]]));
+  const values = {
+    ...beat.values,
+    pods: all.map(({ uid, shortName }) => names.get(uid) ?? shortName),
+    ...("nodes" in beat.values && { nodes: all.map(({ node }) => node) }),
+  };
+  return { ...beat, about: all.map(({ uid }) => uid), values } as Beat;
+}

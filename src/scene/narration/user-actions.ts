@@ -1,0 +1,59 @@
+import type { FaultCommand } from "../../shared/contracts/faults";
+
+interface OfHost {
+  readonly host: string;
+}
+
+/** The two ends of a link; `b` is "*" for all other hosts. */
+interface OfLink {
+  readonly a: string;
+  readonly b: string;
+}
+
+/** An object or resource in kubectl notation: `pods/web-1`, `configmaps`. */
+interface OfObject {
+  readonly object: string;
+}
+
+/** Summaries of user actions by key, for timeline marks and branch names. */
+export interface UserActionValues {
+  "power-off": OfHost;
+  "power-on": OfHost;
+  crash: { readonly what: string; readonly hangs?: true };
+  cut: OfLink;
+  heal: OfLink;
+  "bad-link": OfLink;
+  "slow-disk": OfHost & { readonly factor: number };
+  fault: Pick<FaultCommand, "fault" | "target" | "on">;
+  "add-worker": object;
+  "remove-worker": OfHost;
+  traffic: { readonly rate: number };
+  "send-request": OfHost & { readonly service: string };
+  "cloud-out": object;
+  "cloud-back": object;
+  typed: { readonly line: string };
+  input: object;
+  "write-file": { readonly path: string };
+  "remove-file": { readonly path: string };
+
+  // Requests to the API.
+  "input-to": { readonly id: string };
+  "end-of": { readonly id: string };
+  sent: { readonly method: string; readonly path: string };
+  create: OfObject;
+  delete: OfObject;
+  change: OfObject;
+  /** A request to another subresource, such as `exec` or `binding`. */
+  ask: OfObject & { readonly subresource: string };
+  evict: { readonly name: string };
+  scale: { readonly name: string; readonly replicas: number };
+  cordon: { readonly name: string };
+  uncordon: { readonly name: string };
+  image: { readonly name: string; readonly image: string };
+}
+
+export type UserActionKey = keyof UserActionValues;
+
+export type UserAction = {
+  readonly [K in UserActionKey]: { readonly key: K; readonly values: UserActionValues[K] };
+}[UserActionKey];

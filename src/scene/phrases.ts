@@ -1,1 +1,0 @@
-export type { Noun, Phrase, Phrases, FixedPhrase } from "../sim/client/phrases";

@@ -1,0 +1,87 @@
+import { hasQuorum, isEtcdFull, type ClusterHealth } from "../narration/cluster-health";
+import type { HealthView, HostView, PodView, WorkloadView } from "../types";
+
+/** From this many stand-in pods on, one notice replaces the per-pod notices. */
+const MIN_STAND_INS_FOR_SUMMARY = 6;
+const NEARLY_ALL = 0.8;
+
+/** Summarizes the cluster's actual health from the views that the stage draws. */
+export function healthView(
+  health: ClusterHealth,
+  hosts: Iterable<HostView>,
+  workloads: Iterable<WorkloadView>,
+  pods: Iterable<PodView>,
+): HealthView {
+  let apiUp = 0;
+  let apiTotal = 0;
+  let nodesReady = 0;
+  let nodesTotal = 0;
+  let nodesReallyDown = 0;
+  const followers = new Map<number, number>();
+  let leaderTerm = -1;
+  let writeTime = 0;
+  for (const h of hosts) {
+    if (h.kind === "master") {
+      apiTotal++;
+      if (alive(h, "etcd")) {
+        if (h.etcd) followers.set(h.etcd.term, (followers.get(h.etcd.term) ?? 0) + 1);
+        writeTime = Math.max(writeTime, h.etcd?.writeTime ?? 0);
+        if (h.etcd?.role === "leader") leaderTerm = Math.max(leaderTerm, h.etcd.term);
+      }
+      if (alive(h, "kube-apiserver") && !h.faults?.includes("certificate-expired")) apiUp++;
+    }
+    if (h.node === undefined) continue;
+    nodesTotal++;
+    if (h.node.word === "Ready") {
+      nodesReady++;
+      if (!h.powered || h.faults?.includes("machine-frozen")) nodesReallyDown++;
+    }
+  }
+  // With all members down the etcd membership is unknown, so use the number of masters.
+  const etcdUp = health.together;
+  const etcdTotal = health.members > 0 ? health.members : apiTotal;
+  const quorum = leaderTerm >= 0 && 2 * (followers.get(leaderTerm) ?? 0) > etcdTotal;
+  let podsReady = 0;
+  let podsWanted = 0;
+  for (const w of workloads) {
+    podsWanted += w.want;
+    // Surplus pods from a scale-down or rollout must not offset missing pods elsewhere.
+    podsReady += Math.min(w.want, w.believedReady);
+  }
+  let podsReallyReady = 0;
+  let running = 0;
+  let standIns = 0;
+  for (const p of pods) {
+    if (p.system || !p.recorded || p.actual === "none") continue;
+    running++;
+    if (p.standsIn === true) standIns++;
+    if (p.actual === "ready") podsReallyReady++;
+  }
+  const standInSummary = standIns >= MIN_STAND_INS_FOR_SUMMARY &&
+    standIns >= NEARLY_ALL * running && { mostStandIn: true };
+  const writes = writesOf(health, quorum);
+  const numbers = { etcdUp, etcdTotal, quorum, writes, apiUp, apiTotal, nodesReady, nodesTotal };
+  const slow = writeTime > 0 && { writeTime };
+  const { faults } = health;
+  return {
+    ...numbers,
+    ...(faults && { faults }),
+    ...slow,
+    ...standInSummary,
+    nodesReallyDown,
+    podsReady,
+    podsWanted,
+    podsReallyReady,
+  };
+}
+
+function writesOf(health: ClusterHealth, led: boolean): HealthView["writes"] {
+  if (!hasQuorum(health)) return "no-quorum";
+  if (!led) return "electing";
+  if (!health.api) return "no-api";
+  return isEtcdFull(health) ? "no-space" : "ok";
+}
+
+function alive(h: HostView, process: string): boolean {
+  return h.processes.some((p) => p.name === process && p.alive && !p.frozen);
+}

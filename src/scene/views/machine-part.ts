@@ -1,0 +1,15 @@
+import type { Pod, PodTemplateSpec } from "../../sim/api/types";
+
+/** Static pods have mirrors in the API. */
+export const isMirror = ({ metadata }: Pod): boolean =>
+  metadata.annotations?.["kubernetes.io/config.mirror"] !== undefined;
+
+/** True for the pod spec of kube-proxy. */
+export const isProxy = (namespace: string, spec: PodTemplateSpec["spec"]): boolean =>
+  namespace === "kube-system" &&
+  spec?.hostNetwork === true &&
+  spec.containers.some(({ name }) => name === "kube-proxy");
+
+/** True if a pod is drawn as a process of its machine. */
+export const isMachinePart = (pod: Pod): boolean =>
+  isMirror(pod) || isProxy(pod.metadata.namespace, pod.spec);

@@ -1,0 +1,39 @@
+import { expect, it } from "vitest";
+import { PORTS } from "../../sim/api/ports";
+import { idle, serving, createTestNetwork as hosts } from "../../sim/kernel/test-network";
+import { SECOND } from "../../sim/kernel/time";
+import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { messageView } from "./message-view";
+
+it("classifies only user requests and their responses as traffic", () => {
+  const world = new ClusterHarness({ masters: 1, workers: 2, traffic: 2 });
+  const { trace } = world.cluster.kernel;
+  const ends = { traffic: new Set<boolean>(), call: new Set<boolean>() };
+  for (let second = 0, seen = trace.messageCount; second < 30; second++, seen = trace.messageCount) {
+    world.run(SECOND);
+    for (const message of trace.messagesSince(seen)) {
+      const view = messageView(message);
+      if (view?.shape !== "traffic" && view?.shape !== "call") continue;
+      ends[view.shape].add(view.from === "users/users" || view.to === "users/users");
+    }
+  }
+  expect([...ends.traffic]).toEqual([true]);
+  expect([...ends.call]).toEqual([false]);
+});
+
+it.each([
+  ["says the port of a program that no component is", "web-1/web", 8080, "request · port 8080"],
+  ["does not take a program for etcd that has its port", "web-1/db", PORTS.etcd.port, "request · port 2379"],
+  ["names a component by what it is", "kubelet", PORTS.kubelet.port, "request · kubelet"],
+])("%s", (_what, name, port, label) => {
+  const { kernel, a, b } = hosts();
+  b.start(
+    name,
+    serving(port, (exchange) => exchange.respond({ status: 200, headers: {}, body: "" })),
+  );
+  const request = { method: "GET", path: "/", query: {}, headers: {}, body: undefined };
+  kernel.external(() => void idle(a).connect(b.ip, port).start(request));
+  kernel.runUntil(SECOND);
+  const [first] = kernel.trace.messagesSince(0).map(messageView);
+  expect(first).toMatchObject({ shape: "call", label });
+});

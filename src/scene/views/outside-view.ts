@@ -1,0 +1,32 @@
+import type { Cluster } from "../../sim/cluster/cluster";
+import { SITE } from "../../sim/cluster/traffic/published-site";
+import { policyNarrationOf } from "../narration/lazy-policy-narration";
+import type { CloudView, TrafficView } from "../types";
+
+/** Summarizes user requests over the last ten seconds. */
+export function trafficView(cluster: Cluster): TrafficView {
+  const { requestsPerSecond, target } = cluster.machines.users.control;
+  const { host, path = "", ip = "" } = target() ?? {};
+  const outcomes = cluster.machines.users.outcomes();
+  return {
+    requestsPerSecond,
+    site: host === undefined ? "" : (host || ip) + path,
+    service: SITE,
+    okShare: outcomes.total === 0 ? -1 : Math.round((outcomes.ok * 100) / outcomes.total) / 100,
+    lastError: outcomes.lastError,
+    shutOutBy: outcomes.ok < outcomes.total ? (policyNarrationOf(cluster)?.shutOutBy(cluster) ?? []) : [],
+  };
+}
+
+/** The cloud's machines, load balancers and routes; all zero on-premises. */
+export function cloudView(cluster: Cluster): CloudView {
+  const { cloud } = cluster.machines;
+  if (cloud === undefined) return { present: false, up: false, machines: 0, loadBalancers: 0, routes: 0 };
+  return {
+    present: true,
+    up: !cloud.outage,
+    machines: cloud.machineCount,
+    loadBalancers: cloud.loadBalancerCount,
+    routes: cloud.routeCount,
+  };
+}

@@ -1,0 +1,74 @@
+import { formatTime, parseTime } from "../../sim/api/notation/time";
+import type { Node, Pod } from "../../sim/api/types";
+import { SECOND } from "../../sim/kernel/time";
+import type { Cluster } from "../../sim/cluster/cluster";
+import type { KubeletView } from "../../sim/node/kubelet/view";
+import { writtenAt } from "../true-time";
+import type { TimerView } from "../types";
+
+const NO_TIMERS: readonly TimerView[] = [];
+
+/** The pod's UID on its host. For a mirror pod, this is the UID of its static pod. */
+export function hostUid(pod: Pod): string {
+  return pod.metadata.annotations?.["kubernetes.io/config.mirror"] ?? pod.metadata.uid;
+}
+
+/** The current view of the pod's kubelet, or undefined if none is running. */
+export const kubeletOf = ({ kernel }: Cluster, { spec }: Pod): KubeletView | undefined =>
+  // The cast is safe: this process exposes no other view type.
+  kernel.network.hosts.get(spec.nodeName ?? "")?.processes.get("kubelet")?.view as KubeletView | undefined;
+
+/** The timers that a pod waits for. */
+export function podTimers(
+  cluster: Cluster,
+  pod: Pod,
+  node: Node | undefined,
+  kubelet: KubeletView | undefined,
+): readonly TimerView[] {
+  let timers: TimerView[] | undefined;
+  const deletion = pod.metadata.deletionTimestamp;
+  if (deletion !== undefined) {
+    const end = parseTime(deletion);
+    const grace = (pod.metadata.deletionGracePeriodSeconds ?? 0) * SECOND;
+    timers = [{ name: "termination grace period", start: end - grace, end }];
+  } else if (node?.spec.taints !== undefined) {
+    const t = evictionTimer(pod, node);
+    if (t !== undefined) timers = [t];
+  }
+  timers = timers?.map(({ name, start, end }) => {
+    const at =
+      (deletion === undefined
+        ? node && writtenAt(cluster, node, "timeAdded", formatTime(start))
+        : writtenAt(cluster, pod, "deletionTimestamp", deletion)) ?? start;
+    return { name, start: at, end: at + end - start };
+  });
+  const backoffs = kubelet === undefined ? NO_TIMERS : backoffTimers(pod, kubelet);
+  return backoffs.length > 0 ? [...(timers ?? []), ...backoffs] : (timers ?? NO_TIMERS);
+}
+
+/** The kubelet's back-off timers for the pod. Queried only if the pod's status reports a back-off. */
+function backoffTimers(pod: Pod, kubelet: KubeletView): readonly TimerView[] {
+  const waits = (pod.status.containerStatuses ?? []).some((s) =>
+    s.state?.waiting?.reason?.endsWith("BackOff"),
+  );
+  if (!waits) return NO_TIMERS;
+  const timers = kubelet.pod(hostUid(pod))?.timers ?? [];
+  return timers
+    .filter((t) => t.kind !== "termination grace")
+    .map((t) => ({ name: t.kind, start: t.start, end: t.end }));
+}
+
+/** When the taint-eviction controller will delete the pod: the shortest toleration of a NoExecute taint. */
+export function evictionTimer(pod: Pod, node: Node): TimerView | undefined {
+  let best: TimerView | undefined;
+  for (const taint of node.spec.taints ?? []) {
+    if (taint.effect !== "NoExecute" || taint.timeAdded === undefined) continue;
+    for (const t of pod.spec.tolerations ?? []) {
+      if (t.key !== taint.key || t.tolerationSeconds === undefined) continue;
+      const start = parseTime(taint.timeAdded);
+      const end = start + t.tolerationSeconds * SECOND;
+      if (best === undefined || end < best.end) best = { name: "toleration", start, end };
+    }
+  }
+  return best;
+}

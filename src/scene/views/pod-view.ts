@@ -1,0 +1,157 @@
+import { isPodReady } from "../../sim/api/objects/meta";
+import { podRequests } from "../../sim/api/objects/pod-requests";
+import { podSummary } from "../../sim/api/printing/pod";
+import type { ContainerStatus, Pod } from "../../sim/api/types";
+import type { ActualPodState } from "../actual";
+import { isMachinePart } from "./machine-part";
+import { shortPodName } from "../pod-name";
+import type { ActualPod, ContainerView, PodLook, PodView, PodWord, TimerView } from "../types";
+
+/** A pod's placement on the stage, derived from its owners and host. */
+export interface PodPlace {
+  readonly workload: string;
+  readonly slot: number;
+  readonly timers: readonly TimerView[];
+  readonly why: string;
+}
+
+const FAILURE_REASONS = new Set([
+  "CrashLoopBackOff",
+  "ErrImagePull",
+  "ImagePullBackOff",
+  "InvalidImageName",
+  "ErrImageNeverPull",
+  "CreateContainerConfigError",
+  "CreateContainerError",
+  "RunContainerError",
+]);
+
+/** Builds the view of a pod from its object in etcd and its actual state on the host. */
+export function podView(pod: Pod, actual: ActualPodState | undefined, place: PodPlace): PodView {
+  const { status } = podSummary(pod);
+  const actualState = actualOf(actual, pod);
+  const look = lookOf(pod, status, actualState);
+  const requests = podRequests(pod);
+  const statuses = pod.status.containerStatuses ?? [];
+  return {
+    uid: pod.metadata.uid,
+    namespace: pod.metadata.namespace,
+    name: pod.metadata.name,
+    shortName: shortPodName(pod.metadata.name),
+    node: pod.spec.nodeName ?? "",
+    workload: place.workload,
+    owner: pod.metadata.ownerReferences?.find((o) => o.controller)?.uid ?? "",
+    recorded: true,
+    status,
+    phase: pod.status.phase ?? "Pending",
+    believedReady: isPodReady(pod),
+    actual: actualState,
+    look,
+    word: wordOf(look, status, pod, actualState),
+    restarts: statuses.reduce((sum, s) => sum + s.restartCount, 0),
+    ip: pod.status.podIP ?? "",
+    slot: place.slot,
+    containers: pod.spec.containers.map((c) => containerView(c.name, c.image ?? "", statuses, actual)),
+    timers: place.timers,
+    why: place.why,
+    cpuMilli: requests.cpuMilli,
+    memoryBytes: requests.memoryBytes,
+    ...(actual?.containers.some((container) => container.standsIn) ? { standsIn: true } : {}),
+    ...(actual?.containers.some(({ alive, hangs }) => alive && hangs) ? { unresponsive: true } : {}),
+    system: isMachinePart(pod),
+  };
+}
+
+/** Builds the view of a pod that still runs on a host but is gone from etcd. */
+export function orphanView(actual: ActualPodState, host: string, slot: number): PodView {
+  return {
+    uid: actual.uid,
+    namespace: actual.namespace,
+    name: actual.name,
+    shortName: shortPodName(actual.name),
+    node: host,
+    workload: "",
+    owner: "",
+    recorded: false,
+    status: "Unknown",
+    phase: "Unknown",
+    believedReady: false,
+    actual: actualOf(actual),
+    look: "unknown",
+    word: "orphan",
+    restarts: 0,
+    ip: actual.ip,
+    slot,
+    containers: actual.containers.map((c) => ({
+      name: c.name,
+      image: c.image,
+      state: c.alive ? "Running" : "Terminated",
+      ready: false,
+      restarts: 0,
+      alive: c.alive,
+    })),
+    timers: [],
+    why: "",
+    cpuMilli: 0,
+    memoryBytes: 0,
+    system: false,
+  };
+}
+
+/** Summarizes a pod's actual state on its host. */
+export function actualOf(actual: ActualPodState | undefined, pod?: Pod): ActualPod {
+  if (actual === undefined) return "none";
+  if (actual.containers.length === 0) return "starting";
+  const alive = actual.containers.filter((c) => c.alive);
+  if (alive.length === 0) return actual.containers.some((c) => c.exited) ? "exited" : "starting";
+  if (alive.length < (pod?.spec.containers.length ?? actual.containers.length)) return "running";
+  // A container that declares a port is ready once it listens. Stand-ins count as listening.
+  const declares = (name: string): boolean =>
+    (pod?.spec.containers.find((c) => c.name === name)?.ports ?? []).length > 0;
+  return alive.every((c) => !c.hangs && (c.listening || c.standsIn || !declares(c.name)))
+    ? "ready"
+    : "running";
+}
+
+function lookOf(pod: Pod, status: string, actual: ActualPod): PodLook {
+  if (pod.metadata.deletionTimestamp !== undefined) return "terminating";
+  if (pod.status.phase === "Succeeded") return "succeeded";
+  if (pod.status.phase === "Failed") return "crash";
+  const bad = (s: ContainerStatus): boolean =>
+    FAILURE_REASONS.has(s.state?.waiting?.reason ?? "") || (s.state?.terminated?.exitCode ?? 0) !== 0;
+  if ((pod.status.containerStatuses ?? []).some(bad)) return "crash";
+  if (pod.spec.nodeName === undefined || pod.spec.nodeName === "") return "pending";
+  if (pod.status.phase === "Running") return isPodReady(pod) ? "ready" : "not-ready";
+  if (status === "Unknown") return "unknown";
+  return actual === "none" && status === "Pending" ? "pending" : "creating";
+}
+
+function wordOf(look: PodLook, status: string, pod: Pod, actual: ActualPod): PodWord {
+  if (look === "ready") return actual === "none" || actual === "exited" ? "believed" : "ready";
+  if (look !== "crash") return look;
+  return status.includes("Image") ? "no-image" : pod.status.phase === "Failed" ? "failed" : "crash";
+}
+
+function containerView(
+  name: string,
+  image: string,
+  statuses: readonly ContainerStatus[],
+  actual: ActualPodState | undefined,
+): ContainerView {
+  const s = statuses.find((x) => x.name === name);
+  return {
+    name,
+    image,
+    state: stateText(s),
+    ready: s?.ready ?? false,
+    restarts: s?.restartCount ?? 0,
+    alive: actual?.containers.some((c) => c.name === name && c.alive) ?? false,
+  };
+}
+
+function stateText(s: ContainerStatus | undefined): string {
+  if (s?.state?.running) return "Running";
+  if (s?.state?.waiting) return `Waiting: ${s.state.waiting.reason ?? ""}`;
+  if (s?.state?.terminated) return `Terminated: ${s.state.terminated.reason ?? ""}`;
+  return "Waiting";
+}

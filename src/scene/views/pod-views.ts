@@ -1,0 +1,138 @@
+import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
+import { isPodReady } from "../../sim/api/objects/meta";
+import type { Node, Pod } from "../../sim/api/types";
+import type { Cluster } from "../../sim/cluster/cluster";
+import type { KubeletView } from "../../sim/node/kubelet/view";
+import { actualPods, type ActualPods, type ActualPodState } from "../actual";
+import { hostUid, kubeletOf, podTimers } from "./pod-timers";
+import { orphanView, podView } from "./pod-view";
+import { Slots, type Places } from "./slots";
+import type { PodView, TimerView } from "../types";
+import { workloadOf } from "./workload-views";
+import { isMachinePart } from "./machine-part";
+
+/** A cached view and the inputs that it was built from. */
+interface Memo {
+  readonly pod: Pod;
+  readonly node: Node | undefined;
+  readonly actual: ActualPodState | undefined;
+  readonly timers: readonly TimerView[];
+  readonly why: string;
+  readonly view: PodView;
+}
+
+/** The views of all pods: the recorded ones, and orphans that only a host still runs. */
+export class PodViews {
+  readonly #cluster: Cluster;
+  readonly #slots: Slots;
+  /** Slots inherited from the previous scene, held until the first build shows which pods still exist. */
+  #places: Places | undefined;
+  #memo = new Map<string, Memo>();
+  #orphans = new Map<string, PodView>();
+
+  constructor(cluster: Cluster, places?: Places) {
+    this.#cluster = cluster;
+    this.#places = places;
+    this.#slots = new Slots(places);
+  }
+
+  /** Returns views by pod UID. */
+  build(): Map<string, PodView> {
+    const { recorded, kernel } = this.#cluster;
+    const actual = new Map<string, ActualPods>();
+    for (const h of kernel.network.hosts.values()) {
+      if (h.kind === "master" || h.kind === "worker") actual.set(h.name, actualPods(h));
+    }
+    const views = new Map<string, PodView>();
+    const memo = new Map<string, Memo>();
+    for (const pod of recorded.pods.values()) {
+      const host = pod.spec.nodeName ?? "";
+      const kubelet = kubeletOf(this.#cluster, pod);
+      const m = this.#memoize(pod, recorded.nodes.get(host), actual.get(host)?.get(hostUid(pod)), kubelet);
+      memo.set(pod.metadata.uid, m);
+      views.set(pod.metadata.uid, m.view);
+    }
+    for (const uid of this.#memo.keys()) if (!memo.has(uid)) this.#slots.free(uid);
+    this.#memo = memo;
+    this.#addOrphans(views, actual);
+    for (const uid of Object.keys(this.#places ?? {})) if (!views.has(uid)) this.#slots.free(uid);
+    this.#places = undefined;
+    return views;
+  }
+
+  #memoize(
+    pod: Pod,
+    node: Node | undefined,
+    actual: ActualPodState | undefined,
+    kubelet: KubeletView | undefined,
+  ): Memo {
+    const known = this.#memo.get(pod.metadata.uid);
+    const timers = podTimers(this.#cluster, pod, node, kubelet);
+    const why = statusMessage(pod) || failingProbe(pod, kubelet);
+    if (
+      known !== undefined &&
+      known.pod === pod &&
+      known.actual === actual &&
+      known.node === node &&
+      known.why === why &&
+      // A ReplicaSet can be orphaned or adopted without any change to its pods.
+      (known.view.workload === "" || known.view.workload === workloadOf(this.#cluster.recorded, pod)) &&
+      sameTimers(known.timers, timers)
+    ) {
+      return known;
+    }
+    const isPart = isMachinePart(pod);
+    const view = podView(pod, actual, {
+      workload: isPart ? "" : workloadOf(this.#cluster.recorded, pod),
+      slot: isPart
+        ? -1
+        : this.#slots.place(pod.metadata.uid, pod.spec.nodeName ?? "", isInSystemNamespace(pod.metadata)),
+      timers,
+      why,
+    });
+    return { pod, node, actual, timers, why, view };
+  }
+
+  /** Static pods can run without a mirror pod. They are drawn as processes, never as orphans. */
+  #addOrphans(views: Map<string, PodView>, actual: ReadonlyMap<string, ActualPods>): void {
+    const orphans = new Map<string, PodView>();
+    for (const [host, pods] of actual) {
+      for (const [uid, state] of pods) {
+        if (
+          views.has(uid) ||
+          (state.hostNetwork && state.namespace === "kube-system") ||
+          !state.containers.some((c) => c.alive)
+        )
+          continue;
+        const view = orphanView(state, host, this.#slots.place(uid, host, isInSystemNamespace(state)));
+        orphans.set(uid, view);
+        views.set(uid, view);
+      }
+    }
+    for (const uid of this.#orphans.keys()) {
+      if (!orphans.has(uid) && !this.#memo.has(uid)) this.#slots.free(uid);
+    }
+    this.#orphans = orphans;
+  }
+}
+
+function sameTimers(a: readonly TimerView[], b: readonly TimerView[]): boolean {
+  return a.length === b.length && a.every((t, i) => t.name === b[i]?.name && t.end === b[i]?.end);
+}
+
+/** The status message that explains why the pod is not running. */
+function statusMessage(pod: Pod): string {
+  const scheduled = pod.status.conditions?.find((c) => c.type === "PodScheduled");
+  if (scheduled?.status === "False") return scheduled.message ?? scheduled.reason ?? "";
+  for (const s of pod.status.containerStatuses ?? []) {
+    const w = s.state?.waiting;
+    if (w?.message) return w.message;
+  }
+  return pod.status.message ?? "";
+}
+
+/** The failure message of a probe that keeps a running pod unready, or "". */
+function failingProbe(pod: Pod, kubelet: KubeletView | undefined): string {
+  if (kubelet === undefined || pod.status.phase !== "Running" || isPodReady(pod)) return "";
+  return kubelet.pod(hostUid(pod))?.probes.find(({ complaint }) => complaint !== "")?.complaint ?? "";
+}

@@ -1,0 +1,98 @@
+import { shimsOf } from "../../sim/node/runtime/shims";
+import type { LoadBalancerView } from "../../sim/cluster/machines/load-balancer";
+import type { Cluster } from "../../sim/cluster/cluster";
+import type { Host } from "../../sim/kernel/host";
+import type { Process } from "../../sim/kernel/process";
+import type { ProcessDetail, ProcessRole, ProcessView } from "../types";
+
+/** The processes that a host of each kind should run, in the order in which they are drawn. */
+const EXPECTED: Readonly<Record<string, readonly string[]>> = {
+  master: [
+    "kube-apiserver",
+    "kube-scheduler",
+    "kube-controller-manager",
+    "cloud-controller-manager",
+    "etcd",
+    "kubelet",
+    "containerd",
+    "kube-proxy",
+  ],
+  worker: ["kubelet", "containerd", "kube-proxy"],
+  "load-balancer": ["haproxy"],
+  workstation: ["kubectl"],
+  users: ["users"],
+  cloud: ["cloud"],
+};
+
+/** Views of a host's expected processes, including those that are not running. */
+export function processViews(cluster: Cluster, host: Host): ProcessView[] {
+  const names = (EXPECTED[host.kind] ?? []).filter(
+    (n) => cluster.config.cloud || n !== "cloud-controller-manager",
+  );
+  return names.map((name) => processView(host, name));
+}
+
+function processView(host: Host, name: string): ProcessView {
+  const process = host.processes.get(name);
+  const detail = detailOf(name, process?.view);
+  return {
+    id: `${host.name}/${name}`,
+    host: host.name,
+    name,
+    alive: process !== undefined,
+    ...(process?.frozen && { frozen: true }),
+    role: roleOf(name, process),
+    ...(detail === undefined ? {} : { detail }),
+    restarts: restartsOf(host, name),
+    timers: [],
+  };
+}
+
+function roleOf(name: string, process: Process | undefined): ProcessRole {
+  if (process === undefined || process.frozen) return "none";
+  const view = process.view as { leading?: boolean; role?: string } | undefined;
+  switch (name) {
+    case "kube-scheduler":
+    case "kube-controller-manager":
+    case "cloud-controller-manager":
+      return view?.leading === true ? "leading" : "standby";
+    case "kube-apiserver":
+      return "active";
+    case "etcd":
+      return view?.role === "leader" ? "leading" : view?.role === "follower" ? "follower" : "candidate";
+    default:
+      return "none";
+  }
+}
+
+/** Extracts a component's key metric from its process view. */
+function detailOf(name: string, view: unknown): ProcessDetail | undefined {
+  if (typeof view !== "object" || view === null) return undefined;
+  const v = view as Record<string, unknown>;
+  switch (name) {
+    case "kube-apiserver":
+      return { key: "api", watches: Number(v["watches"] ?? 0), revision: Number(v["revision"] ?? 0) };
+    case "kube-scheduler":
+    case "kube-controller-manager":
+      return typeof v["queueLength"] === "number" && v["leading"] === true
+        ? { key: "queue", length: v["queueLength"] }
+        : undefined;
+    case "haproxy": {
+      const { backends } = v as unknown as LoadBalancerView;
+      return { key: "backends", healthy: backends.filter((b) => b.healthy).length, all: backends.length };
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** Restart count of a control plane container since the host was powered on. */
+function restartsOf(host: Host, name: string): number {
+  if (!host.powered) return 0;
+  let attempts = 0;
+  for (const c of shimsOf(host).containers.values()) {
+    if (c.sandbox.config.hostNetwork && c.config.name === name)
+      attempts = Math.max(attempts, c.config.attempt);
+  }
+  return attempts;
+}

@@ -1,0 +1,51 @@
+import { expect, it } from "vitest";
+import { SECOND } from "../../sim/kernel/time";
+import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { inspect } from "../inspection/inspect";
+import { SceneBuilder } from "../scene-builder";
+
+it("captions an empty Service, user failures and recovery once, and nothing on deletion", () => {
+  const world = new ClusterHarness();
+  const builder = new SceneBuilder(world.cluster);
+  const told = () =>
+    builder
+      .snapshot()
+      .captions.map(({ key }) => key)
+      .filter((key) => key.startsWith("service-"));
+  const path = "/api/v1/namespaces/default/services/web";
+  const select = (app: string) => {
+    const headers = { "content-type": "application/merge-patch+json" };
+    world.request({ method: "PATCH", path, headers, body: { spec: { selector: { app } } } });
+    world.run(10 * SECOND);
+  };
+  const before = told().length;
+  select("wbe");
+  expect(told().slice(before)).toEqual(["service-empty"]);
+  const empty = builder.snapshot().captions.findLast(({ key }) => key === "service-empty");
+  expect(empty?.compared).toMatchObject({ by: "endpointslice-controller", key: "default/web" });
+  expect(inspect(world.cluster, { kind: "host", host: "users" }).why.reasons[0]).toMatchObject({
+    key: "selects-none",
+    values: { selector: "app=wbe" },
+  });
+  select("web");
+  expect(told().slice(before)).toEqual(["service-empty", "service-served"]);
+  world.request({ method: "DELETE", path });
+  world.run(10 * SECOND);
+  expect(told().slice(before)).toEqual(["service-empty", "service-served"]);
+});
+
+it("keeps a dead pod among a Service's targets until the cluster notices", () => {
+  const world = new ClusterHarness();
+  const builder = new SceneBuilder(world.cluster);
+  const targets = () => {
+    const { services, traffic, pods } = builder.snapshot();
+    return services[traffic.service!]!.pods!.map((uid) => pods[uid]!);
+  };
+  // System pods, though created first, do not take user pods' slots.
+  expect(targets().map(({ slot }) => slot)).toEqual([0, 0, 0]);
+  world.cluster.apply({ type: "power-off", host: "worker-2" });
+  world.run(10 * SECOND);
+  expect(targets().map(({ node }) => node)).toContain("worker-2");
+  world.run(60 * SECOND);
+  expect(targets().map(({ actual }) => actual)).toEqual(["ready", "ready"]);
+});

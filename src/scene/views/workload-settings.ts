@@ -1,0 +1,88 @@
+/** Reads a workload's tunable settings, other than its replica count, by their API field names. */
+import type {
+  Container,
+  HorizontalPodAutoscaler,
+  PodDisruptionBudget,
+  PodTemplateSpec,
+} from "../../sim/api/types";
+import { compileLabelMap, compileLabelSelector } from "../../sim/api/requests/selector";
+import { SITE } from "../../sim/cluster/traffic/published-site";
+import type { Recorded } from "../../sim/cluster/recorded";
+import { noExecuteToleration } from "../effective-timers";
+import type { WorkloadSettings, PodView } from "../types";
+
+/** The workload fields that the settings come from. */
+interface WorkloadObject {
+  readonly metadata: { readonly namespace: string; readonly name: string };
+  readonly spec: { readonly template: PodTemplateSpec };
+}
+
+/** The PodDisruptionBudget that selects a workload's pods. */
+export function budgetOf(
+  { podDisruptionBudgets }: Recorded,
+  { metadata, spec }: WorkloadObject,
+): PodDisruptionBudget | undefined {
+  const labels = spec.template.metadata?.labels ?? {};
+  return [...podDisruptionBudgets.values()].find(
+    (budget) =>
+      budget.metadata.namespace === metadata.namespace &&
+      compileLabelSelector(budget.spec.selector).matches(labels),
+  );
+}
+
+/** The autoscaler that targets a Deployment. */
+export function autoscalerOf(
+  { horizontalPodAutoscalers }: Recorded,
+  { metadata: { namespace, name } }: WorkloadObject,
+): HorizontalPodAutoscaler | undefined {
+  return [...horizontalPodAutoscalers.values()].find(
+    ({ metadata, spec: { scaleTargetRef: target } }) =>
+      metadata.namespace === namespace && target.kind === "Deployment" && target.name === name,
+  );
+}
+
+/** True if the workload serves the external users. */
+const isSite = ({ services }: Recorded, { metadata, spec }: WorkloadObject): boolean =>
+  SITE.startsWith(`${metadata.namespace}/`) &&
+  compileLabelMap(services.get(SITE)?.spec.selector).matches(spec.template.metadata?.labels ?? {});
+
+const cpuTarget = (autoscaler: HorizontalPodAutoscaler | undefined): number | undefined =>
+  autoscaler?.spec.metrics?.find(({ resource }) => resource?.name === "cpu")?.resource?.target
+    .averageUtilization;
+
+const periodOf = ({ readinessProbe, livenessProbe }: Container): number | undefined =>
+  (readinessProbe ?? livenessProbe)?.periodSeconds;
+
+/** The API server's default for how long pods stay on an unreachable node. */
+const DEFAULT_TOLERATION_SECONDS = 300;
+const UNREACHABLE = "node.kubernetes.io/unreachable";
+
+export function workloadSettingsOf(
+  recorded: Recorded,
+  workload: WorkloadObject,
+  replicas: readonly PodView[] = [],
+): WorkloadSettings {
+  const {
+    containers = [],
+    tolerations = [],
+    terminationGracePeriodSeconds: grace,
+  } = workload.spec.template.spec ?? {};
+  const periodSeconds = containers.map(periodOf).find((period) => period !== undefined);
+  const isRestarted = containers.some(({ livenessProbe }) => livenessProbe !== undefined);
+  const budget = budgetOf(recorded, workload);
+  const minAvailable = budget === undefined ? 0 : budget.spec.minAvailable;
+  // A pod has the default of the API server that admitted it.
+  const admitted = recorded.podByUid(replicas.at(-1)?.uid ?? "")?.spec.tolerations;
+  const toleration =
+    noExecuteToleration(UNREACHABLE, tolerations) ?? noExecuteToleration(UNREACHABLE, admitted);
+  const tolerationSeconds =
+    toleration === undefined ? DEFAULT_TOLERATION_SECONDS : toleration.tolerationSeconds;
+  const averageUtilization = cpuTarget(autoscalerOf(recorded, workload));
+  return {
+    ...(tolerationSeconds !== undefined && { tolerationSeconds }),
+    ...(periodSeconds !== undefined && { periodSeconds }),
+    ...(isRestarted && grace !== undefined && { terminationGracePeriodSeconds: grace }),
+    ...(averageUtilization !== undefined && isSite(recorded, workload) && { averageUtilization }),
+    ...(typeof minAvailable === "number" && { minAvailable }),
+  };
+}

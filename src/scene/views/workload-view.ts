@@ -1,0 +1,141 @@
+import { compareText } from "../../shared/text/compare";
+import { resolveIntOrPercent } from "../../sim/api/objects/meta";
+import { sameTemplate } from "../../sim/api/objects/pod-template";
+import type {
+  DaemonSet,
+  Deployment,
+  Job,
+  PodTemplateSpec,
+  ReplicaSet,
+  StatefulSet,
+} from "../../sim/api/types";
+import type { RolloutBlocker, PodView, ReplicaSetView, WorkloadView } from "../types";
+
+const REVISION = "deployment.kubernetes.io/revision";
+
+/** A Deployment's ledger row: desired, believed and actual state. */
+export function deploymentView(
+  d: Deployment,
+  sets: readonly ReplicaSet[],
+  pods: readonly PodView[],
+): WorkloadView {
+  const want = d.spec.replicas ?? 1;
+  const newest = sets.find(({ spec }) => sameTemplate(spec.template, d.spec.template));
+  const views = sets
+    .map((s) => replicaSetView(s, s === newest))
+    .filter((v) => v.want > 0 || v.have > 0 || v.current)
+    .sort((a, b) => b.revision - a.revision || compareText(a.name, b.name));
+  // A rollout starts with the template change. Its ReplicaSet follows later, and not while the Deployment is paused.
+  const awaited = newest === undefined && views.length > 0;
+  const rolling = awaited || views.filter((v) => v.want > 0 || v.have > 0).length > 1;
+  const bounds = rollingBounds(d, want);
+  return {
+    id: `Deployment/${d.metadata.namespace}/${d.metadata.name}`,
+    kind: "Deployment",
+    namespace: d.metadata.namespace,
+    name: d.metadata.name,
+    want,
+    believedReady: d.status.readyReplicas ?? 0,
+    reallyReady: pods.filter((p) => p.actual === "ready").length,
+    images: imagesOf(d.spec.template),
+    pods: pods.map((p) => p.uid),
+    replicaSets: views,
+    ...bounds,
+    rolling,
+    blockedBy: rolling ? (rolloutBlockerOf(d, views, bounds) ?? "") : "",
+    system: d.metadata.namespace === "kube-system",
+  };
+}
+
+/** Input for a row without child ReplicaSets. */
+interface Plain {
+  readonly kind: string;
+  readonly metadata: { readonly namespace: string; readonly name: string };
+  readonly want: number;
+  readonly ready: number;
+  readonly template: PodTemplateSpec | undefined;
+}
+
+function plainView({ kind, metadata, want, ready, template }: Plain, pods: readonly PodView[]): WorkloadView {
+  const { namespace, name } = metadata;
+  return {
+    id: `${kind}/${namespace}/${name}`,
+    kind,
+    namespace,
+    name,
+    want,
+    believedReady: ready,
+    reallyReady: pods.filter((p) => p.actual === "ready").length,
+    images: imagesOf(template),
+    pods: pods.map((p) => p.uid),
+    replicaSets: [],
+    maxTotal: want,
+    minAvailable: want,
+    rolling: false,
+    blockedBy: "",
+    system: namespace === "kube-system",
+  };
+}
+
+/** The row of a ReplicaSet, ReplicationController or StatefulSet that no Deployment owns. */
+export function bareSetView(
+  kind: string,
+  set: ReplicaSet | StatefulSet,
+  pods: readonly PodView[],
+): WorkloadView {
+  const { metadata, spec, status } = set;
+  const ready = status.readyReplicas ?? 0;
+  return plainView({ kind, metadata, want: spec.replicas ?? 1, ready, template: spec.template }, pods);
+}
+
+/** The row of a DaemonSet, which desires one pod per eligible node. */
+export function daemonSetView({ metadata, spec, status }: DaemonSet, pods: readonly PodView[]): WorkloadView {
+  const want = status.desiredNumberScheduled;
+  const ready = status.numberReady;
+  return plainView({ kind: "DaemonSet", metadata, want, ready, template: spec.template }, pods);
+}
+
+/** The row of a Job. A finished Job desires no pods. */
+export function jobView({ metadata, spec, status }: Job, pods: readonly PodView[]): WorkloadView {
+  const want = status.active ?? 0;
+  return plainView({ kind: "Job", metadata, want, ready: status.ready ?? 0, template: spec.template }, pods);
+}
+
+const imagesOf = (template: PodTemplateSpec | undefined): readonly string[] =>
+  (template?.spec?.containers ?? []).map((c) => c.image ?? "");
+
+function replicaSetView(s: ReplicaSet, current: boolean): ReplicaSetView {
+  const revision = s.metadata.annotations?.[REVISION] ?? "0";
+  return {
+    uid: s.metadata.uid,
+    name: s.metadata.name,
+    revision: Number(revision),
+    want: s.spec.replicas ?? 1,
+    have: s.status.replicas,
+    ready: s.status.readyReplicas ?? 0,
+    available: s.status.availableReplicas ?? 0,
+    images: imagesOf(s.spec.template),
+    current,
+  };
+}
+
+function rollingBounds(d: Deployment, want: number): { maxTotal: number; minAvailable: number } {
+  const rolling = d.spec.strategy?.rollingUpdate;
+  if (d.spec.strategy?.type === "Recreate") return { maxTotal: want, minAvailable: 0 };
+  const surge = resolveIntOrPercent(rolling?.maxSurge ?? "25%", want, "up") ?? 0;
+  let unavailable = resolveIntOrPercent(rolling?.maxUnavailable ?? "25%", want, "down") ?? 0;
+  if (surge === 0 && unavailable === 0) unavailable = 1;
+  return { maxTotal: want + surge, minAvailable: Math.max(0, want - unavailable) };
+}
+
+export function rolloutBlockerOf(
+  { spec, status }: Deployment,
+  sets: readonly ReplicaSetView[],
+  bounds: { readonly maxTotal: number; readonly minAvailable: number },
+): RolloutBlocker | undefined {
+  if (spec.paused) return "paused";
+  const full = sets.reduce((n, s) => n + s.have, 0) >= bounds.maxTotal;
+  const scarce = (status.availableReplicas ?? 0) <= bounds.minAvailable;
+  if (full && scarce) return "both";
+  return full ? "new" : scarce ? "old" : undefined;
+}

@@ -1,0 +1,27 @@
+/** A component's `--help`: all flag names, with descriptions for the flags that exercises look up. */
+import { compareText } from "../../../shared/text/compare";
+import { own } from "../../../shared/data/own";
+import { ON_BY_DEFAULT, ORDER } from "../../apiserver/extras/plugin-names";
+import { flagsOf } from "../settings/tables";
+
+const CIPHERS = ["AES_128_GCM_SHA256", "AES_256_GCM_SHA384", "CHACHA20_POLY1305_SHA256"]
+  .flatMap((cipher) =>
+    ["", "ECDHE_ECDSA_WITH_", "ECDHE_RSA_WITH_"].map((exchange) => `TLS_${exchange}${cipher}`),
+  )
+  .sort(compareText);
+
+const PLUGINS = `(${ON_BY_DEFAULT.join(", ")}). There are: ${ORDER.toSorted(compareText).join(", ")}.`;
+
+const DESCRIPTIONS: Readonly<Record<string, string>> = {
+  "disable-admission-plugins": `strings   admission plugins to turn off, of the default enabled ones ${PLUGINS}`,
+  "enable-admission-plugins": `strings   admission plugins to turn on beside the default enabled ones ${PLUGINS}`,
+  "tls-cipher-suites": `strings   cipher suites of the server, with commas. Preferred values: ${CIPHERS.join(", ")}.`,
+  "tls-min-version": "string   oldest version of TLS: VersionTLS10, VersionTLS11, VersionTLS12, VersionTLS13",
+};
+
+export function helpOf(component: string): string | undefined {
+  const lines = flagsOf(component)
+    ?.toSorted(compareText)
+    .map((flag) => `      --${flag} ${(component !== "etcd" && own(DESCRIPTIONS, flag)) || ""}`.trimEnd());
+  return lines && `Usage:\n  ${component} [flags]\n\nFlags:\n${lines.join("\n")}\n`;
+}

@@ -1,0 +1,80 @@
+/** Starts etcd from its container's command line. */
+import { parseInitialCluster } from "../../etcd/client/initial-cluster";
+import { joiningEtcd } from "../../etcd/join";
+import { etcd } from "../../etcd/server";
+import type { Process, Program } from "../../kernel/process";
+import type { Task } from "../../kernel/task";
+import type { ContainerContext } from "../../node/runtime/container-context";
+import { hostPathOf } from "./component-flags";
+import { etcdCertificate } from "./etcd-certificate";
+
+/** Lower than etcd's defaults of 10,000 and 5,000 entries, to save browser memory. */
+const LOG_LENGTH = { snapshotCount: 2000, catchUpEntries: 1000 } as const;
+
+const FILE_FLAGS = ["cert-file", "key-file", "trusted-ca-file"].flatMap((flag) => [flag, `peer-${flag}`]);
+
+/** Returns the main program of an etcd container. */
+export function etcdContainer(context: ContainerContext, isRestored: boolean): Program {
+  const { command, args } = context.container;
+  const flags = flagsOf([...command.slice(1), ...args]);
+  const missingFile = (isRestored ? [] : FILE_FLAGS)
+    .flatMap((flag) => flags.get(flag) ?? [])
+    .find(
+      (path) =>
+        context.host.disk.read(hostPathOf(context, path)) === undefined && !context.files.isFile(path),
+    );
+  if (missingFile !== undefined) return failing(`open ${missingFile}: no such file or directory`);
+  const quota = flags.get("quota-backend-bytes") ?? "0";
+  if (!/^[-+]?\d{1,18}$/.test(quota))
+    return function* refuse(process): Task {
+      process.print(`invalid value "${quota}" for flag -quota-backend-bytes: parse error`);
+      process.exit(2, "Error");
+    };
+  const name = flags.get("name") ?? "default";
+  const initialCluster = parseInitialCluster(
+    flags.get("initial-cluster") ?? `default=http://${context.host.ip}:2380`,
+    flags.get("initial-cluster-token"),
+  );
+  if (!initialCluster.ok) return failing(`error setting up initial cluster: ${initialCluster.error}`);
+  const { id: cluster, members } = initialCluster.value;
+  const self = members.find((m) => m.name === name);
+  if (self === undefined)
+    return failing(`couldn't find local name "${name}" in the initial cluster configuration`);
+  const certFile = isRestored ? undefined : flags.get("cert-file");
+  const isJoining = flags.get("initial-cluster-state") === "existing";
+  return (isJoining ? joiningEtcd : etcd)({
+    id: self.id,
+    name,
+    cluster,
+    members,
+    initialState: isJoining ? "existing" : "new",
+    dataDir: hostPathOf(context, flags.get("data-dir") ?? `/${name}.etcd`),
+    clientCertAuth: flags.get("client-cert-auth") === "true",
+    forceNewCluster: !isRestored && /^(?:1|t|true)$/i.test(flags.get("force-new-cluster") ?? ""),
+    certificate: certFile === undefined ? undefined : etcdCertificate(context, certFile),
+    quotaBytes: Number(quota),
+    ...LOG_LENGTH,
+  });
+}
+
+/** Parses `--name=value` and `--name value`. */
+function flagsOf(argv: readonly string[]): ReadonlyMap<string, string> {
+  const found = new Map<string, string>();
+  for (let i = 0; i < argv.length; i++) {
+    const [, name, , value] = /^--?([a-z][a-z-]*)(=(.*))?$/.exec(argv[i] ?? "") ?? [];
+    if (name === undefined) continue;
+    const next = argv[i + 1];
+    if (value !== undefined) found.set(name, value);
+    else if (next === undefined || next.startsWith("-")) found.set(name, "true");
+    else found.set(name, argv[++i] as string);
+  }
+  return found;
+}
+
+const failing = (msg: string): Program =>
+  function* fail(process: Process): Task {
+    process.print(
+      JSON.stringify({ level: "fatal", caller: "etcdmain/etcd.go:204", msg: "discovery failed", error: msg }),
+    );
+    process.exit(1, "Error");
+  };

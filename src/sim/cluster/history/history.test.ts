@@ -1,0 +1,145 @@
+import { describe, expect, it } from "vitest";
+import { DEFAULT_CONFIG } from "../config";
+import { parseHistory } from "./history";
+import { toRequest } from "../machines/workstation";
+
+const entry = { at: 5, command: { type: "power-off", host: "worker-1" } };
+const point = { at: 5, hash: "0123abcd" };
+const good = { version: 3, config: DEFAULT_CONFIG, engine: "b1", entries: [entry], checkpoints: [point] };
+
+/** A history of one request. */
+function request(wrong: Record<string, unknown>): unknown {
+  const command = { type: "http", id: "r", request: { method: "POST", path: "/api", ...wrong } };
+  return { ...good, entries: [{ at: 1, command }] };
+}
+
+function deep(levels: number): unknown {
+  let value: unknown = 1;
+  for (let i = 0; i < levels; i++) value = [value];
+  return value;
+}
+
+describe("parseHistory", () => {
+  it("accepts a valid history", () => {
+    expect(parseHistory(good)).toEqual({ ok: true, value: good });
+  });
+
+  it("migrates older versions", () => {
+    const { config, entries } = good;
+    const value = { version: 3, config, engine: "", entries, checkpoints: [] };
+    expect(parseHistory({ version: 1, config, entries })).toEqual({ ok: true, value });
+    expect(parseHistory({ ...good, version: 2 })).toEqual({ ok: true, value: good });
+  });
+
+  it.each<[string, unknown, string]>([
+    ["no object", 7, "a history must be an object"],
+    [
+      "a newer version",
+      { ...good, version: 4 },
+      "this history is from a newer release: its format has version 4, and this release reads up to 3",
+    ],
+    ["another version", { ...good, version: "two" }, "unknown history version two"],
+    ["no engine", { ...good, engine: 7 }, "a history needs the id of its engine, not 7"],
+    ["no checkpoints", { ...good, checkpoints: 1 }, "a history needs a list of checkpoints"],
+    [
+      "checkpoints at the same time",
+      { ...good, checkpoints: [point, point] },
+      "checkpoints must be in order of time",
+    ],
+    [
+      "a hash that is none",
+      { ...good, checkpoints: [{ at: 1, hash: "x" }] },
+      "the hash of a checkpoint must have eight hexadecimal digits",
+    ],
+    ["no configuration", { ...good, config: undefined }, "a history needs a configuration"],
+    [
+      "four masters",
+      { ...good, config: { ...DEFAULT_CONFIG, masters: 4 } },
+      "masters must be 1, 3, 5 or 7, not 4",
+    ],
+    ["no list", { ...good, entries: {} }, "a history needs a list of entries"],
+    [
+      "time running backwards",
+      { ...good, entries: [entry, { ...entry, at: 4 }] },
+      "entry 2: its time must be whole microseconds, not before the last one's",
+    ],
+    [
+      "an unknown command",
+      { ...good, entries: [{ at: 1, command: { type: "explode" } }] },
+      "entry 1: unknown command explode",
+    ],
+    [
+      "headers that are numbers",
+      request({ headers: { accept: 1 } }),
+      "entry 1: the headers of a request must be texts",
+    ],
+    [
+      "doubled fields that are none",
+      request({ duplicateFields: "a" }),
+      "entry 1: the duplicate fields of a request must be texts",
+    ],
+    [
+      "a path without end",
+      request({ path: `/${"x".repeat(100_000)}` }),
+      "entry 1: the path of a request is too long",
+    ],
+    ["a body like a well", request({ body: deep(100_000) }), "entry 1: the body of a request is too deep"],
+    [
+      "a container that is none",
+      {
+        ...good,
+        entries: [{ at: 1, command: { type: "crash-container", namespace: "a", pod: "b", container: 1 } }],
+      },
+      "entry 1: container must be a text",
+    ],
+    [
+      "a program that hangs a little",
+      {
+        ...good,
+        entries: [{ at: 1, command: { type: "crash-container", namespace: "a", pod: "b", hangs: 1 } }],
+      },
+      "entry 1: hangs can only be true",
+    ],
+    [
+      "stand-ins that are none",
+      { ...good, entries: [{ at: 1, command: { type: "add-worker", insteadOf: [["a"]] } }] },
+      "entry 1: insteadOf must be a list of pairs of names",
+    ],
+    [
+      "a type that is none",
+      { ...good, entries: [{ at: 1, command: { type: {} } }] },
+      "entry 1: a command needs a type",
+    ],
+    [
+      "an inherited name",
+      { ...good, entries: [{ at: 1, command: { type: "toString" } }] },
+      "entry 1: unknown command toString",
+    ],
+    [
+      "a missing field",
+      { ...good, entries: [{ at: 1, command: { type: "power-on" } }] },
+      'entry 1: power-on needs a text "host"',
+    ],
+    [
+      "a bad number",
+      { ...good, entries: [{ at: 1, command: { type: "slow-disk", host: "a", factor: 0.5 } }] },
+      "entry 1: factor must be an integer from 1 to 10000",
+    ],
+  ])("rejects %s", (_what, input, message) => {
+    expect(parseHistory(input)).toEqual({ ok: false, error: message });
+  });
+});
+
+describe("toRequest", () => {
+  it.each([
+    ["/api/v1/pods", "/api/v1/pods", {}],
+    ["/api/v1/pods?limit=5&watch=true", "/api/v1/pods", { limit: "5", watch: "true" }],
+    ["/x?labelSelector=app%3Dweb&a=b+c", "/x", { labelSelector: "app=web", a: "b c" }],
+    ["/x?bad=%zz", "/x", { bad: "%zz" }],
+  ])("splits %s", (path, plain, query) => {
+    const r = toRequest({ method: "GET", path, headers: { "Content-Type": "a/b" } });
+    expect(r.path).toBe(plain);
+    expect(r.query).toEqual(query);
+    expect(r.headers["content-type"]).toBe("a/b");
+  });
+});

@@ -1,0 +1,43 @@
+import type { Network } from "../../kernel/network";
+import type { Program } from "../../kernel/process";
+import { SECOND } from "../../kernel/time";
+import { usersProgram, type TrafficControl, type UsersView } from "../../node/traffic/users";
+import { publishedSite } from "./published-site";
+import type { Recorded } from "../recorded";
+
+/** Older request outcomes are ignored. */
+const WINDOW = 10 * SECOND;
+
+/** Results of user requests in the last ten seconds. */
+export interface TrafficOutcomes {
+  readonly total: number;
+  readonly ok: number;
+  readonly lastError: string;
+}
+
+/** External users, who send requests to the sample site's published address. */
+export class Users {
+  readonly program: Program;
+  readonly control: TrafficControl;
+  readonly #network: Network;
+
+  constructor(recorded: Recorded, network: Network, requestsPerSecond: number) {
+    this.#network = network;
+    this.control = { requestsPerSecond, target: () => publishedSite(recorded, network) };
+    this.program = usersProgram(this.control);
+  }
+
+  /** The total number of failed requests. */
+  get failures(): number {
+    const { total = 0, succeeded: answered = 0 } = this.#view ?? {};
+    return total - answered;
+  }
+
+  outcomes(): TrafficOutcomes {
+    return this.#view?.recent(WINDOW) ?? { total: 0, ok: 0, lastError: "" };
+  }
+
+  get #view(): UsersView | undefined {
+    return this.#network.host("users").processes.get("users")?.view as UsersView | undefined;
+  }
+}

@@ -1,0 +1,191 @@
+import { compareText } from "../../../shared/text/compare";
+import { own } from "../../../shared/data/own";
+import { isRecord } from "../../../shared/data/record";
+import { FOLDERS_HOME } from "../../api/kinds/storage-class";
+import type { Disk } from "../../kernel/disk";
+import { diskSpaces, largeFile, NO_SPACE, statedSize, usedBy } from "../../kernel/disk-space";
+import { FileError, ProgramFile, type Folders } from "./files";
+import { withMergedUsr } from "./merged-usr";
+import { programs } from "../programs";
+
+/** The whole disk may hold so many characters, one file so many: a page's memory is not a machine's disk. */
+export const FILE_LIMIT = 4_000_000;
+
+/** Under this name a disk keeps the rights of files that somebody has changed. */
+const MODES = "modes";
+
+/** Before a file's path, the names under which its owner and group are kept there. */
+const [OWNER, GROUP] = ["owner ", "group "];
+
+/** kubeadm lets nobody but root read these. */
+const FOR_ROOT = /^\/etc\/kubernetes\/(?:manifests\/.|.*\.(?:conf|key)$)|^\/var\/lib\/etcd$/;
+
+const inside = (path: string): string => (path === "/" ? "/" : `${path}/`);
+const plain = (name: string): string => name.replace(/\/$/, "");
+
+/** Of the folders that everybody may write. */
+const openMode = (path: string): number | undefined =>
+  path === "/tmp" ? 0o1777 : path.slice(0, path.lastIndexOf("/")) === FOLDERS_HOME ? 0o777 : undefined;
+
+interface Rights {
+  modeOf(path: string): number | undefined;
+  setMode(path: string, mode: number | undefined): void;
+  forget(path: string): void;
+  /** Puts a folder and what is in it elsewhere, or a file. */
+  carry(names: readonly string[], to: string, put: (name: string, other: string) => void): void;
+}
+
+function rightsOn(disk: Disk): Rights {
+  const modeOf = (path: string): number | undefined => {
+    const modes = disk.read(MODES);
+    const mode = isRecord(modes) ? own(modes, path) : undefined;
+    return typeof mode === "number" ? mode : undefined;
+  };
+  const setMode = (path: string, mode: number | undefined): void => {
+    if (modeOf(path) === mode) return;
+    const modes = disk.read(MODES);
+    disk.write(MODES, { ...(isRecord(modes) && modes), [path]: mode });
+  };
+  return {
+    modeOf,
+    setMode,
+    forget(path) {
+      for (const kind of ["", OWNER, GROUP]) setMode(kind + plain(path), undefined);
+    },
+    carry(names, to, put) {
+      const [from = ""] = names;
+      for (const name of names) {
+        const rights = ["", OWNER, GROUP].map((kind) => [kind, modeOf(kind + plain(name))] as const);
+        const other = to + name.slice(from.length);
+        put(name, other);
+        for (const [kind, value] of rights) setMode(kind + plain(other), value);
+      }
+    },
+  };
+}
+
+/**
+ * The files of a machine's disk as those see them who work on it. What lies on a disk under an absolute path is a
+ * file, a log of records too; a name that ends in a slash is a folder that was made or is empty now.
+ */
+export const diskFiles = (disk: Disk): Folders => withMergedUsr(filesOn(disk));
+
+function filesOn(disk: Disk): Folders {
+  const below = (path: string): string[] => [...disk.list(inside(path)), ...disk.listLogs(inside(path))];
+  const content = (path: string): unknown => (path === "/" ? undefined : (disk.read(path) ?? disk.log(path)));
+  const isFolder = (path: string): boolean => path === "/" || below(path).length > 0;
+  const { modeOf, setMode, forget, carry } = rightsOn(disk);
+  return {
+    content,
+    isFolder,
+    isFile: (path) => content(path) !== undefined,
+    read(path) {
+      const found = content(path);
+      return found === undefined ? undefined : textOf(found);
+    },
+    write: (path, text) => store(disk, path, text.length > FILE_LIMIT ? text.slice(0, FILE_LIMIT) : text),
+    put: (path, what) => store(disk, path, what),
+    remove(path) {
+      if (content(path) === undefined) return false;
+      keepParent(disk, path);
+      disk.unlink(path);
+      forget(path);
+      diskSpaces.get(disk)?.changed();
+      return true;
+    },
+    list(path) {
+      return isFolder(path) ? namesIn(path, below(path)) : undefined;
+    },
+    stat(path) {
+      const text = this.read(path);
+      if (text === undefined && !isFolder(path)) return undefined;
+      const kind = text === undefined ? "folder" : "file";
+      const isPlain = kind === "file" && !(content(path) instanceof ProgramFile);
+      const usual = (isPlain ? 0o644 : 0o755) & (FOR_ROOT.test(path) ? 0o700 : 0o777);
+      const mode = modeOf(path) ?? openMode(path) ?? usual;
+      const [uid = 0, gid = 0] = [modeOf(OWNER + path), modeOf(GROUP + path)];
+      return { kind, mode, uid, gid, size: statedSize(content(path)) ?? text?.length ?? 4096 };
+    },
+    chown(path, uid, gid) {
+      if (uid !== undefined) setMode(OWNER + path, uid || undefined);
+      if (gid !== undefined) setMode(GROUP + path, gid || undefined);
+    },
+    chmod: setMode,
+    mkdir: (path) => disk.write(inside(path), ""),
+    rmdir(path) {
+      keepParent(disk, path);
+      forget(path);
+      for (const name of below(path)) {
+        disk.unlink(name);
+        forget(name);
+      }
+      diskSpaces.get(disk)?.changed();
+    },
+    move(from, to) {
+      keepParent(disk, from);
+      keepParent(disk, to);
+      carry([from, ...below(from)], to, (name, moved) => {
+        disk.rename(name, moved);
+        forget(name);
+      });
+    },
+    copy(from, to) {
+      keepParent(disk, to);
+      carry([from, ...below(from)], to, (name, copied) => {
+        claim(disk, copied, disk.read(name));
+        disk.copy(name, copied);
+        diskSpaces.get(disk)?.changed();
+      });
+    },
+  };
+}
+
+/** Throws if the file does not fit. A large file first consumes the remaining space. */
+function claim(disk: Disk, path: string, content: unknown): void {
+  const space = diskSpaces.get(disk);
+  const granted = space?.grant(usedBy(disk.read(path)), usedBy(content));
+  if (granted === undefined || granted >= usedBy(content)) return;
+  if (typeof content !== "string") store(disk, path, largeFile(granted));
+  throw new FileError(path, NO_SPACE);
+}
+
+function store(disk: Disk, path: string, content: unknown): void {
+  claim(disk, path, content);
+  keepParent(disk, path);
+  disk.write(path, content);
+  diskSpaces.get(disk)?.changed();
+}
+
+/** What a folder has, by all that lies below it. */
+function namesIn(folder: string, below: readonly string[]): string[] {
+  const names = new Set<string>();
+  for (const name of below) {
+    const rest = name.slice(inside(folder).length);
+    if (rest === "") continue;
+    const slash = rest.indexOf("/");
+    names.add(slash < 0 ? rest : rest.slice(0, slash + 1));
+  }
+  return [...names].sort((a, b) => compareText(plain(a), plain(b)));
+}
+
+/** A file that can be read as text, whatever it is made of. */
+interface Readable {
+  asText(): string;
+}
+
+/** What `cat` shows of a file. Manifests of static pods are objects until somebody writes them anew. */
+function textOf(content: unknown): string {
+  if (typeof content === "string") return content;
+  if (typeof content !== "object" || content === null) return BINARY;
+  if ("asText" in content) return (content as Readable).asText();
+  return "kind" in content && "apiVersion" in content ? programs.get().yaml.write(content) : BINARY;
+}
+
+/** What a terminal makes of bytes that are no text. */
+const BINARY = `${"\uFFFD".repeat(16)}\n`;
+
+/** A folder stays when the last file in it goes. */
+function keepParent(disk: Disk, path: string): void {
+  const parent = path.slice(0, path.lastIndexOf("/"));
+  if (parent !== "") disk.write(`${parent}/`, "");
+}

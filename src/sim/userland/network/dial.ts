@@ -1,0 +1,25 @@
+import type { Connection } from "../../kernel/connection";
+import type { Process } from "../../kernel/process";
+import type { Task } from "../../kernel/task";
+import { SECOND, type Micros } from "../../kernel/time";
+import { reachOutside } from "../../sites/external-network";
+
+/** The kernel's upper limit on a connection attempt (Linux, `tcp_syn_retries` 6). */
+export const CONNECT_TIMEOUT: Micros = 127 * SECOND;
+
+/** Returns an error or a connection, or neither if an external host was reached. */
+export function* dialTcp(
+  process: Process,
+  address: string,
+  port: number,
+  timeout: Micros,
+): Task<readonly [error?: string | undefined, connection?: Connection]> {
+  const isReached = yield* reachOutside(process, address, port, timeout);
+  if (isReached !== undefined) return isReached ? [] : ["timeout"];
+  const connection = process.connect(address, port, { dialTimeout: timeout });
+  const error = yield* connection.open();
+  return error === undefined ? [undefined, connection] : [error];
+}
+
+/** The network has no ICMP: a ping is a connection to this port. */
+export const ECHO_PORT = 7;

@@ -1,0 +1,125 @@
+/** Resolves names like libc: /etc/hosts, then the name servers in /etc/resolv.conf. */
+import { err, ok, type Result } from "../../../shared/result";
+import type { Process } from "../../kernel/process";
+import type { Task } from "../../kernel/task";
+import { SECOND, type Micros } from "../../kernel/time";
+import { queryNameServer } from "../../sites/external-network";
+import { outsideAddress, RESOLVER } from "../../sites/sites";
+import type { DnsAnswer, DnsQuery } from "../../wire/dns";
+import type { Files } from "../filesystem/files";
+
+/** resolv.conf's `timeout` and `attempts`. */
+const DNS_TIMEOUT: Micros = 5 * SECOND;
+const DNS_ATTEMPTS = 2;
+
+/** What a system knows of names. */
+export interface Names {
+  /** The text of /etc/hosts; undefined: there is none. */
+  readonly hosts: () => string | undefined;
+  /** /etc/resolv.conf. */
+  readonly dns: {
+    readonly servers: readonly string[];
+    readonly searches: readonly string[];
+    readonly ndots: number;
+  };
+}
+
+/** `unknown-host`: the name does not exist. `no-dns`: no name server responded. */
+export type NameFailure = "unknown-host" | "no-dns";
+
+export interface Resolved {
+  /** The whole name that was found. */
+  readonly name: string;
+  readonly address: string;
+  /** All that it has. */
+  readonly addresses: readonly string[];
+}
+
+/** The names that are tried for a name, in order (`search` and `ndots`). */
+export function candidates(name: string, { searches, ndots }: Names["dns"]): string[] {
+  if (name.endsWith(".")) return [name.slice(0, -1)];
+  const searched = searches.map((domain) => `${name}.${domain}`);
+  return name.split(".").length > ndots ? [name, ...searched] : [...searched, name];
+}
+
+export { RESOLVER };
+
+/** Who has none of a cluster's has that of the machines. */
+export const serversOf = ({ dns }: Pick<Names, "dns">): readonly string[] =>
+  dns.servers.length === 0 ? [RESOLVER] : dns.servers;
+
+/** Resolves a host within `limit`, without caching. */
+export function* resolve(
+  process: Process,
+  host: string,
+  names: Names,
+  limit: Micros = Infinity,
+): Task<Result<Resolved, NameFailure>> {
+  const end = process.now + limit;
+  // Linux takes "anywhere" for the machine itself.
+  if (host === "0.0.0.0") return ok({ name: host, address: "127.0.0.1", addresses: ["127.0.0.1"] });
+  if (isAddress(host)) return ok({ name: host, address: host, addresses: [host] });
+  const name = host.toLowerCase();
+  const listed = inHosts(names.hosts() ?? "", name);
+  if (listed !== undefined) return ok({ name, address: listed, addresses: [listed] });
+  // Machines have no name server in the cluster: theirs is of the world outside.
+  const outside = names.dns.servers.length === 0 ? outsideAddress(name) : undefined;
+  // And it knows the machines of their network.
+  const machine = names.dns.servers.length === 0 ? machineNamed(process, name) : undefined;
+  if (machine !== undefined) return ok({ name, address: machine, addresses: [machine] });
+  if (outside !== undefined) return ok({ name, address: outside, addresses: [outside] });
+  for (const candidate of candidates(name, names.dns)) {
+    const answer = yield* queryNameServers(process, { name: candidate }, names.dns.servers, end);
+    if (answer === undefined) return err("no-dns");
+    const { addresses } = answer;
+    const [address] = addresses;
+    if (address !== undefined) return ok({ name: candidate, address, addresses });
+  }
+  process.reportGap("host", name);
+  return err("unknown-host");
+}
+
+function machineNamed({ host: { kernel } }: Process, name: string): string | undefined {
+  for (const { kind, name: known, ip } of kernel.network.hosts.values())
+    if (known === name && /^(?:master|worker)$/.test(kind)) return ip;
+  return undefined;
+}
+
+function isAddress(host: string): boolean {
+  const parts = host.split(".");
+  return parts.length === 4 && parts.every((part) => /^\d{1,3}$/.test(part) && Number(part) < 256);
+}
+
+/** The address (IPv4) that a hosts file has for a name. */
+function inHosts(text: string, name: string): string | undefined {
+  if (!text.includes(name)) return undefined;
+  for (const line of text.split("\n")) {
+    const [address = "", ...hosts] = line.replace(/#.*/, "").trim().split(/\s+/);
+    if (isAddress(address) && hosts.some((host) => host.toLowerCase() === name)) return address;
+  }
+  return undefined;
+}
+
+/** Tries each name server in turn. Returns undefined if none responds. */
+export function* queryNameServers(
+  process: Process,
+  query: DnsQuery,
+  servers: readonly string[],
+  end: Micros,
+): Task<DnsAnswer | undefined> {
+  for (let attempt = 0; attempt < DNS_ATTEMPTS; attempt++) {
+    for (const server of servers) {
+      const timeout = Math.min(DNS_TIMEOUT, end - process.now);
+      if (timeout <= 0) return undefined;
+      const answer = yield* queryNameServer(process, server, query, timeout);
+      if (answer !== undefined && answer.code !== "SERVFAIL") return answer;
+    }
+  }
+  return undefined;
+}
+
+/** Machines use no name server, only /etc/hosts and external names. */
+export const namesOfMachine = (files: () => Pick<Files, "read">): Names => ({
+  hosts: () => files().read("/etc/hosts"),
+  dns: { servers: [], searches: [], ndots: 1 },
+});

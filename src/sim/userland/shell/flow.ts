@@ -1,0 +1,183 @@
+/** Control flow builtins: exit, return, break, source, eval, exec, trap, wait, jobs. */
+import { resolvePath } from "../../../shared/text/path";
+import type { Future } from "../../kernel/future";
+import { race, type Task } from "../../kernel/task";
+import { valuesIn } from "./arrays";
+import type { Departure, ShellIo, ShellProgram } from "./shell-io";
+import { jobOf, putBack } from "./shell-state";
+import { isStopped, sendSignal } from "../process/send-signal";
+import { INTERRUPTED, signalName } from "../process/signals";
+import { absence } from "./streams";
+
+/** Exit code of a `wait` that a signal has ended. */
+const SIGNALLED = 143;
+
+function* source(io: ShellIo): Task<number> {
+  const [name, ...args] = io.args;
+  if (name === undefined) return io.complain("source: filename argument required", 2);
+  const path = resolvePath(io.cwd, name);
+  const text = io.files.read(path);
+  if (text === undefined) {
+    io.reportGap("file", path);
+    const code = io.trouble("source", name, absence(io.files, path));
+    // Only bash goes on.
+    return !io.state.isBash && io.leave({ kind: "exit", levels: 0 }) ? 2 : code;
+  }
+  const outer = io.state.args;
+  if (args.length > 0) io.state.args = args;
+  const { arrays, isBash } = io.state;
+  const sources = arrays.get("BASH_SOURCE");
+  if (isBash) arrays.set("BASH_SOURCE", [name, ...valuesIn(sources ?? [])]);
+  const code = yield* io.runHere(text, true);
+  putBack(arrays, "BASH_SOURCE", sources);
+  if (args.length > 0) io.state.args = outer;
+  return code;
+}
+
+function* evaluated(io: ShellIo): Task<number> {
+  return yield* io.runHere(io.args.join(" "));
+}
+
+const leave = (kind: "exit" | "return"): ShellProgram =>
+  function* run(io): Task<number> {
+    const [code = String(io.state.status)] = io.args;
+    const isNumber = /^-?\d{1,9}$/.test(code);
+    const status = isNumber
+      ? Number(code) & 255
+      : io.complain(`${kind}: ${code}: numeric argument required`, 2);
+    io.leave({ kind, levels: 0 });
+    return status;
+  };
+
+const jump = (kind: "break" | "continue"): ShellProgram =>
+  function* run(io): Task<number> {
+    const [count = "1"] = io.args;
+    if (!/^[1-9]\d{0,8}$/.test(count)) return io.complain(`${kind}: ${count}: loop count out of range`);
+    const departure: Departure = { kind, levels: Number(count) };
+    if (!io.leave(departure) && io.state.isBash)
+      io.complain(`${kind}: only meaningful in a \`for', \`while', or \`until' loop`);
+    return 0;
+  };
+
+/** Another program takes the place of the shell. */
+function* exec(io: ShellIo): Task<number> {
+  io.state.traps.clear();
+  const code = yield* io.run(io.args);
+  io.leave({ kind: "exit", levels: 0 });
+  return code;
+}
+
+function* trap(io: ShellIo): Task<number> {
+  const { traps } = io.state;
+  const [action, ...names] = io.args.filter((arg) => arg !== "--");
+  if (action === undefined)
+    for (const [name, text] of traps)
+      io.out(`trap -- '${text}' ${/^(?:EXIT|ERR)$/.test(name) ? "" : "SIG"}${name}\n`);
+  let code = 0;
+  for (const given of names.length === 0 && action !== undefined ? [action] : names) {
+    const name = /^(?:0|EXIT)$/i.test(given)
+      ? "EXIT"
+      : /^(?:ERR|DEBUG|RETURN)$/.test(given)
+        ? given
+        : signalName(given);
+    if (name === undefined) code = io.complain(`trap: ${given}: invalid signal specification`);
+    else if (action === "-" || names.length === 0) traps.delete(name);
+    else traps.set(name, action ?? "");
+  }
+  return code;
+}
+
+/** Waits for jobs in the background, until a signal comes for which there is a trap. */
+function* wait(io: ShellIo): Task<number> {
+  const { state, place, process } = io;
+  const names = io.args.filter((arg) => arg !== "-n");
+  let code = 0;
+  for (const name of names.length > 0 ? names : state.jobs.map((job) => String(job.child.pid))) {
+    const job = jobOf(io.state, name);
+    if (job === undefined) {
+      code = io.complain(`wait: pid ${name} is not a child of this shell`, 127);
+      continue;
+    }
+    const { done } = job.child;
+    const which = yield* race(process.kernel, [
+      done as Future<unknown>,
+      place.group.ended as Future<unknown>,
+      place.signals.arrived.wait() as Future<unknown>,
+    ]);
+    if (which !== 0) return which === 1 ? INTERRUPTED : SIGNALLED;
+    code = done.value ?? 0;
+    if (io.args.includes("-n")) return code;
+  }
+  if (names.length === 0) state.jobs = [];
+  return names.length === 0 ? 0 : code;
+}
+
+const ENDINGS: ReadonlyMap<number, string> = new Map([
+  [0, "Done"],
+  [137, "Killed"],
+  [143, "Terminated"],
+]);
+
+function* jobs(io: ShellIo): Task<number> {
+  const { state } = io;
+  for (const { number, text, child } of state.jobs) {
+    const { settled, value } = child.done;
+    const how = settled
+      ? (ENDINGS.get(value ?? 0) ?? `Exit ${value}`)
+      : isStopped(child)
+        ? "Stopped"
+        : "Running";
+    const sign =
+      number === state.jobs.at(-1)?.number ? "+" : number === state.jobs.at(-2)?.number ? "-" : " ";
+    if (io.args.includes("-p")) io.out(settled ? "" : `${child.pid}\n`);
+    else io.out(`[${number}]${sign}  ${how.padEnd(24)}${text}${how === "Running" ? " &" : ""}\n`);
+  }
+  state.jobs = state.jobs.filter((job) => !job.child.done.settled);
+  return 0;
+}
+
+/** Lets the named job, or else the last one, go on if it is stopped. */
+function continued(io: ShellIo): ReturnType<typeof jobOf> {
+  const job = io.args[0] === undefined ? io.state.jobs.at(-1) : jobOf(io.state, io.args[0]);
+  if (job !== undefined && isStopped(job.child)) sendSignal(io, job.child, "CONT");
+  return job;
+}
+
+function* background(io: ShellIo): Task<number> {
+  continued(io);
+  return 0;
+}
+
+/** Waits for a job as if it had not been put into the background. */
+function* foreground(io: ShellIo): Task<number> {
+  const job = continued(io);
+  if (job === undefined) return io.complain("fg: current: no such job");
+  io.out(`${job.text}\n`);
+  const { group } = io.place;
+  group.running.add(job.child);
+  const code = yield* job.child.done;
+  group.running.delete(job.child);
+  return code;
+}
+
+function* detached(): Task<number> {
+  return 0;
+}
+
+export const flow: ReadonlyMap<string, ShellProgram> = new Map<string, ShellProgram>([
+  ["source", source],
+  [".", source],
+  ["eval", evaluated],
+  ["exit", leave("exit")],
+  ["logout", leave("exit")],
+  ["return", leave("return")],
+  ["break", jump("break")],
+  ["continue", jump("continue")],
+  ["exec", exec],
+  ["trap", trap],
+  ["wait", wait],
+  ["jobs", jobs],
+  ["fg", foreground],
+  ["bg", background],
+  ["disown", detached],
+]);

@@ -1,0 +1,496 @@
+import { assertNever } from "../../../shared/assert";
+import type { Task } from "../../kernel/task";
+import { MS, SECOND } from "../../kernel/time";
+import { parseScript } from "../../shell/parser";
+import type { Command, CompoundCommand, Conditional, Script, Test } from "../../shell/script";
+import type { Choice, CountingLoop, ForLoop, Loop, Pipeline } from "../../shell/script";
+import { devicesOf } from "../filesystem/devices";
+import { lineAlias, runAlias } from "./aliases";
+import { execute, runSimple } from "./command";
+import type { ShellErrorKind } from "../text/dialect";
+import { LimitExceededError } from "../process/effort";
+import { expandWords } from "./expand";
+import { expandNumber, expandPattern, expandText, ExpansionError, type Surroundings } from "./values";
+import { matches } from "./glob";
+import { filled, Pipe } from "./pipe";
+import type { Departure, Place, ShellState } from "./shell-io";
+import type { ShellArray } from "./arrays";
+import { labourOf, meansOf, type Labour } from "../process/busy";
+import { commandsOf, literal, neverEnds } from "../../shell/walk";
+import { comparison } from "./comparison";
+import { forkState } from "./shell-state";
+import { Child, Group, INTERRUPTED } from "../process/signals";
+import { redirect, type Streams, type Write } from "./streams";
+import { LONGEST_VALUE, STEP, surroundings } from "./surroundings";
+import { pipelineObservers } from "../pipeline-observer";
+
+/** Steps of work that a command is at least. */
+const COMMAND = 64;
+/** Scripts may run scripts (`source`, `eval`) so deep. */
+const DEEPEST = 8;
+/** Jobs in the background at a time. */
+const MAX_JOBS = 100;
+/** To start one takes so long: a loop that does nothing else starts about as many as on a real machine. */
+const FORK = MS;
+/** A loop without an end that waits for nothing turns slowly after so many turns: it only keeps a processor busy. */
+const FAST_SPINS = 1000;
+const SLOW_SPIN = 100 * MS;
+/** Threads of a process, and processes of a machine: a script that starts itself twice would freeze the page. */
+const MAX_CONCURRENT = 1000;
+
+/** The names that a function keeps to itself, with what they were before. */
+export type Shadowed = Map<
+  string,
+  {
+    readonly value: string | undefined;
+    readonly array: ShellArray | undefined;
+    readonly marks: string | undefined;
+  }
+>;
+
+/** How far a shell, or a subshell, has come into its script. */
+export interface Frame {
+  /** Loops round the command that runs. */
+  loops: number;
+  /** `break`, `continue`, `return` and `exit` under way: nothing else runs. */
+  leaving: Departure | undefined;
+  /** Conditions round the command that runs: what fails there is no failure (`set -e`). */
+  tested: number;
+  /** Of each function round it. */
+  readonly locals: Shadowed[];
+  /** The line of the script that runs. */
+  line: number;
+}
+
+/** Runs scripts as bash does, with one set of streams. */
+export class Interpreter {
+  readonly place: Place;
+  readonly state: ShellState;
+  readonly frame: Frame;
+  streams: Streams;
+
+  constructor(place: Place, state: ShellState, streams: Streams, frame?: Frame) {
+    this.place = place;
+    this.state = state;
+    this.frame = frame ?? { loops: 0, leaving: undefined, tested: 0, locals: [], line: 1 };
+    this.streams = streams;
+  }
+
+  /** The script came upon `exit`. */
+  get exited(): boolean {
+    return this.frame.leaving?.kind === "exit";
+  }
+
+  /** Reads a text and runs it; gives the exit code of its last pipeline. */
+  *text(text: string): Task<number> {
+    const script = parseScript(text);
+    if (script.ok) return yield* this.#whole(this.#script(script.value));
+    return (this.state.status = this.reportError("other", script.error.message, "", 2));
+  }
+
+  /** Runs one command that has been taken apart already. */
+  *words(words: readonly string[]): Task<number> {
+    return yield* execute(this, words, new Map());
+  }
+
+  /** Prints an error in this shell's dialect and returns the exit code. */
+  reportError(errorKind: ShellErrorKind, what: string, why = "", code = 1): number {
+    const { typed, system } = this.place;
+    const { isBash, name } = this.state;
+    const line = system.dialect.prefix(isBash, typed ? undefined : this.frame.line);
+    this.streams.err(`${name}: ${line}${system.dialect.trouble(isBash, errorKind, what, why)}\n`);
+    return code;
+  }
+
+  /** Runs something to its end, or to an expansion that cannot be: that ends a script. */
+  *#whole(task: Task<number>): Task<number> {
+    try {
+      return yield* task;
+    } catch (e) {
+      if (!(e instanceof ExpansionError || e instanceof LimitExceededError)) throw e;
+      const code = this.reportError("other", e.message, "", this.state.isBash ? 1 : 2);
+      if (!this.place.typed) this.frame.leaving = { kind: "exit", levels: 0 };
+      return (this.state.status = code);
+    }
+  }
+
+  /** Notes steps of the shell's own work. */
+  work(steps: number): Task {
+    return this.#labour(this.place.group.effort.note(steps));
+  }
+
+  get #labour(): Labour {
+    const { process, system, group, pid } = this.place;
+    return labourOf(process, system, () => group.pid ?? pid);
+  }
+
+  /** Nothing more of this shell runs, or of the loop or function that it is in. */
+  get over(): boolean {
+    return this.place.group.interrupted || this.frame.leaving !== undefined;
+  }
+
+  *#script(script: Script): Task<number> {
+    const { state, frame } = this;
+    for (const [i, pipeline] of script.entries()) {
+      yield* this.work(COMMAND);
+      const { status } = state;
+      if (pipeline.joint === "and" ? status !== 0 : pipeline.joint === "or" && status === 0) continue;
+      const tested = pipeline.negated || (script[i + 1]?.joint ?? "always") !== "always";
+      if (tested) frame.tested++;
+      const onContinue = pipelineObservers.get(this.place.process)?.(script, i, state.functions);
+      state.status = yield* this.#pipeline(pipeline);
+      if (tested) frame.tested--;
+      if (this.place.group.interrupted) return (state.status = INTERRUPTED);
+      if (state.status !== 0 && !tested && frame.tested === 0 && isChecked(pipeline)) yield* this.#failed();
+      yield* this.#runPendingTraps();
+      if (this.over) break;
+      onContinue?.();
+    }
+    return state.status;
+  }
+
+  /** `set -e`, and the trap for what fails. */
+  *#failed(): Task {
+    const { state, frame } = this;
+    const { status } = state;
+    const trap = state.traps.get("ERR");
+    if (trap !== undefined && frame.leaving === undefined) yield* this.#trapped(trap);
+    state.status = status;
+    if (state.options.has("e")) frame.leaving ??= { kind: "exit", levels: 0 };
+  }
+
+  /** Does what is to be done on the signals that have come. */
+  *#runPendingTraps(): Task {
+    const { pending } = this.place.signals;
+    while (pending.length > 0 && !this.over) {
+      const trap = this.state.traps.get(pending.shift() ?? "");
+      if (trap !== undefined) yield* this.#trapped(trap);
+    }
+  }
+
+  *#trapped(text: string): Task {
+    const { status } = this.state;
+    yield* this.nested(text);
+    if (!this.exited) this.state.status = status;
+  }
+
+  /** What is to be done at the end of a shell (`trap … EXIT`); gives its exit code. */
+  *finish(code: number): Task<number> {
+    const trap = this.state.traps.get("EXIT");
+    this.state.traps.delete("EXIT");
+    if (trap === undefined || this.place.group.interrupted) return code;
+    this.frame.leaving = undefined;
+    this.state.status = code;
+    const last = yield* this.nested(trap);
+    return this.exited ? last : code;
+  }
+
+  *#pipeline(pipeline: Pipeline): Task<number> {
+    if (pipeline.background) return yield* this.#behind(pipeline);
+    const { commands, negated, timed } = pipeline;
+    const { kernel } = this.place.process;
+    const begun = kernel.now;
+    const codes =
+      commands.length === 1 ? [yield* this.#command(commands[0] as Command)] : yield* this.#pipe(commands);
+    const { arrays, options, isBash } = this.state;
+    if (isBash) arrays.set("PIPESTATUS", codes.map(String));
+    const status = codes.findLast((code) => code !== 0 || !options.has("pipefail")) ?? 0;
+    if (timed) {
+      const seconds = (kernel.now - begun) / SECOND;
+      const real = `${Math.floor(seconds / 60)}m${(seconds % 60).toFixed(3)}s`;
+      this.streams.err(`\nreal\t${real}\nuser\t0m0.000s\nsys\t0m0.000s\n`);
+    }
+    return negated ? Number(status === 0) : status;
+  }
+
+  /** A job that nobody waits for: Ctrl+C does not end it. */
+  *#behind(pipeline: Pipeline): Task<number> {
+    const { state, place } = this;
+    const { process, system, screen, typed } = place;
+    const { kernel } = process;
+    state.jobs = state.jobs.filter((job) => !job.child.done.settled || job.child.pid === state.lastJob);
+    if (state.jobs.length >= MAX_JOBS || this.isAtProcessLimit) return yield* this.reportForkFailure();
+    const group = new Group(kernel);
+    const input = screen.tty ? this.streams.input : filled(kernel, "");
+    const own = this.#subshell({ ...this.streams, input }, { ...place, group });
+    // With them each job would hold on to those before it, and none would ever be forgotten.
+    own.state.jobs = [];
+    const thread = process.spawn("job", own.#whole(own.#pipeline({ ...pipeline, background: false })));
+    const [first, ...more] = commandsOf([pipeline]);
+    const words = first?.kind === "simple" ? first.words.map((word) => literal(word) ?? "…") : [state.name];
+    // A job of one program is that program. With `$(…)` in it, what runs by now is another.
+    // What it has started at once is noted before it.
+    const only = first?.kind === "simple" && more.length === 0 ? [...group.running].at(-1) : undefined;
+    const command = only?.command ?? (pipeline.commands.length === 1 ? words.join(" ") : state.name);
+    const end = (code: number): void => {
+      group.end(code === 137 ? "KILL" : "TERM");
+      // A stopped job has to go on in order to end.
+      if (thread.freezer?.onEnd === undefined) thread.freezer?.thaw();
+    };
+    const child = only ?? new Child(kernel, { pid: system.newPid(), command, end });
+    if (only === undefined) child.thread = thread;
+    if (only === undefined) thread.done.addWaiter({ settled: (code) => child.done.resolve(code as number) });
+    if (first?.kind !== "simple" || more.length > 0) system.adopt?.(child);
+    const number = Math.max(0, ...state.jobs.map((job) => job.number)) + 1;
+    state.jobs = [...state.jobs, { number, text: command, child }];
+    state.lastJob = group.pid = child.pid;
+    if (typed) this.streams.err(`[${number}] ${child.pid}\n`);
+    yield FORK;
+    return 0;
+  }
+
+  get isAtProcessLimit(): boolean {
+    const { process } = this.place;
+    return Math.max(process.threads, process.host.processes.size) >= MAX_CONCURRENT;
+  }
+
+  /** Pauses before failing, as a real shell does while waiting for a process to exit. */
+  *reportForkFailure(): Task<number> {
+    yield SECOND;
+    return this.reportError("other", "fork: Resource temporarily unavailable", "", 254);
+  }
+
+  /** Each command in a subshell of its own, all at once; gives their exit codes. */
+  *#pipe(commands: readonly Command[]): Task<readonly number[]> {
+    if (this.isAtProcessLimit) return [yield* this.reportForkFailure()];
+    const { process } = this.place;
+    let { input } = this.streams;
+    const threads = commands.map((command, i) => {
+      const last = i === commands.length - 1;
+      const next = last ? undefined : new Pipe(process.kernel, true);
+      const out: Write = next === undefined ? this.streams.out : (text, ref) => next.write(text, ref);
+      const room = next === undefined ? this.streams.room : () => next.waitForSpace();
+      const streams = { ...this.streams, input, out, room, terminal: this.streams.terminal && last };
+      const thread = process.spawn("pipe", this.#subshell(streams).#stage(command, i > 0, next));
+      if (next !== undefined) [input, next.means] = [next, meansOf(process, this.place.system)];
+      return thread;
+    });
+    const codes: number[] = [];
+    for (const thread of threads) codes.push(yield* thread.done);
+    return codes;
+  }
+
+  *#stage(command: Command, piped: boolean, next: Pipe | undefined): Task<number> {
+    const status = yield* this.#whole(this.#command(command));
+    if (piped) this.streams.input.breakOff();
+    next?.end();
+    return status;
+  }
+
+  #subshell(streams: Streams, place = this.place): Interpreter {
+    const signals = { ...place.signals, pending: [] };
+    const locals = this.frame.locals.map((): Shadowed => new Map());
+    const frame = { ...this.frame, leaving: undefined, loops: 0, locals };
+    return new Interpreter({ ...place, signals }, forkState(this.state), streams, frame);
+  }
+
+  /** This shell, with other streams. */
+  with(streams: Streams): Interpreter {
+    return new Interpreter(this.place, this.state, streams, this.frame);
+  }
+
+  surroundings(given?: ReadonlyMap<string, string>): Surroundings {
+    return surroundings(this, given);
+  }
+
+  /** Output of a script, for `$(…)`. */
+  *output(script: Script, longest: number): Task<string> {
+    let text = "";
+    const out: Write = (more) => {
+      if (text.length > longest) return false;
+      text += more;
+      return true;
+    };
+    const shell = this.#subshell({ ...this.streams, terminal: false, out, room: undefined });
+    // bash ignores `set -e` inside command substitution.
+    if (this.state.isBash) shell.state.options.delete("e");
+    this.state.status = yield* shell.#whole(shell.#script(script));
+    return text;
+  }
+
+  /** What lines write that run in a shell of their own. */
+  *captured(text: string): Task<string> {
+    const script = parseScript(text);
+    if (script.ok) return yield* this.output(script.value, LONGEST_VALUE);
+    this.reportError("other", script.error.message, "", 2);
+    return "";
+  }
+
+  /** Runs lines in a shell of their own. */
+  *line(text: string): Task<number> {
+    return yield* this.#subshell(this.streams).nested(text);
+  }
+
+  /** Runs lines as if they stood here. */
+  *nested(text: string, isFile = false): Task<number> {
+    const { group } = this.place;
+    if (group.depth >= DEEPEST) return this.reportError("other", "too many levels of nesting");
+    // It takes time, so that what runs itself again and again does not stop the clock.
+    yield MS;
+    group.depth++;
+    const code = yield* this.text(text);
+    group.depth--;
+    if (isFile && this.frame.leaving?.kind === "return") this.frame.leaving = undefined;
+    return code;
+  }
+
+  *#command(command: Command): Task<number> {
+    if (command.kind === "simple") {
+      this.frame.line = command.line;
+      const alias = lineAlias(this, command);
+      return yield* alias === undefined ? runSimple(this, command) : runAlias(this, alias, command);
+    }
+    return yield* this.compound(command);
+  }
+
+  *compound(command: CompoundCommand): Task<number> {
+    const { redirects } = command;
+    if (redirects.length === 0) return yield* this.#compound(command);
+    const streams = yield* redirect(redirects, this.streams, this.surroundings(), devicesOf(this));
+    if ("trouble" in streams) return this.reportError(streams.trouble, streams.what, streams.why);
+    return yield* this.with(streams).#compound(command);
+  }
+
+  *#compound(command: CompoundCommand): Task<number> {
+    switch (command.kind) {
+      case "for":
+        return yield* this.#for(command);
+      case "count":
+        return yield* this.#count(command);
+      case "loop":
+        return yield* this.#loop(command);
+      case "if":
+        return yield* this.#if(command);
+      case "case":
+        return yield* this.#case(command);
+      case "group": {
+        if (!command.subshell) return yield* this.#script(command.body);
+        const own = this.#subshell(this.streams);
+        return yield* own.#whole(own.#script(command.body));
+      }
+      case "function":
+        this.state.functions.set(command.name, command.body);
+        return 0;
+      case "arithmetic":
+        return Number((yield* expandNumber(command.expression, this.surroundings())) === 0n);
+      case "test":
+        return yield* this.#test(command.test);
+      default:
+        return assertNever(command);
+    }
+  }
+
+  *#for({ name, words, body }: ForLoop): Task<number> {
+    const { state } = this;
+    const at = this.surroundings();
+    const values = words === undefined ? state.args : yield* expandWords(words, at);
+    let status = 0;
+    this.frame.loops++;
+    for (const value of values) {
+      if (this.over) break;
+      at.set(name, value);
+      status = yield* this.#script(body);
+      if (yield* this.#turned()) break;
+    }
+    this.frame.loops--;
+    return status;
+  }
+
+  *#count({ first, holds: condition, step, body }: CountingLoop): Task<number> {
+    const at = this.surroundings();
+    let status = 0;
+    yield* expandNumber(first, at);
+    this.frame.loops++;
+    while ((yield* expandText(condition, at)).trim() === "" || (yield* expandNumber(condition, at)) !== 0n) {
+      status = yield* this.#script(body);
+      if (yield* this.#turned()) break;
+      yield* expandNumber(step, at);
+    }
+    this.frame.loops--;
+    return status;
+  }
+
+  *#loop(loop: Loop): Task<number> {
+    const { until, condition, body } = loop;
+    const { process } = this.place;
+    let [status, spins, pause] = [0, 0, STEP];
+    this.frame.loops++;
+    for (;;) {
+      const begun = process.now;
+      const fulfilled = (yield* this.#condition(condition)) === 0;
+      if (this.over) {
+        if (yield* this.#turned()) break;
+        continue;
+      }
+      if (fulfilled === until) break;
+      status = yield* this.#script(body);
+      if (process.now === begun && ++spins === FAST_SPINS && neverEnds(loop, this.state.functions))
+        pause = SLOW_SPIN;
+      if (yield* this.#turned(process.now === begun ? pause : STEP)) break;
+    }
+    this.frame.loops--;
+    return status;
+  }
+
+  /** Runs a condition, in which failure is a result rather than an error. */
+  *#condition(script: Script): Task<number> {
+    this.frame.tested++;
+    const status = yield* this.#script(script);
+    this.frame.tested--;
+    return status;
+  }
+
+  /**
+   * One turn of a loop is over.
+   * @returns whether the loop is to be left
+   */
+  *#turned(pause = STEP): Task<boolean> {
+    yield* this.#labour(pause);
+    const { leaving } = this.frame;
+    if (this.place.group.interrupted || leaving?.kind === "exit" || leaving?.kind === "return") return true;
+    if (leaving === undefined) return false;
+    const left = leaving.levels - 1;
+    this.frame.leaving = left > 0 ? { ...leaving, levels: left } : undefined;
+    return left > 0 || leaving.kind === "break";
+  }
+
+  *#if({ branches, otherwise }: Conditional): Task<number> {
+    for (const { condition, body } of branches) {
+      const fulfilled = (yield* this.#condition(condition)) === 0;
+      if (this.over) return this.state.status;
+      if (fulfilled) return yield* this.#script(body);
+    }
+    return otherwise === undefined ? 0 : yield* this.#script(otherwise);
+  }
+
+  *#case({ word, branches }: Choice): Task<number> {
+    const at = this.surroundings();
+    const text = yield* expandText(word, at);
+    yield* at.work(text.length);
+    for (const { patterns, body } of branches)
+      for (const pattern of patterns)
+        if (matches(text, yield* expandPattern(pattern, at))) {
+          this.state.status = 0;
+          return yield* this.#script(body);
+        }
+    return 0;
+  }
+
+  /** `[[ … ]]`: 0 when it holds. */
+  *#test(test: Test): Task<number> {
+    if (test.kind === "not") return Number((yield* this.#test(test.test)) === 0);
+    if (test.kind === "words") return yield* comparison(this, test.words);
+    for (const one of test.tests) {
+      const fulfilled = (yield* this.#test(one)) === 0;
+      if (fulfilled === (test.kind === "either")) return Number(!fulfilled);
+    }
+    return Number(test.kind === "either");
+  }
+}
+
+/** Does `set -e` look at how it ends? What is made of others has been looked at inside. */
+function isChecked({ commands }: Pipeline): boolean {
+  const [only] = commands;
+  if (commands.length > 1 || only === undefined) return true;
+  return only.kind === "group" ? only.subshell : ["simple", "test", "arithmetic"].includes(only.kind);
+}

@@ -1,0 +1,55 @@
+/** The countdown on a worker's card: until pod eviction, or else until lease expiry. */
+import type { ReactNode } from "react";
+import type { HostView, TimerView } from "../../../worker/protocol/protocol";
+import { text } from "../../i18n/text";
+import { TimerRing } from "./timer-ring";
+import { usePodsOf } from "../use-scene";
+
+/** With less than this fraction left, renewal is overdue: it happens every quarter of the lease. */
+const OVERDUE_BELOW = 0.7;
+
+/** The node's lease, which the kubelet renews. */
+function LeaseRing({ host: { node } }: { readonly host: HostView }): ReactNode {
+  if (!node || node.leaseDuration === 0) return null;
+  const end = node.leaseRenewed + node.leaseDuration;
+  return <TimerRing start={node.leaseRenewed} end={end} lateBelow={OVERDUE_BELOW} words={text.stage.lease} />;
+}
+
+/** Average width of a letter of the lease's label, in px. */
+const LETTER_WIDTH = 8;
+
+/** The lease inside the kubelet's box. The box's width decides where its label fits. */
+export function KubeletLease({
+  host,
+  width,
+}: {
+  readonly host: HostView;
+  readonly width: number;
+}): ReactNode {
+  const label =
+    width > 240 ? "beside" : width >= text.stage.lease(0).length * LETTER_WIDTH + 4 ? "below" : "none";
+  return (
+    <span className="lease" data-label={label} data-corner={width <= 96 || undefined}>
+      <LeaseRing host={host} />
+    </span>
+  );
+}
+
+/** `withLease` is false where the kubelet's box shows the lease. */
+export function HostTimer({
+  host,
+  withLease = true,
+}: {
+  readonly host: HostView;
+  readonly withLease?: boolean;
+}): ReactNode {
+  const tolerations = usePodsOf(host.id).flatMap(({ timers }) => timers.filter(isToleration));
+  const next = tolerations.toSorted((a, b) => a.end - b.end)[0];
+  return next ? (
+    <TimerRing {...next} lateBelow={1.01} words={text.stage.eviction} />
+  ) : (
+    withLease && <LeaseRing host={host} />
+  );
+}
+
+const isToleration = ({ name }: TimerView): boolean => name === "toleration";

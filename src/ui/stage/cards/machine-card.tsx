@@ -1,0 +1,145 @@
+/** Card of a master or worker, with its components positioned by a `CardPlan`. */
+import { memo, useState } from "react";
+import type { ReactNode } from "react";
+import type { HostView, ProcessView } from "../../../worker/protocol/protocol";
+import { attempt } from "../../actions/requests";
+import { PowerSign } from "../../components/glyphs";
+import { text } from "../../i18n/text";
+import { sceneOf, useCluster } from "../../store/cluster-store";
+import { run } from "../../store/session";
+import { useUi } from "../../store/ui-store";
+import { HostCard, HostName, HostSigns, HostSize, isRunning, NodeStatusLabel } from "./host-card";
+import { HostTimer, KubeletLease } from "./host-timer";
+import { styleOf } from "../layout/geometry";
+import { MachinePods, type MachineProps } from "../pods/machine-pods";
+import { ProcessBox } from "./process-box";
+import { isStopped } from "./process-attributes";
+import { Meters } from "./resources";
+import { useHost, useSelectedOf, useTruth } from "../use-scene";
+
+/** Components that the plan does not place. They expand on click, or when narrated, selected or stopped. */
+function FoldedParts({
+  host,
+  parts,
+}: {
+  readonly host: HostView;
+  readonly parts: readonly ProcessView[];
+}): ReactNode {
+  // Collapse when the selection or the session changes.
+  const now = `${useCluster((state) => state.session)} ${useUi((state) => state.selected?.id ?? "")}`;
+  const [expandedAt, setExpandedAt] = useState("");
+  if (expandedAt !== "" && expandedAt !== now) setExpandedAt("");
+  const isExpanded = expandedAt === now;
+  const selected = useSelectedOf("process");
+  const truth = useTruth();
+  const isNarrated = useCluster(
+    (state) => host.powered && parts.some(({ id }) => sceneOf(state)?.beat?.about.includes(id)),
+  );
+  const isOpen =
+    isExpanded ||
+    isNarrated ||
+    parts.some((part) => part.id === selected || (truth && isRunning(host) && isStopped(part)));
+  const label = text.stage.nodeParts(host.id);
+  return (
+    <>
+      {host.kind === "master" && (
+        <button
+          type="button"
+          className="fold"
+          aria-expanded={isOpen}
+          aria-label={label}
+          title={label}
+          onClick={(event) => {
+            event.stopPropagation();
+            setExpandedAt(isExpanded ? "" : now);
+          }}
+        >
+          {parts.map(({ id }) => (
+            <i key={id} />
+          ))}
+        </button>
+      )}
+      <div className="folded" hidden={!isOpen} data-away={!isOpen}>
+        {parts.map((process) => (
+          <ProcessBox key={process.id} process={process} rect={undefined} form="small" />
+        ))}
+      </div>
+    </>
+  );
+}
+
+const DENSITY = { figures: "full", names: "full", small: "medium", signs: "narrow" } as const;
+
+export const MachineCard = memo(function MachineCard({ id, plan, places }: MachineProps): ReactNode {
+  const host = useHost(id);
+  const truth = useTruth();
+  const isNarrated = useCluster((state) => sceneOf(state)?.beat?.about.includes(id) === true);
+  if (!host) return null;
+  const { form, parts, head, resources, runtime, system } = plan;
+  const isWorker = host.kind === "worker";
+  const isCompact = isWorker && form === "signs";
+  const hasWord = isWorker && !isCompact && head.w >= 190;
+  const folded = host.processes.filter(({ name }) => !parts.has(name));
+  const powerOn = (): void => attempt(text.menu.powerOn, run({ type: "power-on", host: id }));
+  return (
+    <HostCard
+      host={host}
+      className={isCompact ? "machine among" : "machine"}
+      data-kind={host.kind}
+      data-form={form}
+      data-density={DENSITY[form]}
+      data-told-here={isNarrated}
+      data-beyond={false}
+      data-small={!isWorker && form === "signs" ? "" : undefined}
+      data-open={!isCompact}
+      data-pods={places.get(0)?.level}
+      data-narrow={plan.w < 228 || undefined}
+    >
+      <div className="card-head" style={styleOf(head)}>
+        <HostName host={host} />
+        {hasWord && <NodeStatusLabel host={host} quiet={false} />}
+      </div>
+      {resources && (
+        <div className="meters" style={styleOf(resources)}>
+          <HostSize host={host} />
+          {form === "figures" && <Meters host={host} />}
+        </div>
+      )}
+      {runtime && <div className="runtime" style={styleOf(runtime)} />}
+      {[...parts].map(([name, rect]) => {
+        const process = host.processes.find((one) => one.name === name);
+        return (
+          process && (
+            <ProcessBox
+              key={name}
+              process={process}
+              rect={rect}
+              form={form}
+              etcd={name === "etcd" ? host.etcd : undefined}
+            >
+              {name === "kubelet" && !isCompact && <KubeletLease host={host} width={rect.w} />}
+            </ProcessBox>
+          )
+        );
+      })}
+      <MachinePods id={id} plan={plan} places={places} />
+      {isWorker && (
+        <div className="countdown" style={system && styleOf(system)}>
+          <HostTimer host={host} withLease={isCompact} />
+        </div>
+      )}
+      <div className="tray">
+        {folded.length > 0 && <FoldedParts host={host} parts={folded} />}
+        {!hasWord && <NodeStatusLabel host={host} quiet />}
+        <span className="done" data-alone={host.powered ? undefined : !isWorker}>
+          <HostSigns host={host} />
+          {truth && !host.powered && plan.w >= 140 && (
+            <button type="button" aria-label={text.menu.powerOn} title={text.menu.powerOn} onClick={powerOn}>
+              <PowerSign />
+            </button>
+          )}
+        </span>
+      </div>
+    </HostCard>
+  );
+});

@@ -1,0 +1,42 @@
+/** Display name and DOM attributes of a process, shared by all stages. */
+import { clsx } from "clsx";
+import type { ProcessView } from "../../../worker/protocol/protocol";
+import { text } from "../../i18n/text";
+import { detailText } from "../../i18n/views";
+import { entityMark } from "../selection/entity";
+
+export function processDisplayName(process: string): string {
+  const names: Readonly<Record<string, string>> = text.stage.parts;
+  return names[process] ?? process;
+}
+
+/** True if the process has exited or is frozen. */
+export const isStopped = ({ alive, frozen }: ProcessView): boolean => frozen ?? !alive;
+
+export function processStateText(process: ProcessView, dead: boolean): string {
+  if (dead) return process.frozen ? text.stage.frozen : text.stage.down;
+  if (process.role === "leading") return text.stage.leading;
+  return process.role === "standby" ? text.stage.standby : detailText(process);
+}
+
+export function processAttributes(
+  process: ProcessView,
+  dead: boolean,
+  selected: boolean,
+): Record<string, string> {
+  const state = processStateText(process, dead);
+  return {
+    className: clsx(
+      "proc",
+      process.role === "standby" && !dead && "standby",
+      dead && (process.frozen ? "frozen" : "dead"),
+      selected && "selected",
+    ),
+    "data-entity": entityMark("process", process.id),
+    "data-process": process.id,
+    "data-actual": process.frozen ? "frozen" : process.alive ? "on" : "off",
+    "data-role": process.role,
+    "aria-label": [process.id, state].filter(Boolean).join(", "),
+    title: [process.name, state].filter(Boolean).join(" · "),
+  };
+}

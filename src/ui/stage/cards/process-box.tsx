@@ -1,0 +1,76 @@
+/** A process on a machine card: its name, its state and, on large screens, its statistics. */
+import { memo } from "react";
+import type { ReactNode } from "react";
+import type { EtcdView, ProcessView } from "../../../worker/protocol/protocol";
+import { Crown, PartSign } from "../../components/glyphs";
+import { text } from "../../i18n/text";
+import type { CardPlan } from "../layout/card-plans";
+import { styleOf, type Rect } from "../layout/geometry";
+import { isStopped, processDisplayName, processAttributes, processStateText } from "./process-attributes";
+import { useSelected, useTruth } from "../use-scene";
+
+/** Widths of one etcd log entry with its gap, and of the name plus the crown. */
+const LOG_ENTRY_WIDTH = 16;
+const LABEL_WIDTH = 76;
+
+function etcdStatusText({ role, term, commit, appended }: EtcdView): string {
+  const { leader, member, commit: committed } = text.stage;
+  return `${role === "leader" ? leader(term) : member(role, term)} · ${committed(commit, appended)}`;
+}
+
+interface ProcessBoxProps {
+  readonly process: ProcessView;
+  /** Undefined when the box flows in a row. */
+  readonly rect: Rect | undefined;
+  readonly form: CardPlan["form"];
+  readonly etcd?: EtcdView | undefined;
+  readonly children?: ReactNode;
+}
+
+export const ProcessBox = memo(function ProcessBox({
+  process,
+  rect,
+  form,
+  etcd,
+  children,
+}: ProcessBoxProps): ReactNode {
+  const dead = useTruth() && isStopped(process);
+  const selected = useSelected("process", process.id);
+  const { w = 0, h = 0 } = rect ?? {};
+  const member = dead ? undefined : etcd;
+  const entries = Math.floor((w - LABEL_WIDTH) / LOG_ENTRY_WIDTH);
+  const showsCandidate = member?.role.endsWith("candidate") === true && entries > 6;
+  const figures = member ? etcdStatusText(member) : processStateText(process, dead);
+  return (
+    <button type="button" style={rect && styleOf(rect)} {...processAttributes(process, dead, selected)}>
+      <span className="named">
+        {form === "signs" ? (
+          <PartSign part={process.name} />
+        ) : (
+          <span>{processDisplayName(process.name)}</span>
+        )}
+        {showsCandidate && <em>{text.pocket.etcd.candidate}</em>}
+        {member && entries > 0 && !showsCandidate && (
+          <span className="log" aria-hidden>
+            {member.log.slice(-entries).map(({ index, committed }) => (
+              <i key={index} className={committed ? undefined : "loose"} />
+            ))}
+          </span>
+        )}
+        {children}
+      </span>
+      {h > 40 && (
+        <span className="figures">
+          {figures.split(/(?= · )/).map((part) => (
+            <span key={part}>{part}</span>
+          ))}
+        </span>
+      )}
+      {!dead && process.role === "leading" && (
+        <span className="lead">
+          <Crown size={17} />
+        </span>
+      )}
+    </button>
+  );
+});

@@ -1,0 +1,139 @@
+/** Shows two branches side by side at the stage's time, with their differences below. */
+import { useEffect, useMemo } from "react";
+import type { ReactNode } from "react";
+import { createStore, useStore } from "zustand";
+import type { StoreApi } from "zustand";
+import { attempt } from "../../actions/requests";
+import { Button } from "../../components/button";
+import { Cross } from "../../components/glyphs";
+import { sideScale, useWindowSize } from "../../hooks/use-media";
+import { branchName } from "../../i18n/branch-name";
+import { healthFacts } from "../../i18n/health";
+import { formatCaption } from "../../i18n/captions";
+import { clockText, text } from "../../i18n/text";
+import { ClusterStoreContext, sceneOf, useCluster } from "../../store/cluster-store";
+import type { ClusterState } from "../../store/cluster-store";
+import { recordedSceneAt } from "../../store/displayed-scene";
+import { switchToBranch } from "../../store/time-navigation";
+import { useUi } from "../../store/ui-store";
+import "./compare.css";
+import { differences } from "./differences";
+import { entityHandlers } from "../selection/entity";
+import { PhoneMachines } from "../phone-stage";
+
+const SYNC_INTERVAL_MS = 200;
+
+/** A store for the other branch, synchronized to the stage's time. */
+function useBranchStore(branch: number): StoreApi<ClusterState> {
+  const other = useMemo(() => createStore<ClusterState>()(() => useCluster.getState()), []);
+  useEffect(() => {
+    let shown = -1;
+    const follow = (): void => {
+      const time = sceneOf(useCluster.getState())?.time ?? 0;
+      if (time === shown) return;
+      shown = time;
+      const folded = recordedSceneAt(branch, time);
+      if (folded) other.setState({ ...useCluster.getState(), folded });
+    };
+    follow();
+    const timer = setInterval(follow, SYNC_INTERVAL_MS);
+    return () => clearInterval(timer);
+  }, [branch, other]);
+  return other;
+}
+
+/** The `other` half is inert, because actions apply only to the current branch. */
+function Half({ branch, other }: { readonly branch: number; readonly other?: boolean }): ReactNode {
+  const view = useCluster(({ branches }) => branches.branches.find(({ id }) => id === branch));
+  const health = useCluster((state) => sceneOf(state)?.health);
+  const traffic = useCluster((state) => sceneOf(state)?.traffic);
+  const time = useCluster((state) => sceneOf(state)?.time ?? 0);
+  const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
+  const caption = useCluster((state) => sceneOf(state)?.captions.findLast(({ weight }) => weight === 2));
+  if (!view) return null;
+  const name = branchName(view);
+  // The other branch stays on its last frame after its end.
+  const ended = other === true && view.to <= time;
+  const facts = health && traffic ? healthFacts({ health, traffic }, true) : [];
+  const problems = facts.filter(({ tone }) => tone !== "good").map(({ words }) => words);
+  const state = [...(ended ? [text.compare.ended(clockText(view.to - opened))] : []), ...problems].join(
+    " · ",
+  );
+  return (
+    <section
+      className="half stage pocket"
+      aria-label={name}
+      data-branch={branch}
+      data-ended={ended || undefined}
+      {...(other ? {} : entityHandlers)}
+    >
+      <header>
+        <h2 title={name}>{name}</h2>
+        <p title={state}>{state}</p>
+        {!other && <Button onClick={() => useUi.setState({ dock: "gap" })}>{text.transport.showGap}</Button>}
+        {other && (
+          <Button
+            onClick={() => {
+              useUi.setState({ comparing: null });
+              attempt(text.branches.switchTo(name), switchToBranch(branch));
+            }}
+          >
+            {text.compare.take}
+          </Button>
+        )}
+      </header>
+      <div className="contents" inert={other}>
+        <PhoneMachines />
+      </div>
+      <p className="sentence">{caption && formatCaption(caption).sentence}</p>
+    </section>
+  );
+}
+
+function Differences({ other }: { readonly other: StoreApi<ClusterState> }): ReactNode {
+  const here = useCluster(sceneOf);
+  const frame = useCluster((state) => state.frame);
+  const there = useStore(other, sceneOf);
+  const rows = useMemo(
+    () => (here && there && frame >= 0 ? differences(here, there) : []),
+    [here, there, frame],
+  );
+  if (rows.length === 0) return <p className="differences">{text.compare.same}</p>;
+  return (
+    <table className="differences">
+      <caption>{text.compare.title}</caption>
+      <tbody>
+        {rows.map(({ what, here: one, there: another }) => (
+          <tr key={what}>
+            <th scope="row">{what}</th>
+            <td>{one}</td>
+            <td>{another}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+export function Compare({ branch }: { readonly branch: number }): ReactNode {
+  const current = useCluster(({ branches }) => branches.current);
+  const other = useBranchStore(branch);
+  const [width = 0] = useWindowSize();
+  return (
+    <div className="compare" style={{ zoom: sideScale(width) }} data-compare>
+      <Button
+        icon
+        className="close"
+        label={text.compare.close}
+        onClick={() => useUi.setState({ comparing: null })}
+      >
+        <Cross />
+      </Button>
+      <Half branch={current} />
+      <ClusterStoreContext value={other}>
+        <Half branch={branch} other />
+      </ClusterStoreContext>
+      <Differences other={other} />
+    </div>
+  );
+}

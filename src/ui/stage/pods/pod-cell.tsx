@@ -1,0 +1,123 @@
+/** One pod in its slot: a card, a square or a dot. */
+import { clsx } from "clsx";
+import { memo } from "react";
+import type { CSSProperties, ReactNode } from "react";
+import type { PodView } from "../../../worker/protocol/protocol";
+import { PodStateIcon } from "../../components/glyphs";
+import { text } from "../../i18n/text";
+import { podProblemText } from "../../i18n/views";
+import { entityMark } from "../selection/entity";
+import { fillOf, isAbnormal, isGhost, lookOf } from "./pod-level";
+import type { PodLevel } from "../layout/pod-places";
+import { useWorkloadLetter } from "./workload-letters";
+
+interface PodCellProps {
+  readonly pod: PodView;
+  readonly level: PodLevel;
+  readonly truth: boolean;
+  readonly selected: boolean;
+  readonly born: boolean;
+  /** Maximum number of name characters that fit. */
+  readonly letters?: number;
+  readonly style?: CSSProperties | undefined;
+  /** The pod is collapsed. */
+  readonly hidden?: boolean;
+}
+
+const DEFAULT_MAX_CHARS = 10;
+
+/** The random suffix that the API server appends to a generated name. */
+const HASH = /-[bcdfghjklmnpqrstvwxz2456789]{5}$/;
+
+/** Truncates the random suffix first. Keeps a trailing ordinal, which distinguishes replicas. */
+export function truncatePodName(name: string, letters: number): string {
+  if (name.length <= letters) return name;
+  const words = name.replace(HASH, "");
+  if (words.length <= letters) return letters - words.length > 2 ? `${name.slice(0, letters - 1)}…` : words;
+  const [end = ""] = /-\d{1,3}$/.exec(words) ?? [];
+  return `${words.slice(0, Math.max(1, letters - 1 - end.length))}…${end}`;
+}
+
+const MAX_TICKS = 4;
+
+function RestartTicks({ count }: { readonly count: number }): ReactNode {
+  if (count === 0) return null;
+  if (count > MAX_TICKS) return <span className="ticks">{count}</span>;
+  return (
+    <span className="ticks">
+      {Array.from({ length: count }, (_, at) => (
+        <i key={at} />
+      ))}
+    </span>
+  );
+}
+
+/** The status below the name. Without `truth`, reflects only the recorded state. */
+export function podStatusLabel(pod: PodView, truth: boolean): string {
+  const { words } = text.pod;
+  if (isGhost(pod, truth)) return pod.unresponsive ? text.pod.unresponsive : words.believed;
+  const hidden = !truth && (pod.word === "believed" || pod.word === "orphan");
+  return words[hidden ? pod.look : pod.word];
+}
+
+/** A pod's tooltip and accessible name. */
+export function podTitle(pod: PodView, truth: boolean): string {
+  const word = podStatusLabel(pod, truth);
+  const restarts = pod.restarts > 0 ? `, ${text.pod.restarts(pod.restarts)}` : "";
+  const problem = podProblemText(pod);
+  const notes = [problem, pod.standsIn ? text.pod.standsIn : ""].filter((note) => note !== "");
+  return [`${pod.namespace}/${pod.name}: ${word}${restarts}`, ...notes].join(". ");
+}
+
+export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
+  const { pod, level, truth, selected, born, letters = DEFAULT_MAX_CHARS, style, hidden } = props;
+  const sign = useWorkloadLetter(pod.workload);
+  const look = lookOf(pod, truth);
+  // Only one icon fits, so a status icon takes priority over the workload's letter.
+  const mark =
+    look === "ready" && sign !== "" ? <b className="sign">{sign}</b> : <PodStateIcon look={look} />;
+  const isMarked = level === "name" && letters >= Math.min(12, pod.shortName.length + 2);
+  const name = truncatePodName(pod.shortName, isMarked ? letters - 2 : letters);
+  const word =
+    isGhost(pod, truth) && !pod.unresponsive && letters >= text.pod.ghost.length
+      ? text.pod.ghost
+      : podStatusLabel(pod, truth);
+  const abnormal = level === "dot" && isAbnormal(pod, truth);
+  const title = podTitle(pod, truth);
+  return (
+    <button
+      type="button"
+      className={clsx("pod", selected && "selected", born && "born", abnormal && "abnormal")}
+      data-entity={entityMark("pod", pod.uid)}
+      data-pod={`${pod.namespace}/${pod.name}`}
+      data-believed={pod.recorded ? pod.status : ""}
+      data-actual={pod.actual}
+      style={style}
+      hidden={hidden}
+      data-away={hidden}
+      data-level={level}
+      data-ghost={isGhost(pod, truth) || undefined}
+      data-look={pod.look}
+      data-fill={fillOf(pod, truth)}
+      data-recorded={pod.recorded}
+      data-stands-in={pod.standsIn}
+      tabIndex={level === "dot" && !abnormal ? -1 : 0}
+      title={title}
+      aria-label={title}
+    >
+      {(isMarked || level === "square" || abnormal) && mark}
+      {(level === "card" || level === "name") && (
+        <>
+          <span className="podname">{name}</span>
+          <RestartTicks count={pod.restarts} />
+        </>
+      )}
+      {level === "card" && (
+        <span className="podword">
+          {mark}
+          {word}
+        </span>
+      )}
+    </button>
+  );
+});

@@ -1,0 +1,22 @@
+import { useEffect } from "react";
+import { useViewState } from "../../store/view";
+
+/** Records pod positions just before the view changes, and animates the pods from there. */
+export function usePodFlight(): void {
+  useEffect(
+    () =>
+      useViewState.subscribe(({ view }, before) => {
+        if (view === before.view || view === "sequence" || matchMedia("(prefers-reduced-motion)").matches)
+          return;
+        const pods = [
+          ...document.querySelectorAll("#stage .pod[data-entity]:not([hidden], [data-level=dot])"),
+        ];
+        const starts = new Map(pods.map((pod) => [pod, pod.getBoundingClientRect()]));
+        import("./pod-flight").then(
+          ({ fly }) => fly(starts),
+          () => undefined,
+        );
+      }),
+    [],
+  );
+}

@@ -1,0 +1,159 @@
+/** A bar with the selected entity's actions, floating beside it wherever it is rendered. */
+import { useEffect, useLayoutEffect, useRef, useState } from "react";
+import type { ReactNode } from "react";
+import { text } from "../../i18n/text";
+import type { Entity } from "../../store/entity-mark";
+import { onSlowPaint, requestSlowPaint } from "../../store/ticker";
+import { sceneOf, useCluster } from "../../store/cluster-store";
+import { useUi } from "../../store/ui-store";
+import { useViewState } from "../../store/view";
+import { placeBar, type BarPosition, type Obstacle } from "./bar-placement";
+import { isUserInteracting, lastPress } from "../camera/user-activity";
+import { entityMark } from "./entity";
+import type { Rect } from "../layout/geometry";
+import { Actions, viewOf } from "./selection-bar";
+import { usePodFlight } from "../pods/use-pod-flight";
+
+const rectOf = (element: Element): Rect => {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  return { x, y, w: width, h: height };
+};
+
+/** Elements that the bar should not cover, because they may be read or clicked next. */
+const OBSTACLE_SELECTOR =
+  "[data-pod], [data-object], [data-process], [data-cut], .card-head > *, .outside, .lb, .health-fact, " +
+  ".caption :is(.said, .more, .invitation)";
+
+/** Radius of a fingertip, in pixels. */
+const TOUCH_RADIUS = 12;
+
+const obstacleAt = (element: Element): Obstacle => ({ ...rectOf(element), worth: 1 });
+
+/** The anchor's text must stay readable, even if other elements get covered. The rest of a pod may be covered. */
+function labelObstacles(anchor: Element): readonly Obstacle[] {
+  // A machine's contents are obstacles already.
+  if (anchor.matches("section")) return [];
+  const words = anchor.matches("[data-pod]") ? [...anchor.children] : [anchor];
+  return words.map((word) => {
+    const range = document.createRange();
+    range.selectNodeContents(word);
+    const { x, y, width, height } = range.getBoundingClientRect();
+    return { x, y, w: width, h: height, worth: 3 };
+  });
+}
+
+/** Keeps the bar from appearing under the pointer. */
+function pointerObstacle(): Obstacle {
+  const { x, y } = lastPress();
+  return { x: x - TOUCH_RADIUS, y: y - TOUCH_RADIUS, w: 2 * TOUCH_RADIUS, h: 2 * TOUCH_RADIUS, worth: 100 };
+}
+
+const isVisible = (element: Element): boolean => element.checkVisibility({ visibilityProperty: true });
+
+/** The entity's visible element. A hidden process falls back to its machine. */
+function findAnchor(container: Element, { kind, id }: Entity): Element | undefined {
+  const find = (mark: string): Element | undefined =>
+    [...container.querySelectorAll(`[data-entity="${CSS.escape(mark)}"]`)].find(isVisible);
+  const machine = kind === "process" ? entityMark("host", id.split("/")[0] ?? "") : undefined;
+  return find(entityMark(kind, id)) ?? (machine === undefined ? undefined : find(machine));
+}
+
+const IDLE_POLL_MS = 250;
+
+/** Hides the bar after an action, once the story moves on, so that the user can watch the result. */
+function useAutoDismiss(entity: Entity | null): readonly [boolean, () => void] {
+  const beat = useCluster((state) => sceneOf(state)?.beat ?? null);
+  const [done, setDone] = useState<{ readonly entity: Entity; readonly beat: unknown } | null>(null);
+  const [left, setLeft] = useState<Entity | null>(null);
+  const watches = done !== null && done.entity === entity && done.beat !== beat && left !== entity;
+  useEffect(() => {
+    if (!watches) return;
+    const timer = setInterval(() => {
+      // Stay open while the bar has keyboard focus.
+      if (!isUserInteracting() && !document.querySelector(".doings-at :focus-visible")) setLeft(entity);
+    }, IDLE_POLL_MS);
+    return () => clearInterval(timer);
+  }, [watches, entity]);
+  // The bar for a process is large, so actions made elsewhere dismiss it too.
+  useEffect(
+    () =>
+      useCluster.subscribe(({ clock }, before) => {
+        if (entity?.kind === "process" && clock.marks.length > before.clock.marks.length)
+          setDone({ entity, beat });
+      }),
+    [entity, beat],
+  );
+  return [entity !== null && left === entity, () => entity && setDone({ entity, beat })];
+}
+
+interface AnchoredBarProps {
+  readonly entity: Entity;
+  readonly onDone: () => void;
+}
+
+function AnchoredBar({ entity, onDone }: AnchoredBarProps): ReactNode {
+  const bar = useRef<HTMLElement>(null);
+  useLayoutEffect(() => {
+    /** Relative to the anchor's corner. */
+    let last: BarPosition | undefined;
+    const pointer = pointerObstacle();
+    const place = (): void => {
+      const { current } = bar;
+      const container = current?.parentElement;
+      if (!current || !container) return;
+      const anchor = findAnchor(container, entity);
+      // Hide the bar if the entity is not drawn: other views omit many, and the machines view omits most objects.
+      const isAway = !anchor && (entity.kind === "object" || useViewState.getState().view !== "machines");
+      current.style.visibility = isAway ? "hidden" : "";
+      const bounds = rectOf(container);
+      const { w, h } = rectOf(current);
+      let at: BarPosition = { x: bounds.x + 16, y: bounds.y + 16 };
+      if (anchor) {
+        const own = rectOf(anchor);
+        const others = [...container.querySelectorAll(OBSTACLE_SELECTOR)].filter(
+          (one) => one !== anchor && isVisible(one),
+        );
+        const before = last && { x: own.x + last.x, y: own.y + last.y };
+        at = placeBar(
+          own,
+          { w, h },
+          bounds,
+          [pointer, ...others.map(obstacleAt), ...labelObstacles(anchor)],
+          before,
+        );
+        last = { x: at.x - own.x, y: at.y - own.y };
+      }
+      current.style.transform = `translate(${Math.round(at.x - bounds.x)}px, ${Math.round(at.y - bounds.y)}px)`;
+    };
+    place();
+    // The anchor can move between frames.
+    const stop = onSlowPaint(place);
+    // A process's description loads later and enlarges the bar.
+    const observer = new ResizeObserver(place);
+    if (bar.current) observer.observe(bar.current);
+    return () => {
+      stop();
+      observer.disconnect();
+    };
+  }, [entity]);
+  useEffect(() => {
+    window.addEventListener("resize", requestSlowPaint);
+    return () => window.removeEventListener("resize", requestSlowPaint);
+  }, []);
+  return (
+    <section ref={bar} className="doings-at" aria-label={text.selection.label} onClickCapture={onDone}>
+      <Actions entity={entity} named={false} />
+    </section>
+  );
+}
+
+export function FloatingActions(): ReactNode {
+  usePodFlight();
+  const selected = useUi((state) => state.selected);
+  const cutting = useUi((state) => state.cutting);
+  const there = useCluster((state) => viewOf(state, selected)) !== undefined;
+  const [isDismissed, onDone] = useAutoDismiss(selected);
+  return selected && there && !cutting && !isDismissed ? (
+    <AnchoredBar entity={selected} onDone={onDone} />
+  ) : null;
+}

@@ -1,0 +1,110 @@
+/** Shows the selection and its most common actions, so no right click is needed. */
+import { Ellipsis } from "lucide-react";
+import type { MouseEvent, ReactNode } from "react";
+import { firstPart } from "../../../shared/text/path";
+import { useDrains } from "../../actions/draining";
+import { nameOf } from "../../actions/names";
+import { contextOf, isEnabled, mainActions, perform } from "../../actions/registry";
+import { Button, ignoreDoubleClick } from "../../components/button";
+import { lazyExtra } from "../../components/lazy-extra";
+import { text } from "../../i18n/text";
+import { sceneOf, useCluster } from "../../store/cluster-store";
+import type { ClusterState } from "../../store/cluster-store";
+import type { Entity } from "../../store/entity-mark";
+import { openMenu, useUi } from "../../store/ui-store";
+
+/** The view that the action labels depend on; undefined if the entity is gone. */
+export function viewOf(state: ClusterState, entity: Entity | null): object | undefined {
+  const scene = sceneOf(state);
+  if (!entity || !scene) return undefined;
+  switch (entity.kind) {
+    case "host":
+      return entity.id === "cloud" ? scene.cloud : scene.hosts[entity.id];
+    case "process":
+      return scene.hosts[firstPart(entity.id)];
+    case "pod":
+      return scene.pods[entity.id];
+    case "workload":
+      return scene.workloads[entity.id];
+    case "service":
+      return scene.services[entity.id];
+    case "policy":
+      return scene.policies[entity.id];
+    case "volume":
+      return scene.volumes[entity.id];
+    case "object":
+      return entity;
+    case "link":
+      return scene.links;
+  }
+}
+
+/** If this fails to load, only the actions are shown. */
+const About = lazyExtra(async () => (await import("../../words/about")).AboutSelected);
+
+/** Architecture components get a description. */
+const isComponent = ({ kind, id }: Entity): boolean =>
+  kind === "process" || kind === "service" || (kind === "host" && (id === "cloud" || id === "load-balancer"));
+
+interface LabelOptions {
+  /** Uses the longer, plain-language labels. */
+  readonly plain?: boolean;
+  /** False omits the name, for entities that already display it. */
+  readonly named?: boolean;
+}
+
+export function Actions({
+  entity,
+  plain = false,
+  named = true,
+}: LabelOptions & { readonly entity: Entity }): ReactNode {
+  useDrains();
+  const inspecting = useUi((state) => state.inspecting);
+  const context = contextOf(entity);
+  const name = nameOf(entity);
+  const more = ({ currentTarget }: MouseEvent): void => {
+    const { left, bottom } = currentTarget.getBoundingClientRect();
+    openMenu(entity, left, bottom);
+  };
+  return (
+    <>
+      {named && (
+        <b className="mono block truncate text-[12.5px]" title={name}>
+          {name}
+        </b>
+      )}
+      <div className="doings">
+        {mainActions(context).map((action) => {
+          const words = plain ? action.plain?.(context) : undefined;
+          return (
+            <Button
+              key={action.id}
+              data-main={action.id}
+              disabled={!isEnabled(action, context)}
+              aria-label={words ?? action.label(context)}
+              title={action.kubectl?.(context) || action.label(context)}
+              onClick={ignoreDoubleClick(() => perform(action, contextOf(entity)))}
+            >
+              {words ?? (action.main ?? action.label)(context)}
+            </Button>
+          );
+        })}
+        <Button icon label={text.selection.more} onClick={more}>
+          <Ellipsis size={14} aria-hidden />
+        </Button>
+      </div>
+      {/* Loaded lazily, so it goes last: buttons must not shift under the pointer. */}
+      {isComponent(entity) && !inspecting && <About key={entity.id} entity={entity} />}
+    </>
+  );
+}
+
+export function SelectionBar({ plain = false }: LabelOptions): ReactNode {
+  const selected = useUi((state) => state.selected);
+  const exists = useCluster((state) => viewOf(state, selected)) !== undefined;
+  return (
+    <section className="selection" aria-label={text.selection.label}>
+      {selected && exists ? <Actions entity={selected} plain={plain} /> : <p>{text.selection.hint}</p>}
+    </section>
+  );
+}

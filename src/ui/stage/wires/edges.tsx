@@ -1,0 +1,68 @@
+/** The wires as edges of React Flow. */
+import type { Edge, EdgeProps } from "@xyflow/react";
+import { clsx } from "clsx";
+import { memo, useMemo } from "react";
+import type { ReactNode } from "react";
+import { useShallow } from "zustand/react/shallow";
+import type { PodView } from "../../../worker/protocol/protocol";
+import { currentScene, sceneOf, useCluster } from "../../store/cluster-store";
+import { svgPath } from "../layout/geometry";
+import type { StageLayout } from "../layout/layout";
+import type { StageGeometry } from "./routes";
+import { useTruth } from "../use-scene";
+import { controlWires, serviceWires, type Wire } from "./wire-paths";
+
+type WireEdge = Edge<{ wire: Wire }, "wire">;
+
+const isDown = (pod: PodView | undefined): boolean =>
+  pod?.unresponsive === true || pod?.actual === "none" || pod?.actual === "exited";
+
+function WirePath({ wire }: { readonly wire: Wire }): ReactNode {
+  const { kind, source, target, points, parts, pods } = wire;
+  const truth = useTruth();
+  // A line to a dead pod stays until the cluster notices.
+  const isBroken = useCluster((state) => {
+    const scene = sceneOf(state);
+    if (pods) return pods.some((uid) => isDown(scene?.pods[uid]));
+    return parts !== undefined && [source, target].some((id) => scene?.hosts[id]?.powered === false);
+  });
+  const [x = 0, y = 0] = points.at(-1) ?? [];
+  const isUp = points.at(-2)?.[0] === x;
+  return (
+    <g className={clsx("wire", kind, truth && isBroken && "broken")} data-wire={kind} data-to={target}>
+      <path d={svgPath(points)} />
+      {pods && <path className="tip" d={`M${x} ${y}${isUp ? "l5 8h-10z" : "m3 0l-6 5v-10z"}`} />}
+    </g>
+  );
+}
+
+export const EDGE_TYPES = {
+  wire: memo(({ data }: EdgeProps<WireEdge>) => data && <WirePath wire={data.wire} />),
+};
+
+function edgeOf(wire: Wire): WireEdge {
+  const { id, source, target } = wire;
+  return {
+    id,
+    source,
+    target,
+    type: "wire",
+    zIndex: 1,
+    data: { wire },
+    domAttributes: { "aria-hidden": true },
+  };
+}
+
+export function useEdges(layout: StageLayout, picture: StageGeometry): WireEdge[] {
+  const control = useMemo(() => controlWires(layout).map(edgeOf), [layout]);
+  const services = useCluster(
+    useShallow((state) => picture.shown.map(({ id }) => sceneOf(state)?.services[id])),
+  );
+  return useMemo(() => {
+    const endpointsOf = (id: string): PodView[] =>
+      services
+        .find((service) => service?.id === id)
+        ?.pods?.flatMap((uid) => currentScene()?.pods[uid] ?? []) ?? [];
+    return [...control, ...serviceWires(picture, endpointsOf).map(edgeOf)];
+  }, [control, picture, services]);
+}

@@ -1,0 +1,100 @@
+import { describe, expect, it } from "vitest";
+import { testStageGeometry } from "../testing/stage-geometry";
+import { bottom, centreX, onCard, crossesRect, type Point } from "../layout/geometry";
+import { slotRect } from "../layout/pod-places";
+import type { RoutePoint } from "./routes";
+import { pointAlongRoute, createRouter } from "./routes";
+
+const layout = testStageGeometry({ workers: 5, room: { w: 1200, h: 900 } }, { slots: 6 });
+const route = createRouter(layout, () => [
+  { name: "web-1", slot: 4 },
+  { name: "web-2", slot: 1 },
+]);
+const spot: RoutePoint = { x: 0, y: 0, angle: 0 };
+
+const PAIRS: readonly (readonly [string, string, readonly string[]])[] = [
+  ["worker-1/kubelet", "master-2/kube-apiserver", ["load-balancer"]],
+  ["master-3/kube-apiserver", "worker-5/kubelet", ["load-balancer"]],
+  ["master-1/kube-scheduler", "master-1/kube-apiserver", []],
+  ["master-1/kube-scheduler", "master-3/kube-apiserver", ["load-balancer"]],
+  ["master-1/kube-apiserver", "master-1/etcd", []],
+  ["master-1/etcd", "master-2/etcd", []],
+  ["master-1/etcd", "master-3/etcd", []],
+  ["workstation/kubectl", "master-1/kube-apiserver", ["load-balancer"]],
+  ["users/users", "worker-3/kube-proxy", []],
+  ["worker-3/kube-proxy", "users/users", []],
+  ["users/users", "worker-5/web-1/web", ["cloud", "worker-2"]],
+  ["worker-1/web-1/web", "users/users", ["worker-1", "cloud"]],
+  ["cloud/lb-default-web", "worker-1/kube-proxy", []],
+  ["worker-1/web-1/web", "worker-5/web-2/web", []],
+  ["worker-1/kubelet", "worker-1/containerd", []],
+  ["worker-1/kubelet", "worker-1/web-1/web", []],
+  ["worker-5/web-1/web", "master-1/kube-apiserver", []],
+  ["master-2/cloud-controller-manager", "master-2/kube-apiserver", []],
+  ["master-2/cloud-controller-manager", "cloud/cloud", []],
+];
+
+describe("routes", () => {
+  it.each(PAIRS)("from %s to %s are axis-aligned", (from, to, via) => {
+    const way = route(from, to, via);
+    expect(way).toBeDefined();
+    const points = way?.points ?? [];
+    for (let at = 2; at < points.length; at += 2) {
+      const straight = points[at] === points[at - 2] || points[at + 1] === points[at - 1];
+      expect(straight, `piece ${at / 2}`).toBe(true);
+    }
+  });
+
+  it("of a response reverse those of the request", () => {
+    const there = route("worker-1/kubelet", "master-2/kube-apiserver", ["load-balancer"]);
+    const back = route("master-2/kube-apiserver", "worker-1/kubelet", ["load-balancer"]);
+    expect(back?.length).toBeCloseTo(there?.length ?? -1);
+    expect(back?.points.slice(0, 2)).toEqual(there?.points.slice(-2));
+  });
+
+  it("to an API server pass through the load balancer", () => {
+    const way = route("worker-4/kubelet", "master-1/kube-apiserver", ["load-balancer"]);
+    expect(way?.points.filter((_, at) => at % 2 === 1)).toContain(layout.lineY);
+  });
+
+  it("to a pod end in its slot", () => {
+    const way = route("users/users", "worker-5/web-1/web", ["cloud", "worker-2"]);
+    const slot = slotRect(layout, "worker-5", 4);
+    expect(way?.points.slice(-2)).toEqual([centreX(slot!), bottom(slot!)]);
+  });
+
+  it.each(PAIRS)("from %s to %s cross no process box or pod", (from, to, via) => {
+    const flat = route(from, to, via)?.points ?? [];
+    const points = flat.flatMap((x, at): Point[] => (at % 2 === 0 ? [[x, flat[at + 1]!]] : []));
+    const crossed = [...layout.plans].flatMap(([id, { parts }]) =>
+      [...parts, ...layout.pods.get(id)!].flatMap(([name, box]) =>
+        crossesRect(points, onCard(layout.hosts.get(id)!, box)) ? `${id} ${name}` : [],
+      ),
+    );
+    expect(crossed).toEqual([]);
+  });
+
+  it("are cached for each pair of endpoints", () => {
+    expect(route("master-1/etcd", "master-2/etcd", [])).toBe(route("master-1/etcd", "master-2/etcd", []));
+  });
+
+  it("are undefined for an unknown host", () => {
+    expect(route("worker-99/kubelet", "master-1/kube-apiserver", [])).toBeUndefined();
+  });
+});
+
+describe("pointAlongRoute", () => {
+  const way = { points: [0, 0, 10, 0, 10, 30], length: 40 };
+
+  it.each([
+    [0, 0, 0],
+    [0.25, 10, 0],
+    [0.5, 10, 10],
+    [1, 10, 30],
+    [7, 10, 30],
+    [-1, 0, 0],
+  ])("maps fraction %d to (%d, %d)", (share, x, y) => {
+    pointAlongRoute(way, share, spot);
+    expect([spot.x, spot.y]).toEqual([x, y]);
+  });
+});

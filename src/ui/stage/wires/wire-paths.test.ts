@@ -1,0 +1,52 @@
+import { describe, expect, it } from "vitest";
+import { testStageGeometry } from "../testing/stage-geometry";
+import { crosses, partitionedBy, controlWires, serviceWires } from "./wire-paths";
+import { bottom, centreX } from "../layout/geometry";
+import { railY } from "../layout/lanes";
+import { slotRect } from "../layout/pod-places";
+
+const layout = testStageGeometry();
+
+describe("a stroke across the wires", () => {
+  it("partitions a worker from all hosts", () => {
+    const card = layout.hosts.get("worker-2");
+    if (!card) throw new Error("no worker-2");
+    const x = centreX(card);
+    expect(partitionedBy(layout, [x - 20, card.y - 20], [x + 20, card.y - 20])).toEqual([["worker-2", "*"]]);
+  });
+
+  it("partitions every pair on opposite sides of a cut in the rail", () => {
+    const card = layout.hosts.get("master-2");
+    if (!card) throw new Error("no master-2");
+    const y = railY(layout);
+    expect(partitionedBy(layout, [card.x - 10, y - 30], [card.x - 10, y + 30])).toEqual([
+      ["master-1", "master-2"],
+      ["master-1", "master-3"],
+    ]);
+  });
+
+  it("partitions nothing if it crosses no wire", () =>
+    expect(partitionedBy(layout, [5, 300], [60, 310])).toEqual([]));
+
+  it.each([
+    [[0, 0], [10, 10], [0, 10], [10, 0], true],
+    [[0, 0], [1, 1], [0, 10], [10, 0], false],
+  ] as const)("%# crosses", (a, b, c, d, expected) => expect(crosses(a, b, c, d)).toBe(expected));
+});
+
+it("gives each wire a unique id", () => {
+  const ids = controlWires(layout).map(({ id }) => id);
+  expect(new Set(ids).size).toBe(ids.length);
+});
+
+it("wires a Service to each pod, or once per machine when pods are drawn as squares", () => {
+  const endpoints = () => [0, 1].map((slot) => ({ uid: `pod-${slot}`, node: "worker-2", slot }));
+  const lines = (picture: typeof layout) =>
+    serviceWires(picture, endpoints).filter(({ kind }) => kind === "endpoint");
+  const few = testStageGeometry({}, { slots: 2 });
+  const pods = [0, 1].map((slot) => slotRect(few, "worker-2", slot)!);
+  expect(lines(few).map(({ points }) => points.at(-1))).toEqual(
+    pods.map((pod) => [centreX(pod), bottom(pod)]),
+  );
+  expect(lines(testStageGeometry({}, { slots: 20 }))).toMatchObject([{ pods: ["pod-0", "pod-1"] }]);
+});
