@@ -23,9 +23,20 @@ const INDIRECT_PACKAGES = [
 const testsIn = (...folders: string[]): string[] => folders.map((folder) => `src/${folder}/**/*.test.ts`);
 /** These tests run with only the base images. */
 const CORE = testsIn("sim", "scene");
-const SIMULATION = testsIn("world", "futures", "shared", "exercises", "worker", "server", "check", "twin");
+const SIMULATION = testsIn(
+  "world",
+  "scenarios",
+  "shared",
+  "exercises",
+  "worker",
+  "server",
+  "cli",
+  "conformance",
+  "check",
+  "twin",
+);
 /** These tests run the real kubectl, Helm and client libraries. */
-const CLIENTS = testsIn("server/clients");
+const CLIENTS = testsIn("conformance/clients");
 /** These tests play every lesson. */
 const LESSONS = [...testsIn("lessons"), "src/ui/testing/play.test.ts"];
 
@@ -49,7 +60,7 @@ function simulationProject(
   include: string[],
   exclude: string[] = [],
 ): TestProjectConfiguration {
-  const setupFiles = [include === CORE ? "src/late/base.ts" : "src/late/whole.ts"];
+  const setupFiles = [include === CORE ? "src/lazy/base.ts" : "src/lazy/whole.ts"];
   return { extends: true, test: { name, include, exclude, isolate: false, setupFiles } };
 }
 

@@ -9,7 +9,7 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
-const FOLDERS = ["src/sim", "src/world", "src/shared", "src/late"];
+const FOLDERS = ["src/sim", "src/world", "src/shared", "src/lazy"];
 /** Sources of the API schemas. */
 const FILES = [".ci/schema-facts.txt", ".ci/schema-kinds.mjs", ".ci/schemas.mjs"];
 /** The package that the schema files read. */

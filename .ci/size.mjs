@@ -15,7 +15,7 @@ const FIRST_LOAD_KIB = 284;
 const DESKTOP_STAGE_CHUNK = "stage";
 /**
  * Covers everything needed to run a cluster on the stage. The headroom is for behaviour that needs no input: code
- * triggered by a request or shell command belongs in `src/late/parts`.
+ * triggered by a request or shell command belongs in `src/lazy/parts`.
  */
 const WORKER_KIB = 370;
 /** Budgets of the chunks that the worker fetches after the stage opens, by entry module. */
@@ -28,7 +28,7 @@ const LAZY_KIB = new Map([
   ["requests", 38],
   ["images", 281],
   ["sessions", 5],
-  ["futures", 9],
+  ["scenarios", 9],
   ["descriptions", 142],
   ["workshop", 26],
   ["tools", 113],

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // @ts-check
 /**
- * Runs `kubarium` (src/server/kubarium.ts) from source, for `npm start` and the scripts `class`, `twin` and `try`.
+ * Runs `kubarium` (src/cli/kubarium.ts) from source, for `npm start` and the scripts `class`, `twin` and `try`.
  * Commands that serve the page build it first; `--no-build` serves the previous build.
  */
 import { execFileSync } from "node:child_process";
@@ -19,8 +19,8 @@ const { INIT_CWD: userCwd = process.cwd(), npm_lifecycle_event: script } = proce
 // npm runs scripts in the package root, but these two take paths relative to the user's directory.
 if (script === "try" || script === "twin") process.chdir(userCwd);
 const subcommand = npmScripts(root, userCwd);
-/** @type {typeof import("../src/server/kubarium")} */
-const { kubarium } = await load("src/server/kubarium.ts");
+/** @type {typeof import("../src/cli/kubarium")} */
+const { kubarium } = await load("src/cli/kubarium.ts");
 kubarium(
   args.filter((arg) => arg !== NO_BUILD),
   {

@@ -58,7 +58,7 @@ it("runs the tests of folders, and fetches clients only for those that need them
   writeFileSync(path.join(folder, ".ci/bootstrap.mjs"), "");
   expect(run("a/b", "src/c/").stdout).toMatch(/^got run .* src\/a\/b\/ src\/c\/$[^]*^1 passed, 0 failed/m);
   expect(run("a/c").status).toBe(2);
-  expect(testsIn(["src/server/"]).needs).toContain("clients");
+  expect(testsIn(["src/conformance/"]).needs).toContain("clients");
 });
 
 it("lists each step after its dependencies", () => {

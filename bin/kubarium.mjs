@@ -25,7 +25,7 @@ function build() {
 }
 
 if (existsSync(program) || build()) {
-  /** @type {typeof import("../src/server/kubarium")} */
+  /** @type {typeof import("../src/cli/kubarium")} */
   const { kubarium } = await import(program.href);
   const folder = fileURLToPath(new URL("../dist", import.meta.url));
   const subcommand = npmScripts(root, process.cwd());

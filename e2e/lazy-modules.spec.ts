@@ -3,7 +3,7 @@ import { readdirSync } from "node:fs";
 import path from "node:path";
 import { expect, test, type Locator } from "@playwright/test";
 
-const PARTS = readdirSync("src/late/parts").map((file) => path.basename(file, ".ts"));
+const PARTS = readdirSync("src/lazy/parts").map((file) => path.basename(file, ".ts"));
 
 test("parts that cannot be loaded are named to whoever may need them", async ({ page }) => {
   const faults: string[] = [];

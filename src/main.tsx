@@ -50,7 +50,9 @@ function beginStage(): void {
   window.addEventListener("hashchange", () => void joinBridge());
   window.addEventListener("storage", () => void joinBridge());
   awaitConsole();
-  void stageReady.then(() => import("./ui/keep/startup")).then(({ initPersistence }) => initPersistence());
+  void stageReady
+    .then(() => import("./ui/persistence/startup"))
+    .then(({ initPersistence }) => initPersistence());
   // Cache for offline use after the stage has opened. The page also works if storage is denied.
   void stageReady.then(registerServiceWorker).catch(() => undefined);
 }

@@ -1,4 +1,4 @@
-import { Cluster } from "../late/whole";
+import { Cluster } from "../lazy/whole";
 import { SECOND } from "../sim/kernel/time";
 import { bootBenchCluster, config, createDeployment, scaleDeployment, untilReady } from "./drive";
 import { scenariosCase } from "./scenarios";

@@ -1,4 +1,4 @@
-import { Cluster } from "../late/whole";
+import { Cluster } from "../lazy/whole";
 import type { ClusterConfig, HttpRequestSpec } from "../sim/cluster/commands";
 import { MS, SECOND, type Micros } from "../sim/kernel/time";
 

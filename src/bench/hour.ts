@@ -1,4 +1,4 @@
-import { Cluster } from "../late/whole";
+import { Cluster } from "../lazy/whole";
 import type { Command, HttpRequestSpec } from "../sim/cluster/commands";
 import { MINUTE, SECOND } from "../sim/kernel/time";
 import { config, createDeployment, scaleDeployment } from "./drive";

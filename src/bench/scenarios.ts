@@ -1,4 +1,4 @@
-import { Cluster } from "../late/whole";
+import { Cluster } from "../lazy/whole";
 import { MINUTE } from "../sim/kernel/time";
 import { config, createDeployment, untilReady } from "./drive";
 import { measureCost, type Measurement } from "./measure";

@@ -1,5 +1,5 @@
-import { Cluster } from "../late/whole";
-import { configOfTwin } from "../server/twin/config";
+import { Cluster } from "../lazy/whole";
+import { configOfTwin } from "../cli/twin/config";
 import { DEFAULT_CLUSTER } from "../sim/cluster/default-cluster";
 import { registerTwin } from "../sim/cluster/twin/twins";
 import { twinConfig } from "../sim/cluster/twin/twin-config";

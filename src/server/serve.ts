@@ -1,12 +1,20 @@
-import { Cluster } from "../late/whole";
+import { Cluster } from "../lazy/whole";
 import { parseRequestInfo } from "../sim/api/requests/request-info";
 import { reportFault } from "../worker/report-fault";
 import type { StreamCall, StreamSink } from "../sim/cluster/machines/workstation";
 import { ApiListener } from "./api-listener";
 import { secret } from "./guard";
 import { writeKubeconfig } from "./kubeconfig";
-import type { ServerOptions } from "./options";
+import type { ClusterConfig } from "../sim/cluster/commands";
 import { Pace } from "./pace";
+
+export interface ServeOptions {
+  readonly config: ClusterConfig;
+  /** Virtual seconds per wall second. */
+  readonly speed: number;
+  /** TCP port on 127.0.0.1; 0 for any free one. */
+  readonly port: number;
+}
 
 /** The maximum time that a client needs to read back its change, or to handle a watch event. */
 const CLIENT_REACTION_MS = { change: 1000, event: 50 };
@@ -30,7 +38,7 @@ export interface RunningServer {
  * @throws if the port is in use
  */
 export async function serve(
-  options: ServerOptions,
+  options: ServeOptions,
   onCrash: (error: unknown) => void,
 ): Promise<RunningServer> {
   const token = secret();

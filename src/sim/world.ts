@@ -1,4 +1,4 @@
-/** The core's only interface to third-party products. `src/late` populates it from `src/world`. */
+/** The core's only interface to third-party products. `src/lazy` populates it from `src/world`. */
 import { Lazy } from "../shared/lazy";
 import type { Host } from "./kernel/host";
 import type { Program } from "./kernel/process";

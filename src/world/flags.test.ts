@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { products } from "../late/parts/tools";
+import { products } from "../lazy/parts/tools";
 import { Operator } from "../sim/testing/operator";
 import { ClusterHarness } from "../sim/testing/cluster-harness";
 

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { parse } from "yaml";
-import { products } from "../late/parts/tools";
+import { products } from "../lazy/parts/tools";
 import { machinePrograms, programs, workshopPrograms } from "../sim/userland/programs";
 import { IMAGES } from "./base/images";
 import { registriesOf } from "./base/registries";

@@ -1,5 +1,5 @@
 /** Builds the twin and the configuration that a check starts from. */
-import { Cluster } from "../../late/whole";
+import { Cluster } from "../../lazy/whole";
 import { DUMP_REQUEST, type Twin, type StubBehavior } from "../../shared/contracts/twin";
 import type { ClusterConfig } from "../../sim/cluster/commands";
 import { twinConfig } from "../../sim/cluster/twin/twin-config";

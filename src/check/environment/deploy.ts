@@ -1,7 +1,7 @@
 /** Applies manifests to a cluster and reports which workloads start. */
-import { Cluster } from "../../late/whole";
-import type { BranchPoint } from "../../futures/living/run-scenario";
-import { isKubeSystemWorkload, AvailabilityMonitor } from "../../futures/living/availability-monitor";
+import { Cluster } from "../../lazy/whole";
+import type { BranchPoint } from "../../scenarios/runner/run-scenario";
+import { isKubeSystemWorkload, AvailabilityMonitor } from "../../scenarios/runner/availability-monitor";
 import { SceneBuilder } from "../../scene/scene-builder";
 import { twinFaultsOf } from "../../scene/twin-check";
 import type { TwinFault } from "../../scene/twin-faults";

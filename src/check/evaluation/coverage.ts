@@ -1,5 +1,5 @@
 /** Decides whether a run could have reproduced a baseline entry. */
-import { scenariosFor, type QuestionScene, type Question } from "../../futures/questions";
+import { scenariosFor, type QuestionScene, type Question } from "../../scenarios/questions";
 import type { ScenarioKind, Violation } from "./findings";
 
 const QUESTION_OF: Readonly<Record<Exclude<ScenarioKind, "apply">, Question>> = {

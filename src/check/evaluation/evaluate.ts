@@ -5,11 +5,11 @@ import type {
   FindingReason,
   Scenario,
   ScenarioDescription,
-} from "../../futures/experiment";
-import { isReplacementBlocked } from "../../futures/living/verdict";
-import { byHarm } from "../../futures/rank";
+} from "../../scenarios/experiment";
+import { isReplacementBlocked } from "../../scenarios/runner/verdict";
+import { byHarm } from "../../scenarios/rank";
 import { groupBy } from "../../shared/data/group-by";
-import { findingText, scenarioReasonText } from "../../ui/i18n/scenarios";
+import { findingText, scenarioReasonText } from "../../i18n/scenarios";
 import type { StartupFailure } from "./readiness";
 import type { Minimum } from "../input/min-replicas";
 import { statusIn } from "../input/baseline";

@@ -1,5 +1,5 @@
 /** The usual fix for each finding, and the fields that it changes. The texts contain no user input. */
-import type { FindingReason } from "../../futures/experiment";
+import type { FindingReason } from "../../scenarios/experiment";
 import type { ReasonKey } from "../../scene/why/reasons";
 import type { Violation, WorkloadFinding } from "./findings";
 

@@ -8,7 +8,7 @@ import type { TwinDraft } from "../../twin/repair/twin-draft";
 import { templateOf } from "../../twin/repair/templates";
 import { compileLabelSelector } from "../../sim/api/requests/selector";
 import type { Recorded } from "../../sim/cluster/recorded";
-import { reasonText } from "../../ui/i18n/why";
+import { reasonText } from "../../i18n/why";
 import { matchesUnvalidated } from "../environment/placement-rules";
 import type { StartupFailure } from "./readiness";
 import { customResourceOf } from "./operators";

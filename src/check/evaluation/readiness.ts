@@ -1,5 +1,5 @@
 /** Waits until the declared objects are ready, and explains those that are not. */
-import { reasonText } from "../../ui/i18n/why";
+import { reasonText } from "../../i18n/why";
 import type { Reason, ReasonKey } from "../../scene/why/reasons";
 import { sourceOf, subjectOf } from "../../scene/source";
 import { deadEnds } from "../../scene/why/ingress";

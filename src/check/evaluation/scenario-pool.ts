@@ -1,10 +1,10 @@
 /** Runs scenarios in parallel, on the main thread and in worker threads. */
 import { fileURLToPath } from "node:url";
 import { isMainThread, parentPort, Worker, workerData } from "node:worker_threads";
-import { runRolloutScenarios } from "../../futures/living/rollouts";
-import "../../late/whole";
-import type { ScenarioResult, Scenario } from "../../futures/experiment";
-import { runScenario, type BranchPoint } from "../../futures/living/run-scenario";
+import { runRolloutScenarios } from "../../scenarios/runner/rollouts";
+import "../../lazy/whole";
+import type { ScenarioResult, Scenario } from "../../scenarios/experiment";
+import { runScenario, type BranchPoint } from "../../scenarios/runner/run-scenario";
 import { isRecord } from "../../shared/data/record";
 import { registerTwin, twinByHash } from "../../sim/cluster/twin/twins";
 import { reportFault } from "../../worker/report-fault";

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { drainScenario } from "../../futures/questions";
+import { drainScenario } from "../../scenarios/questions";
 import { minimumOf } from "../input/min-replicas";
 import { parseTryOptions } from "../input/options";
 import { runCheck } from "../program";

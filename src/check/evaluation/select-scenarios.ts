@@ -1,12 +1,12 @@
 /** Selects the scenarios that the flags request. */
-import type { Scenario } from "../../futures/experiment";
+import type { Scenario } from "../../scenarios/experiment";
 import {
   canLosePod,
   drainScenario,
   powerLossScenario,
   scenariosFor,
   type Question,
-} from "../../futures/questions";
+} from "../../scenarios/questions";
 import { err, ok, type Result } from "../../shared/result";
 import type { TryOptions } from "../input/options";
 import type { Deployed } from "../environment/deploy";

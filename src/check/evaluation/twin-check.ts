@@ -1,11 +1,11 @@
 /** A twin's self-check, for the terminal. */
 import { setImmediate } from "node:timers/promises";
-import { Cluster } from "../../late/whole";
+import { Cluster } from "../../lazy/whole";
 import { twinFaultsOf } from "../../scene/twin-check";
 import type { TwinFault } from "../../scene/twin-faults";
 import type { Twin } from "../../shared/contracts/twin";
-import { twinMessages } from "../../ui/i18n/twin";
-import { faultText } from "../../ui/i18n/twin-faults";
+import { twinMessages } from "../../i18n/twin";
+import { faultText } from "../../i18n/twin-faults";
 import { reportFault } from "../../worker/report-fault";
 import { configOf } from "../environment/cluster-config";
 

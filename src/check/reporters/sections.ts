@@ -1,7 +1,7 @@
 /** Parts of the report that several output formats share. */
 import { groupBy } from "../../shared/data/group-by";
-import { plural } from "../../ui/i18n/en/plural";
-import { twinMessages } from "../../ui/i18n/twin";
+import { plural } from "../../i18n/en/plural";
+import { twinMessages } from "../../i18n/twin";
 import { fails, type WorkloadFinding } from "../evaluation/findings";
 import { SETTINGS_FILE } from "../input/settings";
 import type { Report } from "./report";

@@ -1,5 +1,5 @@
 /** The report as plain text, for a terminal or a log. */
-import { printable } from "../../server/printable";
+import { printable } from "../../cli/printable";
 import type { Report } from "./report";
 import { acceptedLines, assumptionLines, failingWorkloads, notTriedLines, setupLines } from "./sections";
 import { aboutFiles, verdictText } from "./verdict";

@@ -1,5 +1,5 @@
 /** The closing lines of a report. They contain no user input, so they need no escaping. */
-import { plural } from "../../ui/i18n/en/plural";
+import { plural } from "../../i18n/en/plural";
 import { fails, type WorkloadFinding } from "../evaluation/findings";
 import type { SecretsUsed } from "../secrets/choose";
 import type { Report } from "./report";

@@ -2,7 +2,7 @@
 import type { InsidePlace } from "../../shared/contracts/components";
 import type { ViewState } from "../../shared/contracts/views";
 import type { ClusterConfig } from "../../worker/protocol/protocol";
-import type { Knob } from "../../futures/experiment";
+import type { Knob } from "../../scenarios/experiment";
 import type { Condition } from "./condition";
 import type { Move } from "./move";
 

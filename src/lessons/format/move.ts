@@ -1,5 +1,5 @@
 /** Parses moves, one per line: shell commands (`$ kubectl …`) and stage actions (`power off worker-2`). */
-import { PLACEHOLDER_COMMAND_ID } from "../../futures/experiment";
+import { PLACEHOLDER_COMMAND_ID } from "../../scenarios/experiment";
 import {
   LOSSY_LINK,
   SLOW_DISK,

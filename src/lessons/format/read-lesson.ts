@@ -1,5 +1,5 @@
 /** Parses a lesson file: front matter, steps under `##` headings, and fenced blocks that control the player. */
-import { KNOBS } from "../../futures/experiment";
+import { KNOBS } from "../../scenarios/experiment";
 import { viewOfPath, VIEWS } from "../../shared/contracts/views";
 import { readCondition } from "./condition";
 import { readFrontMatter, type FrontMatter } from "./front-matter";

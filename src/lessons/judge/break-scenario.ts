@@ -1,6 +1,6 @@
 /** Converts an answer to a `break` question into a scenario that runs separately from the stage. */
-import type { ScenarioStep, Scenario } from "../../futures/experiment";
-import { scenarioShellCommand } from "../../futures/questions";
+import type { ScenarioStep, Scenario } from "../../scenarios/experiment";
+import { scenarioShellCommand } from "../../scenarios/questions";
 import { commandOf, type Move } from "../format/move";
 import { withNames, type Names } from "./check-evaluator";
 

@@ -1,7 +1,7 @@
 /** A scripted student that follows a lesson without the UI. */
 import { SceneBuilder } from "../../scene/scene-builder";
 import type { Scene } from "../../scene/types";
-import { Cluster } from "../../late/whole";
+import { Cluster } from "../../lazy/whole";
 import { SECOND } from "../../sim/kernel/time";
 import { PageTerminal } from "../../sim/testing/page-terminal";
 import type { Lesson, Step } from "../format/lesson";

@@ -12,7 +12,7 @@ const ENTRY_BYTES = 200;
 
 /** A writer of the class log. While one is connected, no other can begin a class. */
 export interface Writer {
-  readonly isThere: boolean;
+  readonly isConnected: boolean;
 }
 
 export class ClassLogStore {
@@ -33,7 +33,7 @@ export class ClassLogStore {
     const kept = this.logs[log];
     if (log === "class") {
       if (id === this.#newest.id) return ok(this.#newest.number);
-      const other = this.#leader !== writer && this.#leader?.isThere === true;
+      const other = this.#leader !== writer && this.#leader?.isConnected === true;
       if (after === undefined ? other : after !== kept.last) return err("somebody else leads this class");
       const bytes = line.bytes.length + ENTRY_BYTES;
       if (line.word === "all") this.#bytes = 0;

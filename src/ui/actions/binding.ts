@@ -1,6 +1,6 @@
 /** Manual scheduling: binds a pending pod to a node. */
 import type { PodView } from "../../worker/protocol/protocol";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { currentLists } from "../store/cluster-store";
 import { prompt } from "./prompt";
 import { requestOrToast } from "./requests";

@@ -1,7 +1,7 @@
 /** Drains a node by running kubectl on the workstation, and shows its errors as toasts. */
 import { create } from "zustand";
 import { parseDrainError, drainCommandLine } from "../../shared/kubernetes/kubectl-drain";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { noteKubectl } from "../store/kubectl-log";
 import { send } from "../store/session";
 import { onTerminalEvent } from "../store/terminal-events";

@@ -10,9 +10,9 @@ import {
 } from "../../shared/contracts/faults";
 import { afterFirst, firstPart } from "../../shared/text/path";
 import type { Command, HostView } from "../../worker/protocol/protocol";
-import type { FaultMessages } from "../i18n/en/faults";
-import { faultMessages } from "../i18n/faults";
-import { viewMessages } from "../i18n/views";
+import type { FaultMessages } from "../../i18n/en/faults";
+import { faultMessages } from "../../i18n/faults";
+import { viewMessages } from "../../i18n/views";
 import type { MutableScene } from "../store/indexed-scene";
 import { run } from "../store/session";
 import { attempt } from "./requests";

@@ -1,7 +1,7 @@
 /** Playback and view actions, which do not depend on the selection. */
 import type { Pace, StepKind } from "../../worker/protocol/protocol";
-import { spanText, text } from "../i18n/text";
-import { userActionText } from "../i18n/views";
+import { spanText, text } from "../../i18n/text";
+import { userActionText } from "../../i18n/views";
 import { followsClass, useClasses } from "../store/classes";
 import { playbackOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";

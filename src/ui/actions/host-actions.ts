@@ -3,7 +3,7 @@ import type { Command, HostView } from "../../worker/protocol/protocol";
 import { SLOW_DISK } from "../../shared/contracts/faults";
 import { drainCommandLine } from "../../shared/kubernetes/kubectl-drain";
 import { firstPart } from "../../shared/text/path";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { run } from "../store/session";
 import { noteKubectl } from "../store/kubectl-log";
 import { inspect, useUi, type MenuRequest } from "../store/ui-store";

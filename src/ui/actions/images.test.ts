@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import "../../late/whole";
+import "../../lazy/whole";
 import { findImage } from "../../sim/node/runtime/image-catalog";
 import { parseImageReference } from "../../shared/kubernetes/image-reference";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { imageChoices } from "./images";
 
 const exists = (image: string): boolean => {

@@ -1,5 +1,5 @@
 /** Suggested images for "set image". Each demonstrates a different rollout outcome. */
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import type { Choice } from "./prompt";
 
 const DEMO_IMAGE_PREFIX = "kubarium/";

@@ -1,7 +1,7 @@
 /** Actions that open a component's inside view. */
 import { placeOfPath, type InsidePlace } from "../../shared/contracts/components";
 import type { CaptionView } from "../../worker/protocol/protocol";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { currentScene, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 import { followAction, lookInside } from "../store/inside";

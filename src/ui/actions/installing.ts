@@ -1,6 +1,6 @@
 /** Installs add-ons by running kubectl on the workstation. */
 import type { Scene } from "../../worker/protocol/protocol";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { noteKubectl } from "../store/kubectl-log";
 import { send } from "../store/session";
 import { onTerminalEvent } from "../store/terminal-events";

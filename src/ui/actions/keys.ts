@@ -2,8 +2,8 @@
  * Maps key presses to actions, and lists them for the help. Shortcuts are off while typing, and buttons keep Space
  * and Enter. An open terminal gets all typing keys regardless of focus.
  */
-import { text } from "../i18n/text";
-import { keyText } from "../i18n/views";
+import { text } from "../../i18n/text";
+import { keyText } from "../../i18n/views";
 import { listsOf, useCluster } from "../store/cluster-store";
 import { hasSteps, useInside } from "../store/inside";
 import { select, useUi } from "../store/ui-store";

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from "vitest";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { initLanguage, chooseLanguage, useLanguage } from "./language";
 
 vi.mock("../store/session", () => ({}));

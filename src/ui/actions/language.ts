@@ -1,7 +1,7 @@
 /** Selects the page's language: from the URL, else the stored choice, else English. */
 import { create } from "zustand";
-import { activateLanguage, text } from "../i18n/text";
-import type { Language } from "../i18n/text";
+import { activateLanguage, text } from "../../i18n/text";
+import type { Language } from "../../i18n/text";
 import { setAddress } from "../store/address";
 import { loadPreference, savePreference } from "../store/preferences";
 import { attempt } from "./requests";

@@ -1,5 +1,5 @@
 import { baseName } from "../../shared/text/path";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { currentScene } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 

@@ -1,6 +1,6 @@
 /** Actions on pods and workloads. */
 import type { PodView, WorkloadView } from "../../worker/protocol/protocol";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { noteKubectl } from "../store/kubectl-log";
 import { run } from "../store/session";
 import { useUi } from "../store/ui-store";

@@ -1,5 +1,5 @@
 /** Shortcuts of presenter mode, including the keys of presentation clickers. */
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { runLessonAction } from "../store/board";
 import { stepInside, useInside } from "../store/inside";
 import { nextBeat, previousBeat } from "../store/time-navigation";

@@ -1,7 +1,7 @@
 /** Builds the API requests for stage actions as kubectl would, and reports their failures. */
 import { RewoundError } from "../../worker/client/client";
 import type { WorkerApiResponse, HttpRequestSpec } from "../../worker/protocol/protocol";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { requestApi } from "../store/session";
 import { toast } from "../store/ui-store";
 

@@ -1,7 +1,7 @@
 /** Scales workloads. Quick clicks add up, and the target is shown optimistically. */
 import { create } from "zustand";
 import type { WorkloadView } from "../../worker/protocol/protocol";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { noteKubectl } from "../store/kubectl-log";
 import { toast } from "../store/ui-store";
 import { namespaceFlag } from "./kubectl-args";

@@ -1,6 +1,6 @@
 /** Preset failures in a fresh cluster, for a class to watch, explain and fix. */
 import type { Command, HttpRequestSpec, Scene } from "../../worker/protocol/protocol";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { currentScene, useCluster } from "../store/cluster-store";
 import { run, startSession } from "../store/session";
 import { requestOrToast, attempt, setImage } from "./requests";

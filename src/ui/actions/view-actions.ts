@@ -1,6 +1,6 @@
 /** Actions that switch between the Machines, Objects and Sequence views. */
 import { VIEWS, type ViewName } from "../../shared/contracts/views";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { leaveInside } from "../store/inside";
 import { useUi } from "../store/ui-store";
 import { setView } from "../store/view";

@@ -1,8 +1,8 @@
 /** The "What if" actions. The scenario store is loaded lazily. */
-import type { Knob, Scenario } from "../../futures/experiment";
-import type { Question } from "../../futures/questions";
+import type { Knob, Scenario } from "../../scenarios/experiment";
+import type { Question } from "../../scenarios/questions";
 import { ROLLOUT_KINDS } from "../../shared/kubernetes/kubectl-rollout";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { followsClass } from "../store/classes";
 import type { BreakQuestion } from "../store/scenarios";
 import { useUi } from "../store/ui-store";

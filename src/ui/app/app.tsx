@@ -5,7 +5,7 @@ import { Staggered } from "../components/staggered";
 import { LazyBoundary } from "../components/lazy-boundary";
 import { useMedia } from "../hooks/use-media";
 import { useStateAbove } from "../stage/camera/use-state-above";
-import { clockText, text } from "../i18n/text";
+import { clockText, text } from "../../i18n/text";
 import { useClasses } from "../store/classes";
 import { useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
@@ -54,7 +54,7 @@ const HelpOverlay = lazy(() => import("../help/help-overlay").then((m) => ({ def
 const Compare = lazy(() => import("../stage/panels/compare").then((m) => ({ default: m.Compare })));
 const Inside = lazy(() => import("../inside/inside").then((m) => ({ default: m.Inside })));
 const Diagram = lazy(() => import("./diagram").then((m) => ({ default: m.Diagram })));
-const WhatIf = lazy(() => import("../futures/what-if").then((m) => ({ default: m.WhatIf })));
+const WhatIf = lazy(() => import("../scenarios/what-if").then((m) => ({ default: m.WhatIf })));
 const TwinRow = lazy(() => import("./twin-mark").then((m) => ({ default: m.TwinRow })));
 const LessonPanel = lazy(() => import("../lessons/lesson-panel").then((m) => ({ default: m.LessonPanel })));
 /** The stage starts leading the class once this module has loaded. */
@@ -63,11 +63,15 @@ const ClassButtons = lazy(async () => {
   beginLeading();
   return { default: ClassButtons };
 });
-const KeepDialog = lazy(() => import("../keep/share-dialog").then((m) => ({ default: m.ShareDialog })));
-const ReadingNote = lazy(() =>
-  import("../keep/import-progress").then((m) => ({ default: m.DumpImportProgress })),
+const KeepDialog = lazy(() =>
+  import("../persistence/share-dialog").then((m) => ({ default: m.ShareDialog })),
 );
-const KeptOffer = lazy(() => import("../keep/restore-prompt").then((m) => ({ default: m.RestorePrompt })));
+const ReadingNote = lazy(() =>
+  import("../persistence/import-progress").then((m) => ({ default: m.DumpImportProgress })),
+);
+const KeptOffer = lazy(() =>
+  import("../persistence/restore-prompt").then((m) => ({ default: m.RestorePrompt })),
+);
 const LessonSearch = lazy(() =>
   import("../lessons/lesson-search").then((m) => ({ default: m.LessonSearch })),
 );

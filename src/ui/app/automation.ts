@@ -136,7 +136,7 @@ function goTo(time: number): Promise<PublicScene> {
 }
 
 /** Lazy: rarely needed, and never at startup. */
-const share = () => import("../keep/share");
+const share = () => import("../persistence/share");
 
 const running = new Promise<void>((resolve) => {
   if (useCluster.getState().status === "running") {
@@ -157,7 +157,9 @@ async function linkOpened(): Promise<void> {
   await stageReady;
   if (!hasSession(location.hash)) return;
   // The page reports a bad link itself, and keeps the initial cluster.
-  await import("../keep/startup").then(({ openInitialUrl }) => openInitialUrl()).catch(() => undefined);
+  await import("../persistence/startup")
+    .then(({ openInitialUrl }) => openInitialUrl())
+    .catch(() => undefined);
 }
 
 const ready = linkOpened();

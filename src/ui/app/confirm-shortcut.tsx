@@ -7,8 +7,8 @@ import type { ReactNode } from "react";
 import { resolveConfirmation, useConfirmation } from "../actions/confirmation";
 import { Button } from "../components/button";
 import { useRestoreFocus } from "../hooks/focus";
-import { text } from "../i18n/text";
-import { keyText } from "../i18n/views";
+import { text } from "../../i18n/text";
+import { keyText } from "../../i18n/views";
 
 /** Tab cycles the buttons until a character is typed. After that, Tab is assumed to be shell completion. */
 function keyHandler(panel: HTMLElement | null): (event: KeyboardEvent) => void {

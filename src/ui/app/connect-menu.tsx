@@ -7,7 +7,7 @@ import type { BridgeState } from "../../worker/protocol/protocol";
 import { Button } from "../components/button";
 import { copyText } from "../components/copy-text";
 import { Cross } from "../components/glyphs";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import { useUi } from "../store/ui-store";
 

@@ -1,6 +1,6 @@
 /** Shows the error and recovery options when the simulation itself crashes. */
 import type { ReactNode } from "react";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import { RecoveryButtons } from "./recovery-buttons";
 

@@ -3,7 +3,7 @@ import { lazy, useEffect } from "react";
 import type { ReactNode } from "react";
 import { pathOfView } from "../../shared/contracts/views";
 import { LazyBoundary } from "../components/lazy-boundary";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { entityHandlers } from "../stage/selection/entity";
 import { useHoverHighlight } from "../stage/selection/use-pointed";
 import { setQueryParam } from "../store/address";

@@ -1,7 +1,7 @@
 /** The dock's resize handle, operated by dragging or with the arrow keys. */
 import { useEffect, useState } from "react";
 import type { KeyboardEvent, PointerEvent, ReactNode, RefObject } from "react";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { useUi } from "../store/ui-store";
 
 /** The dock's header and a few lines, in pixels. */

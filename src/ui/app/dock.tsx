@@ -4,7 +4,7 @@ import type { CSSProperties, KeyboardEvent, ReactNode } from "react";
 import { ChevronsDown, ChevronsUp, Ear, Globe, X } from "lucide-react";
 import { Button } from "../components/button";
 import { LazyBoundary } from "../components/lazy-boundary";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import { bufferTyped } from "../store/typing";
 import { browse, useUi } from "../store/ui-store";

@@ -1,8 +1,8 @@
 /** The cluster health summary. It is always current, and screen readers read it first. */
 import type { ReactNode } from "react";
-import { text as english } from "../i18n/en/text";
-import { activeTranslations, text } from "../i18n/text";
-import { summarizeHealthFacts, healthFacts, healthSentence } from "../i18n/health";
+import { text as english } from "../../i18n/en/text";
+import { activeTranslations, text } from "../../i18n/text";
+import { summarizeHealthFacts, healthFacts, healthSentence } from "../../i18n/health";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { useStateAbove } from "../stage/camera/use-state-above";
 import { useUi } from "../store/ui-store";

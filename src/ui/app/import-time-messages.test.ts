@@ -2,7 +2,7 @@ import { expect, it, vi } from "vitest";
 
 const early = vi.hoisted((): { read: string[] } => ({ read: [] }));
 
-vi.mock("../i18n/en/text", () => ({
+vi.mock("../../i18n/en/text", () => ({
   text: new Proxy(
     {},
     {
@@ -20,7 +20,7 @@ it("reads no messages at import time, before translations have loaded", async ()
   const modules = import.meta.glob([
     "../**/*.{ts,tsx}",
     "!../**/*.test.ts",
-    "!../i18n/**",
+    "!../../i18n/**",
     "!./service-worker.ts",
   ]);
   const found: string[] = [];

@@ -8,7 +8,7 @@ import { perform } from "../actions/registry";
 import { attempt } from "../actions/requests";
 import type { ClusterConfig } from "../../worker/protocol/protocol";
 import { Button } from "../components/button";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import { startSession } from "../store/session";
 import { recentre, select } from "../store/ui-store";

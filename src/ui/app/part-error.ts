@@ -1,4 +1,4 @@
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { toast, useUi } from "../store/ui-store";
 
 /** Closes the open panels and shows a toast when a lazy component fails to load or render. */

@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from "react";
 import type { PointerEvent as Move, ReactNode } from "react";
 import { useRestoreFocus } from "../hooks/focus";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { useUi } from "../store/ui-store";
 
 function Spotlight(): ReactNode {

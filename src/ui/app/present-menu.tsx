@@ -7,7 +7,7 @@ import { keyOf, menuActionForKey } from "../actions/keys";
 import { contextOf, perform } from "../actions/registry";
 import { Button } from "../components/button";
 import { MenuButton } from "../components/menu";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 
 export function PresentMenu(): ReactNode {
   const trigger = (

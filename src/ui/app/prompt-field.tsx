@@ -3,7 +3,7 @@ import { useEffect, useRef } from "react";
 import type { FormEvent, ReactNode } from "react";
 import { usePrompt } from "../actions/prompt";
 import { Button } from "../components/button";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 
 export function PromptField(): ReactNode {
   const question = usePrompt((state) => state.question);

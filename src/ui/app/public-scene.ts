@@ -1,10 +1,10 @@
 /** The worker's views as scripts see them: with English text, whatever the page's language. */
-import { text } from "../i18n/en/text";
-import { story } from "../i18n/en/story";
-import { views } from "../i18n/en/views";
-import { healthSentence } from "../i18n/health";
-import { formatCaption, captionToString } from "../i18n/captions";
-import { userActionText, detailText, rolloutBlockerText, podProblemText } from "../i18n/views";
+import { text } from "../../i18n/en/text";
+import { story } from "../../i18n/en/story";
+import { views } from "../../i18n/en/views";
+import { healthSentence } from "../../i18n/health";
+import { formatCaption, captionToString } from "../../i18n/captions";
+import { userActionText, detailText, rolloutBlockerText, podProblemText } from "../../i18n/views";
 import type {
   BranchesView,
   BranchView,

@@ -6,7 +6,7 @@ import type { ReactNode } from "react";
 import { SITUATION_IDS, beginSituation } from "../actions/situations";
 import { Button } from "../components/button";
 import { LazyBoundary } from "../components/lazy-boundary";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { listsOf, useCluster } from "../store/cluster-store";
 import { recentre, select } from "../store/ui-store";
 import { onPartError } from "./part-error";

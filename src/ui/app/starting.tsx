@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
-import { clockText, text } from "../i18n/text";
+import { clockText, text } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import { recoverSession } from "../store/session";
 

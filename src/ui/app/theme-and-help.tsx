@@ -3,7 +3,7 @@ import { CircleHelp, Moon, Sun } from "lucide-react";
 import type { ReactNode } from "react";
 import { labelWithKey } from "../actions/keys";
 import { Button } from "../components/button";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { setTheme, useUi } from "../store/ui-store";
 
 export function ThemeAndHelp(): ReactNode {

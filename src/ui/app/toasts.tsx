@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { Cross } from "../components/glyphs";
 import { sideScale, useWindowSize } from "../hooks/use-media";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { dismiss, useUi } from "../store/ui-store";
 import type { Toast } from "../store/ui-store";
 

@@ -7,10 +7,10 @@ import { whatIfAction } from "../actions/what-if";
 import { Button } from "../components/button";
 import { Staggered } from "../components/staggered";
 import { TwinFaultList } from "../components/twin-fault-list";
-import { text } from "../i18n/text";
-import { twinMessages } from "../i18n/twin";
-import { faultSummary, faultText } from "../i18n/twin-faults";
-import { momentText } from "../i18n/units";
+import { text } from "../../i18n/text";
+import { twinMessages } from "../../i18n/twin";
+import { faultSummary, faultText } from "../../i18n/twin-faults";
+import { momentText } from "../../i18n/units";
 import { useCluster } from "../store/cluster-store";
 import type { TwinView } from "../../worker/protocol/protocol";
 

@@ -1,6 +1,6 @@
 /** Shown while the worker is unresponsive. The user can wait or stop it, and the stage stays visible. */
 import type { ReactNode } from "react";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import { RecoveryButtons } from "./recovery-buttons";
 

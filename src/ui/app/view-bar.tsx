@@ -8,12 +8,14 @@ import { showView } from "../actions/view-actions";
 import { Button } from "../components/button";
 import { MenuButton } from "../components/menu";
 import { LazyBoundary } from "../components/lazy-boundary";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { useUi } from "../store/ui-store";
 import { useViewState } from "../store/view";
 import { onPartError } from "./part-error";
 
-const ExportItems = lazy(() => import("../keep/export-items").then((m) => ({ default: m.ExportItems })));
+const ExportItems = lazy(() =>
+  import("../persistence/export-items").then((m) => ({ default: m.ExportItems })),
+);
 
 export function ExportMenu(): ReactNode {
   const trigger = (

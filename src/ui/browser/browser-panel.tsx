@@ -5,7 +5,7 @@ import { ArrowLeft, RotateCw, X } from "lucide-react";
 import "./browser.css";
 import { Button } from "../components/button";
 import { useRestoreFocus } from "../hooks/focus";
-import { browserMessages as words } from "../i18n/browser";
+import { browserMessages as words } from "../../i18n/browser";
 import { useClasses } from "../store/classes";
 import { useUi } from "../store/ui-store";
 import { navigateTo, goBack, retryWith, useBrowsing } from "./browsing";

@@ -12,7 +12,7 @@ import {
   WifiOff,
 } from "lucide-react";
 import type { ReactNode } from "react";
-import { faultMessages } from "../i18n/faults";
+import { faultMessages } from "../../i18n/faults";
 
 /** A registry outage belongs to no machine, and appears in the health summary instead. */
 export const FAULT_SIGNS = [

@@ -1,6 +1,6 @@
 /** Small SVG icons, which look the same everywhere and need no fonts. */
 import type { ReactNode } from "react";
-import type { Translations } from "../i18n/text";
+import type { Translations } from "../../i18n/text";
 
 interface SignProps {
   readonly size?: number;

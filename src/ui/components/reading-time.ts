@@ -1,4 +1,4 @@
-import type { CaptionText } from "../i18n/captions";
+import type { CaptionText } from "../../i18n/captions";
 
 /** Reading speed of a user who is also watching the stage. */
 const INITIAL_DELAY_MS = 900;

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { twinMessages } from "../i18n/twin";
+import { twinMessages } from "../../i18n/twin";
 
 /** Lists the problems found by a twin's self-check. Renders nothing if there are none. */
 export function TwinFaultList({ faults }: { readonly faults: readonly string[] }): ReactNode {

@@ -1,8 +1,8 @@
 /** The current, upcoming and past captions of the stage. */
 import { useEffect, useRef } from "react";
 import type { ReactNode } from "react";
-import { formatCaption } from "../i18n/captions";
-import { clockText, spanText } from "../i18n/text";
+import { formatCaption } from "../../i18n/captions";
+import { clockText, spanText } from "../../i18n/text";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
 import { useLookahead } from "../store/lookahead";

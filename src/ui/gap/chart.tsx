@@ -2,9 +2,9 @@
 import { useCallback, useState } from "react";
 import type { ReactNode } from "react";
 import type { GapView } from "../../scene/gap/types";
-import { gapMessages } from "../i18n/gap";
-import { formatCaption } from "../i18n/captions";
-import { exactSpanText } from "../i18n/units";
+import { gapMessages } from "../../i18n/gap";
+import { formatCaption } from "../../i18n/captions";
+import { exactSpanText } from "../../i18n/units";
 import { marksOf, placeMarks, type PlacedMark } from "./marks";
 import { countTicks, placeOf, scaleOf, stepPath, timeTicks, type Scale, type Size } from "./scale";
 import { goToMark, Scrubber } from "./scrubber";

@@ -3,8 +3,8 @@ import type { UserAction } from "../../scene/narration/user-actions";
 import type { GapView } from "../../scene/gap/types";
 import { firstPart } from "../../shared/text/path";
 import type { CaptionView } from "../../worker/protocol/protocol";
-import { gapMessages } from "../i18n/gap";
-import { userActionText } from "../i18n/views";
+import { gapMessages } from "../../i18n/gap";
+import { userActionText } from "../../i18n/views";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import type { Scale } from "./scale";
 

@@ -2,8 +2,8 @@
 import { useState } from "react";
 import type { KeyboardEvent, MouseEvent, ReactNode } from "react";
 import type { GapView } from "../../scene/gap/types";
-import { gapMessages } from "../i18n/gap";
-import { exactSpanText } from "../i18n/units";
+import { gapMessages } from "../../i18n/gap";
+import { exactSpanText } from "../../i18n/units";
 import { useCluster } from "../store/cluster-store";
 import { currentRecording } from "../store/displayed-scene";
 import { lookAt, lookAtCaption, lookAtTime } from "../store/time-navigation";

@@ -1,8 +1,8 @@
 /** The chart for screen readers. */
 import type { ReactNode } from "react";
 import type { Curve, Span, Stretch } from "../../scene/gap/types";
-import { gapMessages } from "../i18n/gap";
-import { exactSpanText } from "../i18n/units";
+import { gapMessages } from "../../i18n/gap";
+import { exactSpanText } from "../../i18n/units";
 import { SERIES } from "./scale";
 
 export const intervalLabels = ({ key, from, to, seconds }: Stretch): readonly [long: string, short: string] =>

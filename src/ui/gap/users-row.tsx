@@ -1,7 +1,7 @@
 /** Shows when users sent requests and when those failed. */
 import type { ReactNode } from "react";
 import type { Curve, Outage } from "../../scene/gap/types";
-import { gapMessages } from "../i18n/gap";
+import { gapMessages } from "../../i18n/gap";
 import { placeOf, type Scale } from "./scale";
 
 /** Failure percentage. 100 only if every request failed. */

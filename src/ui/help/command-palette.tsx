@@ -4,11 +4,11 @@ import type { ReactNode } from "react";
 import { allFaultActions } from "../actions/fault-actions";
 import { keyOf } from "../actions/keys";
 import { contextOf, isEnabled, paletteEntries, perform } from "../actions/registry";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { currentScene, listsOf, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 import { inspect, useUi } from "../store/ui-store";
-import { useDictionary } from "../words/dictionary";
+import { useDictionary } from "../glossary/dictionary";
 import { usePresentScale } from "./present-scale";
 import { openGlossaryTerm } from "./help-store";
 

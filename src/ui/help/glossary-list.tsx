@@ -1,8 +1,8 @@
 /** The searchable glossary. */
 import type { ReactNode } from "react";
-import { text } from "../i18n/text";
-import { useDictionary } from "../words/dictionary";
-import { LessonLink } from "../words/lesson-link";
+import { text } from "../../i18n/text";
+import { useDictionary } from "../glossary/dictionary";
+import { LessonLink } from "../glossary/lesson-link";
 import { useHelpStore } from "./help-store";
 import "../theme/glossary.css";
 import { searchGlossary } from "./search-glossary";

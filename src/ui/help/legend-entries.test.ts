@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { FAULT_SIGNS } from "../components/fault-signs";
-import { faults } from "../i18n/en/faults";
-import { legend } from "../i18n/en/legend";
-import { text } from "../i18n/text";
+import { faults } from "../../i18n/en/faults";
+import { legend } from "../../i18n/en/legend";
+import { text } from "../../i18n/text";
 import { legendGroups } from "./legend-entries";
 
 it("lists each symbol, message, component and figure once", () => {

@@ -4,9 +4,9 @@ import { HardDrive, Scissors, Turtle } from "lucide-react";
 import { FAULT_SIGNS } from "../components/fault-signs";
 import { Cross, Crown, Disk, Lock, PodStateIcon, PartSign, PowerSign, Unplugged } from "../components/glyphs";
 import type { PodIconName } from "../components/glyphs";
-import type { LegendMessages } from "../i18n/en/legend";
-import { faultMessages } from "../i18n/faults";
-import { text } from "../i18n/text";
+import type { LegendMessages } from "../../i18n/en/legend";
+import { faultMessages } from "../../i18n/faults";
+import { text } from "../../i18n/text";
 import { NO_ENTRY, SHAPE_SIGNS, sign } from "./shape-signs";
 
 const pod = (look: PodIconName, fill: string): ReactNode => (

@@ -1,4 +1,4 @@
-import type { Entry, Glossary, Word } from "../i18n/en/glossary";
+import type { Entry, Glossary, Word } from "../../i18n/en/glossary";
 
 const low = (text: string): string => text.toLowerCase();
 

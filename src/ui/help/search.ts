@@ -1,5 +1,5 @@
-import type { Language } from "../i18n/text";
-import { PRODUCTS } from "../i18n/products";
+import type { Language } from "../../i18n/text";
+import { PRODUCTS } from "../../i18n/products";
 
 const normalize = (text: string): string => text.toLowerCase().replaceAll("-", "");
 

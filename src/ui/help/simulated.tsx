@@ -1,8 +1,8 @@
 /** Help tab on the scope of the simulation: an overview, limits by topic, and other products. */
 import { useState, type ReactNode } from "react";
 import { useLanguage } from "../actions/language";
-import { simulated as inEnglish } from "../i18n/en/simulated";
-import { activeTranslations } from "../i18n/text";
+import { simulated as inEnglish } from "../../i18n/en/simulated";
+import { activeTranslations } from "../../i18n/text";
 import { matches, searchProducts } from "./search";
 import "../theme/glossary.css";
 

@@ -2,9 +2,9 @@
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { styleVars } from "../components/style-vars";
-import { insideMessages } from "../i18n/inside";
-import { withShortNames } from "../i18n/short-names";
-import type { CaptionText } from "../i18n/captions";
+import { insideMessages } from "../../i18n/inside";
+import { withShortNames } from "../../i18n/short-names";
+import type { CaptionText } from "../../i18n/captions";
 import { useCluster } from "../store/cluster-store";
 import { stepInside } from "../store/inside";
 

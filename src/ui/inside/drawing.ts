@@ -1,6 +1,6 @@
 /** The render result of an inside view: stations with their captions, and a diagram. */
 import type { ReactNode } from "react";
-import type { CaptionText } from "../i18n/captions";
+import type { CaptionText } from "../../i18n/captions";
 
 export interface Station {
   /** Value of the `data-station` attribute. */

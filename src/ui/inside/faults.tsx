@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import type { Backlog } from "../../scene/inside/fault-types";
 import type { InsideView } from "../../scene/inside/types";
 import { styleVars } from "../components/style-vars";
-import { insideMessages } from "../i18n/inside";
+import { insideMessages } from "../../i18n/inside";
 import "./faults.css";
 
 function Frozen({ view, backlog }: { readonly view: InsideView; readonly backlog: Backlog }): ReactNode {

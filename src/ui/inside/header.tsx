@@ -5,10 +5,10 @@ import { targetWorkload, scaleDownAction, scaleUpAction } from "../actions/pod-a
 import { contextOf, isEnabled, perform } from "../actions/registry";
 import type { Action } from "../actions/types";
 import { Button } from "../components/button";
-import { healthFacts } from "../i18n/health";
-import { insideMessages } from "../i18n/inside";
-import { withShortNames } from "../i18n/short-names";
-import { text } from "../i18n/text";
+import { healthFacts } from "../../i18n/health";
+import { insideMessages } from "../../i18n/inside";
+import { withShortNames } from "../../i18n/short-names";
+import { text } from "../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import { leaveInside, lookInside } from "../store/inside";
 import { useViewState } from "../store/view";

@@ -2,8 +2,8 @@
 import type { ReactNode } from "react";
 import type { InsideView } from "../../scene/inside/types";
 import { Button } from "../components/button";
-import { insideMessages } from "../i18n/inside";
-import { clockText } from "../i18n/text";
+import { insideMessages } from "../../i18n/inside";
+import { clockText } from "../../i18n/text";
 import { currentScene } from "../store/cluster-store";
 import { lookInside, useInside } from "../store/inside";
 

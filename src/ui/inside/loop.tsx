@@ -1,7 +1,7 @@
 /** Layout of a control loop: the API server on top, the watch down on the left, the write up on the right. */
 import type { ReactNode } from "react";
 import type { InsideView } from "../../scene/inside/types";
-import { insideMessages } from "../i18n/inside";
+import { insideMessages } from "../../i18n/inside";
 import { useStation } from "./station";
 
 interface Leg {

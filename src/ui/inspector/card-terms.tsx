@@ -1,10 +1,10 @@
 /** Lists the glossary terms on an entity's card. The card is itself a button, so they can be looked up only here. */
 import type { ReactNode } from "react";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import type { Entity } from "../store/entity-mark";
-import { GlossaryTermButton } from "../words/glossary-term";
-import { useDictionary } from "../words/dictionary";
-import { useEntityTerms } from "../words/entity-terms";
+import { GlossaryTermButton } from "../glossary/glossary-term";
+import { useDictionary } from "../glossary/dictionary";
+import { useEntityTerms } from "../glossary/entity-terms";
 
 export function CardTerms({ entity }: { readonly entity: Entity }): ReactNode {
   const dictionary = useDictionary();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import "../../late/whole";
+import "../../lazy/whole";
 import { inspect } from "../../scene/inspection/inspect";
 import type { InspectTarget } from "../../scene/inspection/inspect-types";
 import { SceneBuilder } from "../../scene/scene-builder";

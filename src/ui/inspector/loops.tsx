@@ -1,11 +1,11 @@
 /** Lists a process's control loops, each with its last comparison, action and queue length. */
 import type { ReactNode } from "react";
 import type { LoopView } from "../../worker/protocol/protocol";
-import { controllerName } from "../i18n/controllers";
-import { text } from "../i18n/text";
-import { spanText } from "../i18n/units";
-import { comparedText } from "../i18n/views";
-import { whyMessages } from "../i18n/why";
+import { controllerName } from "../../i18n/controllers";
+import { text } from "../../i18n/text";
+import { spanText } from "../../i18n/units";
+import { comparedText } from "../../i18n/views";
+import { whyMessages } from "../../i18n/why";
 
 /** Sorts by queue length, then by latest decision. Loops that never had work come last. */
 export function sortLoops(loops: readonly LoopView[]): readonly LoopView[] {

@@ -2,7 +2,7 @@
 import { useState } from "react";
 import type { ReactNode } from "react";
 import { attempt } from "../actions/requests";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import { run } from "../store/session";
 import type { LinkView } from "../../worker/protocol/protocol";

@@ -1,6 +1,6 @@
 /** Makes numeric fields of an object clickable, to open "What if" with other values. */
-import { KNOBS } from "../../futures/experiment";
-import { workloadsWith } from "../../futures/knobs";
+import { KNOBS } from "../../scenarios/experiment";
+import { workloadsWith } from "../../scenarios/knobs";
 import { openWhatIf } from "../actions/what-if";
 import { followsClass } from "../store/classes";
 import { currentScene } from "../store/cluster-store";

@@ -2,8 +2,8 @@
 import { useEffect, useMemo, useState } from "react";
 import type { ReactNode } from "react";
 import { afterFirst } from "../../shared/text/path";
-import { clockText, spanText } from "../i18n/text";
-import { formatCaption } from "../i18n/captions";
+import { clockText, spanText } from "../../i18n/text";
+import { formatCaption } from "../../i18n/captions";
 import {
   actorText,
   rootCauseText,
@@ -11,12 +11,12 @@ import {
   unfitNodesByReason,
   verdictsText,
   whyMessages,
-} from "../i18n/why";
+} from "../../i18n/why";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { lookAtCaption } from "../store/time-navigation";
 import { inspect, useUi } from "../store/ui-store";
 import type { Inspection, Verdict, Why } from "../../worker/protocol/protocol";
-import { GlossaryText } from "../words/glossary-text";
+import { GlossaryText } from "../glossary/glossary-text";
 import { causalChainOf } from "./chain";
 import type { Hop } from "./chain";
 

@@ -3,7 +3,7 @@ import { memo, useMemo } from "react";
 import type { ReactNode } from "react";
 import { stringify } from "yaml";
 import { own } from "../../shared/data/own";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import type { WhatIfHandlers } from "./what-if-handlers";
 
 const LINE = /^(\s*(?:- )?)([A-Za-z0-9_./"-]+:)?(.*)$/s;

@@ -9,7 +9,7 @@ import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { copyText } from "../components/copy-text";
 import { download, fileName } from "../components/download";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { isLoopbackUrl } from "../store/address";
 import { useCluster } from "../store/cluster-store";
 import { lessonLink } from "./links";

@@ -2,7 +2,7 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { createElement } from "react";
 import { afterEach, expect, it, vi } from "vitest";
 import { useLanguage } from "../actions/language";
-import { activateLanguage } from "../i18n/text";
+import { activateLanguage } from "../../i18n/text";
 import { LessonList } from "./lesson-list";
 import { allLessons, byCourse, matchesSearch, numberOf, buildCatalog } from "./catalog";
 

@@ -3,7 +3,7 @@ import type { Lesson } from "../../lessons/format/lesson";
 import { frontMatterOf, readLesson } from "../../lessons/format/read-lesson";
 import { compareText } from "../../shared/text/compare";
 import { useLanguage } from "../actions/language";
-import { activeTranslations } from "../i18n/text";
+import { activeTranslations } from "../../i18n/text";
 import { lessonMessages } from "./messages";
 
 export interface CatalogLesson {

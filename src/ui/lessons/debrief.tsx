@@ -2,9 +2,9 @@
 import { useEffect, useRef, useState, type ReactNode } from "react";
 import type { Step } from "../../lessons/format/lesson";
 import { scrollColumnToTop } from "../hooks/into-view";
-import { story as english } from "../i18n/en/story";
-import { formatCaption } from "../i18n/captions";
-import { clockText } from "../i18n/text";
+import { story as english } from "../../i18n/en/story";
+import { formatCaption } from "../../i18n/captions";
+import { clockText } from "../../i18n/text";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { lookAtCaption, lookAtTime } from "../store/time-navigation";
 import { sendToWorker as ask } from "../store/worker-connection";

@@ -6,7 +6,7 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { beforeAll, describe, expect, it, vi } from "vitest";
 import type { Step } from "../../lessons/format/lesson";
 import { useLanguage } from "../actions/language";
-import { activateLanguage } from "../i18n/text";
+import { activateLanguage } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import { onSnapshot } from "../store/displayed-scene";
 import { LessonStep } from "./lesson-step";

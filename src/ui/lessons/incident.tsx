@@ -6,7 +6,7 @@ import { hintsIn } from "../../lessons/format/list";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { revealAndKeepInView } from "../hooks/into-view";
-import { clockText } from "../i18n/text";
+import { clockText } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import { useUi } from "../store/ui-store";
 import { Debrief } from "./debrief";

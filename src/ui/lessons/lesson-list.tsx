@@ -5,7 +5,7 @@ import { own } from "../../shared/data/own";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { copyText } from "../components/copy-text";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { isLoopbackUrl } from "../store/address";
 import { resume } from "./lesson-sources";
 import { TemplateButton } from "./author";

@@ -6,7 +6,7 @@ import { withNames } from "../../lessons/judge/check-evaluator";
 import { withPlaceholderPreviews } from "../../lessons/judge/placeholder-previews";
 import { Markdown, type TextRenderer } from "../components/markdown";
 import { writeAtPrompt } from "../store/typing";
-import { useGlossaryRenderers } from "../words/glossary-text";
+import { useGlossaryRenderers } from "../glossary/glossary-text";
 import { lessonMessages } from "./messages";
 import { currentStepOf, usePlayer, type PlayerState } from "./player-state";
 

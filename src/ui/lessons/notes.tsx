@@ -5,7 +5,7 @@ import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { Markdown } from "../components/markdown";
 import { revealAndKeepInView } from "../hooks/into-view";
-import { formatNameHint } from "../i18n/name-hint";
+import { formatNameHint } from "../../i18n/name-hint";
 import { LESSON_WAIT_TIMEOUT, SECOND, type MoveFailure } from "./moves";
 import { restoreLearnerBranch } from "./player";
 import type { PlayerState } from "./player-state";

@@ -1,6 +1,6 @@
 /** Recovers full command lines, which timeline marks abbreviate. */
 import type { HistoryEntry, MarkView } from "../../worker/protocol/protocol";
-import { userActionText } from "../i18n/views";
+import { userActionText } from "../../i18n/views";
 
 const MAX_LENGTH = 200;
 

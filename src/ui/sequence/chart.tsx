@@ -3,7 +3,7 @@ import { useLayoutEffect, useMemo, useRef } from "react";
 import type { KeyboardEvent, ReactNode, RefObject } from "react";
 import type { SequenceView } from "../../scene/sequence/types";
 import { styleVars } from "../components/style-vars";
-import { sequenceMessages } from "../i18n/sequence";
+import { sequenceMessages } from "../../i18n/sequence";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { useUi } from "../store/ui-store";
 import { setView } from "../store/view";

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { openInside } from "../actions/inside-actions";
 import { styleVars } from "../components/style-vars";
-import { sequenceMessages } from "../i18n/sequence";
+import { sequenceMessages } from "../../i18n/sequence";
 import type { Section } from "./layout";
 import { fullName, isHub, nameOf } from "./labels";
 

@@ -1,12 +1,12 @@
 /** Labels and captions for lanes and rows. */
 import type { Lane, Root, Row, SequenceView } from "../../scene/sequence/types";
 import { capitalize } from "../../shared/text/capitalize";
-import { controllerName } from "../i18n/controllers";
-import { sequenceMessages } from "../i18n/sequence";
-import { withShortNames } from "../i18n/short-names";
-import { formatShortDuration } from "../i18n/span";
-import { formatCaption, type CaptionText } from "../i18n/captions";
-import { userActionText } from "../i18n/views";
+import { controllerName } from "../../i18n/controllers";
+import { sequenceMessages } from "../../i18n/sequence";
+import { withShortNames } from "../../i18n/short-names";
+import { formatShortDuration } from "../../i18n/span";
+import { formatCaption, type CaptionText } from "../../i18n/captions";
+import { userActionText } from "../../i18n/views";
 import { useCluster } from "../store/cluster-store";
 
 export interface LaneName {

@@ -1,7 +1,7 @@
 /** Legend for the arrows, shown in the top right corner if the first rows leave it free. */
 import type { ReactNode } from "react";
 import type { Row } from "../../scene/sequence/types";
-import { sequenceMessages } from "../i18n/sequence";
+import { sequenceMessages } from "../../i18n/sequence";
 import type { Layout } from "./layout";
 import { rowText } from "./labels";
 

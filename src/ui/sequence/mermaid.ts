@@ -1,7 +1,7 @@
 /** A sequence as the text of a Mermaid diagram. */
 import type { Row, RowKind, SequenceView } from "../../scene/sequence/types";
 import { mermaidText, withinLimits } from "../../shared/text/mermaid";
-import { sequenceMessages } from "../i18n/sequence";
+import { sequenceMessages } from "../../i18n/sequence";
 import { fullName, rowText } from "./labels";
 
 const ARROWS: Readonly<Partial<Record<RowKind, string>>> = {

@@ -2,7 +2,7 @@
 import { memo, type ReactNode } from "react";
 import type { Row } from "../../scene/sequence/types";
 import { styleVars } from "../components/style-vars";
-import { sequenceMessages } from "../i18n/sequence";
+import { sequenceMessages } from "../../i18n/sequence";
 import type { Section } from "./layout";
 import { fullName, rowText } from "./labels";
 

@@ -4,7 +4,7 @@ import type { SequenceView } from "../../scene/sequence/types";
 import { DEPTHS } from "../../shared/contracts/views";
 import { Button } from "../components/button";
 import { Choice, MenuButton } from "../components/menu";
-import { sequenceMessages } from "../i18n/sequence";
+import { sequenceMessages } from "../../i18n/sequence";
 import { setView, useViewState } from "../store/view";
 import { rootText } from "./labels";
 

@@ -8,7 +8,7 @@ import { useUi } from "../store/ui-store";
 import { Crown } from "../components/glyphs";
 import { Staggered, useAllMounted } from "../components/staggered";
 import { intoView } from "../hooks/into-view";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import type { HostView } from "../../worker/protocol/protocol";
 import { entityHandlers } from "./selection/entity";

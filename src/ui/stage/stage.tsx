@@ -2,7 +2,7 @@
 import { ReactFlow, ReactFlowProvider, ViewportPortal, useStore } from "@xyflow/react";
 import { useEffect, useMemo, useRef } from "react";
 import type { ReactNode, RefObject } from "react";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import { isNarrowed, useUi } from "../store/ui-store";
 import { BeatPath } from "./wires/beat-path";

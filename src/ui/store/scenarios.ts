@@ -7,9 +7,9 @@ import {
   type ScenarioProgress,
   type Scenario,
   type ScenarioDescription,
-} from "../../futures/experiment";
-import { knobScenarios, workloadsWith } from "../../futures/knobs";
-import { applicableQuestion, scenariosFor, type Question } from "../../futures/questions";
+} from "../../scenarios/experiment";
+import { knobScenarios, workloadsWith } from "../../scenarios/knobs";
+import { applicableQuestion, scenariosFor, type Question } from "../../scenarios/questions";
 import {
   runScenariosInWorkers,
   type ScenarioJob,

@@ -7,11 +7,11 @@ import { ignoreDoubleClick } from "../components/button";
 import { Staggered } from "../components/staggered";
 import { readingTime } from "../components/reading-time";
 import { styleVars } from "../components/style-vars";
-import { text } from "../i18n/text";
-import { withShortNames } from "../i18n/short-names";
-import { momentText } from "../i18n/units";
-import { formatCaption } from "../i18n/captions";
-import type { CaptionText } from "../i18n/captions";
+import { text } from "../../i18n/text";
+import { withShortNames } from "../../i18n/short-names";
+import { momentText } from "../../i18n/units";
+import { formatCaption } from "../../i18n/captions";
+import type { CaptionText } from "../../i18n/captions";
 import { useBoard } from "../store/board";
 import { isHeld, listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import { run } from "../store/session";
@@ -160,7 +160,7 @@ const AriaHidden = ({ children }: { readonly children: string }): ReactNode => (
   <span aria-hidden>{children}</span>
 );
 const Explained = lazy(() =>
-  import("../words/glossary-text").then(
+  import("../glossary/glossary-text").then(
     ({ GlossaryText }) => ({ default: GlossaryText }),
     () => ({ default: AriaHidden }),
   ),

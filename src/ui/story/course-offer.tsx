@@ -1,7 +1,7 @@
 /** Button that starts the first lesson of the first course. */
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { FIRST_LESSON, setAddress } from "../store/address";
 import { embedded, useUi } from "../store/ui-store";
 

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { openInside, placeOfCaption } from "../actions/inside-actions";
 import { Button } from "../components/button";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 
 export const HowButton = ({ caption }: { readonly caption: CaptionView }): ReactNode => (
   <Button className="how" onClick={() => openInside(placeOfCaption(caption))}>

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { attempt } from "../actions/requests";
 import { Button, ignoreDoubleClick } from "../components/button";
 import { lazyExtra } from "../components/lazy-extra";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { useBoard } from "../store/board";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";

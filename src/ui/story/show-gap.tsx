@@ -1,7 +1,7 @@
 /** Toggles the replica chart. Opening it automatically would move the machines and hide the terminal. */
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { useUi } from "../store/ui-store";
 
 export function ShowGap(): ReactNode {

@@ -3,7 +3,7 @@ import { useMemo, useState } from "react";
 import type { ReactNode } from "react";
 import { firstPart } from "../../shared/text/path";
 import { intoView } from "../hooks/into-view";
-import { clockText, text } from "../i18n/text";
+import { clockText, text } from "../../i18n/text";
 import { currentScene, sceneOf, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 import { lookAtCaption } from "../store/time-navigation";

@@ -13,7 +13,7 @@ import {
   type KeyBinding,
 } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 
 /** Mixed with the text colour for enough contrast on the active line. */
 const KEY_COLOUR = "color-mix(in srgb, var(--pull) 85%, var(--ink))";

@@ -3,7 +3,7 @@
  * shows it.
  */
 import type { Completion, LineEnd, ShellInput, TerminalEvent } from "../../worker/protocol/protocol";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { LineEditor, columns, commonPrefix, keysOf, TAB, type LineEvent } from "./line-editor";
 import { oneLine } from "./one-line";
 import { printable } from "./printable";

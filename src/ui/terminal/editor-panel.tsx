@@ -6,7 +6,7 @@ import { useEffect, useRef, useState } from "react";
 import type { ReactNode } from "react";
 import { createPortal } from "react-dom";
 import { Button } from "../components/button";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { codeEditor, type CodeEditor } from "./code-editor";
 import { closeUnsaved, initialText, keepDraft, save, type Editing } from "./editing";
 

@@ -1,8 +1,8 @@
 /** Adds a hint to kubectl's output when the user typed a name as the stage shortens it. */
 import { suggestPod } from "../../shared/kubernetes/pod-suggestion";
-import { formatNameHint } from "../i18n/name-hint";
-import { shortNames } from "../i18n/short-names";
-import { text } from "../i18n/text";
+import { formatNameHint } from "../../i18n/name-hint";
+import { shortNames } from "../../i18n/short-names";
+import { text } from "../../i18n/text";
 import { currentScene, useCluster } from "../store/cluster-store";
 
 const NO_NODE = /\(NotFound\): nodes "([^"]+)" not found/;

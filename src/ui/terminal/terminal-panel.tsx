@@ -5,7 +5,7 @@ import "@xterm/xterm/css/xterm.css";
 import "./terminal.css";
 import { Button } from "../components/button";
 import { useMedia, useWindowSize } from "../hooks/use-media";
-import { text } from "../i18n/text";
+import { text } from "../../i18n/text";
 import { togglePlay } from "../actions/global-actions";
 import { useCluster } from "../store/cluster-store";
 import { useUi } from "../store/ui-store";

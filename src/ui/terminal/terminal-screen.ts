@@ -2,7 +2,7 @@
 import { FitAddon } from "@xterm/addon-fit";
 import { Terminal, type IBufferCellPosition, type ILink, type ITheme } from "@xterm/xterm";
 import type { TerminalEvent } from "../../worker/protocol/protocol";
-import { clockText, text } from "../i18n/text";
+import { clockText, text } from "../../i18n/text";
 import { currentScene, sceneOf, useCluster } from "../store/cluster-store";
 import { onLines, onWritten, takeTyped } from "../store/typing";
 import { onDemonstration } from "../store/demonstration";

@@ -1,5 +1,5 @@
 /** No caption may contradict the scene that is shown with it. */
-import "../../late/whole";
+import "../../lazy/whole";
 import { expect, it, vi } from "vitest";
 import { describesState } from "../../scene/narration/reconcile-beat";
 import { beatHolds, type VisibleState } from "../../scene/narration/beat-conditions";
@@ -8,7 +8,7 @@ import { SECOND } from "../../sim/kernel/time";
 import { performRandomAction } from "../../sim/testing/swarm/actions";
 import { Session } from "../../worker/host/session";
 import type { CaptionView, ClusterConfig, Pace, Scene } from "../../worker/protocol/protocol";
-import { captionToString } from "../i18n/captions";
+import { captionToString } from "../../i18n/captions";
 import { useCluster } from "../store/cluster-store";
 import { forgetRecordings, onFrame, onSnapshot } from "../store/displayed-scene";
 

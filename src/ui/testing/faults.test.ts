@@ -1,6 +1,6 @@
 /** Tests each fault from its entry in "Break…" to its repair. */
 import { expect, it, vi } from "vitest";
-import "../../late/whole";
+import "../../lazy/whole";
 import { gapLogOf } from "../../scene/gap/recorder";
 import { inspect } from "../../scene/inspection/inspect";
 import { SceneBuilder } from "../../scene/scene-builder";
@@ -13,9 +13,9 @@ import { userActionOf } from "../../worker/host/user-actions";
 import type { Command } from "../../worker/protocol/protocol";
 import { faultActions, recoveryActions } from "../actions/fault-actions";
 import { FAULT_SIGNS } from "../components/fault-signs";
-import { faults, type FaultMessages } from "../i18n/en/faults";
-import { captionToString } from "../i18n/captions";
-import { reasonText } from "../i18n/why";
+import { faults, type FaultMessages } from "../../i18n/en/faults";
+import { captionToString } from "../../i18n/captions";
+import { reasonText } from "../../i18n/why";
 import { podStatusLabel } from "../stage/pods/pod-cell";
 
 const sent = vi.hoisted((): Command[] => []);

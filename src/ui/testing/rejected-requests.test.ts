@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import "../../late/whole";
+import "../../lazy/whole";
 import { SceneBuilder } from "../../scene/scene-builder";
 import type { CaptionView } from "../../scene/types";
 import { SECOND } from "../../sim/kernel/time";
 import { ClusterHarness } from "../../sim/testing/cluster-harness";
-import { formatCaption } from "../i18n/captions";
+import { formatCaption } from "../../i18n/captions";
 
 function failures(act: (world: ClusterHarness) => unknown, seconds = 3): CaptionView[] {
   const world = new ClusterHarness();

@@ -2,7 +2,7 @@
  * In-process replacement for `store/worker-connection`, for tests that need the page's logic and a real cluster but
  * no browser. Wall time advances only while a request is pending.
  */
-import "../../late/whole";
+import "../../lazy/whole";
 import { deliver, RewoundError, type ClientHandlers, type ReplyTo } from "../../worker/client/client";
 import { Session } from "../../worker/host/session";
 import type { PageRequest } from "../../worker/protocol/protocol";

@@ -2,7 +2,7 @@
 import { beforeEach, expect, it, vi } from "vitest";
 import { navigateTo } from "../browser/browsing";
 import type { Visit } from "../browser/visit";
-import { findSensitiveContent, openWithConsent } from "../keep/sensitive-content";
+import { findSensitiveContent, openWithConsent } from "../persistence/sensitive-content";
 import { useClasses } from "../store/classes";
 import { DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
 import { send, startSession } from "../store/session";

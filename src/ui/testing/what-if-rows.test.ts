@@ -11,7 +11,7 @@ import {
   openWhatIf,
 } from "../store/scenarios";
 import { startSession } from "../store/session";
-import { rowsOf } from "../futures/row-order";
+import { rowsOf } from "../scenarios/row-order";
 
 vi.mock("../store/worker-connection", () => import("./same-thread"));
 vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));

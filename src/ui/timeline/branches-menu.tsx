@@ -6,12 +6,12 @@ import type { ReactNode } from "react";
 import { prompt } from "../actions/prompt";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
-import { clockText, text } from "../i18n/text";
+import { clockText, text } from "../../i18n/text";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { sendToWorker } from "../store/worker-connection";
 import { compareWith, switchToBranch } from "../store/time-navigation";
 import type { BranchView } from "../../worker/protocol/protocol";
-import { branchName } from "../i18n/branch-name";
+import { branchName } from "../../i18n/branch-name";
 
 function rename(branch: BranchView): void {
   void prompt({ title: text.branches.ask, value: branchName(branch), type: "text" }).then((answer) => {

@@ -4,7 +4,7 @@ import type { ComponentProps, ReactNode } from "react";
 import { setPace } from "../actions/global-actions";
 import { Button } from "../components/button";
 import { Choice, MenuButton } from "../components/menu";
-import { speedText, text } from "../i18n/text";
+import { speedText, text } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import type { Pace } from "../../worker/protocol/protocol";
 

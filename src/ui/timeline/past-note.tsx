@@ -1,7 +1,7 @@
 /** Shows the past time being viewed, with a button to return to the present. */
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
-import { clockText, text } from "../i18n/text";
+import { clockText, text } from "../../i18n/text";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { returnToPresent } from "../store/time-navigation";
 

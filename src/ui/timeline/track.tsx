@@ -4,8 +4,8 @@
  */
 import { memo, useEffect, useRef } from "react";
 import type { KeyboardEvent, PointerEvent, ReactNode } from "react";
-import { clockText, text } from "../i18n/text";
-import { userActionText } from "../i18n/views";
+import { clockText, text } from "../../i18n/text";
+import { userActionText } from "../../i18n/views";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { currentRecording } from "../store/displayed-scene";
 import { onSlowPaint } from "../store/ticker";
@@ -13,7 +13,7 @@ import { lookAt, lookAtTime, switchToBranch } from "../store/time-navigation";
 import { useUi } from "../store/ui-store";
 import { attempt } from "../actions/requests";
 import type { BranchView, MarkView } from "../../worker/protocol/protocol";
-import { branchName } from "../i18n/branch-name";
+import { branchName } from "../../i18n/branch-name";
 
 const MINUTE = 60e6;
 const SECOND = 1e6;

@@ -29,7 +29,7 @@ import { leaveAction } from "../actions/present";
 import { perform } from "../actions/registry";
 import type { Action } from "../actions/types";
 import { Button, RoundButton } from "../components/button";
-import { clockText, text } from "../i18n/text";
+import { clockText, text } from "../../i18n/text";
 import { playbackOf, sceneOf, useCluster } from "../store/cluster-store";
 import { onSlowPaint } from "../store/ticker";
 import { embedded, useUi } from "../store/ui-store";

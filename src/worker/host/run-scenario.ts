@@ -1,4 +1,4 @@
-import { lazyScenarioRunner } from "../../futures/lazy-runner";
+import { lazyScenarioRunner } from "../../scenarios/lazy-runner";
 import { historyOf, sessionReader } from "../../sim/cluster/history/saved-session";
 import { reportFault } from "../report-fault";
 import type { FromWorker, ScenarioResult, PageRequest } from "../protocol/protocol";

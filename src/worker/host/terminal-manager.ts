@@ -120,7 +120,7 @@ export class TerminalManager {
     const { shell, busy } = cluster.machines.terminals.session(session);
     const { state } = shell;
     const { builtins, programs: known } = programs.get();
-    const { completeFiles, completePrograms, cursorAt, readOffer, withoutAlias } = lines.get();
+    const { completeFiles, completePrograms, cursorAt, parseCobraCompletions, withoutAlias } = lines.get();
     const { words, prefix, quote, redirected } = cursorAt(text);
     const none: Completion = { prefix, values: [], noSpace: false, quote };
     if (busy !== undefined) return none;

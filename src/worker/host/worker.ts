@@ -2,7 +2,7 @@
  * The worker's entry point: handles the page's requests, advances time and posts frames. Nothing runs while the
  * cluster is paused and no request is pending.
  */
-import { loadLazyModules } from "../../late/load";
+import { loadLazyModules } from "../../lazy/load";
 import { splitIntoChunks } from "../protocol/scene-chunks";
 import type { Ack, FromWorker, PageRequest, Ping, ToWorker } from "../protocol/protocol";
 import { startBridge, type Bridge } from "./bridge";

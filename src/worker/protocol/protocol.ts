@@ -12,7 +12,7 @@ import type { SceneChunk } from "./scene-chunks";
 import type { TwinFault } from "../../scene/twin-faults";
 import type { Twin } from "../../shared/contracts/twin";
 import type { ClusterConfig, Command, History, HistoryEntry } from "../../sim/cluster/commands";
-import type { ScenarioResult, ScenarioProgress, Scenario } from "../../futures/experiment";
+import type { ScenarioResult, ScenarioProgress, Scenario } from "../../scenarios/experiment";
 import type { BridgeOffer, BridgeState } from "./bridge";
 import type { UserAction } from "../../scene/narration/user-actions";
 import type { InsideQuery } from "../../scene/inside/types";

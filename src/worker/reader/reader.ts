@@ -1,6 +1,6 @@
 /** Reads a dump in a separate worker, so the stage and its cluster keep running. */
-import "../../late/parts/images";
-import "../../late/parts/kinds";
+import "../../lazy/parts/images";
+import "../../lazy/parts/kinds";
 import { classifyInput } from "../../twin/classify-input";
 import { twinOf } from "../../twin/read-twin";
 import { formatReadProblem } from "../../twin/reading/problem";

@@ -15,7 +15,7 @@ const NAMESPACE = /(?:^|\s)(?:-n[ =]?|--namespace[ =])([a-z0-9-]+)/;
 /** Returns the command with substituted pod names, or the same object if nothing changed. */
 export function substitutePodNames(
   command: Command,
-  standIns: Pick<PodSubstitutes, "meant" | "deleted">,
+  standIns: Pick<PodSubstitutes, "resolve" | "markDeleted">,
 ): Command {
   const changed = new Map<string, string>();
   const resolverFor =

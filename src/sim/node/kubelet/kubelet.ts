@@ -274,7 +274,7 @@ class Kubelet {
     this.#resizes.retry();
     this.#housekeepingSoon();
     yield* this.#nodeInformer.synced;
-    this.#intake.readmit((pod) => this.#options.cast?.wasThere(pod) === true);
+    this.#intake.readmit((pod) => this.#options.cast?.wasInDump(pod) === true);
   }
 
   #podChanged(uid: string, before: CriPod | undefined, now: CriPod | undefined): void {

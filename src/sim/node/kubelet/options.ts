@@ -10,7 +10,7 @@ export interface KubeletCast {
   /** So long such a container takes until it listens: no probe finds anything before. */
   readonly startup: Micros;
   /** Was the pod there in the dump? Then it is as it was at once; others take the time that their probes take. */
-  wasThere(pod: Pod): boolean;
+  wasInDump(pod: Pod): boolean;
 }
 
 export interface KubeletOptions {

@@ -7,7 +7,7 @@ import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { isMainThread, Worker } from "node:worker_threads";
-import "../../../late/whole";
+import "../../../lazy/whole";
 import { serve, type FuzzMessage, type FuzzJob } from "./worker";
 
 const FOLDER = "reports/fuzz";

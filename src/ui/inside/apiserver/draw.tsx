@@ -5,7 +5,7 @@
 import type { ReactNode } from "react";
 import type { ApiserverPicture, RequestBrief } from "../../../scene/inside/apiserver-types";
 import type { InsideView } from "../../../scene/inside/types";
-import { insideMessages } from "../../i18n/inside";
+import { insideMessages } from "../../../i18n/inside";
 import type { Drawing } from "../drawing";
 import { RoundChips, showRound } from "../lists";
 import { Heading, useStation } from "../station";

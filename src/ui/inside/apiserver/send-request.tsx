@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { SAMPLE_REQUESTS } from "../../../shared/kubernetes/sample-requests";
 import { attempt } from "../../actions/requests";
-import { insideMessages } from "../../i18n/inside";
+import { insideMessages } from "../../../i18n/inside";
 import { followAction } from "../../store/inside";
 import { send } from "../../store/session";
 

@@ -1,7 +1,7 @@
 /** The gates of a request, each with its outcome and caption. */
 import type { GateView, RequestView } from "../../../scene/inside/apiserver-types";
-import { insideMessages } from "../../i18n/inside";
-import type { CaptionText } from "../../i18n/captions";
+import { insideMessages } from "../../../i18n/inside";
+import type { CaptionText } from "../../../i18n/captions";
 import type { Station } from "../drawing";
 
 export interface GateStation extends Station {

@@ -2,8 +2,8 @@
 import type { ReactNode } from "react";
 import type { ControllerPicture, SyncView } from "../../../scene/inside/controller-types";
 import type { AddressDiff } from "../../../shared/contracts/address-diff";
-import { insideMessages } from "../../i18n/inside";
-import { phraseText } from "../../i18n/views";
+import { insideMessages } from "../../../i18n/inside";
+import { phraseText } from "../../../i18n/views";
 import { TruncatedList } from "../lists";
 import { useStation } from "../station";
 import { hasFailed } from "./stations";

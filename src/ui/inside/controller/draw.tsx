@@ -2,8 +2,8 @@
 import type { ReactNode } from "react";
 import type { ControllerPicture, SyncBrief } from "../../../scene/inside/controller-types";
 import type { InsideView } from "../../../scene/inside/types";
-import { insideMessages } from "../../i18n/inside";
-import { phraseText } from "../../i18n/views";
+import { insideMessages } from "../../../i18n/inside";
+import { phraseText } from "../../../i18n/views";
 import type { Drawing } from "../drawing";
 import { RoundChips } from "../lists";
 import { Loop, stalledWatchLabel } from "../loop";

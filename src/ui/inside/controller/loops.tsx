@@ -5,8 +5,8 @@ import type { InsideView } from "../../../scene/inside/types";
 import type { HttpRequestSpec } from "../../../worker/protocol/protocol";
 import { requestOrToast, attempt } from "../../actions/requests";
 import { Button } from "../../components/button";
-import { insideMessages } from "../../i18n/inside";
-import { text } from "../../i18n/text";
+import { insideMessages } from "../../../i18n/inside";
+import { text } from "../../../i18n/text";
 import { lookInside } from "../../store/inside";
 import { run, send } from "../../store/session";
 

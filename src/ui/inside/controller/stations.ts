@@ -1,8 +1,8 @@
 /** The five stations of a controller's round, each with its caption. */
 import type { RequestGroupView, SyncView } from "../../../scene/inside/controller-types";
-import { insideMessages } from "../../i18n/inside";
-import type { CaptionText } from "../../i18n/captions";
-import { phraseText } from "../../i18n/views";
+import { insideMessages } from "../../../i18n/inside";
+import type { CaptionText } from "../../../i18n/captions";
+import { phraseText } from "../../../i18n/views";
 import type { Station } from "../drawing";
 
 /** A 404 on GET is not a failure: the cloud reports an unknown machine that way. */

@@ -1,7 +1,7 @@
 /** Inside view of etcd: one entry in every member's log, and the key space of one member. */
 import type { EtcdPicture } from "../../../scene/inside/etcd-types";
 import type { InsideView } from "../../../scene/inside/types";
-import { insideMessages } from "../../i18n/inside";
+import { insideMessages } from "../../../i18n/inside";
 import type { Drawing } from "../drawing";
 import { RoundChips } from "../lists";
 import { StationBox } from "../station";

@@ -2,7 +2,7 @@
 import type { MouseEvent, ReactNode } from "react";
 import type { KeysView } from "../../../scene/inside/etcd-types";
 import { Button } from "../../components/button";
-import { insideMessages } from "../../i18n/inside";
+import { insideMessages } from "../../../i18n/inside";
 import { chooseDetail, useInside } from "../../store/inside";
 import { TruncatedList } from "../lists";
 import { Heading, useStation } from "../station";

@@ -1,7 +1,7 @@
 /** Table of the Raft logs, one row per member. */
 import type { ReactNode } from "react";
 import type { EntryView, EtcdPicture } from "../../../scene/inside/etcd-types";
-import { insideMessages } from "../../i18n/inside";
+import { insideMessages } from "../../../i18n/inside";
 import { useStation } from "../station";
 import { isOnDisk, labelOf, majorityOf } from "./stations";
 

@@ -1,6 +1,6 @@
 /** The stations of one Raft entry: append, replicate, commit, apply. */
 import type { EntryBrief, EntryView, EtcdPicture } from "../../../scene/inside/etcd-types";
-import { insideMessages } from "../../i18n/inside";
+import { insideMessages } from "../../../i18n/inside";
 import type { Station } from "../drawing";
 
 const STATIONS = ["append", "replicate", "commit", "apply"] as const;

@@ -4,8 +4,8 @@ import type { ReactNode } from "react";
 import type { KubeletPicture, PodSyncView, StepId, StepView } from "../../../scene/inside/kubelet-types";
 import type { InsideView } from "../../../scene/inside/types";
 import { styleVars } from "../../components/style-vars";
-import { insideMessages } from "../../i18n/inside";
-import { formatShortDuration } from "../../i18n/span";
+import { insideMessages } from "../../../i18n/inside";
+import { formatShortDuration } from "../../../i18n/span";
 import { TruncatedList, showRound } from "../lists";
 import { Heading, StationBox, StationContext, useStation } from "../station";
 

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import type { KubeletPicture } from "../../../scene/inside/kubelet-types";
 import type { InsideView } from "../../../scene/inside/types";
-import { insideMessages } from "../../i18n/inside";
+import { insideMessages } from "../../../i18n/inside";
 import type { Drawing } from "../drawing";
 import { RoundChips } from "../lists";
 import { Loop, stalledWatchLabel } from "../loop";

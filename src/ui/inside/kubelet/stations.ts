@@ -1,7 +1,7 @@
 /** The stations of a kubelet's round, each with its caption. */
 import type { PodSyncView, StepId, StepView } from "../../../scene/inside/kubelet-types";
-import { insideMessages } from "../../i18n/inside";
-import type { CaptionText } from "../../i18n/captions";
+import { insideMessages } from "../../../i18n/inside";
+import type { CaptionText } from "../../../i18n/captions";
 import type { Station } from "../drawing";
 
 /** Upstream terms. Other steps show their subject instead. */

@@ -4,7 +4,7 @@ import type { ProxyPicture } from "../../../scene/inside/proxy-types";
 import type { InsideView } from "../../../scene/inside/types";
 import { attempt } from "../../actions/requests";
 import { Button } from "../../components/button";
-import { insideMessages } from "../../i18n/inside";
+import { insideMessages } from "../../../i18n/inside";
 import { lookInside } from "../../store/inside";
 import { run, send } from "../../store/session";
 import { sendToWorker } from "../../store/worker-connection";

@@ -3,7 +3,7 @@ import { useContext } from "react";
 import type { ReactNode } from "react";
 import type { ProxyPicture } from "../../../scene/inside/proxy-types";
 import type { InsideView } from "../../../scene/inside/types";
-import { insideMessages } from "../../i18n/inside";
+import { insideMessages } from "../../../i18n/inside";
 import type { Drawing } from "../drawing";
 import { RoundChips } from "../lists";
 import { Loop, stalledWatchLabel } from "../loop";

@@ -1,7 +1,7 @@
 /** The path of a request: a Service's address, its rules and their backends. */
 import type { ReactNode } from "react";
 import type { ProxyPicture, RulesView, RuleView } from "../../../scene/inside/proxy-types";
-import { insideMessages } from "../../i18n/inside";
+import { insideMessages } from "../../../i18n/inside";
 import { Heading, useStation } from "../station";
 
 function Rule({

@@ -1,8 +1,8 @@
 /** The stations of a rule change and of a request, each with its caption. */
 import type { ProxyPicture, RequestView, RulesChange, RulesView } from "../../../scene/inside/proxy-types";
-import type { InsideMessages } from "../../i18n/en/inside/messages";
-import { insideMessages } from "../../i18n/inside";
-import type { CaptionText } from "../../i18n/captions";
+import type { InsideMessages } from "../../../i18n/en/inside/messages";
+import { insideMessages } from "../../../i18n/inside";
+import type { CaptionText } from "../../../i18n/captions";
 import type { Station } from "../drawing";
 
 function station(

@@ -3,7 +3,7 @@ import { useContext } from "react";
 import type { ReactNode } from "react";
 import type { AttemptView, QueuesView, SchedulerPicture } from "../../../scene/inside/scheduler-types";
 import type { InsideView } from "../../../scene/inside/types";
-import { insideMessages } from "../../i18n/inside";
+import { insideMessages } from "../../../i18n/inside";
 import type { Drawing } from "../drawing";
 import { TruncatedList, RoundChips } from "../lists";
 import { Arrow, Heading, StationBox, StationContext, useStation } from "../station";

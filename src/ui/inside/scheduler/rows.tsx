@@ -1,9 +1,9 @@
 /** The nodes of one scheduling attempt, with their filter results and scores. */
 import type { ReactNode } from "react";
 import type { AttemptView, DroppedRow, FeasibleNode } from "../../../scene/inside/scheduler-types";
-import { insideMessages } from "../../i18n/inside";
-import { withShortNames } from "../../i18n/short-names";
-import { bytesText } from "../../i18n/units";
+import { insideMessages } from "../../../i18n/inside";
+import { withShortNames } from "../../../i18n/short-names";
+import { bytesText } from "../../../i18n/units";
 import { useCluster } from "../../store/cluster-store";
 import { useStation } from "../station";
 

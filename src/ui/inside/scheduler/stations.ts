@@ -1,6 +1,6 @@
 /** The four stations of a scheduling attempt, each with its caption. */
 import type { AttemptView } from "../../../scene/inside/scheduler-types";
-import { insideMessages } from "../../i18n/inside";
+import { insideMessages } from "../../../i18n/inside";
 import type { Station } from "../drawing";
 
 type StationStatus = Pick<Station, "state" | "said">;

@@ -1,7 +1,7 @@
 /** The named frames behind the machines: the control plane, the workers, and their zones. */
 import type { ReactNode } from "react";
 import { PartSign } from "../../components/glyphs";
-import { text } from "../../i18n/text";
+import { text } from "../../../i18n/text";
 import { styleOf } from "../layout/geometry";
 import type { StageLayout } from "../layout/layout";
 import { processDisplayName } from "./process-attributes";

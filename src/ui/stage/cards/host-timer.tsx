@@ -1,7 +1,7 @@
 /** The countdown on a worker's card: until pod eviction, or else until lease expiry. */
 import type { ReactNode } from "react";
 import type { HostView, TimerView } from "../../../worker/protocol/protocol";
-import { text } from "../../i18n/text";
+import { text } from "../../../i18n/text";
 import { TimerRing } from "./timer-ring";
 import { usePodsOf } from "../use-scene";
 

@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import type { HostView, ProcessView } from "../../../worker/protocol/protocol";
 import { attempt } from "../../actions/requests";
 import { PowerSign } from "../../components/glyphs";
-import { text } from "../../i18n/text";
+import { text } from "../../../i18n/text";
 import { sceneOf, useCluster } from "../../store/cluster-store";
 import { run } from "../../store/session";
 import { useUi } from "../../store/ui-store";

@@ -2,9 +2,9 @@
 import { clsx } from "clsx";
 import { memo } from "react";
 import type { ReactNode } from "react";
-import { isTrafficFailing } from "../../i18n/health";
-import { text } from "../../i18n/text";
-import { detailText } from "../../i18n/views";
+import { isTrafficFailing } from "../../../i18n/health";
+import { text } from "../../../i18n/text";
+import { detailText } from "../../../i18n/views";
 import { sceneOf, useCluster } from "../../store/cluster-store";
 import { entityMark } from "../selection/entity";
 import { useHost, useSelected } from "../use-scene";

@@ -1,8 +1,8 @@
 /** Display name and DOM attributes of a process, shared by all stages. */
 import { clsx } from "clsx";
 import type { ProcessView } from "../../../worker/protocol/protocol";
-import { text } from "../../i18n/text";
-import { detailText } from "../../i18n/views";
+import { text } from "../../../i18n/text";
+import { detailText } from "../../../i18n/views";
 import { entityMark } from "../selection/entity";
 
 export function processDisplayName(process: string): string {

@@ -3,7 +3,7 @@ import { memo } from "react";
 import type { ReactNode } from "react";
 import type { EtcdView, ProcessView } from "../../../worker/protocol/protocol";
 import { Crown, PartSign } from "../../components/glyphs";
-import { text } from "../../i18n/text";
+import { text } from "../../../i18n/text";
 import type { CardPlan } from "../layout/card-plans";
 import { styleOf, type Rect } from "../layout/geometry";
 import { isStopped, processDisplayName, processAttributes, processStateText } from "./process-attributes";

@@ -3,7 +3,7 @@ import { clsx } from "clsx";
 import { memo } from "react";
 import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { text } from "../../i18n/text";
+import { text } from "../../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../../store/cluster-store";
 import type { HostView } from "../../../worker/protocol/protocol";
 import { entityMark } from "../selection/entity";

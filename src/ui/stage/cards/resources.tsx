@@ -1,7 +1,7 @@
 /** Meters for a worker's allocatable resources, requests, limits and usage. */
 import type { ReactNode } from "react";
 import type { HostView } from "../../../worker/protocol/protocol";
-import { bytesText, coresText, text } from "../../i18n/text";
+import { bytesText, coresText, text } from "../../../i18n/text";
 import { useTruth } from "../use-scene";
 
 interface MeterProps {

@@ -1,7 +1,7 @@
 /** Card for a Service on the user traffic path, or for the Ingress or Gateway in front of it. */
 import { clsx } from "clsx";
 import type { ReactNode } from "react";
-import { text } from "../../i18n/text";
+import { text } from "../../../i18n/text";
 import { sceneOf, useCluster } from "../../store/cluster-store";
 import { entityMark } from "../selection/entity";
 import { useSelected } from "../use-scene";

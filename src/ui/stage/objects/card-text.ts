@@ -1,6 +1,6 @@
 /** Card text, shared by the stage, screen readers and the Mermaid export. */
 import type { Card, Missing, ObjectEdge, Summary } from "../../../scene/objects/types";
-import { objectsMessages } from "../../i18n/objects";
+import { objectsMessages } from "../../../i18n/objects";
 
 export function headOf({ kind, note, missing, folded }: Card): string {
   const words = objectsMessages();

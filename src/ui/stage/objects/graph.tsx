@@ -4,7 +4,7 @@ import { useEffect, useMemo, useRef, useState } from "react";
 import type { ReactNode, RefObject } from "react";
 import type { ObjectsView } from "../../../scene/objects/types";
 import type { CaptionView } from "../../../scene/types";
-import { objectsMessages } from "../../i18n/objects";
+import { objectsMessages } from "../../../i18n/objects";
 import { clearSelection } from "../selection/entity";
 import { useBatches } from "../cards/use-batches";
 import { requestSlowPaint } from "../../store/ticker";

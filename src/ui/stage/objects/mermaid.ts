@@ -1,6 +1,6 @@
 import type { ObjectsView } from "../../../scene/objects/types";
 import { mermaidText, withinLimits } from "../../../shared/text/mermaid";
-import { objectsMessages } from "../../i18n/objects";
+import { objectsMessages } from "../../../i18n/objects";
 import { cardText, edgeText } from "./card-text";
 
 type Drawn = Pick<ObjectsView, "cards" | "edges" | "omitted">;

@@ -3,7 +3,7 @@ import type { ObjectNode, ObjectsView } from "../../../scene/objects/types";
 import { objectArgs } from "../../actions/kubectl-args";
 import { requestOrToast } from "../../actions/requests";
 import type { Action, ActionContext } from "../../actions/types";
-import { objectsMessages } from "../../i18n/objects";
+import { objectsMessages } from "../../../i18n/objects";
 import { entityMark } from "../../store/entity-mark";
 import { noteKubectl } from "../../store/kubectl-log";
 

@@ -3,7 +3,7 @@ import { useEffect } from "react";
 import type { ReactNode } from "react";
 import type { ObjectsView } from "../../../scene/objects/types";
 import { lazyActions } from "../../actions/registry";
-import { objectsMessages } from "../../i18n/objects";
+import { objectsMessages } from "../../../i18n/objects";
 import { UsersSummary } from "../cards/outside-card";
 import { SelectionBar } from "../selection/selection-bar";
 import { setView, useMermaid } from "../../store/view";

@@ -4,7 +4,7 @@ import { memo } from "react";
 import type { ReactNode } from "react";
 import type { Card, ObjectNode } from "../../../scene/objects/types";
 import { PodStateIcon } from "../../components/glyphs";
-import { objectsMessages } from "../../i18n/objects";
+import { objectsMessages } from "../../../i18n/objects";
 import { podTitle, podStatusLabel } from "../pods/pod-cell";
 import { fillOf, isGhost, lookOf } from "../pods/pod-level";
 import { useSelected, useTruth } from "../use-scene";

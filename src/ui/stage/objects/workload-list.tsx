@@ -1,7 +1,7 @@
 /** A namespace with many workloads opens as a list of them. */
 import type { ReactNode } from "react";
 import type { WorkloadRow } from "../../../scene/objects/types";
-import { objectsMessages } from "../../i18n/objects";
+import { objectsMessages } from "../../../i18n/objects";
 import { useBatches } from "../cards/use-batches";
 import { setView } from "../../store/view";
 import { ObjectName } from "./object-name";

@@ -1,6 +1,6 @@
 /** Computes the table of differences between two branches at the same instant. */
 import { baseName } from "../../../shared/text/path";
-import { text } from "../../i18n/text";
+import { text } from "../../../i18n/text";
 import type { MutableScene } from "../../store/indexed-scene";
 
 export interface Difference {

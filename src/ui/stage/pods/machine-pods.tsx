@@ -3,7 +3,7 @@ import { memo, useMemo } from "react";
 import type { ReactNode } from "react";
 import { isInSystemNamespace } from "../../../shared/kubernetes/system-namespace";
 import { Cross } from "../../components/glyphs";
-import { text } from "../../i18n/text";
+import { text } from "../../../i18n/text";
 import type { CardPlan } from "../layout/card-plans";
 import { styleOf, type Rect } from "../layout/geometry";
 import { lettersIn, systemButton, type PodPlaces } from "../layout/pod-places";

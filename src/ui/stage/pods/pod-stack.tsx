@@ -3,7 +3,7 @@ import { useMemo } from "react";
 import type { ReactNode } from "react";
 import { baseName } from "../../../shared/text/path";
 import type { PodView } from "../../../worker/protocol/protocol";
-import { text } from "../../i18n/text";
+import { text } from "../../../i18n/text";
 import { lookOf } from "./pod-level";
 import { useTruth } from "../use-scene";
 

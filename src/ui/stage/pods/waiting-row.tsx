@@ -1,7 +1,7 @@
 import { memo } from "react";
 import type { ReactNode } from "react";
 import { POD_DRAG_TYPE } from "../../actions/binding";
-import { text } from "../../i18n/text";
+import { text } from "../../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../../store/cluster-store";
 import { PodCell } from "./pod-cell";
 import { usePodsOf, useSelectedOf, useTruth } from "../use-scene";

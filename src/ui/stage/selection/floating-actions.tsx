@@ -1,7 +1,7 @@
 /** A bar with the selected entity's actions, floating beside it wherever it is rendered. */
 import { useEffect, useLayoutEffect, useRef, useState } from "react";
 import type { ReactNode } from "react";
-import { text } from "../../i18n/text";
+import { text } from "../../../i18n/text";
 import type { Entity } from "../../store/entity-mark";
 import { onSlowPaint, requestSlowPaint } from "../../store/ticker";
 import { sceneOf, useCluster } from "../../store/cluster-store";

@@ -7,7 +7,7 @@ import { nameOf } from "../../actions/names";
 import { contextOf, isEnabled, mainActions, perform } from "../../actions/registry";
 import { Button, ignoreDoubleClick } from "../../components/button";
 import { lazyExtra } from "../../components/lazy-extra";
-import { text } from "../../i18n/text";
+import { text } from "../../../i18n/text";
 import { sceneOf, useCluster } from "../../store/cluster-store";
 import type { ClusterState } from "../../store/cluster-store";
 import type { Entity } from "../../store/entity-mark";
@@ -40,7 +40,7 @@ export function viewOf(state: ClusterState, entity: Entity | null): object | und
 }
 
 /** If this fails to load, only the actions are shown. */
-const About = lazyExtra(async () => (await import("../../words/about")).AboutSelected);
+const About = lazyExtra(async () => (await import("../../glossary/about")).AboutSelected);
 
 /** Architecture components get a description. */
 const isComponent = ({ kind, id }: Entity): boolean =>

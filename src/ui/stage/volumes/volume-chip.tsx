@@ -3,7 +3,7 @@ import { clsx } from "clsx";
 import type { CSSProperties, ReactNode } from "react";
 import type { VolumeView } from "../../../worker/protocol/protocol";
 import { Disk, Lock } from "../../components/glyphs";
-import { text } from "../../i18n/text";
+import { text } from "../../../i18n/text";
 import { currentScene } from "../../store/cluster-store";
 import { entityMark } from "../selection/entity";
 import { useSelected } from "../use-scene";

@@ -4,7 +4,7 @@ import { useMemo } from "react";
 import type { ReactNode, RefObject } from "react";
 import { firstPart } from "../../../shared/text/path";
 import type { CaptionView } from "../../../worker/protocol/protocol";
-import { comparedText, wantHaveText } from "../../i18n/views";
+import { comparedText, wantHaveText } from "../../../i18n/views";
 import { bottom, right } from "../layout/geometry";
 import type { StageGeometry } from "./routes";
 import { useApplyHighlight, useHighlight } from "../selection/use-highlight";

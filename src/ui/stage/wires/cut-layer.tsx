@@ -2,7 +2,7 @@
 import { useStoreApi } from "@xyflow/react";
 import { useState } from "react";
 import type { PointerEvent, ReactNode } from "react";
-import { text } from "../../i18n/text";
+import { text } from "../../../i18n/text";
 import { cutAll } from "./cuts";
 import type { StageLayout } from "../layout/layout";
 import { partitionedBy } from "./wire-paths";

@@ -3,7 +3,7 @@ import { useMemo } from "react";
 import type { ReactNode } from "react";
 import { Scissors, Turtle } from "lucide-react";
 import { useShallow } from "zustand/react/shallow";
-import { text } from "../../i18n/text";
+import { text } from "../../../i18n/text";
 import type { LinkView } from "../../../worker/protocol/protocol";
 import { listsOf, sceneOf, useCluster } from "../../store/cluster-store";
 import type { StageLayout } from "../layout/layout";

@@ -1,6 +1,6 @@
 /** Cutting and healing wires with the pointer. */
 import { attempt } from "../../actions/requests";
-import { text } from "../../i18n/text";
+import { text } from "../../../i18n/text";
 import { run } from "../../store/session";
 
 /** Reconnects two hosts. "*" means all hosts. */

@@ -167,7 +167,7 @@ export class ProbeManager {
 
   /** What nobody has to find out. */
   #known(pod: Pod, container: Container): boolean | undefined {
-    return this.#cast?.wasThere(pod) === true ? this.#cast.isReady(pod, container) : undefined;
+    return this.#cast?.wasInDump(pod) === true ? this.#cast.isReady(pod, container) : undefined;
   }
 
   #find(uid: string, type: ProbeType, id: string): Worker | undefined {

@@ -1,0 +1,114 @@
+import { randomBytes } from "node:crypto";
+import { isIP } from "node:net";
+import { parseArgs } from "node:util";
+import { err, ok, type Result } from "../../shared/result";
+import { numberIn } from "../options";
+import type { NatsUser } from "../../server/class/nats-check";
+import type { ClassNats } from "../../server/class/serve";
+
+/** Command line options of `kubarium class`. */
+export interface ClassOptions {
+  /** Port of the teacher's page. The class uses the next one. */
+  readonly port: number;
+  readonly open: boolean;
+  /** Listen address for the class. Defaults to this machine's local network address. */
+  readonly host?: string;
+  /** Public URL of a tunnel or reverse proxy. */
+  readonly address?: string;
+  /** The NATS server that carries the logs, with credentials. */
+  readonly nats?: ClassNats;
+}
+
+/** @param command the command name to show */
+export const classUsage = (command: string, open: boolean): string => `usage: ${command} [options]
+
+  --port N         port of your own page on 127.0.0.1 (default 4173); the class gets
+                   the next one; 0: any free ones
+  --host ADDRESS   address of this machine at which the class finds it
+                   (default: that in the local network)
+  --address URL    what the class opens instead, when a tunnel or a reverse proxy on this
+                   machine leads to the class's port (on another one: with --host, too)
+  --nats ADDRESS   ws:// or wss:// address of a NATS server that carries what the class is
+                   told, for more people than one room has; NATS_TEACHER and NATS_STUDENT
+                   in the environment have the users, each as USER:PASSWORD
+  --room NAME      of this class in that server (default: a random one)
+  --open           open your page in the browser${open ? " (default)" : ""}
+  --no-open        only say where it is${open ? "" : " (default)"}
+  --help           this text
+`;
+
+const FLAGS = {
+  port: { type: "string", default: "4173" },
+  host: { type: "string" },
+  address: { type: "string" },
+  nats: { type: "string" },
+  room: { type: "string" },
+  open: { type: "boolean" },
+  help: { type: "boolean" },
+} as const;
+
+const MAX_PORT = 65_534;
+
+/** @returns the options, "help", or an error message */
+export function parseClassOptions(
+  args: readonly string[],
+  open: boolean,
+  environment: Readonly<Record<string, string | undefined>> = {},
+): Result<ClassOptions | "help", string> {
+  try {
+    const { values } = parseArgs({ args: [...args], options: FLAGS, strict: true, allowNegative: true });
+    if (values.help) return ok("help");
+    const port = numberIn(values.port);
+    if (!Number.isInteger(port) || port > MAX_PORT)
+      return err(`port must be an integer from 0 to ${MAX_PORT}`);
+    const { host } = values;
+    if (host !== undefined && isIP(host) === 0)
+      return err(`host must be an address of this machine, like 192.168.1.5, not ${host}`);
+    const address = values.address === undefined ? undefined : originOf(values.address);
+    if (values.address !== undefined && address === undefined)
+      return err("address must be like https://class.example.org, without a path");
+    const nats = parseNats(values, environment);
+    if (typeof nats === "string") return err(nats);
+    return ok({
+      port,
+      open: values.open ?? open,
+      ...(host === undefined ? {} : { host }),
+      ...(address === undefined ? {} : { address }),
+      ...(nats && { nats }),
+    });
+  } catch (error) {
+    return err(error instanceof Error ? error.message : String(error));
+  }
+}
+
+/** @returns undefined unless `text` is a plain HTTP(S) origin */
+function originOf(text: string): string | undefined {
+  if (!URL.canParse(text)) return undefined;
+  const { protocol, origin, pathname, search, hash, username } = new URL(text);
+  const isPlain = pathname === "/" && search === "" && hash === "" && username === "";
+  return isPlain && /^https?:$/.test(protocol) ? origin : undefined;
+}
+
+/** Valid `--room` names. Dots and spaces are special in NATS. */
+const NATS_NAME_PATTERN = /^[\w-]{1,40}$/;
+
+/** @returns the settings, an error message, or undefined without `--nats` */
+function parseNats(
+  { nats, room }: { readonly nats?: string | undefined; readonly room?: string | undefined },
+  environment: Readonly<Record<string, string | undefined>>,
+): ClassNats | string | undefined {
+  if (nats === undefined) return room === undefined ? undefined : "--room is for --nats";
+  if (!URL.canParse(nats) || !/^wss?:$/.test(new URL(nats).protocol))
+    return "nats must be the address of its WebSocket, like ws://127.0.0.1:8443";
+  if (room !== undefined && !NATS_NAME_PATTERN.test(room))
+    return "room must have letters, digits, - and _ only";
+  const [teacher, student] = [parseUser(environment["NATS_TEACHER"]), parseUser(environment["NATS_STUDENT"])];
+  if (!teacher || !student)
+    return "NATS_TEACHER and NATS_STUDENT must be set in the environment, each as USER:PASSWORD";
+  return { server: nats, room: room ?? randomBytes(8).toString("hex"), teacher, student };
+}
+
+function parseUser(text = ""): NatsUser | undefined {
+  const [, user, password] = /^([\w-]+):(.+)$/.exec(text) ?? [];
+  return user === undefined || password === undefined ? undefined : { user, password };
+}

@@ -1,0 +1,13 @@
+import { Cluster } from "../lazy/whole";
+import { reportFault } from "../worker/report-fault";
+import type { ClusterConfig } from "../sim/cluster/commands";
+
+/**
+ * Runs a cluster without user actions.
+ * @returns its hash at `time` (µs)
+ */
+export function hashAt(config: ClusterConfig, time: number): string {
+  const cluster = new Cluster(config, { onFault: reportFault });
+  cluster.kernel.runUntil(time);
+  return cluster.hash();
+}

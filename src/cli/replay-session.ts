@@ -1,0 +1,23 @@
+import { Cluster } from "../lazy/whole";
+import { reportFault } from "../worker/report-fault";
+import { ok, type Result } from "../shared/result";
+import { readSession } from "../sim/cluster/history/read-session";
+import { historyOf, isUncomparable } from "../sim/cluster/history/saved-session";
+
+/**
+ * Replays a saved session, or the `{"history": …, "time": µs}` that `kubarium.history()` returns in the page.
+ * Returns the final cluster, or the reason why the text is invalid.
+ */
+export function replaySession(text: string, warn?: (warning: string) => void): Result<Cluster, string> {
+  const session = readSession(text);
+  if (!session.ok) return session;
+  const { lines, current } = session.value;
+  const history = historyOf(session.value);
+  const cluster = Cluster.replay(history, lines[current]?.time, { onFault: reportFault });
+  const { differsFrom } = cluster;
+  if (differsFrom !== undefined)
+    warn?.(`the saved run went differently from ${(differsFrom / 1e6).toFixed(1)} s on`);
+  else if (isUncomparable(history))
+    warn?.("another version saved this run: it may have gone differently there");
+  return ok(cluster);
+}

@@ -1,0 +1,56 @@
+import { describe, expect, it } from "vitest";
+import type { CaptionView } from "../scene/types";
+import { formatCaption, captionToString } from "./captions";
+import { rootCauseText } from "./why";
+
+describe("caption text", () => {
+  it("names a single pod and counts several", () => {
+    const placed = (pods: string[], nodes: string[]): string =>
+      formatCaption({ key: "pods-placed", values: { pods, nodes } }).sentence;
+    expect(placed(["web-a"], ["worker-1"])).toBe("The scheduler chose worker-1 for web-a.");
+    expect(placed(["web-a", "web-b", "web-c"], ["worker-1", "worker-2", "worker-1"])).toBe(
+      "The scheduler chose worker-1 and worker-2 for 3 pods.",
+    );
+  });
+
+  it("sets the subject only if it has a name", () => {
+    expect(formatCaption({ key: "power-lost", values: { host: "worker-2" } }).subject).toBe("worker-2");
+    expect(formatCaption({ key: "pods-ready", values: { pods: ["a", "b"], nodes: ["n"] } }).subject).toBe("");
+    expect(formatCaption({ key: "api-gone", values: {} }).subject).toBe("");
+  });
+
+  it("attributes automatic scaling to the autoscaler, not the user", () => {
+    const scaled = { key: "deployment-scaled", values: { name: "web", want: 4, before: 1 } } as const;
+    expect(captionToString(scaled)).toBe("You now want 4 pods of web instead of 1.");
+    const automatic = { ...scaled, compared: { by: "horizontal-pod-autoscaler-controller" } };
+    expect(captionToString(automatic)).toBe("The autoscaler now wants 4 pods of web instead of 1.");
+    expect(rootCauseText({ ...automatic, id: 1, at: 0 } as CaptionView, 60_000_000)).toMatch(
+      /^Because the autoscaler asked for 4 pods of web/,
+    );
+  });
+
+  it("explains OOMKilled", () => {
+    const values = { pod: "hog", host: "worker-1", reason: "OOMKilled", code: 137 };
+    expect(formatCaption({ key: "container-died", values }).more).toBe(
+      "OOMKilled: it took more memory than it could have.",
+    );
+  });
+
+  it("names the pod that substitutes for a missing one", () => {
+    const text = captionToString({
+      key: "you-killed-container",
+      values: { pod: "web-b" },
+      insteadOf: [["web-a", "web-b"]],
+    });
+    expect(text).toBe(
+      "You killed the container of web-b. web-a is not in this cluster; web-b stands in for it.",
+    );
+  });
+
+  it("formats the NotReady duration in minutes or seconds", () => {
+    const evicted = (seconds: number): string =>
+      formatCaption({ key: "pods-evicted", values: { pods: ["a"], host: "n", seconds } }).sentence;
+    expect(evicted(300)).toBe("n has been NotReady for 5 minutes: a is evicted.");
+    expect(evicted(45)).toBe("n has been NotReady for 45 s: a is evicted.");
+  });
+});

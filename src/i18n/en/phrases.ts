@@ -1,0 +1,56 @@
+/** English phrases for controllers' comparisons and actions. */
+import type { Noun, Phrases, FixedPhrase } from "../../scene/narration/phrases";
+import { plural } from "./plural";
+
+export interface PhraseMessages {
+  /** Short ones are their own key in English. */
+  readonly sayings: Readonly<Record<FixedPhrase, string>> | null;
+  readonly phrases: { readonly [K in keyof Phrases]: (...values: Phrases[K]) => string };
+  readonly wanted: (want: string, have: string) => string;
+  readonly compared: (want: string, have: string, action: string) => string;
+}
+
+const counted = (count: number, noun: Noun): string => {
+  if (count === 1) return `1 ${noun}`;
+  return noun === "address" ? `${count} addresses` : `${count} ${noun}s`;
+};
+
+export const phrases: PhraseMessages = {
+  sayings: null,
+  phrases: {
+    data: (text) => text,
+    balancer: (nodes) => `a load balancer for ${plural(nodes, "node")}`,
+    have: counted,
+    create: (count, noun) => `create ${counted(count, noun)}`,
+    delete: (count, noun) => `delete ${counted(count, noun)}`,
+    see: (count, noun) => `wait to see ${counted(count, noun)}`,
+    allow: (count, noun) => `allow ${counted(count, noun)}`,
+    write: (count, noun) => `write ${counted(count, noun)}`,
+    stop: (count, noun) => `stop ${counted(count, noun)}`,
+    suspend: (count, noun) => `suspend ${counted(count, noun)}`,
+    remove: (count, noun) => `remove ${counted(count, noun)}`,
+    make: (name) => `create ${name}`,
+    drop: (name) => `delete ${name}`,
+    await: (name) => `wait for ${name}`,
+    "drop-old": (name) => `delete ${name}: history is long enough`,
+    replace: (create, remove) => `create ${create} and delete ${counted(remove, "pod")}`,
+    "on-nodes": (nodes) => `a pod on ${counted(nodes, "node")}`,
+    scale: (name, from, to) => `scale ${name} from ${from} to ${to}`,
+    "of-template": (pods) => `${pods} of this version`,
+    "of-sets": (sets) => sets.map(([pods, name]) => `${pods} of ${name}`).join(", "),
+    successes: (completions, parallelism) =>
+      `${completions === 0 ? "one success" : `${completions} successes`}, ${parallelism} at once`,
+    succeeded: (succeeded, active) => `${succeeded} succeeded, ${active} active`,
+    "jobs-active": (jobs) => `${jobs} jobs active`,
+    taints: (keys) => `taints ${keys}`,
+    "no-taints": (keys) => `without ${keys}`,
+    "no-execute": (keys) => `NoExecute taints: ${keys}`,
+    token: (name) => `a token for ${name}`,
+    give: (what) => `give it ${what}`,
+    "wait-seconds": (seconds) => `wait ${seconds} s at most`,
+    "wait-until": (time) => `wait until ${time}`,
+    autoscale: (reason) => `scale: ${reason}`,
+  },
+  wanted: (want, have) => `want ${want}, have ${have}`,
+  compared: (want, have, action) => `want ${want} · have ${have} → ${action}`,
+};

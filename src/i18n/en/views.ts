@@ -1,0 +1,106 @@
+/** English descriptions of user actions, mostly in kubectl's terms, and of entity states. */
+import type { UserActionValues } from "../../scene/narration/user-actions";
+import type { RowKey } from "../../scene/inspection/inspect-types";
+import type { ActualPod, RolloutBlocker, ProcessRole } from "../../scene/types";
+import { faultCaptions } from "./fault-captions";
+
+type ActionMessages = { readonly [K in keyof UserActionValues]: (values: UserActionValues[K]) => string };
+
+const other = (host: string): string => (host === "*" ? "everything" : host);
+
+const actionMessages: ActionMessages = {
+  "power-off": ({ host }) => `power off ${host}`,
+  "power-on": ({ host }) => `power on ${host}`,
+  crash: ({ what, hangs }) => `${hangs ? "hang" : "crash"} ${what}`,
+  cut: ({ a, b }) => `cut ${a} – ${other(b)}`,
+  heal: ({ a, b }) => `heal ${a} – ${other(b)}`,
+  "bad-link": ({ a, b }) => `bad link ${a} – ${other(b)}`,
+  "slow-disk": ({ host, factor }) => `disk of ${host} ×${factor}`,
+  fault: ({ fault, target, on }) => faultCaptions[fault].mark[on ? 0 : 1].replace("%", target),
+  "send-request": ({ host, service }) => `request to ${service} through ${host}`,
+  "add-worker": () => "add worker",
+  "remove-worker": ({ host }) => `remove ${host}`,
+  traffic: ({ rate }) => `${rate} requests/s`,
+  "cloud-out": () => "cloud outage",
+  "cloud-back": () => "cloud is back",
+  typed: ({ line }) => line,
+  input: () => "input",
+  "write-file": ({ path }) => `write ${path}`,
+  "remove-file": ({ path }) => `remove ${path}`,
+
+  "input-to": ({ id }) => `input to ${id}`,
+  "end-of": ({ id }) => `end of ${id}`,
+  sent: ({ method, path }) => `${method} ${path}`,
+  create: ({ object }) => `create ${object}`,
+  delete: ({ object }) => `delete ${object}`,
+  change: ({ object }) => `change ${object}`,
+  ask: ({ subresource, object }) => `${subresource} ${object}`,
+  evict: ({ name }) => `evict ${name}`,
+  scale: ({ name, replicas }) => `scale ${name} to ${replicas}`,
+  cordon: ({ name }) => `cordon ${name}`,
+  uncordon: ({ name }) => `uncordon ${name}`,
+  image: ({ name, image }) => `image of ${name}: ${image}`,
+};
+
+/** Formatters for the scene's message keys and values. */
+export const views = {
+  deeds: actionMessages,
+  detail: {
+    watches: (watches: number, revision: number) => `${watches} watches · rev ${revision}`,
+    queue: (length: number) => `queue ${length}`,
+    healthy: (healthy: number, all: number) => `${healthy} of ${all} healthy`,
+  },
+  held: {
+    paused: () => "the roll-out is paused",
+    both: (max: number, min: number) =>
+      `min available ${min} keeps the old pods, max total ${max} stops new ones`,
+    new: (max: number) => `max total ${max} stops new pods`,
+    old: (_: number, min: number) => `min available ${min} keeps the old pods`,
+  } satisfies Record<RolloutBlocker, unknown>,
+  on: (process: string, host: string) => `${process} on ${host}`,
+  rows: {
+    kind: "Kind",
+    name: "Name",
+    namespace: "Namespace",
+    created: "Created",
+    revision: "Revision",
+    labels: "Labels",
+    node: "Node",
+    ip: "IP",
+    phase: "Phase",
+    end: "Deleted: must end by",
+    "qos-class": "QoS class",
+    image: "Image",
+    "stand-in": "Not modelled, stood in for",
+    size: "Size",
+    class: "Class",
+    access: "Access",
+    volume: "Volume",
+    policy: "Reclaim policy",
+    attached: "Attached to",
+    address: "Address",
+    power: "Power",
+    state: "State",
+    boots: "Boots",
+    processes: "Processes",
+    cpu: "CPU",
+    memory: "Memory",
+    pid: "PID",
+  } satisfies Record<RowKey, string>,
+  noneYet: "none yet",
+  powered: (since: string) => (since === "" ? "off" : `on since ${since}`),
+  runs: (since: string) => (since === "" ? "not running" : `running since ${since}`),
+  roles: {
+    leading: "leading",
+    standby: "standby",
+    follower: "follower",
+    candidate: "candidate",
+  } satisfies Partial<Record<ProcessRole, string>>,
+  really: {
+    none: "none",
+    starting: "starting",
+    running: "running",
+    ready: "ready",
+    exited: "exited",
+  } satisfies Record<ActualPod, string>,
+};

@@ -1,0 +1,49 @@
+/** Items of the Export menu. */
+import { DropdownMenu } from "radix-ui";
+import type { ReactNode } from "react";
+import { attempt } from "../actions/requests";
+import { copyText } from "../components/copy-text";
+import { download, fileName } from "../components/download";
+import { exportMessages } from "../../i18n/exporting";
+import { useCluster } from "../store/cluster-store";
+import { useInside } from "../store/inside";
+import { toast } from "../store/ui-store";
+import { useMermaid, useViewState } from "../store/view";
+import { makeHandout } from "./handout";
+import { screenshotOfView } from "./screenshot";
+
+const nameOf = (extension: string): string =>
+  fileName(`kubarium ${useInside.getState().place?.component ?? useViewState.getState().view}`, extension);
+
+const notifyCopied = (): void => void toast("info", exportMessages().copied, "");
+
+/** Safari requires the clipboard call during the click, so the image is passed as a promise. */
+const copyPicture = (): Promise<void> =>
+  // oxlint-disable-next-line no-restricted-properties -- offered only where there is a ClipboardItem
+  navigator.clipboard.write([new ClipboardItem({ "image/png": screenshotOfView(true) })]).then(notifyCopied);
+
+const item = (label: string, perform: () => Promise<void>, disabledReason?: string): ReactNode => (
+  <DropdownMenu.Item
+    className="menu-item"
+    disabled={disabledReason !== undefined}
+    onSelect={() => attempt(label, perform())}
+  >
+    {label}
+    {disabledReason !== undefined && <small className="none">{disabledReason}</small>}
+  </DropdownMenu.Item>
+);
+
+export function ExportItems(): ReactNode {
+  const words = exportMessages();
+  const toMermaid = useMermaid((state) => state.toMermaid);
+  const hasActed = useCluster((state) => state.clock.marks.length > 0);
+  return (
+    <>
+      {item(words.savePicture, async () => download(nameOf("png"), await screenshotOfView(true)))}
+      {typeof ClipboardItem === "function" && item(words.copyPicture, copyPicture)}
+      {toMermaid && item(words.saveMermaid, async () => download(nameOf("mmd"), toMermaid()))}
+      {toMermaid && item(words.copyMermaid, () => copyText(toMermaid()).then(notifyCopied))}
+      {item(words.handout, makeHandout, hasActed ? undefined : words.actFirst)}
+    </>
+  );
+}

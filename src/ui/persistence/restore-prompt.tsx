@@ -1,0 +1,33 @@
+/** Offers to restore the previous session after a reload, a crash or a closed tab. */
+import type { ReactNode } from "react";
+import { Button } from "../components/button";
+import { persistenceMessages } from "../../i18n/persistence";
+import { useBoard } from "../store/board";
+import { useCluster } from "../store/cluster-store";
+import { useUi } from "../store/ui-store";
+import { dismissOffer, savedSessionSummary, openSavedSession, useAutosave } from "./autosave";
+
+export function RestorePrompt(): ReactNode {
+  const offered = useAutosave((state) => state.offered);
+  const begun = useCluster(({ clock, looking }) => clock.marks.length > 0 || looking !== null);
+  // Not offered once the user has opened a lesson.
+  const hasLesson = useBoard((state) => state.board !== null);
+  // Nothing may cover the cluster in presenter mode.
+  const present = useUi((state) => state.present);
+  if (!offered || begun || hasLesson || present) return null;
+  return (
+    <div className="kept-offer" role="status" data-kept-offer>
+      <p className="m-0">
+        <strong>{persistenceMessages().offer}</strong>
+        <small>
+          {offered.name && `${offered.name} · `}
+          {savedSessionSummary(offered)}
+        </small>
+      </p>
+      <Button tone="primary" onClick={() => openSavedSession(offered)}>
+        {persistenceMessages().goOn}
+      </Button>
+      <Button onClick={dismissOffer}>{persistenceMessages().notNow}</Button>
+    </div>
+  );
+}

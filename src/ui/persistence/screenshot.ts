@@ -1,0 +1,97 @@
+/**
+ * Renders the stage to PNG by drawing its DOM and styles as an SVG image. SVG images cannot fetch resources, so
+ * fonts and canvas contents are inlined.
+ */
+import { persistenceMessages } from "../../i18n/persistence";
+import { snapshotElement } from "./dom-snapshot";
+
+/** Twice the screen resolution, for slides. */
+const SCALE = 2;
+
+export const dataUrl = (blob: Blob): Promise<string> =>
+  new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    reader.addEventListener("load", () => resolve(reader.result as string));
+    reader.addEventListener("error", () => reject(new Error(persistenceMessages().noPicture)));
+    reader.readAsDataURL(blob);
+  });
+
+/** A stylesheet's source, with its fonts inlined. */
+async function sheetText({ href, ownerNode }: CSSStyleSheet): Promise<string> {
+  const css = href === null ? (ownerNode?.textContent ?? "") : await (await fetch(href)).text();
+  const parts = await Promise.all(
+    css.split(/(url\([^)]*\.woff2[^)]*\))/).map(async (part) => {
+      const url = /^url\(["']?([^"')]+)/.exec(part)?.[1];
+      if (url === undefined) return part;
+      const response = await fetch(new URL(url, href ?? document.baseURI));
+      return `url(${await dataUrl(await response.blob())})`;
+    }),
+  );
+  return parts.join("");
+}
+
+const styles = async (): Promise<string> =>
+  (await Promise.all([...document.styleSheets].map(sheetText))).join("\n");
+
+/** Characters that are invalid in XML but can occur in logs on the stage. */
+const NOT_XML = /[^\t\n\r -\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
+
+/** The nearest non-transparent background colour. */
+function backgroundOf(element: Element): string {
+  const { backgroundColor } = getComputedStyle(element);
+  const { parentElement: above } = element;
+  return backgroundColor === "rgba(0, 0, 0, 0)" && above ? backgroundOf(above) : backgroundColor;
+}
+
+function stageElement(): HTMLElement {
+  const stage = document.querySelector("main");
+  if (!stage) throw new Error(persistenceMessages().noPicture);
+  return stage;
+}
+
+/** Captures the stage as it is at the time of the call. */
+export const screenshotOfStage = async (): Promise<Blob> =>
+  draw(stageElement(), stageElement().getBoundingClientRect(), "");
+
+/** Interactive controls, hidden in images for slides. */
+const CONTROLS =
+  ".view-bar, .view-tools, .export, .past-note, .how, .reading, .offers, " +
+  ":is(.caption, .seq-sentence) .btn, .dock-head > :not(.dock-caption)";
+
+/** Captures the view without toolbars. With `withCaption`, includes the dock if it shows the caption or the chart. */
+export async function screenshotOfView(withCaption: boolean): Promise<Blob> {
+  const stage = stageElement();
+  const { x, y, width, bottom } = stage.getBoundingClientRect();
+  const rectOf = (selector: string): DOMRect | undefined =>
+    document.querySelector(selector)?.getBoundingClientRect();
+  const end = withCaption
+    ? (rectOf(".dock:has(#dock-gap)") ?? rectOf(".dock-head:has(.caption)"))?.bottom
+    : rectOf(".stage:not(.pocket) > .caption")?.top;
+  const hidden = `:is(${CONTROLS}${withCaption ? "" : ", .caption"}){visibility:hidden!important}`;
+  return draw(stage.parentElement ?? stage, new DOMRect(x, y, width, (end ?? bottom) - y), hidden);
+}
+
+async function draw(stage: HTMLElement, { x, y, width, height }: DOMRect, css: string): Promise<Blob> {
+  const copy = snapshotElement(stage);
+  const style = document.createElement("style");
+  style.textContent = (await styles()) + css;
+  copy.prepend(style);
+  const root = document.documentElement;
+  const inside = new XMLSerializer().serializeToString(copy).replaceAll(NOT_XML, "");
+  // Render at window size, because styles depend on the viewport, then crop to the stage.
+  const drawing =
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${innerWidth}" height="${innerHeight}" ` +
+    `data-theme="${root.dataset["theme"] ?? ""}" ` +
+    `style="background:${backgroundOf(stage)};font-size:${getComputedStyle(root).fontSize}">` +
+    `<foreignObject width="100%" height="100%">${inside}</foreignObject></svg>`;
+  const image = new Image();
+  image.src = await dataUrl(new Blob([drawing], { type: "image/svg+xml" }));
+  await image.decode();
+  const canvas = document.createElement("canvas");
+  canvas.width = width * SCALE;
+  canvas.height = height * SCALE;
+  canvas.getContext("2d")?.drawImage(image, x, y, width, height, 0, 0, canvas.width, canvas.height);
+  return new Promise((resolve, reject) => {
+    canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error(persistenceMessages().noPicture))));
+  });
+}

@@ -1,0 +1,48 @@
+/** Shares a session as a link or a transcript, and opens shared sessions. */
+import { addressWith, hasSession } from "../store/address";
+import { text } from "../../i18n/text";
+import { captionToString } from "../../i18n/captions";
+import { clockText } from "../../i18n/units";
+import { currentScene, useCluster } from "../store/cluster-store";
+import { lookInside, useInside } from "../store/inside";
+import { openSession } from "../store/session";
+import { lookAtTime } from "../store/time-navigation";
+import { useUi } from "../store/ui-store";
+import { setView, showGap, useViewState } from "../store/view";
+import { sendToWorker } from "../store/worker-connection";
+import { fragmentOf, readLink } from "./link";
+
+/** A URL that opens this session with the current view. */
+export async function currentSessionLink(): Promise<string> {
+  const { looking } = useCluster.getState();
+  const { selected, camera, dock } = useUi.getState();
+  const inside = useInside.getState().place ?? undefined;
+  const shown = { inside, diagram: useViewState.getState(), gap: dock === "gap" };
+  const saved = await sendToWorker({ t: "save", brief: true });
+  return addressWith(await fragmentOf(saved, { at: looking?.time, selected, camera, ...shown }));
+}
+
+/** Opens a link and restores its view. */
+export async function openLink(link: string, open: typeof openSession = openSession): Promise<void> {
+  const { text: saved, view } = await readLink(link);
+  await open(saved);
+  useUi.setState({ selected: view.selected, camera: view.camera, ownsCamera: view.camera !== null });
+  if (view.at !== undefined) lookAtTime(view.at);
+  if (view.inside) lookInside(view.inside);
+  if (view.diagram) setView(view.diagram);
+  if (view.gap) showGap(true);
+}
+
+/** Opens a session from its serialized text or from a link. */
+export const openAny = (input: string): Promise<void> =>
+  hasSession(input) ? openLink(input) : openSession(input);
+
+/** The story so far, one caption per line. */
+export function transcript(): string {
+  const { story } = useCluster.getState();
+  const opened = currentScene()?.openedAt ?? 0;
+  const lines = story
+    .filter(({ at }) => at >= opened)
+    .map((caption) => `${clockText(caption.at - opened)}  ${captionToString(caption)}`);
+  return `${text.appName}\n\n${lines.join("\n")}\n`;
+}

@@ -1,0 +1,51 @@
+/** Runs once the first cluster is on the stage: opens the page's link and starts autosave. */
+import { persistenceMessages } from "../../i18n/persistence";
+import { hasSession, setAddress } from "../store/address";
+import { takeTwin } from "../store/bridge";
+import { openSession } from "../store/session";
+import { hasLesson, toast, useUi } from "../store/ui-store";
+import { listenForDrops } from "./files";
+import { openWithConsent } from "./sensitive-content";
+import { startAutosave } from "./autosave";
+import { openLink } from "./share";
+
+/** Opens the session in the URL, if any, then clears the fragment. */
+async function openFromUrl(): Promise<boolean> {
+  const { hash } = location;
+  if (hasLesson(hash)) useUi.setState({ learning: true });
+  try {
+    const twin = await takeTwin();
+    if (twin !== undefined) {
+      await openSession(twin);
+      return true;
+    }
+  } catch (error) {
+    toast("bad", persistenceMessages().badLink, error instanceof Error ? error.message : String(error));
+  }
+  if (!hasSession(hash)) return false;
+  try {
+    await openLink(hash, openWithConsent);
+    return true;
+  } catch (error) {
+    toast("bad", persistenceMessages().badLink, error instanceof Error ? error.message : String(error));
+    return false;
+  } finally {
+    // A later reload must not revert to the link's version of the session.
+    setAddress(location.pathname + location.search);
+  }
+}
+
+let first: Promise<boolean> | undefined;
+
+/**
+ * Opens the URL that the page was loaded with, once.
+ * @returns whether it opened a session
+ */
+export const openInitialUrl = (): Promise<boolean> => (first ??= openFromUrl());
+
+export async function initPersistence(): Promise<void> {
+  listenForDrops();
+  window.addEventListener("hashchange", () => void openFromUrl());
+  const opened = await openInitialUrl();
+  await startAutosave(!opened);
+}

@@ -1,0 +1,54 @@
+/** Shows the `kubarium try` command that runs the same scenarios against manifests. */
+import type { ReactNode } from "react";
+import type { Question } from "../../scenarios/questions";
+import { attempt } from "../actions/requests";
+import { copyText } from "../components/copy-text";
+import { Button } from "../components/button";
+import { scenarioMessages } from "../../i18n/scenarios";
+import { toast } from "../store/ui-store";
+
+/** Undefined for questions that `try` does not support. */
+export const TRY_FLAGS: Readonly<Record<Question, string | undefined>> = {
+  "lose worker": "--lose each",
+  "lose zone": "--lose each-zone",
+  "lose master": "--lose each-master",
+  "freeze machine": undefined,
+  "fill-disk machine": undefined,
+  "drain worker": "--drain each",
+  "lose-pod workload": "--lose each-pod",
+  "restart workload": "--restart each",
+};
+
+const BASELINE = "kubarium-baseline.json";
+
+/** The README's command for GitHub Actions. */
+const CI_COMMAND =
+  "npx --yes --allow-git=root git+https://…/kubarium.git try k8s/ " +
+  `--baseline ${BASELINE} --sarif kubarium.sarif --markdown "$GITHUB_STEP_SUMMARY"`;
+
+export function CiLine({ flags }: { readonly flags: string }): ReactNode {
+  const words = scenarioMessages();
+  const args = `k8s/ ${flags} --write-baseline ${BASELINE}`;
+  return (
+    <>
+      <Line hint={words.ciHint} line={`${CI_COMMAND} ${flags}`} />
+      <Line hint={words.installedHint} line={`kubarium try ${args}`} />
+      <Line hint={words.checkoutHint} line={`npm run -s try -- ${args}`} />
+    </>
+  );
+}
+
+function Line({ hint, line }: { readonly hint: string; readonly line: string }): ReactNode {
+  const words = scenarioMessages();
+  const copy = async (): Promise<void> => {
+    await copyText(line);
+    toast("info", words.copied, line);
+  };
+  return (
+    <div className="ci-line">
+      <p>{hint}</p>
+      <code>{line}</code>
+      <Button onClick={() => attempt(words.copy, copy())}>{words.copy}</Button>
+    </div>
+  );
+}
