@@ -137,7 +137,9 @@ export class TerminalManager {
     const resolved = withoutAlias(words, state);
     if (resolved[0] !== "kubectl" || !known.has("kubectl")) return files();
     const line = ["kubectl", "__complete", ...resolved.slice(1).map(shellWord), shellWord(prefix)];
-    const offer = readOffer(this.#runHidden(cluster, session, `${line.join(" ")} 2>/dev/null`, width));
+    const offer = parseCobraCompletions(
+      this.#runHidden(cluster, session, `${line.join(" ")} 2>/dev/null`, width),
+    );
     if (offer.files) return files();
     return { ...none, values: offer.values.filter((v) => v.startsWith(prefix)), noSpace: offer.noSpace };
   }

@@ -7,16 +7,16 @@ const NOW = "web-6bd9785cd7-x2x2x";
 
 /** A fake `PodSubstitutes` that substitutes one pod and records its calls. */
 function standIns(): {
-  meant: (name: string, namespace?: string) => string;
-  deleted: () => void;
+  resolve: (name: string, namespace?: string) => string;
+  markDeleted: () => void;
   asked: string[];
 } {
   const calls: string[] = [];
-  const meant = (name: string, namespace = "any"): string => {
+  const resolve = (name: string, namespace = "any"): string => {
     calls.push(`${namespace}/${name}`);
     return name === OLD ? NOW : name;
   };
-  return { meant, deleted: () => void calls.push("deleted"), asked: calls };
+  return { resolve, markDeleted: () => void calls.push("deleted"), asked: calls };
 }
 
 const typed = (line: string): Command => ({ type: "shell", id: "a", session: "1", line, width: 80 });
