@@ -15,16 +15,10 @@ it("has exactly one recording per story, under 2 MB in total", () => {
 
 it("differs from the real control plane only as listed in the known differences", async () => {
   const records = new Map(STORY_NAMES.map((name) => [name, readRecord(name)]));
-  const play = async (names: readonly string[], seed: number): Promise<string[]> =>
-    [...(await simulate(names, seed))].flatMap(([name, take]) => differencesOf(name, take, records));
-  const result = checkDifferences("stories", await play(STORY_NAMES, 1));
-  // As on the real cluster, a difference that does not appear in all three runs counts as a race.
-  for (const seed of [2, 3]) {
-    const again = await play(
-      result.unlisted.map((text) => text.replace(/ .*/, "")),
-      seed,
-    );
-    result.unlisted = result.unlisted.filter((text) => again.includes(text));
-  }
-  expect(result).toEqual({ unlisted: [], noLongerDiffer: [] });
-});
+  // The simulation is deterministic, so a difference that only one seed shows is a finding, too.
+  const found: string[] = [];
+  for (const seed of [1, 2, 3])
+    for (const [name, take] of await simulate(STORY_NAMES, seed))
+      found.push(...differencesOf(name, take, records));
+  expect(checkDifferences("stories", [...new Set(found)])).toEqual({ unlisted: [], noLongerDiffer: [] });
+}, 900_000);
