@@ -90,7 +90,7 @@ describe("violation", () => {
 it.each([
   ["sim/cluster/a.ts", "world/istio/images.ts", false],
   ["twin/a.test.ts", "world/istio/images.ts", false],
-  ["scene/a.test.ts", "late/whole.ts", false],
+  ["scene/a.test.ts", "lazy/whole.ts", false],
   ["world/istio/a.ts", "sim/api/types.ts", false],
   ["world/istio/a.ts", "world/redis/images.ts", false],
   ["world/istio/a.ts", "world/kit/api.ts", true],

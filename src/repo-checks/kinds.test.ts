@@ -117,7 +117,7 @@ function missingSupport(kind: ResourceDefinition): string[] {
     [shapeOf(apiVersion, kind.kind) === undefined, "a schema: .ci/schema-kinds.mjs"],
     [hasNumbers === WITHOUT_PROTOBUF.has(name), "numbers of fields: server/protobuf/messages.ts"],
     [isDescribed === WITHOUT_DESCRIBER.has(name), "a describer: sim/kubectl/describe/describe.ts"],
-    [!virtual && !KINDS.includes(kind.kind), "its name in Help: ui/i18n/kinds.ts"],
+    [!virtual && !KINDS.includes(kind.kind), "its name in Help: i18n/kinds.ts"],
     [
       !virtual && rights !== `${reads} reads, ${writes} writes`,
       `rights (now: ${rights}): system:aggregate-to-… in sim/apiserver/auth/system-roles.ts`,

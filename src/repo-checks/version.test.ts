@@ -30,9 +30,7 @@ function outdated(file: string, source: string): string[] {
 
 describe("the version of Kubernetes", () => {
   it("is defined only in sim/api/version.ts; components call versionOf(process)", () => {
-    const code = FILES.filter(
-      (file) => isProduct(file) && !/^src\/(?:sim\/api\/version|ui\/i18n\/)/.test(file),
-    );
+    const code = FILES.filter((file) => isProduct(file) && !/^src\/(?:sim\/api\/version|i18n\/)/.test(file));
     expect(code.flatMap((file) => literals(file, textOf(file)))).toEqual([]);
   });
 

@@ -28,7 +28,7 @@ vi.mock("../../lessons/judge/check-evaluator", async (original) => ({
     constructor(conditions: readonly unknown[]) {
       this.#conditions = conditions;
     }
-    look(): unknown {
+    evaluate(): unknown {
       return this.#conditions.map(() => ({ met: cluster.isAsWanted, lost: false, now: undefined }));
     }
     forgetFrom(): void {}

@@ -69,7 +69,7 @@ describe("groupsOf", () => {
   });
 });
 
-describe("discoveryAnswer", () => {
+describe("discoveryResponse", () => {
   it("gives the same resources in both forms", () => {
     const items = [
       ...body("/api", { accept: V2 })["items"],
