@@ -28,7 +28,7 @@ import { isOwnFile, writeOutput, writeReports } from "./reporters/outputs";
 import { progressLine } from "./reporters/progress";
 import type { Report } from "./reporters/report";
 import { tableOf } from "./reporters/text";
-import { aboutFiles } from "./reporters/verdict";
+import { sessionFileNotes } from "./reporters/verdict";
 import type { Deployed } from "./environment/deploy";
 import { selectScenarios } from "./evaluation/select-scenarios";
 
@@ -54,7 +54,9 @@ async function runCommand(args: readonly string[], command: string): Promise<voi
   const report = await runCheck(options.value, availableParallelism(), writeOutput, command, show).finally(
     () => show(""),
   );
-  console.log(options.value.json ? printableJson({ ...report, notes: aboutFiles(report) }) : tableOf(report));
+  console.log(
+    options.value.json ? printableJson({ ...report, notes: sessionFileNotes(report) }) : tableOf(report),
+  );
   writeReports(report, options.value);
   process.exitCode = report.holds ? 0 : 1;
 }

@@ -7,7 +7,7 @@ import type {
   FindingReasons,
   ScenarioDescription,
 } from "../scenarios/experiment";
-import { byHarm } from "../scenarios/rank";
+import { bySeverity } from "../scenarios/rank";
 import { scenarios as english } from "./en/scenarios";
 import type { ScenarioMessages } from "./en/scenarios";
 import { activeTranslations, text } from "./text";
@@ -34,7 +34,7 @@ export function scenarioReasonText(reason: FindingReason): string {
 export function chanceText(result: ScenarioResult, others: readonly ScenarioResult[]): string {
   const runs = others.filter(({ id }) => id === result.id);
   if (runs.length === 0) return "";
-  const differing = runs.filter(({ finding }) => finding.key !== result.finding.key).sort(byHarm);
+  const differing = runs.filter(({ finding }) => finding.key !== result.finding.key).sort(bySeverity);
   const worst = differing[0] && findingText(differing[0].finding);
   return scenarioMessages().chances(runs.length + 1 - differing.length, runs.length + 1, worst ?? "");
 }

@@ -21,5 +21,5 @@ const timeOf = ({ values }: Finding): number => ("time" in values ? (values.time
 const countOf = ({ values }: Finding): number => ("names" in values ? values.names.length : 0);
 
 /** A comparator that puts the worst result first, and keeps the order of ties. */
-export const byHarm = ({ finding: a }: ScenarioResult, { finding: b }: ScenarioResult): number =>
+export const bySeverity = ({ finding: a }: ScenarioResult, { finding: b }: ScenarioResult): number =>
   ORDER.indexOf(a.key) - ORDER.indexOf(b.key) || timeOf(b) - timeOf(a) || countOf(b) - countOf(a) || 0;

@@ -13,10 +13,10 @@ import { reportFault } from "../../worker/report-fault";
 import type { Fields } from "../../twin/reading/objects";
 import { applyManifests } from "./apply";
 import { waitUntilReady, type StartupFailure } from "../evaluation/readiness";
-import { idleOf, budgetsWithoutPods } from "../evaluation/idle-workloads";
+import { findIdleWorkloads, budgetsWithoutPods } from "../evaluation/idle-workloads";
 import type { Assumption } from "../assumptions";
 import { portAssumptions, type StubsOf } from "../evaluation/service-reachability";
-import { lateExits } from "../evaluation/late-exits";
+import { delayedExits } from "../evaluation/delayed-exits";
 import { probesWithoutPort } from "../evaluation/probe-ports";
 import { recordContainerRuns } from "../../sim/cluster/container-runs";
 import { configOf } from "./cluster-config";
@@ -118,14 +118,14 @@ function deploy(
   const faults = twinFaultsOf(cluster);
   const unjudged = faults.map(({ id }) => id).filter((id) => manifests.length === 0 || isTried(id));
   const watch = new AvailabilityMonitor(cluster);
-  const { idle, isEmpty } = idleOf(cluster.recorded, ids);
+  const { idle, isEmpty } = findIdleWorkloads(cluster.recorded, ids);
   const past = { history: cluster.history, time: cluster.kernel.now };
   const scene = new SceneBuilder(cluster).snapshot();
   const emptyBudgets = budgetsWithoutPods(cluster.recorded, ids);
   const ready = ids.filter((id) => !unready.some((failure) => failure.id === id));
   const assumptions = portAssumptions(cluster, ready, stubbedBy(stubs));
   // From here on the cluster runs past the moment at which the scenarios start.
-  const { crashes, remarks } = lateExits(cluster, runs.values(), ready);
+  const { crashes, remarks } = delayedExits(cluster, runs.values(), ready);
   const failures = [...unready, ...crashes];
   const explained = explainFailures(
     { ...context, cluster },

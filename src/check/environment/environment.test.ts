@@ -12,7 +12,7 @@ import type { Report } from "../reporters/report";
 import { isSkippedHook } from "./adapt-manifests";
 import { addWorkers } from "./cluster-size";
 import { demandsIn } from "./demands";
-import { generateMissing, storedOf, type Generated } from "./generated-objects";
+import { generateMissing, toStoredObjects, type Generated } from "./generated-objects";
 import { growMachines } from "./machine-size";
 import { HOSTNAME, ZONE } from "./placement-rules";
 
@@ -114,7 +114,7 @@ describe("the generated cluster", () => {
     ["a spread over zones", 6, 3, 4, [workload("web", 3, spread(ZONE))]],
     ["minDomains", 4, 4, 4, [workload("web", 2, spread(ZONE, { minDomains: 4 }))]],
   ])("has, for %s, %i workers in %i zones with %i CPUs", (_, count, zones, cpus, objects) => {
-    const demands = demandsIn(new TwinDraft(storedOf(objects)));
+    const demands = demandsIn(new TwinDraft(toStoredObjects(objects)));
     const workers = addWorkers(defaults, demands, size.free);
     expect(workers).toHaveLength(count);
     expect(new Set(workers.map(({ labels }) => labels[ZONE])).size).toBe(zones);

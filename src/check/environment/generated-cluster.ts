@@ -16,7 +16,7 @@ import type { TryOptions } from "../input/options";
 import { emptyCluster } from "./cluster-config";
 import { addWorkers, eligibleFor, MAX_WORKERS } from "./cluster-size";
 import { amountsOf, demandsIn, requestsOf, type Amounts, type Demand } from "./demands";
-import { storedOf } from "./generated-objects";
+import { toStoredObjects } from "./generated-objects";
 import { fitsLargestMachine, growMachines, type MachineSize } from "./machine-size";
 import { labelWorkers, nameOf, requiredLabels, type Worker } from "./node-labels";
 import { ZONE } from "./placement-rules";
@@ -50,7 +50,7 @@ export async function clusterFor(
 ): Promise<GeneratedCluster> {
   const base = await emptyCluster(config, managed);
   if (config.machines !== undefined) return unchangedCluster(base);
-  const objects = new TwinDraft(storedOf(manifests));
+  const objects = new TwinDraft(toStoredObjects(manifests));
   const demands = demandsIn(objects);
   const pools = planPools(base, demands, volumeAffinities(objects), mayGrow);
   const [{ machines: workers }] = pools;
@@ -87,7 +87,7 @@ function planPools(
   volumes: readonly PodSpec[],
   mayGrow: boolean,
 ): readonly [workers: Pool, masters: Pool] {
-  const system = new TwinDraft(storedOf(base.objects));
+  const system = new TwinDraft(toStoredObjects(base.objects));
   const machinesOf = (role: Pool["role"]): readonly Worker[] =>
     base.machines
       .flatMap((machine) =>
@@ -149,7 +149,7 @@ function quantitiesOf(amounts: Iterable<readonly [string, number]>): Readonly<Re
 function applyPool(twin: Twin, { role, machines, grown }: Pool): Twin {
   const sizes = quantitiesOf(grown);
   const { cpu, memory } = sizes;
-  const stored = new TwinDraft(storedOf(twin.objects.filter(({ kind }) => kind === "Node")));
+  const stored = new TwinDraft(toStoredObjects(twin.objects.filter(({ kind }) => kind === "Node")));
   const objects = twin.objects.map((object) => {
     const machine = machines.find((candidate) => nameOf(candidate) === object.metadata.name);
     const status = stored.find(nodes, undefined, object.metadata.name)?.status;

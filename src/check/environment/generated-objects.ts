@@ -11,7 +11,7 @@ import { awaitedBudgets } from "../evaluation/idle-workloads";
 import { definitionsFor } from "./generated-crds";
 import { storageFor } from "./generated-volumes";
 import { idOf } from "../input/manifests";
-import { operated } from "../evaluation/operators";
+import { findOperatorManaged } from "../evaluation/operators";
 import type { Assumption } from "../assumptions";
 import type { StartupFailure } from "../evaluation/readiness";
 import { resolveMissing, type MissingPolicy } from "./missing-objects";
@@ -39,8 +39,8 @@ export function generateMissing(
   policy: MissingPolicy = {},
 ): Generated {
   const existing = new Set([...manifests, ...twin.objects].map(idOf));
-  const own = storedOf(manifests);
-  const cluster = new TwinDraft([...storedOf(twin.objects), ...own]);
+  const own = toStoredObjects(manifests);
+  const cluster = new TwinDraft([...toStoredObjects(twin.objects), ...own]);
   const storage = storageFor(cluster);
   const referenced = [...referencedBy(cluster), ...namespacesOf(manifests), ...storage.referenced];
   const references = own.flatMap((workload) =>
@@ -62,7 +62,7 @@ export function generateMissing(
     ...volumes,
   ];
   const early = manifests.filter(({ kind }) => EARLY.has(kind));
-  const ofOperators = operated(manifests, cluster);
+  const ofOperators = findOperatorManaged(manifests, cluster);
   return {
     first: [...generated, ...early].toSorted(
       (a, b) => Number(EARLY.has(b["kind"])) - Number(EARLY.has(a["kind"])),
@@ -88,7 +88,7 @@ const volumeAssumption = (volume: Fields): Assumption => ({
 });
 
 /** Decodes and defaults the objects of kinds that a twin supports. */
-export function storedOf(objects: readonly Fields[]): readonly StoredObject[] {
+export function toStoredObjects(objects: readonly Fields[]): readonly StoredObject[] {
   const found = new ObjectCollector();
   found.add(objects, "", undefined);
   return found.all.flatMap((object) => normalizeDumpObject(object) ?? []);
@@ -96,7 +96,7 @@ export function storedOf(objects: readonly Fields[]): readonly StoredObject[] {
 
 /** Adds generated CSI volumes to the twin, because the cloud creates disks for a twin's initial volumes. */
 export function withDisks(twin: Twin, generated: readonly Fields[]): Twin {
-  const disks = storedOf(generated.filter((object) => at(object, "spec.csi") !== undefined)).map(
+  const disks = toStoredObjects(generated.filter((object) => at(object, "spec.csi") !== undefined)).map(
     (object) => ({
       ...object,
       metadata: { ...object.metadata, creationTimestamp: formatTime(0) },

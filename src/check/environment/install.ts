@@ -8,7 +8,7 @@ import { generateMissing, titleOf, withDisks } from "./generated-objects";
 import { mergeFailures, type MissingPolicy } from "./missing-objects";
 import { objectsIn, type Manifest } from "../input/manifests";
 import type { TryOptions } from "../input/options";
-import { deployRedacted, type Chosen } from "../secrets/choose";
+import { deployRedacted, type WithSecretsUsed } from "../secrets/choose";
 import { deployWithStubs, type Deployed } from "./deploy";
 
 export interface Installed extends Deployed {
@@ -20,7 +20,7 @@ export interface Installed extends Deployed {
 export async function install(
   manifests: readonly Manifest[],
   options: Pick<TryOptions, "config" | "managed" | "mayGrow" | "twin" | "external" | "strict">,
-): Promise<Result<Chosen<Installed>, string>> {
+): Promise<Result<WithSecretsUsed<Installed>, string>> {
   const all = objectsIn(manifests);
   const objects = all.filter((object) => !isSkippedHook(object));
   const cluster =

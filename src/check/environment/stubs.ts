@@ -7,7 +7,7 @@ import { imageOf } from "../../sim/node/runtime/image-catalog";
 import type { Fields } from "../../twin/reading/objects";
 import { containersOf, templateOf } from "../../twin/repair/templates";
 import type { Assumption } from "../assumptions";
-import { storedOf } from "./generated-objects";
+import { toStoredObjects } from "./generated-objects";
 
 /** A container in a pod template of the manifests. */
 export interface DeclaredContainer {
@@ -33,7 +33,7 @@ export const containerKey = (namespace: string, container: Container): string =>
   `${namespace}/${container.name}/${container.image}/${containerFingerprint(container)}`;
 
 export const declaredContainers = (manifests: readonly Fields[]): readonly DeclaredContainer[] =>
-  storedOf(manifests).flatMap((object) => {
+  toStoredObjects(manifests).flatMap((object) => {
     const pod = templateOf(object)?.spec;
     if (pod === undefined) return [];
     const { namespace = "default", name } = object.metadata;

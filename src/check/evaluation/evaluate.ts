@@ -7,7 +7,7 @@ import type {
   ScenarioDescription,
 } from "../../scenarios/experiment";
 import { isReplacementBlocked } from "../../scenarios/runner/verdict";
-import { byHarm } from "../../scenarios/rank";
+import { bySeverity } from "../../scenarios/rank";
 import { groupBy } from "../../shared/data/group-by";
 import { findingText, scenarioReasonText } from "../../i18n/scenarios";
 import type { StartupFailure } from "./readiness";
@@ -206,4 +206,4 @@ const lacksCapacity = ({ finding, grounds }: Pick<ScenarioResult, "finding" | "g
 
 /** Comparator: failed scenarios first, then by severity. */
 export const byVerdict = (a: EvaluatedScenario, b: EvaluatedScenario): number =>
-  Number(a.holds) - Number(b.holds) || byHarm(a.future, b.future);
+  Number(a.holds) - Number(b.holds) || bySeverity(a.future, b.future);

@@ -18,7 +18,7 @@ const WORKLOAD_KINDS = /^(?:Deployment|StatefulSet|DaemonSet|ReplicaSet|Replicat
 const RUN_ONCE_KINDS = /^(?:Pod|Job|CronJob)\//;
 
 /** @returns the workloads without pods, and whether the manifests have no pods at all */
-export function idleOf(
+export function findIdleWorkloads(
   recorded: Recorded,
   ids: readonly string[],
 ): { readonly idle: readonly string[]; readonly isEmpty: boolean } {

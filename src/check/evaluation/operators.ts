@@ -57,7 +57,10 @@ export const backendsOf = ({ spec }: Ingress): readonly string[] =>
     .filter((name) => name !== undefined);
 
 /** @returns the ids of those objects, each with the title of the custom resource or workload responsible */
-export function operated(manifests: readonly Fields[], cluster: TwinDraft): ReadonlyMap<string, string> {
+export function findOperatorManaged(
+  manifests: readonly Fields[],
+  cluster: TwinDraft,
+): ReadonlyMap<string, string> {
   const resources = manifests.flatMap(customResourceOf);
   const found = new Map(resources.flatMap(({ id, title, labels }) => (labels ? [[id, title] as const] : [])));
   const workloads = cluster.all.filter((one) => templateOf(one) !== undefined);

@@ -3,7 +3,7 @@ import { Buffer } from "node:buffer";
 import { printable } from "../../cli/printable";
 import type { Report } from "./report";
 import { acceptedLines, assumptionLines, notTriedLines, failingWorkloads, setupLines } from "./sections";
-import { aboutFiles, verdictText } from "./verdict";
+import { sessionFileNotes, verdictText } from "./verdict";
 
 /** GitHub shows no summary of more than 1 MiB. */
 const MAX_BYTES = 1_000_000;
@@ -38,7 +38,7 @@ export function markdownOf(report: Report): string {
     ...section("Not tried", notTriedLines(report)),
     ...section("Assumptions", assumptionLines(report)),
     ...section("About this run", setupLines(report)),
-    aboutFiles(report).join(" "),
+    sessionFileNotes(report).join(" "),
   ].filter((block) => block !== "");
   let bytes = 0;
   const fitting = blocks.filter((block) => (bytes += Buffer.byteLength(block) + 2) <= MAX_BYTES);

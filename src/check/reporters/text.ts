@@ -2,7 +2,7 @@
 import { printable } from "../../cli/printable";
 import type { Report } from "./report";
 import { acceptedLines, assumptionLines, failingWorkloads, notTriedLines, setupLines } from "./sections";
-import { aboutFiles, verdictText } from "./verdict";
+import { sessionFileNotes, verdictText } from "./verdict";
 
 function scenariosWithoutFindings({ futures, findings }: Report): readonly string[] {
   const mentioned = new Set(findings.flatMap((finding) => finding.futures));
@@ -33,7 +33,7 @@ export function tableOf(report: Report): string {
   return [
     ...setupLines(report),
     ...blocks.flatMap((lines) => [...lines, ""]),
-    ...aboutFiles(report),
+    ...sessionFileNotes(report),
     verdictText(report),
   ]
     .map(printable)

@@ -4,7 +4,7 @@ import { fails, type WorkloadFinding } from "../evaluation/findings";
 import type { SecretsUsed } from "../secrets/choose";
 import type { Report } from "./report";
 
-const ABOUT_FILES: Readonly<Record<SecretsUsed, readonly string[]>> = {
+const SESSION_FILE_NOTES: Readonly<Record<SecretsUsed, readonly string[]>> = {
   none: [
     "Each file holds the cluster and your manifests as they are. No Secret or password was found to replace.",
   ],
@@ -23,8 +23,8 @@ const hasFiles = ({ session, futures }: Report): boolean =>
   session !== undefined || futures.some((future) => future.session !== undefined);
 
 /** Describes the contents of the session files, or why none was written. */
-export const aboutFiles = (report: Report): readonly string[] =>
-  hasFiles(report) || report.secrets === "real" ? ABOUT_FILES[report.secrets] : [];
+export const sessionFileNotes = (report: Report): readonly string[] =>
+  hasFiles(report) || report.secrets === "real" ? SESSION_FILE_NOTES[report.secrets] : [];
 
 export const neverWorking = ({ findings }: Report): readonly WorkloadFinding[] =>
   findings.filter((one) => one.kind === "never-works" && fails(one));

@@ -3,12 +3,12 @@ import { compareText } from "../../shared/text/compare";
 import type { Manifest } from "../input/manifests";
 import type { Deployed } from "../environment/deploy";
 import { err, ok, type Result } from "../../shared/result";
-import { redacted } from "./redact";
+import { redactManifests } from "./redact";
 
 /** `none`: none were found. `real`: they are in the run, which is therefore not saved. */
 export type SecretsUsed = "none" | "replaced" | "real";
 
-export interface Chosen<T> {
+export interface WithSecretsUsed<T> {
   readonly arrived: T;
   readonly secrets: SecretsUsed;
   /** Removes secrets from a message about the run. */
@@ -24,10 +24,10 @@ const unchanged = (sentence: string): string => sentence;
 export function deployRedacted<T extends Deployed>(
   manifests: readonly Manifest[],
   deploy: (manifests: readonly Manifest[]) => Result<T, string>,
-): Result<Chosen<T>, string> {
+): Result<WithSecretsUsed<T>, string> {
   // Placeholders can hide a failure as well as cause one, so the real values are the reference.
   const real = deploy(manifests);
-  const safe = redacted(manifests);
+  const safe = redactManifests(manifests);
   if (!real.ok) return err(safe?.replace(real.error) ?? real.error);
   if (safe === undefined) return ok({ arrived: real.value, secrets: "none", censor: unchanged });
   const other = deploy(safe.manifests);

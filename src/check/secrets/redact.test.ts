@@ -6,11 +6,11 @@ import { readKey } from "../../sim/api/pki/read-key";
 import { createTlsIdentity } from "../../server/tls";
 import { objectsIn } from "../input/manifests";
 import { decodedData, stringsIn } from "./find";
-import { redacted } from "./redact";
+import { redactManifests } from "./redact";
 
 function after(...objects: readonly object[]): readonly unknown[] {
   const manifests = objects.map((one) => ({ place: "a.yaml", text: JSON.stringify(one) }));
-  return objectsIn(redacted(manifests)?.manifests ?? manifests);
+  return objectsIn(redactManifests(manifests)?.manifests ?? manifests);
 }
 const secret = (stringData: object): object => ({ kind: "Secret", metadata: { name: "db" }, stringData });
 const variable = (name: string, value: string): object => ({ kind: "Any", spec: { env: [{ name, value }] } });

@@ -27,7 +27,7 @@ const USERS_KEYS = /^(?:data|stringData|annotations|labels|matchLabels|selector)
 const BASE64 = /[A-Za-z\d+/]{6,}={0,2}/g;
 
 /** @returns undefined if the manifests contain no secret */
-export function redacted(manifests: readonly Manifest[]): Redacted | undefined {
+export function redactManifests(manifests: readonly Manifest[]): Redacted | undefined {
   const files = manifests.map((one) => ({ place: one.place, objects: objectsIn([one]) }));
   const all = files.flatMap(({ objects }) => objects);
   const names = all.flatMap(({ metadata }) => [textIn(metadata, "name"), textIn(metadata, "namespace")]);

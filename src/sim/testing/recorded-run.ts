@@ -18,7 +18,7 @@ export class RecordedRun {
   readonly name: string;
   readonly engine = ENGINE;
   readonly config: ClusterConfig;
-  readonly told: RunUpdate[] = [];
+  readonly updates: RunUpdate[] = [];
   #known: readonly HistoryEntry[] = [];
 
   constructor(name: string, config: ClusterConfig) {
@@ -31,7 +31,7 @@ export class RecordedRun {
     kernel.runUntil(kernel.now);
     const parting = entries.findIndex(({ command }, i) => command !== this.#known[i]?.command);
     const kept = parting < 0 ? entries.length : parting;
-    this.told.push({ kept, entries: entries.slice(kept), time: kernel.now, hash: shortHash(kernel) });
+    this.updates.push({ kept, entries: entries.slice(kept), time: kernel.now, hash: shortHash(kernel) });
     // The list grows with the run.
     this.#known = [...entries];
   }

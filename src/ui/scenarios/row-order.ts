@@ -1,5 +1,5 @@
 import type { ScenarioResult, Scenario } from "../../scenarios/experiment";
-import { byHarm } from "../../scenarios/rank";
+import { bySeverity } from "../../scenarios/rank";
 import { isKnob, type WhatIfState } from "../store/scenarios";
 
 export interface ScenarioRow {
@@ -17,6 +17,6 @@ export function rowsOf({ subject, variations, futures, batch }: RowInputs): read
   if (isKnob(subject)) return rows.filter(({ variation, future }) => future ?? batch.has(variation.id));
   const ranked = rows
     .flatMap(({ variation, future }) => (future && !batch.has(future.id) ? [{ variation, future }] : []))
-    .toSorted((a, b) => byHarm(a.future, b.future));
+    .toSorted((a, b) => bySeverity(a.future, b.future));
   return [...ranked, ...rows.filter(({ variation }) => batch.has(variation.id))];
 }

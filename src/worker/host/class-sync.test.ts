@@ -34,11 +34,11 @@ class TestPage {
   constructor() {
     this.#session = new Session(
       () => this.#now,
-      (news) => this.#hear(news),
+      (news) => this.#receive(news),
     );
   }
 
-  #hear(news: FromWorker): void {
+  #receive(news: FromWorker): void {
     if (news.t === "foreseen") ({ beats: this.foreseen, until: this.foreseenUntil } = news);
     if (news.t !== "history") return;
     this.entries.splice(news.kept, Infinity, ...news.entries);

@@ -10,14 +10,18 @@ import type { StartupFailure } from "./readiness";
 const LOOKAHEAD = 10 * MINUTE;
 const POLL_INTERVAL = 5 * SECOND;
 
-interface LateExits {
+interface DelayedExits {
   readonly crashes: readonly StartupFailure[];
   /** Exits with code 0. They may be intended, so they are no failure by themselves. */
   readonly remarks: readonly string[];
 }
 
 /** Advances the cluster, without any fault, for as long as a program of these workloads has a pending timer. */
-export function lateExits(cluster: Cluster, runs: Iterable<RecentRuns>, ids: readonly string[]): LateExits {
+export function delayedExits(
+  cluster: Cluster,
+  runs: Iterable<RecentRuns>,
+  ids: readonly string[],
+): DelayedExits {
   const { kernel, recorded } = cluster;
   const deadline = kernel.now + LOOKAHEAD;
   const watched = [...runs].flatMap(({ latest: { sandbox, config, shim } }) => {
