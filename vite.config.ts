@@ -9,6 +9,7 @@ import { offline } from "./.ci/offline.mjs";
 import { prebuiltSimulation } from "./.ci/ready.mjs";
 import { kubernetesSchemas } from "./.ci/schemas.mjs";
 import { sites } from "./.ci/sites.mjs";
+import { testsOutside } from "./.ci/tiers.mjs";
 
 /** Packages whose code is in the bundles. */
 const libraries = new Set<string>();
@@ -100,6 +101,8 @@ export default defineConfig({
   },
   test: {
     environment: "node",
+    // Every project inherits this list. `.ci/test.mjs` sets the tier.
+    exclude: testsOutside(process.env["KUBARIUM_TEST_TIER"]),
     // Generous, so a busy machine fails no test. Performance is measured elsewhere.
     testTimeout: 240_000,
     hookTimeout: 240_000,

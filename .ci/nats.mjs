@@ -83,7 +83,7 @@ function fetchServer() {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url) && natsServerPath() === undefined) {
-  console.log(`[clients] ${NAME}`);
-  fetchServer();
-  if (natsServerPath() === undefined) console.log(`[clients] no ${NAME}: tests with it are skipped`);
+  if (process.argv.includes("--install")) fetchServer();
+  if (natsServerPath() === undefined)
+    console.log(`[clients] no ${NAME}: tests with it are skipped. With apt, \`npm run setup\` downloads it.`);
 }

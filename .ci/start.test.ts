@@ -48,8 +48,11 @@ it("adds --prefix only outside the checkout", () => {
 
 it("installs missing dependencies before each script", () => {
   const names = Object.keys(manifest.scripts);
-  // `npm test` bootstraps itself.
-  expect(names.filter((name) => !name.startsWith("pre") && !names.includes(`pre${name}`))).toEqual(["test"]);
+  // The test runner bootstraps itself.
+  expect(names.filter((name) => !name.startsWith("pre") && !names.includes(`pre${name}`))).toEqual([
+    "test",
+    "test:full",
+  ]);
 });
 
 describe("from a git URL", () => {

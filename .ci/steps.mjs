@@ -1,5 +1,5 @@
 // @ts-check
-/** The steps of `npm test`, in start order. */
+/** The test steps, in start order. */
 import path from "node:path";
 import process from "node:process";
 import {
@@ -13,7 +13,7 @@ import {
 
 const E2E_REPORT = "reports/playwright.json";
 
-/** Prerequisites that npm does not install, and the script that fetches each. */
+/** Prerequisites that npm does not install, and the script that checks each, or installs it with `--install`. */
 export const PREREQUISITES = {
   browser: "ensure-browser.mjs",
   clients: "ensure-clients.mjs",
@@ -30,6 +30,7 @@ export const PREREQUISITES = {
  * @typedef {object} Check
  * @property {string} name
  * @property {string} about
+ * @property {"quick" | "slow"} [tier] without one, the step runs in both tiers, each time with that tier's files
  * @property {string} command
  * @property {string[]} args
  * @property {string[]} [after] earlier steps that must finish first
@@ -67,35 +68,52 @@ export function testsIn(folders) {
 export const CHECKS = [
   {
     name: "build",
+    tier: "slow",
     about: "the page and the package",
     command: process.execPath,
     args: [".ci/prepare.mjs", "--always"],
   },
-  { name: "types", about: "TypeScript", command: "tsc", args: ["-b"] },
-  { name: "lint", about: "likely mistakes", command: "oxlint", args: ["--type-aware", "--deny-warnings"] },
-  { name: "format", about: "how files are written", command: "oxfmt", args: ["--check", "."] },
+  { name: "types", tier: "quick", about: "TypeScript", command: "tsc", args: ["-b"] },
+  {
+    name: "lint",
+    tier: "quick",
+    about: "likely mistakes",
+    command: "oxlint",
+    args: ["--type-aware", "--deny-warnings"],
+  },
+  { name: "format", tier: "quick", about: "how files are written", command: "oxfmt", args: ["--check", "."] },
   {
     name: "boundaries",
+    tier: "quick",
     about: "who may import whom",
     command: process.execPath,
     args: [".ci/boundaries.mjs"],
   },
-  { name: "unused", about: "code that nobody needs", command: "knip", args: ["--config", ".ci/knip.json"] },
+  {
+    name: "unused",
+    tier: "quick",
+    about: "code that nobody needs",
+    command: "knip",
+    args: ["--config", ".ci/knip.json"],
+  },
+  { name: "lessons", about: "plays each lesson", ...vitest("lessons", "--project=lessons") },
   {
     name: "size",
+    tier: "slow",
     about: "how large the page is",
     after: ["build"],
     command: process.execPath,
     args: [".ci/size.mjs"],
   },
-  { name: "lessons", about: "plays each lesson", ...vitest("lessons", "--project=lessons") },
   {
     name: "unit",
     about: "the simulation and the page's parts",
+    after: ["build"],
     ...vitest("unit", "--project=core", "--project=simulation", "--project=page"),
   },
   {
     name: "clients",
+    tier: "slow",
     about: "the real kubectl, Helm and client libraries",
     // Both steps use all cores. The lessons are a single long file, so `unit` runs alongside them.
     after: ["unit"],
@@ -104,6 +122,7 @@ export const CHECKS = [
   },
   {
     name: "e2e",
+    tier: "slow",
     about: "the built page in browsers",
     // Replays the runs recorded by the `lessons` step.
     after: ["build", "lessons", "clients"],

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // @ts-check
 /**
- * `npm test`: runs all checks, two at a time, continuing after failures. Prints timings, ends with the line `N
+ * `npm test`: runs the quick tier, two at a time, continuing after failures. Prints timings, ends with the line `N
  * passed, N failed, N skipped`, and exits with 0 only if nothing failed. `npm test -- unit e2e` runs selected steps,
  * `npm test -- sim/etcd` the tests of a folder, and `npm test -- help` lists the steps. Runs before dependencies are
  * installed, so it may only use Node built-ins.
@@ -13,8 +13,15 @@ import path from "node:path";
 import process from "node:process";
 import { CHECKS, PREREQUISITES, testsIn } from "./steps.mjs";
 import { slowest, summaryLine, timeLines, total } from "./summary.mjs";
+import { foldersOf } from "./test-folders.mjs";
 
 const HELP = new Set(["help", "--help", "-h"]);
+const FLAGS = new Set(["--full", "--remaining"]);
+const SUMMARY = "reports/summary.json";
+const USAGE = `npm test                          static checks and quick unit tests
+npm run test:full                 everything; needs npm run setup
+npm run test:full -- --remaining  the tests that the preceding npm test left out, with the total of both
+npm test -- unit e2e              the named steps, in full:`;
 
 /** A second step uses the CPU while another waits for browsers or servers. */
 const CONCURRENCY = 2;
@@ -83,22 +90,48 @@ async function runAll(checks) {
   return Promise.all(begun.values());
 }
 
-/** @param {readonly import("./steps.mjs").Check[]} checks @returns {Promise<boolean>} */
-async function prepare(checks) {
-  const needed = new Set(checks.flatMap(({ needs = [] }) => needs));
-  const programs = ["bootstrap.mjs", ...[...needed].map((need) => PREREQUISITES[need])];
-  for (const program of programs) if (!(await succeeds(process.execPath, [`.ci/${program}`]))) return false;
-  return true;
+/** @param {string} name @returns {Awaited<ReturnType<typeof run>>} the result of a step that could not run */
+const notRun = (name) => ({ name, ok: false, seconds: 0, count: undefined, failed: [], files: [] });
+
+/**
+ * Runs the checks whose prerequisites are present, and fails the others.
+ * @param {readonly import("./steps.mjs").Check[]} checks
+ */
+async function prepareAndRun(checks) {
+  if (!(await succeeds(process.execPath, [".ci/bootstrap.mjs"]))) return [notRun("install")];
+  /** @type {Set<string>} */
+  const missing = new Set();
+  for (const need of new Set(checks.flatMap(({ needs = [] }) => needs)))
+    if (!(await succeeds(process.execPath, [`.ci/${PREREQUISITES[need]}`]))) missing.add(need);
+  const blocked = checks.filter(({ needs = [] }) => needs.some((need) => missing.has(need)));
+  return [
+    ...(await runAll(checks.filter((check) => !blocked.includes(check)))),
+    ...blocked.map(({ name }) => notRun(`${name} (no ${[...missing].join(", ")}: npm run setup)`)),
+  ];
 }
 
-/** @param {readonly import("./steps.mjs").Check[]} checks @returns {Promise<number>} exit code */
-async function test(checks) {
-  if (!(await prepare(checks))) return 1;
+/** @returns {ReturnType<typeof notRun>[]} the steps of the preceding `npm test`, or a failure if it left no result */
+function quickResults() {
+  /** @type {{ tier: string, steps: ReturnType<typeof notRun>[] } | undefined} */
+  const summary = existsSync(SUMMARY) ? JSON.parse(readFileSync(SUMMARY, "utf8")) : undefined;
+  if (summary?.tier !== "quick") return [notRun("quick tier (no result: npm test)")];
+  return summary.steps.map((step) => ({ ...step, name: `${step.name} (quick)` }));
+}
+
+/**
+ * @param {readonly import("./steps.mjs").Check[]} checks @param {"quick" | "slow" | "all"} tier
+ * @returns {Promise<number>} exit code
+ */
+async function test(checks, tier) {
+  const steps = tier === "slow" ? quickResults() : [];
   rmSync("reports", { recursive: true, force: true });
   mkdirSync("reports");
-  const steps = await runAll(checks);
+  process.env["KUBARIUM_TEST_TIER"] = tier;
+  steps.push(
+    ...(await prepareAndRun(checks.filter((check) => tier === "all" || (check.tier ?? tier) === tier))),
+  );
   const sum = total(steps);
-  writeFileSync("reports/summary.json", JSON.stringify({ ...sum, steps }, null, 2));
+  writeFileSync(SUMMARY, JSON.stringify({ ...sum, tier, steps }, null, 2));
   console.log(["\nSteps:", ...timeLines(steps)].join("\n"));
   const files = slowest(steps.flatMap((step) => step.files));
   if (files.length > 0) console.log(["Slowest files:", ...timeLines(files)].join("\n"));
@@ -109,21 +142,23 @@ async function test(checks) {
   return sum.failed > 0 || sum.passed === 0 ? 1 : 0;
 }
 
-const wanted = process.argv.slice(2);
+const wanted = process.argv.slice(2).filter((arg) => !FLAGS.has(arg));
 const list = [...CHECKS, { name: "FOLDER", about: "only the tests of a folder below src, such as sim/etcd" }]
   .map(({ name, about }) => `  ${name.padEnd(12)}${about}`)
   .join("\n");
-/** @param {string} arg with or without `src/` */
-const folderOf = (arg) =>
-  path.posix.join("src", arg.replaceAll("\\", "/").replace(/^(?:\.\/)?src\//, ""), "/");
 const others = wanted.filter((name) => !CHECKS.some((check) => check.name === name));
-const unknown = others.filter((arg) => !existsSync(folderOf(arg)));
+const unknown = others.filter((arg) => foldersOf(arg).length === 0);
 if (wanted.some((arg) => HELP.has(arg))) {
-  console.log(`npm test runs all of these steps, npm test -- unit e2e some of them:\n${list}`);
+  console.log(`${USAGE}\n${list}`);
 } else if (unknown.length > 0) {
   console.error(`No such step: ${unknown.join(", ")}. There are:\n${list}`);
   process.exitCode = 2;
+} else if (wanted.length > 0) {
+  const checks = CHECKS.filter(({ name }) => wanted.includes(name));
+  if (others.length > 0) checks.push(testsIn(others.flatMap(foldersOf)));
+  process.exitCode = await test(checks, "all");
+} else if (process.argv.includes("--remaining")) {
+  process.exitCode = await test(CHECKS, "slow");
 } else {
-  const checks = CHECKS.filter(({ name }) => wanted.length === 0 || wanted.includes(name));
-  process.exitCode = await test(others.length > 0 ? [...checks, testsIn(others.map(folderOf))] : checks);
+  process.exitCode = await test(CHECKS, process.argv.includes("--full") ? "all" : "quick");
 }

@@ -5,6 +5,7 @@ import path from "node:path";
 import process from "node:process";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { CHECKS, testsIn } from "./steps.mjs";
+import { foldersOf } from "./test-folders.mjs";
 
 let folder = "";
 beforeEach(() => {
@@ -39,7 +40,7 @@ it("runs steps concurrently, groups their output, and continues after a failure"
     step("second", "process.exitCode = 3"),
     step("third", 'fs.writeFileSync("done", "")', ["second"]),
   ];
-  const text = `export const NEEDS = {}, testsIn = null;\nexport const CHECKS = ${JSON.stringify(steps)};`;
+  const text = `export const PREREQUISITES = {}, testsIn = null;\nexport const CHECKS = ${JSON.stringify(steps)};`;
   writeFileSync(path.join(folder, ".ci/steps.mjs"), text);
   writeFileSync(path.join(folder, ".ci/bootstrap.mjs"), "");
   const { status, stdout } = run();
@@ -59,6 +60,67 @@ it("runs the tests of folders, and fetches clients only for those that need them
   expect(run("a/b", "src/c/").stdout).toMatch(/^got run .* src\/a\/b\/ src\/c\/$[^]*^1 passed, 0 failed/m);
   expect(run("a/c").status).toBe(2);
   expect(testsIn(["src/conformance/"]).needs).toContain("clients");
+});
+
+/** Writes steps that print their name and tier. `failing` names a step or prerequisite that exits with 1. */
+function writeTieredSteps(failing = ""): void {
+  const exit = (name: string): string => `process.exitCode = ${Number(name === failing)}`;
+  const steps = [
+    { name: "lint", tier: "quick" },
+    { name: "unit" },
+    { name: "e2e", tier: "slow", needs: ["browser"] },
+  ].map((step) => ({
+    ...step,
+    command: process.execPath,
+    args: ["-e", `console.log("ran ${step.name}", process.env.KUBARIUM_TEST_TIER); ${exit(step.name)}`],
+  }));
+  const files = {
+    steps: `export const PREREQUISITES = { browser: "browser.mjs" }, testsIn = null, CHECKS = ${JSON.stringify(steps)};`,
+    browser: `console.log("ran browser", process.argv[2] ?? "check"); ${exit("browser")}`,
+    bootstrap: "",
+  };
+  for (const [name, text] of Object.entries(files)) writeFileSync(path.join(folder, `.ci/${name}.mjs`), text);
+}
+const executed = (stdout: string): string | undefined =>
+  stdout
+    .match(/(?<=^ran ).*/gm)
+    ?.sort()
+    .join(", ");
+
+it.each([
+  [[], "lint quick, unit quick"],
+  [["--full"], "browser check, e2e all, lint all, unit all"],
+  [["unit"], "unit all"],
+])("selects the steps and tier for %j", (args, expected) => {
+  writeTieredSteps();
+  const { status, stdout } = run(...args);
+  expect([status, executed(stdout)]).toEqual([0, expected]);
+});
+
+it.each([
+  ["", 0],
+  ["lint", 1],
+])("runs setup and both tiers in CI, and totals them (failing: %j)", (failing, failures) => {
+  writeTieredSteps(failing);
+  cpSync("package.json", path.join(folder, "package.json"));
+  const { status, stdout } = spawnSync("bash", [".ci/run"], { cwd: folder, encoding: "utf8" });
+  expect(executed(stdout)).toBe(
+    "browser --install, browser check, e2e slow, lint quick, unit quick, unit slow",
+  );
+  expect(stdout.split("\n").at(-2)).toBe(`${4 - failures} passed, ${failures} failed, 0 skipped`);
+  expect(status).toBe(failures);
+});
+
+it("fails for a missing prerequisite or quick result, and runs the other steps", () => {
+  writeTieredSteps("browser");
+  const { status, stdout } = run("--remaining");
+  expect(stdout).toContain("(no result: npm test), e2e (no browser: npm run setup)\n1 passed, 2 failed");
+  expect(status).toBe(1);
+});
+
+it("accepts former folder names", () => {
+  expect(["late", "src/server/try/"].flatMap(foldersOf)).toEqual(["src/lazy/", "src/check/"]);
+  expect(foldersOf("server")).toEqual(expect.arrayContaining(["src/server/", "src/cli/", "src/check/"]));
 });
 
 it("lists each step after its dependencies", () => {

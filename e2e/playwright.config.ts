@@ -15,7 +15,7 @@ const launch = launchOptions();
 export default defineConfig({
   testDir: ".",
   outputDir: "../test-results",
-  // Serves what was built (npm test builds before; by hand: node .ci/prepare.mjs --always).
+  // Serves what was built (test:full builds before; by hand: node .ci/prepare.mjs --always).
   globalSetup: "./fixtures/serve.ts",
   fullyParallel: true,
   forbidOnly: CI,

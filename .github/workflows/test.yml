@@ -1,0 +1,36 @@
+name: Test
+on:
+  push: { branches: [main] }
+  pull_request:
+permissions: { contents: read }
+concurrency:
+  group: test-${{ github.ref }}
+  cancel-in-progress: true
+jobs:
+  test:
+    name: ${{ matrix.name }}
+    runs-on: ubuntu-latest
+    # The setup script installs Debian's browser packages.
+    container: { image: "node:20-bookworm", options: --init --ipc=host }
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { name: static, steps: types lint format boundaries unused }
+          - { name: unit, steps: build size unit }
+          - { name: clients, steps: clients, setup: true }
+          - { name: browsers, steps: build lessons e2e, setup: true }
+    steps:
+      - uses: actions/checkout@v4
+      - run: npm ci
+      - run: npm run setup
+        if: matrix.setup
+      - run: npm test -- ${{ matrix.steps }}
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: reports-${{ matrix.name }}
+          path: |
+            reports
+            test-results
