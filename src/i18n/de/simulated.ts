@@ -220,6 +220,7 @@ export const simulated: Translations["simulated"] = {
         das Netz und legt Dummies an. Swap, Mounts, ein neuer
         Hostname und Änderungen an Routen oder an den Regeln von kube-proxy werden abgelehnt. Neue Kernelmodule auch.
         Die meisten Einstellungen von sysctl werden nur gespeichert; auf Maschinen ist das ein Fehler.`,
+      "nice und ionice führen ihren Befehl aus, ändern aber seine Priorität nicht.",
       `Skripte brauchen einen Prozessor, solange sie arbeiten. Speicher brauchen sie nur für die Blöcke von dd und für
         Eingaben über 16 MB, die sie behalten, wie tail /dev/zero. Kleine Programme brauchen ihn für ihre großen Texte
         und Puffer.`,
@@ -235,6 +236,8 @@ export const simulated: Translations["simulated"] = {
       "Die Lücke zeigt die Nutzer des Service web, gleich welcher Workload gewählt ist.",
     ],
     "Platten, Uhren und andere Störungen": [
+      `Ein Szenario von „Was wäre, wenn…“ dauert höchstens zehn Minuten. Ein Pod mit längerer Toleration wird in dieser
+        Zeit nicht geräumt.`,
       `Inodes und die Logs von Containern belegen keinen Platz auf der Platte. etcd und das Kubelet können auch auf
         eine volle noch schreiben.`,
       `Ein eingefrorener Server schließt den TLS-Handshake noch ab. Mit dem Hauptprozess eines Containers friert alles

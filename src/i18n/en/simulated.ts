@@ -194,6 +194,7 @@ const topics: Sections = {
       nothing, and fail on machines. ip shows the network,
       and adds dummy links. Swap, mounts, a new host name and changes to routes or to kube-proxy’s rules are
       refused. So are new kernel modules. Most settings of sysctl are only stored; on machines that is an error.`,
+    "nice and ionice run their command, but do not change its priority.",
     `Scripts use a processor while they work. They use memory only for the blocks of dd, and for input of more than
       16 MB that they keep, as tail /dev/zero does. Small programs use it for their large texts and buffers.`,
     `apt-get and apk in containers install curl, wget, jq, openssl, vim, clients of databases and the tools for
@@ -207,6 +208,7 @@ const topics: Sections = {
     "Gap shows the users of the Service web, whichever workload is chosen.",
   ],
   "Disks, clocks and other faults": [
+    "A scenario of “What if…” lasts ten minutes at most. A pod with a longer toleration is not evicted in that time.",
     "Inodes and the logs of containers take no room on a disk. etcd and the kubelet can still write to a full one.",
     "A frozen server still completes the TLS handshake. With a container’s main process, all in it freezes.",
     "Only dd with oflag=sync or dsync slows a disk, by a made-up factor.",
