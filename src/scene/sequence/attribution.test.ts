@@ -2,8 +2,11 @@ import { expect, it } from "vitest";
 import type { Command } from "../../sim/cluster/commands";
 import { SECOND } from "../../sim/kernel/time";
 import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { TunedCluster } from "../../sim/testing/tuned-cluster";
 import { gapOf } from "../gap/gap";
 import { gapLogOf } from "../gap/recorder";
+import { captionOf } from "../narration/captions";
+import { attributeFaults } from "./attribution";
 import type { Action } from "./roots";
 import { sequenceOf } from "./sequence";
 import type { SequenceQuery } from "./types";
@@ -62,6 +65,20 @@ it.each<Command>([
     ["worker-2"],
     null,
   ]);
+});
+
+it("attributes a silent node to its fault after a longer grace period", () => {
+  const tuned = new TunedCluster();
+  tuned.addFlags("kube-controller-manager", "--node-monitor-grace-period=200s", "--leader-elect=false");
+  const { world } = tuned;
+  tuned.sh("ssh worker-1 sudo systemctl stop kubelet");
+  world.run(150 * SECOND);
+  world.do({ type: "slow-disk", host: "worker-1", factor: 2 });
+  world.run(90 * SECOND);
+  const silent = [...attributeFaults(world.cluster).detections].filter(
+    ([fact]) => captionOf(fact)?.key === "node-silent",
+  );
+  expect(silent.map(([, fault]) => fault.data)).toMatchObject([{ type: "shell" }]);
 });
 
 it("attributes an election to the repair that restored the quorum", () => {

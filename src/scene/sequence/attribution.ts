@@ -4,9 +4,12 @@
  */
 import { baseName, firstPart } from "../../shared/text/path";
 import { at, recordsIn, textIn } from "../../shared/data/record";
+import { DEFAULT_ELECTION } from "../../sim/client/leader-election";
 import type { Cluster } from "../../sim/cluster/cluster";
-import { MINUTE, SECOND } from "../../sim/kernel/time";
+import { MONITOR_GRACE } from "../../sim/controllers/nodes/node-health";
+import { MINUTE, SECOND, type Micros } from "../../sim/kernel/time";
 import type { Fact } from "../../sim/kernel/trace";
+import { nodeMonitorGrace } from "../effective-timers";
 import { captionOf } from "../narration/captions";
 import { faultsAmong, isLoopFact, type Fault } from "./faults";
 
@@ -50,9 +53,20 @@ function isByNodeController(fact: Fact): boolean {
   return conditions.some(({ reason }) => reason === "DeletionByTaintManager");
 }
 
+/** The time by which the timer behind a detection exceeds its default. */
+function extraDelay(fact: Fact, monitorGrace: Micros): Micros {
+  if (fact.kind !== "object" || isRecovery(fact)) return 0;
+  if (fact.subject.startsWith("nodes/") || at(fact.data.next, "involvedObject.kind") === "Node")
+    return Math.max(0, monitorGrace - MONITOR_GRACE);
+  if (!fact.subject.startsWith("leases/kube-system/")) return 0;
+  const seconds = Number(at(fact.data.prev, "spec.leaseDurationSeconds") ?? 0);
+  return Math.max(0, seconds * SECOND - DEFAULT_ELECTION.leaseDuration);
+}
+
 class Attributor {
   readonly detections = new Map<Fact, Fact>();
   readonly #cluster: Cluster;
+  readonly #monitorGrace: Micros;
   /** The faults up to the current fact. */
   readonly #faults: Fault[] = [];
   /** By fact id: the fault it follows from, or "request" for any other command. */
@@ -63,6 +77,7 @@ class Attributor {
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
+    this.#monitorGrace = nodeMonitorGrace(cluster) ?? MONITOR_GRACE;
   }
 
   addCommand(fact: Fact, fault: Fault | undefined): void {
@@ -122,7 +137,8 @@ class Attributor {
     const part = this.#partOf(fact);
     const names = new Set([part, firstPart(part), fact.subject]);
     const faults = this.#faults.filter(({ targets }) => targets.some((target) => names.has(target)));
-    const recent = faults.filter((one) => fact.at - one.fact.at < RECENT);
+    const maxAge = RECENT + extraDelay(fact, this.#monitorGrace);
+    const recent = faults.filter((one) => fact.at - one.fact.at < maxAge);
     if (isRecovery(fact)) return recent.findLast(({ effect }) => effect === "repair") ?? recent.at(-1);
     const unrepaired = faults.slice(faults.findLastIndex(({ effect }) => effect === "repair") + 1);
     return (
