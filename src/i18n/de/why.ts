@@ -72,8 +72,8 @@ const reasons: WhyMessages["reasons"] = {
   "no-image": ({ image, seconds }) => `Die Registry hat kein Image ${image}.${retry(seconds)}`,
   "image-fails": ({ image, message, seconds }) =>
     `Das Image ${image} kann nicht geladen werden${because(message)}${retry(seconds)}`,
-  crashes: ({ times, code, ended, seconds }) =>
-    `Der Pod ist ${times}-mal abgestürzt: ` +
+  crashes: ({ times, code, ended, seconds, initContainer }) =>
+    `${initContainer === undefined ? "Der Pod" : `Sein Init-Container ${initContainer}`} ist ${times}-mal abgestürzt: ` +
     `${ended === "" || ended === "Error" ? "" : `${ended}, `}Exit-Code ${code}.${retry(seconds)}`,
   "init-runs": ({ name }) => `Sein Init-Container ${name} ist noch nicht fertig`,
   "last-words": ({ text }) => `Sein Log endet mit „${text}“`,

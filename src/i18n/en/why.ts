@@ -100,8 +100,8 @@ const reasons: WhyMessages["reasons"] = {
   "no-image": ({ image, seconds }) => `The registry has no image ${image}.${retry(seconds)}`,
   "image-fails": ({ image, message, seconds }) =>
     `The image ${image} cannot be pulled${because(message)}${retry(seconds)}`,
-  crashes: ({ times: count, code, ended, seconds }) =>
-    `It crashed ${times(count)}: ` +
+  crashes: ({ times: count, code, ended, seconds, initContainer }) =>
+    `${initContainer === undefined ? "It" : `Its init container ${initContainer}`} crashed ${times(count)}: ` +
     `${ended === "" || ended === "Error" ? "" : `${ended}, `}exit code ${code}.${retry(seconds)}`,
   "init-runs": ({ name }) => `Its init container ${name} has not ended yet`,
   "last-words": ({ text }) => `Its log ends with “${text}”`,

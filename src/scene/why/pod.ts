@@ -196,7 +196,14 @@ function crash(context: PodContext, status: ContainerStatus): Reason[] {
   if (ended === "StartError")
     return [because("cannot-start", { reason: ended, message: shortRuntimeMessage(message) })];
   const seconds = secondsLeft(context, timerNamed(context, "crash-loop back-off"));
-  const crashes = because("crashes", { times: restartCount + 1, code, ended, seconds });
+  const isInit = context.pod.status.initContainerStatuses?.includes(status) === true;
+  const crashes = because("crashes", {
+    times: restartCount + 1,
+    code,
+    ended,
+    seconds,
+    ...(isInit && { initContainer: status.name }),
+  });
   const probe = fatalProbe(context.source, context.pod, status.name);
   if (probe !== undefined) return [because("probe", { message: probe }), crashes];
   const text = lastLogLine(context, status);

@@ -64,7 +64,12 @@ export interface Reasons {
   tolerates: OfHost & { readonly seconds: number };
   "no-image": Retried & { readonly image: string };
   "image-fails": Retried & { readonly image: string; readonly message: string };
-  crashes: Retried & { readonly times: number; readonly code: number; readonly ended: string };
+  crashes: Retried & {
+    readonly times: number;
+    readonly code: number;
+    readonly ended: string;
+    readonly initContainer?: string;
+  };
   /** A running init container, and the last line of a container's log. */
   "init-runs": { readonly name: string };
   "last-words": { readonly text: string };
