@@ -12,6 +12,7 @@ import { containersOf } from "../../twin/repair/templates";
 import { isInProgramFolder, mayHaveFile, mayHaveProgram } from "./image-contents";
 import { containerKey, isProjected, mountedObjects, objectIds, runsOnce, volumesOfStubs } from "./stubs";
 import type { DeclaredContainer, StubReason, Stubs } from "./stubs";
+import { withUsedInputs } from "./used-inputs";
 
 export interface FailureContext {
   readonly cluster: Cluster;
@@ -116,18 +117,20 @@ function explain(
   const isPlaceholder = last?.subject.split(/[./]/).includes(UNKNOWN) === true || last?.subject === "";
   if (last !== undefined && !isPlaceholder) return undefined;
   return run.shim !== undefined && (ended || runsOnce(declared))
-    ? unknownInput(context, declared)
+    ? unknownInput(context, declared, run)
     : undefined;
 }
 
 function unknownInput(
   { generated, stubs }: FailureContext,
   declared: DeclaredContainer,
+  { inputs }: ContainerRun,
 ): StubReason | undefined {
-  const { namespace, container } = declared;
+  const { namespace } = declared;
+  const container = withUsedInputs(declared.container, inputs);
   const { env = [], envFrom = [] } = container;
   const object = [
-    ...mountedObjects(declared),
+    ...mountedObjects({ ...declared, container }),
     ...envFrom.flatMap(({ configMapRef, secretRef }) =>
       objectIds(namespace, configMapRef?.name, secretRef?.name),
     ),
@@ -137,7 +140,9 @@ function unknownInput(
     ),
   ].find((id) => generated.has(id));
   if (object !== undefined) return { kind: "generated", subject: object };
-  const [volume] = volumesOfStubs(declared, stubs);
+  const volume = volumesOfStubs(declared, stubs).find(
+    (name) => container.volumeMounts?.some((mount) => mount.name === name) === true,
+  );
   return volume === undefined ? undefined : { kind: "volume", subject: volume };
 }
 

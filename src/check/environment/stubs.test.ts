@@ -30,6 +30,24 @@ const init = (...initContainers: Container[]): PodSpec => ({
 });
 const job = (container: Container): PodSpec => ({ containers: [container], restartPolicy: "OnFailure" });
 
+const withGenerated = (
+  text: string,
+  pod: (container: Container) => PodSpec = init,
+  image = BUSYBOX,
+): PodSpec => ({
+  ...pod(
+    script(text, image, {
+      volumeMounts,
+      envFrom: [{ configMapRef: { name: "settings" } }],
+      env: [
+        { name: "REGION", valueFrom: { secretKeyRef: { name: "region", key: "value" } } },
+        { name: "ZONE", value: "eu-$(REGION)" },
+      ],
+    }),
+  ),
+  volumes: [{ name: "data", secret: { secretName: "files", items: [{ key: "a", path: "a" }] } }],
+});
+
 function workload(name: string, spec: PodSpec): Fields {
   const template = { metadata: { labels: { name } }, spec };
   const kind =
@@ -43,6 +61,8 @@ type Case = readonly [name: string, expected: string, spec: PodSpec];
 
 const FINDINGS: readonly Case[] = [
   ["own-logic", "not set", init(script('test -n "$DB" || { echo not set >&2; exit 1; }', BUSYBOX))],
+  ["unread-init", "init container script crashed", withGenerated("exit 1")],
+  ["unread-job", "", withGenerated("a=$(date); echo $a $HOME; sleep 1; grep zz /etc/hosts", job)],
   ["tolerated", "exit code 1", init(script("migrate || true; exit 1"))],
   ["unchecked", "exit code 1", init(script("migrate; exit 1"))],
   ["busybox-typo", "slep", init(script("slep 1", BUSYBOX))],
@@ -102,6 +122,11 @@ const STUBS: readonly Case[] = [
     "Secret/default/db",
     init(script('test -n "$DB"', BUSYBOX, { envFrom: [{ secretRef: { name: "db" } }] })),
   ],
+  ["read-key", "Secret/default/region", withGenerated('[ "$REGION" = a ]')],
+  ["read-indirectly", "Secret/default/region", withGenerated('[ "$ZONE" = a ]', job)],
+  ["read-file", "Secret/default/files", withGenerated("grep zz < /data/a")],
+  ["read-environment", "ConfigMap/default/settings", withGenerated("env | grep MODE")],
+  ["application", "Secret/default/files", withGenerated("redis-cli ping", init, "redis:7")],
   ["job-outside", "hooks.example.org", job(script("wget hooks.example.org", BUSYBOX))],
 ];
 

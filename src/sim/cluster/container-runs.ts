@@ -4,7 +4,9 @@ import type { ModelGap } from "../kernel/model-gap";
 import type { Process } from "../kernel/process";
 import { startObservers, type StartAttempt } from "../node/runtime/start-observer";
 import { capturesOutput, ignoresResult } from "../shell/result-use";
+import { inputObservers } from "../userland/input-observer";
 import { pipelineObservers } from "../userland/pipeline-observer";
+import { InputUsage } from "./input-usage";
 
 export interface RecordedGap extends ModelGap {
   readonly sequence: number;
@@ -15,6 +17,7 @@ export interface RecordedGap extends ModelGap {
 export interface ContainerRun extends StartAttempt {
   /** Distinct gaps, in the order of their last occurrence. */
   readonly gaps: Map<string, RecordedGap>;
+  readonly inputs: InputUsage;
 }
 
 export interface RecentRuns {
@@ -41,18 +44,21 @@ export function recordContainerRuns(kernel: Kernel): ReadonlyMap<string, RecentR
     if (run !== undefined) add(run, gap);
   };
   startObservers.set(kernel, (attempt) => {
-    const run: ContainerRun = { ...attempt, gaps: new Map() };
+    const run: ContainerRun = { ...attempt, gaps: new Map(), inputs: new InputUsage(attempt.config) };
     const key = `${attempt.sandbox.podUid}/${attempt.config.name}`;
     runs.set(key, { latest: run, previous: runs.get(key)?.latest });
     if (attempt.missingProgram !== undefined) add(run, { kind: "program", subject: attempt.missingProgram });
     const process = attempt.shim?.process;
     if (process === undefined) return;
     byProcess.set(process, run);
+    inputObservers.set(process, run.inputs);
     pipelineObservers.set(process, (script, index, functions) => {
       const before = sequence;
+      const pipeline = script[index];
+      const onEnd = run.inputs.onPipeline(pipeline !== undefined && capturesOutput(pipeline));
       return () => {
+        onEnd();
         const met = [...run.gaps.values()].filter((gap) => gap.sequence > before);
-        const pipeline = script[index];
         if (met.length === 0 || pipeline === undefined) return;
         const ignored = ignoresResult(script, index, functions);
         // `x=$(a || true)` uses the output of a command whose exit code was ignored.

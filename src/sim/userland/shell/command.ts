@@ -18,6 +18,7 @@ import { isProgramText } from "../../../shared/programs/program-text";
 import { fileAccessError } from "../text/dialect";
 import { FileError, interpreterOf, mayDo, ProgramFile, ReleasedFile } from "../filesystem/files";
 import type { Interpreter, Shadowed } from "./interpreter";
+import { inputObservers } from "../input-observer";
 import type { ObjectRef } from "../io";
 import type { RunOptions, ShellIo, ShellProgram } from "./shell-io";
 import { putBack, setArray } from "./shell-state";
@@ -185,6 +186,7 @@ export function* execute(
     return code;
   }
   if (shell.isAtProcessLimit) return yield* shell.reportForkFailure();
+  const onExit = inputObservers.get(place.process)?.onProgram(run);
   const child = system.start(run, (process, self) => {
     // In a container it is a thread of another's process, whose output is the log.
     process.output ??= (line) => void shell.streams.err(`${typeof line === "string" ? line : line()}\n`);
@@ -193,6 +195,7 @@ export function* execute(
   group.running.add(child);
   started?.(child);
   const code = yield* child.done;
+  onExit?.(code);
   group.running.delete(child);
   return code;
 }

@@ -1,6 +1,7 @@
 import { SECOND, type Micros } from "../../kernel/time";
 import { evaluate, type Variables } from "../../shell/arithmetic";
 import { itemOf, withItem, type ShellArray } from "./arrays";
+import { inputObservers } from "../input-observer";
 import { unixTime } from "../text/dates";
 import { ExpansionError, type Surroundings } from "./values";
 import { readOnly, setVariable } from "./variables";
@@ -18,7 +19,9 @@ export function surroundings(shell: Interpreter, given?: ReadonlyMap<string, str
   const variable = (name: string): string | undefined => {
     const own = special(shell, name) ?? given?.get(name) ?? state.variables.get(name);
     const all = state.arrays.get(name);
-    return own ?? (all === undefined ? computed(shell, name) : itemOf(all, "0", Number));
+    const value = own ?? (all === undefined ? computed(shell, name) : itemOf(all, "0", Number));
+    inputObservers.get(place.process)?.onVariable(name, value !== undefined);
+    return value;
   };
   const array = (name: string): ShellArray => {
     const all = name === "@" ? state.args : state.arrays.get(name);

@@ -1,6 +1,7 @@
 import type { Process } from "../../../../kernel/process";
 import { MS } from "../../../../kernel/time";
 import { nameOf } from "../../../../userland/filesystem/files";
+import { inputObservers } from "../../../../userland/input-observer";
 import { machinePrograms, programs, workshopPrograms } from "../../../../userland/programs";
 import type { ShellProgram } from "../../../../userland/shell/shell-io";
 import { Child } from "../../../../userland/process/signals";
@@ -193,7 +194,10 @@ export function containerSystem(process: Process, context: ContainerContext, tty
     mostCpu: () => shareOf(context, Infinity),
     hold: (bytes) => takeMore(process, context, bytes),
     user: { ...user, name: nameOf(files, user.uid) },
-    files,
+    // The observer is registered after the main program has started.
+    get files() {
+      return inputObservers.get(process)?.watchFiles(files) ?? files;
+    },
     names: { hosts: () => files.read("/etc/hosts"), dns: sandbox.dns },
     dialect,
     folder: dialect.busybox ? "/bin" : "/usr/bin",
