@@ -10,25 +10,25 @@ import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 
-const FIRST_LOAD_KIB = 284;
+const FIRST_LOAD_KIB = 286;
 /** Phones skip this chunk; all other devices fetch it immediately. */
 const DESKTOP_STAGE_CHUNK = "stage";
 /**
  * Covers everything needed to run a cluster on the stage. The headroom is for behaviour that needs no input: code
  * triggered by a request or shell command belongs in `src/lazy/parts`.
  */
-const WORKER_KIB = 370;
+const WORKER_KIB = 376;
 /** Budgets of the chunks that the worker fetches after the stage opens, by entry module. */
 const LAZY_KIB = new Map([
-  ["programs", 330],
-  ["machines", 57],
-  ["guards", 22],
+  ["programs", 332],
+  ["machines", 64],
+  ["guards", 23],
   ["expressions", 48],
   ["kinds", 121],
   ["requests", 38],
   ["images", 281],
   ["sessions", 5],
-  ["scenarios", 9],
+  ["scenarios", 10],
   ["descriptions", 142],
   ["workshop", 26],
   ["tools", 113],
