@@ -34,6 +34,7 @@ const SIMULATION = testsIn(
   "cli",
   "conformance",
   "check",
+  "library",
   "twin",
 );
 /** These tests run the real kubectl, Helm and client libraries. */

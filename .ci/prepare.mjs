@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // @ts-check
 /**
- * npm's `prepare` script. For `npm pack` and installs from a git URL, builds the page and the self-contained CLI
+ * npm's `prepare` script. For `npm pack` and installs from a git URL, builds the page, the CLI and the library
  * into `dist/`. npm also runs it after each install in a checkout, where it does nothing. `--always` forces a build.
  */
 import { spawnSync } from "node:child_process";
@@ -22,7 +22,7 @@ function main() {
     // npm 11 and older install no dependencies here for `npm install -g` of a git URL.
     ...(existsSync(`${root}/node_modules/vite`) ? [] : [[".ci/bootstrap.mjs"]]),
     ["node_modules/vite/bin/vite.js", "build", "--logLevel", "warn"],
-    [".ci/bundle.mjs", "--whole", "src/cli/kubarium.ts", "dist/server"],
+    [".ci/bundle.mjs", "--whole", "src/cli/kubarium.ts", "dist/server", "src/library"],
   ]) {
     const { status } = spawnSync(process.execPath, args, { cwd: root, stdio: ["ignore", 2, 2] });
     if (status !== 0) return 1;

@@ -139,6 +139,7 @@ export class Pace {
       if (this.#clock.now() - began > BUDGET_MS) break;
     }
     const behind = (target - this.#kernel.now) / (1000 * this.#speed);
-    if (behind > MAX_LAG_MS) this.#rebase();
+    // The lag is negative if other code has advanced the kernel.
+    if (behind > MAX_LAG_MS || behind < 0) this.#rebase();
   }
 }

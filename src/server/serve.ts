@@ -41,9 +41,7 @@ export async function serve(
   options: ServeOptions,
   onCrash: (error: unknown) => void,
 ): Promise<RunningServer> {
-  const token = secret();
   const cluster = new Cluster(options.config, { onFault: reportFault });
-  const pace = new Pace(cluster.kernel, options.speed, onCrash);
   /** Each request is a root cause in the trace, like all external input. */
   const runExternal = (act: () => void): void => {
     try {
@@ -52,10 +50,33 @@ export async function serve(
       onCrash(error);
     }
   };
+  const stream: Cluster["stream"] = (request, sink) => {
+    let call: StreamCall | undefined;
+    runExternal(() => (call = cluster.stream(request, sink)));
+    return {
+      cancel: () => runExternal(() => call?.cancel()),
+      send: (input) => runExternal(() => call?.send(input)),
+    };
+  };
+  return await serveCluster(cluster, stream, { ...options, prepare: () => cluster.boot() }, onCrash);
+}
+
+/**
+ * Like `serve`, for an existing cluster. `options.prepare` runs once the port is open.
+ *
+ * @param stream passes a client's request to the cluster
+ */
+export async function serveCluster(
+  cluster: Cluster,
+  stream: Cluster["stream"],
+  options: Omit<ServeOptions, "config"> & { readonly prepare?: () => void },
+  onCrash: (error: unknown) => void,
+): Promise<RunningServer> {
+  const token = secret();
+  const pace = new Pace(cluster.kernel, options.speed, onCrash);
   const listener = new ApiListener(
     {
       stream(request, sink) {
-        let call: StreamCall | undefined;
         const { isResource, verb } = parseRequestInfo(request.method, request.path);
         const endRequest = pace.beginRequest();
         const pacedSink: StreamSink = {
@@ -72,13 +93,13 @@ export async function serve(
             sink.onItem(item);
           },
         };
-        runExternal(() => (call = cluster.stream(request, pacedSink)));
+        const call = stream(request, pacedSink);
         return {
           cancel() {
             endRequest();
-            runExternal(() => call?.cancel());
+            call.cancel();
           },
-          send: (input) => runExternal(() => call?.send(input)),
+          send: (input) => call.send(input),
         };
       },
       now: () => cluster.kernel.now,
@@ -87,7 +108,7 @@ export async function serve(
   );
   const port = await listener.open(options.port);
   try {
-    cluster.boot();
+    options.prepare?.();
   } catch (error) {
     await listener.close();
     throw error;

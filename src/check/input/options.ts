@@ -95,6 +95,10 @@ export function parseTryOptions(
   }
 }
 
+/** Like `parseTryOptions`, but reads no settings file. Throws for malformed flags. */
+export const parseTryFlags = (args: readonly string[]): Result<TryOptions, string> =>
+  optionsOf(parse(args), parse([]), SETTINGS_FILE);
+
 type FlagValues = ReturnType<typeof parse>;
 
 /** Settings that are ignored when they would override a flag. */

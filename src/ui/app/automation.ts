@@ -15,8 +15,8 @@ import { hasSession } from "../store/address";
 import { currentScene, useCluster } from "../store/cluster-store";
 import { requestApi, run, send } from "../store/session";
 import { goBack, lookAtTime } from "../store/time-navigation";
-import { toPublicBranches, toPublicScene } from "./public-scene";
-import type { PublicBranches, PublicScene } from "./public-scene";
+import { toPublicScene, type PublicScene } from "../../i18n/public-scene";
+import { toPublicBranches, type PublicBranches } from "./public-branches";
 
 export interface RunUntilOptions {
   /** Timeout in virtual microseconds; default one hour. */

@@ -1,20 +1,11 @@
 /** The worker's views as scripts see them: with English text, whatever the page's language. */
-import { text } from "../../i18n/en/text";
-import { story } from "../../i18n/en/story";
-import { views } from "../../i18n/en/views";
-import { healthSentence } from "../../i18n/health";
-import { formatCaption, captionToString } from "../../i18n/captions";
-import { userActionText, detailText, rolloutBlockerText, podProblemText } from "../../i18n/views";
-import type {
-  BranchesView,
-  BranchView,
-  CaptionView,
-  HostView,
-  PodView,
-  ProcessView,
-  Scene,
-  WorkloadView,
-} from "../../worker/protocol/protocol";
+import { text } from "./en/text";
+import { story } from "./en/story";
+import { views } from "./en/views";
+import { healthSentence } from "./health";
+import { formatCaption, captionToString } from "./captions";
+import { detailText, rolloutBlockerText, podProblemText } from "./views";
+import type { CaptionView, HostView, PodView, ProcessView, Scene, WorkloadView } from "../scene/types";
 
 type PublicPod = Omit<PodView, "word"> & { readonly word: string };
 type PublicProcess = Omit<ProcessView, "detail"> & { readonly detail: string };
@@ -28,11 +19,6 @@ export interface PublicScene extends Omit<Scene, "health" | "captions" | "pods" 
   readonly pods: Readonly<Record<string, PublicPod>>;
   readonly hosts: Readonly<Record<string, PublicHost>>;
   readonly workloads: Readonly<Record<string, PublicWorkload>>;
-}
-
-export interface PublicBranches extends Pick<BranchesView, "current"> {
-  /** `label`: the first action after the branch point; "" if there is none. */
-  readonly branches: readonly (BranchView & { readonly label: string })[];
 }
 
 /** Views are immutable, so each is converted once. */
@@ -86,9 +72,4 @@ export const toPublicScene = (scene: Scene): PublicScene => ({
   policies: { ...scene.policies },
   links: { ...scene.links },
   volumes: { ...scene.volumes },
-});
-
-export const toPublicBranches = ({ current, branches }: BranchesView): PublicBranches => ({
-  current,
-  branches: branches.map((one) => ({ ...one, label: one.deed ? userActionText(one.deed, views) : "" })),
 });

@@ -1,0 +1,204 @@
+/** The public types of the `kubarium` package. This file ships as its declarations, so it must import nothing. */
+
+/** Boots a cluster. Its time advances only during calls, or while it is served. */
+export declare function createCluster(options?: ClusterOptions): Promise<SimulatedCluster>;
+
+/** Runs `kubarium try` on files and folders. Writes nothing, and ignores `.kubarium.yaml`. */
+export declare function checkManifests(
+  paths: readonly string[],
+  options?: CheckOptions,
+): Promise<CheckReport>;
+
+type ByName<Value> = Readonly<Record<string, Value>>;
+
+export interface ClusterOptions {
+  readonly masters?: number;
+  readonly workers?: number;
+  readonly seed?: number;
+  readonly cloud?: boolean;
+  readonly workload?: "web" | "none";
+  /** Requests per second to the Service `web`. */
+  readonly traffic?: number;
+  readonly machines?: readonly Machine[];
+}
+
+export interface Machine {
+  readonly name: string;
+  readonly role?: "master" | "worker";
+  readonly cpu?: number | string;
+  readonly memory?: string;
+  readonly pods?: number;
+  readonly zone?: string;
+  readonly labels?: ByName<string>;
+  readonly taints?: readonly { key: string; value?: string; effect: string }[];
+  readonly resources?: ByName<number | string>;
+}
+
+export interface SimulatedCluster {
+  /** Runs a command line on the simulated workstation, advancing time until it exits. */
+  shell(line: string, options?: WaitOptions): Promise<ShellResult>;
+  /** Calls the API as cluster admin, advancing time until the response arrives. Rejects streams. */
+  request(request: ApiRequest, options?: WaitOptions): Promise<ApiResponse>;
+  /** Applies a command without advancing time. */
+  run(command: Command): Promise<void>;
+  advance(seconds: number): Promise<Scene>;
+  /** Advances to a time, in virtual microseconds since boot, or until a predicate holds. */
+  runUntil(until: number | ((scene: Scene) => boolean), options?: WaitOptions): Promise<Scene>;
+  scene(): Scene;
+  /** Returns the text of a session file, which the page opens. */
+  save(): Promise<string>;
+  /** Serves the API on 127.0.0.1, and advances time until the server is closed. */
+  serve(options?: ServeOptions): Promise<Server>;
+}
+
+export interface WaitOptions {
+  /** Timeout in virtual microseconds. Default: one hour for `runUntil`, otherwise ten minutes. */
+  readonly limit?: number;
+}
+
+export interface ShellResult {
+  readonly code: number;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+export interface ApiRequest {
+  readonly method: "GET" | "POST" | "PUT" | "PATCH" | "DELETE";
+  readonly path: string;
+  readonly headers?: ByName<string>;
+  readonly body?: unknown;
+}
+
+export interface ApiResponse {
+  /** 0 if there was no response; `error` then has the reason. */
+  readonly status: number;
+  readonly headers: ByName<string>;
+  readonly body: unknown;
+  readonly error: string;
+}
+
+export type Fault =
+  | "process-frozen"
+  | "machine-frozen"
+  | "shutdown"
+  | "disk-full"
+  | "etcd-full"
+  | "clock-skew"
+  | "certificate-expired"
+  | "zone-outage"
+  | "registry-outage";
+
+export type Command =
+  | { type: "power-off" | "power-on" | "remove-worker"; host: string }
+  | { type: "add-worker" }
+  | { type: "fault"; fault: Fault; target: string; on: boolean; seconds?: number }
+  | { type: "crash-process"; host: string; process: string }
+  | { type: "crash-container"; namespace: string; pod: string; container?: string; hangs?: true }
+  | { type: "cut"; a: string; b: string; direction: "both" | "a-to-b" }
+  | { type: "heal"; a: string; b: string }
+  | { type: "set-link"; a: string; b: string; delay: number; lossPpm: number }
+  | { type: "slow-disk"; host: string; factor: number }
+  | { type: "set-traffic"; requestsPerSecond: number }
+  | { type: "send-request"; host: string; namespace: string; service: string; port?: number }
+  | { type: "cloud-outage"; on: boolean }
+  | { type: "write-file"; path: string; text: string }
+  | { type: "remove-file"; path: string };
+
+/** The stable members of the scene of `window.kubarium`. Times are virtual microseconds since boot. */
+export interface Scene {
+  readonly time: number;
+  readonly openedAt: number;
+  readonly hosts: ByName<Host>;
+  readonly pods: ByName<Pod>;
+  readonly workloads: ByName<Workload>;
+  readonly health: { readonly sentence: string };
+  readonly captions: readonly { readonly subject: string; readonly text: string }[];
+}
+
+export interface Host {
+  readonly id: string;
+  readonly kind: string;
+  readonly zone: string;
+  readonly powered: boolean;
+  readonly node?: { readonly word: "Ready" | "NotReady" | "Unknown"; readonly schedulable: boolean };
+}
+
+export interface Pod {
+  readonly name: string;
+  readonly namespace: string;
+  readonly workload: string;
+  readonly node: string;
+  readonly phase: string;
+  readonly status: string;
+  readonly restarts: number;
+  readonly believedReady: boolean;
+}
+
+export interface Workload {
+  readonly kind: string;
+  readonly name: string;
+  readonly namespace: string;
+  readonly want: number;
+  /** Replicas that the API reports as ready. */
+  readonly believedReady: number;
+  /** Replicas that actually work. */
+  readonly reallyReady: number;
+  readonly rolling: boolean;
+}
+
+export interface ServeOptions {
+  /** Default: any free port. */
+  readonly port?: number;
+  /** Virtual seconds per wall second. Default: 1. */
+  readonly speed?: number;
+}
+
+export interface Server {
+  readonly url: string;
+  readonly token: string;
+  /** Path of a temporary kubeconfig, which `close` deletes. */
+  readonly kubeconfig: string;
+  close(): Promise<void>;
+}
+
+/** Each option means the same as its flag of `kubarium try`. */
+export interface CheckOptions {
+  readonly lose?: readonly string[];
+  readonly drain?: readonly string[];
+  readonly restart?: readonly string[];
+  /** A number for all workloads, or entries such as `"web=2"`. */
+  readonly atLeast?: number | readonly (number | string)[];
+  readonly external?: readonly string[];
+  readonly strict?: boolean;
+  readonly baseline?: string;
+  readonly config?: string;
+  readonly twin?: string;
+  readonly masters?: number;
+  readonly workers?: number;
+  readonly seed?: number;
+  readonly onPremises?: boolean;
+}
+
+/** The main members of the output of `kubarium try --json`. */
+export interface CheckReport {
+  readonly holds: boolean;
+  readonly findings: readonly Finding[];
+  /** The scenarios that ran, worst first. */
+  readonly futures: readonly { what: string; holds: boolean; sentences: readonly string[] }[];
+  readonly notTried: readonly { what: string; reason: string }[];
+  readonly assumptions: readonly { kind: string; workload?: string; subject: string; message: string }[];
+  /** The text of each session file, by the name in a finding's `session`. */
+  readonly sessions: ByName<string>;
+}
+
+export interface Finding {
+  readonly workload: string;
+  readonly kind: string;
+  readonly future: string;
+  readonly status: "new" | "worse" | "known" | "excused";
+  readonly sentences: readonly string[];
+  readonly fix: string;
+  readonly file?: string;
+  readonly line?: number;
+  readonly session?: string;
+}

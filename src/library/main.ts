@@ -1,0 +1,2 @@
+export { checkManifests } from "./check-manifests";
+export { createCluster } from "./create-cluster";
