@@ -1,14 +1,14 @@
 import tailwindcss from "@tailwindcss/vite";
 import react from "@vitejs/plugin-react";
 import { defineConfig, type TestProjectConfiguration } from "vitest/config";
-import { engine } from "./.ci/engine.mjs";
-import { pageHtml } from "./.ci/html.mjs";
+import { engine } from "./.config/engine.mjs";
+import { pageHtml } from "./.config/html.mjs";
 import { LongestFirst } from "./.ci/longest-first.mjs";
-import { collectLibraries, notices } from "./.ci/notices.mjs";
-import { offline } from "./.ci/offline.mjs";
+import { collectLibraries, notices } from "./.config/notices.mjs";
+import { offline } from "./.config/offline.mjs";
 import { prebuiltSimulation } from "./.ci/ready.mjs";
-import { kubernetesSchemas } from "./.ci/schemas.mjs";
-import { sites } from "./.ci/sites.mjs";
+import { kubernetesSchemas } from "./.config/schemas.mjs";
+import { sites } from "./.config/sites.mjs";
 import { testsOutside } from "./.ci/tiers.mjs";
 
 /** Packages whose code is in the bundles. */
@@ -121,7 +121,7 @@ export default defineConfig({
         extends: true,
         test: {
           name: "page",
-          include: ["src/**/*.test.ts", ".ci/**/*.test.ts"],
+          include: ["src/**/*.test.ts", ".ci/**/*.test.ts", ".config/*.test.ts"],
           exclude: [...CORE, ...SIMULATION, ...LESSONS],
         },
       },

@@ -9,10 +9,10 @@
 import { copyFileSync } from "node:fs";
 import process from "node:process";
 import { build } from "vite";
-import { engine } from "./engine.mjs";
-import { collectLibraries, notices } from "./notices.mjs";
-import { kubernetesSchemas } from "./schemas.mjs";
-import { sites } from "./sites.mjs";
+import { engine } from "../.config/engine.mjs";
+import { collectLibraries, notices } from "../.config/notices.mjs";
+import { kubernetesSchemas } from "../.config/schemas.mjs";
+import { sites } from "../.config/sites.mjs";
 
 /** Selects the browser builds of packages, which use no Node APIs. */
 const bare = process.argv.includes("--bare");

@@ -17,9 +17,9 @@ import {
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "vite";
-import { engine, currentEngineHash } from "./engine.mjs";
-import { kubernetesSchemas } from "./schemas.mjs";
-import { sites } from "./sites.mjs";
+import { engine, currentEngineHash } from "../.config/engine.mjs";
+import { kubernetesSchemas } from "../.config/schemas.mjs";
+import { sites } from "../.config/sites.mjs";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url))
   .replaceAll("\\", "/")
@@ -44,7 +44,12 @@ export const modules = () => FOLDERS.flatMap((folder) => filesIn(`src/${folder}`
 /** @param {readonly string[]} files @returns {Promise<string>} the folder of their build */
 async function buildOf(files) {
   const hash = createHash("sha256").update(currentEngineHash());
-  for (const file of ["package-lock.json", ...filesIn(".ci", /\.mjs$/), ...files])
+  for (const file of [
+    "package-lock.json",
+    ...filesIn(".ci", /\.mjs$/),
+    ...filesIn(".config", /\.mjs$/),
+    ...files,
+  ])
     hash.update(`${file}\n`).update(readFileSync(`${ROOT}/${file}`));
   const folder = `${BUILDS}/${hash.digest("hex").slice(0, 16)}`;
   if (existsSync(folder)) return folder;

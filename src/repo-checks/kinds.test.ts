@@ -114,7 +114,7 @@ function missingSupport(kind: ResourceDefinition): string[] {
   const [reads, writes] = RIGHTS[name] ?? (namespaced ? ["view", "edit"] : ["nobody", "nobody"]);
   const rights = `${lowestRoleFor("get", kind)} reads, ${lowestRoleFor("create", kind)} writes`;
   const lacks: readonly (readonly [is: boolean, what: string])[] = [
-    [shapeOf(apiVersion, kind.kind) === undefined, "a schema: .ci/schema-kinds.mjs"],
+    [shapeOf(apiVersion, kind.kind) === undefined, "a schema: .config/schema-kinds.mjs"],
     [hasNumbers === WITHOUT_PROTOBUF.has(name), "numbers of fields: server/protobuf/messages.ts"],
     [isDescribed === WITHOUT_DESCRIBER.has(name), "a describer: sim/kubectl/describe/describe.ts"],
     [!virtual && !KINDS.includes(kind.kind), "its name in Help: i18n/kinds.ts"],

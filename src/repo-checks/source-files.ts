@@ -5,7 +5,7 @@ import { compareText } from "../shared/text/compare";
 const TEXT = /\.(ts|tsx|mjs|css|md|html)$/;
 
 /** Sorted paths of the source text files, relative to the root. */
-export const FILES: readonly string[] = ["src", ".ci", "e2e", "docs"]
+export const FILES: readonly string[] = ["src", ".ci", ".config", "e2e", "docs"]
   .flatMap((dir) => readdirSync(dir, { recursive: true, encoding: "utf8" }).map((name) => `${dir}/${name}`))
   .filter((name) => TEXT.test(name) && !name.startsWith("src/repo-checks/"))
   .sort(compareText);

@@ -1,10 +1,10 @@
 /**
- * Kubernetes API types as records, each parsed on first use from the text that `.ci/schemas.mjs` generates at build
+ * Kubernetes API types as records, each parsed on first use from the text that `.config/schemas.mjs` generates at build
  * time.
  *
  * The text has three parts: packages (`folder name group`), types with a custom encoding (`letter schema`), and one
  * line per struct: `package.Name` (`!`: atomic), then fields `name[!]:type[;fact]…`, where `!` means required. The
- * facts are those of `.ci/schema-facts.txt`; `@n` is the n-th struct, in base 36.
+ * facts are those of `.config/schema-facts.txt`; `@n` is the n-th struct, in base 36.
  */
 import text from "virtual:kubernetes-schema";
 import { assert } from "../../../shared/assert";

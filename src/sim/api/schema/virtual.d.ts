@@ -1,4 +1,4 @@
-/** Modules that `.ci/schemas.mjs` generates at build time. */
+/** Modules that `.config/schemas.mjs` generates at build time. */
 declare module "virtual:kubernetes-schema" {
   /** The types of the API in the notation that `structure.ts` reads. */
   const text: string;

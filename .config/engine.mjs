@@ -11,7 +11,7 @@ import { fileURLToPath } from "node:url";
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const FOLDERS = ["src/sim", "src/world", "src/shared", "src/lazy"];
 /** Sources of the API schemas. */
-const FILES = [".ci/schema-facts.txt", ".ci/schema-kinds.mjs", ".ci/schemas.mjs"];
+const FILES = [".config/schema-facts.txt", ".config/schema-kinds.mjs", ".config/schemas.mjs"];
 /** The package that the schema files read. */
 const SCHEMA_PACKAGE = "@kubernetes/client-node";
 const ID = "virtual:engine";

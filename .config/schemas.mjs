@@ -7,7 +7,7 @@
  *
  * Sources: the models of `@kubernetes/client-node` (fields, formats, required flags, descriptions), the declarations
  * of `kubernetes-types` (each type's package, which strings are quantities, descriptions of struct-valued fields),
- * and `schema-kinds.mjs` and `schema-facts.txt` for the rest.
+ * and `.config/schema-kinds.mjs` and `schema-facts.txt` for the rest.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";

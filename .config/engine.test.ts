@@ -5,7 +5,7 @@ it("includes only files that affect a run", () => {
   const files = [
     "src/sim/kernel/rng.ts",
     "src/shared/data/own.ts",
-    ".ci/schema-facts.txt",
+    ".config/schema-facts.txt",
     "src/world/istio/images.ts",
     "src/world/kubernetes-docs/sites/kubernetes.io/examples/pods/simple-pod.yaml",
     "src/sim/kernel/rng.test.ts",

@@ -6,7 +6,7 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { FOR_WORKER } from "./size.mjs";
+import { FOR_WORKER } from "../.ci/size.mjs";
 
 const THEME = fileURLToPath(new URL("../src/ui/theme/before-paint.js", import.meta.url));
 
