@@ -75,7 +75,8 @@ function writeTieredSteps(failing = ""): void {
     args: ["-e", `console.log("ran ${step.name}", process.env.KUBARIUM_TEST_TIER); ${exit(step.name)}`],
   }));
   const files = {
-    steps: `export const PREREQUISITES = { browser: "browser.mjs" }, testsIn = null, CHECKS = ${JSON.stringify(steps)};`,
+    steps: `export const PREREQUISITES = { browser: "browser.mjs" }, testsIn = null;
+      export const CHECKS = ${JSON.stringify(steps)};`,
     browser: `console.log("ran browser", process.argv[2] ?? "check"); ${exit("browser")}`,
     bootstrap: "",
   };
