@@ -1,6 +1,6 @@
 /** Sample apps from courses and workshops, modeled as far as their exercises need. */
 import { nginxWith } from "../base/nginx/images";
-import { html, JSON_TYPE, plain } from "../kit/responses";
+import { html, json, plain } from "../kit/responses";
 import { busybox, type Entry } from "../kit/entry";
 import { SECOND, type Process } from "../kit/kernel";
 import {
@@ -15,11 +15,6 @@ import { own } from "../kit/shared";
 import { hello } from "../kit/web-app";
 
 const podOf = ({ context }: Call): string => context.sandbox.name;
-const json = (value: unknown): ProgramResponse => ({
-  status: 200,
-  headers: JSON_TYPE,
-  body: JSON.stringify(value),
-});
 const missing = (path: string): ProgramResponse => plain(`Cannot GET ${path}\n`, 404);
 
 /** A process's greeting count and health toggles. */

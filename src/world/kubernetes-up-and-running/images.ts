@@ -1,5 +1,5 @@
 /** kuard from "Kubernetes: Up and Running": controllable probes, a key generation workload and a queue. */
-import { bodyOf, html, JSON_TYPE, deferredResponse, plain } from "../kit/responses";
+import { bodyOf, html, json, deferredResponse, plain } from "../kit/responses";
 import { formatTime } from "../kit/api";
 import { certificateFrom } from "../kit/certificates";
 import { alpine, behaviorWith, type Entry } from "../kit/entry";
@@ -52,11 +52,6 @@ function stateOf(process: Process): State {
   return known;
 }
 
-const json = (value: unknown): ProgramResponse => ({
-  status: 200,
-  headers: JSON_TYPE,
-  body: JSON.stringify(value),
-});
 const MEMORY = 14 * MIB;
 /** So many requests of a probe are remembered. */
 const HISTORY = 20;
@@ -80,7 +75,11 @@ function probeApi({ failing, history }: State, name: string, asked: ProgramReque
     if (wanted === undefined) return plain("invalid request\n", 400);
     failing.set(name, Number(wanted));
   }
-  return json({ probePath: `/${name}`, failNext: failing.get(name) ?? 0, history: history.get(name) ?? [] });
+  return json({
+    probePath: `/${name}`,
+    failNext: failing.get(name) ?? 0,
+    history: history.get(name) ?? [],
+  });
 }
 
 function probe({ failing, history }: State, name: string, { now }: Process): ProgramResponse {
