@@ -70,7 +70,8 @@ export const simulated: Translations["simulated"] = {
       ...describeSettings(),
     ],
     "Grenzen der API": [
-      `Felder, nach denen nichts handelt; eine Warnung sagt es dem, der eines setzt: ${IGNORED_API_FIELD_NAMES.join(", ")}.`,
+      `Felder, nach denen nichts handelt; eine Warnung sagt es dem, der eines setzt: ` +
+        `${IGNORED_API_FIELD_NAMES.join(", ")}.`,
       `APIServices reichen Anfragen weiter, aber keine Watches; einer mit einem Ersatz dahinter ist nicht verfügbar.
         Gelöschte Namespaces warten auf ihn, aber kubectl beklagt ihn hier nicht. Die eigenen Arten von
         Kubernetes lassen sich keinem übergeben. Ein Ersatz für einen Konvertierungs-Webhook ändert nur apiVersion,

@@ -73,7 +73,8 @@ const reasons: WhyMessages["reasons"] = {
   "image-fails": ({ image, message, seconds }) =>
     `Das Image ${image} kann nicht geladen werden${because(message)}${retry(seconds)}`,
   crashes: ({ times, code, ended, seconds, initContainer }) =>
-    `${initContainer === undefined ? "Der Pod" : `Sein Init-Container ${initContainer}`} ist ${times}-mal abgestürzt: ` +
+    `${initContainer === undefined ? "Der Pod" : `Sein Init-Container ${initContainer}`} ` +
+    `ist ${times}-mal abgestürzt: ` +
     `${ended === "" || ended === "Error" ? "" : `${ended}, `}Exit-Code ${code}.${retry(seconds)}`,
   "init-runs": ({ name }) => `Sein Init-Container ${name} ist noch nicht fertig`,
   "last-words": ({ text }) => `Sein Log endet mit „${text}“`,

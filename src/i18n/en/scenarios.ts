@@ -193,7 +193,8 @@ export const scenarios = {
     paused: () => "The Deployment is paused, so no pod is replaced.",
     "on-delete": () => "Its update strategy is OnDelete: a pod is replaced only when somebody deletes it.",
     partition: ({ partition }) =>
-      `Its partition is ${partition}, so its first ${partition === 1 ? "pod is" : `${partition} pods are`} not replaced.`,
+      `Its partition is ${partition}, ` +
+      `so its first ${partition === 1 ? "pod is" : `${partition} pods are`} not replaced.`,
     "none-replaced": () => "No pod was replaced.",
     "not-applied": () => "No pod was replaced, so the old value still applies.",
     rescaled: ({ replicas }) =>

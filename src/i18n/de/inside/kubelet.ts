@@ -107,7 +107,8 @@ export const kubelet: InsideMessages["kubelet"] = {
     refused: (reason, message) => markedCaption(`Das kubelet lehnt den Pod ab: *${reason}*.`, message),
     failed: (reason, left, message) =>
       markedCaption(
-        `Das schlägt fehl: *${reason}*. Neuer Versuch ${left === undefined ? "folgt" : `in ${formatShortDuration(left)}`}.`,
+        `Das schlägt fehl: *${reason}*. ` +
+          `Neuer Versuch ${left === undefined ? "folgt" : `in ${formatShortDuration(left)}`}.`,
         message,
       ),
     network: markedCaption(
@@ -130,7 +131,8 @@ export const kubelet: InsideMessages["kubelet"] = {
     ),
     backoff: (left) =>
       markedCaption(
-        `Der Container endet immer wieder. Er muss *${left === undefined ? "" : `noch ${formatShortDuration(left)} `}warten*.`,
+        `Der Container endet immer wieder. ` +
+          `Er muss *${left === undefined ? "" : `noch ${formatShortDuration(left)} `}warten*.`,
         "Das ist CrashLoopBackOff. Die Wartezeit verdoppelt sich jedes Mal, bis zu 5 Minuten.",
       ),
     noBackoff: markedCaption(

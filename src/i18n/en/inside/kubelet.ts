@@ -125,7 +125,8 @@ export const kubelet = {
     ),
     backoff: (left: number | undefined) =>
       markedCaption(
-        `The container keeps ending. It has to *wait${left === undefined ? "" : ` ${formatShortDuration(left)} more`}*.`,
+        `The container keeps ending. ` +
+          `It has to *wait${left === undefined ? "" : ` ${formatShortDuration(left)} more`}*.`,
         "That is CrashLoopBackOff. The wait doubles each time, up to 5 minutes.",
       ),
     noBackoff: markedCaption(
