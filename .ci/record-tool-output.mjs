@@ -27,7 +27,7 @@ const HOME = "/home/learner";
 const ENV = ["PATH=/usr/bin:/bin", `HOME=${HOME}`, "USER=learner", "LC_ALL=C", "TZ=UTC"];
 
 const [root = "/"] = process.argv.slice(2);
-const { readAnswers, writeAnswers } = await load("src/sim/testing/transcripts.ts");
+const { parseTranscripts, formatTranscripts } = await load("src/sim/testing/transcripts.ts");
 
 /** @param {string} line */
 function runCommand(line) {
@@ -42,7 +42,7 @@ function runCommand(line) {
   return { out: stdout, err: stderr, code: status ?? -1 };
 }
 
-const items = readAnswers(readFileSync(file, "utf8"));
+const items = parseTranscripts(readFileSync(file, "utf8"));
 for (const [i, item] of items.entries())
   if (typeof item !== "string") items[i] = { ...item, ...runCommand(item.line) };
-writeFileSync(file, writeAnswers(items));
+writeFileSync(file, formatTranscripts(items));
